@@ -139,13 +139,14 @@ def test_says_how_many_matters_of_the_month_were_answered_in_time(in_db, visitor
 
 def test_tells_published_stars_by_their_number_and_objections_to_them(in_db, visitor):
     first_day = month_of(today()).since
+    due = today() + timedelta(days=7)
 
     def make():
         round_, (first, *_) = announced()
         db.session.execute(update(Publication).values(at=start_of_day(first_day)))
-        return receive_objection(round_, ObjectionFacts(first, "何秀芳", "分数偏低", today()), **office()).due_on
+        receive_objection(round_, ObjectionFacts(first, "何秀芳", "分数偏低", today()), **office()).due_on = due
 
-    due = in_db(make)
+    in_db(make)
     assert (
         f"7 天内到期 1 评 1 件异议待答复 2026年星级评定 {brief_day(due)} 看异议"
         f" 本月定下的 1 评 3 个经济社站公示星级 五星 1 个，四星 1 个，三星 1 个 {brief_day(first_day)} 看结果 星级评定 2026年星级评定 公示"

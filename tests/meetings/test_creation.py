@@ -40,7 +40,7 @@ def test_who_was_ticked_at_the_door_is_present_and_nothing_is_said_of_the_others
     for name in ("李丽华", "黄国权"):
         excuse(event, name, "外出务工", at=event.published_at)
     for name in ("罗耀祥", "李丽华"):
-        arrive(event, member(name), by=person("feng"), by_name="冯月好", at=now())
+        arrive(event, member(name), by=person("feng"), at=now())
     outline = replace(outline_of(event, [unit_named("东一")]), starts_at=now(), ends_at=None)
     (meeting,) = start_record(outline, event=event, by=person("feng"))
     said = {line.name: (line.presence, line.note) for line in meeting.attendance if line.presence or line.note}

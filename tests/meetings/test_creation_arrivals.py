@@ -23,7 +23,7 @@ def begun():
 
 def signs_in(meeting, line):
     event, member = db.session.get_one(Event, meeting.sitting.event_id), db.session.get_one(Member, line.member_id)
-    arrive(event, member, by=None, by_name="本人", at=now())
+    arrive(event, member, by=None, at=now())
 
 
 def test_who_signed_in_since_the_record_began_is_marked_when_the_roll_is_read_again(visitor, in_db):

@@ -159,8 +159,9 @@ def test_a_time_that_may_still_change_is_nowhere_said_without_that(in_db, visito
         for name in ("东一", "东二"):
             published(name, day, title="时间未定的党日", starts="13:07", wants_reply=True).is_provisional = True
     month = f"/calendar/month/{day.year}/{day.month}"
+    week = f"/calendar/week/{day.year}/{day.month}/{day.day}"
     pages = {
-        "feng": ("/", "/calendar", "/calendar/week", month, f"{month}/text", "/find?words=时间未定"),
+        "feng": ("/", "/calendar", week, month, f"{month}/text", "/find?words=时间未定"),
         "lin": ("/", "/calendar?scope=town", f"{month}/text?scope=town"),
         "hebo": ("/",),
     }

@@ -16,8 +16,8 @@ from tests.meetings.duties import YEAR, bare, enable, final
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.staging import answer
+from xiqiao.imports.importers import Action
+from xiqiao.imports.staging import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.external_records import tick_on_platform
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
@@ -157,7 +157,7 @@ def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknow
     assert [row.changed["类别"][1] for row in new] == ["党课", "组织生活会、民主评议党员", "支委会"]
     question = "“党员活动日”是哪一类会议？"
     assert (list(batch.questions), "主题党日" in batch.questions[question]) == ([question], True)
-    answer(batch, importers()[batch.kind], {}, {question: "主题党日"}, at=now())
+    read_with_answers(batch, {}, {question: "主题党日"}, at=now())
     last = staged_rows(read_now(batch))[-2:]
     assert [row.action for row in last] == [Action.CONFLICT, Action.NEW]
     assert "实到人数不能多于应到人数" in last[0].changed["原因"][1]
