@@ -28,7 +28,7 @@ def test_a_time_of_day_is_read_as_people_type_it(text, clock):
 @pytest.mark.parametrize(
     ("start", "end", "clock"),
     [("晚上7点半", "9点", "21:00"), ("下午2:30", "4:00", "16:00"), ("上午 9点", "1点", "13:00"), ("19:30", "8:30", "08:30"),
-     ("晚上七点", "八点半", "20:30"), ("下午2点", "16:00", "16:00"), ("明天", "9:00", "09:00")],
+     ("晚上七点", "八点半", "20:30"), ("下午2点", "16:00", "16:00"), ("2:30pm", "4:00", "16:00"), ("明天", "9:00", "09:00")],
 )  # fmt: skip
 def test_an_end_is_in_the_half_of_the_day_of_its_start(start, end, clock):
     assert clock_of(parse_minutes(end, start)) == clock
@@ -48,8 +48,10 @@ def test_a_spoken_hour_that_is_morning_or_evening_is_asked_about():
 
 
 @pytest.mark.parametrize(
-    "text", ["", "下午", "25:00", "9:60", "9点70分", "明天", "9:3", "上午13:00", "99", "-1:00", "12345", "十十点"]
-)
+    "text",
+    ["", "下午", "25:00", "9:60", "9点70分", "明天", "9:3", "上午13:00", "99", "-1:00", "12345", "十十点",
+     "晚上0:30", "晚上1点", "晚上12点", "12:30am", "中午9点"],
+)  # fmt: skip
 def test_what_is_no_time_is_refused_with_a_sentence(text):
     with pytest.raises(ValueError, match=r"。$"):
         parse_minutes(text)

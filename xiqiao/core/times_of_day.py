@@ -6,12 +6,15 @@ from xiqiao.core.characters import plain_signs
 from xiqiao.core.dates import figures_of
 
 MINUTES = 24 * 60
-MORNING = ("上午", "早上", "早晨", "凌晨", "早")
-NOON = ("中午",)
-EVENING = ("下午", "傍晚", "晚上", "晚")
-HALVES = "|".join((*MORNING, *NOON, *EVENING))
-#: With these words 12时 is midnight.
-NIGHT = ("凌晨", "傍晚", "晚上", "晚")
+#: Words for parts of the day, with the hours that they can mean. The longer of two similar words comes first.
+HOURS_BY_HALF = {
+    **dict.fromkeys(("凌晨", "am"), range(0, 12)),
+    **dict.fromkeys(("上午", "早上", "早晨", "早"), range(0, 13)),
+    "中午": range(10, 19),
+    **dict.fromkeys(("下午", "pm"), range(12, 24)),
+    **dict.fromkeys(("傍晚", "晚上", "晚"), range(16, 24)),
+}
+HALVES = "|".join(word for word in HOURS_BY_HALF if not word.isascii())
 #: 14:30, 14时30分, 9点半, 9am; 9:5 is five past nine, as in a workbook, and 9:3 is not complete.
 CLOCK = re.compile(
     rf"(?P<half>{HALVES})?(?P<hour>\d{{1,2}})(?!$)"
@@ -22,24 +25,24 @@ CLOCK = re.compile(
 #: 14.30, 14;30, 14,30 and 14、30 are 14:30.
 FOR_COLON = re.compile(r"(?<=\d)[.,;、](?=\d\d(?!\d))", re.ASCII)
 SPELT_HOUR = re.compile(r"[二三]?十[一二三四五六七八九]?|[〇一二三四五六七八九]+")
-QUARTERS = {"一刻": "15分", "三刻": "45分", "两": "二", "零": "〇"}
-HOW_TIMES = "读不出时间，请写成 14:30 这样。"
+SPELLINGS = {"一刻": "15分", "三刻": "45分", "两": "二", "零": "〇"}
+UNREADABLE = "读不出时间，请写成 14:30 这样。"
 
 
 def parse_minutes(text: str, start: str = "") -> int:
     """Read a time of day from a form: also four bare digits, and 24:00 for the end of the day.
 
-    `start`: text of the start, if the time is an end. 7点半 is asked about, since villages meet in the evening. Raises
-    ValueError with a sentence.
+    `start`: text of the start, if the time is an end. A bare 6点 or 7点 is refused as ambiguous, since villages also
+    meet in the evening. Raises ValueError with a sentence.
     """
     time_text = re.sub(r"\s", "", plain_signs(text)).lower()
     start_text = re.sub(r"\s", "", plain_signs(start)).lower()
     if re.fullmatch("24([:.;]?00|[时点])", time_text):
         return MINUTES
-    at = minutes_of(re.sub(r"^(\d{1,2})(\d\d)$", r"\1:\2", time_text), start=start_text)
-    if at // 60 in (6, 7) and "点" in time_text and not re.search(f"{HALVES}|am", time_text + start_text):
-        raise ValueError(f"是早上还是晚上？请写成 {clock_of(at)} 或 {clock_of(at + MINUTES // 2)}。")
-    return at
+    minutes = minutes_of(re.sub(r"^(\d{1,2})(\d\d)$", r"\1:\2", time_text), start=start_text)
+    if minutes // 60 in (6, 7) and "点" in time_text and not re.search(f"{HALVES}|am", time_text + start_text):
+        raise ValueError(f"是早上还是晚上？请写成 {clock_of(minutes)} 或 {clock_of(minutes + MINUTES // 2)}。")
+    return minutes
 
 
 def minutes_of(text: str, start: str = "") -> int:
@@ -49,20 +52,20 @@ def minutes_of(text: str, start: str = "") -> int:
     """
     clock = _clock(text)
     if clock is None:
-        raise ValueError(HOW_TIMES)
-    half = clock["half"] or {"am": "上午", "pm": "下午"}.get(clock["english"])
+        raise ValueError(UNREADABLE)
+    half = clock["half"] or clock["english"]
     hours = int(clock["hour"])
     minutes = 30 if clock["half_past"] else int(clock["minute"] or clock["spoken"] or 0)
+    if minutes > 59 or hours > 23:
+        raise ValueError(UNREADABLE)
     if not half and 1 <= hours <= 5 and "点" in text:
         half = "下午"  # nobody calls a meeting for three in the night
     if not half and hours <= 12 and (start_clock := _clock(start)):
-        half = start_clock["half"]
-    if minutes > 59 or hours > 23 or (half in MORNING and hours > 12):
-        raise ValueError(HOW_TIMES)
-    if hours == 12 and half in NIGHT:
-        raise ValueError("半夜12时是第二天的 0:00，请写成 24 小时制的时间。")
-    if (half in EVENING and hours < 12) or (half in NOON and hours < 10):
+        half = start_clock["half"] or start_clock["english"]
+    if half and hours not in HOURS_BY_HALF[half]:
         hours += 12
+    if half and hours not in HOURS_BY_HALF[half]:
+        raise ValueError("请写成 24 小时制的时间；半夜12时是第二天的 0:00。")
     if int(clock["second"] or 0) >= 30:  # rounded to the next minute
         minutes += 1
     return hours * 60 + minutes
@@ -70,7 +73,7 @@ def minutes_of(text: str, start: str = "") -> int:
 
 def _clock(text: str) -> re.Match[str] | None:
     text = text if ":" in text else FOR_COLON.sub(":", plain_signs(text))
-    for word, replacement in QUARTERS.items():
+    for word, replacement in SPELLINGS.items():
         text = text.replace(word, replacement)
     return CLOCK.fullmatch(SPELT_HOUR.sub(lambda numeral: figures_of(numeral[0]), text))
 
