@@ -69,7 +69,8 @@ def test_a_change_is_recorded_with_old_and_new(context):
     assert (entry.facts["old"], entry.facts["new"], entry.facts["source"]) == ("7 天", "10 天", "镇党建办〔2026〕5号")
 
 
-def test_what_changes_nothing_is_refused(context):
+def test_a_new_source_alone_is_a_change_and_the_same_once_more_is_refused(context):
+    change(7)
     with pytest.raises(RuleBroken, match="相同"):
         change(7)
 

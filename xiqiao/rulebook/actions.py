@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.text import day
 from xiqiao.rulebook.definitions import Definition
 from xiqiao.rulebook.models import RuleRow
-from xiqiao.rulebook.queries import forget_read_rows, in_force, last_row_id
+from xiqiao.rulebook.queries import forget_read_rows, last_row_id, line_in_force
 
 
 def change_rule(
@@ -24,14 +24,14 @@ def change_rule(
     by: Person,
     at: datetime,
 ) -> RuleRow:
-    """Add a row. `drawn_from`: last row of this rule when the form was drawn (0 if none).
+    """Store a new value or source of a rule. `drawn_from`: id of its latest row when the form was drawn, or 0.
 
-    Raises Outdated if another was added since, RuleBroken if nothing would change.
+    Raises Outdated if another row was added since, RuleBroken if nothing would change.
     """
     if drawn_from != last_row_id(definition):
         raise Outdated
-    old = in_force(definition, valid_from)
-    if old == value:
+    former_line = line_in_force(definition, valid_from)
+    if (former_line.value, former_line.source) == (value, source):
         raise RuleBroken("与当天已生效的内容相同，没有需要保存的改动。", "value")
     row = RuleRow(
         key=definition.key,
@@ -53,7 +53,7 @@ def change_rule(
         by=by,
         about=Reference("rule", row.id, definition.label),
         valid_from=day(valid_from),
-        old=definition.kind.show(old),
+        old=definition.kind.show(former_line.value),
         new=definition.kind.show(value),
         source=source,
         reason=reason,
