@@ -22,7 +22,7 @@ from xiqiao.core.app import afterwards
 from xiqiao.core.authority import Person, Refused
 from xiqiao.core.db import Reference, db, description_of
 from xiqiao.core.errors import error_response
-from xiqiao.core.phones import masked_phone
+from xiqiao.core.phones import masked_phone, without_phones
 from xiqiao.core.text import day
 
 #: Text in the log for an empty value.
@@ -178,11 +178,13 @@ def _masked(facts: Mapping[str, Any]) -> dict[str, Any]:
     """Mask the phone numbers, which the log never holds whole."""
     masked: dict[str, Any] = {key: masked_phone(value) if key == "phone" else value for key, value in facts.items()}
     if "changes" in masked:
-        masked["changes"] = {
-            label: [side if side == NONE else masked_phone(side) for side in pair] if label == "手机" else list(pair)
-            for label, pair in masked["changes"].items()
-        }
+        masked["changes"] = {label: [_masked_text(text) for text in pair] for label, pair in masked["changes"].items()}
     return masked
+
+
+def _masked_text(text: str) -> str:
+    """Mask a value that may be a phone number. A column of phones also holds those without an area code."""
+    return masked_phone(text) if text.isdecimal() and len(text) > 5 else without_phones(text)
 
 
 def init_refusals(app: Flask) -> None:
