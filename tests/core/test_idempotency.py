@@ -123,7 +123,7 @@ def test_two_at_once_are_one_even_where_the_first_lets_others_write_meanwhile(ap
 def test_old_keys_are_swept(context):
     for days in (-1, 1):
         at = now() - RETENTION + timedelta(days=days)
-        db.session.add(AnsweredForm(key=f"{days}", content="", led_to="/", said=[], answered_at=at))
+        db.session.add(AnsweredForm(key=f"{days}", content_digest="", redirect_url="/", entries=[], answered_at=at))
     db.session.flush()
     sweep_answered(now())
     assert db.session.scalars(select(AnsweredForm.key)).all() == ["1"]

@@ -92,7 +92,7 @@ def init_errors(app: Flask) -> None:
     @app.errorhandler(SavedBefore)
     def saved_before(error: SavedBefore) -> Response:
         """Answer a form that was saved, but whose answer was lost, and that was changed before it was sent again."""
-        return trigger(error_response(409, sentence=error.sentence, saved_url=error.led_to), "form-saved-before")
+        return trigger(error_response(409, sentence=error.sentence, saved_url=error.saved_url), "form-saved-before")
 
     for kind, status in ((StaleDataError, 409), (Busy, 503), (PoolTimeout, 503)):
         app.register_error_handler(kind, lambda _error, status=status: error_response(status))

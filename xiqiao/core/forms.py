@@ -114,11 +114,11 @@ class Form(FlaskForm):
         yield from ()
 
     def validate(self, extra_validators: Any = None) -> bool:
-        is_sound = bool(super().validate(extra_validators))
+        is_valid = bool(super().validate(extra_validators))
         missing = [error for error in self.lacks() if not self[str(error.field)].errors]
         for error in missing:
             self.refuse(error)
-        return is_sound and not missing
+        return is_valid and not missing
 
     def accepts(self, action: Callable[[], Any], record: Any = None) -> bool:
         """Validate the posted form and run the action. Return whether both succeeded; else the form shows the errors.

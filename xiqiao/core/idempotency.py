@@ -1,4 +1,4 @@
-"""Handle a form once although it is sent twice, and repeat the first answer.
+"""Idempotency keys: a form that is submitted twice runs once, and gets the same response.
 
 Every form has a key of its own, whose row is stored in the same transaction as the changes. So people may send a form
 again that got no answer. A refused form leaves no row, nor does an answer that only shows something.
@@ -28,23 +28,29 @@ from xiqiao.core.pages import destination_of, go_to, say
 FIELD = "form_key"
 #: Fields that may differ when the same form is sent again, and that nobody typed.
 NOT_CONTENT = (FIELD, "csrf_token", "drawn_for")
-#: Kind of the entry in `AnsweredForm.said` that holds the values of `set_hidden_value`.
+#: Kind of the entry in `AnsweredForm.entries` that holds the values of `set_hidden_value`. It is stored: keep it.
 HIDDEN_VALUES = "told"
-#: Time for which a form can be sent again without being done again.
+#: How long the key of a submitted form is kept.
 RETENTION = timedelta(days=30)
 
 
 class AnsweredForm(Base):
-    """Form that was answered. `key`: digest of form, address and sender; `content`: digest of its values.
-
-    `led_to`: address of the answer; `said`: its messages as pairs of kind and text.
-    """
+    """Response to a submitted form. `key`: digest of form, URL and sender."""
 
     key: Mapped[str] = mapped_column(String(32), primary_key=True)
-    content: Mapped[str] = mapped_column(String(32))
-    led_to: Mapped[str] = mapped_column(Text)
-    said: Mapped[list[Any]] = mapped_column(JSON)
+    content_digest: Mapped[str] = mapped_column("content", String(32))
+    redirect_url: Mapped[str] = mapped_column("led_to", Text)
+    #: Pairs of kind and value: the flash messages, and the hidden values if there are any.
+    entries: Mapped[list[Any]] = mapped_column("said", JSON)
     answered_at: Mapped[datetime]
+
+    @property
+    def messages(self) -> list[tuple[str, str]]:
+        return [(kind, sentence) for kind, sentence in self.entries if kind != HIDDEN_VALUES]
+
+    @property
+    def hidden_values(self) -> dict[str, Any]:
+        return next((values for kind, values in self.entries if kind == HIDDEN_VALUES), {})
 
 
 @dataclass
@@ -52,19 +58,19 @@ class SentForm:
     """Form of this request. `row`: the stored answer, or a new row for it; `cookie`: the session before the action."""
 
     row: AnsweredForm
-    content: str
+    content_digest: str
     cookie: dict[str, Any]
 
 
 class SavedBefore(RuleBroken):
     """Error for a form that was saved before, and is sent again with other values."""
 
-    def __init__(self, led_to: str) -> None:
+    def __init__(self, saved_url: str) -> None:
         super().__init__(
             "这份已经保存过，只是没有收到回音。您后来改动的内容还没有保存：要改已保存的那份，请打开它再改；"
             "确实要另存一份，请再按一次，或者重新填写。"
         )
-        self.led_to = led_to
+        self.saved_url = saved_url
 
 
 def form_key() -> str:
@@ -75,31 +81,31 @@ def form_key() -> str:
     return f"{page}.{next(numbers)}"
 
 
-def answered_before() -> Response | None:
-    """Return the answer to this form if it was sent before; None if it is new. Raises SavedBefore."""
+def replay_response() -> Response | None:
+    """Return the stored response of a repeated form, or None if the view must run. Raises RuleBroken."""
     key = request.form.get(FIELD)
     if not key:
         return None
     digest = _digest([current_user.get_id(), request.path, key])
-    content = _digest(_content())
+    content_digest = _digest(_content())
     row = db.session.get(AnsweredForm, digest)
-    g.sent_form = SentForm(row or AnsweredForm(key=digest), content, _cookie())
+    g.sent_form = SentForm(row or AnsweredForm(key=digest), content_digest, _cookie())
     if row is None:
         return None
-    if row.content == content and row.led_to:
-        return _same_answer(row)
+    if row.content_digest == content_digest and row.redirect_url:
+        return _stored_response(row)
     _restore_hidden_values(row)
-    if not row.led_to or _edits_record():
+    if not row.redirect_url or _edits_record():
         return None  # the action compares versions itself
-    raise SavedBefore(row.led_to)
+    raise SavedBefore(row.redirect_url)
 
 
-def _same_answer(row: AnsweredForm) -> Response:
+def _stored_response(row: AnsweredForm) -> Response:
     unseen = session.get("_flashes", ())  # the cookie may have arrived without its page
-    for kind, sentence in row.said:
-        if kind != HIDDEN_VALUES and (kind, sentence) not in unseen:
+    for kind, sentence in row.messages:
+        if (kind, sentence) not in unseen:
             say(sentence, kind)
-    return go_to(row.led_to)
+    return go_to(row.redirect_url)
 
 
 def _restore_hidden_values(row: AnsweredForm) -> None:
@@ -107,7 +113,7 @@ def _restore_hidden_values(row: AnsweredForm) -> None:
 
     Raises RuleBroken if a later attempt was saved before.
     """
-    values: dict[str, Any] = next((values for kind, values in row.said if kind == HIDDEN_VALUES), {})
+    values = row.hidden_values
     attempt = _attempt()
     if attempt and values:
         if attempt < values["attempt"]:
@@ -136,8 +142,8 @@ def _attempt() -> int:
     return request.headers.get("X-Attempt", 0, type=int)
 
 
-def keep_answer(response: Response) -> None:
-    """Store the answer in the transaction of the action, unless it sets a cookie, which could not be set again."""
+def store_response(response: Response) -> None:
+    """Store the response in the transaction of the action, unless it sets a cookie, which could not be set again."""
     sent_form: SentForm | None = g.get("sent_form")
     target = destination_of(response)
     values = g.get("hidden_values")
@@ -145,11 +151,11 @@ def keep_answer(response: Response) -> None:
         return
     if "Set-Cookie" in response.headers or sent_form.cookie != _cookie():
         return
-    sent_form.row.content = sent_form.content
-    sent_form.row.led_to = target
+    sent_form.row.content_digest = sent_form.content_digest
+    sent_form.row.redirect_url = target
     sent_form.row.answered_at = now()
     messages: list[Any] = [list(message) for message in session.get("_flashes", ())]
-    sent_form.row.said = [*messages, [HIDDEN_VALUES, values]] if values else messages
+    sent_form.row.entries = [*messages, [HIDDEN_VALUES, values]] if values else messages
     db.session.add(sent_form.row)
 
 

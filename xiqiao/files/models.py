@@ -9,7 +9,7 @@ from xiqiao.core.db import Model, Reference
 
 
 class File(Model):
-    """Stored file. `name`: that of the upload, for pages and downloads only."""
+    """Stored file. `name` is the name of the upload, for display and downloads only; `octets` is its size in bytes."""
 
     __table_args__ = (CheckConstraint("octets > 0", name="not_empty"),)
 
