@@ -52,6 +52,7 @@ def test_an_act_of_ones_own_is_taken_back_whole_and_once(visitor, in_db, acts, n
     assert "已撤回" in person.open(person.fill_in(address).location)
     after = in_db(stored_rows)
     assert {table: {*rows} ^ {*before[table]} for table, rows in after.items() if rows != before[table]} == {}
+    person.fill_in(path, action, **answers)
     person.open(address, 404)
 
 
