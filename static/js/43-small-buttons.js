@@ -22,8 +22,13 @@
     });
   }
 
-  document.addEventListener('click', function (event) {
+  function closeOtherMenus(event) {
     closeMenus(function (menu) { return !menu.contains(event.target); });
+  }
+
+  document.addEventListener('click', closeOtherMenus);
+  document.addEventListener('keyup', function (event) {
+    if (event.key === 'Tab') closeOtherMenus(event);
   });
   document.addEventListener('keydown', function (event) {
     if (event.key === 'Escape') closeMenus(function () { return true; });
@@ -32,6 +37,11 @@
   xiqiao.behaviour('print', function (button) {
     button.hidden = false;
     button.addEventListener('click', function () { window.print(); });
+  });
+
+  /* Paper cannot be unfolded. */
+  window.addEventListener('beforeprint', function () {
+    Array.prototype.forEach.call(document.querySelectorAll('[data-printed-open] details'), function (fold) { fold.open = true; });
   });
 
   /* The clipboard needs HTTPS; on a plain intranet address the text is selected and copied the old way. */
