@@ -15,8 +15,9 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refusals, refuse, refuse_all, required_text
 from xiqiao.core.fields import (
+    ChosenField,
     ClockField,
     DayField,
     choices,
@@ -216,6 +217,23 @@ def test_words_to_choose_from_stand_in_a_row_and_sentences_below_each_other(app)
         short, long = draw(form.short), draw(form.long)
     assert [each.count('class="field names"') for each in (short, long)] == [1, 0]
     assert [each.count('class="choice"') for each in (short, long)] == [0, 2]
+
+
+def test_a_list_of_several_begins_without_a_choice(app):
+    class Asking(Form):
+        one = ChosenField("单位", choices=choices([("1", "东一")]))
+        two = ChosenField("单位", choices=choices([("1", "东一"), ("2", "东二")]))
+
+    with app.test_request_context("/"):
+        assert ["请选择" in field() for field in Asking()] == [False, True]
+
+
+def test_each_refusal_of_an_action_stands_beside_its_field(app):
+    checks = [lambda: required_text(" ", "请写名称。", "title"), lambda: refuse(""), lambda: refuse("现在不行。")]
+    with app.test_request_context("/", method="POST", data={"title": "新"}):
+        form = Edited()
+        assert not form.accepts(lambda: refuse_all(refusals(*checks)))
+        assert (form.title.errors, form.form_errors, form.status) == (["请写名称。"], ["现在不行。"], 422)
 
 
 def test_a_refused_action_leaves_nothing_half_done(app):

@@ -4,6 +4,7 @@ import pytest
 
 from tests import engines
 from tests.visitor import Visitor
+from xiqiao.core.authority import public
 
 
 @pytest.mark.parametrize("path", ["/", "/sign-in", "/nowhere", "/healthz", "/activate/x"])
@@ -17,6 +18,12 @@ def test_every_answer_carries_the_policy_and_is_not_stored(visitor, path):
     assert headers["X-Content-Type-Options"] == "nosniff"
     assert headers["Referrer-Policy"] == "same-origin"
     assert "HX-Request" in headers["Vary"]
+
+
+@pytest.mark.own_app
+def test_a_view_of_the_intranet_cannot_allow_caching(app, visitor):
+    app.add_url_rule("/kept", "kept", public(lambda: ("", {"Cache-Control": "private, max-age=60"})))
+    assert visitor().client.get("/kept").headers["Cache-Control"] == "no-store"
 
 
 def test_the_session_cookie_is_out_of_reach(visitor):

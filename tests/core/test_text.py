@@ -5,6 +5,7 @@ from urllib.parse import unquote
 
 import pytest
 
+from xiqiao.core.clock import at_hour, minute_of, next_at_hour
 from xiqiao.core.text import day, leads_back, moment, numeral, qr, shortened
 
 
@@ -13,6 +14,8 @@ def test_moments_are_shown_on_the_townships_clock():
     assert moment(at) == "2026年7月1日 00:05"
     assert day(at) == "2026年7月1日"
     assert day(date(2026, 7, 1)) == "2026年7月1日"
+    assert minute_of(at) == 5
+    assert moment(next_at_hour(at_hour(date(2026, 7, 1), 2), 2)) == "2026年7月2日 02:00"
 
 
 @pytest.mark.parametrize(
