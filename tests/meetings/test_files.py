@@ -187,3 +187,16 @@ def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(v
     assert "已与纸质记录核对：冯月好" in shown
     wen.post(f"{record}/checking", act="undo")
     assert "已与纸质记录核对" not in feng.open(record)
+
+
+def test_removing_a_file_clears_the_check_and_putting_it_back_restores_it(visitor, in_db):
+    key = in_db(lambda: with_pages(ready("东一"), "一.jpg").id)
+    feng, files = visitor("feng"), f"/meetings/{key}/files"
+    feng.post(f"/meetings/{key}/checking")
+    assert "已逐字核对" in feng.post(f"{links(feng.open(files))[0]}/removal", htmx=True)
+    visitor("wen").post(f"/meetings/{key}/checking")
+    feng.post(f"{files}/putting-back")
+    assert "冯月好在" in feng.open(files), "the later check did not see this file"
+    assert "又改过" not in feng.open(files)
+    in_db(lambda: with_pages(loaded(key), "二.jpg"))
+    assert "核对之后内容或附件又改过" in feng.open(files)

@@ -24,8 +24,8 @@ from xiqiao.meetings.attachments import (
     UploadResult,
     add_files,
     add_photographs,
-    changed_since_check,
     close_uploads,
+    is_changed_since_check,
     last_removal,
     mark_checked,
     move_file,
@@ -45,6 +45,7 @@ from xiqiao.meetings.snapshot import content_in
 DEVICE = "phone"
 
 bp = Blueprint("attachment", __name__, url_prefix="/meetings/<int:meeting_id>")
+bp.add_app_template_filter(is_changed_since_check)
 
 
 class FilesPage:
@@ -64,16 +65,14 @@ def kept_with_files(meeting_id: int) -> Meeting:
 
 
 def papers_part(papers: FilesPage, without_htmx: Response) -> Response:
-    return part("meetings/_papers.html", without_htmx, meeting=papers.meeting, papers=papers)
+    return part("meetings/_papers.html", without_htmx, meeting=papers.meeting, papers=papers, is_fresh=True)
 
 
 @bp.get("/files")
 def index(meeting_id: int) -> Response:
     meeting = kept_with_files(meeting_id)
     refuse_settled(meeting)
-    return page(
-        "meetings/files.html", meeting=meeting, papers=FilesPage(meeting), is_outdated=changed_since_check(meeting)
-    )
+    return page("meetings/files.html", meeting=meeting, papers=FilesPage(meeting))
 
 
 @bp.post("/files")

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from sqlalchemy import select
 
@@ -14,7 +15,7 @@ from xiqiao.core.db import db, move_row
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.core.ids import new_nonce
-from xiqiao.core.taking_back import RememberedAct, remembered, remembered_act, take_back
+from xiqiao.core.taking_back import RememberedAct, remembered, take_back
 from xiqiao.core.text import moment
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, store_file
@@ -36,33 +37,41 @@ def move_file(meeting: Meeting, record_file: RecordFile, step: int) -> None:
 
 
 def remove_file(meeting: Meeting, record_file: RecordFile, *, by: Person, at: datetime) -> None:
-    """Remove a file from the record. Its bytes stay, since an earlier version of the record may contain them."""
+    """Remove a file from the record, and with it 已核对. The bytes stay, since an earlier version may contain them."""
     refuse_settled(meeting)
     record("meeting.file_removed", by=by, about=meeting, file=record_file.file.name)
-    with remembered(_removal_key(meeting), at):
+    with remembered(f"{_removal_prefix(meeting)}{record_file.file_id}", at):
         meeting.files.remove(record_file)
+        clear_check(meeting)
 
 
-def _removal_key(meeting: Meeting) -> str:
-    return f"meeting_file:{meeting.id}"
+def _removal_prefix(meeting: Meeting) -> str:
+    """Return how the subjects of this record's removals begin. The id of the file follows."""
+    return f"meeting_file:{meeting.id}:"
 
 
-def last_removal(meeting: Meeting) -> tuple[str, RememberedAct] | None:
-    """Return file name and act of the last removal if it can be undone, which is possible for a day."""
-    act = remembered_act(_removal_key(meeting), now() - ONE_DAY) if meeting.is_open else None
-    deleted_rows = [row for _, _, row, _ in act.steps if row] if act else []
-    if act is None or not deleted_rows:
+class FileRemoval(NamedTuple):
+    file_name: str
+    act: RememberedAct
+
+
+def last_removal(meeting: Meeting) -> FileRemoval | None:
+    """Return the last removal of a file if it can be undone, which is possible for a day."""
+    prefix = _removal_prefix(meeting)
+    acts = select(RememberedAct).where(RememberedAct.about.startswith(prefix), RememberedAct.at >= now() - ONE_DAY)
+    act = db.session.scalar(acts.order_by(RememberedAct.id.desc()).limit(1))
+    if act is None:
         return None
-    return db.session.get_one(File, deleted_rows[0]["file_id"]).name, act
+    return FileRemoval(db.session.get_one(File, int(act.about.removeprefix(prefix))).name, act)
 
 
 def put_file_back(meeting: Meeting, *, by: Person) -> None:
     """Put the last removed file back in its place, with its caption. The record must be loaded anew afterwards."""
     refuse_settled(meeting)
     if removal := last_removal(meeting):
-        name, act = removal
-        record("meeting.file_put_back", by=by, about=meeting, file=name)
-        if not take_back(act):
+        record("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
+        clear_check(meeting)  # a check since the removal did not see this file; the undo restores an earlier one
+        if not take_back(removal.act):
             raise RuleBroken("附件后来又有变动，不能放回。请重新上传。")
 
 
@@ -125,7 +134,12 @@ def mark_checked(meeting: Meeting, *, is_checked: bool, by: Person, at: datetime
     record("meeting.checked" if is_checked else "meeting.unchecked", by=by, about=meeting)
 
 
-def changed_since_check(meeting: Meeting) -> bool:
+def clear_check(meeting: Meeting) -> None:
+    meeting.checked_at = None
+    meeting.checked_by_name = None
+
+
+def is_changed_since_check(meeting: Meeting) -> bool:
     """Return whether text or files changed after the comparison with the paper."""
     checked_at = meeting.checked_at
     if checked_at is None:
