@@ -9,7 +9,7 @@ from tests.actions import start_record
 from tests.calendar.answers import excuse, member
 from tests.calendar.conftest import published
 from tests.cast import one
-from tests.meetings.conftest import committed, loaded, outlined, started, unit_named
+from tests.meetings.conftest import committed, loaded, outlined, started, task_given, unit_named
 from tests.members.people import enrol
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide
 from xiqiao.calendar.replies import arrive
@@ -18,9 +18,9 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import mark_of
-from xiqiao.meetings.creation import FOLLOW_UP, MINUTES, outline_of
+from xiqiao.meetings.creation import outline_of
 from xiqiao.meetings.minutes import change_facts, guide_lines, on_roll
-from xiqiao.meetings.models import AgendaItem, Task
+from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Task
 from xiqiao.organisation.models import Ending
 
 
@@ -130,3 +130,14 @@ def test_marks_survive_a_mistaken_kind_also_of_those_who_were_off_the_roll_meanw
     assert committee == {name: marks[name] for name in committee}
     assert len(committee) < len(marks)
     assert turned_to(meeting, "members_meeting") == marks
+
+
+def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed_back(context):
+    task_given("东一", day=today() - timedelta(days=9))
+    meeting = started("东一")
+    meeting.sitting.items[0].text = "路已量好。"
+    for kind in ("party_day", "members_meeting"):
+        turned_to(meeting, kind)
+    assert [(item.text, len(item.followed)) for item in meeting.sitting.items] == [("路已量好。", 1)]
+    meeting.sitting.items[0].is_unfinished = True
+    assert len(started("东一", day=today() - timedelta(days=1)).sitting.items) == 1

@@ -8,9 +8,8 @@ from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import Presence
-from xiqiao.meetings.creation import MINUTES
 from xiqiao.meetings.minutes import on_roll
-from xiqiao.meetings.models import Task
+from xiqiao.meetings.models import MINUTES, Task
 from xiqiao.meetings.transitions import move_to_unit
 
 

@@ -20,7 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.attendance import MARKS, Attendance, Presence
-from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Sitting, Task, refuse_settled
+from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Meeting, MeetingState, Sitting, Task, refuse_settled
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_for_criticism
 from xiqiao.meetings.settings import OLDEST_MEETING
 from xiqiao.members.models import Post, PostKind
@@ -30,13 +30,9 @@ from xiqiao.members.roll_queries import distinguish_namesakes, roll
 from xiqiao.members.rolls import RollLine, RollStanding
 from xiqiao.organisation.models import Unit
 
-#: Title of the item that follows up tasks of earlier meetings.
-FOLLOW_UP = "上次会议议定事项落实情况"
 #: Kinds of meetings that follow up earlier tasks. One of the second group prevents it.
 FOLLOWING_UP = ("members_meeting", "committee_meeting")
 NOT_FOLLOWING_UP = ("committee_election", *CRITICISM_KINDS)
-#: Title of the first item, which takes pasted minutes.
-MINUTES = "会议内容"
 #: Most people on a roll. Larger units record by branch.
 LONGEST_ROLL = 500
 #: Columns of a sitting that an outline has too.
@@ -188,9 +184,10 @@ def new_item(
 def _agenda(outline: Outline, *, by: Person | None, at: datetime) -> Iterator[AgendaItem]:
     """Yield the items: one for open tasks of earlier meetings, unfinished items, then the headings of the outline."""
     open_tasks = open_tasks_of(outline)
-    titles = [(FOLLOW_UP, open_tasks)] if open_tasks else []
-    titles += [(title, []) for title in dict.fromkeys([*unfinished_titles(outline), *outline.headings])]
-    for position, (title, tasks) in enumerate(titles, 1):
+    tasks_by_title = {FOLLOW_UP: open_tasks} if open_tasks else {}
+    for title in (*unfinished_titles(outline), *outline.headings):
+        tasks_by_title.setdefault(title, [])
+    for position, (title, tasks) in enumerate(tasks_by_title.items(), 1):
         yield new_item(position=position, title=title, kinds=outline.kinds, followed=tasks, by=by, at=at)
 
 
@@ -220,10 +217,10 @@ def renew_follow_up(sitting: Sitting, units: Sequence[Unit], *, by: Person | Non
     tasks = open_tasks_of(
         Outline(title=sitting.title, kinds=sitting.kinds, units=units, starts_at=sitting.starts_at), sitting.id
     )
-    item = next((item for item in sitting.items if item.followed), None)
+    item = next((item for item in sitting.items if item.is_follow_up), None)
     if item is not None:
         item.followed = tasks
-        if not tasks and item.title == FOLLOW_UP and not item.is_written:
+        if not tasks and item.is_follow_up and not item.is_written:  # a renamed item stays
             sitting.items.remove(item)
     elif tasks:
         for later_item in sitting.items:

@@ -33,10 +33,10 @@ from xiqiao.core.fields import (
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import MINUTES, Outline, groups_that_meet, outline_of, start_record
+from xiqiao.meetings.creation import Outline, groups_that_meet, outline_of, start_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.minutes import write_item
-from xiqiao.meetings.models import Meeting, Sitting
+from xiqiao.meetings.models import MINUTES, Meeting, Sitting
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
     load_meeting,
@@ -190,7 +190,7 @@ def _begin(form: StartForm, event: Event | None) -> list[Meeting]:
         raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
     meetings = start_record(outline, event=event, by=current_user, at=now())
     if text := form.text.data:
-        item = next(item for item in meetings[0].sitting.items if item.title == MINUTES)
+        item = next(item for item in meetings[0].sitting.items if item.is_minutes)
         write_item(meetings[0], item, {"text": text}, drawn_from=item.version, by=current_user, at=now())
         Proposals(load_meeting(meetings[0].id), with_criticism=True).take_people(by=current_user, at=now())
     return meetings

@@ -44,7 +44,7 @@ from xiqiao.meetings.minutes import (
     why_shared_fixed,
     write_item,
 )
-from xiqiao.meetings.models import AgendaItem, Meeting, Sitting, refuse_settled
+from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, refuse_settled
 from xiqiao.meetings.policy import holds_criticism, is_for_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
@@ -194,6 +194,7 @@ def minutes_page(
         sitting=meeting.sitting,
         facts=facts,
         new=new_item,
+        minutes_title=MINUTES,
         items_with_forms=items_with_forms,
         may_add_items=may_add_items(meeting),
         why_fixed=why_shared_fixed(siblings),

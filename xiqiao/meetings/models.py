@@ -20,6 +20,10 @@ from xiqiao.meetings.votes.models import Assessment, Vote
 from xiqiao.organisation.models import Unit
 
 UPLOAD_PURPOSE = "phone_upload"
+#: Titles of the item for pasted minutes, and of the item that follows up earlier tasks. They are stored in items and
+#: frozen versions as the only mark of these items, and must not be reworded.
+MINUTES = "会议内容"
+FOLLOW_UP = "上次会议议定事项落实情况"
 
 
 class RecordFile(Model):
@@ -280,6 +284,16 @@ class AgendaItem(Model, Versioned):
     @property
     def is_written(self) -> bool:
         return bool(self.text or self.points or self.decision)
+
+    @property
+    def is_minutes(self) -> bool:
+        """Return whether this is the item for pasted minutes."""
+        return self.title == MINUTES
+
+    @property
+    def is_follow_up(self) -> bool:
+        """Return whether this item follows up earlier tasks, or did so before the meeting was corrected."""
+        return bool(self.followed) or self.title == FOLLOW_UP
 
 
 class Meeting(Model, Versioned):

@@ -15,9 +15,8 @@ from xiqiao.core.db import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.attendance import AbsenceReason, Presence
-from xiqiao.meetings.creation import MINUTES
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks, without_marks
-from xiqiao.meetings.models import Meeting, MeetingVersion, Source
+from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion, Source
 from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.queries import numbers_of
 from xiqiao.meetings.reading.text import limit_in
@@ -68,9 +67,14 @@ class Topic(NamedTuple):
     tasks: list[Content]
 
     @property
+    def is_minutes(self) -> bool:
+        """Return whether this is the item for pasted minutes."""
+        return self.title == MINUTES
+
+    @property
     def heading(self) -> str:
         """Return the title; pasted minutes are called 本次会议."""
-        return "本次会议" if self.title == MINUTES else self.title
+        return "本次会议" if self.is_minutes else self.title
 
 
 class Record:
@@ -119,7 +123,7 @@ class Record:
         self._read_roll(content["roll"])
         self.topics = self._topics()
         #: Whether to number the topics. Pasted minutes have numbers of their own.
-        self.is_numbered = len(self.topics) > 1 and all(topic.title != MINUTES for topic in self.topics)
+        self.is_numbered = len(self.topics) > 1 and not any(topic.is_minutes for topic in self.topics)
 
     def _read_roll(self, lines: list[Content]) -> None:
         for line in lines:
@@ -195,7 +199,7 @@ class Record:
         """Return 议题: titles of items and subjects of other votes; for pasted minutes the headings in the text."""
         titles = list[str]()
         for topic in self.topics:
-            if topic.title == MINUTES:
+            if topic.is_minutes:
                 titles += _subjects_in(topic)
             elif topic.item or topic.votes:
                 titles.append(topic.title)

@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.creation import MINUTES
 from xiqiao.meetings.minutes import on_roll
 from xiqiao.meetings.minutes_text import Mention
 from xiqiao.meetings.models import Meeting
@@ -72,7 +71,7 @@ def _subject_of(mention: Mention, reading: VoteReading, person: str) -> str:
     """
     if reading.subject and not person:
         return reading.subject
-    item_title = mention.item.title if mention.item and mention.item.title != MINUTES else ""
+    item_title = mention.item.title if mention.item and not mention.item.is_minutes else ""
     return subject_on(NAMED_DECISIONS.get(reading.decision, ""), reading.person) or item_title
 
 

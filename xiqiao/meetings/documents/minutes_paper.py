@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from xiqiao.core.paper import Block, Gap, Heading, Paper, Run, Signed, Text, paragraph
 from xiqiao.core.text import day, numeral
-from xiqiao.meetings.creation import MINUTES
 from xiqiao.meetings.documents.topic_blocks import UNFINISHED, result_sentence
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.records import Record, RecordedAbsence, Topic
@@ -25,7 +24,7 @@ def minutes_paper(record: Record, mark: str = "") -> Paper:
     # An item may have numbers of its own, which would begin anew below ours.
     has_numbers = any(block.text.startswith("一、") for topic_blocks in blocks_by_topic for block in topic_blocks)
     for number, (topic, topic_blocks) in enumerate(zip(record.topics, blocks_by_topic, strict=True), 1):
-        if number > 1 or topic.title != MINUTES:
+        if number > 1 or not topic.is_minutes:
             is_numbered = record.is_numbered and not has_numbers
             blocks.append(Heading(f"{numeral(number)}、{topic.title}" if is_numbered else topic.heading))
         blocks += topic_blocks
@@ -51,7 +50,7 @@ def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
     item = topic.item
     if item:
         yield from (paragraph(record.followed_words(task)) for task in item["followed"])
-        if topic.title == MINUTES:
+        if topic.is_minutes:
             tasks = "".join(task["text"] for task in topic.tasks)
             sentences = DECIDED.findall(without_marks(item["text"]))
             yield from (paragraph(sentence) for sentence in sentences if sentence.strip("。") not in tasks)

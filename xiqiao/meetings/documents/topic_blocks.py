@@ -6,7 +6,6 @@ from dataclasses import replace
 from itertools import takewhile
 
 from xiqiao.core.paper import Block, Heading, Table, Text, paragraph
-from xiqiao.meetings.creation import MINUTES
 from xiqiao.meetings.formatted_text import blocks_of, without_marks
 from xiqiao.meetings.models import AgendaItem, Meeting
 from xiqiao.meetings.records import Record, Topic
@@ -31,7 +30,7 @@ def meeting_blocks(record: Record) -> Iterator[Block]:
     """Yield the topics of the meeting in their order."""
     for number, topic in enumerate(record.topics, 1):
         presenter = f"（{topic.item['presenter']}）" if topic.item and topic.item["presenter"] else ""
-        if number > 1 or presenter or topic.title != MINUTES:
+        if number > 1 or presenter or not topic.is_minutes:
             yield Heading(f"{f'{number}. ' if record.is_numbered else ''}{topic.heading}{presenter}", 3)
         yield from topic_blocks(record, topic)
     if not record.topics:
@@ -44,7 +43,7 @@ def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
     if item:
         yield from (paragraph(record.followed_words(task)) for task in item["followed"])
         text = record.blocks(item["text"])
-        if topic.title == MINUTES:
+        if topic.is_minutes:
             text = without_head(text, "\n".join((record.place_words, record.chair, record.recorder, *record.observers)))
         yield from text
         yield from record.blocks(item["points"])
@@ -62,7 +61,7 @@ def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
 def written_blocks(item: AgendaItem, meeting: Meeting) -> list[Block]:
     """Return text, speeches and decision of a stored item."""
     text = blocks_of(item.text)
-    if item.title == MINUTES:
+    if item.is_minutes:
         sitting = meeting.sitting
         head_facts = "\n".join((sitting.place, meeting.chair_name, meeting.recorder_name, sitting.observers))
         text = without_head(text, head_facts)
