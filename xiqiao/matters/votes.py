@@ -34,9 +34,9 @@ from xiqiao.matters.settings import LONGEST_WAIT_AFTER_VOTE, MEETING_MINUTE, VOT
 from xiqiao.matters.step_days import refuse_day
 from xiqiao.matters.steps import MatterEvent, is_vote
 from xiqiao.matters.vote_records import facts_of_vote, invalid_votes, record_of, taken_elsewhere
-from xiqiao.meetings.creation import MINUTES, Outline, start_record
+from xiqiao.meetings.creation import Outline, start_record
 from xiqiao.meetings.minutes import add_item, refuse_fixed
-from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.models import MINUTES, Meeting, MeetingState
 from xiqiao.meetings.queries import load_meeting, records_like
 from xiqiao.meetings.votes import voting
 from xiqiao.meetings.votes.models import Method, Outcome, Vote
