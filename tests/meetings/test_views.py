@@ -3,11 +3,13 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, update
 from sqlalchemy.orm import joinedload
 
 from tests.calendar.conftest import published
 from tests.meetings.conftest import kinds_of, loaded, started, unit_named
+from xiqiao.accounts.models import Grant
+from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting, MeetingState
@@ -208,3 +210,15 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
     for words in (f"{held.month}月{held.day}日", "20:00–21:30，东一祠堂", "主持何炳坤", "陈志强"):
         assert words in shown, words
     assert "到会 9 人，应到 10 人" in feng.open(begun.location.replace("/minutes", ""))
+
+
+def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_db):
+    with in_db:
+        units, kind = [unit_named(name).id for name in ("东一", "东二")], kinds_of("party_day")[0].id
+        db.session.execute(update(Grant).filter_by(role=Role.RECORDER, unit_id=units[0]).values(unit_id=units[1]))
+    feng, action = visitor("feng"), f"/meetings/new?unit={units[1]}"
+    page = feng.open(action)
+    begun = feng.submit(page, action, status=303, **new_fields(page, action, kind, units=units, text="全体党员到会。"))
+    with in_db:
+        records = sat_together(int(begun.location.split("/")[2]))
+        assert [each.unit_id for each in records if loaded(each.id).attendance[0].presence] == [units[1]]

@@ -133,14 +133,19 @@ def start(event_id: int) -> Response:
     is_clear = len(units) == 1 and event.kinds and not groups_that_meet(units, event.kinds)
     if not is_clear or records_like(units[0], event.kinds, event.day):
         return go("meeting.new", event=event.id)
-    return show_new_record(start_record(outline_of(event, units), event=event, by=current_user, at=now()))
+    (meeting,) = start_record(outline_of(event, units), event=event, by=current_user, at=now())
+    return show_new_record(meeting)
 
 
-def show_new_record(meetings: list[Meeting]) -> Response:
+def own_record(meetings: Sequence[Meeting]) -> Meeting:
+    """Return the first record of a new sitting that this person keeps; the others are those of neighbours."""
+    return next(meeting for meeting in meetings if may("keep_meeting", meeting))
+
+
+def show_new_record(meeting: Meeting) -> Response:
     """Go to the page where the record is written."""
-    own_meetings = [meeting for meeting in meetings if may("keep_meeting", meeting)]
-    say(f"已开始记录{day_words(own_meetings[0].day)}的会议，名册按当天的党员名册填好了。")
-    return go("minutes.edit", meeting_id=own_meetings[0].id)
+    say(f"已开始记录{day_words(meeting.day)}的会议，名册按当天的党员名册填好了。")
+    return go("minutes.edit", meeting_id=meeting.id)
 
 
 def units_and_event() -> tuple[list[Unit], Event | None]:
@@ -183,17 +188,17 @@ def units_in(form: StartForm) -> Sequence[Unit]:
     return db.session.scalars(select(Unit).where(Unit.id.in_(form.units.data or ())).order_by(Unit.path)).all()
 
 
-def _begin(form: StartForm, event: Event | None) -> list[Meeting]:
+def _begin(form: StartForm, event: Event | None) -> Meeting:
     outline = outline_in(form, holding_units(form, units_in(form)), headings=[MINUTES])
     refuse_doubles(outline, is_another=form.is_another.data, by=current_user)
     if outline.units and not any(may("record_meeting_at", unit) for unit in outline.units):
         raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
-    meetings = start_record(outline, event=event, by=current_user, at=now())
+    meeting = own_record(start_record(outline, event=event, by=current_user, at=now()))
     if text := form.text.data:
-        item = next(item for item in meetings[0].sitting.items if item.is_minutes)
-        write_item(meetings[0], item, {"text": text}, drawn_from=item.version, by=current_user, at=now())
-        Proposals(load_meeting(meetings[0].id), with_criticism=True).take_people(by=current_user, at=now())
-    return meetings
+        item = next(item for item in meeting.sitting.items if item.is_minutes)
+        write_item(meeting, item, {"text": text}, drawn_from=item.version, by=current_user, at=now())
+        Proposals(load_meeting(meeting.id), with_criticism=True).take_people(by=current_user, at=now())
+    return meeting
 
 
 def late_since() -> date | None:
