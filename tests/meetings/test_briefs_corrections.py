@@ -98,3 +98,11 @@ def test_who_corrects_what_somebody_else_corrected_meanwhile_sees_both(app, visi
     refused = feng.submit(form, path, status=409, present="8")
     assert "刚刚改过" in refused
     assert in_db(lambda: db.session.get(Meeting, key).present) == 9
+
+
+def test_a_line_of_a_register_with_one_figure_shows_that_figure(visitor, in_db):
+    for name, words in (("expected", "应到 9 人"), ("present", "实到 9 人")):
+        with in_db:
+            key = final("东一", ON, source=Source.WORKBOOK, **{name: 9}).id
+        pages = [visitor("feng").open(f"/meetings{path}") for path in (f"/{key}", f"/{key}/documents/print", "")]
+        assert [(words in page, "None" in page) for page in pages] == [(True, False), (True, False), (False, False)]

@@ -157,10 +157,8 @@ class Record:
     def figure_words(self) -> str:
         """Describe the figures: 应到 12 人，实到 10 人；应到会有表决权 11 人，实到会有表决权 9 人"""
         figures = self.figures
-        if figures["expected"] is None:
-            return "没有填写"
         unmarked_count = sum(line["is_expected"] and not line["presence"] for line in self.content["roll"])
-        words = f"应到 {figures['expected']} 人，实到 {figures['present']} 人"
+        words = attendance_text(figures["expected"], figures["present"]) or "没有填写"
         words += f"（还有 {unmarked_count} 人没有登记）" if unmarked_count else ""
         if figures["entitled"] is None:
             return words
@@ -235,6 +233,12 @@ class Record:
         """Return name and time of 已核对; "" if nobody compared the record with its paper."""
         checked = self.content.get("checked")  # missing in the first layout
         return f"{checked['by']}，{moment_in(checked['at'])}" if checked else ""
+
+
+def attendance_text(expected: int | None, present: int | None) -> str:
+    """Describe 应到 and 实到. An imported record may lack either."""
+    figures = (("应到", expected), ("实到", present))
+    return "，".join(f"{label} {count} 人" for label, count in figures if count is not None)
 
 
 def headings_in(text: str) -> list[str]:
