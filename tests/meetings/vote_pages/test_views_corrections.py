@@ -50,3 +50,11 @@ def test_a_vote_is_withdrawn_once(visitor, key, many, votes):
     feng.submit(page, action, status=303)
     assert votes() == []
     assert feng.post(action).status == 404
+
+
+def test_a_corrected_vote_stays_with_its_item_that_became_criticism(visitor, key, many, votes, in_db):
+    feng = visitor("feng")
+    take(feng, key, in_favour=many, dissent="张某总是迟到")
+    in_db(lambda: setattr(loaded(key).sitting.items[0], "is_criticism", True))
+    feng.fill_in(f"/meetings/{key}/votes/{votes()[0].id}/edit", subject="修桥")
+    assert "总是迟到" not in visitor("liang").open(f"/meetings/{key}")

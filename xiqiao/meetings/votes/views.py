@@ -170,7 +170,12 @@ class VoteForm(EditForm):
         """Set the choices, and remove the fields that this kind of decision does not have."""
         rule = decision_rule.rule
         self._offer_people(meeting, decision_rule.key)
-        items = [(item.id, item.title) for item in meeting.sitting.items if not item.is_criticism]
+        stored_item_id = self.item_id.object_data  # it may have become criticism since, which hides 不同意见
+        items = [
+            (item.id, item.title)
+            for item in meeting.sitting.items
+            if not item.is_criticism or item.id == stored_item_id
+        ]
         self.item_id.choices = choices([(0, "不对应议题"), *items])
         self.method.choices = of_enum(rule.methods)
         if self.method.data is None and len(rule.methods) == 1:
