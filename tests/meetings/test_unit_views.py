@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.actions import give_task, reopen
+from tests.actions import give_task, reopen, void
 from tests.meetings.conftest import committed, loaded, started, unit_named
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
@@ -10,6 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.minutes import on_roll
 from xiqiao.meetings.models import MINUTES, Task
+from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.transitions import move_to_unit
 
 
@@ -61,6 +62,7 @@ def test_what_was_ticked_and_typed_is_there_again_when_a_mistaken_change_is_take
 def test_what_was_finalised_or_is_there_already_stays_where_it_is(context):
     joint, once_final = started("东一", "东二"), finalised("东一", title="定过稿")
     reopen(once_final, "漏记")
+    void(loaded(sibling_records(joint)[0].id), "重复")
     for meeting, unit, why in (
         (once_final, "东二", "定过稿的记录不能换单位"),
         (joint, "东二", "东二已经有这次会议的记录"),

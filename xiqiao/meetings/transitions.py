@@ -363,14 +363,13 @@ def _refuse_transition(transition: Transition, meeting: Meeting, *, seen_digest:
 
 def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetime) -> list[str]:
     """Move a draft to another unit; return the changes of its roll in words. Raises RuleBroken."""
-    refuse_settled(meeting)
     refuse_fixed(meeting)
     if meeting.versions:
         raise RuleBroken("定过稿的记录不能换单位。确实记错了的，请作废，在那个单位重新记录。")
     siblings = sibling_records(meeting)
     sitting = meeting.sitting
     old_unit_name = meeting.unit.short_name
-    if unit in [meeting.unit, *(sibling.unit for sibling in siblings)]:
+    if db.session.scalar(select(Meeting.id).filter_by(sitting_id=sitting.id, unit_id=unit.id)):  # also a void one
         raise RuleBroken(f"{unit.short_name}已经有这次会议的记录。", "unit_id")
     if sitting.event_id is not None:
         refuse_second_record(sitting.event_id, [unit])
