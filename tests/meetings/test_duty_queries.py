@@ -3,12 +3,14 @@
 from datetime import date
 
 import pytest
+from flask import current_app
 
 from tests.meetings.conftest import unit_named
 from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enable, final, sit_on_committee
 from xiqiao.core.db import db
 from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import PARTY_DAY, board_of, completed, late_duties, year_of
+from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
 from xiqiao.organisation.units import create_unit
@@ -56,6 +58,11 @@ def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branc
     for short in ("东一", "东一新小组", "樵东村", "西樵镇"):
         met = [duty.period.since.month for duty in counted(board(short), "group_meeting", "东一新小组") if duty.is_met]
         assert met == [5], short
+    unit_named("第一小组").enabled_on = unit_named("第二小组").enabled_on = date(YEAR, 6, 1)
+    db.session.commit()
+    with current_app.test_request_context():
+        fields = dict(branch_board(unit_named("东一"), board(), QUARTER, QUARTER.until).rows)["党小组会"]
+    assert fields[1].words == "3日", "groups that owe nothing in May do not hide the one that met"
 
 
 def test_functional_branches_and_villages_owe_nothing(context):

@@ -126,7 +126,8 @@ def _fields(
 ) -> Iterator[BoardField]:
     """Yield a field for each period. For 党小组会 it shows the first group that lacks the meeting."""
     for period, period_duties in grouped_rows((duty.period, duty) for duty in duties).items():
-        duty = next((duty for duty in period_duties if not duty.is_met and not duty.why_not), period_duties[0])
+        counted = [duty for duty in period_duties if not duty.why_not] or period_duties
+        duty = next((duty for duty in counted if not duty.is_met), counted[0])
         state = duty.state(today)
         months = min(period.months, Rhythm.QUARTER.months)
         if state is DutyState.MET:
