@@ -40,6 +40,7 @@ def test_they_stand_with_their_words_on_the_page_in_print_and_in_word(feng, meet
 
     save(**{first: "清理水圳"})
     save(**{second: "合影"})
+    assert "最多 60 个字" in feng.post(address, **{second: "影" * 61})
     printed = feng.open(f"/meetings/{meeting}/documents/print").html
     assert "活动照片" in printed
     assert printed.count("/meetings/photographs/") == 2

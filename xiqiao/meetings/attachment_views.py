@@ -252,11 +252,8 @@ def add(meeting_id: int) -> Response:
 def save_words(meeting_id: int) -> Response:
     """Save the captions. `remove`: also remove this photograph; `put-back`: restore the last removed one."""
     meeting = kept_with_files(meeting_id)
-    words = {
-        photograph.id: request.form.get(f"words-{photograph.id}", photograph.words or "")
-        for photograph in photographs_of(meeting)
-    }
-    save_captions(meeting, words)
+    fields = {photograph.id: f"words-{photograph.id}" for photograph in photographs_of(meeting)}
+    save_captions(meeting, {key: request.form[field] for key, field in fields.items() if field in request.form})
     if key := request.form.get("remove", type=int):
         remove_file(meeting, find_or_404(meeting.files, key), by=current_user, at=now())
         return photographs_part(meeting)

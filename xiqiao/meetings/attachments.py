@@ -1,6 +1,6 @@
 """Actions on the files of a record, 已核对, and codes for sending photographs from a phone."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import NamedTuple
@@ -196,7 +196,11 @@ def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Perso
     return result
 
 
-def save_captions(meeting: Meeting, words: dict[int, str]) -> None:
+def save_captions(meeting: Meeting, captions: Mapping[int, str]) -> None:
+    """Store the captions of photographs, by id. Raises RuleBroken for one that is too long."""
     refuse_settled(meeting)
     for photograph in photographs_of(meeting):
-        photograph.words = clean_text(words.get(photograph.id, photograph.words or ""))[:LONGEST_CAPTION]
+        caption = clean_text(captions.get(photograph.id, photograph.words or ""))
+        if len(caption) > LONGEST_CAPTION:
+            raise RuleBroken(f"照片的说明最多 {LONGEST_CAPTION} 个字，没有保存。")
+        photograph.words = caption
