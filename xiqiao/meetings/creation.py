@@ -256,13 +256,15 @@ def invited_circle(kinds: Collection[Kind]) -> Whose:
 
 
 def widest_circle(circles: Collection[Whose]) -> Whose:
-    """Return the circle that contains the others."""
-    return next(circle for circle in (Whose.MEMBERS, Whose.GROUP, Whose.COMMITTEE, Whose.ANYBODY) if circle in circles)
+    """Return the circle that contains the others; ANYBODY for an event without a kind."""
+    return next(
+        (circle for circle in (Whose.MEMBERS, Whose.GROUP, Whose.COMMITTEE) if circle in circles), Whose.ANYBODY
+    )
 
 
 def groups_that_meet(units: Sequence[Unit], kinds: Collection[Kind]) -> list[Unit]:
     """Return the 党小组 of these branches, if only groups hold meetings of these kinds."""
-    if not kinds or invited_circle(kinds) is not Whose.GROUP:
+    if invited_circle(kinds) is not Whose.GROUP:
         return []
     return [group for unit in units if unit.is_branch for group in groups_of(unit.id)]
 
