@@ -135,7 +135,7 @@ def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(contex
     """Nothing can be taken out of the log again, and who reads it belongs to no branch."""
     meeting, feng = found_wanting(is_criticism=True), db.session.scalars(select(Account)).first()
     task = meeting.tasks[0]
-    said = {"text": "每月公开站务账目", "owner_name": task.owner_name, "due_on": task.due_on, "problem": "账目不清"}
+    said = Task(text="每月公开站务账目", owner_name=task.owner_name, due_on=task.due_on, problem="账目不清")
     correct_task(task, said, drawn_from=task.version, by=None)
     set_task_target(task, Reference("matter", 1, "站务公开栏"), drawn_from=task.version, by=None)
     close_task(task, WENT_WELL)

@@ -38,7 +38,7 @@ class AbsenceReason(Labelled):
     UNEXCUSED = "unexcused", "未请假"
 
 
-#: Columns with the marks of a person, each with the function that reads its value from JSON.
+#: Marks of a person as `Meeting.marks_before` stores them: each column, with the function that reads it from JSON.
 MARKS: dict[str, Callable[[Any], Any]] = {
     "presence": Presence,
     "absence": AbsenceReason,
@@ -94,6 +94,11 @@ class Attendance(Base):
         if self.made_up_on:
             marks["made_up_on"] = self.made_up_on.isoformat()
         return marks
+
+    def restore_marks(self, marks: dict[str, Any]) -> None:
+        """Set the values that `marks` returned earlier."""
+        for name, value in marks.items():
+            setattr(self, name, MARKS[name](value))
 
     @property
     def was_there(self) -> bool:

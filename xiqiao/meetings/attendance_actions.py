@@ -12,7 +12,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import id_of
 from xiqiao.core.text import day
 from xiqiao.core.times_of_day import clock_of
-from xiqiao.meetings.attendance import ATTENDED, MARKS, AbsenceReason, Attendance, Presence
+from xiqiao.meetings.attendance import ATTENDED, AbsenceReason, Attendance, Presence
 from xiqiao.meetings.models import Meeting, refuse_settled
 
 
@@ -45,7 +45,16 @@ class AttendanceMark:
 
 
 def mark_of(line: Attendance) -> AttendanceMark:
-    return AttendanceMark(line.member_id, **{name: getattr(line, name) for name in MARKS})
+    return AttendanceMark(
+        member_id=line.member_id,
+        presence=line.presence,
+        absence=line.absence,
+        note=line.note,
+        arrived_minute=line.arrived_minute,
+        left_minute=line.left_minute,
+        made_up_on=line.made_up_on,
+        made_up_how=line.made_up_how,
+    )
 
 
 def mark_others_present(lines: Iterable[Attendance], marks: Sequence[AttendanceMark]) -> list[AttendanceMark]:
@@ -95,8 +104,13 @@ def mark_attendance(meeting: Meeting, marks: Sequence[AttendanceMark], *, by: Pe
         if mark != mark_of(line):
             refuse_mark(mark, name=line.name, meeting_day=meeting.day, today=local(at).date())
             changed_count += 1
-            for name in MARKS:
-                setattr(line, name, getattr(mark, name))
+            line.presence = mark.presence
+            line.absence = mark.absence
+            line.note = mark.note
+            line.arrived_minute = mark.arrived_minute
+            line.left_minute = mark.left_minute
+            line.made_up_on = mark.made_up_on
+            line.made_up_how = mark.made_up_how
     if changed_count:
         meeting.bump()
         record("meeting.attendance_marked", by=by, about=meeting, count=changed_count)

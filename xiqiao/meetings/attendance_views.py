@@ -18,7 +18,7 @@ from xiqiao.core.forms import Conflict, EditForm, Form
 from xiqiao.core.idempotency import missed_hidden_value, set_hidden_value
 from xiqiao.core.ids import id_of, ticked_ids
 from xiqiao.core.pages import draft_saved, go, page, say
-from xiqiao.meetings.attendance import ATTENDED, MARKS, AbsenceReason, Attendance, Presence, counts, unmarked
+from xiqiao.meetings.attendance import ATTENDED, AbsenceReason, Attendance, Presence, counts, unmarked
 from xiqiao.meetings.attendance_actions import (
     AttendanceMark,
     fingerprint_of,
@@ -64,10 +64,18 @@ class AttendanceMarkForm(Form):
     made_up_on = DayField("补课日期", [Optional()], is_past=True)
     made_up_how = text_field("补课方式", 60)
 
-    def mark_values(self) -> dict[str, Any]:
-        """Return the values of an `AttendanceMark`; the reason of absence only if the person is absent."""
-        values = {name: self[name].data for name in MARKS}
-        return values if values["presence"] is Presence.ABSENT else values | {"absence": None}
+    def mark(self, member_id: int) -> AttendanceMark:
+        """Return the typed marks; the reason of absence only if the person is absent."""
+        return AttendanceMark(
+            member_id=member_id,
+            presence=self.presence.data,
+            absence=self.absence.data if self.presence.data is Presence.ABSENT else None,
+            note=self.note.data,
+            arrived_minute=self.arrived_minute.data,
+            left_minute=self.left_minute.data,
+            made_up_on=self.made_up_on.data,
+            made_up_how=self.made_up_how.data,
+        )
 
 
 class SheetForm(EditForm):
@@ -246,9 +254,7 @@ def refuse_strangers(meeting: Meeting, member_ids: Iterable[int | None]) -> None
 def _typed_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:
     posted_people = filter(None, map(PERSON_FIELD.match, request.form))
     refuse_strangers(meeting, (id_of(match[1]) for match in posted_people))
-    return [
-        AttendanceMark(line.member_id, **form[f"m{line.member_id}"].form.mark_values()) for line in meeting.attendance
-    ]
+    return [form[f"m{line.member_id}"].form.mark(line.member_id) for line in meeting.attendance]
 
 
 def save_marks(meeting: Meeting, form: SheetForm, read_marks: Callable[[], Sequence[AttendanceMark]]) -> bool:

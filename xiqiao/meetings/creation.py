@@ -19,7 +19,7 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
-from xiqiao.meetings.attendance import MARKS, Attendance, Presence
+from xiqiao.meetings.attendance import Attendance, Presence
 from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Meeting, MeetingState, Sitting, Task, refuse_settled
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_for_criticism
 from xiqiao.meetings.settings import OLDEST_MEETING
@@ -354,8 +354,7 @@ def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
     marks = dict(meeting.marks_before or ()) | {row.member_id: row.marks for row in meeting.attendance if row.marks}
     meeting.attendance = _attendance_lines(new_roll, {row.member_id: row for row in meeting.attendance})
     for row in meeting.attendance:
-        for name, value in marks.pop(row.member_id, {}).items():
-            setattr(row, name, MARKS[name](value))
+        row.restore_marks(marks.pop(row.member_id, {}))
     meeting.marks_before = list(marks.items()) or None
     meeting.bump()
     record("meeting.roll_refreshed", by=by, about=meeting, added=changes.added or "无", removed=changes.removed or "无")

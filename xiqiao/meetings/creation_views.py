@@ -1,6 +1,7 @@
 """Pages for beginning a record, and the fields and values that other forms for a meeting share."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -111,11 +112,15 @@ class StartForm(Form):
         reference_day = since or today()
         facts = read_facts(Minutes(text, (), reference_day), meeting_start=None) or MeetingFacts("")
         day = today() if since is None and not text else day_in(text, reference_day)
-        values = {"day": day, "starts": facts.starts, "ends": facts.ends, "place": facts.place or place}
-        for name, value in values.items():
-            if value is not None and not "".join(self[name].raw_data or ()).strip():
-                self[name].data = value
-                self[name].raw_data = None
+        for field, value in (
+            (self.day, day),
+            (self.starts, facts.starts),
+            (self.ends, facts.ends),
+            (self.place, facts.place or place),
+        ):
+            if value is not None and not "".join(field.raw_data or ()).strip():
+                field.data = value
+                field.raw_data = None
         if not self.kinds.data:  # read from a heading such as 东一支部党员大会会议记录
             heading = text.strip().partition("\n")[0]
             self.kinds.data = [kind.id for kind in kinds() if kind.name in heading and heading.endswith("记录")]
@@ -189,7 +194,7 @@ def units_in(form: StartForm) -> Sequence[Unit]:
 
 
 def _begin(form: StartForm, event: Event | None) -> Meeting:
-    outline = outline_in(form, holding_units(form, units_in(form)), headings=[MINUTES])
+    outline = replace(whole_outline_in(form, holding_units(form, units_in(form))), headings=[MINUTES])
     refuse_doubles(outline, is_another=form.is_another.data, by=current_user)
     if outline.units and not any(may("record_meeting_at", unit) for unit in outline.units):
         raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
@@ -211,17 +216,17 @@ def late_since() -> date | None:
 
 def ask_group(form: Form, units: Sequence[Unit]) -> None:
     """Let the form ask which 党小组 held the meeting, unless its kinds are those of a branch."""
-    chosen_kinds = kinds_by_ids(form["kinds"].data or [])
+    chosen_kinds = kinds_by_ids(form.kinds.data or [])
     groups = []
-    if not chosen_kinds or groups_that_meet(units, chosen_kinds) or form["group"].data:
+    if not chosen_kinds or groups_that_meet(units, chosen_kinds) or form.group.data:
         groups = [group for unit in units if unit.is_branch for group in groups_of(unit.id)]
-    form["group"].choices = choices([(group.id, group.short_name) for group in groups])
+    form.group.choices = choices([(group.id, group.short_name) for group in groups])
 
 
 def holding_units(form: Form, units: Sequence[Unit]) -> list[Unit]:
     """Return the units that held the meeting; a chosen 党小组 replaces its branch. Raises RuleBroken."""
-    groups = groups_that_meet(units, kinds_by_ids(form["kinds"].data or []))
-    group_ids = set(form["group"].data or ())
+    groups = groups_that_meet(units, kinds_by_ids(form.kinds.data or []))
+    group_ids = set(form.group.data or ())
     if group_ids and not groups:
         raise RuleBroken("这类会由支部开，不选党小组；党小组开的，类别只选党小组会。", "group")
     chosen_groups = groups
@@ -271,25 +276,18 @@ def usual_place(unit: Unit) -> str:
     return db.session.scalar(last_record.with_only_columns(Sitting.place)) or ""
 
 
-def outline_in(form: Form, units: Sequence[Unit], headings: Sequence[str] = ()) -> Outline:
-    """Make an outline from a form, which may lack fields. Without a time the meeting begins at midnight."""
-    values = form.data
-    chosen_kinds = kinds_by_ids(form["kinds"].data or [])
-    day = values["day"]
-    ends = values.get("ends")
+def outline_in(form: Form, units: Sequence[Unit]) -> Outline:
+    """Make an outline from the fields that all forms for a meeting have. Without a time it begins at midnight."""
+    chosen_kinds = kinds_by_ids(form.kinds.data or [])
     return Outline(
-        title=values["title"] or default_title(chosen_kinds),
+        title=form.title.data or default_title(chosen_kinds),
         kinds=chosen_kinds,
         units=units,
-        starts_at=at_minute(day, values["starts"] or 0),
-        ends_at=at_minute(day, ends) if ends is not None else None,
-        place=values.get("place", ""),
-        online=values.get("online", ""),
-        headings=headings,
-        observers=values.get("observers", ""),
-        chair_name=values.get("chair_name", ""),
-        recorder_name=values.get("recorder_name", ""),
-        expected=values.get("expected"),
-        present=values.get("present"),
-        kept_at=values.get("kept_at", ""),
+        starts_at=at_minute(form.day.data, form.starts.data or 0),
     )
+
+
+def whole_outline_in(form: Form, units: Sequence[Unit]) -> Outline:
+    """Make an outline with end and place, from a form for a record that is written here."""
+    ends_at = None if form.ends.data is None else at_minute(form.day.data, form.ends.data)
+    return replace(outline_in(form, units), ends_at=ends_at, place=form.place.data, online=form.online.data)

@@ -1,5 +1,7 @@
 """Pages for 简录, for corrections of records that are kept elsewhere, and for 已录上级平台."""
 
+from collections.abc import Sequence
+from dataclasses import replace
 from types import SimpleNamespace
 
 from flask import Blueprint, Response, request, url_for
@@ -16,7 +18,7 @@ from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, QueryForm, page_number
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
-from xiqiao.meetings.creation import expected_by_roll
+from xiqiao.meetings.creation import Outline, expected_by_roll
 from xiqiao.meetings.creation_views import (
     ask_group,
     form_values,
@@ -30,6 +32,7 @@ from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import recorded_units
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.views import units_page
+from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
 PEOPLE = NumberRange(0, 5000, "人数应在 0 到 5000 之间。")
@@ -49,6 +52,11 @@ class BriefForm(Form):
     title = text_field("会议名称", 60, hint="不填就用类别作名称")
     starts = ClockField("开始时间", [Optional()], description="知道的才填，例如 19:30")
     is_another = BooleanField("确实是另一次会议")
+
+    def outline(self, units: Sequence[Unit]) -> Outline:
+        return replace(
+            outline_in(self, units), expected=self.expected.data, present=self.present.data, kept_at=self.kept_at.data
+        )
 
 
 class RecordCorrectionForm(EditForm, BriefForm):
@@ -84,7 +92,7 @@ def new() -> Response:
     ask_group(form, [unit])
     if form.accepts(
         lambda: record_brief(
-            outline_in(form, holding_units(form, [unit])), is_another=form.is_another.data, by=current_user, at=now()
+            form.outline(holding_units(form, [unit])), is_another=form.is_another.data, by=current_user, at=now()
         )
     ):
         say("已简录。")
@@ -127,7 +135,7 @@ def edit(meeting_id: int) -> Response:
     if form.accepts(
         lambda: correct_entry(
             meeting,
-            outline_in(form, [meeting.unit]),
+            form.outline([meeting.unit]),
             is_another=form.is_another.data,
             drawn_from=form.version.data,
             by=current_user,

@@ -3,9 +3,9 @@
 Also finds the members whom a record names, and the monthly guide of a 主题党日.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, TypedDict
 
 from sqlalchemy import Row, exists, select
 
@@ -184,27 +184,39 @@ def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -
     return item
 
 
+class ItemTexts(TypedDict, total=False):
+    """New values for the columns of an item. Missing ones stay as they are."""
+
+    title: str
+    text: str
+    decision: str
+    presenter: str
+    points: str
+    is_unfinished: bool
+    is_criticism: bool
+
+
 def write_item(
     meeting: Meeting,
     item: AgendaItem,
-    values: Mapping[str, Any],
+    texts: ItemTexts,
     *,
     drawn_from: int | None,
     by: Person | None,
     at: datetime,
 ) -> None:
-    """Store the text of an item. `values`: by column. Raises Outdated.
+    """Store the text of an item. Raises Outdated.
 
     The first words that may be criticism tick 含批评意见, unless that would hide them from their writer.
     """
     refuse_fixed(meeting)
-    if all(getattr(item, name) == value for name, value in values.items()):
+    if all(getattr(item, name) == value for name, value in texts.items()):
         return
     item.check_version(drawn_from)
     by_name = actor_name(by)
     is_new_spell = item.changed_by_name != by_name or at - item.changed_at > WRITING_SPELL or item.version == 1
     mentioned_before = mentions_criticism(item)
-    for name, value in values.items():
+    for name, value in texts.items():
         setattr(item, name, value)
     if mentions_criticism(item) and not mentioned_before and (by is None or verdict("read_criticism", by, meeting)):
         item.is_criticism = True

@@ -34,8 +34,16 @@ from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants
 from xiqiao.core.text import moment
 from xiqiao.meetings.attendance import AbsenceReason
 from xiqiao.meetings.attendance_views import absences_answer, attendance_answer, roll_ticks, save_marks, ticked_sheet
-from xiqiao.meetings.creation_views import PLACE_LENGTH, form_values, kinds_field, outline_in, required_at_the_end
+from xiqiao.meetings.creation import Outline
+from xiqiao.meetings.creation_views import (
+    PLACE_LENGTH,
+    form_values,
+    kinds_field,
+    required_at_the_end,
+    whole_outline_in,
+)
 from xiqiao.meetings.minutes import (
+    ItemTexts,
     add_item,
     change_facts,
     guide_lines,
@@ -44,7 +52,7 @@ from xiqiao.meetings.minutes import (
     why_shared_fixed,
     write_item,
 )
-from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, refuse_settled
+from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
 from xiqiao.meetings.policy import holds_criticism, is_for_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
@@ -83,6 +91,14 @@ class FactsForm(EditForm):
     recorder_name = StringField("记录人", [required_at_the_end, Length(max=40, message="最多 40 个字。")])
     observers = text_field("列席", 2000, hint="每行一人：姓名、单位、职务", rows=3)
 
+    def outline(self, meeting: Meeting) -> Outline:
+        return replace(
+            whole_outline_in(self, [meeting.unit]),
+            observers=self.observers.data,
+            chair_name=self.chair_name.data,
+            recorder_name=self.recorder_name.data,
+        )
+
 
 class NewItemForm(Form):
     title = StringField("议题", TITLE_VALIDATORS, id="new-item")
@@ -96,6 +112,17 @@ class ItemForm(EditForm):
     points = FormattedField("发言", TEXT_LENGTH, render_kw={"rows": 6}, description="每行一段，例如 张三：同意先修水渠")
     is_unfinished = BooleanField("没有议完，下次会议继续")
     is_criticism = BooleanField("含批评意见，只给本支部和党建办看", description="里面的表决和任务要自己登记")
+
+    def texts(self) -> ItemTexts:
+        return ItemTexts(
+            title=self.title.data,
+            text=self.text.data,
+            decision=self.decision.data,
+            presenter=self.presenter.data,
+            points=self.points.data,
+            is_unfinished=self.is_unfinished.data,
+            is_criticism=self.is_criticism.data,
+        )
 
 
 class TaskForm(EditForm):
@@ -121,6 +148,12 @@ class TaskForm(EditForm):
             form.text.description = ReadBy("上级也看得到这一句，不写批评的话和家事")
             form.problem.description = ReadByFew("填了就列入整改清单，只给本支部和党建办看")
         return form
+
+    def task(self) -> Task:
+        """Return an unsaved task with the typed values."""
+        return Task(
+            text=self.text.data, owner_name=self.owner_name.data, due_on=self.due_on.data, problem=self.problem.data
+        )
 
 
 def facts_as_form(meeting: Meeting) -> dict[str, Any]:
@@ -265,7 +298,7 @@ def save_facts(meeting_id: int) -> Response:
         form.title.data = default_title(kinds_by_ids(form.kinds.data))  # the old title was made from the kinds
     if not form.accepts(
         lambda: change_facts(
-            meeting, outline_in(form, [meeting.unit]), by=current_user, at=now(), drawn_from=version_to_replace(form)
+            meeting, form.outline(meeting), by=current_user, at=now(), drawn_from=version_to_replace(form)
         ),
         SimpleNamespace(**stored),  # no single row has all values of the form
     ):
@@ -342,7 +375,7 @@ def save(meeting_id: int, item_id: int) -> Response:
     drawn_from = form.version.data
     readings = text_readings(meeting) if is_page_up_to_date(meeting, item, form) else None
     if not form.accepts(
-        lambda: write_item(meeting, item, form.answers, by=current_user, at=now(), drawn_from=version_to_replace(form)),
+        lambda: write_item(meeting, item, form.texts(), by=current_user, at=now(), drawn_from=version_to_replace(form)),
         item,
     ):
         meeting = kept_meeting(meeting_id)

@@ -280,7 +280,7 @@ def give(meeting_id: int) -> Response:
     if request.method != "POST":
         refuse_settled(meeting)
     item = item_in_address(meeting)
-    if form.accepts(lambda: give_task(meeting, item, Task(**form.answers), by=current_user, at=now())):
+    if form.accepts(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
         say("任务已交办。")
         warn_of_unknown_names(form.made)
         return _back_to_record(
@@ -331,7 +331,7 @@ def correct(task_id: int) -> Response:
     task = correctable_task(task_id)
     form = TaskForm.with_hints(is_criticism=came_of_criticism(task), obj=task)
     meeting_id = task.meeting_id
-    if form.accepts(lambda: correct_task(task, form.answers, drawn_from=form.version.data, by=current_user), task):
+    if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
         say("任务已更正。")
         warn_of_unknown_names(task)
         return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")

@@ -5,15 +5,15 @@ or project of another feature.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime
-from typing import Any, NamedTuple, Protocol
+from typing import NamedTuple, Protocol
 
 from sqlalchemy import ColumnElement, Select, or_, select, update
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
-from xiqiao.audit.record import actor_name, apply_changes, record
+from xiqiao.audit.record import actor_name, changed_values, record
 from xiqiao.calendar.working_days import Days, working_days_between
 from xiqiao.core.authority import Person, holds_any, may
 from xiqiao.core.characters import unspaced
@@ -155,20 +155,27 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
     return task
 
 
-def correct_task(task: Task, values: Mapping[str, Any], *, drawn_from: int | None, by: Person) -> None:
-    """Correct a task while its record is open. `values`: by column. Raises Outdated, RuleBroken."""
+def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: Person) -> None:
+    """Correct a task while its record is open. `entered_task`: unsaved, with the new values. Raises Outdated."""
     refuse_settled(task.meeting)
     task.check_version(drawn_from)
-    _refuse_early(task.meeting, values["due_on"])
-    labels = {"text": "任务", "owner_name": "责任人", "due_on": "期限", "problem": "问题"}
-    if changes := apply_changes(task, values, labels):
-        task.owners = _owners(task.meeting, task.owner_name, task.owners)
-        task.bump()
-        if came_of_criticism(task):
-            changes |= dict.fromkeys(
-                changes.keys() & {labels["text"], labels["problem"]}, (WITHHELD_TEXT, WITHHELD_TEXT)
-            )
-        record("task.corrected", by=by, about=_logged_task(task), changes=changes)
+    _refuse_early(task.meeting, entered_task.due_on)
+    changes = changed_values(_logged_values(task), _logged_values(entered_task))
+    if not changes:
+        return
+    task.text = entered_task.text
+    task.owner_name = entered_task.owner_name
+    task.due_on = entered_task.due_on
+    task.problem = entered_task.problem
+    task.owners = _owners(task.meeting, task.owner_name, task.owners)
+    task.bump()
+    if came_of_criticism(task):
+        changes |= dict.fromkeys(changes.keys() & {"任务", "问题"}, (WITHHELD_TEXT, WITHHELD_TEXT))
+    record("task.corrected", by=by, about=_logged_task(task), changes=changes)
+
+
+def _logged_values(task: Task) -> dict[str, object]:
+    return {"任务": task.text, "责任人": task.owner_name, "期限": task.due_on, "问题": task.problem}
 
 
 def hand_on_task(

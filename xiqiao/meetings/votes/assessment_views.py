@@ -38,8 +38,8 @@ class AssessmentForm(Form):
         grades = choices([("", "未评定"), *((grade.value, grade.label) for grade in Grade)])
         fields: dict[str, Any] = {}
         for line, row in tallies_by_member(meeting):
-            for name, word in zip(TALLIES, TALLY_WORDS, strict=True):
-                fields[f"{name}_{line.member_id}"] = figure(f"{line.name} {word}", default=getattr(row, name))
+            for name, word, count in zip(TALLIES, TALLY_WORDS, row.counts, strict=True):
+                fields[f"{name}_{line.member_id}"] = figure(f"{line.name} {word}", default=count if row.id else None)
             grade = row.grade.value if row.grade else ""
             fields[f"grade_{line.member_id}"] = SelectField(f"{line.name} 评定等次", choices=grades, default=grade)
         form: AssessmentForm = type("AssessmentOfMeetingForm", (cls,), fields)(
@@ -91,7 +91,7 @@ def save(meeting_id: int) -> Response:
         form.status,
         form=form,
         meeting=meeting,
-        tallies=TALLIES,
+        tallies=dict(zip(TALLIES, TALLY_WORDS, strict=True)),
         people=members_to_grade(meeting.attendance),
         sheets=count_raters(meeting.attendance),
     )

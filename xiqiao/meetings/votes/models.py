@@ -155,7 +155,9 @@ class Assessment(Model):
 
     @property
     def counts(self) -> tuple[int, ...]:
-        return tuple(getattr(self, name) or 0 for name in TALLIES)
+        return tuple(
+            count or 0 for count in (self.excellent, self.qualified, self.basic, self.unqualified, self.invalid)
+        )
 
     @property
     def words(self) -> str:

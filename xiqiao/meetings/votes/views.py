@@ -244,17 +244,34 @@ class VoteForm(EditForm):
 
     def vote(self, decision: str) -> Vote:
         """Make the vote from the form. An empty number of votes is 0, an empty number of sheets is unknown."""
-        columns = Vote.__table__.columns
-        figures = {name: value for name, value in self.answers.items() if name in columns and value is not None}
-        details = {
-            "subject": self.subject.data or subject_on(decision, self.person),
-            "person_name": self.person,
-            "method": Method(self.method.data),
-            "member_id": self.data.get("member_id") or None,
-            "item_id": self.item_id.data or None,
-        }
-        candidates = [Candidate(**vars(result)) for result in self.data.get("candidates") or ()]
-        return Vote(decision_key=decision, candidates=candidates, **figures | details)
+        typed = self.data  # without the fields that `offer` removed
+        return Vote(
+            decision_key=decision,
+            subject=self.subject.data or subject_on(decision, self.person),
+            person_name=self.person,
+            member_id=typed.get("member_id") or None,
+            introducers=typed.get("introducers", ""),
+            item_id=self.item_id.data or None,
+            method=Method(self.method.data),
+            minute=self.minute.data,
+            entitled=typed.get("entitled"),
+            present=typed.get("present"),
+            in_favour=typed.get("in_favour") or 0,
+            against=typed.get("against") or 0,
+            abstained=typed.get("abstained") or 0,
+            written=typed.get("written") or 0,
+            written_against=typed.get("written_against") or 0,
+            written_abstained=typed.get("written_abstained") or 0,
+            seats=typed.get("seats"),
+            issued=typed.get("issued"),
+            returned=typed.get("returned"),
+            invalid=typed.get("invalid") or 0,
+            candidates=[Candidate(**vars(result)) for result in typed.get("candidates") or ()],
+            scrutineer=typed.get("scrutineer", ""),
+            teller=typed.get("teller", ""),
+            dissent=self.dissent.data,
+            is_deferred=self.is_deferred.data,
+        )
 
 
 def form_values(vote: Vote) -> dict[str, Any]:
