@@ -6,7 +6,6 @@ Attendance is filled in only from 签到 and 请假 at the event. The roll can b
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from operator import attrgetter
 from typing import NamedTuple
 
 from sqlalchemy import and_, or_, select
@@ -35,11 +34,6 @@ FOLLOWING_UP = ("members_meeting", "committee_meeting")
 NOT_FOLLOWING_UP = ("committee_election", *CRITICISM_KINDS)
 #: Most people on a roll. Larger units record by branch.
 LONGEST_ROLL = 500
-#: Columns of a sitting that an outline has too.
-SITTING_FACTS = ("title", "day", "starts_at", "ends_at", "place", "online", "observers")
-#: Columns of the roll that say whether a person counts toward 应到 and votes.
-RIGHTS = ("is_expected", "is_entitled", "is_entitled_to_elect", "is_left_out_of_admissions")
-rights_of = attrgetter(*RIGHTS)
 
 
 @dataclass(frozen=True)
@@ -104,7 +98,21 @@ def start_record(outline: Outline, *, event: Event | None = None, by: Person | N
 
 
 def sitting_from(outline: Outline) -> Sitting:
-    return Sitting(kinds=list(outline.kinds), **{name: getattr(outline, name) for name in SITTING_FACTS})
+    sitting = Sitting()
+    write_shared_facts(sitting, outline)
+    return sitting
+
+
+def write_shared_facts(sitting: Sitting, outline: Outline) -> None:
+    """Store the facts that the records of all units share."""
+    sitting.kinds = list(outline.kinds)
+    sitting.title = outline.title
+    sitting.day = outline.day
+    sitting.starts_at = outline.starts_at
+    sitting.ends_at = outline.ends_at
+    sitting.place = outline.place
+    sitting.online = outline.online
+    sitting.observers = outline.observers
 
 
 def refuse_outline(outline: Outline, at: datetime) -> None:
@@ -276,9 +284,9 @@ def call_roll(unit: Unit, kinds: Collection[Kind], on: date) -> list[RollLine]:
     """
     lines = [line for line in _roll_lines(unit, kinds, on) if line.standing is not RollStanding.GONE]
     if not lines:
-        raise RuleBroken(f"{unit.short_name}{day(on)}没有在册的人员，请先登记党员（支委会先登记职务）。", "unit")
+        raise RuleBroken(f"{unit.short_name}{day(on)}没有在册的人员，请先登记党员（支委会先登记职务）。")
     if len(lines) > LONGEST_ROLL:
-        raise RuleBroken(f"{unit.short_name}在册 {len(lines)} 人，请由各支部分别记录。", "unit")
+        raise RuleBroken(f"{unit.short_name}在册 {len(lines)} 人，请由各支部分别记录。")
     return distinguish_namesakes(lines)
 
 
@@ -325,12 +333,14 @@ def roll_changes(meeting: Meeting, new_roll: Sequence[RollLine]) -> RollChanges:
     added = "、".join(line.name for key, line in new_lines.items() if key not in old_lines)
     removed = "、".join(line.name for key, line in old_lines.items() if key not in new_lines)
     changed = "、".join(
-        line.name
-        for key, line in new_lines.items()
-        if key in old_lines and rights_of(line) != rights_of(old_lines[key])
+        line.name for key, line in new_lines.items() if key in old_lines and _rights(line) != _rights(old_lines[key])
     )
     names_by_label = {"加入": added, "去掉": removed, "应到或表决资格有变化的：": changed}
     return RollChanges(added, removed, [f"{label}{names}" for label, names in names_by_label.items() if names])
+
+
+def _rights(line: RollLine | Attendance) -> tuple[bool, ...]:
+    return line.is_expected, line.is_entitled, line.is_entitled_to_elect, line.is_left_out_of_admissions
 
 
 def outdated_roll(meeting: Meeting) -> list[str]:
@@ -367,27 +377,29 @@ def _attendance_lines(new_roll: Sequence[RollLine], old_lines: Mapping[int, Atte
     for position, (row, line) in enumerate(zip(rows, new_roll, strict=True), 1):
         row.position = position
         row.reasons = "\n".join(line.reasons)
-        for name in ("name", "standing", *RIGHTS):
-            setattr(row, name, getattr(line, name))
+        row.name = line.name
+        row.standing = line.standing
+        row.is_expected = line.is_expected
+        row.is_entitled = line.is_entitled
+        row.is_entitled_to_elect = line.is_entitled_to_elect
+        row.is_left_out_of_admissions = line.is_left_out_of_admissions
     return rows
 
 
-def event_answers(event_id: int | None) -> dict[int, str | None]:
-    """Map members to their reason for 请假 at an event; to None if they signed in."""
-    if event_id is None:
-        return {}
+def _event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
+    """Map members to presence and note by their 签到 or 请假 at an event. 签到 counts if there are both."""
     event = db.session.get_one(Event, event_id)
-    replies = select(Reply).where(Reply.event_id == event_id, Reply.answer == Answer.EXCUSED)
-    excused = {reply.member_id: reply.reason for reply in db.session.scalars(replies) if event.is_answered_by(reply)}
-    return excused | dict.fromkeys(db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event_id)))
+    replies = db.session.scalars(select(Reply).where(Reply.event_id == event_id, Reply.answer == Answer.EXCUSED))
+    excused = {reply.member_id: (Presence.ABSENT, reply.reason) for reply in replies if event.is_answered_by(reply)}
+    arrived_ids = db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event_id))
+    return excused | dict.fromkeys(arrived_ids, (Presence.PRESENT, ""))
 
 
 def mark_from_event(meeting: Meeting) -> list[str]:
     """Mark people without a mark from 签到 and 请假 at the event. Return a phrase with their number, if any."""
-    answers = event_answers(meeting.sitting.event_id)
+    answers = _event_answers(meeting.sitting.event_id) if meeting.sitting.event_id else {}
     answered_lines = [line for line in meeting.attendance if line.presence is None and line.member_id in answers]
     for line in answered_lines:
-        reason = answers[line.member_id]
-        line.presence = Presence.PRESENT if reason is None else Presence.ABSENT
-        line.note = line.note or reason or ""
+        line.presence, note = answers[line.member_id]
+        line.note = line.note or note
     return [f"按活动的签到和请假登记 {len(answered_lines)} 人"] if answered_lines else []

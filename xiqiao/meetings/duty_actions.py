@@ -1,8 +1,7 @@
 """Actions on duties: remind units, waive a duty, and undo both."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 from datetime import date, datetime
-from typing import Any
 
 from sqlalchemy import ForeignKey, String, UniqueConstraint, delete, select
 from sqlalchemy.orm import Mapped, mapped_column
@@ -47,27 +46,31 @@ def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime)
     """Put these duties on the desks of their units; return the number of units. Raises RuleBroken without duties."""
     if not duties:
         raise RuleBroken("都已完成，不用提醒。")
-    for key_columns, unit_ids, period in _delete_reminders(duties):
-        db.session.add_all(DutyReminder(**key_columns, unit_id=unit_id, at=at, by_name=by.name) for unit_id in unit_ids)
-        kind = kind_names()[key_columns["kind_key"]]
+    for (kind_key, period), unit_ids in _units_by_duty(duties).items():
+        _delete_reminders(kind_key, period, unit_ids)
+        db.session.add_all(
+            DutyReminder(unit_id=unit_id, kind_key=kind_key, period_since=period.since, at=at, by_name=by.name)
+            for unit_id in unit_ids
+        )
+        kind = kind_names()[kind_key]
         record("duty.reminded", by=by, about=unit, period=period.label, kind=kind, count=len(unit_ids))
     return len({duty.debtor.unit_id for duty in duties})
 
 
 def take_reminder_back(unit: Unit, duties: Sequence[Duty], *, by: Person) -> None:
     """Undo `remind_unit`."""
-    for key_columns, _, period in _delete_reminders(duties):
-        kind = kind_names()[key_columns["kind_key"]]
-        record("duty.reminder_withdrawn", by=by, about=unit, period=period.label, kind=kind)
+    for (kind_key, period), unit_ids in _units_by_duty(duties).items():
+        _delete_reminders(kind_key, period, unit_ids)
+        record("duty.reminder_withdrawn", by=by, about=unit, period=period.label, kind=kind_names()[kind_key])
 
 
-def _delete_reminders(duties: Sequence[Duty]) -> Iterator[tuple[dict[str, Any], list[int], Period]]:
-    """Delete the reminders of these duties. Yield key columns, unit ids and period for each kind and period."""
-    for (rule, period), period_duties in grouped_rows(((duty.rule, duty.period), duty) for duty in duties).items():
-        key_columns = {"kind_key": rule.kind_key, "period_since": period.since}
-        unit_ids = [duty.debtor.unit_id for duty in period_duties]
-        db.session.execute(delete(DutyReminder).filter_by(**key_columns).where(DutyReminder.unit_id.in_(unit_ids)))
-        yield key_columns, unit_ids, period
+def _units_by_duty(duties: Sequence[Duty]) -> dict[tuple[str, Period], list[int]]:
+    return grouped_rows(((duty.rule.kind_key, duty.period), duty.debtor.unit_id) for duty in duties)
+
+
+def _delete_reminders(kind_key: str, period: Period, unit_ids: Collection[int]) -> None:
+    reminders = delete(DutyReminder).filter_by(kind_key=kind_key, period_since=period.since)
+    db.session.execute(reminders.where(DutyReminder.unit_id.in_(unit_ids)))
 
 
 def reminded_duties(unit: Unit) -> set[tuple[int, str, date]]:
@@ -84,22 +87,22 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
     for duty in duties:
         if duty.why_not:
             raise RuleBroken(f"这一项本来就不计：{duty.why_not}")
-        db.session.add(Waiver(**_key(duty), reason=reason, at=at, by_name=by.name))
-        unit = db.session.get_one(Unit, duty.debtor.unit_id)
-        kind = kind_names()[duty.rule.kind_key]
-        record("duty.waived", by=by, about=unit, period=duty.period.label, kind=kind, reason=reason)
+        unit_id, kind_key, since = duty.key
+        db.session.add(
+            Waiver(unit_id=unit_id, kind_key=kind_key, period_since=since, reason=reason, at=at, by_name=by.name)
+        )
+        unit = db.session.get_one(Unit, unit_id)
+        record("duty.waived", by=by, about=unit, period=duty.period.label, kind=kind_names()[kind_key], reason=reason)
     return len(duties)
 
 
 def unwaive_duty(unit: Unit, duty: Duty, *, by: Person) -> None:
     """Undo the waiver of a duty. Raises RuleBroken if there is none."""
-    waiver = db.session.scalar(select(Waiver).filter_by(**_key(duty)))
+    waiver = db.session.scalar(
+        select(Waiver).filter_by(unit_id=unit.id, kind_key=duty.rule.kind_key, period_since=duty.period.since)
+    )
     if waiver is None:
         raise RuleBroken("这一项没有免计。")
     kind = kind_names()[duty.rule.kind_key]
     record("duty.unwaived", by=by, about=unit, period=duty.period.label, kind=kind, reason=waiver.reason)
     db.session.delete(waiver)
-
-
-def _key(duty: Duty) -> dict[str, Any]:
-    return dict(zip(("unit_id", "kind_key", "period_since"), duty.key, strict=True))

@@ -54,7 +54,7 @@ def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime
     if outline.expected is None:
         raise RuleBroken("请填写应到人数。", "expected")
     if unit.form is UnitForm.OFFICE:
-        raise RuleBroken("工作机构不开组织生活会议，请选党组织。", "unit")
+        raise RuleBroken("工作机构不开组织生活会议，请选党组织。")
     refuse_doubles(outline, is_another=is_another, by=by)
     meeting = entered_record(outline, Source.BRIEF, by=by, at=at)
     db.session.add(meeting)

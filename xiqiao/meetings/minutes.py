@@ -18,13 +18,13 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.names import bare_name
 from xiqiao.meetings.creation import (
-    SITTING_FACTS,
     Outline,
     invited_circle,
     new_item,
     refresh_roll,
     refuse_outline,
     renew_follow_up,
+    write_shared_facts,
 )
 from xiqiao.meetings.duty_queries import PARTY_DAY
 from xiqiao.meetings.models import AgendaItem, Meeting, Sitting, Task, refuse_settled
@@ -65,7 +65,7 @@ def change_facts(
     """
     sitting = meeting.sitting
     is_other_kind = {kind.id for kind in outline.kinds} != {kind.id for kind in sitting.kinds}
-    if is_other_kind or any(getattr(sitting, name) != getattr(outline, name) for name in SITTING_FACTS):
+    if is_other_kind or _shared_facts(outline) != _shared_facts(sitting):
         refuse_fixed(meeting)
     refuse_settled(meeting)
     sitting.check_version(drawn_from)
@@ -89,6 +89,10 @@ def change_facts(
     return changes
 
 
+def _shared_facts(facts: Outline | Sitting) -> tuple[object, ...]:
+    return facts.title, facts.starts_at, facts.ends_at, facts.place, facts.online, facts.observers
+
+
 def _renumber(meeting: Meeting, *, old_series: tuple[int, int], new_series: tuple[int, int]) -> None:
     """Take the number from a record that moved to another year or kind, or restore the number that it had there.
 
@@ -105,12 +109,15 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> boo
     """Store the facts and log the changes; return whether there are any."""
     sitting = meeting.sitting
     old_content = content_of(meeting)
-    for name in SITTING_FACTS:
-        setattr(sitting, name, getattr(outline, name))
-    sitting.kinds = list(outline.kinds)
-    own_facts = ("chair_name", "recorder_name") if meeting.is_kept_here else ("day", "expected", "present", "kept_at")
-    for name in own_facts:
-        setattr(meeting, name, getattr(outline, name))
+    write_shared_facts(sitting, outline)
+    if meeting.is_kept_here:
+        meeting.chair_name = outline.chair_name
+        meeting.recorder_name = outline.recorder_name
+    else:
+        meeting.day = outline.day
+        meeting.expected = outline.expected
+        meeting.present = outline.present
+        meeting.kept_at = outline.kept_at
     changes = {
         difference.label: (difference.old, difference.new)
         for difference in differences(old_content, content_of(meeting))

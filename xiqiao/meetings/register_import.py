@@ -61,13 +61,13 @@ def expected_reader(header: str) -> cells.Reader:
     return cells.lenient(read)
 
 
-def figures_of(row: Row) -> dict[str, Any]:
+def figures_of(row: Row) -> tuple[Any, Any]:
     """Return 应到 and 实到 of a line."""
     expected = row.values.get("expected")
     present = row.values.get("present")
     if isinstance(expected, str):
         expected, present = map(int, expected.split("/"))
-    return {"expected": expected, "present": present}
+    return expected, present
 
 
 def read_day(cell: Any) -> cells.Value:
@@ -153,9 +153,9 @@ class RegisterImporter(ListImporter):
         ]
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
-        sound_rows = [row for row in rows if row.is_sound]
-        register = _RecordRegister(self.source, [date.fromisoformat(str(row.values["day"])) for row in sound_rows])
-        return [register.outcome(row) for row in sound_rows]
+        valid_rows = [row for row in rows if row.is_sound]
+        register = _RecordRegister(self.source, [date.fromisoformat(str(row.values["day"])) for row in valid_rows])
+        return [register.outcome(row) for row in valid_rows]
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
         """Add the new records and tick the others; return a trace for each."""
@@ -178,7 +178,6 @@ class RegisterImporter(ListImporter):
         return traces
 
     def _meeting(self, plan: dict[str, Any], kinds: dict[int, Kind], confirmed: Confirmed) -> Meeting:
-        figures = {name: plan[name] for name in ("expected", "present", "kept_at")}
         unit = db.session.get_one(Unit, plan["unit_id"])
         starts_at = start_of_day(date.fromisoformat(plan["day"]))
         outline = Outline(
@@ -186,7 +185,9 @@ class RegisterImporter(ListImporter):
             kinds=[kinds[key] for key in plan["kind_ids"]],
             units=[unit],
             starts_at=starts_at,
-            **figures,
+            expected=plan["expected"],
+            present=plan["present"],
+            kept_at=plan["kept_at"],
         )
         meeting = entered_record(outline, self.source, by=confirmed.by, at=confirmed.at)
         meeting.batch_id = confirmed.batch_id
@@ -239,13 +240,15 @@ class _RecordRegister:
             asks = {_which_kind(word): names for word in unknown_words}
             reason = f"没有“{unknown_words[0][:20]}”这个类别，可以是：{'、'.join(names)}。"
             return RowOutcome(Action.CONFLICT, _name_of(row), row, reason=reason, asks=asks)
+        expected, present = figures_of(row)
         outline = Outline(
             title=str(row.values.get("title") or default_title(row_kinds)),
             kinds=row_kinds,
             units=[unit],
             starts_at=start_of_day(on),
             kept_at=str(row.values.get("kept_at") or ""),
-            **figures_of(row),
+            expected=expected,
+            present=present,
         )
         try:
             if outline.present == 0:

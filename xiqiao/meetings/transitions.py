@@ -45,7 +45,7 @@ from xiqiao.meetings.models import (
 from xiqiao.meetings.policy import took_chair
 from xiqiao.meetings.queries import numbers_of, sibling_records
 from xiqiao.meetings.readiness import unready
-from xiqiao.meetings.snapshot import FIGURES, Content, content_of, digest_now, digest_of
+from xiqiao.meetings.snapshot import Content, content_of, digest_now, digest_of
 from xiqiao.meetings.tasks import end_task, reopen_task
 from xiqiao.organisation.models import Unit
 
@@ -110,8 +110,10 @@ def confirm(
     meeting.attendance = meeting.roll
     meeting.marks_before = None
     figures = counts(meeting.attendance)
-    for name in FIGURES:
-        setattr(meeting, name, getattr(figures, name))
+    meeting.expected = figures.expected
+    meeting.present = figures.present
+    meeting.entitled = figures.entitled
+    meeting.entitled_present = figures.entitled_present
     meeting.number = numbers_of([meeting]).get(meeting.id)
     words = confirmation_text(confirmation, why_not)
     return _finalise(meeting, confirmation, confirmation_words=words, signed_on=signed_on, by=by, at=at)

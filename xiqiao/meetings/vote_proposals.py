@@ -36,8 +36,6 @@ NAMED_DECISIONS = {
 }
 #: Words for a decision that was not taken.
 FAILED = ("没有通过", "未通过", "未获通过", "不通过")
-#: Attributes that `Vote` and `VoteReading` share.
-VOTE_FACTS = ("against", "abstained", "issued", "returned", "invalid", "introducers", "scrutineer", "teller")
 
 
 def unsaved_vote(
@@ -46,9 +44,7 @@ def unsaved_vote(
     """Return an unsaved vote with the figures in the text."""
     decision = decision_of(reading, rules)
     rule = rules[decision].rule if decision else None
-    figures = {name: getattr(reading, name) for name in VOTE_FACTS}
-    if rule and rule.counts_written:
-        figures |= {"written": reading.written, "written_against": reading.written_against}
+    counts_written = rule is not None and rule.counts_written
     person = reading.person if decision == NAMED_DECISIONS.get(reading.decision, "") else ""
     return Vote(
         decision_key=decision,
@@ -60,7 +56,16 @@ def unsaved_vote(
         in_favour=0 if reading.candidates else reading.in_favour,
         seats=reading.seats,
         candidates=[Candidate(**vars(candidate)) for candidate in reading.candidates],
-        **figures,
+        against=reading.against,
+        abstained=reading.abstained,
+        issued=reading.issued,
+        returned=reading.returned,
+        invalid=reading.invalid,
+        introducers=reading.introducers,
+        scrutineer=reading.scrutineer,
+        teller=reading.teller,
+        written=reading.written if counts_written else 0,
+        written_against=reading.written_against if counts_written else 0,
     )
 
 
@@ -155,7 +160,11 @@ def is_about(stored_vote: Vote, new_vote: Vote) -> bool:
 def has_same_figures(stored_vote: Vote, new_vote: Vote) -> bool:
     if new_vote.candidates:
         return _votes_by_name(stored_vote) == _votes_by_name(new_vote)
-    return all(getattr(stored_vote, name) == getattr(new_vote, name) for name in ("in_favour", "against", "abstained"))
+    return _cast_votes(stored_vote) == _cast_votes(new_vote)
+
+
+def _cast_votes(vote: Vote) -> tuple[int, int, int]:
+    return vote.in_favour, vote.against, vote.abstained
 
 
 def _votes_by_name(vote: Vote) -> dict[str, int]:

@@ -6,7 +6,7 @@ A correction counts by today's rule and attendance only if the recorder asks for
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass
 
 from sqlalchemy import func, select
 
@@ -220,9 +220,21 @@ def has_derived_ballots(vote: Vote) -> bool:
 
 def _figures_of_vote(vote: Vote) -> Figures:
     roll = VotingRoll.from_json(vote.roll)
-    columns = Vote.__table__.columns
-    values = {field.name: getattr(vote, field.name) for field in fields(Figures) if field.name in columns}
-    return Figures(**values, members=roll.members, members_present=roll.members_present)
+    return Figures(
+        entitled=vote.entitled,
+        present=vote.present,
+        in_favour=vote.in_favour,
+        against=vote.against,
+        abstained=vote.abstained,
+        invalid=vote.invalid,
+        written=vote.written,
+        written_against=vote.written_against,
+        written_abstained=vote.written_abstained,
+        issued=vote.issued,
+        returned=vote.returned,
+        members=roll.members,
+        members_present=roll.members_present,
+    )
 
 
 def verdict_on(meeting: Meeting, vote: Vote, candidates: Sequence[CandidateResult]) -> Verdict:
