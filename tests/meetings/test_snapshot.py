@@ -18,7 +18,7 @@ from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
-from xiqiao.meetings.records import WITHHELD, without_criticism
+from xiqiao.meetings.records import WITHHELD, Record, without_criticism
 from xiqiao.meetings.snapshot import content_in, content_of, differences, is_unchanged
 from xiqiao.operations.doctor import examine
 
@@ -132,6 +132,7 @@ def test_a_record_that_was_frozen_at_schema_0035_opens_and_prints_as_it_was(visi
     key = in_db(lambda: frozen_at_0035().id)
     assert in_db(lambda: is_unchanged(newest(loaded(key))))
     content, feng = json.loads(OF_0035), visitor("feng")
+    assert Record(content).is_kept_here, "its labels are still understood"
     told = [*content["observers"], "[粗]旧[/粗]的写法不是记号。", "1. 先清沟"]
     told += [item[name] for item in content["agenda"] for name in ("title", "decision")]
     told += [words for vote in content["votes"] for words in (vote["subject"], vote["sentence"].rpartition("，")[0])]

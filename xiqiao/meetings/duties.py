@@ -41,11 +41,14 @@ class Period:
 
     @cached_property
     def label(self) -> str:
-        year = self.since.year
-        month = self.since.month
+        return f"{self.since.year}年{'' if self.months == 12 else self.label_in_year}"
+
+    @property
+    def label_in_year(self) -> str:
+        """Name the period without its year: 5月, 第2季度, 全年."""
         if self.months == 1:
-            return f"{year}年{month}月"
-        return f"{year}年" if self.months == 12 else f"{year}年第{(month + 2) // 3}季度"
+            return f"{self.since.month}月"
+        return "全年" if self.months == 12 else f"第{(self.since.month + 2) // 3}季度"
 
     @property
     def before(self) -> "Period":

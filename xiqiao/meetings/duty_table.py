@@ -111,7 +111,7 @@ def branch_rows(
 
 def _times(duties: Sequence[Duty]) -> str:
     """Name the periods of these duties without their year; if there are many, return their number."""
-    times = {duty.period: duty.period.label[5:] or "全年" for duty in duties}
+    times = {duty.period: duty.period.label_in_year for duty in duties}
     return "、".join(times.values()) if len(times) <= MOST_NAMED else f"{len(times)} 次"
 
 

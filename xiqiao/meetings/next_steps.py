@@ -20,7 +20,14 @@ from xiqiao.core.text import day, first_names
 from xiqiao.meetings.minutes import on_roll
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState
 from xiqiao.meetings.votes.models import DELEGATES, Outcome, Vote, names_elected
-from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, OFFICERS, ON_PROBATION
+from xiqiao.meetings.votes.rules import (
+    ADMISSION,
+    CONFIRMATION,
+    DISMISSAL,
+    EXTENSION,
+    OFFICERS,
+    ON_PERSONS,
+)
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Member, PostKind
@@ -71,7 +78,7 @@ def next_steps(meeting: Meeting) -> Iterator[RecordStep]:
 
 def _decision_steps(meeting: Meeting) -> Iterator[RecordStep]:
     for vote in meeting.votes:
-        if vote.outcome is Outcome.PASSED and vote.person_name and vote.decision_key in (ADMISSION, *ON_PROBATION):
+        if vote.outcome is Outcome.PASSED and vote.person_name and vote.decision_key in ON_PERSONS:
             yield from _person_steps(meeting, vote)
     elections = [vote for vote in meeting.votes if vote.candidates and DELEGATES not in vote.subject]
     # The seats may be filled in several rounds.

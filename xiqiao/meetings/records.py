@@ -14,21 +14,32 @@ from xiqiao.core.characters import PICTURES
 from xiqiao.core.db import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day, shortened
-from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks, without_marks
-from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion, Source
+from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
 from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.queries import numbers_of
 from xiqiao.meetings.reading.text import limit_in
 from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF_ADMISSIONS, RETENTION_OF_OTHERS, TERMS
-from xiqiao.meetings.snapshot import DONE, FORMATTED, UNDONE, Content, content_in, content_of, moment_in, times_in
+from xiqiao.meetings.snapshot import (
+    DONE,
+    FORMATTED,
+    FULL_MEMBER,
+    IN_THE_ROOM,
+    KEPT_HERE,
+    OUTCOMES,
+    UNDONE,
+    UNEXCUSED,
+    Content,
+    content_in,
+    content_of,
+    moment_in,
+    times_in,
+)
 from xiqiao.meetings.votes.models import TALLIES
+from xiqiao.meetings.votes.rules import ELECTION, OFFICERS, ON_PERSONS
 from xiqiao.meetings.votes.voting import result_words
-from xiqiao.members.rolls import RollStanding
 from xiqiao.rulebook.queries import in_force
 
-#: Label in frozen contents.
-UNEXCUSED = AbsenceReason.UNEXCUSED.label
 WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看）"
 #: Placeholder on papers that leave the branch, whoever makes them.
 LEFT_OUT = "（批评与自我批评的内容不写入本件）"
@@ -42,9 +53,6 @@ HEADING = re.compile(
 FORMAL_HEADING = re.compile(
     "(要办|待办)的事项?|任务(落实|安排|分工)|其他(事项)?|表决(情况|结果)?|(会议)?(时间|地点|名称|主持人?|记录人?|议题|议程|内容|记录)|(参加|参会|到会|出席|缺席|请假|列席)(人员|情况|人数)?"
 )
-#: Decisions on membership and elections. They decide the retention of a record, whatever its kind.
-ADMITTING = {"voting.admission", "voting.confirmation", "voting.extension", "voting.dismissal"}
-ELECTING = {"voting.election", "voting.officers"}
 
 
 class RecordedAbsence(NamedTuple):
@@ -109,7 +117,7 @@ class Record:
         ]
         #: 2026年第3次; "" before it has its number.
         self.ordinal = f"{self.starts.year}年第{content['number']}次" if content["number"] else ""
-        self.is_kept_here = self.source == Source.HERE.label
+        self.is_kept_here = self.source == KEPT_HERE
         #: Time of entry and name of the person.
         self.begun = f"{moment_in(content['begun_at'])}，{content['begun_by']}"
         online = f"线上：{content['online']}" if content["online"] else ""
@@ -304,12 +312,12 @@ def _without_outcomes(item: Content) -> Content:
 
 
 def _result_text(vote: Content) -> str:
-    return result_words(vote["outcome"], (candidate["outcome"] for candidate in vote["candidates"]))
+    return result_words(OUTCOMES[vote["outcome"]], (OUTCOMES[candidate["outcome"]] for candidate in vote["candidates"]))
 
 
 def _name_with_notes(line: Content) -> str:
-    words = [line["presence"]] if line["presence"] != Presence.PRESENT.label else []
-    if line["standing"] != RollStanding.FULL.label:
+    words = [line["presence"]] if line["presence"] != IN_THE_ROOM else []
+    if line["standing"] != FULL_MEMBER:
         words.append(line["standing"])
     words += times_in(line)
     return f"{line['name']}（{'，'.join(words)}）" if words else str(line["name"])
@@ -345,9 +353,9 @@ def retention_of(meeting: Meeting) -> str:
 def _terms(meeting: Meeting) -> Iterator[str]:
     """Yield the retention (`settings.TERMS`) by each rule that applies."""
     decisions = {vote.decision_key for vote in meeting.votes}
-    if decisions & ADMITTING:
+    if decisions.intersection(ON_PERSONS):
         yield in_force(RETENTION_OF_ADMISSIONS, meeting.day)
-    if decisions & ELECTING:
+    if decisions & {ELECTION, OFFICERS}:
         yield in_force(RETENTION["committee_election"], meeting.day)
     terms_of_added = {str(key): str(term) for key, term in in_force(RETENTION_OF_ADDED, meeting.day)}
     keys = [kind.key for kind in meeting.sitting.kinds]

@@ -15,10 +15,11 @@ from xiqiao.audit.models import canonical
 from xiqiao.core.clock import local
 from xiqiao.core.text import moment
 from xiqiao.core.times_of_day import clock_of
-from xiqiao.meetings.attendance import Attendance, counts
-from xiqiao.meetings.models import AgendaItem, Meeting, MeetingVersion, RecordFile, Task
+from xiqiao.meetings.attendance import AbsenceReason, Attendance, Presence, counts
+from xiqiao.meetings.models import AgendaItem, Meeting, MeetingVersion, RecordFile, Source, Task
 from xiqiao.meetings.policy import came_of_criticism
-from xiqiao.meetings.votes.models import Vote
+from xiqiao.meetings.votes.models import Outcome, Vote
+from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.queries import unit_as_of
 
 Content = dict[str, Any]
@@ -28,8 +29,16 @@ Content = dict[str, Any]
 LAYOUT = 6
 FORMATTED = 4
 #: States of followed tasks. Only old contents have UNDONE; new ones leave the state of an open task empty.
+#: Both are stored, and must not be reworded.
 UNDONE = "未完成"
 DONE = "已办结"
+#: Labels that frozen contents store in place of codes. Papers decide by them, so they must not be reworded.
+OUTCOMES = {outcome.label: outcome for outcome in Outcome}
+KEPT_HERE = Source.HERE.label
+IN_THE_ROOM = Presence.PRESENT.label
+UNEXCUSED = AbsenceReason.UNEXCUSED.label
+FULL_MEMBER = RollStanding.FULL.label
+PROBATIONARY_MEMBER = RollStanding.PROBATIONARY.label
 #: Labels of the values in a content.
 TIMES = {"starts_at": "开始时间", "ends_at": "结束时间"}
 FACTS = {"title": "名称", "number": "第几次", "place": "地点",

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from xiqiao.core.paper import Block, Gap, Heading, Paper, Run, Signed, Text, paragraph
 from xiqiao.core.text import day, numeral
@@ -28,11 +29,8 @@ def minutes_paper(record: Record, mark: str = "") -> Paper:
             is_numbered = record.is_numbered and not has_numbers
             blocks.append(Heading(f"{numeral(number)}、{topic.title}" if is_numbered else topic.heading))
         blocks += topic_blocks
-    blocks += [
-        Gap(),
-        *(paragraph(names, f"{word}：", is_hanging=True) for word, names in attendance_names(record).items()),
-        Gap(),
-    ]
+    people = zip(("出席：", "请假：", "缺席：", "列席："), attendance_names(record), strict=True)
+    blocks += [Gap(), *(paragraph(names, lead, is_hanging=True) for lead, names in people if names), Gap()]
     blocks.append(Signed(record.unit, day(record.starts.date())))
     return Paper(f"{record.title}纪要", blocks, mark, is_letter=True)
 
@@ -76,16 +74,23 @@ def _with_decision_lead(blocks: Sequence[Block]) -> list[Block]:
     return [Text((lead,)), *blocks]
 
 
-def attendance_names(record: Record) -> dict[str, str]:
-    """Return the names under 出席, 请假, 缺席 and 列席, as far as there are any."""
+class AttendanceNames(NamedTuple):
+    """Names under 出席, 请假, 缺席 and 列席; "" where there are none."""
+
+    present: str
+    excused: str
+    unexcused: str
+    observers: str
+
+
+def attendance_names(record: Record) -> AttendanceNames:
     others_text = f"；另有不计入应到的{'、'.join(record.others_present)}到会" if record.others_present else ""
-    names = {
-        "出席": "、".join(record.present) + others_text,
-        "请假": _with_reasons(absence for absence in record.absent if not absence.is_unexcused),
-        "缺席": _with_reasons(absence for absence in record.absent if absence.is_unexcused),
-        "列席": "；".join(record.observers),
-    }
-    return {word: text for word, text in names.items() if text}
+    return AttendanceNames(
+        present="、".join(record.present) + others_text,
+        excused=_with_reasons(absence for absence in record.absent if not absence.is_unexcused),
+        unexcused=_with_reasons(absence for absence in record.absent if absence.is_unexcused),
+        observers="；".join(record.observers),
+    )
 
 
 def _with_reasons(absences: Iterable[RecordedAbsence]) -> str:

@@ -13,7 +13,7 @@ from xiqiao.files.word_templates import Fields, fill, refuse_template, refuse_wi
 from xiqiao.meetings.documents.minutes_paper import attendance_names
 from xiqiao.meetings.documents.papers import sheet_title
 from xiqiao.meetings.documents.templates import Template, bytes_of
-from xiqiao.meetings.documents.topic_blocks import ELECTED, opinions_on
+from xiqiao.meetings.documents.topic_blocks import candidate_result, opinions_on
 from xiqiao.meetings.formatted_text import form_texts, without_marks
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import Content
@@ -64,10 +64,6 @@ def _figure(name: str) -> Callable[[SheetSource], str]:
     return lambda source: _text(source.record.figures, name)
 
 
-def _people(word: str) -> Callable[[SheetSource], str]:
-    return lambda source: attendance_names(source.record).get(word, "")
-
-
 def _agenda(source: SheetSource) -> list[Content]:
     """Return each item with its votes and tasks, then the votes and tasks without an item in the same form."""
     return [
@@ -89,7 +85,7 @@ CANDIDATE = (
     TemplateField("赞成", "票数", "in_favour"),
     TemplateField("反对", "票数", "against"),
     TemplateField("弃权", "票数", "abstained"),
-    TemplateField("结果", "当选、未当选等", lambda candidate: ELECTED[candidate["outcome"]]),
+    TemplateField("结果", "当选、未当选等", candidate_result),
 )
 VOTE = (
     TemplateField("事项", "表决什么", "subject"),
@@ -168,10 +164,10 @@ FIELDS: tuple[TemplateField, ...] = (
     TemplateField("应到有表决权", "人数", _figure("entitled")),
     TemplateField("实到有表决权", "人数", _figure("entitled_present")),
     TemplateField("人数", "应到、实到和有表决权人数的一句话", attrgetter("record.figure_words")),
-    TemplateField("出席", "出席人员姓名", _people("出席")),
-    TemplateField("请假", "请假人员姓名和原因", _people("请假")),
-    TemplateField("缺席", "没有请假的人员姓名和原因", _people("缺席")),
-    TemplateField("列席", "列席人员", _people("列席")),
+    TemplateField("出席", "出席人员姓名", lambda source: attendance_names(source.record).present),
+    TemplateField("请假", "请假人员姓名和原因", lambda source: attendance_names(source.record).excused),
+    TemplateField("缺席", "没有请假的人员姓名和原因", lambda source: attendance_names(source.record).unexcused),
+    TemplateField("列席", "列席人员", lambda source: attendance_names(source.record).observers),
     TemplateField("附件", "附件的名称", lambda source: "、".join(file["name"] for file in source.record.files)),
     TemplateField("确认", "主持人怎样确认的；草稿为空", attrgetter("record.confirmation")),
     TemplateField("录入", "什么时候由谁录入", attrgetter("record.begun")),

@@ -9,7 +9,7 @@ from xiqiao.core.paper import Block, Heading, Table, Text, paragraph
 from xiqiao.meetings.formatted_text import blocks_of, without_marks
 from xiqiao.meetings.models import AgendaItem, Meeting
 from xiqiao.meetings.records import Record, Topic
-from xiqiao.meetings.snapshot import Content
+from xiqiao.meetings.snapshot import OUTCOMES, Content
 from xiqiao.meetings.votes.models import Outcome
 from xiqiao.meetings.votes.voting import written_words
 
@@ -21,9 +21,10 @@ HEAD_LINE = re.compile(
 )
 #: Place and people in such a line: 东一祠堂, 温家兴.
 NAMED_IN_HEAD = re.compile("(?:地点|主持人?|记录人?|列席(?:人员)?)[：:] *([^ 　，。]+)")
+#: End of the sentence of an election. Sentences are stored, so `voting.elect` must not reword it.
+OUTCOME_AT_THE_END = re.compile(f"，(?:{'|'.join(OUTCOMES)})。$")
 UNFINISHED = "（未完，下次会议继续。）"
-#: Results of candidates. Contents hold the labels of outcomes.
-ELECTED = {Outcome.PASSED.label: "当选", Outcome.FAILED.label: "未当选", Outcome.DEFERRED.label: "未定"}
+ELECTED = {Outcome.PASSED: "当选", Outcome.FAILED: "未当选", Outcome.DEFERRED: "未定"}
 
 
 def meeting_blocks(record: Record) -> Iterator[Block]:
@@ -112,15 +113,18 @@ def _blocks_of_vote(vote: Content, heading: str = "") -> Iterator[Block]:
 def result_sentence(vote: Content) -> str:
     """Return the sentence of a vote. That of an election ends with the people elected, and without 通过."""
     sentence = str(vote["sentence"])
-    end = f"，{vote['outcome']}。"
-    return f"{sentence.removesuffix(end)}。" if vote["candidates"] and sentence.endswith(end) else sentence
+    return OUTCOME_AT_THE_END.sub("。", sentence) if vote["candidates"] else sentence
+
+
+def candidate_result(candidate: Content) -> str:
+    return ELECTED[OUTCOMES[candidate["outcome"]]]
 
 
 def candidates_table(vote: Content) -> Table:
     rows = []
     for candidate in vote["candidates"]:
         votes = [str(candidate[name]) for name in ("in_favour", "against", "abstained")]
-        rows.append([candidate["name"], *votes, ELECTED[candidate["outcome"]]])
+        rows.append([candidate["name"], *votes, candidate_result(candidate)])
     return Table(("姓名", "赞成", "反对", "弃权", "结果"), rows, (44, 26, 26, 26, 34), size=12)
 
 

@@ -16,10 +16,9 @@ from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Run, Signatures, S
 from xiqiao.core.text import day
 from xiqiao.meetings.documents.topic_blocks import candidates_table, opinions_on, result_sentence, tellers_of
 from xiqiao.meetings.records import Record
-from xiqiao.meetings.snapshot import Content
+from xiqiao.meetings.snapshot import FULL_MEMBER, OUTCOMES, PROBATIONARY_MEMBER, Content
 from xiqiao.meetings.votes.models import TALLIES, Grade, Outcome
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION
-from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.queries import town, unit_as_of
 
 #: Most candidates for two ballots on a page.
@@ -223,7 +222,7 @@ VOTE_PAPERS: dict[str, tuple[str, Callable[[Record, Content], Paper]]] = {
 def papers_of_vote(vote: Content) -> Iterator[tuple[str, str]]:
     """Yield key and name of each paper of a vote: of one on a person also those that its outcome allows."""
     is_on_person = vote["decision_key"] in DECISION_WORDS and vote.get("person_name")
-    has_passed = vote["outcome"] == Outcome.PASSED.label
+    has_passed = OUTCOMES[vote["outcome"]] is Outcome.PASSED
     for key, (name, _) in VOTE_PAPERS.items():
         if key == "report" or (is_on_person and (key == "ballot" or has_passed)):
             yield key, name
@@ -234,8 +233,8 @@ def assessment_paper(record: Record, _mark: str = "") -> Paper:
     return assessment_sheet(
         record.unit,
         record.starts.date(),
-        full_members=_names(record, RollStanding.FULL),
-        probationary_members=_names(record, RollStanding.PROBATIONARY),
+        full_members=_names(record, FULL_MEMBER),
+        probationary_members=_names(record, PROBATIONARY_MEMBER),
     )
 
 
@@ -287,11 +286,11 @@ def summary_rows(record: Record) -> Iterator[list[str]]:
     """
     assessments = grouped_rows((row["name"], row) for row in record.assessments)
     rows = []
-    for name in _names(record, RollStanding.FULL):
+    for name in _names(record, FULL_MEMBER):
         assessment = assessments[name].pop(0) if assessments[name] else None
         rows.append([name, *_cells(assessment)])
     rows += [[row["name"], *_cells(row)] for namesakes in assessments.values() for row in namesakes]
-    rows += [[name, *([""] * len(TALLIES)), NO_GRADE] for name in _names(record, RollStanding.PROBATIONARY)]
+    rows += [[name, *([""] * len(TALLIES)), NO_GRADE] for name in _names(record, PROBATIONARY_MEMBER)]
     yield from ([str(number), *row] for number, row in enumerate(rows, 1))
     if record.has_tallies:
         yield ["", "合计", *(str(sum(row[name] or 0 for row in record.assessments)) for name in TALLIES), ""]
@@ -307,8 +306,8 @@ def _cells(assessment: Content | None) -> list[str]:
 def summary_sentence(record: Record) -> str:
     """Sum up the grades: 正式党员 3 人：优秀 1 人，合格 2 人，基本合格 0 人，不合格 0 人。"""
     grades = Counter(row["grade"] for row in record.assessments)
-    full_members = _names(record, RollStanding.FULL)
-    probationary_members = _names(record, RollStanding.PROBATIONARY)
+    full_members = _names(record, FULL_MEMBER)
+    probationary_members = _names(record, PROBATIONARY_MEMBER)
     words = "，".join(f"{grade.label} {grades[grade.label]} 人" for grade in Grade)
     ungraded = len(full_members) - sum(grades[grade.label] for grade in Grade)
     ungraded_text = f"，未评定 {ungraded} 人" if ungraded > 0 else ""
@@ -316,6 +315,6 @@ def summary_sentence(record: Record) -> str:
     return f"正式党员 {len(full_members)} 人：{words}{ungraded_text}。{probationary_text}"
 
 
-def _names(record: Record, standing: RollStanding) -> list[str]:
+def _names(record: Record, standing: str) -> list[str]:
     """Return the names of the people on the roll who have this standing."""
-    return [line["name"] for line in record.content["roll"] if line["standing"] == standing.label]
+    return [line["name"] for line in record.content["roll"] if line["standing"] == standing]

@@ -370,7 +370,7 @@ class ShownVote:
             *self.decision_rule.lines,
             *(f"{candidate.name}：{candidate.sentence}" for candidate in vote.candidates),
         ]
-        self.result = result_words(vote.outcome.label, (candidate.outcome.label for candidate in vote.candidates))
+        self.result = result_words(vote.outcome, (candidate.outcome for candidate in vote.candidates))
         self.is_changed = is_changed(vote, meeting)
         self.is_withheld = is_of_criticism(vote, meeting) and not may("read_criticism", meeting)
 

@@ -23,6 +23,8 @@ class Method(Labelled):
 
 
 class Outcome(Labelled):
+    """Outcome of a vote. Frozen records store the labels (`snapshot.OUTCOMES`)."""
+
     PASSED = "passed", "通过"
     FAILED = "failed", "未通过"
     DEFERRED = "deferred", "暂缓"
@@ -126,7 +128,7 @@ def names_elected(votes: Iterable[Vote]) -> list[str]:
 
 
 class Grade(Labelled):
-    """民主评议的等次 (《支部工作条例》第十八条; docs/rules.md#reviews)."""
+    """民主评议的等次 (《支部工作条例》第十八条; docs/rules.md#reviews). Frozen records store the labels."""
 
     EXCELLENT = "excellent", "优秀"
     QUALIFIED = "qualified", "合格"

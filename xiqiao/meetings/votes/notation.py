@@ -142,6 +142,12 @@ class VotingRule:
             f"方法：{'、'.join(method.label for method in self.methods)}",
         ]
 
+    @property
+    def summary(self) -> str:
+        """Return the lines as one, without that on written opinions where they do not count."""
+        *thresholds, written_opinions, online, methods = self.lines
+        return "；".join([*thresholds, *([written_opinions] if self.counts_written else []), online, methods])
+
 
 BODY_BY_PRESENT = {body.present: body for body in Body} | {"到会委员": Body.COMMITTEE}  # in the words of the 条例
 BODY_BY_EXPECTED = {body.expected: body for body in Body}

@@ -38,6 +38,10 @@ OFFICERS = "voting.officers"
 COMMITTEE = "voting.committee"
 #: Decisions on a 预备党员 of the branch.
 ON_PROBATION = (CONFIRMATION, EXTENSION, DISMISSAL)
+#: Decisions on the membership of one person.
+ON_PERSONS = (ADMISSION, *ON_PROBATION)
+#: Decisions that have a button on the page of a record.
+USUAL = (RESOLUTION, ADMISSION, CONFIRMATION, COMMITTEE, ELECTION)
 
 
 @dataclass(frozen=True)
@@ -54,7 +58,7 @@ class DecisionRule:
     def rule(self) -> VotingRule:
         return replace(
             parse_rule("\n".join(self.lines)),
-            is_admission=self.key in (ADMISSION, *ON_PROBATION),
+            is_admission=self.key in ON_PERSONS,
             is_of_officers=self.key == OFFICERS,
         )
 
@@ -149,11 +153,4 @@ def _is_of_group(meeting: Meeting) -> bool:
 
 
 def usual_decisions(meeting: Meeting) -> list[DecisionRule]:
-    """Return the usual kinds of decision, without those of 四议两公开."""
-    return [
-        decision_rule
-        for decision_rule in decisions_at(meeting)
-        if decision_rule.rule.body is not Body.OTHERS
-        and "village" not in decision_rule.key
-        and decision_rule.key not in (EXTENSION, DISMISSAL, OFFICERS)
-    ]
+    return [decision_rule for decision_rule in decisions_at(meeting) if decision_rule.key in USUAL]

@@ -52,6 +52,7 @@ from xiqiao.meetings.votes.rules import (
     CONFIRMATION,
     DISMISSAL,
     EXTENSION,
+    ON_PERSONS,
     ON_PROBATION,
     DecisionRule,
     decisions_at,
@@ -197,7 +198,7 @@ class VoteForm(EditForm):
         is_new = not self.is_submitted() and self.version.data is None
         if decision != ADMISSION:
             self.drop("person_name")
-        if decision not in (ADMISSION, *ON_PROBATION):
+        if decision not in ON_PERSONS:
             self.drop("introducers")
         if people:
             self.member_id.label.text = PERSON_LABELS[decision]
