@@ -1,6 +1,6 @@
 """Quorum and majority of each decision that is put to the vote, as rows of the office (docs/rules.md#votes).
 
-What could not be checked against the text of the regulation says so in its source: 待办公室核对.
+A source ends with 待办公室核对 if the rule could not be checked against the text of the regulation.
 """
 
 from xiqiao.meetings.settings import BRANCH_WORK
@@ -46,22 +46,33 @@ DECISIONS = (
         methods="举手、无记名投票",
         explanation="支部党员大会讨论决定的一般事项。以应到会有表决权的人数为准，不是实到人数。",
     ),
-    *(
-        _decision(
-            key, label, f"{source}{UNCHECKED}",
-            quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",), written_opinions="计入",
-            online="不可以表决", methods="无记名投票", explanation=explanation,
-        )
-        for key, label, source, explanation in (
-            ("admission", "接收预备党员", f"{ADMISSION_WORK}第十九条、第二十条；表决方法",
-             "会前交来的书面意见统计在票数里，不计入实到。讨论两个以上的发展对象时，逐个讨论、逐个表决。"),
-            ("confirmation", "预备党员转正", f"{ADMISSION_WORK}第十九条、第二十条；转正按接收办理、表决方法",
-             "会前交来的书面意见统计在票数里，不计入实到。两个以上的预备党员逐个讨论、逐个表决。"),
-            ("extension", "延长预备期", BY_CHARTER,
-             "预备期满，需要继续考察和教育的，可以延长一次，半年到一年。逐个表决。"),
-            ("dismissal", "取消预备党员资格", BY_CHARTER,
-             "不履行党员义务、不具备党员条件的预备党员。逐个讨论、逐个表决。"),
-        )
+    _decision(
+        "admission", "接收预备党员",
+        f"{ADMISSION_WORK}第十九条、第二十条；表决方法{UNCHECKED}",
+        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
+        written_opinions="计入", online="不可以表决", methods="无记名投票",
+        explanation="会前交来的书面意见统计在票数里，不计入实到。讨论两个以上的发展对象时，逐个讨论、逐个表决。",
+    ),
+    _decision(
+        "confirmation", "预备党员转正",
+        f"{ADMISSION_WORK}第十九条、第二十条；转正按接收办理、表决方法{UNCHECKED}",
+        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
+        written_opinions="计入", online="不可以表决", methods="无记名投票",
+        explanation="会前交来的书面意见统计在票数里，不计入实到。两个以上的预备党员逐个讨论、逐个表决。",
+    ),
+    _decision(
+        "extension", "延长预备期",
+        f"{BY_CHARTER}{UNCHECKED}",
+        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
+        written_opinions="计入", online="不可以表决", methods="无记名投票",
+        explanation="预备期满，需要继续考察和教育的，可以延长一次，半年到一年。逐个表决。",
+    ),
+    _decision(
+        "dismissal", "取消预备党员资格",
+        f"{BY_CHARTER}{UNCHECKED}",
+        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
+        written_opinions="计入", online="不可以表决", methods="无记名投票",
+        explanation="不履行党员义务、不具备党员条件的预备党员。逐个讨论、逐个表决。",
     ),
     _decision(
         "committee", "支部委员会决定",
@@ -101,30 +112,40 @@ DECISIONS = (
         quorum="实到会党员 ≥ 2/3 应到会党员", majorities=("> 1/2 实到会有表决权", "> 1/2 应到会有表决权"),
         methods="举手、无记名投票", explanation="村党员大会审议。两行“通过”都要满足，以严的为准。",
     ),
-    *(
-        _decision(
-            key, label, source, quorum=quorum, majorities=(majority,), online="不可以表决", methods="举手、无记名投票",
-            explanation=f"{explanation}，由记录人填写。",
-        )
-        for key, label, source, quorum, majority, explanation in (
-            ("villagers", "四议之四：村民会议（村民到会）",
-             f"{VILLAGE_LAW}（十八周岁以上村民过半数到会，到会人员过半数通过）{UNCHECKED}",
-             "实到 > 1/2 应到", "> 1/2 实到", "应到是本村十八周岁以上的村民，实到是到会的村民"),
-            ("households", "四议之四：村民会议（户代表到会）",
-             f"{VILLAGE_LAW}（本村三分之二以上的户的代表到会，到会人员过半数通过）{UNCHECKED}",
-             "实到 ≥ 2/3 应到", "> 1/2 实到", "应到是本村的户数，实到是到会的户代表"),
-            ("representatives", "四议之四：村民代表会议",
-             f"{VILLAGE_LAW}第二十六条（三分之二以上到会，到会代表过半数通过）",
-             "实到 ≥ 2/3 应到", "> 1/2 实到", "应到是全体村民代表，实到是到会的代表"),
-            ("collective", "集体经济组织成员大会、代表大会",
-             f"《中华人民共和国农村集体经济组织法》；到会和通过的比例{UNCHECKED}",
-             "实到 ≥ 2/3 应到", "≥ 2/3 应到",
-             "应到是全体具有完全民事行为能力的成员（代表大会是全体代表），实到是到会的人"),
-            ("cooperative_households", "经济社户代表会议（五步法）",
-             f"经济社“五步法”没有写明比例，先按{VILLAGE_LAW}第二十八条（村民小组会议的户代表）{UNCHECKED}",
-             "实到 ≥ 2/3 应到", "> 1/2 实到",
-             "本社章程另有比例的，请党建办改这一条。应到是本经济社的户数，实到是到会的户代表"),
-        )
+    _decision(
+        "villagers", "四议之四：村民会议（村民到会）",
+        f"{VILLAGE_LAW}（十八周岁以上村民过半数到会，到会人员过半数通过）{UNCHECKED}",
+        quorum="实到 > 1/2 应到", majorities=("> 1/2 实到",),
+        online="不可以表决", methods="举手、无记名投票",
+        explanation="应到是本村十八周岁以上的村民，实到是到会的村民，由记录人填写。",
+    ),
+    _decision(
+        "households", "四议之四：村民会议（户代表到会）",
+        f"{VILLAGE_LAW}（本村三分之二以上的户的代表到会，到会人员过半数通过）{UNCHECKED}",
+        quorum="实到 ≥ 2/3 应到", majorities=("> 1/2 实到",),
+        online="不可以表决", methods="举手、无记名投票",
+        explanation="应到是本村的户数，实到是到会的户代表，由记录人填写。",
+    ),
+    _decision(
+        "representatives", "四议之四：村民代表会议",
+        f"{VILLAGE_LAW}第二十六条（三分之二以上到会，到会代表过半数通过）",
+        quorum="实到 ≥ 2/3 应到", majorities=("> 1/2 实到",),
+        online="不可以表决", methods="举手、无记名投票",
+        explanation="应到是全体村民代表，实到是到会的代表，由记录人填写。",
+    ),
+    _decision(
+        "collective", "集体经济组织成员大会、代表大会",
+        f"《中华人民共和国农村集体经济组织法》；到会和通过的比例{UNCHECKED}",
+        quorum="实到 ≥ 2/3 应到", majorities=("≥ 2/3 应到",),
+        online="不可以表决", methods="举手、无记名投票",
+        explanation="应到是全体具有完全民事行为能力的成员（代表大会是全体代表），实到是到会的人，由记录人填写。",
+    ),
+    _decision(
+        "cooperative_households", "经济社户代表会议（五步法）",
+        f"经济社“五步法”没有写明比例，先按{VILLAGE_LAW}第二十八条（村民小组会议的户代表）{UNCHECKED}",
+        quorum="实到 ≥ 2/3 应到", majorities=("> 1/2 实到",),
+        online="不可以表决", methods="举手、无记名投票",
+        explanation="本社章程另有比例的，请党建办改这一条。应到是本经济社的户数，实到是到会的户代表，由记录人填写。",
     ),
 )  # fmt: skip
 EXCELLENT_SHARE = declare(
