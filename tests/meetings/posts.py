@@ -21,8 +21,9 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
-from xiqiao.meetings.attachments import add_files, open_upload
+from xiqiao.meetings.attachments import add_files
 from xiqiao.meetings.models import Meeting, Task
+from xiqiao.meetings.phone_uploads import open_upload
 from xiqiao.meetings.snapshot import digest_now
 from xiqiao.meetings.votes.assessments import fingerprint
 from xiqiao.meetings.votes.deciding import take_vote

@@ -16,8 +16,8 @@ from tests.meetings.ready import photograph, ready
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.attachments import open_upload, valid_upload
 from xiqiao.meetings.models import PhoneUpload
+from xiqiao.meetings.phone_uploads import open_upload, valid_upload
 
 PHONE = {"agent": "Mozilla/5.0 (Linux; Android 8) Chrome/70 Mobile", "address": "192.168.1.20"}
 

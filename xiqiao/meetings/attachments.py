@@ -1,8 +1,8 @@
-"""Actions on the files of a record, 已核对, and codes for sending photographs from a phone."""
+"""Actions on the files of a record. A photograph is a file with a caption, and is printed with the record."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -14,15 +14,13 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db, move_row
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
-from xiqiao.core.ids import new_nonce
 from xiqiao.core.taking_back import RememberedAct, remembered, take_back
-from xiqiao.core.text import moment
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, store_file
 from xiqiao.files.uploads import Received
 from xiqiao.meetings.models import Meeting, PhoneUpload, RecordFile, refuse_settled
-from xiqiao.meetings.settings import PHONE_MINUTES
-from xiqiao.rulebook.queries import in_force
+from xiqiao.meetings.paper_check import clear_check
+from xiqiao.meetings.queries import visible_meetings, with_relations
 
 #: Most files of a record. The minutes of a long day have twenty pages.
 MOST_FILES = 60
@@ -124,61 +122,6 @@ def add_files(
     return result
 
 
-def mark_checked(meeting: Meeting, *, is_checked: bool, by: Person, at: datetime) -> None:
-    """Note that somebody compared the record with its paper, or take that back."""
-    refuse_settled(meeting)
-    if not is_checked and meeting.checked_at is None:
-        raise RuleBroken("这份记录没有标明已核对。")
-    meeting.checked_at = at if is_checked else None
-    meeting.checked_by_name = by.name if is_checked else None
-    record("meeting.checked" if is_checked else "meeting.unchecked", by=by, about=meeting)
-
-
-def clear_check(meeting: Meeting) -> None:
-    meeting.checked_at = None
-    meeting.checked_by_name = None
-
-
-def is_changed_since_check(meeting: Meeting) -> bool:
-    """Return whether text or files changed after the comparison with the paper."""
-    checked_at = meeting.checked_at
-    if checked_at is None:
-        return False
-    moments = [item.changed_at for item in meeting.sitting.items] + [file.added_at for file in meeting.files]
-    return any(moment > checked_at for moment in moments)
-
-
-def _open_uploads(meeting: Meeting) -> Sequence[PhoneUpload]:
-    uploads = select(PhoneUpload).where(PhoneUpload.meeting_id == meeting.id, PhoneUpload.closed_at.is_(None))
-    return db.session.scalars(uploads).all()
-
-
-def valid_upload(meeting: Meeting, at: datetime) -> PhoneUpload | None:
-    return next((upload for upload in _open_uploads(meeting) if upload.is_valid(at)), None)
-
-
-def open_upload(meeting: Meeting, *, by: Person, at: datetime) -> PhoneUpload:
-    """Issue a code for a phone; earlier codes become void."""
-    refuse_settled(meeting)
-    close_uploads(meeting, "重新生成了二维码", by=by, at=at)
-    expires_at = at + timedelta(minutes=in_force(PHONE_MINUTES))
-    upload = PhoneUpload(
-        meeting_id=meeting.id, nonce=new_nonce(), issued_at=at, issued_by_id=by.id, expires_at=expires_at
-    )
-    db.session.add(upload)
-    db.session.flush()
-    record("meeting.phone_opened", by=by, about=meeting, until=moment(expires_at))
-    return upload
-
-
-def close_uploads(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> None:
-    """Make all codes of this record void."""
-    for upload in _open_uploads(meeting):
-        upload.closed_at = at
-        upload.closed_because = reason
-        record("meeting.phone_closed", by=by, about=meeting, reason=reason)
-
-
 def photographs_of(meeting: Meeting) -> list[RecordFile]:
     return [file for file in meeting.files if file.words is not None]
 
@@ -204,3 +147,9 @@ def save_captions(meeting: Meeting, captions: Mapping[int, str]) -> None:
         if len(caption) > LONGEST_CAPTION:
             raise RuleBroken(f"照片的说明最多 {LONGEST_CAPTION} 个字，没有保存。")
         photograph.words = caption
+
+
+def record_with_file(person: Person, digest: str) -> Meeting | None:
+    """Return a record that has this file and that the person may see."""
+    has_file = Meeting.files.any(RecordFile.file.has(File.digest == digest))
+    return db.session.scalars(with_relations(visible_meetings(person).where(has_file).limit(1))).unique().first()

@@ -20,7 +20,6 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.text import day
-from xiqiao.meetings.attachments import close_uploads
 from xiqiao.meetings.attendance import counts
 from xiqiao.meetings.creation import (
     Outline,
@@ -42,6 +41,7 @@ from xiqiao.meetings.models import (
     item_to_task,
     refuse_settled,
 )
+from xiqiao.meetings.phone_uploads import close_uploads
 from xiqiao.meetings.policy import took_chair
 from xiqiao.meetings.queries import numbers_of, sibling_records
 from xiqiao.meetings.readiness import unready

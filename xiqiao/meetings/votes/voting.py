@@ -362,7 +362,7 @@ def _election_outcome(
 
 
 def result_words(outcome: Outcome, candidates: Iterable[Outcome]) -> str:
-    """Return the result of a vote: 通过, 未通过, 暂缓. An election that filled some of its seats did not fail: 当选 2 人."""
+    """Return the label of the outcome. An election that filled some of its seats did not fail: 当选 2 人."""
     elected = sum(candidate is Outcome.PASSED for candidate in candidates)
     return f"当选 {elected} 人" if elected and outcome is Outcome.FAILED else outcome.label
 

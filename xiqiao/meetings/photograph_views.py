@@ -1,0 +1,78 @@
+"""Pages for the photographs of a record and their captions."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import Blueprint, Response, abort, request
+from flask_login import current_user
+
+from xiqiao.core.authority import person_here, require
+from xiqiao.core.clock import now
+from xiqiao.core.db import find_or_404
+from xiqiao.core.pages import go, part, say, swap_into, wants_part
+from xiqiao.files.store import send
+from xiqiao.files.uploads import inspect_uploads
+from xiqiao.meetings.attachment_views import kept_with_files
+from xiqiao.meetings.attachments import (
+    MOST_FILES,
+    add_photographs,
+    photographs_of,
+    put_file_back,
+    record_with_file,
+    remove_file,
+    save_captions,
+)
+from xiqiao.meetings.models import Meeting, refuse_settled
+
+bp = Blueprint("attachment_photograph", __name__, url_prefix="/meetings")
+bp.add_app_template_filter(photographs_of)
+
+
+@bp.post("/<int:meeting_id>/photographs")
+def add(meeting_id: int) -> Response:
+    refuse_settled(kept_with_files(meeting_id))
+    received = inspect_uploads(request.files.getlist("photo"), limit=MOST_FILES, only_images=True)
+    meeting = kept_with_files(meeting_id)  # it may have changed during the inspection
+    result = add_photographs(meeting, received, by=current_user)
+    if not received:
+        result.faults.append("请先选照片。")
+    return photographs_part(meeting, [*result.faults, *result.warnings], is_typed_kept=True, status=result.status)
+
+
+@bp.post("/<int:meeting_id>/photographs/words")
+def save_words(meeting_id: int) -> Response:
+    """Save the captions. `remove`: also remove this photograph; `put-back`: restore the last removed one."""
+    meeting = kept_with_files(meeting_id)
+    fields = {photograph.id: f"words-{photograph.id}" for photograph in photographs_of(meeting)}
+    save_captions(meeting, {key: request.form[field] for key, field in fields.items() if field in request.form})
+    if key := request.form.get("remove", type=int):
+        remove_file(meeting, find_or_404(meeting.files, key), by=current_user, at=now())
+        return photographs_part(meeting)
+    if "put-back" in request.form:
+        put_file_back(meeting, by=current_user)
+        return photographs_part(kept_with_files(meeting_id))
+    return part("meetings/_photographs_saved.html", _back_to_photographs(meeting), saved_at=now())
+
+
+def _back_to_photographs(meeting: Meeting) -> Response:
+    return go("minutes.edit", meeting_id=meeting.id, _anchor="photographs")
+
+
+def photographs_part(
+    meeting: Meeting, faults: Sequence[str] = (), *, is_typed_kept: bool = False, status: int = 200
+) -> Response:
+    """Show the photographs. `is_typed_kept`: the browser keeps its unsaved captions."""
+    if not wants_part():
+        for fault in faults:
+            say(fault, "warning")
+    context: dict[str, Any] = {"meeting": meeting, "faults": faults, "is_typed_kept": is_typed_kept}
+    response = part("meetings/_photographs_sent.html", _back_to_photographs(meeting), status=status, **context)
+    return swap_into(response, "#photographs-sent", "innerHTML")
+
+
+@bp.get("/photographs/<digest>")
+def read_photograph(digest: str) -> Response:
+    """Send a photograph of a record to people who may read its files."""
+    meeting = record_with_file(person_here(), digest) or abort(404)
+    require("read_meeting_files", meeting)
+    return send(next(record_file.file for record_file in meeting.files if record_file.file.digest == digest))
