@@ -13,9 +13,10 @@ from xiqiao.calendar.models import Kind
 from xiqiao.calendar.queries import default_title
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.creation import Outline, expected_by_roll
+from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.external_records import record_brief
 from xiqiao.meetings.models import MeetingState
+from xiqiao.meetings.rolls import expected_by_roll
 
 ON = date(YEAR - 1, 5, 9)
 PAPER = "支部档案柜第3盒"

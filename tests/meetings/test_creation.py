@@ -16,11 +16,13 @@ from xiqiao.calendar.replies import arrive
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import mark_of
+from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import outline_of
-from xiqiao.meetings.minutes import change_facts, guide_lines, on_roll
 from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Task
+from xiqiao.meetings.roll_names import on_roll
 from xiqiao.organisation.models import Ending
 
 

@@ -9,8 +9,9 @@ from tests.cast import one
 from tests.meetings.conftest import kinds_of, loaded, outlined, task_given
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.minutes import on_roll, remove_item
+from xiqiao.meetings.minutes import remove_item
 from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.roll_names import on_roll
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from tests.members.people import enrol, enter
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance import counts
-from xiqiao.meetings.creation import refresh_roll
+from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import content_of
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind as K

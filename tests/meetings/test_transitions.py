@@ -15,7 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Task
-from xiqiao.meetings.queries import numbers_of
+from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.readiness import unready
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged

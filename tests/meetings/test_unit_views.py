@@ -8,10 +8,10 @@ from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import Presence
-from xiqiao.meetings.minutes import on_roll
+from xiqiao.meetings.corrections import move_to_unit
 from xiqiao.meetings.models import MINUTES, Task
 from xiqiao.meetings.queries import sibling_records
-from xiqiao.meetings.transitions import move_to_unit
+from xiqiao.meetings.roll_names import on_roll
 
 
 def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visitor, in_db):

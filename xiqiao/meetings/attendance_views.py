@@ -29,9 +29,9 @@ from xiqiao.meetings.attendance_actions import (
     presence_of_fingerprint,
     read_fingerprints,
 )
-from xiqiao.meetings.creation import refresh_roll
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.queries import kept_meeting
+from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.self_saving import FormAnswer, has_resolved_conflict, save_response, saves_itself
 
 #: Beginning of the names of all fields of a person.

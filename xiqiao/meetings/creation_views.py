@@ -34,19 +34,15 @@ from xiqiao.core.fields import (
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import Outline, groups_that_meet, outline_of, start_record
+from xiqiao.meetings.creation import Outline, outline_of, refuse_doubles, start_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import MINUTES, Meeting, Sitting
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.queries import (
-    load_meeting,
-    records_like,
-    refuse_doubles,
-    without_void,
-)
+from xiqiao.meetings.queries import load_meeting, records_like, without_void
 from xiqiao.meetings.reading.facts import MeetingFacts, day_in, read_facts
 from xiqiao.meetings.reading.text import Minutes
+from xiqiao.meetings.rolls import groups_that_meet
 from xiqiao.meetings.views import bp, readable_record, recorded_event, recording_units, units_page
 from xiqiao.members.queries import groups_of
 from xiqiao.organisation.models import Unit

@@ -16,7 +16,6 @@ from xiqiao.core.spans import Span, within
 from xiqiao.core.text import day
 from xiqiao.meetings.attendance import counts, unmarked
 from xiqiao.meetings.committees import committees, overlapping, seated_on
-from xiqiao.meetings.creation import expected_by_roll, widest_circle
 from xiqiao.meetings.duties import (
     CountedRecord,
     Debtor,
@@ -39,6 +38,7 @@ from xiqiao.meetings.duties import (
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting, Source, sitting_to_kind
 from xiqiao.meetings.policy import parent_path
+from xiqiao.meetings.rolls import expected_by_roll, widest_circle
 from xiqiao.meetings.settings import LEAST_PRESENT, OLDEST_MEETING
 from xiqiao.meetings.votes.notation import Threshold
 from xiqiao.members.models import Fact, Member, Post

@@ -18,7 +18,7 @@ from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, QueryForm, page_number
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
-from xiqiao.meetings.creation import Outline, expected_by_roll
+from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.creation_views import (
     ask_group,
     form_values,
@@ -31,6 +31,7 @@ from xiqiao.meetings.external_records import correct_entry, finalised_records, r
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import recorded_units
 from xiqiao.meetings.queries import kept_meeting
+from xiqiao.meetings.rolls import expected_by_roll
 from xiqiao.meetings.views import units_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404

@@ -13,13 +13,14 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.paper import Heading, text_of
 from xiqiao.core.text import day
-from xiqiao.meetings.creation import Outline, expected_by_roll, refuse_outline, sitting_from
+from xiqiao.meetings.corrections import write_facts
+from xiqiao.meetings.creation import Outline, refuse_doubles, refuse_outline, sitting_from
 from xiqiao.meetings.documents.topic_blocks import topic_blocks
-from xiqiao.meetings.minutes import write_facts
 from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, MeetingVersion, Source, refuse_settled
 from xiqiao.meetings.policy import is_kept_in
-from xiqiao.meetings.queries import LISTED, load_meeting, refuse_doubles
+from xiqiao.meetings.queries import LISTED, load_meeting
 from xiqiao.meetings.records import Record
+from xiqiao.meetings.rolls import expected_by_roll
 from xiqiao.meetings.transitions import finalise_entered, freeze
 from xiqiao.organisation.models import UnitForm
 from xiqiao.organisation.queries import ids_inside

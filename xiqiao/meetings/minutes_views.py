@@ -32,8 +32,10 @@ from xiqiao.core.idempotency import set_hidden_value
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants_part
 from xiqiao.core.text import moment
+from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason
 from xiqiao.meetings.attendance_views import absences_answer, attendance_answer, roll_ticks, save_marks, ticked_sheet
+from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.creation_views import (
     PLACE_LENGTH,
@@ -42,16 +44,7 @@ from xiqiao.meetings.creation_views import (
     required_at_the_end,
     whole_outline_in,
 )
-from xiqiao.meetings.minutes import (
-    ItemTexts,
-    add_item,
-    change_facts,
-    guide_lines,
-    refuse_fixed,
-    remove_item,
-    why_shared_fixed,
-    write_item,
-)
+from xiqiao.meetings.minutes import ItemTexts, add_item, refuse_fixed, remove_item, why_shared_fixed, write_item
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
 from xiqiao.meetings.policy import holds_criticism, is_for_criticism
 from xiqiao.meetings.proposals import Proposals

@@ -17,8 +17,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.text import day, first_names
-from xiqiao.meetings.minutes import on_roll
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState
+from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.votes.models import DELEGATES, Outcome, Vote, names_elected
 from xiqiao.meetings.votes.rules import (
     ADMISSION,

@@ -1,26 +1,21 @@
-"""Queries for records: the visible ones, their relations, their numbers, and possible duplicates."""
+"""Queries for records: the visible ones, with the relations that their pages need."""
 
-from collections.abc import Collection, Iterable, Sequence, Set
+from collections.abc import Collection, Sequence
 from datetime import date
-from itertools import count
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, and_, bindparam, extract, func, or_, select
+from sqlalchemy import ColumnElement, Select, bindparam, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.attributes import instance_state, set_committed_value
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.calendar.models import Kind
-from xiqiao.core.authority import Person, holds_any, person_here, require, verdict
+from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.db import bound_or_404, db, grouped_rows, with_key
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import Rows, built_once
-from xiqiao.core.text import day
 from xiqiao.meetings.attendance import Attendance
-from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.models import (
-    OPEN,
     SETTLED,
     AgendaItem,
     Meeting,
@@ -28,7 +23,6 @@ from xiqiao.meetings.models import (
     RecordFile,
     Sitting,
     Task,
-    sitting_to_kind,
 )
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.organisation.models import Unit
@@ -149,72 +143,6 @@ def _sibling_statement() -> Select[Meeting]:
     return without_void(records).options(joinedload(Meeting.unit)).order_by(Meeting.unit_id)
 
 
-def first_kind(kinds: Iterable[Kind]) -> int:
-    """Return the id of the kind by which a meeting is numbered; 0 if it has none."""
-    return min(((kind.position, kind.id) for kind in kinds), default=(0, 0))[1]
-
-
-def numbers_of(meetings: Iterable[Meeting]) -> dict[int, int]:
-    """Map records to 第几次: the number within a series, which is a unit, a year and a first kind.
-
-    A finalised record keeps its number, also when it is reopened, void or moved, and no other record gets it. Records
-    kept elsewhere take the free numbers by day, open ones the next.
-    """
-    asked_meetings = list(meetings)
-    if not asked_meetings:
-        return {}
-    rows = db.session.execute(_numbered_records(asked_meetings)).all()
-    moved_numbers = grouped_rows(
-        ((row.unit_id, year, kind_id), number) for row in rows for year, kind_id, number in row.numbers_before or ()
-    )
-    numbers = dict[int, int]()
-    for series, records in grouped_rows(((row.unit_id, row.year, row.first_kind), row) for row in rows).items():
-        numbers |= _assign_numbers(records, moved_numbers=set(moved_numbers[series]))
-    return {meeting.id: numbers[meeting.id] for meeting in asked_meetings if meeting.id in numbers}
-
-
-def _numbered_records(meetings: Sequence[Meeting]) -> Rows:
-    """Select all records that have or need a number in the series of these records, by day."""
-    years = {meeting.day.year for meeting in meetings}
-    kinds_of_sitting = select(Kind.id).join(sitting_to_kind).where(sitting_to_kind.c.sitting_id == Meeting.sitting_id)
-    first_kind_id = kinds_of_sitting.order_by(Kind.position, Kind.id).limit(1).correlate(Meeting).scalar_subquery()
-    is_asked = Meeting.id.in_([meeting.id for meeting in meetings])
-    is_numbered = or_(Meeting.state.in_(SETTLED), Meeting.number.is_not(None), is_asked)
-    is_in_time = Meeting.day.between(date(min(years), 1, 1), date(max(years), 12, 31))
-    series = (
-        Meeting.unit_id,
-        extract("year", Meeting.day).label("year"),
-        func.coalesce(first_kind_id, 0).label("first_kind"),
-    )
-    return (
-        select(Meeting.id, Meeting.state, Meeting.number, Meeting.numbers_before, *series)
-        .join(Sitting, Meeting.sitting_id == Sitting.id)
-        .where(
-            or_(and_(is_numbered, is_in_time), Meeting.numbers_before.is_not(None)),
-            Meeting.unit_id.in_({meeting.unit_id for meeting in meetings}),
-        )
-        .order_by(Meeting.day, Sitting.starts_at, Meeting.id)
-    )
-
-
-def _assign_numbers(records: Sequence[Row[Any]], moved_numbers: Set[int]) -> dict[int, int]:
-    """Map the records of a series to their numbers. `moved_numbers`: numbers of records that were moved away."""
-    numbers = {record.id: record.number for record in records if record.number and record.state not in OPEN}
-    used_numbers = {*moved_numbers, *numbers.values()}
-    draft_ids = list[int]()
-    for record in records:
-        if record.state in OPEN and record.number and record.number not in used_numbers:
-            numbers[record.id] = record.number
-            used_numbers.add(record.number)
-        elif record.state in OPEN:
-            draft_ids.append(record.id)
-    for record in records:
-        if not record.number and record.state in SETTLED:
-            numbers[record.id] = next(number for number in count(1) if number not in used_numbers)
-            used_numbers.add(numbers[record.id])
-    return numbers | dict(zip(draft_ids, count(max(used_numbers, default=0) + 1), strict=False))
-
-
 def visible_meeting(meeting_id: int) -> Meeting:
     """Return a record with all that its page shows, if this person may read it."""
     meeting = bound_or_404(_visible_record(person_here()), meeting_id)
@@ -282,24 +210,6 @@ def records_like(unit: Unit, kinds: Collection[Kind], on: date) -> list[Meeting]
     shares_kind = Meeting.sitting.has(Sitting.kinds.any(Kind.id.in_([kind.id for kind in kinds])))
     records = without_void(select(Meeting)).where(Meeting.unit_id == unit.id, Meeting.day == on, shares_kind)
     return list(db.session.scalars(records.options(*LISTED).order_by(Meeting.id)).unique())
-
-
-def refuse_doubles(outline: Outline, *, is_another: bool, by: Person, corrected: Meeting | None = None) -> None:
-    """Raise RuleBroken if one of the units has a record of the same kind and day.
-
-    `is_another`: the person confirmed that this is another meeting. `corrected`: the record that the outline corrects.
-    Only people who record for the unit are told which records these are.
-    """
-    if is_another:
-        return
-    for unit in outline.units:
-        records = [record for record in records_like(unit, outline.kinds, outline.day) if record is not corrected]
-        if records:
-            names = f"：{'；'.join(map(record_text, records))}" if verdict("record_meeting_at", by, unit) else ""
-            sentence = (
-                f"{unit.short_name}{day(outline.day)}已经有同类的记录{names}。确实是另一次会议的，请勾选后再保存。"
-            )
-            raise RuleBroken(sentence, "is_another")
 
 
 def record_text(meeting: Meeting) -> str:

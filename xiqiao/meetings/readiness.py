@@ -11,12 +11,12 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import local
 from xiqiao.core.text import first_names, moment, shortened
 from xiqiao.meetings.attendance import Attendance, Presence
-from xiqiao.meetings.creation import groups_that_meet, invited_circle
 from xiqiao.meetings.duty_queries import shortfalls
 from xiqiao.meetings.minutes_text import mentions_in
 from xiqiao.meetings.models import AgendaItem, Meeting, Source
 from xiqiao.meetings.policy import is_for_criticism, mentions_criticism
 from xiqiao.meetings.proposals import Proposals
+from xiqiao.meetings.rolls import groups_that_meet, invited_circle
 from xiqiao.meetings.settings import FINAL_WITHIN
 from xiqiao.meetings.votes.assessments import review_doubts, tally_contradiction
 from xiqiao.meetings.votes.deciding import is_changed, vote_doubts

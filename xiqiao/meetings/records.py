@@ -16,8 +16,8 @@ from xiqiao.core.paper import Block
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks, without_marks
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
+from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.policy import CRITICISM_KINDS
-from xiqiao.meetings.queries import numbers_of
 from xiqiao.meetings.reading.text import limit_in
 from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF_ADMISSIONS, RETENTION_OF_OTHERS, TERMS
 from xiqiao.meetings.snapshot import (

@@ -23,12 +23,12 @@ from xiqiao.imports.exports import Value, papers_at
 from xiqiao.meetings.documents.views import ROWS_MOST, back_to, list_download, read_for_workbook
 from xiqiao.meetings.documents.yearbook import records_of_year
 from xiqiao.meetings.documents.yearbook_views import FiledList, YearQuery, back_to_year, filed_page
-from xiqiao.meetings.minutes import on_roll_or_beside
 from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.policy import came_of_criticism, holds_criticism
 from xiqiao.meetings.queries import GIVEN_AT, kept_meeting, visible_meeting
 from xiqiao.meetings.records import read_record
+from xiqiao.meetings.roll_names import on_roll_or_beside
 from xiqiao.meetings.tasks import (
     LISTED_TASK,
     close_task,

@@ -22,10 +22,10 @@ from xiqiao.core.db import Reference, db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
 from xiqiao.imports.exports import Value
-from xiqiao.meetings.minutes import on_roll_or_beside
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
 from xiqiao.meetings.policy import came_of_criticism
 from xiqiao.meetings.queries import GIVEN_AT
+from xiqiao.meetings.roll_names import on_roll_or_beside
 from xiqiao.meetings.snapshot import DONE
 from xiqiao.members.queries import eligible_members
 from xiqiao.organisation.models import Unit

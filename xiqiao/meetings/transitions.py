@@ -21,15 +21,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.text import day
 from xiqiao.meetings.attendance import counts
-from xiqiao.meetings.creation import (
-    Outline,
-    refresh_roll,
-    refuse_outline,
-    refuse_second_record,
-    renew_follow_up,
-    usual_chair,
-)
-from xiqiao.meetings.minutes import on_roll, refuse_fixed
+from xiqiao.meetings.creation import refuse_second_record
 from xiqiao.meetings.models import (
     SETTLED,
     Confirmation,
@@ -41,13 +33,13 @@ from xiqiao.meetings.models import (
     item_to_task,
     refuse_settled,
 )
+from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.phone_uploads import close_uploads
 from xiqiao.meetings.policy import took_chair
-from xiqiao.meetings.queries import numbers_of, sibling_records
 from xiqiao.meetings.readiness import unready
+from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import Content, content_of, digest_now, digest_of
 from xiqiao.meetings.tasks import end_task, reopen_task
-from xiqiao.organisation.models import Unit
 
 #: Text of the confirmation in versions of records that are kept elsewhere, which no chair confirms here. Their column
 #: `confirmation` is PAPER.
@@ -361,30 +353,3 @@ def _refuse_transition(transition: Transition, meeting: Meeting, *, seen_digest:
         raise RuleBroken(f"这份记录是“{meeting.state.label}”，“{transition.state.label}”的才能{label}。")
     if seen_digest != digest_now(meeting):
         raise RuleBroken(f"您打开页面之后，这份记录又改过，没有{label}。下面是现在的内容，请看过再{label}。")
-
-
-def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetime) -> list[str]:
-    """Move a draft to another unit; return the changes of its roll in words. Raises RuleBroken."""
-    refuse_fixed(meeting)
-    if meeting.versions:
-        raise RuleBroken("定过稿的记录不能换单位。确实记错了的，请作废，在那个单位重新记录。")
-    siblings = sibling_records(meeting)
-    sitting = meeting.sitting
-    old_unit_name = meeting.unit.short_name
-    if db.session.scalar(select(Meeting.id).filter_by(sitting_id=sitting.id, unit_id=unit.id)):  # also a void one
-        raise RuleBroken(f"{unit.short_name}已经有这次会议的记录。", "unit_id")
-    if sitting.event_id is not None:
-        refuse_second_record(sitting.event_id, [unit])
-    outline = Outline(title=sitting.title, kinds=sitting.kinds, units=[unit], starts_at=sitting.starts_at)
-    refuse_outline(outline, at)
-    meeting.unit = unit
-    for task in meeting.tasks:
-        task.unit_id = unit.id
-    renew_follow_up(sitting, [unit, *(sibling.unit for sibling in siblings)], by=by, at=at)
-    roll_changes = refresh_roll(meeting, by=by)
-    chair = usual_chair(unit, outline)
-    meeting.chair_name = chair.member.name if chair else ""
-    meeting.chair_id = on_roll(meeting, meeting.chair_name)
-    meeting.recorder_id = on_roll(meeting, meeting.recorder_name)
-    record("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
-    return roll_changes

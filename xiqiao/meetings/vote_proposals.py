@@ -4,10 +4,10 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.minutes import on_roll
 from xiqiao.meetings.minutes_text import Mention
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.reading.votes import VoteReading
+from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.votes.deciding import fill_in_result, refuse_early
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
 from xiqiao.meetings.votes.rules import (

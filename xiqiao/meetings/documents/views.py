@@ -27,7 +27,6 @@ from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
 from xiqiao.imports.exports import Sheet, Value, as_download, papers_at, papers_page, write_workbook
-from xiqiao.meetings.creation import call_roll
 from xiqiao.meetings.documents.final_documents import final_document, template_of
 from xiqiao.meetings.documents.minutes_paper import minutes_paper
 from xiqiao.meetings.documents.papers import first_sheet_blocks, record_papers, sign_in_sheet
@@ -45,8 +44,10 @@ from xiqiao.meetings.documents.vote_papers import (
 )
 from xiqiao.meetings.external_records import platform_fields, whole_text
 from xiqiao.meetings.models import Meeting, MeetingVersion, Source
-from xiqiao.meetings.queries import LISTED, numbers_of, visible_meeting
+from xiqiao.meetings.numbering import numbers_of
+from xiqiao.meetings.queries import LISTED, visible_meeting
 from xiqiao.meetings.records import Record, frozen_version, read_record
+from xiqiao.meetings.rolls import call_roll
 from xiqiao.meetings.snapshot import content_in
 from xiqiao.meetings.views import RecordFilter, recorded_event, recording_units, select_records, ticked_records
 from xiqiao.meetings.votes.views import LONGEST_SUBJECT, MOST_CANDIDATES

@@ -14,8 +14,8 @@ from xiqiao.calendar.queries import default_title
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
-from xiqiao.meetings.creation import invited_circle
 from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.rolls import invited_circle
 from xiqiao.meetings.votes import notation
 from xiqiao.meetings.votes.notation import Body, VotingRule, parse_rule
 from xiqiao.meetings.votes.settings import CLOSE_SHARE, DECISIONS

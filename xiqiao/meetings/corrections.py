@@ -1,0 +1,127 @@
+"""Correct the facts of a record: time, place, kinds, people and unit. Roll, agenda and number follow them."""
+
+from datetime import datetime
+
+from sqlalchemy import select
+
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.meetings.agenda import renew_follow_up
+from xiqiao.meetings.creation import Outline, refuse_outline, refuse_second_record, usual_chair, write_shared_facts
+from xiqiao.meetings.minutes import refuse_fixed
+from xiqiao.meetings.models import (
+    Meeting,
+    Sitting,
+    refuse_settled,
+)
+from xiqiao.meetings.numbering import first_kind, renumber
+from xiqiao.meetings.policy import is_for_criticism
+from xiqiao.meetings.queries import sibling_records, with_relations
+from xiqiao.meetings.roll_names import on_roll
+from xiqiao.meetings.rolls import refresh_roll
+from xiqiao.meetings.snapshot import content_of, differences
+from xiqiao.organisation.models import Unit
+
+
+def change_facts(
+    meeting: Meeting, outline: Outline, *, drawn_from: int | None, by: Person | None, at: datetime
+) -> list[str]:
+    """Correct the facts. Another day or kind changes the rolls; return a sentence for each unit.
+
+    主持人 and 记录人 belong to one record, and can be changed after other units settled theirs. Raises Outdated,
+    RuleBroken.
+    """
+    sitting = meeting.sitting
+    is_other_kind = {kind.id for kind in outline.kinds} != {kind.id for kind in sitting.kinds}
+    if is_other_kind or _shared_facts(outline) != _shared_facts(sitting):
+        refuse_fixed(meeting)
+    refuse_settled(meeting)
+    sitting.check_version(drawn_from)
+    refuse_outline(outline, at)
+    old_series = sitting.day.year, first_kind(sitting.kinds)
+    new_series = outline.day.year, first_kind(outline.kinds)
+    is_other_roll = is_other_kind or outline.day != sitting.day
+    if is_for_criticism(outline.kinds) and not is_for_criticism(sitting.kinds):
+        for item in sitting.items:
+            if not item.is_criticism:
+                item.is_criticism = True
+                item.bump()  # so that an open form does not remove the mark unseen
+    if not write_facts(meeting, outline, by=by):
+        return []
+    if old_series != new_series:
+        for unit_record in (meeting, *sibling_records(meeting)):
+            renumber(unit_record, old_series=old_series, new_series=new_series)
+    changes = _refresh_rolls(meeting, by, at) if is_other_roll else []
+    meeting.chair_id = on_roll(meeting, outline.chair_name)
+    meeting.recorder_id = on_roll(meeting, outline.recorder_name)
+    return changes
+
+
+def _shared_facts(facts: Outline | Sitting) -> tuple[object, ...]:
+    return facts.title, facts.starts_at, facts.ends_at, facts.place, facts.online, facts.observers
+
+
+def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> bool:
+    """Store the facts and log the changes; return whether there are any."""
+    sitting = meeting.sitting
+    old_content = content_of(meeting)
+    write_shared_facts(sitting, outline)
+    if meeting.is_kept_here:
+        meeting.chair_name = outline.chair_name
+        meeting.recorder_name = outline.recorder_name
+    else:
+        meeting.day = outline.day
+        meeting.expected = outline.expected
+        meeting.present = outline.present
+        meeting.kept_at = outline.kept_at
+    changes = {
+        difference.label: (difference.old, difference.new)
+        for difference in differences(old_content, content_of(meeting))
+    }
+    if changes:
+        sitting.bump()
+        record("meeting.facts_changed", by=by, about=meeting, changes=changes)
+    return bool(changes)
+
+
+def _refresh_rolls(meeting: Meeting, by: Person | None, at: datetime) -> list[str]:
+    """Read the rolls of the sitting anew for its new day or kinds; return a sentence for each changed one."""
+    sibling_ids = [unit_record.id for unit_record in sibling_records(meeting)]
+    siblings = db.session.scalars(with_relations(select(Meeting).where(Meeting.id.in_(sibling_ids)))).unique()
+    records = [meeting, *siblings]
+    renew_follow_up(meeting.sitting, [unit_record.unit for unit_record in records], by=by, at=at)
+    sentences = []
+    for unit_record in records:
+        unit_record.day = meeting.sitting.day
+        if changes := refresh_roll(unit_record, by=by):
+            sentences.append(f"{unit_record.unit.short_name}名册：{'；'.join(changes)}。")
+    return sentences
+
+
+def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetime) -> list[str]:
+    """Move a draft to another unit; return the changes of its roll in words. Raises RuleBroken."""
+    refuse_fixed(meeting)
+    if meeting.versions:
+        raise RuleBroken("定过稿的记录不能换单位。确实记错了的，请作废，在那个单位重新记录。")
+    siblings = sibling_records(meeting)
+    sitting = meeting.sitting
+    old_unit_name = meeting.unit.short_name
+    if db.session.scalar(select(Meeting.id).filter_by(sitting_id=sitting.id, unit_id=unit.id)):  # also a void one
+        raise RuleBroken(f"{unit.short_name}已经有这次会议的记录。", "unit_id")
+    if sitting.event_id is not None:
+        refuse_second_record(sitting.event_id, [unit])
+    outline = Outline(title=sitting.title, kinds=sitting.kinds, units=[unit], starts_at=sitting.starts_at)
+    refuse_outline(outline, at)
+    meeting.unit = unit
+    for task in meeting.tasks:
+        task.unit_id = unit.id
+    renew_follow_up(sitting, [unit, *(sibling.unit for sibling in siblings)], by=by, at=at)
+    roll_changes = refresh_roll(meeting, by=by)
+    chair = usual_chair(unit, outline)
+    meeting.chair_name = chair.member.name if chair else ""
+    meeting.chair_id = on_roll(meeting, meeting.chair_name)
+    meeting.recorder_id = on_roll(meeting, meeting.recorder_name)
+    record("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
+    return roll_changes

@@ -1,0 +1,97 @@
+"""第几次: the numbers of records within a unit, a year and a kind."""
+
+from collections.abc import Iterable, Sequence, Set
+from datetime import date
+from itertools import count
+from typing import Any
+
+from sqlalchemy import Row, and_, extract, func, or_, select
+
+from xiqiao.calendar.models import Kind
+from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.statements import Rows
+from xiqiao.meetings.models import (
+    OPEN,
+    SETTLED,
+    Meeting,
+    Sitting,
+    sitting_to_kind,
+)
+
+
+def first_kind(kinds: Iterable[Kind]) -> int:
+    """Return the id of the kind by which a meeting is numbered; 0 if it has none."""
+    return min(((kind.position, kind.id) for kind in kinds), default=(0, 0))[1]
+
+
+def numbers_of(meetings: Iterable[Meeting]) -> dict[int, int]:
+    """Map records to 第几次: the number within a series, which is a unit, a year and a first kind.
+
+    A finalised record keeps its number, also when it is reopened, void or moved, and no other record gets it. Records
+    kept elsewhere take the free numbers by day, open ones the next.
+    """
+    asked_meetings = list(meetings)
+    if not asked_meetings:
+        return {}
+    rows = db.session.execute(_numbered_records(asked_meetings)).all()
+    moved_numbers = grouped_rows(
+        ((row.unit_id, year, kind_id), number) for row in rows for year, kind_id, number in row.numbers_before or ()
+    )
+    numbers = dict[int, int]()
+    for series, records in grouped_rows(((row.unit_id, row.year, row.first_kind), row) for row in rows).items():
+        numbers |= _assign_numbers(records, moved_numbers=set(moved_numbers[series]))
+    return {meeting.id: numbers[meeting.id] for meeting in asked_meetings if meeting.id in numbers}
+
+
+def _numbered_records(meetings: Sequence[Meeting]) -> Rows:
+    """Select all records that have or need a number in the series of these records, by day."""
+    years = {meeting.day.year for meeting in meetings}
+    kinds_of_sitting = select(Kind.id).join(sitting_to_kind).where(sitting_to_kind.c.sitting_id == Meeting.sitting_id)
+    first_kind_id = kinds_of_sitting.order_by(Kind.position, Kind.id).limit(1).correlate(Meeting).scalar_subquery()
+    is_asked = Meeting.id.in_([meeting.id for meeting in meetings])
+    is_numbered = or_(Meeting.state.in_(SETTLED), Meeting.number.is_not(None), is_asked)
+    is_in_time = Meeting.day.between(date(min(years), 1, 1), date(max(years), 12, 31))
+    series = (
+        Meeting.unit_id,
+        extract("year", Meeting.day).label("year"),
+        func.coalesce(first_kind_id, 0).label("first_kind"),
+    )
+    return (
+        select(Meeting.id, Meeting.state, Meeting.number, Meeting.numbers_before, *series)
+        .join(Sitting, Meeting.sitting_id == Sitting.id)
+        .where(
+            or_(and_(is_numbered, is_in_time), Meeting.numbers_before.is_not(None)),
+            Meeting.unit_id.in_({meeting.unit_id for meeting in meetings}),
+        )
+        .order_by(Meeting.day, Sitting.starts_at, Meeting.id)
+    )
+
+
+def _assign_numbers(records: Sequence[Row[Any]], moved_numbers: Set[int]) -> dict[int, int]:
+    """Map the records of a series to their numbers. `moved_numbers`: numbers of records that were moved away."""
+    numbers = {record.id: record.number for record in records if record.number and record.state not in OPEN}
+    used_numbers = {*moved_numbers, *numbers.values()}
+    draft_ids = list[int]()
+    for record in records:
+        if record.state in OPEN and record.number and record.number not in used_numbers:
+            numbers[record.id] = record.number
+            used_numbers.add(record.number)
+        elif record.state in OPEN:
+            draft_ids.append(record.id)
+    for record in records:
+        if not record.number and record.state in SETTLED:
+            numbers[record.id] = next(number for number in count(1) if number not in used_numbers)
+            used_numbers.add(numbers[record.id])
+    return numbers | dict(zip(draft_ids, count(max(used_numbers, default=0) + 1), strict=False))
+
+
+def renumber(meeting: Meeting, *, old_series: tuple[int, int], new_series: tuple[int, int]) -> None:
+    """Take the number from a record that moved to another year or kind, or restore the number that it had there.
+
+    The old number may be on paper, so `numbers_before` reserves it.
+    """
+    old_numbers = {(year, kind_id): number for year, kind_id, number in meeting.numbers_before or ()}
+    if meeting.number is not None:
+        old_numbers[old_series] = meeting.number
+    meeting.number = old_numbers.pop(new_series, None)
+    meeting.numbers_before = [(*series, number) for series, number in old_numbers.items()] or None

@@ -1,0 +1,45 @@
+"""Find the members whom a record names, such as its chair or the owner of a task."""
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from sqlalchemy import Row, select
+
+from xiqiao.calendar.models import Whose
+from xiqiao.core.characters import unspaced
+from xiqiao.core.db import db
+from xiqiao.core.names import bare_name
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.rolls import invited_circle
+from xiqiao.members.models import Member
+from xiqiao.members.queries import is_eligible
+
+
+def _only_match(people: Iterable[Sequence[Any]], name: str) -> int | None:
+    """Return the id of the only person with this name; None if there are none or several."""
+    spellings = {unspaced(name), unspaced(bare_name(name))}
+    member_ids = [member_id for member_id, member_name in people if unspaced(member_name) in spellings]
+    return member_ids[0] if len(member_ids) == 1 else None
+
+
+def on_roll(meeting: Meeting, name: str) -> int | None:
+    """Find a member on the roll by name, with or without a title. Return None for no match or several."""
+    return _only_match([(line.member_id, line.name) for line in meeting.attendance], name)
+
+
+def beside_roll(meeting: Meeting) -> list[Row[int, str]]:
+    """Return members of the branch who are not on its committee but may get tasks from it."""
+    if invited_circle(meeting.sitting.kinds) is not Whose.COMMITTEE:
+        return []
+    committee_ids = {line.member_id for line in meeting.attendance}
+    people = select(Member.id, Member.name).where(is_eligible(meeting.unit)).order_by(Member.id)
+    return [member for member in db.session.execute(people) if member.id not in committee_ids]
+
+
+def on_roll_or_beside(meeting: Meeting, name: str) -> int | None:
+    """Find the member as `on_roll` does, else among all members of the branch."""
+    member_id = on_roll(meeting, name)
+    if member_id is not None:
+        return member_id
+    roll = [(line.member_id, bare_name(line.name)) for line in meeting.attendance]
+    return _only_match([*roll, *beside_roll(meeting)], name)
