@@ -13,9 +13,9 @@ from xiqiao.meetings.documents.minutes_paper import minutes_paper
 from xiqiao.meetings.documents.papers import ADMISSION_LAYOUT, LAYOUTS, STANDARD, record_papers
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.documents.topic_blocks import meeting_blocks
-from xiqiao.meetings.external_records import whole_text
 from xiqiao.meetings.models import AgendaItem
 from xiqiao.meetings.records import Record, record_of
+from xiqiao.meetings.upper_platform import whole_text
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome
 
 EVERY = {"": STANDARD, "admission": ADMISSION_LAYOUT, **LAYOUTS}

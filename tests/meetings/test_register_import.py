@@ -19,9 +19,9 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
-from xiqiao.meetings.external_records import tick_on_platform
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.transitions import finalise_entered
+from xiqiao.meetings.upper_platform import tick_on_platform
 
 ON = date(YEAR - 1, 5, 9)
 HEAD = ["党支部", "召开日期", "会议类型", "应到人数", "实到人数", "会议名称", "存放处"]

@@ -7,7 +7,7 @@ from xiqiao.calendar.models import Kind, Whose
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.kind_table import KindTable
-from xiqiao.meetings.records import retention_of
+from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.settings import RETENTION_OF_ADDED, RETENTION_OF_OTHERS
 from xiqiao.rulebook.actions import change_rule
 

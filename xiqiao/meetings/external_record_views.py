@@ -27,11 +27,12 @@ from xiqiao.meetings.creation_views import (
     outline_in,
     party_group_field,
 )
-from xiqiao.meetings.external_records import correct_entry, finalised_records, record_brief, tick_on_platform
+from xiqiao.meetings.external_records import correct_entry, record_brief
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import recorded_units
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import expected_by_roll
+from xiqiao.meetings.upper_platform import finalised_records, tick_on_platform
 from xiqiao.meetings.views import units_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404

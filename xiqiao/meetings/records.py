@@ -1,7 +1,6 @@
 """Records as pages, prints and Word files show them, made from frozen or present content."""
 
 import re
-from collections.abc import Iterator
 from datetime import date, datetime
 from itertools import chain
 from typing import NamedTuple
@@ -19,7 +18,6 @@ from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.reading.text import limit_in
-from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF_ADMISSIONS, RETENTION_OF_OTHERS, TERMS
 from xiqiao.meetings.snapshot import (
     DONE,
     FORMATTED,
@@ -36,9 +34,7 @@ from xiqiao.meetings.snapshot import (
     times_in,
 )
 from xiqiao.meetings.votes.models import TALLIES
-from xiqiao.meetings.votes.rules import ELECTION, OFFICERS, ON_PERSONS
 from xiqiao.meetings.votes.voting import result_words
-from xiqiao.rulebook.queries import in_force
 
 WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看）"
 #: Placeholder on papers that leave the branch, whoever makes them.
@@ -342,22 +338,3 @@ def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
 def read_record(meeting: Meeting) -> Record:
     """Return the record as the current person may read it."""
     return record_of(meeting, reads_criticism=bool(may("read_criticism", meeting)))
-
-
-def retention_of(meeting: Meeting) -> str:
-    """Return the longest retention by its kinds and votes, such as 10年 or 永久."""
-    order = list(TERMS)
-    return TERMS[max(_terms(meeting), key=order.index)]
-
-
-def _terms(meeting: Meeting) -> Iterator[str]:
-    """Yield the retention (`settings.TERMS`) by each rule that applies."""
-    decisions = {vote.decision_key for vote in meeting.votes}
-    if decisions.intersection(ON_PERSONS):
-        yield in_force(RETENTION_OF_ADMISSIONS, meeting.day)
-    if decisions & {ELECTION, OFFICERS}:
-        yield in_force(RETENTION["committee_election"], meeting.day)
-    terms_of_added = {str(key): str(term) for key, term in in_force(RETENTION_OF_ADDED, meeting.day)}
-    keys = [kind.key for kind in meeting.sitting.kinds]
-    for key in keys or [""]:
-        yield terms_of_added.get(key) or in_force(RETENTION.get(key, RETENTION_OF_OTHERS), meeting.day)

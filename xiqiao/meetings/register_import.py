@@ -25,9 +25,10 @@ from xiqiao.imports.day_cells import days_and_hours
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, find_changes, load_records, split_keys
 from xiqiao.imports.rows import Row
 from xiqiao.meetings.creation import Outline, refuse_outline
-from xiqiao.meetings.external_records import entered_record, tick_on_platform
+from xiqiao.meetings.external_records import entered_record
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.queries import LISTED, is_in_year, record_text, visible_meetings, without_void
+from xiqiao.meetings.upper_platform import tick_on_platform
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.models import Unit

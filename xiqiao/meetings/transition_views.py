@@ -18,6 +18,7 @@ from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.meetings import transitions
+from xiqiao.meetings.bulk import ARCHIVE, CONFIRM, Transition, apply_to_each
 from xiqiao.meetings.desk import to_confirm
 from xiqiao.meetings.documents.views import print_many
 from xiqiao.meetings.models import Confirmation, Meeting
@@ -26,10 +27,11 @@ from xiqiao.meetings.policy import holds_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import kept_meeting, sibling_records, visible_meeting
 from xiqiao.meetings.readiness import hints, late_entry_text, unready
-from xiqiao.meetings.records import Record, frozen_version, read_record, readable_content, retention_of, withholds_files
+from xiqiao.meetings.records import Record, frozen_version, read_record, readable_content, withholds_files
+from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.rolls import outdated_roll
 from xiqiao.meetings.snapshot import content_in, content_of, differences, digest_now, is_unchanged
-from xiqiao.meetings.transitions import ARCHIVE, CONFIRM, Transition, apply_to_each, confirmation_by, confirmation_text
+from xiqiao.meetings.transitions import confirmation_by, confirmation_text
 from xiqiao.meetings.views import RecordFilter, ticked_records
 
 

@@ -3,9 +3,7 @@
 定稿 stores the content of a record as a version that never changes.
 """
 
-from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
 from datetime import date, datetime
 
 from sqlalchemy import delete, select
@@ -15,7 +13,7 @@ from xiqiao.audit.models import canonical
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.event_actions import mark_held, mark_unrecorded
 from xiqiao.calendar.models import Event, EventState
-from xiqiao.core.authority import No, Person, verdict
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
@@ -38,7 +36,7 @@ from xiqiao.meetings.phone_uploads import close_uploads
 from xiqiao.meetings.policy import took_chair
 from xiqiao.meetings.readiness import unready
 from xiqiao.meetings.rolls import refresh_roll
-from xiqiao.meetings.snapshot import Content, content_of, digest_now, digest_of
+from xiqiao.meetings.snapshot import Content, content_of, digest_of
 from xiqiao.meetings.tasks import end_task, reopen_task
 
 #: Text of the confirmation in versions of records that are kept elsewhere, which no chair confirms here. Their column
@@ -294,62 +292,3 @@ def _mark_unrecorded(meeting: Meeting, by: Person | None, at: datetime) -> None:
     other_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED), Meeting.id != meeting.id)
     if event is not None and db.session.scalar(other_records.where(Sitting.event_id == event.id).limit(1)) is None:
         mark_unrecorded(event, by=by, at=at)
-
-
-@dataclass(frozen=True)
-class Transition:
-    """Change of state that can be applied to many records. `key`: name of its view; `state`: state before it."""
-
-    key: str
-    label: str
-    state: MeetingState
-    rule: str
-    action: Callable[..., object]
-
-
-CONFIRM = Transition(
-    key="confirm",
-    label="确认",
-    state=MeetingState.AWAITING,
-    rule="confirm_meeting",
-    action=lambda meeting, by, at: confirm(meeting, confirmation_by(by, meeting), by=by, at=at),
-)
-ARCHIVE = Transition(key="archive", label="归档", state=MeetingState.FINAL, rule="keep_meeting", action=archive)
-
-
-def applicable_transitions(meetings: list[Meeting], by: Person) -> list[Transition]:
-    """Return the transitions that this person can apply to at least one of the records."""
-    return [
-        transition
-        for transition in (CONFIRM, ARCHIVE)
-        if any(meeting.state is transition.state and verdict(transition.rule, by, meeting) for meeting in meetings)
-    ]
-
-
-def apply_to_each(
-    transition: Transition, meetings: list[Meeting], seen_digests: Mapping[int, str], *, by: Person, at: datetime
-) -> dict[int, str]:
-    """Apply a transition to each record in this order. Return the reasons of refusals by id.
-
-    `seen_digests`: hash of the content that the person was shown, by id.
-    """
-    refusals = {}
-    for meeting in meetings:
-        try:
-            with db.session.begin_nested():
-                _refuse_transition(transition, meeting, seen_digest=seen_digests.get(meeting.id), by=by)
-                transition.action(meeting, by=by, at=at)
-        except RuleBroken as error:
-            refusals[meeting.id] = error.sentence
-    return refusals
-
-
-def _refuse_transition(transition: Transition, meeting: Meeting, *, seen_digest: str | None, by: Person) -> None:
-    label = transition.label
-    allowed = verdict(transition.rule, by, meeting)
-    if not allowed:
-        raise RuleBroken(allowed.reason if isinstance(allowed, No) else "您没有这项权限。")
-    if meeting.state is not transition.state:
-        raise RuleBroken(f"这份记录是“{meeting.state.label}”，“{transition.state.label}”的才能{label}。")
-    if seen_digest != digest_now(meeting):
-        raise RuleBroken(f"您打开页面之后，这份记录又改过，没有{label}。下面是现在的内容，请看过再{label}。")

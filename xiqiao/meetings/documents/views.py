@@ -27,28 +27,21 @@ from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
 from xiqiao.imports.exports import Sheet, Value, as_download, papers_at, papers_page, write_workbook
+from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, summary_paper
 from xiqiao.meetings.documents.final_documents import final_document, template_of
 from xiqiao.meetings.documents.minutes_paper import minutes_paper
 from xiqiao.meetings.documents.papers import first_sheet_blocks, record_papers, sign_in_sheet
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_for
 from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks
-from xiqiao.meetings.documents.vote_papers import (
-    VOTE_PAPERS,
-    assessment_paper,
-    assessment_sheet,
-    ballot,
-    ballot_papers,
-    papers_of_vote,
-    summary_paper,
-)
-from xiqiao.meetings.external_records import platform_fields, whole_text
+from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, ballot_papers, papers_of_vote
 from xiqiao.meetings.models import Meeting, MeetingVersion, Source
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.queries import LISTED, visible_meeting
 from xiqiao.meetings.records import Record, frozen_version, read_record
 from xiqiao.meetings.rolls import call_roll
 from xiqiao.meetings.snapshot import content_in
+from xiqiao.meetings.upper_platform import platform_fields, whole_text
 from xiqiao.meetings.views import RecordFilter, recorded_event, recording_units, select_records, ticked_records
 from xiqiao.meetings.votes.views import LONGEST_SUBJECT, MOST_CANDIDATES
 from xiqiao.members.rolls import RollStanding

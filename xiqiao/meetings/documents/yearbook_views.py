@@ -33,7 +33,8 @@ from xiqiao.meetings.documents.yearbook import (
 )
 from xiqiao.meetings.duty_views import own_units_page
 from xiqiao.meetings.models import Meeting, Source
-from xiqiao.meetings.records import record_of, retention_of
+from xiqiao.meetings.records import record_of
+from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.views import unit_for
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import children

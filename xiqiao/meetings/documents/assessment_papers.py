@@ -1,0 +1,106 @@
+"""Papers of 民主评议: the blank 测评表, and 民主评议党员汇总表 with tallies and grades."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from xiqiao.core.db import grouped_rows
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.paper import Block, Facts, Note, Paper, Signatures, Table, paragraph
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.snapshot import FULL_MEMBER, PROBATIONARY_MEMBER, Content
+from xiqiao.meetings.votes.models import TALLIES, Grade
+
+NO_GRADE = "预备党员，不评定等次"
+
+
+def assessment_paper(record: Record, _mark: str = "") -> Paper:
+    """Draw a blank 民主测评表 for the roll of the record."""
+    return assessment_sheet(
+        record.unit,
+        record.starts.date(),
+        full_members=_names(record, FULL_MEMBER),
+        probationary_members=_names(record, PROBATIONARY_MEMBER),
+    )
+
+
+def assessment_sheet(unit: str, on: date, *, full_members: Sequence[str], probationary_members: Sequence[str]) -> Paper:
+    """Draw a blank 民主测评表 with the names of full members; 预备党员 get no grade."""
+    heads = ("序号", "姓名", *(grade.label for grade in Grade))
+    rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(full_members, 1)]
+    blocks: list[Block] = [
+        Note(f"{unit}　　{on.year}年{on.month}月"),
+        Table(heads, rows, (16, 36, 26, 26, 26, 26), height=9),
+    ]
+    if probationary_members:
+        blocks.append(Note(f"预备党员不评定等次：{'、'.join(probationary_members)}。"))
+    blocks.append(Note("在同意的一格内画“○”，每人只选一格，多选的无效。本表不署名。"))
+    return Paper("民主评议党员测评表", blocks)
+
+
+def summary_paper(record: Record, mark: str = "") -> Paper:
+    """Draw 民主评议党员汇总表. Raises RuleBroken if nothing was assessed."""
+    if not record.assessments:
+        raise RuleBroken("这份记录没有登记民主测评。")
+    blocks = (
+        Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_words}")], 24),
+        grades_table(record, list(summary_rows(record)), (13, 25, 16, 16, 22, 18, 16, 30)),
+        paragraph(summary_sentence(record)),
+        Signatures(("监票人", "计票人", "党支部书记"), has_seal=True),
+    )
+    return Paper("民主评议党员汇总表", blocks, mark)
+
+
+def grades_table(record: Record, rows: Sequence[Sequence[str]], widths: Sequence[int]) -> Table:
+    """Return the rows below their heads, without the columns of tallies if nobody wrote any down.
+
+    `widths`: of all columns; without one for 序号, the rows have no numbers.
+    """
+    heads = ("序号", "姓名", *(grade.label for grade in Grade), "废票", "评定等次")[-len(widths) :]
+    if not record.has_tallies:
+        first_tally = len(widths) - len(TALLIES) - 1
+        heads = (*heads[:first_tally], heads[-1])
+        widths = (*widths[:first_tally], sum(widths[first_tally:]))
+        rows = [[*row[:first_tally], row[-1]] for row in rows]
+    return Table(heads, rows, widths, size=12)
+
+
+def summary_rows(record: Record) -> Iterator[list[str]]:
+    """Yield full members with their tallies, then 预备党员, then the sums.
+
+    Namesakes are told apart by the order of the roll.
+    """
+    assessments = grouped_rows((row["name"], row) for row in record.assessments)
+    rows = []
+    for name in _names(record, FULL_MEMBER):
+        assessment = assessments[name].pop(0) if assessments[name] else None
+        rows.append([name, *_cells(assessment)])
+    rows += [[row["name"], *_cells(row)] for namesakes in assessments.values() for row in namesakes]
+    rows += [[name, *([""] * len(TALLIES)), NO_GRADE] for name in _names(record, PROBATIONARY_MEMBER)]
+    yield from ([str(number), *row] for number, row in enumerate(rows, 1))
+    if record.has_tallies:
+        yield ["", "合计", *(str(sum(row[name] or 0 for row in record.assessments)) for name in TALLIES), ""]
+
+
+def _cells(assessment: Content | None) -> list[str]:
+    """Return the cells of one member; somebody who was not assessed has none."""
+    if assessment is None:
+        return [*([""] * len(TALLIES)), "没有测评"]
+    return [*(str(assessment[name]) for name in TALLIES), assessment["grade"] or "未评定"]
+
+
+def summary_sentence(record: Record) -> str:
+    """Sum up the grades: 正式党员 3 人：优秀 1 人，合格 2 人，基本合格 0 人，不合格 0 人。"""
+    grades = Counter(row["grade"] for row in record.assessments)
+    full_members = _names(record, FULL_MEMBER)
+    probationary_members = _names(record, PROBATIONARY_MEMBER)
+    words = "，".join(f"{grade.label} {grades[grade.label]} 人" for grade in Grade)
+    ungraded = len(full_members) - sum(grades[grade.label] for grade in Grade)
+    ungraded_text = f"，未评定 {ungraded} 人" if ungraded > 0 else ""
+    probationary_text = f"预备党员 {len(probationary_members)} 人，不评定等次。" if probationary_members else ""
+    return f"正式党员 {len(full_members)} 人：{words}{ungraded_text}。{probationary_text}"
+
+
+def _names(record: Record, standing: str) -> list[str]:
+    """Return the names of the people on the roll who have this standing."""
+    return [line["name"] for line in record.content["roll"] if line["standing"] == standing]

@@ -1,0 +1,66 @@
+"""Times, place and people that the text of a record mentions, compared with the stored ones."""
+
+import re
+from dataclasses import replace
+
+from xiqiao.core.clock import at_minute, local
+from xiqiao.meetings.creation import Outline
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.reading.facts import MeetingFacts
+from xiqiao.meetings.roll_names import on_roll_or_beside
+
+
+def stored_outline(meeting: Meeting) -> Outline:
+    """Return the facts of a record that is written here."""
+    sitting = meeting.sitting
+    return Outline(
+        title=sitting.title,
+        kinds=sitting.kinds,
+        units=[meeting.unit],
+        starts_at=sitting.starts_at,
+        ends_at=sitting.ends_at,
+        place=sitting.place,
+        online=sitting.online,
+        observers=sitting.observers,
+        chair_name=meeting.chair_name,
+        recorder_name=meeting.recorder_name,
+    )
+
+
+def with_people_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
+    """Return the facts of a record with the people that its text names, except names that several people share."""
+    return replace(
+        stored_outline(meeting),
+        chair_name=reading.chair if on_roll_or_beside(meeting, reading.chair) else meeting.chair_name,
+        recorder_name=reading.recorder if on_roll_or_beside(meeting, reading.recorder) else meeting.recorder_name,
+        observers=meeting.sitting.observers or re.sub("[、，；;,]", "\n", reading.observers),
+    )
+
+
+def with_facts_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
+    """Return the facts of a record with the people, times and place that its text names."""
+    sitting = meeting.sitting
+    return replace(
+        with_people_in_text(meeting, reading),
+        starts_at=sitting.starts_at if reading.starts is None else at_minute(sitting.day, reading.starts),
+        ends_at=sitting.ends_at if reading.ends is None else at_minute(sitting.day, reading.ends),
+        place=sitting.place if sitting.online or reading.place in sitting.place else reading.place,
+    )
+
+
+def new_facts_text(meeting: Meeting, reading: MeetingFacts) -> str:
+    """Describe the facts in the text that differ from the record: 21:10 结束，何炳坤主持; "" without any."""
+    old_phrases = _phrases(stored_outline(meeting))
+    new_phrases = _phrases(with_facts_in_text(meeting, reading))
+    return "，".join(phrase for phrase in new_phrases if phrase not in old_phrases).replace("\n", "、")
+
+
+def _phrases(outline: Outline) -> list[str]:
+    return [
+        f"{local(outline.starts_at):%H:%M} 开始",
+        f"{local(outline.ends_at):%H:%M} 结束" if outline.ends_at else "",
+        outline.place,
+        f"{outline.chair_name}主持",
+        f"{outline.recorder_name}记录",
+        f"{outline.observers}列席",
+    ]
