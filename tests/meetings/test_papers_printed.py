@@ -10,10 +10,10 @@ from tests.office_suite import converted, text_of
 from xiqiao.core.paper import Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.word import WordFile, word_of
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, summary_paper
+from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, filed_paper
 from xiqiao.meetings.documents.minutes_paper import minutes_paper
 from xiqiao.meetings.documents.papers import record_papers, sign_in_sheet
 from xiqiao.meetings.documents.vote_papers import SHORT_BALLOT, ballot, ballot_papers, vote_paper
-from xiqiao.meetings.documents.yearbook_views import ARCHIVE_LIST, filed_paper
 from xiqiao.meetings.records import Record
 
 RECORD = Record(an_example("member_review"))

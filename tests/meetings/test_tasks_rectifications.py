@@ -14,8 +14,9 @@ from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
+from xiqiao.meetings.documents.filed_lists import WITHHELD_PROBLEM, rectifications
 from xiqiao.meetings.models import Task
-from xiqiao.meetings.tasks import WITHHELD_PROBLEM, correct_task, rectifications, reopen_task, set_task_target
+from xiqiao.meetings.tasks import correct_task, reopen_task, set_task_target
 
 WENT_WELL = "三月起每月公开。"
 

@@ -5,7 +5,8 @@ from datetime import datetime
 from sqlalchemy import select
 
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person
+from xiqiao.calendar.forms import units_to_join
+from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.agenda import renew_follow_up
@@ -17,8 +18,11 @@ from xiqiao.meetings.models import (
     refuse_settled,
 )
 from xiqiao.meetings.numbering import first_kind, renumber
-from xiqiao.meetings.policy import is_for_criticism
-from xiqiao.meetings.queries import sibling_records, with_relations
+from xiqiao.meetings.policy import is_for_criticism, recorded_units
+from xiqiao.meetings.queries import (
+    sibling_records,
+    with_relations,
+)
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import content_of, differences
@@ -125,3 +129,10 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
     meeting.recorder_id = on_roll(meeting, meeting.recorder_name)
     record("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
     return roll_changes
+
+
+def units_for(meeting: Meeting, person: Person) -> list[Unit]:
+    """Return the units to which this person may move the record."""
+    units_below, neighbours = units_to_join(meeting.unit)
+    units = dict.fromkeys([*recorded_units(person), *units_below, *neighbours])
+    return [unit for unit in units if unit is not meeting.unit and verdict("record_meeting_at", person, unit)]

@@ -1,4 +1,4 @@
-"""Pages for beginning a record, and the fields and values that other forms for a meeting share."""
+"""Pages for beginning a record."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -7,71 +7,55 @@ from typing import Any
 
 from flask import Response, request, url_for
 from flask_login import current_user
-from sqlalchemy import select
 from wtforms import BooleanField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.accounts.roles import LOCAL
 from xiqiao.calendar.date_format import day_words
 from xiqiao.calendar.event_views import unit_from_query
-from xiqiao.calendar.forms import options_of, unit_choices, units_to_join
+from xiqiao.calendar.forms import unit_choices, units_to_join
 from xiqiao.calendar.models import Event
-from xiqiao.calendar.queries import default_title, kinds, kinds_by_ids, units_to_plan_for
+from xiqiao.calendar.queries import kinds, units_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require, verdict
-from xiqiao.core.clock import at_minute, minute_of, now, today
-from xiqiao.core.db import db
+from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import (
     ClockField,
     DayField,
     FormattedField,
     TicksField,
-    choices,
     not_blank,
     text_field,
 )
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import Outline, outline_of, refuse_doubles, start_record
+from xiqiao.meetings.creation import outline_of, refuse_doubles, start_record
+from xiqiao.meetings.event_records import readable_record
 from xiqiao.meetings.formatted_text import without_marks
+from xiqiao.meetings.forms import (
+    PLACE_LENGTH,
+    ask_group,
+    form_values,
+    holding_units,
+    kinds_field,
+    party_group_field,
+    required_at_the_end,
+    whole_outline_in,
+)
 from xiqiao.meetings.minutes import write_item
-from xiqiao.meetings.models import MINUTES, Meeting, Sitting
+from xiqiao.meetings.models import MINUTES, Meeting
+from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.queries import load_meeting, records_like, without_void
+from xiqiao.meetings.queries import load_meeting, records_like, units_at, units_by_ids, usual_place
 from xiqiao.meetings.reading.facts import MeetingFacts, day_in, read_facts
 from xiqiao.meetings.reading.text import Minutes
 from xiqiao.meetings.rolls import groups_that_meet
-from xiqiao.meetings.views import bp, readable_record, recorded_event, recording_units, units_page
-from xiqiao.members.queries import groups_of
+from xiqiao.meetings.views import bp, recorded_event, units_page
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units
-
-PLACE_LENGTH = [Length(max=100, message="地点最多 100 个字。")]
-
-
-def required_at_the_end(_form: Any, _field: Any) -> None:
-    """Mark a field as required for 定稿. It may stay empty before."""
-
 
 required_at_the_end.field_flags = {"required": True}  # type: ignore[attr-defined]  # WTForms reads it
-
-
-def kinds_field(hint: str = "", *, with_former: bool = False) -> TicksField:
-    """Make the field for the kinds of a meeting. `with_former`: also offer kinds that are not in use any more."""
-    return TicksField(
-        "类别",
-        [not_blank("请选择会议类别。")],
-        coerce=int,
-        choices=lambda: options_of(kinds(with_former=with_former)),
-        description=hint,
-    )
-
-
-def party_group_field() -> TicksField:
-    """Make the field for 党小组. `ask_group` fills its choices."""
-    return TicksField("哪个党小组", coerce=int, description="支部开的会不选", validate_choice=False)
 
 
 class StartForm(Form):
@@ -171,26 +155,23 @@ def new() -> Response:
         form.fill_in_from_text(since, place=usual_place(units[0]) if units else "")
     else:
         if not units and "choose" not in request.args:  # the link 换单位 lists all units
-            units = list(db.session.scalars(all_units().where(Unit.path.in_(current_user.reach(*LOCAL)))))
+            units = list(units_at(current_user.reach(*LOCAL)))
         if len(units) != 1 and event is None:
             planned = units_to_plan_for(viewer_of(current_user))
             back = url_for("meeting.index"), "会议记录"
             return units_page(heading="记录哪个单位的会议", units=planned, endpoint="meeting.new", back=back)
         form = StartForm(data=initial_values(units, event))
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)
-    ask_group(form, units_in(form))
+    ask_group(form, units_by_ids(form.units.data or ()))
     if form.accepts(lambda: _begin(form, event)):
         return show_new_record(form.made)
     return page("meetings/new.html", form.status, form=form, units=units, event=event, since=since)
 
 
-def units_in(form: StartForm) -> Sequence[Unit]:
-    """Return the ticked units, also ended ones, since their meetings may be entered late."""
-    return db.session.scalars(select(Unit).where(Unit.id.in_(form.units.data or ())).order_by(Unit.path)).all()
-
-
 def _begin(form: StartForm, event: Event | None) -> Meeting:
-    outline = replace(whole_outline_in(form, holding_units(form, units_in(form))), headings=[MINUTES])
+    outline = replace(
+        whole_outline_in(form, holding_units(form, units_by_ids(form.units.data or ()))), headings=[MINUTES]
+    )
     refuse_doubles(outline, is_another=form.is_another.data, by=current_user)
     if outline.units and not any(may("record_meeting_at", unit) for unit in outline.units):
         raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
@@ -210,31 +191,6 @@ def late_since() -> date | None:
         return None
 
 
-def ask_group(form: Form, units: Sequence[Unit]) -> None:
-    """Let the form ask which 党小组 held the meeting, unless its kinds are those of a branch."""
-    chosen_kinds = kinds_by_ids(form.kinds.data or [])
-    groups = []
-    if not chosen_kinds or groups_that_meet(units, chosen_kinds) or form.group.data:
-        groups = [group for unit in units if unit.is_branch for group in groups_of(unit.id)]
-    form.group.choices = choices([(group.id, group.short_name) for group in groups])
-
-
-def holding_units(form: Form, units: Sequence[Unit]) -> list[Unit]:
-    """Return the units that held the meeting; a chosen 党小组 replaces its branch. Raises RuleBroken."""
-    groups = groups_that_meet(units, kinds_by_ids(form.kinds.data or []))
-    group_ids = set(form.group.data or ())
-    if group_ids and not groups:
-        raise RuleBroken("这类会由支部开，不选党小组；党小组开的，类别只选党小组会。", "group")
-    chosen_groups = groups
-    if len(groups) > 1:
-        chosen_groups = [group for group in groups if group.id in group_ids or group in units]
-    if groups and not chosen_groups:
-        raise RuleBroken("党小组会由党小组开，请选择是哪个党小组。", "group")
-    branch_ids = {group.parent_id for group in chosen_groups}
-    other_units = [unit for unit in units if unit.id not in branch_ids and unit not in chosen_groups]
-    return [*other_units, *chosen_groups]
-
-
 def offer_units(form: StartForm, units: Sequence[Unit], person: Person) -> None:
     """Offer these units, and those below and beside them that may hold a joint meeting with them."""
     offered_units = dict.fromkeys(units)
@@ -251,39 +207,3 @@ def initial_values(units: Sequence[Unit], event: Event | None) -> dict[str, Any]
         kind_ids = [kind.id for kind in kinds() if kind.key == request.args.get("kind")]
         return values | {"kinds": kind_ids}
     return values | form_values(event) | {"place": event.place_label}
-
-
-def form_values(sitting: Event | Sitting) -> dict[str, Any]:
-    """Return the values of an event or a sitting for a form. An end at midnight is 24:00."""
-    return {
-        "title": sitting.title,
-        "kinds": [kind.id for kind in sitting.kinds],
-        "day": sitting.day,
-        "starts": minute_of(sitting.starts_at),
-        "ends": minute_of(sitting.ends_at) or 24 * 60 if sitting.ends_at else None,
-        "online": sitting.online,
-    }
-
-
-def usual_place(unit: Unit) -> str:
-    """Return the place of the unit's last meeting; "" without one."""
-    records = without_void(select(Meeting)).join(Meeting.sitting).where(Meeting.unit_id == unit.id, Sitting.place != "")
-    last_record = records.order_by(Meeting.day.desc(), Meeting.id.desc()).limit(1)
-    return db.session.scalar(last_record.with_only_columns(Sitting.place)) or ""
-
-
-def outline_in(form: Form, units: Sequence[Unit]) -> Outline:
-    """Make an outline from the fields that all forms for a meeting have. Without a time it begins at midnight."""
-    chosen_kinds = kinds_by_ids(form.kinds.data or [])
-    return Outline(
-        title=form.title.data or default_title(chosen_kinds),
-        kinds=chosen_kinds,
-        units=units,
-        starts_at=at_minute(form.day.data, form.starts.data or 0),
-    )
-
-
-def whole_outline_in(form: Form, units: Sequence[Unit]) -> Outline:
-    """Make an outline with end and place, from a form for a record that is written here."""
-    ends_at = None if form.ends.data is None else at_minute(form.day.data, form.ends.data)
-    return replace(outline_in(form, units), ends_at=ends_at, place=form.place.data, online=form.online.data)

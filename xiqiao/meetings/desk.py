@@ -67,14 +67,16 @@ def _last_day(meeting_day: date) -> date:
     return add_working_days(meeting_day, in_force(FINAL_WITHIN, meeting_day), known_days()).day
 
 
+def records_to_confirm(account: Account) -> list[Meeting]:
+    waiting = db.session.scalars(to_confirm(account, today()))
+    return [meeting for meeting in waiting if verdict("confirm_meeting", account, meeting)]
+
+
 def _to_confirm(account: Account) -> Iterator[TodoItem]:
-    for meeting in db.session.scalars(to_confirm(account, today())):
-        if verdict("confirm_meeting", account, meeting):
-            url = url_for("transition.confirm", meeting_id=meeting.id)
-            detail = f"{meeting.sitting.title}，{_unit_and_day(meeting)}"
-            yield OfMeetings(
-                title="请确认会议记录", detail=detail, action="去确认", url=url, due=_last_day(meeting.day)
-            )
+    for meeting in records_to_confirm(account):
+        url = url_for("transition.confirm", meeting_id=meeting.id)
+        detail = f"{meeting.sitting.title}，{_unit_and_day(meeting)}"
+        yield OfMeetings(title="请确认会议记录", detail=detail, action="去确认", url=url, due=_last_day(meeting.day))
 
 
 @built_once

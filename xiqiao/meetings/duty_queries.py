@@ -400,3 +400,17 @@ def shortfalls(meeting: Meeting) -> Iterator[str]:
             kinds, expected=meeting.expected, present=meeting.present, on=meeting.day, committee_size=size
         )
         yield from reasons.values()
+
+
+def duties_below(unit: Unit, rule: DutyRule, period: Period) -> Sequence[Duty]:
+    """Return this duty of the unit and of all units below."""
+    return board_of([unit.path], period, {period: [rule]}).duties
+
+
+def lacking_duties(unit: Unit, rule: DutyRule, period: Period) -> list[Duty]:
+    return [duty for duty in duties_below(unit, rule, period) if duty.lacking]
+
+
+def duty_of(unit: Unit, rule: DutyRule, period: Period) -> Duty | None:
+    """Return the duty of the unit itself; None if the rule does not apply to it."""
+    return next((duty for duty in duties_below(unit, rule, period) if duty.debtor.unit_id == unit.id), None)

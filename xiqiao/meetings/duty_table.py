@@ -5,19 +5,22 @@ from dataclasses import dataclass
 from datetime import date
 
 from flask import url_for
-from sqlalchemy import select
+from sqlalchemy import or_, select
 
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.core.dates import later
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
-from xiqiao.meetings.duty_actions import reminded_duties
+from xiqiao.meetings.duty_actions import (
+    reminded_duties,
+)
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.policy import parent_path
 from xiqiao.meetings.settings import MOST_NAMED
-from xiqiao.organisation.models import BRANCH_FORMS, Unit
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
+from xiqiao.organisation.queries import is_inside
 
 
 @dataclass(frozen=True)
@@ -163,3 +166,25 @@ def by_unit_below(unit: Unit, duties: Iterable[Duty]) -> list[tuple[Unit, list[D
     groups = grouped_rows((int(path.partition("/")[0] or unit.id), duty) for path, duty in relative_paths)
     units = db.session.scalars(select(Unit).where(Unit.id.in_(groups)).order_by(Unit.path))
     return [(unit_below, groups[unit_below.id]) for unit_below in units]
+
+
+def names_below(unit: Unit) -> dict[str, str]:
+    """Map the paths of the children of a unit to their short names."""
+    return dict(db.session.execute(select(Unit.path, Unit.short_name).where(Unit.parent_id == unit.id)).all())
+
+
+def branches_not_enabled(unit: Unit) -> Sequence[str]:
+    """Return the names of branches whose duties have not begun: the unit, those below it, or the branch of a group."""
+    branches = select(Unit.short_name).where(
+        or_(is_inside([unit.path]), Unit.id == unit.parent_id),
+        Unit.form.in_(BRANCH_FORMS),
+        ~Unit.is_functional,
+        Unit.ended_on.is_(None),
+        Unit.enabled_on.is_(None),
+    )
+    return db.session.scalars(branches.order_by(Unit.path)).all()
+
+
+def is_branch_or_group(unit: Unit) -> bool:
+    """Return whether the page shows single duties instead of sums."""
+    return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)

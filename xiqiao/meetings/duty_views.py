@@ -1,28 +1,24 @@
 """Pages of 应开会议: the board of a branch or of all units below one, reminders, and 免计."""
 
-from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
-from sqlalchemy import or_, select
 from wtforms import IntegerField
 from wtforms.validators import NumberRange, Optional
 
-from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.audit.record import record_access
-from xiqiao.core.authority import holds_any, person_here, require
+from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.db import grouped_rows
 from xiqiao.core.forms import PageNumber, ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
 from xiqiao.core.text import first_names
-from xiqiao.imports.exports import Sheet, Value, as_download, write_workbook
-from xiqiao.meetings.documents.views import ROWS_MOST
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyRule, DutyState, Period, by_quarter, period_of
+from xiqiao.imports.exports import as_download
+from xiqiao.meetings.documents.workbooks import duty_workbook
+from xiqiao.meetings.duties import DutyRule, DutyState, Period, by_quarter, period_of
 from xiqiao.meetings.duty_actions import (
     remind_unit,
     reminded_duties,
@@ -31,16 +27,21 @@ from xiqiao.meetings.duty_actions import (
     urgent_duties,
     waive_duties,
 )
-from xiqiao.meetings.duty_queries import board_of, find_duty_rule, late_duties, year_of
-from xiqiao.meetings.duty_table import branch_board, branch_rows, by_unit_below, hidden_late_duties
+from xiqiao.meetings.duty_queries import board_of, duty_of, find_duty_rule, lacking_duties, late_duties, year_of
+from xiqiao.meetings.duty_table import (
+    branch_board,
+    branch_rows,
+    branches_not_enabled,
+    by_unit_below,
+    hidden_late_duties,
+    is_branch_or_group,
+    names_below,
+)
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import OPEN
-from xiqiao.meetings.views import unit_for, units_page
-from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
-from xiqiao.organisation.queries import is_inside
+from xiqiao.meetings.views import own_units_page, unit_for
+from xiqiao.organisation.models import Unit
 
-DUTY_HEADERS = ("单位", "会议", "时间", "截止", "应开次数", "情况", "还差次数", "记录日期", "不计的原因")
-SUMMARY_HEADERS = ("会议", "时间", "截止", "应开的支部、党小组", "没有完成的", "情况")
 #: Most missed duties on the page.
 MOST_MISSED = 200
 
@@ -62,17 +63,6 @@ class BoardQuery(PageNumber):
 bp = Blueprint("duty", __name__, url_prefix="/duties")
 
 
-def own_units_page(heading: str, endpoint: str) -> Response:
-    """Let the person choose one of their units, for the office the town; with a single unit redirect to it."""
-    person = person_here()
-    is_of_town = holds_any(person, (*OFFICE, *READERS))
-    is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
-    units = db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
-    if len(units) == 1:
-        return go(endpoint, unit_id=units[0].id)
-    return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id")
-
-
 @bp.get("")
 def index() -> Response:
     require("list_duties")
@@ -86,7 +76,7 @@ def show(unit_id: int) -> Response:
     query = BoardQuery.read()
     period = query.period(today())
     is_present_quarter = period == period_of(Rhythm.QUARTER, today())
-    not_enabled = _branches_not_enabled(unit)
+    not_enabled = branches_not_enabled(unit)
     if is_branch_or_group(unit):
         template = "meetings/duties_show.html"
         board = _board_of_branch(unit, period, is_enabled=not not_enabled)
@@ -110,12 +100,11 @@ def _board_below(unit: Unit, period: Period, query: BoardQuery) -> dict[str, Any
     """Return the template values for a page of the branches below a unit."""
     board = board_of([unit.path], period)
     rows = branch_rows(board, urgent_duties(board, today()), today=today(), reminded=reminded_duties(unit))
-    villages = select(Unit.path, Unit.short_name).where(Unit.parent_id == unit.id)
     return {
         "board": board,
         "found": slice_of(rows, query.number.data),
         "form": query,
-        "villages": dict(db.session.execute(villages).all()),
+        "villages": names_below(unit),
         "lines": [line for line in board.lines(today()) if line.state.is_lacking],
     }
 
@@ -140,74 +129,20 @@ def _board_of_branch(unit: Unit, period: Period, *, is_enabled: bool) -> dict[st
     }
 
 
-def _branches_not_enabled(unit: Unit) -> Sequence[str]:
-    """Return the names of branches whose duties have not begun: the unit, those below it, or the branch of a group."""
-    branches = select(Unit.short_name).where(
-        or_(is_inside([unit.path]), Unit.id == unit.parent_id),
-        Unit.form.in_(BRANCH_FORMS),
-        ~Unit.is_functional,
-        Unit.ended_on.is_(None),
-        Unit.enabled_on.is_(None),
-    )
-    return db.session.scalars(branches.order_by(Unit.path)).all()
-
-
 @bp.get("/<int:unit_id>/list.xlsx")
 def list_file(unit_id: int) -> Response:
     """Download the board. The download is logged, since the file names units with missing meetings."""
     unit = unit_for("read_duties", unit_id)
     period = BoardQuery.read().period(today())
-    title = f"{unit.name}{period.label}应开会议"
-    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出。一般要开的会，记录定稿后才计；不作排名。"
-    board = board_of([unit.path], period)
-    if is_branch_or_group(unit):
-        sheets = [_duty_sheet(name="应开会议", title=title, board=board, duties=board.within(period), footer=footer)]
-    else:
-        lacking = board.lacking(today())
-        if len(lacking) > ROWS_MOST:
-            raise RuleBroken(f"没有完成的多于 {ROWS_MOST} 项，请按季度导出。")
-        lines = [
-            (
-                board.name(line.rule),
-                line.period.label,
-                line.period.until.isoformat(),
-                line.counted,
-                line.lacking,
-                line.state.label,
-            )
-            for line in board.lines(today())
-        ]
-        sheets = [
-            Sheet(name="应开会议", headers=SUMMARY_HEADERS, rows=lines, title=title, footer=[footer]),
-            _duty_sheet(name="待办和逾期", title=f"{title}：待办和逾期", board=board, duties=lacking, footer=footer),
-        ]
+    workbook = duty_workbook(unit, period)
     record_access("access.duties_exported", by=current_user, about=unit.reference, period=period.label)
-    return as_download(write_workbook(sheets), f"应开会议 {unit.short_name} {period.label}.xlsx")
-
-
-def is_branch_or_group(unit: Unit) -> bool:
-    """Return whether the page shows single duties instead of sums."""
-    return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)
+    return as_download(workbook, f"应开会议 {unit.short_name} {period.label}.xlsx")
 
 
 def duty_or_404(kind: str, year: int, month: int) -> tuple[DutyRule, Period]:
     if not (2000 <= year <= 2100 and 1 <= month <= 12):
         abort(404)
     return find_duty_rule(kind, date(year, month, 1)) or abort(404)
-
-
-def duties_below(unit: Unit, rule: DutyRule, period: Period) -> Sequence[Duty]:
-    """Return this duty of the unit and of all units below."""
-    return board_of([unit.path], period, {period: [rule]}).duties
-
-
-def lacking_duties(unit: Unit, rule: DutyRule, period: Period) -> list[Duty]:
-    return [duty for duty in duties_below(unit, rule, period) if duty.lacking]
-
-
-def duty_of(unit: Unit, rule: DutyRule, period: Period) -> Duty | None:
-    """Return the duty of the unit itself; None if the rule does not apply to it."""
-    return next((duty for duty in duties_below(unit, rule, period) if duty.debtor.unit_id == unit.id), None)
 
 
 @bp.get("/<int:unit_id>/<kind>/<int:year>/<int:month>")
@@ -297,24 +232,6 @@ def query_of(period: Period) -> dict[str, Any]:
     if period.months == 12:
         return {"year": period.since.year}
     return {"year": period.since.year, "quarter": (period.since.month + 2) // 3}
-
-
-def _duty_sheet(name: str, title: str, board: DutyBoard, duties: Iterable[Duty], footer: str) -> Sheet:
-    rows: list[list[Value]] = [
-        [
-            duty.debtor.name,
-            board.name(duty.rule),
-            duty.period.label,
-            duty.period.until.isoformat(),
-            duty.rule.least,
-            duty.state(today()).label,
-            duty.lacking or None,
-            "、".join(record.day.isoformat() for record in duty.met_by),
-            duty.why_not,
-        ]
-        for duty in duties
-    ]
-    return Sheet(name=name, headers=DUTY_HEADERS, rows=rows, title=title, footer=[footer])
 
 
 @bp.route("/<int:unit_id>/missed", methods=["GET", "POST"])

@@ -15,14 +15,14 @@ from xiqiao.audit.record import record
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_actions import mark_unrecorded
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, Kind
-from xiqiao.core.authority import Person, may
+from xiqiao.core.authority import Person, may, person_here
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.meetings.creation import refuse_event
 from xiqiao.meetings.models import Meeting, Sitting, Source, sitting_to_kind
-from xiqiao.meetings.queries import LISTED, without_void
+from xiqiao.meetings.queries import LISTED, visible_meetings, without_void
 from xiqiao.meetings.settings import MOST_DAYS_FROM_EVENT
 from xiqiao.meetings.transitions import mark_event_held
 from xiqiao.organisation.models import Unit, UnitKind
@@ -133,3 +133,9 @@ def doubtful_record(event: Event) -> Meeting | None:
     differs = or_(Meeting.day != event.day, Sitting.title != event.title)
     meetings = db.session.scalars(linked.where(differs).options(*LISTED).order_by(Meeting.id)).all()
     return next((meeting for meeting in meetings if may("keep_meeting", meeting)), None)
+
+
+def readable_record(event: Event) -> Meeting | None:
+    """Return the record of this event, if the person may read one."""
+    records = without_void(visible_meetings(person_here())).join(Sitting, Meeting.sitting_id == Sitting.id)
+    return db.session.scalar(records.where(Sitting.event_id == event.id).limit(1))

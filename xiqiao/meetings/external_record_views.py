@@ -19,15 +19,8 @@ from xiqiao.core.forms import EditForm, Form, QueryForm, page_number
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
 from xiqiao.meetings.creation import Outline
-from xiqiao.meetings.creation_views import (
-    ask_group,
-    form_values,
-    holding_units,
-    kinds_field,
-    outline_in,
-    party_group_field,
-)
 from xiqiao.meetings.external_records import correct_entry, record_brief
+from xiqiao.meetings.forms import ask_group, form_values, holding_units, kinds_field, outline_in, party_group_field
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import recorded_units
 from xiqiao.meetings.queries import kept_meeting

@@ -37,13 +37,7 @@ from xiqiao.meetings.attendance import AbsenceReason
 from xiqiao.meetings.attendance_views import absences_answer, attendance_answer, roll_ticks, save_marks, ticked_sheet
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
-from xiqiao.meetings.creation_views import (
-    PLACE_LENGTH,
-    form_values,
-    kinds_field,
-    required_at_the_end,
-    whole_outline_in,
-)
+from xiqiao.meetings.forms import PLACE_LENGTH, form_values, kinds_field, required_at_the_end, whole_outline_in
 from xiqiao.meetings.minutes import ItemTexts, add_item, refuse_fixed, remove_item, why_shared_fixed, write_item
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
 from xiqiao.meetings.policy import holds_criticism, is_for_criticism

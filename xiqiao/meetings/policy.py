@@ -238,3 +238,7 @@ def units_that_record(event: Event) -> list[Unit]:
     holders = event.units_as(Part.HOLDER) or [event.unit]
     branches = [unit for unit in event.units_as(Part.AUDIENCE) if unit.is_branch]
     return holders if any(unit.is_branch for unit in holders) or not branches else branches
+
+
+def recording_units(event: Event, person: Person) -> list[Unit]:
+    return [unit for unit in units_that_record(event) if verdict("record_meeting_at", person, unit)]

@@ -26,7 +26,7 @@ from xiqiao.meetings.models import (
 )
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import ids_inside
+from xiqiao.organisation.queries import all_units, ids_inside
 
 #: Relations that a list shows.
 LISTED = joinedload(Meeting.unit), joinedload(Meeting.sitting).selectinload(Sitting.kinds)
@@ -215,3 +215,32 @@ def records_like(unit: Unit, kinds: Collection[Kind], on: date) -> list[Meeting]
 def record_text(meeting: Meeting) -> str:
     """Name a record with its state: 《十一月党员大会》（已定稿，本系统记录）"""
     return f"《{meeting.sitting.title}》（{meeting.state.label}，{meeting.source.label}）"
+
+
+def usual_place(unit: Unit) -> str:
+    """Return the place of the unit's last meeting; "" without one."""
+    records = without_void(select(Meeting)).join(Meeting.sitting).where(Meeting.unit_id == unit.id, Sitting.place != "")
+    last_record = records.order_by(Meeting.day.desc(), Meeting.id.desc()).limit(1)
+    return db.session.scalar(last_record.with_only_columns(Sitting.place)) or ""
+
+
+def units_by_ids(unit_ids: Collection[int]) -> Sequence[Unit]:
+    """Return these units in the order of the tree; also ended ones, since their meetings may be entered late."""
+    return db.session.scalars(select(Unit).where(Unit.id.in_(unit_ids)).order_by(Unit.path)).all()
+
+
+def units_at(paths: Collection[str]) -> Sequence[Unit]:
+    return db.session.scalars(all_units().where(Unit.path.in_(paths))).all()
+
+
+def visible_with_relations(person: Person, meeting_ids: Collection[int]) -> list[Meeting]:
+    """Return those of these records that the person may see, the oldest first."""
+    records = with_relations(visible_meetings(person).where(Meeting.id.in_(meeting_ids)))
+    return list(db.session.scalars(records).unique())[::-1]
+
+
+def own_units(person: Person) -> Sequence[Unit]:
+    """Return the units at which a person holds a role; for the office and its readers the town."""
+    is_of_town = holds_any(person, (*OFFICE, *READERS))
+    is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
+    return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()

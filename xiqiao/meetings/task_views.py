@@ -1,11 +1,10 @@
-"""Pages for tasks (任务), and 整改清单 as page, Word file and workbook."""
+"""Pages for tasks (任务)."""
 
 from types import SimpleNamespace
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from sqlalchemy import Select
-from sqlalchemy.orm import joinedload, selectinload
 from wtforms import BooleanField, SelectField
 from wtforms.validators import Optional
 
@@ -19,28 +18,24 @@ from xiqiao.core.forms import EditForm, Form, ask, page_number
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
 from xiqiao.core.paging import first_rows
-from xiqiao.imports.exports import Value, papers_at
-from xiqiao.meetings.documents.views import ROWS_MOST, back_to, list_download, read_for_workbook
-from xiqiao.meetings.documents.yearbook import records_of_year
-from xiqiao.meetings.documents.yearbook_views import FiledList, YearQuery, back_to_year, filed_page
+from xiqiao.meetings.documents.workbooks import ROWS_MOST, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.policy import came_of_criticism, holds_criticism
-from xiqiao.meetings.queries import GIVEN_AT, kept_meeting, visible_meeting
-from xiqiao.meetings.records import read_record
+from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.roll_names import on_roll_or_beside
 from xiqiao.meetings.tasks import (
-    LISTED_TASK,
+    WHOLE_TASK,
     close_task,
     correct_task,
     give_task,
     hand_on_task,
-    is_owner,
+    is_withheld,
+    listed_tasks,
     names_in,
     note_progress,
     outcome_text,
     put_off_task,
-    rectifications,
     reopen_task,
     set_task_target,
     shown_target,
@@ -49,22 +44,11 @@ from xiqiao.meetings.tasks import (
     withdraw_task,
     working_days_late,
 )
-from xiqiao.meetings.views import LoggedFilter, unit_for
+from xiqiao.meetings.views import LoggedFilter
 
 STATE_CHOICES = [("open", "没有办结"), ("closed", "已办结"), ("all", "全部")]
-TASK_HEADERS = ("单位", "任务", "整改", "责任人", "期限", "情况", "逾期工作日", "办结日期", "会议", "会议日期")
 #: Messages after a follow-up, by the last part of its address.
 FOLLOW_UPS = {"notes": "已登记进展。", "closing": "任务已办结。", "reopening": "任务已重开。"}
-RECTIFICATION = FiledList(
-    title="整改清单",
-    file_label="整改清单",
-    heads=("序号", "查出的问题", "整改措施", "责任人", "整改时限", "完成情况", "会议"),
-    widths=(12, 48, 49, 20, 37, 32, 27),
-    left=(1, 2, 5, 6),
-    signers=("党支部书记", "填表人"),
-    count_text="项。含个人信息，用后妥善保管。",
-    empty_text="没有写明问题的任务。在交办任务时写上查出的问题，就列入整改清单。",
-)
 
 
 class TaskNoteForm(Form):
@@ -116,31 +100,29 @@ class TaskFilter(LoggedFilter):
     def title(self) -> str:
         return "整改清单" if self.rectify.data else "会议任务"
 
+    def tasks(self) -> Select[Task]:
+        is_closed = None if self.which.data == "all" else self.which.data == "closed"
+        return listed_tasks(
+            current_user, is_closed=is_closed, only_own=self.mine.data, only_rectifying=self.rectify.data
+        )
+
 
 tasks = Blueprint("task", __name__)
 tasks.add_app_template_filter(outcome_text)
+tasks.add_app_template_filter(is_withheld)
 
 
 def visible_task(task_id: int) -> Task:
-    meeting = joinedload(Task.meeting).options(joinedload(Meeting.unit), selectinload(Meeting.attendance))
-    relations = joinedload(Task.unit), selectinload(Task.notes), meeting, *GIVEN_AT
-    task = one_or_404(visible_tasks(person_here()).options(*relations), task_id)
+    task = one_or_404(visible_tasks(person_here()).options(*WHOLE_TASK), task_id)
     require("read_task", task)
     return task
-
-
-@tasks.app_template_filter()
-def is_withheld(task: Task) -> bool:
-    """Return whether the task came of criticism that this person may not read. Owners may read their own tasks."""
-    may_read = task.is_owned_by(current_user.member_id) or may("read_criticism", task.meeting)
-    return came_of_criticism(task) and not may_read
 
 
 @tasks.get("/tasks")
 def index() -> Response:
     require("list_tasks")
     form = TaskFilter.read()
-    found = first_rows(filter_tasks_by(form).options(*LISTED_TASK), form.number.data)
+    found = first_rows(form.tasks(), form.number.data)
     days = known_days()
     late = {task.id: working_days_late(task, today(), days) for task in found.rows}
     return page("meetings/tasks.html", form=form, found=found, late=late, today=today(), asked=form.filter_arguments())
@@ -151,24 +133,11 @@ def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_tasks")
     form = TaskFilter.read()
-    listed_tasks = read_for_workbook(
-        filter_tasks_by(form).options(*LISTED_TASK), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。"
-    )
-    record_access("access.tasks_exported", by=current_user, count=len(listed_tasks), filters=form.words)
+    found = read_for_workbook(form.tasks(), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。")
+    record_access("access.tasks_exported", by=current_user, count=len(found), filters=form.words)
     days = known_days()
-    rows = [_task_cells(task, working_days_late(task, today(), days)) for task in listed_tasks]
+    rows = [task_cells(task, working_days_late(task, today(), days)) for task in found]
     return list_download(form.title, TASK_HEADERS, rows, "项")
-
-
-def filter_tasks_by(form: TaskFilter) -> Select[Task]:
-    """Select the visible tasks that the filter asks for."""
-    statement = visible_tasks(current_user)
-    if form.which.data != "all":
-        is_open = Task.closed_on.is_(None)
-        statement = statement.where(is_open if form.which.data == "open" else ~is_open)
-    if form.mine.data:
-        statement = statement.where(is_owner(current_user))
-    return statement.where(Task.problem != "") if form.rectify.data else statement
 
 
 @tasks.get("/tasks/<int:task_id>")
@@ -346,59 +315,3 @@ def withdraw(task_id: int) -> Response:
     withdraw_task(task, by=current_user)
     say("任务已撤销。")
     return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
-
-
-rectification = Blueprint("task_rectification", __name__, url_prefix="/meetings")
-
-
-def _rectification_rows(meetings: list[Meeting]) -> list[list[Value]]:
-    return list(rectifications(meetings, today(), lambda meeting: bool(may("read_criticism", meeting))))
-
-
-@papers_at(rectification, "/<int:meeting_id>/documents/rectification", "docx", "xlsx")
-def of_record(meeting_id: int, form: str) -> Response:
-    meeting = visible_meeting(meeting_id)
-    return filed_page(
-        form,
-        RECTIFICATION,
-        _rectification_rows([meeting]),
-        owner=f"{meeting.unit.name}《{meeting.sitting.title}》",
-        file_name=read_record(meeting).file_name(RECTIFICATION.title),
-        back=back_to(meeting),
-    )
-
-
-@papers_at(rectification, "/books/<int:unit_id>/rectification", "docx", "xlsx")
-def of_year(unit_id: int, form: str) -> Response:
-    """Show the 整改清单 of a year. A file with names is logged."""
-    unit = unit_for("read_yearbooks", unit_id)
-    year = YearQuery.read().year.data
-    rows = _rectification_rows(records_of_year(unit, year))
-    if form:
-        record_access(
-            "access.rectifications_exported", by=current_user, about=unit.reference, year=year, count=len(rows)
-        )
-    return filed_page(
-        form,
-        RECTIFICATION,
-        rows,
-        owner=f"{unit.name}{year}年度",
-        file_name=f"{RECTIFICATION.title} {unit.short_name} {year}年",
-        back=back_to_year(unit, year),
-        year=year,
-    )
-
-
-def _task_cells(task: Task, late: int) -> list[Value]:
-    return [
-        task.unit.name,
-        task.text,
-        "整改" if task.problem else "",
-        task.owner_name,
-        task.due_on.isoformat() if task.due_on else "没有定",
-        "已办结" if task.closed_on else "没有办结",
-        late or None,
-        task.closed_on.isoformat() if task.closed_on else "",
-        task.meeting.sitting.title,
-        task.meeting.day.isoformat(),
-    ]

@@ -1,27 +1,26 @@
-"""Queries for tasks (任务), actions on them, and the rows of 整改清单 (docs/rules.md#reviews).
+"""Queries for tasks (任务), and actions on them (docs/rules.md#reviews).
 
 A task can be corrected while its record is open; later it is followed up with notes and closed. It may become a matter
 or project of another feature.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from typing import NamedTuple, Protocol
 
 from sqlalchemy import ColumnElement, Select, or_, select, update
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.audit.record import actor_name, changed_values, record
 from xiqiao.calendar.working_days import Days, working_days_between
-from xiqiao.core.authority import Person, holds_any, may
+from xiqiao.core.authority import Person, holds_any, may, person_here
 from xiqiao.core.characters import unspaced
 from xiqiao.core.clock import local
 from xiqiao.core.db import Reference, db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
-from xiqiao.imports.exports import Value
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
 from xiqiao.meetings.policy import came_of_criticism
 from xiqiao.meetings.queries import GIVEN_AT
@@ -32,12 +31,18 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.organisation.unit_hooks import UnitHooks
 
-#: Texts in place of a task, its outcome and its problem, for people who may not read criticism.
+#: Texts in place of a task and its outcome, for people who may not read criticism.
 WITHHELD_TITLE = "批评与自我批评中交办的任务"
 WITHHELD_TEXT = "（只给本支部和党建办查看）"
-WITHHELD_PROBLEM = "（批评与自我批评中查出，只给本支部和党建办查看）"
 #: Relations that a list shows.
 LISTED_TASK = joinedload(Task.unit), joinedload(Task.meeting).joinedload(Meeting.sitting)
+#: Relations that the page of a task and its actions need.
+WHOLE_TASK = (
+    joinedload(Task.unit),
+    selectinload(Task.notes),
+    joinedload(Task.meeting).options(joinedload(Meeting.unit), selectinload(Meeting.attendance)),
+    *GIVEN_AT,
+)
 
 
 class TargetKind(Protocol):
@@ -127,6 +132,16 @@ def visible_tasks(person: Person) -> Select[Task]:
     return tasks.where(or_(is_owner(person), Task.unit_id.in_(ids_inside(person.reach(*LOCAL)))))
 
 
+def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only_rectifying: bool) -> Select[Task]:
+    """Select the visible tasks for a list. `is_closed` None: open and closed ones."""
+    tasks = visible_tasks(person).options(*LISTED_TASK)
+    if is_closed is not None:
+        tasks = tasks.where(Task.closed_on.is_not(None) if is_closed else Task.closed_on.is_(None))
+    if only_own:
+        tasks = tasks.where(is_owner(person))
+    return tasks.where(Task.problem != "") if only_rectifying else tasks
+
+
 def open_tasks(until: date) -> Select[Task]:
     """Select open tasks that are due by that day."""
     return select(Task).where(Task.closed_on.is_(None), Task.due_on <= until)
@@ -151,7 +166,7 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
     task.notes = []
     db.session.add(task)
     db.session.flush()
-    record("task.given", by=by, about=_logged_task(task), owner=task.owner_name, due=_due_text(task))
+    record("task.given", by=by, about=_logged_task(task), owner=task.owner_name, due=due_text(task))
     return task
 
 
@@ -292,46 +307,21 @@ def put_off_task(task: Task, due_on: date | None, reason: str, *, by: Person | N
     """Change the due date (延期), also when the record is final. Raises RuleBroken."""
     _refuse_closed(task)
     _refuse_early(task.meeting, due_on)
-    old_text = _due_text(task)
+    old_text = due_text(task)
     task.due_on = due_on
-    new_text = _due_text(task)
+    new_text = due_text(task)
     _add_note(task, f"期限从{old_text}改为{new_text}：{reason}", by=by, at=at)
     task.bump()
     record("task.corrected", by=by, about=_logged_task(task), changes={"期限": (old_text, new_text)})
 
 
-def _due_text(task: Task) -> str:
+def due_text(task: Task) -> str:
     return day(task.due_on) if task.due_on else "没有定"
 
 
 def _refuse_closed(task: Task) -> None:
     if task.closed_on is not None:
         raise RuleBroken(f"任务{day(task.closed_on)}已经办结。")
-
-
-def rectifications(
-    meetings: Iterable[Meeting], today: date, reads_criticism: Callable[[Meeting], bool]
-) -> Iterator[list[Value]]:
-    """Yield the rows of 整改清单 by meeting, without criticism for people who may not read it."""
-    for meeting in meetings:
-        for task in meeting.tasks:
-            if task.problem:
-                is_hidden = came_of_criticism(task) and not reads_criticism(meeting)
-                yield [
-                    WITHHELD_PROBLEM if is_hidden else task.problem,
-                    task.text,
-                    task.owner_name,
-                    _due_text(task),
-                    state_words(task, today, is_hidden=is_hidden),
-                    f"{meeting.unit.short_name}，{meeting.day:%Y-%m-%d}",
-                ]
-
-
-def state_words(task: Task, today: date, *, is_hidden: bool = False) -> str:
-    """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）"""
-    if task.closed_on is not None:
-        return f"{day(task.closed_on)}办结" + ("" if is_hidden else f"：{task.closing_note}")
-    return "未完成（已过时限）" if task.due_on is not None and task.due_on < today else "未完成"
 
 
 def outcome_text(task: Task, meeting: Meeting) -> str:
@@ -352,3 +342,9 @@ class TasksOnUnits(UnitHooks):
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         open_tasks = update(Task).where(Task.unit_id == unit.id, Task.closed_on.is_(None))
         db.session.execute(open_tasks.values(unit_id=successor.id))
+
+
+def is_withheld(task: Task) -> bool:
+    """Return whether the task came of criticism that this person may not read. Owners may read their own tasks."""
+    may_read = task.is_owned_by(person_here().member_id) or may("read_criticism", task.meeting)
+    return came_of_criticism(task) and not may_read

@@ -1,38 +1,28 @@
-"""Pages for changing the state of one record or of many, and for its versions."""
+"""Pages for changing the state of a record, and for its versions."""
 
-from functools import cached_property
 from itertools import pairwise
 
-from flask import Blueprint, Response, request, url_for
+from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from sqlalchemy import select
 from wtforms import HiddenField
 
-from xiqiao.accounts.queries import can_sign_in
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.meetings import transitions
-from xiqiao.meetings.bulk import ARCHIVE, CONFIRM, Transition, apply_to_each
-from xiqiao.meetings.desk import to_confirm
-from xiqiao.meetings.documents.views import print_many
+from xiqiao.meetings.desk import records_to_confirm
 from xiqiao.meetings.models import Confirmation, Meeting
-from xiqiao.meetings.next_steps import next_steps
 from xiqiao.meetings.policy import holds_criticism
-from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import kept_meeting, sibling_records, visible_meeting
-from xiqiao.meetings.readiness import hints, late_entry_text, unready
 from xiqiao.meetings.records import Record, frozen_version, read_record, readable_content, withholds_files
 from xiqiao.meetings.retention import retention_of
-from xiqiao.meetings.rolls import outdated_roll
 from xiqiao.meetings.snapshot import content_in, content_of, differences, digest_now, is_unchanged
 from xiqiao.meetings.transitions import confirmation_by, confirmation_text
-from xiqiao.meetings.views import RecordFilter, ticked_records
+from xiqiao.meetings.workflow import Workflow, can_chair_sign_in
 
 
 class ConfirmForm(Form):
@@ -56,41 +46,8 @@ class GiveBackForm(Form):
 bp = Blueprint("transition", __name__, url_prefix="/meetings/<int:meeting_id>")
 
 
-class Workflow:
-    """Missing parts, hints and next steps of a record for the current person.
-
-    People who keep or confirm an open record see `missing` and `hints`; keepers of a final one see `next_steps`.
-    """
-
-    def __init__(self, meeting: Meeting) -> None:
-        keeps = bool(may("keep_meeting", meeting))
-        may_confirm = bool(may("confirm_meeting", meeting))
-        self.late = late_entry_text(meeting)
-        self.is_chair = confirmation_by(current_user, meeting) is Confirmation.CHAIR
-        self.shows_checks = meeting.is_open and (keeps or may_confirm)
-        #: Changes by 重新核对名册: 加入何大；去掉李二
-        self.roll_changes = ""
-        self.missing: list[tuple[str, str]] = []
-        self.hints: list[str] = []
-        self._meeting = meeting
-        if self.shows_checks:
-            self.roll_changes = "；".join(outdated_roll(meeting))
-            self.missing = list(unready(meeting, self.proposals))
-            late_hints = [self.late] if self.late else []
-            self.hints = [*late_hints, *self.proposals.conflicts_with_votes(), *hints(meeting)]
-        self.next_steps = list(next_steps(meeting)) if keeps and meeting.is_settled and meeting.is_kept_here else []
-
-    @cached_property
-    def proposals(self) -> Proposals:
-        return Proposals(self._meeting)
-
-
-@bp.app_template_filter()
-def chair_signs_in(meeting: Meeting) -> bool:
-    return bool(db.session.scalar(select(can_sign_in(meeting.chair_id or 0))))
-
-
 bp.add_app_template_global(Workflow, "workflow_of")
+bp.add_app_template_filter(can_chair_sign_in)
 bp.add_app_template_filter(retention_of)
 
 
@@ -98,7 +55,7 @@ bp.add_app_template_filter(retention_of)
 def submit(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     transitions.ask_confirmation(meeting, by=current_user, at=now())
-    if chair_signs_in(meeting):
+    if can_chair_sign_in(meeting):
         say(f"已提交，请{meeting.chair_name}登录确认；不用电脑的，可以在打印件上签字后登记。")
     else:
         say("已提交。")
@@ -134,10 +91,8 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
 
     if form.accepts(action):
         say(f"{confirmation_text(confirmation, why_not)}，《{meeting.sitting.title}》定稿。")
-        if confirmation is not Confirmation.PAPER:
-            for next_meeting in db.session.scalars(to_confirm(current_user, today())):
-                if may("confirm_meeting", next_meeting):
-                    return go("transition.confirm", meeting_id=next_meeting.id)
+        if confirmation is not Confirmation.PAPER and (waiting := records_to_confirm(current_user)):
+            return go("transition.confirm", meeting_id=waiting[0].id)
         return go("meeting.show", meeting_id=meeting.id)
     meeting = visible_meeting(meeting.id)
     form.seen.data = digest_now(meeting)
@@ -252,47 +207,4 @@ def version(meeting_id: int, number: int) -> Response:
         record=record,
         is_sound=is_unchanged(frozen),
         reads_files=reads_files,
-    )
-
-
-bulk = Blueprint("transition_many", __name__, url_prefix="/meetings/many")
-
-
-@bulk.post("")
-def choose() -> Response:
-    """Print the ticked records, or show them before they are confirmed or archived."""
-    require("list_meetings")
-    act = request.form.get("act")
-    if act == "print":
-        return print_many()
-    return _bulk_page(ARCHIVE if act == "archive" else CONFIRM, ticked_records(), refusals={})
-
-
-@bulk.post("/confirmation", defaults={"key": CONFIRM.key})
-@bulk.post("/archive", defaults={"key": ARCHIVE.key})
-def do(key: str) -> Response:
-    """Confirm or archive the ticked records; show refused ones again."""
-    require("list_meetings")
-    transition = ARCHIVE if key == ARCHIVE.key else CONFIRM
-    meetings = ticked_records()
-    seen_digests = {meeting.id: request.form.get(f"seen-{meeting.id}", "") for meeting in meetings}
-
-    def apply() -> dict[int, str]:
-        return apply_to_each(transition, meetings, seen_digests, by=current_user, at=now())
-
-    refusals = undoable("归档", apply, by=current_user) if transition is ARCHIVE else apply()
-    if len(refusals) < len(meetings):
-        say(f"已{transition.label} {len(meetings) - len(refusals)} 份记录。")
-    if not refusals:
-        return go("meeting.index", **RecordFilter.read().filter_arguments())
-    return _bulk_page(transition, [meeting for meeting in ticked_records() if meeting.id in refusals], refusals)
-
-
-def _bulk_page(transition: Transition, meetings: list[Meeting], refusals: dict[int, str]) -> Response:
-    """Show each record, with its digest and the reason of an earlier refusal."""
-    return page(
-        "meetings/bulk.html",
-        act=transition,
-        chosen=[(meeting, read_record(meeting), digest_now(meeting), refusals.get(meeting.id)) for meeting in meetings],
-        asked=RecordFilter.read().filter_arguments(),
     )

@@ -4,7 +4,7 @@ import pytest
 
 from tests.meetings.conftest import loaded
 from tests.meetings.vote_pages.conftest import take
-from xiqiao.meetings.votes.views import parse_candidate
+from xiqiao.meetings.votes.fields import parse_candidate
 from xiqiao.meetings.votes.voting import CandidateResult
 
 THREE = CandidateResult("罗耀祥", 35, 4, 1)

@@ -11,7 +11,7 @@ from xiqiao.calendar.models import Kind
 from xiqiao.calendar.queries import kinds
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, one_or_404, reading_aside
+from xiqiao.core.db import one_or_404, reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
@@ -23,12 +23,12 @@ from xiqiao.meetings.documents.template_fields import field_descriptions, try_te
 from xiqiao.meetings.documents.templates import (
     DocumentKind,
     Template,
-    TemplateUse,
     add_template,
     bytes_of,
     change_use,
     starter_template,
     templates_at,
+    uses_of,
     versions_of,
 )
 
@@ -97,8 +97,7 @@ def show(kind_id: int, document: str) -> Response:
             add_template(kind, document_kind, upload, name=name, note=form.note.data or "", by=current_user, at=now())
             say(upload.warning or "已上传，还没有启用。请先下载样例看版式。", "warning" if upload.warning else "done")
             return go("template.show", kind_id=kind_id, document=document)
-    uses_query = select(TemplateUse).filter_by(kind_id=kind_id, document=document_kind)
-    uses = db.session.scalars(uses_query.order_by(TemplateUse.id.desc())).all()
+    uses = uses_of(kind_id, document_kind)
     return page(
         "meetings/template.html",
         form.status,

@@ -73,6 +73,12 @@ def versions_of(kind_id: int, document_kind: DocumentKind) -> list[Template]:
     return list(db.session.scalars(query.order_by(Template.number.desc())))
 
 
+def uses_of(kind_id: int, document_kind: DocumentKind) -> list[TemplateUse]:
+    """Return the choices of a template, the newest first."""
+    query = select(TemplateUse).filter_by(kind_id=kind_id, document=document_kind)
+    return list(db.session.scalars(query.order_by(TemplateUse.id.desc())))
+
+
 def templates_at(at: datetime, kinds: Iterable[Kind]) -> dict[tuple[int, DocumentKind], Template]:
     """Return the templates in use at that moment, by id of the kind and document."""
     query = select(TemplateUse).where(TemplateUse.kind_id.in_([kind.id for kind in kinds]))

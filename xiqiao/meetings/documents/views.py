@@ -7,26 +7,24 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
-from sqlalchemy import Select
 from wtforms import IntegerField, StringField, TextAreaField
 from wtforms.validators import Length, NumberRange, Optional, ValidationError
 
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
-from xiqiao.core.clock import local, now, today
-from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.clock import now
+from xiqiao.core.db import grouped_rows
 from xiqiao.core.forms import QueryForm
 from xiqiao.core.names import bare_name
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
-from xiqiao.imports.exports import Sheet, Value, as_download, papers_at, papers_page, write_workbook
+from xiqiao.imports.exports import as_download, papers_at, papers_page
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, summary_paper
 from xiqiao.meetings.documents.final_documents import final_document, template_of
 from xiqiao.meetings.documents.minutes_paper import minutes_paper
@@ -35,62 +33,27 @@ from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_for
 from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks
 from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, ballot_papers, papers_of_vote
+from xiqiao.meetings.documents.workbooks import (
+    MEETING_HEADERS,
+    ROWS_MOST,
+    list_download,
+    meeting_cells,
+    read_for_workbook,
+)
 from xiqiao.meetings.models import Meeting, MeetingVersion, Source
 from xiqiao.meetings.numbering import numbers_of
+from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.queries import LISTED, visible_meeting
 from xiqiao.meetings.records import Record, frozen_version, read_record
 from xiqiao.meetings.rolls import call_roll
 from xiqiao.meetings.snapshot import content_in
 from xiqiao.meetings.upper_platform import platform_fields, whole_text
-from xiqiao.meetings.views import RecordFilter, recorded_event, recording_units, select_records, ticked_records
-from xiqiao.meetings.votes.views import LONGEST_SUBJECT, MOST_CANDIDATES
+from xiqiao.meetings.views import RecordFilter, recorded_event, select_records, ticked_records
+from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, MOST_CANDIDATES
 from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.queries import unit_as_of
 
-T = TypeVar("T")
-HEADERS = ("单位", "日期", "名称", "类别", "状态", "来源", "应到", "实到", "主持人", "记录人", "第几次", "定稿时间",
-           "已录上级平台")  # fmt: skip
-#: Most rows of a workbook: some years of a whole town.
-ROWS_MOST = 20_000
 VOTE_ADDRESS = "/<int:meeting_id>/documents/votes/<int:vote_id>"
-
-
-def read_for_workbook(statement: Select[T], too_many: str) -> list[T]:
-    """Read all rows of a list. Raises RuleBroken if they are too many for one workbook."""
-    rows = list(db.session.scalars(statement.limit(ROWS_MOST + 1)).unique())
-    if len(rows) > ROWS_MOST:
-        raise RuleBroken(too_many)
-    return rows
-
-
-def list_download(title: str, headers: Sequence[str], rows: Sequence[Sequence[Value]], count_text: str) -> Response:
-    """Return a list as a workbook; its last line says who took it and when."""
-    footer = (
-        f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，共 {len(rows)} {count_text}。含个人信息，用后妥善保管。"
-    )
-    sheet = Sheet(title, headers, rows, title=title, footer=[footer])
-    return as_download(write_workbook([sheet]), f"{title} {today()}.xlsx")
-
-
-def _meeting_cells(meeting: Meeting, number: int | None) -> list[Value]:
-    """Return the row of a record. Drafts have no figures yet."""
-    sitting = meeting.sitting
-    entered_at = meeting.on_platform_at
-    return [
-        meeting.unit.name,
-        meeting.day.isoformat(),
-        sitting.title,
-        "、".join(kind.name for kind in sitting.kinds),
-        meeting.state.label,
-        meeting.source.label,
-        None if meeting.is_open else meeting.expected,
-        None if meeting.is_open else meeting.present,
-        meeting.chair_name,
-        meeting.recorder_name,
-        None if meeting.is_open else number,
-        f"{local(meeting.finalised_at):%Y-%m-%d %H:%M}" if meeting.finalised_at else "",
-        f"{local(entered_at):%Y-%m-%d}" if entered_at else "",
-    ]
 
 
 class RecordPaper(NamedTuple):
@@ -198,8 +161,8 @@ def list_file() -> Response:
     meetings = read_for_workbook(select_records(form).options(*LISTED), too_many)
     record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=form.words)
     numbers = numbers_of(meetings)
-    rows = [_meeting_cells(meeting, numbers.get(meeting.id)) for meeting in meetings]
-    return list_download("会议记录列表", HEADERS, rows, "份")
+    rows = [meeting_cells(meeting, numbers.get(meeting.id)) for meeting in meetings]
+    return list_download("会议记录列表", MEETING_HEADERS, rows, "份")
 
 
 @documents.get("/<int:meeting_id>/documents")

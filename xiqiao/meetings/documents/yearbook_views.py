@@ -1,7 +1,6 @@
 """Pages for 支部工作手册 and 归档文件目录 of one unit and year: read, print and hand in."""
 
-from collections.abc import Iterable, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
@@ -15,11 +14,10 @@ from xiqiao.core.fields import choices
 from xiqiao.core.forms import QueryForm, page_number
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
-from xiqiao.core.paper import Note, Paper, Signatures, Table
 from xiqiao.core.word import word_of
 from xiqiao.files.store import send
-from xiqiao.imports.exports import Sheet, Value, papers_at, papers_page, write_workbook
-from xiqiao.meetings.documents.papers import sheet_title
+from xiqiao.imports.exports import papers_at, papers_page
+from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, archive_rows, filed_page
 from xiqiao.meetings.documents.yearbook import (
     Yearbook,
     count_records_of_year,
@@ -31,101 +29,12 @@ from xiqiao.meetings.documents.yearbook import (
     yearbook_paper,
     yearbook_workbook,
 )
-from xiqiao.meetings.duty_views import own_units_page
-from xiqiao.meetings.models import Meeting, Source
-from xiqiao.meetings.records import record_of
-from xiqiao.meetings.retention import retention_of
-from xiqiao.meetings.views import unit_for
+from xiqiao.meetings.views import own_units_page, unit_for
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import children
 from xiqiao.organisation.views import unit_or_404
 
-
-class FiledList(NamedTuple):
-    """List that is printed, signed and filed, or downloaded as a workbook. `widths`, `left`: as in `Table`.
-
-    `file_label`: label of the links to its files. `count_text`: end of its last line, after the number of rows.
-    """
-
-    title: str
-    file_label: str
-    heads: Sequence[str]
-    widths: Sequence[int]
-    left: Sequence[int]
-    signers: Sequence[str]
-    count_text: str
-    empty_text: str
-
-
-Rows = Sequence[Sequence[Value]]
-ARCHIVE_LIST = FiledList(
-    title="归档文件目录",
-    file_label="目录",
-    heads=("序号", "文号/责任者", "题名", "日期", "页数", "保管期限", "备注"),
-    widths=(14, 50, 72, 25, 14, 21, 29),
-    left=(1, 2, 6),
-    signers=("整理人", "检查人"),
-    count_text="份。",
-    empty_text="这一年没有已定稿的会议记录。",
-)
 KEEP_SAFE = "含个人信息，用后妥善保管。批评与自我批评的内容不在其中。"
-
-
-def filed_paper(filed: FiledList, rows: Rows, *, owner: str) -> Paper:
-    """Draw a numbered list. `owner`: unit and year, or the meeting, above the list."""
-    texts = [[str(number), *map(str, row)] for number, row in enumerate(rows, 1)]
-    table = Table(filed.heads, texts, filed.widths, filed.left, size=11)
-    return Paper(filed.title, (Note(owner, is_small=True), table, Signatures(filed.signers)), is_wide=True)
-
-
-def _filed_workbook(filed: FiledList, rows: Rows, *, owner: str) -> bytes:
-    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 生成，共 {len(rows)} {filed.count_text}"
-    numbered_rows = [(number, *row) for number, row in enumerate(rows, 1)]
-    title = f"{owner}{filed.title}"
-    return write_workbook([Sheet(filed.title, filed.heads, numbered_rows, title=title, footer=[footer])])
-
-
-def filed_page(
-    form: str,
-    filed: FiledList,
-    rows: Rows,
-    *,
-    owner: str,
-    file_name: str,
-    back: tuple[str, str],
-    year: int | None = None,
-) -> Response:
-    """Show a numbered list, or send it as a file."""
-    return papers_page(
-        form,
-        filed.title,
-        [filed_paper(filed, rows, owner=owner)] if rows or form else [],
-        file_name=file_name,
-        labels={"docx": f"{filed.file_label}（Word）", "xlsx": f"{filed.file_label}（Excel）"},
-        back=back,
-        workbook=lambda: _filed_workbook(filed, rows, owner=owner),
-        empty_text=filed.empty_text,
-        url_arguments={"year": year} if year else None,
-    )
-
-
-def archive_rows(meetings: Iterable[Meeting]) -> list[list[Value]]:
-    """Return the rows of 归档文件目录. Days have eight digits, by the rules of filing; pages are left open."""
-    rows: list[list[Value]] = []
-    for meeting in meetings:
-        record = record_of(meeting, reads_criticism=False)
-        kinds = "、".join(sheet_title(kind) for kind in record.kinds)
-        title = f"{kinds}：{record.title}" if kinds else record.title
-        title += f"（{record.ordinal}）" if record.ordinal else ""
-        rows.append([record.unit, title, f"{record.starts:%Y%m%d}", "", retention_of(meeting), _note(meeting)])
-    return rows
-
-
-def _note(meeting: Meeting) -> str:
-    """Return where the paper of a record is, if it is kept elsewhere."""
-    if meeting.source is Source.BRIEF:
-        return f"纸质在{meeting.kept_at}"
-    return "" if meeting.source is Source.HERE else meeting.source.label
 
 
 class YearQuery(QueryForm):

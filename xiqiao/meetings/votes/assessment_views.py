@@ -22,8 +22,8 @@ from xiqiao.meetings.votes.assessments import (
     save_assessment,
     tallies_by_member,
 )
+from xiqiao.meetings.votes.fields import figure
 from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS, Assessment, Grade
-from xiqiao.meetings.votes.views import figure
 
 
 class AssessmentForm(Form):

@@ -1,7 +1,6 @@
 """表决: record, correct and withdraw a vote; show its result while figures are typed."""
 
 import re
-from collections.abc import Sequence
 from types import SimpleNamespace
 from typing import Any
 
@@ -9,20 +8,18 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 from wtforms import (
     BooleanField,
-    IntegerField,
     RadioField,
     SelectField,
     StringField,
     TextAreaField,
     ValidationError,
 )
-from wtforms.validators import Length, NumberRange, Optional
-from wtforms.widgets import TextArea
+from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
 from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import RuleBroken, refusal_of, refuse
-from xiqiao.core.fields import ClockField, ParsedField, choices, clean_text, not_blank, of_enum, text_field
+from xiqiao.core.fields import ClockField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import EditForm
 from xiqiao.core.names import bare_name
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
@@ -45,6 +42,11 @@ from xiqiao.meetings.votes.deciding import (
     take_vote,
     withdraw_vote,
 )
+from xiqiao.meetings.votes.fields import (
+    LONGEST_SUBJECT,
+    CandidatesField,
+    figure,
+)
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
 from xiqiao.meetings.votes.rules import (
@@ -62,16 +64,8 @@ from xiqiao.meetings.votes.rules import (
     usual_decisions,
     why_not_here,
 )
-from xiqiao.meetings.votes.voting import BALLOTS, CandidateResult
+from xiqiao.meetings.votes.voting import BALLOTS
 
-#: Limits of a number of votes or people: no more than live in the township.
-FIGURE_LIMITS = NumberRange(0, 999_999, "请填写不小于 0 的整数。")
-MOST_CANDIDATES = 30
-LONGEST_LINE = 80
-SEPARATORS = "[ ,，、:：;；]*"
-#: No digit is part of a name, but of the note that tells namesakes apart: 李强（2组）.
-NAME = re.compile(r"(?!.*(?:[-不票]|反对|弃权|赞成|同意))[^\d(（]{1,40}(?:[(（].{1,20}[)）])?")
-LONGEST_SUBJECT = 100
 SUBJECT_LENGTH = Length(max=LONGEST_SUBJECT, message="最多 100 个字。")
 #: Fields on the subject. The result can be computed without them.
 SUBJECT_FIELDS = ("subject", "person_name", "member_id", "is_early")
@@ -79,54 +73,6 @@ SUBJECT_FIELDS = ("subject", "person_name", "member_id", "is_early")
 PERSON_LABELS = {CONFIRMATION: "谁转正", EXTENSION: "延长谁的预备期", DISMISSAL: "取消谁的预备党员资格"}
 #: Kind of message for each outcome.
 MESSAGE_KINDS = {Outcome.PASSED: "good", Outcome.FAILED: "warn", Outcome.DEFERRED: "info"}
-
-
-def _votes_pattern(mark: str) -> str:
-    """Return a pattern of the votes of one kind: 35, 反对4票, 4票反对."""
-    return rf"{SEPARATORS}(?:(?:{mark})?票?数?{SEPARATORS})(?<!\d)(\d{{1,6}}) ?票?(?:(?:{mark})(?! ?\d))?"
-
-
-#: 罗耀祥 35 4 1; 罗耀祥：赞成35票，反对4票，弃权1票.
-CANDIDATE = re.compile(
-    rf"(.+?){SEPARATORS}(?:(?<=..)得)?{_votes_pattern('赞成|同意')}"
-    rf"(?:{_votes_pattern('反对|不赞成|不同意')})?(?:{_votes_pattern('弃权')})?[ ，；;。]*"
-)
-
-
-def parse_candidate(line: str) -> CandidateResult | None:
-    """Read a line of a tally sheet; None if it is written in any other way."""
-    match = CANDIDATE.fullmatch(re.sub(r"\s+", " ", line))
-    if match is None or not NAME.fullmatch(name := bare_name(match[1])):
-        return None
-    in_favour, *other_votes = (int(count) if count else None for count in match.groups()[1:])
-    return CandidateResult(name, in_favour or 0, *other_votes)
-
-
-class CandidatesField(ParsedField):
-    """Field for the candidates with their votes, one a line: 姓名 赞成 反对 弃权."""
-
-    widget = TextArea()
-
-    def parse(self, text: str) -> list[CandidateResult]:
-        lines = [line.strip() for line in clean_text(text).splitlines() if line.strip()]
-        if len(lines) > MOST_CANDIDATES:
-            raise ValueError(f"最多 {MOST_CANDIDATES} 人，现有 {len(lines)} 行。")
-        candidates = []
-        for number, line in enumerate(lines, 1):
-            candidate = parse_candidate(line) if len(line) <= LONGEST_LINE else None
-            if candidate is None:
-                raise ValueError(f"第 {number} 行请写成：姓名 赞成 反对 弃权，例如：梁某某 18 2 0。")
-            candidates.append(candidate)
-        return candidates
-
-    def format(self, value: Sequence[CandidateResult]) -> str:
-        return "\n".join(map(str, value))
-
-
-def figure(label: str, *, required_text: str = "", default: int | None = None) -> IntegerField:
-    """Return a field for a number. `required_text`: refusal of an empty field, which is allowed without it."""
-    is_filled = not_blank(required_text) if required_text else Optional()
-    return IntegerField(label, [is_filled, FIGURE_LIMITS], default=default)
 
 
 class VoteForm(EditForm):

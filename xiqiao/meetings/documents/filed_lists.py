@@ -1,0 +1,142 @@
+"""Numbered lists that are printed, signed and filed: 归档文件目录 and 整改清单."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from flask import Response
+from flask_login import current_user
+
+from xiqiao.core.clock import today
+from xiqiao.core.paper import Note, Paper, Signatures, Table
+from xiqiao.core.text import day
+from xiqiao.imports.exports import Sheet, Value, papers_page, write_workbook
+from xiqiao.meetings.documents.papers import sheet_title
+from xiqiao.meetings.models import Meeting, Source, Task
+from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.records import record_of
+from xiqiao.meetings.retention import retention_of
+from xiqiao.meetings.tasks import due_text
+
+
+class FiledList(NamedTuple):
+    """List that is printed, signed and filed, or downloaded as a workbook. `widths`, `left`: as in `Table`.
+
+    `file_label`: label of the links to its files. `count_text`: end of its last line, after the number of rows.
+    """
+
+    title: str
+    file_label: str
+    heads: Sequence[str]
+    widths: Sequence[int]
+    left: Sequence[int]
+    signers: Sequence[str]
+    count_text: str
+    empty_text: str
+
+
+Rows = Sequence[Sequence[Value]]
+ARCHIVE_LIST = FiledList(
+    title="归档文件目录",
+    file_label="目录",
+    heads=("序号", "文号/责任者", "题名", "日期", "页数", "保管期限", "备注"),
+    widths=(14, 50, 72, 25, 14, 21, 29),
+    left=(1, 2, 6),
+    signers=("整理人", "检查人"),
+    count_text="份。",
+    empty_text="这一年没有已定稿的会议记录。",
+)
+RECTIFICATION = FiledList(
+    title="整改清单",
+    file_label="整改清单",
+    heads=("序号", "查出的问题", "整改措施", "责任人", "整改时限", "完成情况", "会议"),
+    widths=(12, 48, 49, 20, 37, 32, 27),
+    left=(1, 2, 5, 6),
+    signers=("党支部书记", "填表人"),
+    count_text="项。含个人信息，用后妥善保管。",
+    empty_text="没有写明问题的任务。在交办任务时写上查出的问题，就列入整改清单。",
+)
+#: Text in place of a problem, for people who may not read criticism.
+WITHHELD_PROBLEM = "（批评与自我批评中查出，只给本支部和党建办查看）"
+
+
+def filed_paper(filed: FiledList, rows: Rows, *, owner: str) -> Paper:
+    """Draw a numbered list. `owner`: unit and year, or the meeting, above the list."""
+    texts = [[str(number), *map(str, row)] for number, row in enumerate(rows, 1)]
+    table = Table(filed.heads, texts, filed.widths, filed.left, size=11)
+    return Paper(filed.title, (Note(owner, is_small=True), table, Signatures(filed.signers)), is_wide=True)
+
+
+def _filed_workbook(filed: FiledList, rows: Rows, *, owner: str) -> bytes:
+    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 生成，共 {len(rows)} {filed.count_text}"
+    numbered_rows = [(number, *row) for number, row in enumerate(rows, 1)]
+    title = f"{owner}{filed.title}"
+    return write_workbook([Sheet(filed.title, filed.heads, numbered_rows, title=title, footer=[footer])])
+
+
+def filed_page(
+    form: str,
+    filed: FiledList,
+    rows: Rows,
+    *,
+    owner: str,
+    file_name: str,
+    back: tuple[str, str],
+    year: int | None = None,
+) -> Response:
+    """Show a numbered list, or send it as a file."""
+    return papers_page(
+        form,
+        filed.title,
+        [filed_paper(filed, rows, owner=owner)] if rows or form else [],
+        file_name=file_name,
+        labels={"docx": f"{filed.file_label}（Word）", "xlsx": f"{filed.file_label}（Excel）"},
+        back=back,
+        workbook=lambda: _filed_workbook(filed, rows, owner=owner),
+        empty_text=filed.empty_text,
+        url_arguments={"year": year} if year else None,
+    )
+
+
+def archive_rows(meetings: Iterable[Meeting]) -> list[list[Value]]:
+    """Return the rows of 归档文件目录. Days have eight digits, by the rules of filing; pages are left open."""
+    rows: list[list[Value]] = []
+    for meeting in meetings:
+        record = record_of(meeting, reads_criticism=False)
+        kinds = "、".join(sheet_title(kind) for kind in record.kinds)
+        title = f"{kinds}：{record.title}" if kinds else record.title
+        title += f"（{record.ordinal}）" if record.ordinal else ""
+        rows.append([record.unit, title, f"{record.starts:%Y%m%d}", "", retention_of(meeting), _note(meeting)])
+    return rows
+
+
+def _note(meeting: Meeting) -> str:
+    """Return where the paper of a record is, if it is kept elsewhere."""
+    if meeting.source is Source.BRIEF:
+        return f"纸质在{meeting.kept_at}"
+    return "" if meeting.source is Source.HERE else meeting.source.label
+
+
+def rectifications(
+    meetings: Iterable[Meeting], today: date, reads_criticism: Callable[[Meeting], bool]
+) -> Iterator[list[Value]]:
+    """Yield the rows of 整改清单 by meeting, without criticism for people who may not read it."""
+    for meeting in meetings:
+        for task in meeting.tasks:
+            if task.problem:
+                is_hidden = came_of_criticism(task) and not reads_criticism(meeting)
+                yield [
+                    WITHHELD_PROBLEM if is_hidden else task.problem,
+                    task.text,
+                    task.owner_name,
+                    due_text(task),
+                    _state_text(task, today, is_hidden=is_hidden),
+                    f"{meeting.unit.short_name}，{meeting.day:%Y-%m-%d}",
+                ]
+
+
+def _state_text(task: Task, today: date, *, is_hidden: bool = False) -> str:
+    """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）"""
+    if task.closed_on is not None:
+        return f"{day(task.closed_on)}办结" + ("" if is_hidden else f"：{task.closing_note}")
+    return "未完成（已过时限）" if task.due_on is not None and task.due_on < today else "未完成"

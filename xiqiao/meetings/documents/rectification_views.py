@@ -1,0 +1,57 @@
+"""整改清单 of a record or of a year, as page, Word file and workbook."""
+
+from flask import Blueprint, Response
+from flask_login import current_user
+
+from xiqiao.audit.record import record_access
+from xiqiao.core.authority import may
+from xiqiao.core.clock import today
+from xiqiao.imports.exports import Value, papers_at
+from xiqiao.meetings.documents.filed_lists import RECTIFICATION, filed_page, rectifications
+from xiqiao.meetings.documents.views import back_to
+from xiqiao.meetings.documents.yearbook import records_of_year
+from xiqiao.meetings.documents.yearbook_views import YearQuery, back_to_year
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.queries import visible_meeting
+from xiqiao.meetings.records import read_record
+from xiqiao.meetings.views import unit_for
+
+bp = Blueprint("task_rectification", __name__, url_prefix="/meetings")
+
+
+def _rectification_rows(meetings: list[Meeting]) -> list[list[Value]]:
+    return list(rectifications(meetings, today(), lambda meeting: bool(may("read_criticism", meeting))))
+
+
+@papers_at(bp, "/<int:meeting_id>/documents/rectification", "docx", "xlsx")
+def of_record(meeting_id: int, form: str) -> Response:
+    meeting = visible_meeting(meeting_id)
+    return filed_page(
+        form,
+        RECTIFICATION,
+        _rectification_rows([meeting]),
+        owner=f"{meeting.unit.name}《{meeting.sitting.title}》",
+        file_name=read_record(meeting).file_name(RECTIFICATION.title),
+        back=back_to(meeting),
+    )
+
+
+@papers_at(bp, "/books/<int:unit_id>/rectification", "docx", "xlsx")
+def of_year(unit_id: int, form: str) -> Response:
+    """Show the 整改清单 of a year. A file with names is logged."""
+    unit = unit_for("read_yearbooks", unit_id)
+    year = YearQuery.read().year.data
+    rows = _rectification_rows(records_of_year(unit, year))
+    if form:
+        record_access(
+            "access.rectifications_exported", by=current_user, about=unit.reference, year=year, count=len(rows)
+        )
+    return filed_page(
+        form,
+        RECTIFICATION,
+        rows,
+        owner=f"{unit.name}{year}年度",
+        file_name=f"{RECTIFICATION.title} {unit.short_name} {year}年",
+        back=back_to_year(unit, year),
+        year=year,
+    )

@@ -1,0 +1,48 @@
+"""State of a record on its way to 定稿 and beyond, as its pages show it."""
+
+from functools import cached_property
+
+from sqlalchemy import select
+
+from xiqiao.accounts.queries import can_sign_in
+from xiqiao.core.authority import may, person_here
+from xiqiao.core.db import db
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.next_steps import next_steps
+from xiqiao.meetings.policy import took_chair
+from xiqiao.meetings.proposals import Proposals
+from xiqiao.meetings.readiness import hints, late_entry_text, unready
+from xiqiao.meetings.rolls import outdated_roll
+
+
+class Workflow:
+    """Missing parts, hints and next steps of a record for the current person.
+
+    People who keep or confirm an open record see `missing` and `hints`; keepers of a final one see `next_steps`.
+    """
+
+    def __init__(self, meeting: Meeting) -> None:
+        keeps = bool(may("keep_meeting", meeting))
+        may_confirm = bool(may("confirm_meeting", meeting))
+        self.late = late_entry_text(meeting)
+        self.is_chair = took_chair(person_here(), meeting)
+        self.shows_checks = meeting.is_open and (keeps or may_confirm)
+        #: Changes by 重新核对名册: 加入何大；去掉李二
+        self.roll_changes = ""
+        self.missing: list[tuple[str, str]] = []
+        self.hints: list[str] = []
+        self._meeting = meeting
+        if self.shows_checks:
+            self.roll_changes = "；".join(outdated_roll(meeting))
+            self.missing = list(unready(meeting, self.proposals))
+            late_hints = [self.late] if self.late else []
+            self.hints = [*late_hints, *self.proposals.conflicts_with_votes(), *hints(meeting)]
+        self.next_steps = list(next_steps(meeting)) if keeps and meeting.is_settled and meeting.is_kept_here else []
+
+    @cached_property
+    def proposals(self) -> Proposals:
+        return Proposals(self._meeting)
+
+
+def can_chair_sign_in(meeting: Meeting) -> bool:
+    return bool(db.session.scalar(select(can_sign_in(meeting.chair_id or 0))))
