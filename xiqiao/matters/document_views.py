@@ -20,7 +20,7 @@ from xiqiao.matters.settings import DECIDED_BY, DECISION_LINES, DECISION_LIST, P
 from xiqiao.matters.step_days import Lamp, raised_on
 from xiqiao.matters.steps import decision_list, last_round
 from xiqiao.matters.views import DECIDING_KINDS, MatterFilter, filtered_matters, find_branch, tracks_to_begin
-from xiqiao.meetings.documents.views import ROWS_MOST, list_download, read_for_workbook
+from xiqiao.meetings.documents.workbooks import ROWS_MOST, list_download, read_for_workbook
 from xiqiao.organisation.queries import all_units, ids_inside
 from xiqiao.resources.models import Place
 from xiqiao.resources.queries import places

@@ -27,7 +27,7 @@ from xiqiao.matters.vote_forms import StartRecordForm
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.matters.votes import begin_record, needs_record
 from xiqiao.matters.wording import text_for_others
-from xiqiao.meetings.creation_views import usual_place
+from xiqiao.meetings.queries import usual_place
 
 bp = Blueprint("matter_step", __name__, url_prefix="/matters/<int:matter_id>")
 

@@ -16,8 +16,8 @@ from xiqiao.matters.step_forms import StepForm
 from xiqiao.matters.vote_records import record_of
 from xiqiao.matters.votes import enter_votes, letters, needs_record, recorded_votes, take_over_vote
 from xiqiao.meetings.votes import voting
-from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.fields import figure
+from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
 from xiqiao.meetings.votes.rules import decision_rule_on
 
