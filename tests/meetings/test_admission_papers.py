@@ -11,7 +11,7 @@ from xiqiao.meetings.documents.vote_papers import papers_of_vote, request_paper,
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.models import Method, Vote
-from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, early_words, subject_on
+from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, early_text, subject_on
 from xiqiao.members.fact_queries import end_of_probation
 
 
@@ -80,4 +80,4 @@ def test_a_vote_on_a_member_on_probation_is_early_until_the_day_on_which_it_is_o
     mai = member_named("麦小苗")
     ends = end_of_probation(mai)
     asked = [(key, ends - timedelta(days=days)) for key in (CONFIRMATION, DISMISSAL) for days in (1, 0)]
-    assert [bool(early_words(mai.id, on, key)) for key, on in asked] == [True, False, False, False]
+    assert [bool(early_text(mai.id, on, key)) for key, on in asked] == [True, False, False, False]

@@ -18,13 +18,7 @@ from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.documents.papers import record_papers
 from xiqiao.meetings.documents.vote_papers import vote_paper
 from xiqiao.meetings.records import record_of
-from xiqiao.meetings.votes.deciding import (
-    correct_vote,
-    is_changed,
-    shown_votes,
-    take_vote,
-    why_not_at_minute,
-)
+from xiqiao.meetings.votes.deciding import correct_vote, is_changed, shown_votes, take_vote, why_not_at_minute
 from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import DECISIONS

@@ -57,7 +57,7 @@ def test_a_version_of_the_first_layout_still_verifies_and_reads(context):
     version = MeetingVersion(content=text, sha256=digest_of(text))
     assert is_unchanged(version)
     record = Record(content_in(version))
-    assert (record.checked_words, [file["name"] for file in record.files]) == ("", ["签到表.pdf"])
+    assert (record.checked_text, [file["name"] for file in record.files]) == ("", ["签到表.pdf"])
     assert without_criticism(content_in(version))["files"] == record.files
     assert {change.label for change in differences(old, content)} == {"附件"}
 

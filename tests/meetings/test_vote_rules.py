@@ -8,15 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from xiqiao.meetings.votes.models import Method
-from xiqiao.meetings.votes.notation import (
-    Body,
-    Majority,
-    Quorum,
-    Threshold,
-    VotingRule,
-    VotingRuleKind,
-    parse_rule,
-)
+from xiqiao.meetings.votes.notation import Body, Majority, Quorum, Threshold, VotingRule, VotingRuleKind, parse_rule
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import DECISIONS
 

@@ -13,14 +13,7 @@ from xiqiao.core.pages import go, page, part, say, wants_part
 from xiqiao.files.models import File
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
-from xiqiao.meetings.attachments import (
-    MOST_FILES,
-    add_files,
-    last_removal,
-    move_file,
-    put_file_back,
-    remove_file,
-)
+from xiqiao.meetings.attachments import MOST_FILES, add_files, last_removal, move_file, put_file_back, remove_file
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.paper_check import is_changed_since_check, mark_checked
 from xiqiao.meetings.phone_uploads import valid_upload
@@ -49,7 +42,7 @@ def kept_with_files(meeting_id: int) -> Meeting:
 def files_part(meeting: Meeting) -> Response:
     """Update the list of files and 已核对; without htmx return to their page."""
     files_page = go("attachment.index", meeting_id=meeting.id)
-    return part("meetings/_papers.html", files_page, is_fresh=True, **files_context(meeting))
+    return part("meetings/_files.html", files_page, is_fresh=True, **files_context(meeting))
 
 
 @bp.get("/files")
@@ -86,7 +79,7 @@ def changes(meeting_id: int) -> Response:
     return (
         unchanged
         if request.args.get("seen") == context["stamp"]
-        else part("meetings/_papers.html", unchanged, **context)
+        else part("meetings/_files.html", unchanged, **context)
     )
 
 

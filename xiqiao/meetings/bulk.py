@@ -7,10 +7,7 @@ from datetime import datetime
 from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.models import (
-    Meeting,
-    MeetingState,
-)
+from xiqiao.meetings.models import Meeting, MeetingState
 from xiqiao.meetings.snapshot import digest_now
 from xiqiao.meetings.transitions import archive, confirm, confirmation_by
 

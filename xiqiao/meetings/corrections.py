@@ -12,17 +12,10 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.agenda import renew_follow_up
 from xiqiao.meetings.creation import Outline, refuse_outline, refuse_second_record, usual_chair, write_shared_facts
 from xiqiao.meetings.minutes import refuse_fixed
-from xiqiao.meetings.models import (
-    Meeting,
-    Sitting,
-    refuse_settled,
-)
+from xiqiao.meetings.models import Meeting, Sitting, refuse_settled
 from xiqiao.meetings.numbering import first_kind, renumber
 from xiqiao.meetings.policy import is_for_criticism, recorded_units
-from xiqiao.meetings.queries import (
-    sibling_records,
-    with_relations,
-)
+from xiqiao.meetings.queries import sibling_records, with_relations
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import content_of, differences

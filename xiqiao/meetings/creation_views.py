@@ -20,14 +20,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require, verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import (
-    ClockField,
-    DayField,
-    FormattedField,
-    TicksField,
-    not_blank,
-    text_field,
-)
+from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say

@@ -338,13 +338,13 @@ def completed(
         unit_id: (
             sum(len(duty.met_by) for duty in duties),
             sum(duty.owed for duty in duties),
-            tuple(_line(duty, board.name(duty.rule)) for duty in duties),
+            tuple(_duty_text(duty, board.name(duty.rule)) for duty in duties),
         )
         for unit_id, duties in duties_by_unit.items()
     }
 
 
-def _line(duty: Duty, name: str) -> str:
+def _duty_text(duty: Duty, name: str) -> str:
     days = "、".join(day(record.day) for record in duty.met_by)
     return f"{duty.period.label} {duty.debtor.name} {name}：{days or '没有记录'}"
 

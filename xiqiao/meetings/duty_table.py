@@ -12,9 +12,7 @@ from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.core.dates import later
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
-from xiqiao.meetings.duty_actions import (
-    reminded_duties,
-)
+from xiqiao.meetings.duty_actions import reminded_duties
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.policy import parent_path

@@ -18,15 +18,7 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import find_or_404, move_row
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import (
-    ClockField,
-    DayField,
-    FormattedField,
-    ReadBy,
-    ReadByFew,
-    not_blank,
-    text_field,
-)
+from xiqiao.core.fields import ClockField, DayField, FormattedField, ReadBy, ReadByFew, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.idempotency import set_hidden_value
 from xiqiao.core.ids import ticked_ids

@@ -20,14 +20,7 @@ from xiqiao.core.text import day, first_names
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.votes.models import DELEGATES, Outcome, Vote, names_elected
-from xiqiao.meetings.votes.rules import (
-    ADMISSION,
-    CONFIRMATION,
-    DISMISSAL,
-    EXTENSION,
-    OFFICERS,
-    ON_PERSONS,
-)
+from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, OFFICERS, ON_PERSONS
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Member, PostKind

@@ -10,13 +10,7 @@ from sqlalchemy import Row, and_, extract, func, or_, select
 from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.statements import Rows
-from xiqiao.meetings.models import (
-    OPEN,
-    SETTLED,
-    Meeting,
-    Sitting,
-    sitting_to_kind,
-)
+from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, sitting_to_kind
 
 
 def first_kind(kinds: Iterable[Kind]) -> int:

@@ -16,11 +16,7 @@ from xiqiao.core.ids import id_in, is_proved
 from xiqiao.core.pages import go, is_target, page, part, say
 from xiqiao.files.uploads import inspect_uploads
 from xiqiao.meetings.attachment_views import kept_with_files
-from xiqiao.meetings.attachments import (
-    MOST_FILES,
-    UploadResult,
-    add_files,
-)
+from xiqiao.meetings.attachments import MOST_FILES, UploadResult, add_files
 from xiqiao.meetings.models import UPLOAD_PURPOSE, Meeting, PhoneUpload, refuse_settled
 from xiqiao.meetings.phone_uploads import close_uploads, open_upload
 from xiqiao.meetings.queries import load_meeting

@@ -34,7 +34,7 @@ from xiqiao.meetings.snapshot import (
     times_in,
 )
 from xiqiao.meetings.votes.models import TALLIES
-from xiqiao.meetings.votes.voting import result_words
+from xiqiao.meetings.votes.voting import result_label
 
 WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看）"
 #: Placeholder on papers that leave the branch, whoever makes them.
@@ -117,7 +117,7 @@ class Record:
         #: Time of entry and name of the person.
         self.begun = f"{moment_in(content['begun_at'])}，{content['begun_by']}"
         online = f"线上：{content['online']}" if content["online"] else ""
-        self.place_words = "；".join(filter(None, (content["place"], online)))
+        self.place_text = "；".join(filter(None, (content["place"], online)))
         #: Expected people who came, with remarks.
         self.present: list[str] = []
         #: People on the roll who came, but do not count toward 应到, such as 流动党员.
@@ -143,7 +143,7 @@ class Record:
         return " ".join((paper, self.title[:30], self.content["unit_short"], self.starts.date().isoformat()))
 
     @property
-    def time_words(self) -> str:
+    def time_text(self) -> str:
         """Describe the time: 2026年11月22日（周日）19:30–20:45.
 
         A record that is kept elsewhere and begins at midnight has only a day.
@@ -158,7 +158,7 @@ class Record:
         return f"{begin}至{self.ends.month}月{self.ends.day}日{self.ends:%H:%M}"
 
     @property
-    def figure_words(self) -> str:
+    def figures_text(self) -> str:
         """Describe the figures: 应到 12 人，实到 10 人；应到会有表决权 11 人，实到会有表决权 9 人"""
         figures = self.figures
         unmarked_count = sum(line["is_expected"] and not line["presence"] for line in self.content["roll"])
@@ -208,13 +208,13 @@ class Record:
         return [f"{number}. {title}" for number, title in enumerate(titles, 1)] if self.is_numbered else titles
 
     @staticmethod
-    def followed_words(task: Content) -> str:
+    def followed_text(task: Content) -> str:
         """Describe an earlier task with its outcome: 把路量好（何大）：已办结"""
         outcome = f"：{task['state']}" if task["state"] else ""
         owner = "" if task["owner"] in task["text"] else f"（{task['owner']}）"
         return f"{task['text']}{owner}{outcome}"
 
-    def task_words(self, task: Content) -> str:
+    def task_text(self, task: Content) -> str:
         """Describe a task: 量路（何大，2026年12月1日前）. Name and day are left out if the text contains them."""
         text = str(task["text"])
         due_on = date.fromisoformat(task["due_on"]) if task["due_on"] else None
@@ -233,7 +233,7 @@ class Record:
         return f"{details['how']}：{details['by']}，{moment_in(details['at'])}"
 
     @property
-    def checked_words(self) -> str:
+    def checked_text(self) -> str:
         """Return name and time of 已核对; "" if nobody compared the record with its paper."""
         checked = self.content.get("checked")  # missing in the first layout
         return f"{checked['by']}，{moment_in(checked['at'])}" if checked else ""
@@ -308,7 +308,7 @@ def _without_outcomes(item: Content) -> Content:
 
 
 def _result_text(vote: Content) -> str:
-    return result_words(OUTCOMES[vote["outcome"]], (OUTCOMES[candidate["outcome"]] for candidate in vote["candidates"]))
+    return result_label(OUTCOMES[vote["outcome"]], (OUTCOMES[candidate["outcome"]] for candidate in vote["candidates"]))
 
 
 def _name_with_notes(line: Content) -> str:

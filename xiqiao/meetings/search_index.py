@@ -272,7 +272,7 @@ def item_text(item: Any) -> str:
 
 
 @event.listens_for(Session, "after_flush")
-def keep_index(session: Session, _context: object) -> None:
+def update_index(session: Session, _context: object) -> None:
     """Index the sittings that this flush changed."""
     changed_rows = (*session.new, *session.dirty, *session.deleted)
     sitting_ids = {row.id for row in changed_rows if isinstance(row, Sitting)}

@@ -60,13 +60,15 @@ def save_response(answer: FormAnswer, without_htmx: Callable[[], Response], meet
         return without_htmx()
     # The page of 到会 saves by this function too, and shows only the counts beside its form.
     is_minutes_page = meeting is not None and current_page_path().endswith("/minutes")
-    html = render_template("meetings/_saved.html", answer=answer, meeting=meeting, is_minutes_page=is_minutes_page)
+    html = render_template(
+        "meetings/_save_response.html", answer=answer, meeting=meeting, is_minutes_page=is_minutes_page
+    )
     return swap_into(make_response(html, answer.form.status), f"#{answer.id}-answer", "innerHTML")
 
 
 def with_updated_parts(response: Response, meeting: Meeting) -> Response:
     """Add the parts of the page beside the form to the response."""
     if wants_part():
-        parts = render_template("meetings/_fresh.html", meeting=meeting, is_minutes_page=True, workflow=None)
+        parts = render_template("meetings/_updated_parts.html", meeting=meeting, is_minutes_page=True, workflow=None)
         response.set_data(response.get_data(as_text=True) + parts)
     return response

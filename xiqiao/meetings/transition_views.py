@@ -205,6 +205,6 @@ def version(meeting_id: int, number: int) -> Response:
         meeting=meeting,
         version=frozen,
         record=record,
-        is_sound=is_unchanged(frozen),
+        is_unchanged=is_unchanged(frozen),
         reads_files=reads_files,
     )

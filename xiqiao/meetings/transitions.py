@@ -106,20 +106,20 @@ def confirm(
     meeting.entitled_present = figures.entitled_present
     meeting.number = numbers_of([meeting]).get(meeting.id)
     words = confirmation_text(confirmation, why_not)
-    return _finalise(meeting, confirmation, confirmation_words=words, signed_on=signed_on, by=by, at=at)
+    return _finalise(meeting, confirmation, how_confirmed=words, signed_on=signed_on, by=by, at=at)
 
 
 def finalise_entered(meeting: Meeting, *, by: Person | None, at: datetime) -> MeetingVersion:
     """Finalise a corrected record that is kept elsewhere. It has no number here, and no chair confirms it."""
     _refuse_unready(meeting, at)
-    return _finalise(meeting, Confirmation.PAPER, confirmation_words=AS_ENTERED, by=by, at=at)
+    return _finalise(meeting, Confirmation.PAPER, how_confirmed=AS_ENTERED, by=by, at=at)
 
 
 def _finalise(
     meeting: Meeting,
     confirmation: Confirmation,
     *,
-    confirmation_words: str,
+    how_confirmed: str,
     signed_on: date | None = None,
     by: Person | None,
     at: datetime,
@@ -135,7 +135,7 @@ def _finalise(
         by_name=actor_name(by),
         confirmation=confirmation,
         signed_on=signed_on,
-        confirmation_words=confirmation_words,
+        how_confirmed=how_confirmed,
     )
     mark_event_held(meeting, by=by, at=at)
     record(
@@ -157,7 +157,7 @@ def freeze(
     by_name: str,
     confirmation: Confirmation = Confirmation.PAPER,
     signed_on: date | None = None,
-    confirmation_words: str = AS_ENTERED,
+    how_confirmed: str = AS_ENTERED,
 ) -> MeetingVersion:
     """Store the present content of a record and its confirmation as a new version.
 
@@ -167,7 +167,7 @@ def freeze(
     content: Content = {
         **content_of(meeting),
         "confirmation": {
-            "how": confirmation_words,
+            "how": how_confirmed,
             "by": by_name,
             "signed_on": signed_on.isoformat() if signed_on else None,
             "at": local(at).isoformat(timespec="minutes"),

@@ -47,7 +47,7 @@ def platform_fields(whole_record: Record) -> dict[str, str]:
         "会议名称": record.title,
         "开始时间": f"{record.starts:%Y-%m-%d %H:%M}",
         "结束时间": f"{record.ends:%Y-%m-%d %H:%M}" if record.ends else "",
-        "地点": record.place_words,
+        "地点": record.place_text,
         "主持人": record.chair,
         "记录人": record.recorder,
         "应到人数": record.figures["expected"],

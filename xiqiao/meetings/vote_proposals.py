@@ -23,7 +23,7 @@ from xiqiao.meetings.votes.rules import (
     DecisionRule,
     subject_on,
 )
-from xiqiao.meetings.votes.voting import Verdict, result_words
+from xiqiao.meetings.votes.voting import Verdict, result_label
 
 #: Keys of rules, by `VoteReading.decision`.
 NAMED_DECISIONS = {
@@ -132,7 +132,7 @@ def fill_in_and_check(meeting: Meeting, vote: Vote, reading: VoteReading) -> Vot
         verdict = fill_in_result(meeting, vote)
     except RuleBroken as error:
         return VoteCheck(error.sentence.rstrip("。"))
-    result = result_words(verdict.outcome, (candidate.outcome for candidate in vote.candidates))
+    result = result_label(verdict.outcome, (candidate.outcome for candidate in vote.candidates))
     return VoteCheck(_contradiction(vote, reading, verdict), result)
 
 

@@ -43,7 +43,7 @@ def summary_paper(record: Record, mark: str = "") -> Paper:
     if not record.assessments:
         raise RuleBroken("这份记录没有登记民主测评。")
     blocks = (
-        Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_words}")], 24),
+        Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_text}")], 24),
         grades_table(record, list(summary_rows(record)), (13, 25, 16, 16, 22, 18, 16, 30)),
         paragraph(summary_sentence(record)),
         Signatures(("监票人", "计票人", "党支部书记"), has_seal=True),

@@ -40,14 +40,14 @@ def _opening(record: Record) -> str:
     kinds = "、".join(record.kinds) or "会议"
     place = f"在{record.content['place']}" if record.content["place"] else "通过线上方式"
     count = f"应到 {record.figures['expected']} 人，实到 {record.figures['present']} 人。" if record.present else ""
-    return f"{record.time_words}，{record.chair}{place}主持召开{kinds}。{count}"
+    return f"{record.time_text}，{record.chair}{place}主持召开{kinds}。{count}"
 
 
 def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
     """Yield decisions, results of votes and tasks of one topic."""
     item = topic.item
     if item:
-        yield from (paragraph(record.followed_words(task)) for task in item["followed"])
+        yield from (paragraph(record.followed_text(task)) for task in item["followed"])
         if topic.is_minutes:
             tasks = "".join(task["text"] for task in topic.tasks)
             sentences = DECIDED.findall(without_marks(item["text"]))
@@ -58,7 +58,7 @@ def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
     for vote in topic.votes:
         subject = "" if vote["subject"] == topic.title else f"{vote['subject']}："
         yield paragraph(subject + result_sentence(vote))
-    yield from (paragraph(record.task_words(task)) for task in topic.tasks)
+    yield from (paragraph(record.task_text(task)) for task in topic.tasks)
     if item and item["is_unfinished"]:
         yield paragraph(UNFINISHED)
 

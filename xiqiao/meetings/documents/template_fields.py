@@ -73,7 +73,7 @@ def _agenda(source: SheetSource) -> list[Content]:
 
 
 def _earlier_tasks(item: Content) -> str:
-    return NEW_PARAGRAPH.join(map(Record.followed_words, item["followed"]))
+    return NEW_PARAGRAPH.join(map(Record.followed_text, item["followed"]))
 
 
 def _attendance_text(line: Content) -> str:
@@ -153,8 +153,8 @@ FIELDS: tuple[TemplateField, ...] = (
     TemplateField("次数", "例如 2026年第3次", attrgetter("record.ordinal")),
     TemplateField("年度", "例如 2026", lambda source: str(source.record.starts.year)),
     TemplateField("日期", "例如 2026年11月22日", lambda source: day(source.record.starts.date())),
-    TemplateField("时间", "例如 2026年11月22日（周日）19:30–20:45", attrgetter("record.time_words")),
-    TemplateField("地点", "地点和线上会议号", attrgetter("record.place_words")),
+    TemplateField("时间", "例如 2026年11月22日（周日）19:30–20:45", attrgetter("record.time_text")),
+    TemplateField("地点", "地点和线上会议号", attrgetter("record.place_text")),
     TemplateField("主持人", "姓名", attrgetter("record.chair")),
     TemplateField("记录人", "姓名", attrgetter("record.recorder")),
     TemplateField("议题", "议题和另外表决的事项，每项一段",
@@ -163,7 +163,7 @@ FIELDS: tuple[TemplateField, ...] = (
     TemplateField("实到", "人数", _figure("present")),
     TemplateField("应到有表决权", "人数", _figure("entitled")),
     TemplateField("实到有表决权", "人数", _figure("entitled_present")),
-    TemplateField("人数", "应到、实到和有表决权人数的一句话", attrgetter("record.figure_words")),
+    TemplateField("人数", "应到、实到和有表决权人数的一句话", attrgetter("record.figures_text")),
     TemplateField("出席", "出席人员姓名", lambda source: attendance_names(source.record).present),
     TemplateField("请假", "请假人员姓名和原因", lambda source: attendance_names(source.record).excused),
     TemplateField("缺席", "没有请假的人员姓名和原因", lambda source: attendance_names(source.record).unexcused),

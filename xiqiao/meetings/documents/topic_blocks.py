@@ -11,7 +11,7 @@ from xiqiao.meetings.models import AgendaItem, Meeting
 from xiqiao.meetings.records import Record, Topic
 from xiqiao.meetings.snapshot import OUTCOMES, Content
 from xiqiao.meetings.votes.models import Outcome
-from xiqiao.meetings.votes.voting import written_words
+from xiqiao.meetings.votes.voting import written_opinions_text
 
 #: Lines that repeat the table at the top of the paper: 时间：…; 主持：…　记录：…; 应到10人，实到8人.
 HEAD_LINE = re.compile(
@@ -42,10 +42,10 @@ def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
     """Yield text, speeches, decision, votes and tasks of one topic."""
     item = topic.item
     if item:
-        yield from (paragraph(record.followed_words(task)) for task in item["followed"])
+        yield from (paragraph(record.followed_text(task)) for task in item["followed"])
         text = record.blocks(item["text"])
         if topic.is_minutes:
-            text = without_head(text, "\n".join((record.place_words, record.chair, record.recorder, *record.observers)))
+            text = without_head(text, "\n".join((record.place_text, record.chair, record.recorder, *record.observers)))
         yield from text
         yield from record.blocks(item["points"])
         yield from with_lead("决议：", record.blocks(item["decision"]))
@@ -53,8 +53,8 @@ def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
         yield from _blocks_of_vote(vote, topic.title)
     item_text = without_marks(item["text"]) if item else ""
     for task in topic.tasks:
-        if record.task_words(task) not in item_text:  # tasks read from pasted minutes are already in the text
-            yield paragraph(record.task_words(task), "落实：")
+        if record.task_text(task) not in item_text:  # tasks read from pasted minutes are already in the text
+            yield paragraph(record.task_text(task), "落实：")
     if item and item["is_unfinished"]:
         yield paragraph(UNFINISHED)
 
@@ -142,7 +142,7 @@ def _figures(vote: Content) -> Iterator[str]:
 
 def opinions_on(vote: Content) -> str:
     """Describe written opinions. Records of the first layout know only those in favour."""
-    return written_words(vote["written"], vote.get("written_against", 0), vote.get("written_abstained", 0))
+    return written_opinions_text(vote["written"], vote.get("written_against", 0), vote.get("written_abstained", 0))
 
 
 def tellers_of(vote: Content) -> list[tuple[str, str]]:

@@ -82,7 +82,7 @@ def vote_facts(record: Record, vote: Content) -> list[tuple[str, str]]:
     right_to_vote = "选举权" if is_election else "表决权"
     facts = [
         ("单位", record.unit),
-        ("会议", f"{record.title}，{record.time_words}"),
+        ("会议", f"{record.title}，{record.time_text}"),
         ("表决事项", vote["subject"]),
         ("表决方式", vote["method"] + (f"（{vote['at']}）" if vote["at"] else "")),
         (f"应到会有{right_to_vote}", f"{vote['entitled']} 人"),

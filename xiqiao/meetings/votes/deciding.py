@@ -23,13 +23,7 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
-from xiqiao.meetings.votes.rules import (
-    DecisionRule,
-    close_share,
-    early_words,
-    rule_at,
-    why_not_here,
-)
+from xiqiao.meetings.votes.rules import DecisionRule, close_share, early_text, rule_at, why_not_here
 from xiqiao.meetings.votes.voting import (
     BALLOTS,
     CandidateResult,
@@ -43,8 +37,8 @@ from xiqiao.meetings.votes.voting import (
     refuse_election,
     refuse_figures,
     refuse_method,
-    result_words,
-    written_words,
+    result_label,
+    written_opinions_text,
 )
 
 PeopleByName = tuple[tuple[int, str], ...]
@@ -294,7 +288,7 @@ def why_not_at_minute(meeting: Meeting, minute: int | None) -> str:
 
 def refuse_early(meeting: Meeting, entered_vote: Vote, *, is_early: bool) -> None:
     """Raise RuleBroken for a vote on 转正 before the 预备期 is over, unless the recorder confirmed it (`is_early`)."""
-    if not is_early and (early := early_words(entered_vote.member_id, meeting.day, entered_vote.decision_key)):
+    if not is_early and (early := early_text(entered_vote.member_id, meeting.day, entered_vote.decision_key)):
         raise RuleBroken(f"{early}请核对；会上确实表决了的，勾选后再保存。", "is_early")
 
 
@@ -365,12 +359,12 @@ class ShownVote:
         self.decision_rule = DecisionRule.from_json(vote.rule)
         self.remarks = remarks_on(vote, meeting)
         self.at = clock_of(vote.minute) if vote.minute is not None else ""
-        self.opinions = written_words(vote.written, vote.written_against, vote.written_abstained)
+        self.opinions = written_opinions_text(vote.written, vote.written_against, vote.written_abstained)
         self.lines = [
             *self.decision_rule.lines,
             *(f"{candidate.name}：{candidate.sentence}" for candidate in vote.candidates),
         ]
-        self.result = result_words(vote.outcome, (candidate.outcome for candidate in vote.candidates))
+        self.result = result_label(vote.outcome, (candidate.outcome for candidate in vote.candidates))
         self.is_changed = is_changed(vote, meeting)
         self.is_withheld = is_of_criticism(vote, meeting) and not may("read_criticism", meeting)
 

@@ -100,7 +100,7 @@ def subject_on(decision: str, name: str) -> str:
     return subjects.get(decision, "") if name else ""
 
 
-def early_words(member_id: int | None, on: date, decision: str) -> str:
+def early_text(member_id: int | None, on: date, decision: str) -> str:
     """Return a sentence if somebody's 预备期 was not over on that day, else "".
 
     取消预备党员资格 waits for no day.

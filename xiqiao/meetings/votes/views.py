@@ -6,14 +6,7 @@ from typing import Any
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
-from wtforms import (
-    BooleanField,
-    RadioField,
-    SelectField,
-    StringField,
-    TextAreaField,
-    ValidationError,
-)
+from wtforms import BooleanField, RadioField, SelectField, StringField, TextAreaField, ValidationError
 from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
@@ -42,11 +35,7 @@ from xiqiao.meetings.votes.deciding import (
     take_vote,
     withdraw_vote,
 )
-from xiqiao.meetings.votes.fields import (
-    LONGEST_SUBJECT,
-    CandidatesField,
-    figure,
-)
+from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, CandidatesField, figure
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
 from xiqiao.meetings.votes.rules import (
@@ -58,7 +47,7 @@ from xiqiao.meetings.votes.rules import (
     ON_PROBATION,
     DecisionRule,
     decisions_at,
-    early_words,
+    early_text,
     rule_at,
     subject_on,
     usual_decisions,
@@ -347,7 +336,7 @@ def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, vo
         "attendance_text": attendance_text,
         "is_counted": is_counted,
         "is_changed": vote is not None and is_changed(vote, meeting),
-        "early": early_words(form.data.get("member_id"), meeting.day, decision_rule.key),
+        "early": early_text(form.data.get("member_id"), meeting.day, decision_rule.key),
         **_result_for_form(form, meeting, decision_rule, vote),
     }
     if not is_target("new-vote"):

@@ -153,7 +153,7 @@ def _majorities_text(rule: VotingRule, figures: Figures, votes: int) -> str:
     return "，".join(measured(majority, figures, votes) for majority in rule.majorities)
 
 
-def written_words(in_favour: int, against: int, abstained: int) -> str:
+def written_opinions_text(in_favour: int, against: int, abstained: int) -> str:
     """Describe written opinions: 赞成 1 份，反对 1 份; "" without any."""
     opinions = (("赞成", in_favour), ("反对", against), ("弃权", abstained))
     return "，".join(f"{word} {count} 份" for word, count in opinions if count)
@@ -361,7 +361,7 @@ def _election_outcome(
     )
 
 
-def result_words(outcome: Outcome, candidates: Iterable[Outcome]) -> str:
+def result_label(outcome: Outcome, candidates: Iterable[Outcome]) -> str:
     """Return the label of the outcome. An election that filled some of its seats did not fail: 当选 2 人."""
     elected = sum(candidate is Outcome.PASSED for candidate in candidates)
     return f"当选 {elected} 人" if elected and outcome is Outcome.FAILED else outcome.label
