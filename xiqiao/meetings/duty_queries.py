@@ -392,7 +392,7 @@ def shortfalls(meeting: Meeting) -> Iterator[str]:
     if meeting.is_kept_here:
         figures = counts(meeting.attendance)
         yield from too_few(kinds, expected=figures.expected, present=figures.present, on=meeting.day).values()
-    elif kinds:
+    else:
         size = 0
         if widest_circle(kinds.values()) is Whose.COMMITTEE:
             size = expected_by_roll(meeting.unit, meeting.sitting.kinds, meeting.day)

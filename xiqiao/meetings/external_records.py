@@ -40,7 +40,7 @@ def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime
     if len(outline.units) > 1:
         raise RuleBroken("一次只登记一个党小组的会。", "group")
     (unit,) = outline.units
-    if outline.expected is None and outline.kinds:
+    if outline.expected is None:
         outline = replace(outline, expected=expected_by_roll(unit, outline.kinds, outline.day) or None)
     refuse_outline(outline, at)
     if outline.expected is None:

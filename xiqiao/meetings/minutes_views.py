@@ -352,7 +352,7 @@ def save(meeting_id: int, item_id: int) -> Response:
         return item_response(meeting, item, "meetings/_item.html", target=f"#item{item.id}", swap="outerHTML")
     form = ItemForm(obj=item, prefix=item_prefix(item))
     drawn_from = form.version.data
-    readings = text_readings(meeting) if is_page_up_to_date(meeting, item, form) else None
+    readings = text_readings(meeting) if is_page_up_to_date(item, form) else None
     if not form.accepts(
         lambda: write_item(meeting, item, form.texts(), by=current_user, at=now(), drawn_from=version_to_replace(form)),
         item,
@@ -370,10 +370,10 @@ def save(meeting_id: int, item_id: int) -> Response:
     return save_response(answer, lambda: redirect, meeting if has_news else None)
 
 
-def is_page_up_to_date(meeting: Meeting, item: AgendaItem, form: ItemForm) -> bool:
+def is_page_up_to_date(item: AgendaItem, form: ItemForm) -> bool:
     """Return whether the hints on the page are of this minute, and the item was not changed by others since."""
     is_last_writer = form.version.raw_data == [str(item.version)] and item.changed_by_name == current_user.name
-    return is_last_writer and moment(item.changed_at) == moment(now()) and meeting.checked_at is None
+    return is_last_writer and moment(item.changed_at) == moment(now())
 
 
 @bp.post("/items/<int:item_id>/move")

@@ -48,13 +48,10 @@ def count_raters(lines: Iterable[Attendance]) -> int:
 
 def refuse_tally(row: Assessment, sheets: int) -> None:
     """Raise RuleBroken, at the first figure of this member, for more sheets than people."""
-    first = f"excellent_{row.member_id}"
-    if min(row.counts) < 0:
-        raise RuleBroken(f"{row.name}：票数不能是负数。", first)
     total = sum(row.counts)
     if total > sheets:
         terms = " + ".join(f"{word} {count}" for word, count in zip(TALLY_WORDS, row.counts, strict=True))
-        raise RuleBroken(f"{row.name}：{terms} = {total} 票，多于到会的 {sheets} 人。", first)
+        raise RuleBroken(f"{row.name}：{terms} = {total} 票，多于到会的 {sheets} 人。", f"excellent_{row.member_id}")
 
 
 def share_warning(full_members: int, excellent: int, share: Fraction) -> str | None:
