@@ -140,18 +140,18 @@ POSTS: dict[str, Callable[[Meeting], Fields]] = {
 STORES_NOTHING = {"vote.sentence"}
 #: Actions on settled records.
 OF_SETTLED = {"transition.archive", "transition.reopen", "transition.void", "transition.restore"}
-#: Actions on records that wait for their chair (test_workflow_views).
+#: Actions on records that wait for their chair (test_transition_views).
 OF_AWAITING = {"transition.return_it"}
 #: Actions that need an event (test_event_record_views).
 OF_EVENTS = {"meeting.choose_event", "meeting.withdraw_event"}
-#: Actions that need a proposal or a photograph (test_proposal_views, test_photographs).
+#: Actions that need a proposal or a photograph (test_proposal_views, test_photograph_views).
 OF_CONTENT = {
     "minutes.answer_proposal",
     "attachment_photograph.add",
     "attachment_photograph.save_words",
     "attachment.put_back",
 }
-#: Actions on records that are kept elsewhere (test_briefs_corrections).
+#: Actions on records that are kept elsewhere (test_external_record_views_corrections).
 OF_ENTRIES = {"external_entry.edit"}
 
 

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from tests.actions import reopen
 from tests.meetings.conftest import committed, loaded
 from tests.meetings.duties import YEAR, final
-from tests.meetings.test_briefs import brief, save
+from tests.meetings.test_external_record_views import brief, save
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.external_records import correct_entry
