@@ -1,8 +1,7 @@
 """Actions on the items of an agenda, which the records of a joint sitting share."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import TypedDict
 
 from sqlalchemy import exists, select
 
@@ -55,28 +54,16 @@ def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -
     return item
 
 
-class ItemTexts(TypedDict, total=False):
-    """New values for the columns of an item. Missing ones stay as they are."""
-
-    title: str
-    text: str
-    decision: str
-    presenter: str
-    points: str
-    is_unfinished: bool
-    is_criticism: bool
-
-
 def write_item(
     meeting: Meeting,
     item: AgendaItem,
-    texts: ItemTexts,
+    texts: Mapping[str, object],
     *,
     drawn_from: int | None,
     by: Person | None,
     at: datetime,
 ) -> None:
-    """Store the text of an item. Raises Outdated.
+    """Store the text of an item. `texts`: new values by column; others stay as they are. Raises Outdated.
 
     The first words that may be criticism tick 含批评意见, unless that would hide them from their writer.
     """

@@ -30,7 +30,7 @@ from xiqiao.meetings.attendance_views import absences_answer, attendance_answer,
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.forms import PLACE_LENGTH, form_values, kinds_field, required_at_the_end, whole_outline_in
-from xiqiao.meetings.minutes import ItemTexts, add_item, refuse_fixed, remove_item, why_shared_fixed, write_item
+from xiqiao.meetings.minutes import add_item, refuse_fixed, remove_item, why_shared_fixed, write_item
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
 from xiqiao.meetings.policy import holds_criticism, is_for_criticism
 from xiqiao.meetings.proposals import Proposals
@@ -92,16 +92,16 @@ class ItemForm(EditForm):
     is_unfinished = BooleanField("没有议完，下次会议继续")
     is_criticism = BooleanField("含批评意见，只给本支部和党建办看", description="里面的表决和任务要自己登记")
 
-    def texts(self) -> ItemTexts:
-        return ItemTexts(
-            title=self.title.data,
-            text=self.text.data,
-            decision=self.decision.data,
-            presenter=self.presenter.data,
-            points=self.points.data,
-            is_unfinished=self.is_unfinished.data,
-            is_criticism=self.is_criticism.data,
-        )
+    def texts(self) -> dict[str, object]:
+        return {
+            "title": self.title.data,
+            "text": self.text.data,
+            "decision": self.decision.data,
+            "presenter": self.presenter.data,
+            "points": self.points.data,
+            "is_unfinished": self.is_unfinished.data,
+            "is_criticism": self.is_criticism.data,
+        }
 
 
 class TaskForm(EditForm):
