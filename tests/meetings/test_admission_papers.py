@@ -9,6 +9,7 @@ from tests.meetings.ready import member_named, ready
 from xiqiao.core.paper import text_of
 from xiqiao.meetings.documents.vote_papers import papers_of_vote, request_paper, resolution_paper
 from xiqiao.meetings.records import record_of
+from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.models import Method, Vote
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, early_text, subject_on
@@ -52,7 +53,9 @@ def vote_in(meeting):
     ids=["接收", "转正", "延长预备期", "取消资格"],
 )
 def test_each_decision_has_its_ballot_its_resolution_and_its_request(context, key, name, said):
-    record, vote = vote_in(decided(key, name, introducers="李丽华、黄国权"))
+    meeting = decided(key, name, introducers="李丽华、黄国权")
+    assert retention_of(meeting) == "永久"
+    record, vote = vote_in(meeting)
     assert [each for each, _ in papers_of_vote(vote)] == ["report", "ballot", "resolution", "request"]
     resolution, request = (text_of(draw(record, vote).blocks) for draw in (resolution_paper, request_paper))
     assert said in resolution

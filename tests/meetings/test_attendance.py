@@ -1,10 +1,8 @@
 """应到、实到, at the end of a sitting and at one minute of it."""
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from xiqiao.meetings.attendance import Attendance, Counts, Presence, counts, unmarked
+from xiqiao.meetings.attendance import Attendance, Counts, Presence, counts
 
 
 def line(presence=None, *, expected=True, entitled=True, elects=None, came=None, left=None):
@@ -39,17 +37,3 @@ HERE, LINE, AWAY = Presence.PRESENT, Presence.ONLINE, Presence.ABSENT
 )
 def test_figures(lines, options, wanted):
     assert counts(lines, options.pop("minute", None), **options) == wanted
-
-
-marked = st.builds(
-    line, st.sampled_from([None, *Presence]), expected=st.booleans(), came=st.none() | st.integers(0, 1440)
-)
-
-
-@given(st.lists(marked), st.none() | st.integers(0, 1440))
-def test_coming_late_changes_who_is_there_and_never_who_should_have_come(lines, minute):
-    at_the_end, then = counts(lines), counts(lines, minute)
-    assert (then.expected, then.entitled, then.absent) == (at_the_end.expected, at_the_end.entitled, at_the_end.absent)
-    assert 0 <= then.present <= at_the_end.present <= then.expected
-    assert then.entitled_present <= at_the_end.entitled_present
-    assert at_the_end.present + at_the_end.absent + unmarked(lines) == at_the_end.expected

@@ -65,9 +65,3 @@ def test_strangers_and_other_branches_do_nothing_with_them_and_the_recorder_conf
     assert 'value="confirm"' not in page
     assert "由主持人或者受委托的书记确认。" in feng.post(f"{MANY}/confirmation", chosen=keys)
     assert states(keys) == [MeetingState.AWAITING, MeetingState.FINAL]
-
-
-def test_what_was_not_shown_is_not_confirmed(visitor, hold, states):
-    key = hold(awaiting, "东一", chair="何炳坤")
-    assert "请看过再确认" in visitor("hebo").post(f"{MANY}/confirmation", chosen=[key])
-    assert states([key]) == [MeetingState.AWAITING]

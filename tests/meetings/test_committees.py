@@ -5,15 +5,17 @@ from datetime import date, timedelta
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from sqlalchemy import update
 
 from tests.cast import one
+from tests.meetings.conftest import unit_named
 from tests.meetings.duties import YEAR, bare, board, counted, enable, grow, sit_on_committee
 from tests.members.people import enter
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.committees import committee_spans
+from xiqiao.meetings.committees import committee_spans, seated_on
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Member
+from xiqiao.members.models import Member, Post
 from xiqiao.members.settings import COMMITTEE_LEAST
 from xiqiao.organisation.settings import COMMITTEE_FROM
 from xiqiao.rulebook.actions import change_rule
@@ -31,6 +33,10 @@ def test_a_committee_is_people_and_not_posts(context, people, months):
     enable("东一")
     sit_on_committee("东一", people)
     assert len(counted(board(), "committee_meeting")) == months
+    last_day = date(YEAR, 6, 30)
+    db.session.execute(update(Post).values(until=last_day))
+    days = [(unit_named("东一").id, last_day + timedelta(later)) for later in (0, 1)]
+    assert list(seated_on(days).values()) == [people, 0]
 
 
 @pytest.mark.parametrize(("size", "months"), [(6, 0), (7, 12)])

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import start_record
+from tests.actions import cancel_event, start_record, void
 from tests.calendar.answers import excuse, member
 from tests.calendar.conftest import published
 from tests.cast import one
@@ -61,6 +61,7 @@ def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start, co
         Task(unit_id=before.unit_id, meeting_id=before.id, text="量路", owner_name="冯月好", created_at=now())
     )
     db.session.commit()
+    void(start("东一", day=today() - timedelta(days=20)), "重复")
     meeting = start("东一", headings=["学习"])
     assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "学习"]
     assert [task.text for task in meeting.sitting.items[0].followed] == ["量路"]
@@ -143,3 +144,10 @@ def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed
     assert [(item.text, len(item.followed)) for item in meeting.sitting.items] == [("路已量好。", 1)]
     meeting.sitting.items[0].is_unfinished = True
     assert len(started("东一", day=today() - timedelta(days=1)).sitting.items) == 1
+
+
+def test_a_cancelled_event_gets_no_record(context):
+    event = published("东一")
+    cancel_event(event, "台风")
+    with pytest.raises(RuleBroken, match="不能开始记录"):
+        start_record(outlined(), event=event)

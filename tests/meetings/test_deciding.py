@@ -18,7 +18,14 @@ from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.documents.papers import record_papers
 from xiqiao.meetings.documents.vote_papers import vote_paper
 from xiqiao.meetings.records import record_of
-from xiqiao.meetings.votes.deciding import correct_vote, is_changed, shown_votes, take_vote, why_not_at_minute
+from xiqiao.meetings.votes.deciding import (
+    correct_vote,
+    is_changed,
+    shown_votes,
+    take_vote,
+    vote_doubts,
+    why_not_at_minute,
+)
 from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import DECISIONS
@@ -68,7 +75,10 @@ def test_another_rule_of_the_office_changes_no_vote_that_was_taken(meeting, pers
     assert (vote.rule, vote.sentence) == before
     correct_vote(meeting, vote, **unanimous(meeting, dissent="有人反对"), recounts=False, drawn_from=1, by=None)
     assert (vote.rule, vote.outcome) == (before[0], Outcome.PASSED)
-    correct_vote(meeting, vote, **unanimous(meeting), recounts=True, drawn_from=2, by=None)
+    correct_vote(meeting, vote, **unanimous(meeting, minute=1200), recounts=False, drawn_from=2, by=None)
+    assert vote.outcome is Outcome.FAILED, "another minute counts anew"
+    vote.rule = before[0]
+    correct_vote(meeting, vote, **unanimous(meeting, minute=1200), recounts=True, drawn_from=3, by=None)
     assert vote.outcome is Outcome.FAILED
     assert "未达到全体" in vote.sentence
 
@@ -85,6 +95,9 @@ def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting
     before = vote.sentence
     assert not is_changed(vote, meeting)
     came = next(line for line in voters(meeting) if line.presence is Presence.PRESENT)
+    came.left_minute = 1200
+    assert "没有写表决时间" in "".join(vote_doubts(vote, meeting))
+    came.left_minute = None
     came.presence = Presence.ABSENT
     meeting = committed(meeting)
     (shown,) = shown_votes(meeting)

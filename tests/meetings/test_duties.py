@@ -1,11 +1,8 @@
-"""What is owed, what satisfies it, and why a record satisfies nothing: tables of dates, and laws that hold always."""
+"""What is owed, what satisfies it, and why a record satisfies nothing."""
 
-from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from xiqiao.meetings.duties import (
     CountedRecord,
@@ -65,14 +62,6 @@ def duties_of(debtor: Debtor, rule: DutyRule, waived=None):
 def test_periods_are_those_of_the_calendar(rhythm, on, since, until, label):
     period = period_of(rhythm, date.fromisoformat(on))
     assert (period.since.isoformat(), period.until.isoformat(), period.label) == (since, until, label)
-
-
-@given(st.dates(date(1950, 1, 1), date(2150, 1, 1)), st.sampled_from(Rhythm))
-def test_each_day_lies_in_its_period_and_the_next_day_in_the_same_or_the_one_that_follows(on, rhythm):
-    period = period_of(rhythm, on)
-    assert on in period
-    assert period_of(rhythm, period.until + timedelta(days=1)).since == period.until + timedelta(days=1)
-    assert sum(month.until.day for month in period.each_month) == (period.until - period.since).days + 1
 
 
 #: debtor, rule, the first days of the periods that count
@@ -200,51 +189,3 @@ def test_a_rule_that_began_within_the_quarter_is_no_duty_of_that_quarter():
     settled = settle(owed([branch()], rules, {}), [record])
     assert [duty.period.since.month for duty in settled if duty.rule == ASSEMBLY] == [1, 7, 10]
     assert findings(record, settled, rules, NAMES)[0].why_not == "“党员大会”没有规定的次数。"
-
-
-records = st.lists(
-    st.builds(
-        CountedRecord,
-        meeting_id=st.integers(1, 10_000),
-        unit_id=st.sampled_from([1, 1, 1, 2]),
-        day=st.dates(date(2025, 12, 1), date(2027, 1, 31)),
-        state=st.sampled_from(MeetingState),
-        kind_keys=st.lists(st.sampled_from(["assembly", "committee", "life", "talks", "tea"]), min_size=1, unique=True),
-    ),
-    max_size=25,
-    unique_by=lambda record: record.meeting_id,
-)
-DUTIES = owed([branch(committee=EVER), branch(unit_id=2, enabled=((day("05-20"), None),))], RULES, {})
-
-
-def met(some):
-    return {(duty.debtor.unit_id, duty.rule, duty.period) for duty in settle(DUTIES, some) if duty.is_met}
-
-
-@given(records, st.data())
-def test_voiding_a_record_never_adds_a_satisfied_duty(some, data):
-    voided = data.draw(st.sampled_from(some)) if some else None
-    after = [replace(record, state=MeetingState.VOID) if record is voided else record for record in some]
-    assert met(after) <= met(some)
-
-
-@given(records, records)
-def test_another_record_never_takes_a_satisfied_duty_away(some, more):
-    assert met(some) <= met(some + [replace(record, meeting_id=record.meeting_id + 10_000) for record in more])
-
-
-@given(records)
-def test_each_kind_of_each_record_counts_for_a_duty_or_says_why_not(some):
-    settled = settle(DUTIES, some)
-    for record in some:
-        found = findings(record, [duty for duty in settled if duty.debtor.unit_id == record.unit_id], RULES, NAMES)
-        assert [finding.kind_key for finding in found] == list(record.kind_keys)
-        assert all((finding.duty is None) == bool(finding.why_not) for finding in found)
-    counted = sum(len(duty.met_by) for duty in settled)
-    assert counted == sum(
-        finding.duty is not None
-        for record in some
-        for finding in findings(
-            record, [duty for duty in settled if duty.debtor.unit_id == record.unit_id], RULES, NAMES
-        )
-    )

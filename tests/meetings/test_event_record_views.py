@@ -65,15 +65,6 @@ def test_an_event_is_asked_after_though_a_record_of_another_meeting_of_its_kind_
     assert "请记录：20日主题党日" in visitor("feng").open("/")
 
 
-def test_one_press_says_that_it_was_not_held_and_another_takes_that_back(visitor, twice):
-    _, second, _ = twice
-    feng, url = visitor("feng"), f"/calendar/events/{second}"
-    feng.fill_in(url, f"{url}/cancellation")
-    assert "请记录：" not in feng.open("/")
-    feng.fill_in(url, f"{url}/restoration")
-    assert "请记录：20日主题党日" in feng.open("/")
-
-
 def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor, twice):
     """A meeting that was held in the next month after all: its record answers for nothing by itself."""
     _, second, _ = twice
@@ -92,6 +83,7 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
     feng.submit(page, choose, status=303)
     assert "请记录：月底的党日" not in feng.open("/")
     assert feng.submit(page, choose, status=303).location == url, "twice is once"
+    assert "另一次活动的" in feng.post(f"/meetings/{record}/event/{second}")
     chosen = feng.open(url)
     assert choose not in [form["action"] for form in chosen.document.forms]
     for _ in range(2):

@@ -87,6 +87,10 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
     assert "00:00" not in page, "nobody said when it began"
     other = feng.fill_in(path, expected=f"{by_roll + 1}", is_another="y", **fields)
     assert f"当天的名册应到 {by_roll} 人，登记的是 {by_roll + 1} 人" in feng.open(other.location)
+    in_db(bare)
+    fields["kinds"] = in_db(lambda: kinds_of("committee_meeting")[0].id)
+    assert "请填写应到人数" in feng.fill_in(path, status=422, **fields), "no committee is registered"
+    assert "请核对" not in feng.open(feng.fill_in(path, expected="3", **fields).location)
 
 
 def branch_and_kind(short, key):

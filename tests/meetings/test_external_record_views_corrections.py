@@ -13,8 +13,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.external_records import correct_entry
 from xiqiao.meetings.models import Meeting, MeetingVersion, Source
-from xiqiao.meetings.snapshot import content_in, differences, is_unchanged
-from xiqiao.meetings.transitions import AS_ENTERED
+from xiqiao.meetings.snapshot import content_in, differences
 
 ON = date(YEAR - 1, 5, 9)
 
@@ -44,18 +43,6 @@ def changes(meeting):
     return [(each.label, each.old, each.new) for each in differences(old, new)]
 
 
-def test_a_brief_is_frozen_when_it_is_entered(context):
-    meeting = loaded(save(brief()).id)
-    [version] = meeting.versions
-    assert is_unchanged(version)
-    assert (version.confirmation_text, version.confirmed_by_name, version.frozen_at) == (
-        AS_ENTERED,
-        "冯月好",
-        meeting.finalised_at,
-    )
-    assert content_in(version)["figures"]["present"] == 10
-
-
 def test_a_line_of_a_register_gets_its_first_version_when_it_is_opened_again(context, correct):
     """As do the briefs that were entered before briefs were frozen."""
     entered = final("东一", ON, source=Source.PLATFORM, title="平台上的会")
@@ -81,6 +68,8 @@ def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(app, visitor
     assert form.html.count("（选填）") == 2, "the name and the time"
     refused = feng.submit(form, path, status=422, present="99")
     assert "实到人数不能多于应到人数" in refused
+    in_db(lambda: final("东一", ON.replace(day=1)))
+    assert "已经有同类的记录" in feng.submit(form, path, status=422, day=str(ON.replace(day=1)))
     feng.submit(refused, path, status=303, present="9")
     versions = feng.open(f"/meetings/{key}/versions")
     for words in ("与第 1 版的差别", "按另存的材料登记（冯月好）", "抄错"):

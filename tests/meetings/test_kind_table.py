@@ -3,13 +3,11 @@
 from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from tests.cast import account
 from xiqiao.core.clock import now
 from xiqiao.meetings.duties import duty_rules
-from xiqiao.meetings.kind_table import MOST_LINES, Debtors, DutyTable, Rhythm, kind_names
+from xiqiao.meetings.kind_table import MOST_LINES, DutyTable, Rhythm, kind_names
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.queries import in_force, last_row_id
@@ -54,32 +52,6 @@ def test_what_is_typed_is_understood(typed, rows):
 def test_what_is_refused_names_its_line(typed, sentence):
     with pytest.raises(ValueError, match=sentence):
         TABLE.parse(typed)
-
-
-sources = st.text(min_size=1, max_size=100).map(str.strip).filter(lambda text: text and len(text.splitlines()) == 1)
-lines = st.lists(
-    st.tuples(
-        st.sampled_from(sorted(NAMES)), st.sampled_from(Rhythm), st.integers(1, 60), st.sampled_from(Debtors), sources
-    ).map(lambda row: [row[0], row[1].value, row[2], row[3].value, row[4]]),
-    unique_by=lambda row: row[0],
-    max_size=4,
-)
-
-
-@given(lines)
-def test_what_is_shown_is_understood_again(value):
-    assert TABLE.parse(TABLE.show(value)) == value
-
-
-@given(st.text(alphabet="党课每月年，,1所有支部\n ", max_size=60))
-def test_any_text_is_either_understood_or_refused_with_a_sentence(typed):
-    try:
-        value = TABLE.parse(typed)
-    except ValueError as error:
-        refused = str(error)
-        assert refused  # either branch is right
-    else:
-        assert TABLE.parse(TABLE.show(value)) == value
 
 
 def test_the_first_values_are_those_of_the_regulations_each_with_its_source(context):

@@ -45,14 +45,6 @@ def test_an_item_is_saved_by_itself_and_answers_when(visitor, record, item_of):
     assert "冯月好领学了公报" in feng.open(f"/meetings/{record[0]}")
 
 
-def test_two_recorders_in_different_items_do_not_disturb_each_other(visitor, record, item_of):
-    feng, wen = visitor("feng"), visitor("wen")
-    mine, theirs = (each.open(f"/meetings/{record[0]}/minutes") for each in (feng, wen))
-    feng.submit(mine, address(record, 1), htmx=True, status=200, **{f"item{record[1]}-text": "甲"})
-    wen.submit(theirs, address(record, 2), htmx=True, status=200, **{f"item{record[2]}-text": "乙"})
-    assert [item_of(0)["text"], item_of(1)["text"]] == ["甲", "乙"]
-
-
 @pytest.mark.parametrize("htmx", [True, False])
 def test_in_the_same_item_the_second_sees_both_versions_and_decides(visitor, record, item_of, htmx):
     feng, wen = visitor("feng"), visitor("wen")

@@ -135,6 +135,7 @@ def test_minutes_pasted_where_members_criticise_are_criticism_though_nobody_tick
 def test_criticism_stands_in_the_record_alone_and_there_for_the_branch_and_the_office(visitor, hold, in_db):
     key = hold(criticised)
     in_db(lambda: confirm(loaded(key)))
+    assert "不写入本件" in visitor("zhou").open(f"/meetings/documents/print?chosen={key}"), "the office passes them on"
     for login, reads in (("feng", True), ("liang", False)):
         asked = visitor(login)
         assert ("先修屋顶" in asked.open(f"/meetings/{key}/documents/print")) is reads

@@ -13,7 +13,7 @@ from xiqiao.meetings.documents.minutes_paper import minutes_paper
 from xiqiao.meetings.documents.papers import ADMISSION_LAYOUT, LAYOUTS, STANDARD, record_papers
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.documents.topic_blocks import meeting_blocks
-from xiqiao.meetings.models import AgendaItem
+from xiqiao.meetings.models import MINUTES, AgendaItem
 from xiqiao.meetings.records import Record, record_of
 from xiqiao.meetings.upper_platform import whole_text
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome
@@ -119,6 +119,7 @@ def test_an_election_names_who_was_elected_and_is_signed_by_those_who_counted(co
     words = words_on(meeting)
     assert "发出选票 3 张，收回 3 张，有效 2 张，废票 1 张。监票人：罗耀祥。" in words
     assert "监票人（签字）" in words
+    assert vote.other_votes_of(elected) == (0, 0), "every valid ballot was for her"
     assert words.count("未当选") == 1
     assert words.replace("未当选", "").count("当选") == 2
     assert "通过" not in words
@@ -139,9 +140,14 @@ def test_two_tables_never_touch_since_word_would_make_one_of_them():
     assert tags == ["tbl", "p", "tbl", "sectPr"]
 
 
-def test_criticism_stays_in_the_branch(context):
-    meeting = kept("对照检查", "甲的问题", kind="life_meeting", criticism=("甲的问题",))
-    outside = words_on(meeting, reads_criticism=False)
-    assert "甲的问题的内容" not in outside
-    assert "只给本支部和党建办查看" in outside
-    assert "甲的问题的内容" in words_on(meeting)
+def test_pasted_minutes_give_their_headings_and_decisions_and_lose_their_head():
+    content = an_example("")
+    content["agenda"][0] |= {
+        "title": MINUTES,
+        "text": "时间：昨晚\n一、会议时间\n二、修水渠\n大家发言。会议决定先修东段。",
+    }
+    record = Record(content)
+    assert record.subjects[0] == "修水渠"
+    assert "昨晚" not in text_of(meeting_blocks(record))
+    decided = text_of(minutes_paper(record).blocks)
+    assert ("先修东段" in decided, "大家发言" in decided) == (True, False)

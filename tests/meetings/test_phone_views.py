@@ -11,6 +11,7 @@ from sqlalchemy import select, update
 
 from tests.actions import confirm, void
 from tests.cast import account
+from tests.files.test_store import pdf
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import photograph, ready
 from xiqiao.audit.models import Entry
@@ -63,6 +64,7 @@ def test_pages_come_in_their_order_and_the_recorder_sees_them_at_once(visitor, k
     watch = next(div["hx-get"] for div in before if div.get("class") == "watch")
     assert feng.client.get(watch, headers=feng.headers(True)).status_code == 204
     assert "已收到 2 张" in send(hand, code, photograph("red"), photograph("blue"))
+    send(hand, code, pdf(), status=422)
     send(hand, code, photograph("green"))
     assert in_db(lambda: names(key)) == ["IMG_1.jpg", "IMG_2.jpg", "IMG_1.jpg"]
     fresh = feng.open(watch, htmx=True)

@@ -5,6 +5,7 @@ from io import BytesIO
 import pytest
 from docx import Document
 
+from tests.meetings.conftest import loaded
 from tests.meetings.ready import photograph, ready
 
 
@@ -49,6 +50,11 @@ def test_they_stand_with_their_words_on_the_page_in_print_and_in_word(feng, meet
     save(remove=first.removeprefix("words-"))
     shown, words = pictures_in(feng, meeting)
     assert (shown, "清理水圳" in words, "合影" in words) == (1, False, True)
+
+
+def test_the_sheet_takes_six_and_none_twice(feng, meeting, in_db):
+    add(feng, meeting, "red", "red", "green", "blue", "black", "white", "grey", "pink")
+    assert in_db(lambda: [file.words for file in loaded(meeting).files]) == [""] * 6 + [None]
 
 
 def test_nobody_sees_one_who_may_not_read_the_record(feng, visitor, meeting):

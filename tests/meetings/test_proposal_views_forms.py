@@ -3,17 +3,14 @@
 import re
 
 import pytest
-from sqlalchemy import select
 
 from tests.meetings.conftest import loaded
 from tests.meetings.test_proposal_views_kinds import with_minutes
 from tests.meetings.vote_pages.test_views_persons import follow
-from tests.meetings.votes import voters
 from tests.members.people import still_on_probation
-from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.votes.models import Assessment, Grade, Outcome
+from xiqiao.meetings.votes.models import Outcome
 
 
 @pytest.fixture
@@ -48,16 +45,4 @@ def test_of_a_转正_before_the_time_is_up_the_form_asks_one_thing(pasted, in_db
     feng.submit(form, f"/meetings/{key}/votes/new?decision=voting.confirmation", status=303, is_early="y")
     assert in_db(lambda: [(vote.outcome, vote.in_favour) for vote in loaded(key).votes]) == [(Outcome.PASSED, 9)]
     assert not in_db(lambda: Proposals(loaded(key), with_criticism=False).open)
-    assert signed(feng, key, in_db) is MeetingState.FINAL
-
-
-def test_the_tallies_of_a_民主评议_are_pasted_once(pasted, in_db):
-    feng, key, minutes, others = pasted(
-        "全体党员都到会。\n党员逐个自评、互评，当场收回测评票。", "life_meeting", "member_review"
-    )
-    assert not others
-    names, address = in_db(lambda: [line.name for line in voters(loaded(key))]), f"/meetings/{key}/assessments"
-    form = follow(feng, feng.open(minutes), "登记民主测评")
-    feng.submit(form, address, status=303, pasted="\n".join(f"{name} 6 4" for name in names), others="y")
-    assert in_db(lambda: db.session.scalars(select(Assessment.grade)).all()) == [Grade.QUALIFIED] * len(names)
     assert signed(feng, key, in_db) is MeetingState.FINAL

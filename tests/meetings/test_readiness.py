@@ -1,8 +1,11 @@
 """Check what a record lacks before it can be finalised, and give hints."""
 
 import re
+from datetime import timedelta
 
 from tests.meetings.conftest import started
+from tests.meetings.votes import mark
+from xiqiao.core.clock import today
 from xiqiao.meetings.readiness import hints
 
 
@@ -14,6 +17,14 @@ def test_criticism_that_others_would_read_is_pointed_out_at_any_kind_of_meeting(
     assert [hint.endswith("也能看到内容：开展批评与自我批评。") for hint in told] == [True]
     first.is_criticism = True
     assert not any("含批评意见" in hint for hint in hints(meeting))
+
+
+def test_an_absent_chair_a_thin_committee_and_a_late_entry_are_pointed_out(visitor, in_db):
+    with in_db:
+        key = mark(started("东一", kinds=("committee_meeting",), day=today() - timedelta(days=40)), present=0).id
+    page = visitor("feng").open(f"/meetings/{key}")
+    for words in ("主持人温家兴记为缺席", "不计入应开会议", "补录：会后 40 天", "没有一个人到会"):
+        assert words in page
 
 
 def test_what_is_missing_is_said_once_and_leads_to_where_it_is_filled_in(visitor, in_db):

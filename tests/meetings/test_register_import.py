@@ -99,6 +99,7 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
         ({1: "2001-1-1"}, "十年以内"),
         ({2: "茶话会"}, "没有“茶话会”这个类别"),
         ({4: "13"}, "实到人数不能多于应到人数"),
+        ({4: "0"}, "没有开成"),
     ],
 )
 def test_a_line_that_cannot_be_says_why(take_in, changed, words):

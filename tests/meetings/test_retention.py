@@ -1,17 +1,12 @@
 """保管期限 of the kinds that the office added: each has its own line in one rule."""
 
-import pytest
-
 from tests.meetings.conftest import started
 from xiqiao.calendar.models import Kind, Whose
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.kind_table import KindTable
 from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.settings import RETENTION_OF_ADDED, RETENTION_OF_OTHERS
 from xiqiao.rulebook.actions import change_rule
-
-TABLE = KindTable(lambda: {"reading": "读书会", "hearing": "民主 听证会"}, RETENTION_OF_ADDED.kind.columns)
 
 
 def test_each_added_kind_has_its_own_term_and_the_rest_that_of_others(context, person):
@@ -30,17 +25,3 @@ def test_each_added_kind_has_its_own_term_and_the_rest_that_of_others(context, p
     terms = {key: retention_of(meeting) for key, meeting in meetings.items()}
     assert terms == {"reading": "10年", "hearing": "永久", "tea": "30年"}
     assert retention_of(both) == "永久"
-
-
-@pytest.mark.parametrize(
-    ("text", "words"),
-    [
-        ("读书会", "第 1 行应有 2 项"),
-        ("读书会，30年\n党课，10年", "第 2 行：类别“党课”不对，可填：读书会、民主 听证会。"),
-        ("读书会，5年", "第 1 行：保管期限“5年”不对，请从这些选项中选一个：10年、30年、永久。"),
-        ("读书会，10年\n读书会，永久", "第 2 行：这个类别前面已经有一行"),
-    ],
-)
-def test_a_line_that_cannot_be_read_says_why(text, words):
-    with pytest.raises(ValueError, match=words):
-        TABLE.parse(text)

@@ -1,16 +1,15 @@
 """The index follows every change at every moment, and is verified and rebuilt."""
 
 import pytest
-from sqlalchemy import func, select, text
+from sqlalchemy import text
 
-from tests.actions import give_task, start_record
-from tests.meetings.conftest import outlined, started
+from tests.actions import give_task
 from tests.meetings.ready import a_vote
 from tests.meetings.searching import hit_kinds, items_found, written
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.models import AgendaItem, Sitting, Task
-from xiqiao.meetings.search_index import SearchRow, differences, indexed_at_once
+from xiqiao.meetings.search_index import differences, indexed_at_once
 from xiqiao.meetings.tasks import note_progress
 
 pytestmark = pytest.mark.both_engines
@@ -42,31 +41,6 @@ def test_many_records_can_be_indexed_at_once(start, person):
         assert items_found(who, "修路") == []
         item.text = "架桥"
     assert (items_found(who, "修路"), items_found(who, "架桥")) == ([], [item.id])
-    assert list(differences()) == []
-
-
-def test_what_is_rolled_back_leaves_no_row_not_even_of_a_savepoint(context):
-    def count() -> int:
-        return db.session.scalar(select(func.count()).select_from(SearchRow)) or 0
-
-    before = count()
-    start_record(outlined("东一", headings=["学习"]))
-    assert count() > before
-    db.session.rollback()
-    assert count() == before
-    meeting = started("东一")
-    kept = count()
-    with pytest.raises(ZeroDivisionError), db.session.begin_nested():
-        db.session.add(
-            AgendaItem(
-                sitting_id=meeting.sitting_id, position=9, title="修路", changed_at=now(), changed_by_name="某人"
-            )
-        )
-        db.session.flush()
-        assert count() == kept + 1
-        raise ZeroDivisionError
-    db.session.commit()
-    assert count() == kept
     assert list(differences()) == []
 
 

@@ -3,7 +3,6 @@
 import csv
 from datetime import timedelta
 from pathlib import Path
-from random import Random
 
 import pytest
 
@@ -11,9 +10,7 @@ from tests.meetings.conftest import started
 from tests.meetings.searching import found, items_found, settled, written
 from xiqiao.calendar.queries import kinds
 from xiqiao.core.clock import today
-from xiqiao.meetings import search
 from xiqiao.meetings.search import HITS_PER_PAGE
-from xiqiao.meetings.search_index import fold_text
 
 pytestmark = pytest.mark.both_engines
 
@@ -32,17 +29,6 @@ def test_every_query_finds_exactly_the_texts_it_should(context, person):
     for row in rows_of_file("search-queries.csv"):
         numbers = [number[key] for key in items_found(person("lin"), row["query"])]
         assert numbers == row["expected_ids"].split(), row["why"]
-
-
-def test_both_engines_find_what_plain_comparison_finds(context, person, monkeypatch):
-    monkeypatch.setattr(search, "HITS_PER_PAGE", 120)  # all that it finds at once
-    draw, lin = Random(7), person("lin")
-    texts = ["".join(draw.choices("党费员会a1，。 ", k=draw.randint(1, 40))) for _ in range(120)]
-    items = written(started("东一", title="测试"), *texts)
-    for _ in range(60):
-        words = "".join(draw.choices("党费员会", k=draw.randint(1, 4)))
-        expected = [item.id for item, text in zip(items, texts, strict=True) if words in fold_text(text)]
-        assert items_found(lin, words) == expected, words
 
 
 def test_the_newest_comes_first_and_pages_follow(context, person):

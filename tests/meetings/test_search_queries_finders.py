@@ -70,16 +70,9 @@ def test_a_record_that_was_declared_void_is_found_by_nobody(start, person):
 def test_criticism_and_its_tasks_are_found_by_nobody_who_may_not_read_them(start, person, is_final):
     meeting = start("东一")
     (item,) = written(meeting, "青石板", is_criticism=True)
-    db.session.add(
-        Task(
-            unit_id=meeting.unit_id,
-            meeting_id=meeting.id,
-            item_id=item.id,
-            text="青石板整改",
-            owner_name="冯月好",
-            created_at=now(),
-        )
-    )
+    task = give_task(meeting, item, Task(text="青石板整改", owner_name="冯月好"))
+    note_progress(task, "青石板铺好了", by=person("feng"), at=now())
+    db.session.add(a_vote(meeting_id=meeting.id, item_id=item.id, dissent="青石板太贵"))
     db.session.commit()
     if is_final:
         settled(meeting)

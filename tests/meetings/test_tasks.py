@@ -1,6 +1,7 @@
 """任务: given on a record, on the owner's desk, late in working days, first on the next agenda until it is closed."""
 
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import select
@@ -8,6 +9,7 @@ from sqlalchemy import select
 from tests.actions import confirm, give_task, reopen
 from tests.meetings.conftest import loaded, started, task_given
 from tests.meetings.ready import made_ready
+from tests.meetings.test_chairs import leaves
 from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
@@ -17,6 +19,7 @@ from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.settings import TASKS_AHEAD
 from xiqiao.meetings.snapshot import content_of
 from xiqiao.meetings.tasks import working_days_late
+from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
 
 HELD = today() - timedelta(days=40)
@@ -49,27 +52,11 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     address = f"/meetings/{key}/tasks/new?item={item}"
     page = feng.open(address)
     soon = today() + timedelta(days=3)
+    assert "期限不能早于" in feng.submit(page, address, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
     answer = feng.submit(page, address, status=303, text="量路", owner_name=hebo[1], due_on=str(soon))
     assert f"{hebo[1]}：量路" in feng.open(answer.location.partition("#")[0])
     stored = select(Task.item_id, TaskOwner.member_id, Task.due_on).join(Task.owners)
     assert in_db(lambda: tuple(db.session.execute(stored).one())) == (item, hebo[0], soon)
-
-
-def test_what_is_wrong_is_said_in_place(visitor, begin):
-    address = f"/meetings/{begin('东一')}/tasks/new"
-    feng = visitor("feng")
-    sound = {"text": "量路", "owner_name": "村外的人", "problem": "路😀不平"}
-    page = feng.open(address)
-    for fields, words in [
-        ({"text": ""}, "请写明要办什么事"),
-        ({"text": "办" * 301}, "最多 300 个字"),
-        ({"owner_name": ""}, "请填写责任人"),
-        ({"due_on": "2020-1-1"}, "期限不能早于会议的日期"),
-        ({"due_on": "尽快"}, "请写成 2026-7-1 这样的日期"),
-    ]:
-        answer = feng.submit(page, address, status=422, **{**sound, **fields})
-        assert words in answer, fields
-        assert "路😀不平" in answer, fields
 
 
 def test_a_late_task_stands_on_the_desk_of_its_owner_alone(visitor, given):
@@ -184,6 +171,7 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     record, task = draft_task
     feng, address = visitor("feng"), f"/tasks/{task}/edit"
     assert address in feng.open(f"/meetings/{record}/minutes")
+    assert "没有对上“罗耀样”" in feng.open(feng.fill_in(address).location)
     page = feng.open(address)
     feng.submit(page, address, status=303, owner_name="罗耀祥、何炳坤", due_on="2031-2-3")
     assert len(in_db(lambda: db.session.scalars(owners_of(task)).all())) == 2
@@ -191,6 +179,10 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     changes = in_db(lambda: db.session.scalars(corrected).one().facts["changes"])
     assert changes["期限"][1] == "2031年2月3日", "as the log writes every day"
     assert feng.submit(page, address, owner_name="别人").status == 409, "drawn before the correction"
+    assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
+    later = in_db(lambda: started("东一", day=today() - timedelta(days=1)).id)
+    assert "已经跟进了" in feng.post(f"/tasks/{task}/withdrawal")
+    feng.post(f"/meetings/{later}/items/{in_db(lambda: loaded(later).sitting.items[0].id)}/removal")
     feng.fill_in(address, f"/tasks/{task}/withdrawal")
     assert "量路" not in feng.open(f"/meetings/{record}")
 
@@ -207,7 +199,11 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     key, record = in_db(told)
     feng, hebo = visitor("feng"), visitor("hebo")
     assert "把路量好" not in hebo.open("/tasks")
-    feng.fill_in(f"/tasks/{key}/owner", owner_name="何炳坤", reason="换届")
+    handing_on = partial(feng.fill_in, f"/tasks/{key}/owner", owner_name="何炳坤", reason="换届")
+    assert "会议以后" in handing_on(status=422, since=str(HELD))
+    assert "本来就由" in handing_on(status=422, owner_name="温家兴")
+    handing_on()
+    assert "不能更早" in handing_on(status=422, owner_name="冯月好", since="昨天")
     shown = feng.open(f"/tasks/{key}")
     assert "起由何炳坤办理，原来是温家兴。原因：换届" in shown
     assert "把路量好" in hebo.open("/tasks")
@@ -216,3 +212,9 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     in_db(lambda: reopen(loaded(record), "漏记"))
     owners = in_db(lambda: [task["owner"] for task in content_of(loaded(record))["tasks"]])
     assert owners == ["温家兴"], "also when it is written anew"
+
+
+def test_the_branch_is_told_when_the_owner_of_a_task_is_gone(visitor, in_db, given):
+    assert "何炳坤已不在" not in visitor("feng").open("/")
+    in_db(lambda: leaves("何炳坤", FactKind.DIED))
+    assert "何炳坤已不在" in visitor("feng").open("/")

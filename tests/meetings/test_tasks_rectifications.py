@@ -48,6 +48,9 @@ def lines_of(meeting, *, reads=True):
 
 def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(context):
     meeting = found_wanting(is_criticism=True)
+    for late, state in ((0, "未完成"), (1, "未完成（已过时限）")):
+        meeting.tasks[0].due_on = today() - timedelta(late)
+        assert lines_of(meeting)[0][4] == state
     close_task(meeting.tasks[0], WENT_WELL)
     (hidden,) = lines_of(meeting, reads=False)
     assert hidden[0] == WITHHELD_PROBLEM
@@ -87,7 +90,8 @@ def test_what_hangs_on_no_item_of_a_meeting_held_for_criticism_is_withheld_too(v
             assert ("公开不及时" in asked.open(place)) is reads, (login, place)
     liang = visitor("liang")
     assert f"/tasks/{task}/edit" not in liang.open(f"/meetings/{key}/minutes").html
-    liang.open(f"/tasks/{task}/edit", status=403)
+    for page in ("edit", "owner"):
+        liang.open(f"/tasks/{task}/{page}", status=403)
     assert "不及时" in visitor("feng").open(f"/tasks/{task}/edit")
 
 

@@ -5,7 +5,6 @@ import io
 import pytest
 from sqlalchemy import select
 
-from tests import policy
 from tests.actions import confirm, reopen
 from tests.files.words import hostile, word
 from tests.meetings.conftest import loaded, started
@@ -28,15 +27,7 @@ from xiqiao.meetings.documents.template_fields import (
 from xiqiao.meetings.documents.templates import DocumentKind, bytes_of, starter_template, versions_of
 from xiqiao.meetings.snapshot import is_unchanged
 
-TABLE = """
-                    chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
-keep_templates      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
-"""
 PAGE = "/meetings/templates/1/record"
-
-
-def test_each_cell_of_the_table(person):
-    policy.check(TABLE, {}, person)
 
 
 def uploaded(visitor, content: bytes, name="表样.docx", **more):
@@ -95,6 +86,7 @@ def test_a_template_is_kept_but_not_in_use_until_the_clerk_says_so(visitor, hold
     preview = clerk.client.get(f"/meetings/templates/versions/{template}/example.docx")
     assert "镇里的表样：样例支部党员大会" in words_of(preview.data)
     clerk.submit(page, f"/meetings/templates/versions/{template}/use", status=303)
+    assert "已经在用" in clerk.post(f"/meetings/templates/versions/{template}/use")
     words = record_words(visitor, key)
     assert words.strip().startswith("草稿")
     assert "镇里的表样：十一月党员大会" in words

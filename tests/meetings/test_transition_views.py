@@ -21,6 +21,7 @@ def test_the_recorder_submits_and_the_chair_confirms_on_the_own_phone(visitor, h
     key = hold(ready, "东一", chair="何炳坤")
     feng = visitor("feng")
     feng.fill_in(f"/meetings/{key}", f"/meetings/{key}/confirmation/request")
+    assert "已经提交过" in feng.post(f"/meetings/{key}/confirmation/request")
     hebo = visitor("hebo")
     assert "请确认会议记录</b> <small>十一月党员大会" in hebo.open("/")
     page = hebo.open(f"/meetings/{key}/confirmation")
@@ -74,7 +75,8 @@ def test_a_signature_on_paper_is_entered_by_the_recorder(visitor, hold, state_of
     assert "签字日期不能早于开会" in refused
     feng.submit(refused, f"/meetings/{key}/confirmation/paper", signed_on=today().isoformat(), status=303)
     assert state_of(key) is MeetingState.FINAL
-    assert "主持人已在纸质签字（冯月好）" in feng.open(f"/meetings/{key}")
+    page = feng.open(f"/meetings/{key}")
+    assert [words in page for words in ("纸质签字（冯月好）", "打印签字，和", "去录入")] == [True, False, True]
 
 
 def test_archiving_reopening_and_voiding_from_the_page(visitor, hold, state_of):
@@ -86,10 +88,12 @@ def test_archiving_reopening_and_voiding_from_the_page(visitor, hold, state_of):
     assert "请写明原因" in page
     opened = feng.submit(page, f"/meetings/{key}/reopening", reason="漏记请假人员", status=303)
     assert "漏记请假人员" in feng.open(opened.location), "where it is corrected"
+    assert "冯月好：漏记请假人员" in feng.open("/")
     feng.fill_in(f"/meetings/{key}/void", reason="重复")
     assert state_of(key) is MeetingState.VOID
     page = feng.open(f"/meetings/{key}")
     assert "原因：重复" in page
+    assert [feng.post(f"/meetings/{key}/{act}", reason="再来").status for act in ("void", "reopening")] == [422, 422]
     feng.submit(page, f"/meetings/{key}/restoration", status=303)
     assert state_of(key) is MeetingState.DRAFT
 
@@ -153,6 +157,7 @@ def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(
     assert "请写明要改什么" in empty
     hebo.submit(empty, f"/meetings/{key}/giving-back", status=303, note="第一项决议没有写票数")
     assert state_of(key) is MeetingState.DRAFT
+    assert "等待确认的才能退回" in hebo.post(f"/meetings/{key}/giving-back", note="再改")
     desk = feng.open("/")
     assert "退回修改：十一月党员大会" in desk
     assert "何炳坤：第一项决议没有写票数" in desk

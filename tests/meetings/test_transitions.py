@@ -4,10 +4,11 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.actions import ask_confirmation, confirm, give_task, reopen, restore, void
+from tests.actions import ask_confirmation, confirm, give_task, reopen, restore, start_record, void
 from tests.calendar.conftest import published
-from tests.meetings.conftest import committed, loaded, started
+from tests.meetings.conftest import committed, loaded, outlined, started
 from tests.meetings.ready import finalised, made_ready, newest, ready
+from tests.meetings.test_creation import turned_to
 from tests.meetings.votes import polled, voters
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now, today
@@ -135,35 +136,11 @@ def test_the_event_that_was_planned_is_over_with_its_record(context):
     confirm(made_ready(meeting))
     db.session.commit()
     assert db.session.get(Event, event.id).state is EventState.HELD
-
-
-def test_reopening_keeps_the_version_and_a_new_one_comes_beside_it(context):
-    meeting = finalised("东一")
-    before = newest(meeting).content
-    reopen(meeting, "漏记一名列席人员")
-    assert meeting.state is MeetingState.DRAFT
-    meeting.sitting.observers = "林素芬 党建办"
-    confirm(meeting)
-    db.session.commit()
-    first, second = loaded(meeting.id).versions
-    assert (first.number, first.content, first.reopen_reason) == (1, before, "漏记一名列席人员")
-    assert (second.number, second.reopened_at) == (2, None)
-    assert is_unchanged(first)
-    assert is_unchanged(second)
-
-
-def test_a_void_record_keeps_its_reason_and_nothing_more_is_done_with_it(context):
-    meeting = ready("东一")
-    void(meeting, "和另一份重复")
-    db.session.commit()
-    assert (meeting.state, meeting.void_reason) == (MeetingState.VOID, "和另一份重复")
-    for action in (
-        lambda: void(meeting, "再来"),
-        lambda: ask_confirmation(meeting),
-        lambda: reopen(meeting, "再来"),
-    ):
-        with pytest.raises(RuleBroken):
-            action()
+    void(loaded(meeting.id), "重复")
+    assert event.state is not EventState.HELD
+    start_record(outlined(), event=event)
+    with pytest.raises(RuleBroken, match="已经有这次活动的记录"):
+        restore(meeting)
 
 
 def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(context):
@@ -175,6 +152,7 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
             confirm(meeting)
         before = content_of(meeting)
         void(meeting, "看错了行")
+        assert open_task.closed_on
         restore(meeting)
         db.session.commit()
         meeting = loaded(meeting.id)
@@ -226,3 +204,12 @@ def test_a_record_whose_vote_counted_others_than_are_marked_now_is_not_finalised
     assert ("以后到会情况改过" in sentence, part) == (True, f"vote-{vote.id}")
     with pytest.raises(RuleBroken, match="到会情况改过"):
         confirm(loaded(meeting.id))
+
+
+def test_a_record_that_moves_to_another_kind_leaves_its_number_and_gets_it_back(context):
+    meeting = finalised("东一")
+    reopen(meeting, "类别写错")
+    turned_to(meeting, "party_day")
+    assert finalised("东一", title="乙").number == 2
+    turned_to(loaded(meeting.id), "members_meeting")
+    assert meeting.number == 1

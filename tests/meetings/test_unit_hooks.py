@@ -6,7 +6,8 @@ from sqlalchemy import select
 
 from tests.actions import close_task
 from tests.cast import account
-from tests.meetings.conftest import loaded, task_given, unit_named
+from tests.meetings.conftest import loaded, started, task_given, unit_named
+from tests.meetings.duties import enable
 from tests.meetings.ready import finalised, ready
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.grants import end_grant, give_grant
@@ -14,6 +15,7 @@ from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
@@ -48,10 +50,14 @@ def merge_east_one():
 
 def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visitor, in_db):
     draft, settled = in_db(lambda: ready("东一").id), in_db(lambda: finalised("东一", title="以前的会").id)
+    in_db(lambda: task_given("东一", title="交办的会").id and enable("东一", on=today() - timedelta(days=200)))
     in_db(merge_east_one)
+    with in_db:
+        assert started("东二", day=today(), starts="00:00").sitting.items[0].followed
+        assert "东一" in {duty.debtor.name for duty in late_duties([unit_named("东二").path], today())}
     feng = visitor("feng")
-    assert "没有写完：十一月党员大会" in feng.open("/")
-    assert "没有写完：十一月党员大会" not in visitor("wen").open("/"), "whose village it is"
+    assert "3 份会议记录没有写完" in feng.open("/")
+    assert "没有写完" not in visitor("wen").open("/"), "whose village it is"
     page = feng.open(f"/meetings/{draft}")
     assert "东一" in page
     feng.open(f"/meetings/{draft}/minutes")

@@ -13,6 +13,7 @@ from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.queries import usual_place
 
 YESTERDAY = today() - timedelta(days=1)
 
@@ -111,6 +112,7 @@ def test_the_list_finds_a_village_with_all_that_hangs_below_it_and_what_the_reco
         ("search=路灯", (0, 1, 1, 0)),
         ("search=樵东村+路灯", (0, 1, 0, 0)),
         ("search=东一会", (0, 1, 0, 0)),
+        (f"search={today() - timedelta(days=3)}", (1, 1, 1, 1)),
         ("search=樵东村+没有的词", (0, 0, 0, 0)),
         ("search=%E3%80%82", (0, 0, 0, 0)),
     ):
@@ -171,6 +173,7 @@ def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visit
     assert in_db(lambda: len(db.session.scalars(select(Meeting)).all())) == 1
     begun = feng.submit(answer, action, status=303, is_another="y")
     assert begun.location != f"/meetings/{first}"
+    assert in_db(lambda: usual_place(unit_named("东一"))) == "祠堂"
     assert in_db(lambda: len(db.session.scalars(select(Meeting)).all())) == 2
 
 

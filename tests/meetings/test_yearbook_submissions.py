@@ -41,7 +41,7 @@ def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, i
     assert answer.location.endswith(page)
     assert "请报送" not in feng.open("/"), "no older one is asked for"
     assert "再报送一次" not in feng.open(page).html.partition("由冯月好报送")[2].partition("</p>")[0]
-    in_db(lambda: finalised("东一", day=date(YEAR, 9, 1), title="后来的会").id)
+    in_db(lambda: finalised("第一小组", day=date(YEAR, 9, 1), title="后来的会").id)
     assert "以后又有记录定稿，请再报送一次" in feng.open(page)
     for login in ("feng", "liang", "zhou"):
         assert "冯月好报送" in visitor(login).open(page)

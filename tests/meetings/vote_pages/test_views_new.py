@@ -26,3 +26,8 @@ def test_a_committee_decides_as_a_committee(visitor, hold, in_db):
     assert f"应到委员 {seats} 人，实到 {seats} 人，达到半数；赞成 {seats} 票，超过应到 {seats} 人的半数" in feng.open(
         f"/meetings/{key}"
     )
+
+
+def test_a_group_admits_nobody(visitor, hold):
+    key = hold("第一小组", kinds=("group_meeting",))
+    assert "党小组会不能决定" in visitor("feng").open(url(key, "admission"), status=409)

@@ -60,8 +60,12 @@ def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up
 
 def test_接收_leads_to_the_form_of_the_register_with_the_name_in_it(visitor, key, many, in_db, finalise):
     feng = visitor("feng")
-    take(feng, key, "admission", method="secret_ballot", subject="", person_name="黄示例", in_favour=many)
+    ballot = {"method": "secret_ballot", "subject": "", "in_favour": many}
+    take(feng, key, "admission", introducers="李丽华", **ballot)
+    take(feng, key, "admission", person_name="陈暂缓", is_deferred="y", **ballot)
     finalise(key)
+    page = feng.open(f"/meetings/{key}")
+    assert ("入党介绍人：李丽华" in page, "批准接收陈暂缓" in page) == (True, False)
     form = follow(feng, feng.open(f"/meetings/{key}"), "登记党员")
     action = f"/members/enrol/{in_db(lambda: loaded(key).unit_id)}"
     fields = form.form(action)["fields"]
@@ -81,8 +85,13 @@ def elect(key, *names, failed=(), subject="选举委员"):
 
 
 def test_who_was_elected_is_led_to_the_posts(visitor, key, in_db, finalise):
-    in_db(lambda: elect(key, "何炳坤"))
+    in_db(lambda: elect(key, "郭美玲", subject="选举党代表"))
+    in_db(lambda: elect(key, "何炳坤", "温家兴", failed=["黄国权"]))
     finalise(key)
+    steps = visitor("feng").open(f"/meetings/{key}")
+    assert [f"{name}当选：" in steps for name in ("温家兴", "郭美玲", "黄国权")] == [True, False, False], (
+        "an old post is no entry"
+    )
     form = follow(visitor("feng"), visitor("feng").open(f"/meetings/{key}"), "登记任职")
     fields = next(each["fields"] for each in form.document.forms if "member_id" in each["fields"])
     chosen = in_db(lambda: member("何炳坤").id)
