@@ -109,7 +109,8 @@ def test_a_second_recorder_sees_both_versions_and_decides(sheet, roll, visitor, 
         answer = feng.submit(page, address, htmx=True, status=409, **mine)
         assert "缺席，住院" in answer
         assert "保存我的内容" in answer
-    assert lines_of(in_db, key)[roll[0]].presence is Presence.ABSENT
+    feng.submit(page, address, status=303, act="save", **{f"m{roll[1]}-presence": "online"})
+    assert lines_of(in_db, key)[roll[0]].presence is Presence.ABSENT, "marks of other people disturb nobody"
     stored = in_db(lambda: loaded(key).version)
     feng.submit(page, address, htmx=True, status=200, **mine, **{"version-decided": stored})
     assert lines_of(in_db, key)[roll[0]].presence is Presence.PRESENT

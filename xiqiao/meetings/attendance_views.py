@@ -102,9 +102,11 @@ class SheetForm(EditForm):
 
 
 def sheet_for(lines: Sequence[Attendance], version: int) -> SheetForm:
+    """Return the form for these people, filled with their stored marks, or after a POST from the request alone."""
     parts = {f"m{line.member_id}": FormField(AttendanceMarkForm, line.name) for line in lines}
     sheet_class = type("Sheet", (SheetForm,), parts)
-    marks = {f"m{line.member_id}": vars(mark_of(line)) for line in lines}
+    # An empty group of radio buttons is not posted, and must not take the mark that somebody else stored meanwhile.
+    marks = {} if request.method == "POST" else {f"m{line.member_id}": vars(mark_of(line)) for line in lines}
     sheet: SheetForm = sheet_class(data={"version": version, **marks})
     return sheet
 
