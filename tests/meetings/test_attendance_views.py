@@ -77,6 +77,8 @@ def test_the_rest_of_those_who_count_are_present_with_one_button(sheet, roll, co
     assert lines[roll[0]].presence is Presence.ABSENT
     assert {line.presence for who, line in lines.items() if who in counted - {roll[0]}} == {Presence.PRESENT}
     assert {lines[who].presence for who in lines.keys() - counted} == {None}
+    feng.fill_in(address, act="save", **{f"m{roll[0]}-presence": None})
+    assert lines_of(in_db, key)[roll[0]].presence is None, "撤销 of the script posts no presence"
 
 
 def test_what_cannot_be_is_said_beside_the_person_and_nothing_is_lost(sheet, roll, in_db):

@@ -22,17 +22,6 @@
       form.dispatchEvent(new Event('input', { bubbles: true }));
     }
 
-    /* A radio that is not ticked says nothing, and the stored mark would stand; the empty value says: no mark. It comes
-       after the radios, so that a later tick counts. */
-    function unmark(person) {
-      var first = radios(person)[0];
-      if (!first.checked) return;
-      first.checked = false;
-      if (!person.querySelector('[data-unmarked]')) {
-        person.appendChild(xiqiao.make('input', { type: 'hidden', name: first.name, value: '', 'data-unmarked': '' }));
-      }
-    }
-
     button.addEventListener('click', function () {
       var rest = Array.prototype.filter.call(form.querySelectorAll('.person'), function (each) { return !isMarked(each) && !each.hasAttribute('data-apart'); });
       if (!rest.length) {
@@ -41,7 +30,7 @@
       }
       rest.forEach(function (person) { radios(person)[0].checked = true; });
       tell('已把其余 ' + rest.length + ' 人记为到会。', xiqiao.button('撤销', function () {
-        rest.forEach(unmark);
+        rest.forEach(function (person) { radios(person)[0].checked = false; });
         tell('已撤销，这 ' + rest.length + ' 人恢复为未登记。');
         button.focus();
       }));
