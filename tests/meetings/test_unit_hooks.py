@@ -48,6 +48,13 @@ def merge_east_one():
     db.session.commit()
 
 
+def test_a_draft_that_follows_up_a_task_opens_after_the_merger(visitor, in_db):
+    in_db(lambda: task_given("东一").id)
+    draft = in_db(lambda: started("东一", day=today() - timedelta(days=1), starts="23:00").id)
+    in_db(merge_east_one)
+    assert "把路量好" in visitor("lin").open(f"/meetings/{draft}/minutes")
+
+
 def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visitor, in_db):
     draft, settled = in_db(lambda: ready("东一").id), in_db(lambda: finalised("东一", title="以前的会").id)
     in_db(lambda: task_given("东一", title="交办的会").id and enable("东一", on=today() - timedelta(days=200)))

@@ -24,8 +24,9 @@ from xiqiao.organisation.queries import all_units, ids_inside
 LISTED = joinedload(Meeting.unit), joinedload(Meeting.sitting).selectinload(Sitting.kinds)
 #: Relations that decide on the right to confirm, without the long text of the agenda.
 CONFIRMABLE = joinedload(Meeting.sitting).selectinload(Sitting.items).load_only(AgendaItem.is_criticism)
-#: Relations that tell whether a task came of criticism.
+#: Relations that the rules on a task read: its unit, and whether it came of criticism.
 GIVEN_AT = (
+    joinedload(Task.unit),
     joinedload(Task.item),
     joinedload(Task.meeting).joinedload(Meeting.sitting).selectinload(Sitting.kinds),
 )

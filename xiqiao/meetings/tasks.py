@@ -38,7 +38,6 @@ WITHHELD_TEXT = "（只给本支部和党建办查看）"
 LISTED_TASK = joinedload(Task.unit), joinedload(Task.meeting).joinedload(Meeting.sitting)
 #: Relations that the page of a task and its actions need.
 WHOLE_TASK = (
-    joinedload(Task.unit),
     selectinload(Task.notes),
     joinedload(Task.meeting).options(joinedload(Meeting.unit), selectinload(Meeting.attendance)),
     *GIVEN_AT,
