@@ -47,7 +47,7 @@ def test_a_duty_stands_on_the_desk_in_the_last_days_of_its_month(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((0, True), (10, True), (11, False)):
         on(LAST - timedelta(days=days))
-        assert ("</span> 6月</span></td>" in wen.open("/")) is is_there, days
+        assert ("6月待开" in wen.open("/")) is is_there, days
 
 
 def test_a_village_has_a_row_for_each_branch_and_others_have_none(on, visitor):
@@ -67,13 +67,14 @@ def test_what_was_missed_stays_in_sight_in_one_line(in_db, on, visitor, monkeypa
     on(LAST + timedelta(days=5))
     feng = visitor("feng")
     assert "以前还有 2 项没有记录" in feng.open("/")
-    assert "! 逾期</span> 4月、5月" in visitor("wen").open("/")
+    assert "2 项应开会议没有记录 逾期" in feng.open("/").words
+    assert "4月、5月逾期" in visitor("wen").open("/")
     with in_db:
         branch = unit_named("东一").id
     assert "以前还有 2 项没有记录" in feng.open(f"/duties/{branch}")
     on(LAST + timedelta(days=40))
     page = feng.open("/").html
-    assert ("△ 补录" in page, "以前还有 2 项没有记录" in page) == (True, True), "April, May and now July"
+    assert ("逾期补录" in page, "以前还有 2 项没有记录" in page) == (True, True), "April, May and now July"
     on(LAST + timedelta(days=93))
     assert "以前还有 5 项没有记录" in feng.open("/"), "none is forgotten when a quarter is over"
 
@@ -127,15 +128,13 @@ def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, o
         first = final("东一", date(LAST.year, 4, 5), "party_day").id
         own = db.session.scalar(select(Unit.id).where(Unit.short_name == "东一"))
     board = visitor("feng").open("/").html.split('class="board"')[1].split("</table>")[0]
-    link = (
-        r"<td class=\"(\w+)\" colspan=\"1\"><a href=\"([^\"]+)\">(.*?)<span class=\"visually-hidden\">(.*?)</span></a>"
-    )
+    link = r"<td class=\"(\w+)\" colspan=\"1\"><a href=\"([^\"]+)\">(?:<span.*已开 </span>)?(.*?)<span class=\"visually-hidden\">(.*?)</span></a>"
     assert re.findall(link, board) == [
-        ("soft", f"/meetings/{first}", "✓ 5日", "：主题党日，4月"),
+        ("soft", f"/meetings/{first}", "5日", "：主题党日，4月"),
         (
-            "warn",
+            "bad",
             f"/meetings/new?unit={own}&amp;kind=party_day&amp;since={LAST.year}-05-01",
-            "△ 补录",
+            "逾期补录",
             "：主题党日，5月",
         ),
         ("info", f"/meetings/new?unit={own}&amp;kind=party_day", "30日前", "：主题党日，6月"),

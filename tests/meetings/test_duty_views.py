@@ -73,24 +73,24 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     in_db(lambda: final("东二", date(BEFORE, 5, 9), "party_day"))
     village, town, zhou = key_of(in_db, "樵东村"), key_of(in_db, "西樵镇"), visitor("zhou")
     page = visitor("wen").open(f"/duties/{village}?{QUARTER}")
-    assert cells(page, "东一")["主题党日"] == "! 逾期 4月、5月、6月"
-    assert cells(page, "东二")["主题党日"] == "! 逾期 4月、6月"
+    assert cells(page, "东一")["主题党日"] == "4月、5月、6月逾期"
+    assert cells(page, "东二")["主题党日"] == "4月、6月逾期"
     board = zhou.open(f"/duties/{town}?{QUARTER}")
-    assert cells(board, "东二")["主题党日"] == "! 逾期 4月、6月"
+    assert cells(board, "东二")["主题党日"] == "4月、6月逾期"
     assert ">樵东村</small>" in board
     assert "不作排名" in board
     monkeypatch.setattr("xiqiao.meetings.duty_table.MOST_NAMED", 2)
-    assert cells(zhou.open(f"/duties/{town}?{QUARTER}"), "东一")["主题党日"] == "! 逾期 3 次"
+    assert cells(zhou.open(f"/duties/{town}?{QUARTER}"), "东一")["主题党日"] == "3 次逾期"
     who = zhou.open(f"/duties/{village}/{MAY}")
     assert f'<a href="/duties/{branch}">东一</a>' in who
     assert "东二" not in who
 
     address = f"/duties/{town}/below/{branch}/reminder?{QUARTER}"
     assert zhou.submit(board, address, status=303).location == f"/duties/{town}?{QUARTER}"
-    asked = f"{BEFORE}年4月主题党日没有开"
+    asked = "周小敏已提醒"
     assert asked in visitor("feng").open("/")
     told = zhou.open(f"/duties/{town}?{QUARTER}")
-    assert told.html.count("撤回提醒") == 1
+    assert told.html.count("撤回提醒：东一") == 1
     zhou.submit(told, address, status=303)
     assert asked not in visitor("feng").open("/")
     zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}", status=303)

@@ -22,12 +22,12 @@ from xiqiao.core.desk import DeskLine, OfMeetings, TodoItem, register_lines
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
 from xiqiao.meetings.documents.yearbook import without_yearbook
-from xiqiao.meetings.duties import Duty, DutyBoard, duty_rules, period_of
+from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, duty_rules, period_of
 from xiqiao.meetings.duty_actions import DutyReminder
 from xiqiao.meetings.duty_queries import asked_period, board_of
 from xiqiao.meetings.duty_table import only_branch, served_paths
 from xiqiao.meetings.event_records import unrecorded_events
-from xiqiao.meetings.kind_table import Rhythm, kind_names
+from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.meetings.queries import CONFIRMABLE, LISTED
@@ -48,18 +48,21 @@ def owed_meetings(account: Account) -> DutyBoard | None:
 
 
 def _duties(account: Account) -> Iterator[TodoItem]:
-    """List events without a record, and reminders that the table of a single branch does not show."""
+    """List events without a record, and late or reminded duties. One line leads to the board, which names them."""
     board = owed_meetings(account)
-    has_table = only_branch(account) is not None
-    quarter = period_of(Rhythm.QUARTER, today())
     yield from _ask_for_records(_unrecorded_events(account, board))
-    for reminder, duty in _open_reminders(account, board):
-        if not has_table or duty.period.until < quarter.since:
-            title = f"{reminder.by_name}提醒：{duty.period.label}{kind_names()[reminder.kind_key]}没有开"
-            url = url_for("duty.show", unit_id=reminder.unit_id, year=reminder.period_since.year)
-            yield OfMeetings(
-                title=title, detail="开了的请记录，定稿后才计", action="去记录", url=url, due=duty.period.until
-            )
+    on = today()
+    reminders = _open_reminders(account, board)
+    late = [duty for duty in board.duties if duty.state(on) is DutyState.LATE] if board else []
+    if urgent := {duty.key: duty for duty in late} | {duty.key: duty for _, duty in reminders}:
+        branch = only_branch(account)
+        yield OfMeetings(
+            title=f"{len(urgent)} 项应开会议没有记录",
+            detail=f"{reminders[-1][0].by_name}已提醒" if reminders else "",
+            action="看是哪些",
+            url=f"#board-{branch.id}" if branch else url_for("duty.index"),
+            due=min(duty.period.until for duty in urgent.values()),
+        )
 
 
 def _last_day(meeting_day: date) -> date:
