@@ -119,7 +119,7 @@ def test_no_bar_covers_a_field_above_the_keyboard_of_a_phone(walker, gu, house):
 
     feng.page.set_viewport_size(measures(PHONE))
     feng.open(f"/meetings/{meeting}/minutes").press("粘贴整篇记录")
-    feng.page.get_by_text("决议、发言", exact=True).click()
+    feng.page.get_by_text("决议、发言、改议题", exact=True).click()
     field = feng.page.locator("[name$=decision]:visible")
     field.click()
     before = field.bounding_box()

@@ -80,7 +80,11 @@ def new() -> Response:
         duties_link = url_for("duty.index"), "应开会议", True
         advice = "没有列出的单位，请在三级党建网络里打开它的页面，再点“应开会议”。"
         return units_page(
-            heading="简录哪个单位的会议", units=units, endpoint="external_brief.new", back=duties_link, advice=advice
+            heading="登记哪个单位的纸质记录",
+            units=units,
+            endpoint="external_brief.new",
+            back=duties_link,
+            advice=advice,
         )
     require("record_meeting_at", unit)
     form = BriefForm(data={"kinds": [kind.id for kind in kinds() if kind.key == request.args.get("kind")]})
@@ -90,7 +94,7 @@ def new() -> Response:
             form.outline(holding_units(form, [unit])), is_another=form.is_another.data, by=current_user, at=now()
         )
     ):
-        say("已简录。")
+        say("已登记。")
         by_roll = expected_by_roll(form.made.unit, form.made.sitting.kinds, form.made.day)
         if by_roll not in (0, form.made.expected):
             say(f"当天的名册应到 {by_roll} 人，登记的是 {form.made.expected} 人，请核对。", "warning")
