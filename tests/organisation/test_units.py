@@ -75,6 +75,9 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     assert (oldest.name, oldest.until) == ("中共西樵镇西二支部委员会", date(2026, 2, 28))
     change(new_branch, office, name="中共西樵镇西贰支部")
     assert [state.name for state in states_of(new_branch)] == ["中共西樵镇西贰支部", "中共西樵镇西二支部委员会"]
+    for year in (2010, 2015):
+        change(new_branch, office, founded_on=date(year, 1, 1))
+        assert oldest.since == date(2010, 1, 1), "it exists from its founding on, and no day of it is lost"
 
 
 def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):

@@ -148,6 +148,9 @@ def edit_unit(unit: Unit, *, since: date | None, basis: str, drawn_from: int | N
         return
     unit.search_key = unit_search_key(unit.name, unit.short_name)
     _update_states(unit, since, basis)
+    # Rolls and figures know a unit from its first state on. That never moves forward, since it would hide records.
+    first_state = states_of(unit)[-1]
+    first_state.since = min(first_state.since, unit.founded_on or BEGINNING)
     unit.bump()
     record(
         "unit.edited",
