@@ -24,12 +24,7 @@ def branch(short, parent="樵西村", kind=UnitKind.COOPERATIVE_BRANCH, **more):
 
 
 def change(party_unit, office, **changes):
-    values = {
-        name: getattr(party_unit, name)
-        for name in ("name", "short_name", "form", "is_functional", "founded_on", "enabled_on")
-    }
-    values |= {"since": None, "basis": "", "drawn_from": party_unit.version, "by": office} | changes
-    edit_unit(party_unit, **values)
+    edit_unit(party_unit, **{"since": None, "basis": "", "drawn_from": party_unit.version, "by": office, **changes})
 
 
 def move(party_unit, new_parent, office, since=None):

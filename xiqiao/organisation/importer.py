@@ -38,7 +38,6 @@ class UnitsImporter(ModelImporter):
     kind = "units"
     title = "单位和党小组"
     rule = "import_units"
-    register = UnitRegister
     page_endpoint = "network.index"
     explanation = (
         "村、社区、党支部、党小组，前后不用排顺序。只有全称也可以，简称、类别和上级从全称看出来，看不出的会问。"
@@ -76,8 +75,16 @@ class UnitsImporter(ModelImporter):
         units = {unit.id: unit for unit in db.session.scalars(all_units())}
         terms = dict(db.session.execute(select(Term.unit_id, Term.began_on).where(Term.ended_on.is_(None))).all())
         for unit in units.values():
-            yield {key: getattr(unit, key) for key in ("short_name", "kind", *CORRECTABLE)} | {
+            yield {
+                "short_name": unit.short_name,
+                "name": unit.name,
+                "kind": unit.kind,
                 "parent": units.get(unit.parent_id or 0),
+                "form": unit.form,
+                "is_functional": unit.is_functional,
+                "founded_on": unit.founded_on,
+                "enabled_on": unit.enabled_on,
+                "phone": unit.phone,
                 "elected_on": terms.get(unit.id),
             }
 
@@ -86,25 +93,18 @@ class UnitsImporter(ModelImporter):
         return [*register.outcomes(register.with_parents([row for row in rows if row.is_sound]))]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Unit:
-        is_above = Unit.id == plan["parent_id"] if "parent_id" in plan else Unit.name == plan["parent_name"]
+        is_parent = Unit.id == plan["parent_id"] if "parent_id" in plan else Unit.name == plan["parent_name"]
         return create_unit(
             UnitKind(plan["kind"]),
             short_name=plan["short_name"],
-            parent=db.session.scalars(all_units().where(is_above)).one(),
+            parent=db.session.scalars(all_units().where(is_parent)).one(),
             **attributes_of(Unit, {key: plan[key] for key in CORRECTABLE if plan.get(key) is not None}),
             by=confirmed.by,
         )
 
     def correct(self, unit: Unit, values: dict[str, Any], confirmed: Confirmed) -> None:
-        edit_unit(
-            unit,
-            short_name=unit.short_name,
-            **attributes_of(Unit, values),
-            since=None,
-            basis=confirmed.basis,
-            drawn_from=unit.version,
-            by=confirmed.by,
-        )
+        changes = attributes_of(Unit, values)
+        edit_unit(unit, since=None, basis=confirmed.basis, drawn_from=unit.version, by=confirmed.by, **changes)
 
     def remove(self, unit: Unit) -> None:
         unmake_unit(unit)

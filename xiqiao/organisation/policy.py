@@ -1,8 +1,8 @@
 """Rules for the tree of units: the office keeps it, a branch its groups and posts."""
 
 from xiqiao.accounts.roles import BRANCH, OFFICE, by_unit
-from xiqiao.core.authority import by_roles
-from xiqiao.organisation.models import BRANCH_FORMS, UnitKind
+from xiqiao.core.authority import Person, by_roles, holds_any
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitKind, why_not_below
 
 by_roles("read_network", "查看三级党建网络（单位、职务）：所有登录人员。")
 by_unit(
@@ -25,3 +25,9 @@ by_unit(
     refusal="任职和换届由党建办或本单位登记。",
 )
 by_roles("import_units", "批量导入单位：党建办。", roles=OFFICE, refusal="单位由党建办导入。")
+
+
+def kinds_to_found(person: Person, parent: Unit) -> list[UnitKind]:
+    """Return the kinds of units that this person may found below the parent: a branch founds only groups."""
+    kinds = UnitKind if holds_any(person, OFFICE) else [UnitKind.PARTY_GROUP]
+    return [kind for kind in kinds if why_not_below(kind, parent.kind, parent.form) is None]

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date, timedelta
-from typing import Any
+from typing import TypedDict, Unpack
 
 from sqlalchemy import ColumnElement, delete, select
 
@@ -28,8 +28,18 @@ from xiqiao.organisation.unit_hooks import HOOKS
 
 #: Most levels below the town. Four are usual; a path must fit into its column.
 DEEPEST = 8
-#: Columns that `Unit` shares with `UnitState`.
-STATE_COLUMNS = ("parent_id", "path", "kind", "form", "name", "short_name", "is_functional")
+
+
+class UnitChanges(TypedDict, total=False):
+    """Columns of a unit that `edit_unit` changes."""
+
+    name: str
+    short_name: str
+    form: UnitForm
+    is_functional: bool
+    founded_on: date | None
+    enabled_on: date | None
+    phone: str
 
 
 def create_unit(
@@ -41,12 +51,13 @@ def create_unit(
     form: UnitForm | None = None,
     founded_on: date | None = None,
     is_functional: bool = False,
+    enabled_on: date | None = None,
+    phone: str = "",
     by: Person | None = None,
-    **columns: Any,
 ) -> Unit:
     """Create a unit below `parent`, which is None for the town alone.
 
-    `form`: by default the usual one of the kind. `columns`: values of further columns. Raises RuleBroken.
+    `form`: by default the usual one of the kind. Raises RuleBroken.
     """
     form = form or FORMS[kind][0]
     _refuse_founding(founded_on)
@@ -62,13 +73,13 @@ def create_unit(
         parent_id=parent.id if parent else None,
         is_functional=is_functional,
         founded_on=founded_on,
-        version=1,
-        **columns,
+        enabled_on=enabled_on,
+        phone=phone,
     )
     db.session.add(unit)
     db.session.flush()
     unit.path = f"{parent.path if parent else '/'}{unit.id}/"
-    db.session.add(state_of(unit, founded_on or BEGINNING, basis="设立"))
+    _store_state(unit, UnitState(unit_id=unit.id, since=founded_on or BEGINNING, basis="设立"))
     record("unit.founded", by=by, about=unit, kind=kind.label, form=form.label)
     return unit
 
@@ -108,7 +119,7 @@ def refuse_ended(unit: Unit) -> None:
 
 
 def is_taken(except_id: int, *conditions: ColumnElement[bool]) -> bool:
-    """Return whether another unit fulfils the conditions. Names of ended units may be used again."""
+    """Return whether another unit meets the conditions. Names of ended units may be used again."""
     statement = select(Unit.id).where(Unit.ended_on.is_(None), Unit.id != except_id, *conditions)
     return db.session.scalar(statement.limit(1)) is not None
 
@@ -121,24 +132,19 @@ def _refuse_taken(name: str, short_name: str, parent_id: int | None, except_id: 
         raise RuleBroken("同一上级下已有单位使用这个简称。", "short_name")
 
 
-def state_of(unit: Unit, since: date, basis: str) -> UnitState:
-    """Return the present state of the unit as a row that holds from `since` on."""
-    return UnitState(unit_id=unit.id, since=since, basis=basis, **{name: getattr(unit, name) for name in STATE_COLUMNS})
-
-
-def edit_unit(unit: Unit, *, since: date | None, basis: str, drawn_from: int | None, by: Person, **values: Any) -> None:
-    """Change a unit from the day `since` on; without a day, correct its present state.
-
-    `values`: columns, among them name, short_name, form, is_functional and founded_on. Raises Outdated, RuleBroken.
-    """
+def edit_unit(
+    unit: Unit, *, since: date | None, basis: str, drawn_from: int | None, by: Person, **values: Unpack[UnitChanges]
+) -> None:
+    """Change a unit from the day `since` on; without a day, correct its present state. Raises Outdated, RuleBroken."""
     if since and not basis:
         raise RuleBroken("请写明变更的依据。", "basis")
     _refuse_future(since)
     unit.check_version(drawn_from)
-    refuse_kind(unit.kind, values["form"], is_functional=values["is_functional"])
-    _refuse_taken(values["name"], values["short_name"], unit.parent_id, except_id=unit.id)
-    _refuse_founding(values["founded_on"])
-    if values["is_functional"] and not unit.is_functional:
+    is_functional = values.get("is_functional", unit.is_functional)
+    refuse_kind(unit.kind, values.get("form", unit.form), is_functional=is_functional)
+    _refuse_taken(values.get("name", unit.name), values.get("short_name", unit.short_name), unit.parent_id, unit.id)
+    _refuse_founding(values.get("founded_on"))
+    if is_functional and not unit.is_functional:
         # A 功能型 branch has no 组织关系, so members are transferred first.
         first_day = since or states_of(unit)[0].since
         obstacles = (hooks.why_not_functional(unit, first_day) or "" for hooks in HOOKS.values())
@@ -165,33 +171,30 @@ def edit_unit(unit: Unit, *, since: date | None, basis: str, drawn_from: int | N
 def enable_units(units: Iterable[Unit], *, enabled_on: date, by: Person) -> None:
     """Set the day from which these units have duties."""
     for unit in units:
-        edit_unit(
-            unit,
-            since=None,
-            basis="",
-            drawn_from=unit.version,
-            by=by,
-            name=unit.name,
-            short_name=unit.short_name,
-            form=unit.form,
-            is_functional=unit.is_functional,
-            founded_on=unit.founded_on,
-            enabled_on=enabled_on,
-        )
+        edit_unit(unit, enabled_on=enabled_on, since=None, basis="", drawn_from=unit.version, by=by)
 
 
 def _update_states(unit: Unit, since: date | None, basis: str) -> None:
     """Add a state that begins on `since`; without a day, or on the first day of the present state, correct that one."""
     state = states_of(unit)[0]
-    if since is None or since == state.since:
-        for name in STATE_COLUMNS:
-            setattr(state, name, getattr(unit, name))
-        return
-    if since < state.since:
-        raise RuleBroken(f"变更日期早于{unit.short_name}的上一次变更（{day(state.since)}）。", "since")
-    state.until = since - timedelta(days=1)
-    db.session.add(state_of(unit, since, basis=basis))
-    db.session.flush()
+    if since is not None and since != state.since:
+        if since < state.since:
+            raise RuleBroken(f"变更日期早于{unit.short_name}的上一次变更（{day(state.since)}）。", "since")
+        state.until = since - timedelta(days=1)
+        state = UnitState(unit_id=unit.id, since=since, basis=basis)
+    _store_state(unit, state)
+
+
+def _store_state(unit: Unit, state: UnitState) -> None:
+    """Copy the present names and place of the unit into the state."""
+    state.parent_id = unit.parent_id
+    state.path = unit.path
+    state.kind = unit.kind
+    state.form = unit.form
+    state.name = unit.name
+    state.short_name = unit.short_name
+    state.is_functional = unit.is_functional
+    db.session.add(state)
 
 
 def _refuse_future(since: date | None) -> None:

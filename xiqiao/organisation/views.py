@@ -8,9 +8,8 @@ from sqlalchemy import select
 from wtforms import BooleanField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
-from xiqiao.accounts.roles import OFFICE
 from xiqiao.audit.undo import undoable
-from xiqiao.core.authority import holds_any, require
+from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, one_or_404
 from xiqiao.core.exceptions import RuleBroken
@@ -30,8 +29,9 @@ from xiqiao.core.forms import EditForm, Form, QueryForm, ask
 from xiqiao.core.pages import go, say
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
 from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind, why_not_below
+from xiqiao.organisation.policy import kinds_to_found
 from xiqiao.organisation.queries import all_units
-from xiqiao.organisation.units import create_unit, edit_unit, move_unit
+from xiqiao.organisation.units import create_unit, edit_unit, move_unit, refuse_ended
 
 BASIS_HINT = "批复或会议，例如：西樵委〔2026〕12号"
 
@@ -107,19 +107,8 @@ def editable_unit(unit_id: int) -> Unit:
     """Return a present unit that this person may change."""
     unit = unit_or_404(unit_id)
     require("keep_unit", unit)
-    if unit.ended_on is not None:
-        raise RuleBroken("这个单位已经撤销或并入其他组织，不能再变更。")
+    refuse_ended(unit)
     return unit
-
-
-def kinds_below(parent: Unit) -> list[UnitKind]:
-    """Return the kinds of units that this person may found below that one."""
-    kinds = [kind for kind in UnitKind if why_not_below(kind, parent.kind, parent.form) is None]
-    if not holds_any(current_user, OFFICE):
-        kinds = [kind for kind in kinds if kind is UnitKind.PARTY_GROUP]
-    if not kinds:
-        raise RuleBroken(f"{parent.short_name}下面不能再设单位。")
-    return kinds
 
 
 def back_to(unit: Unit) -> tuple[str, str]:
@@ -132,7 +121,9 @@ def found(unit_id: int) -> Response:
     parent = unit_or_404(unit_id)
     require("found_below", parent)
     form = NewUnitForm(data={"enabled_on": today()})
-    kinds = kinds_below(parent)
+    kinds = kinds_to_found(current_user, parent)
+    if not kinds:
+        raise RuleBroken(f"{parent.short_name}下面不能再设单位。")
     form.kind.choices = of_enum(kinds)
     form.offer_forms(kinds)
     return ask(
@@ -164,7 +155,20 @@ def edit(unit_id: int) -> Response:
     form.offer_forms([unit.kind])
     return ask(
         form,
-        lambda: edit_unit(unit, drawn_from=form.version.data, by=current_user, **form.answers),
+        lambda: edit_unit(
+            unit,
+            name=form.name.data,
+            short_name=form.short_name.data,
+            form=form.form.data,
+            is_functional=form.is_functional.data,
+            founded_on=form.founded_on.data,
+            enabled_on=form.enabled_on.data,
+            phone=form.phone.data,
+            since=form.since.data,
+            basis=form.basis.data,
+            drawn_from=form.version.data,
+            by=current_user,
+        ),
         "已保存。",
         back_to(unit),
         record=unit,
