@@ -1,4 +1,4 @@
-"""Functions that derive the short name, kind, form and parent of a unit from its full name."""
+"""Derive the short name, kind, form and parent of a unit from its full name."""
 
 import re
 
@@ -17,7 +17,7 @@ KINDS_BY_NAME: tuple[tuple[str, UnitKind], ...] = (
     (r"机关|办公室|[局所站院办]$|中心$|政府|人大|法庭", UnitKind.ORGAN_BRANCH),
     (r"学校|[小中]学|[一二三四五六七八九十][小中]$|幼儿园", UnitKind.ORGAN_BRANCH),
 )
-#: Values of 支部类型 in lists that units of several kinds have. Then the kind follows from name and parent.
+#: Values of the column 支部类型 that fit several kinds. Then the kind follows from name and parent.
 SEVERAL_KINDS = re.compile(r"农?村|村居|社区|(单独|独立|联合|功能型?|临时|一般|普通)(组建|设立|成立|建立)?")
 #: Usual kind of a branch by its parent, if its name says nothing else.
 USUAL_BELOW = {
@@ -26,14 +26,14 @@ USUAL_BELOW = {
     UnitKind.ORGAN_BRANCH: UnitKind.ORGAN_BRANCH,
     UnitKind.ENTERPRISE_BRANCH: UnitKind.ENTERPRISE_BRANCH,
 }
-#: Names that branches of several villages have.
+#: Branch names that occur in several villages.
 GENERIC = re.compile(
     r"[一二三四五六七八九十\d]+[队组片区]?|老年?人?|青年|妇女|流动(党员)?|退休(干部|党员)?|综合|联合|工业|机关"
 )
 
 
 def kind_by_name(name: str, parent: Unit) -> UnitKind | None:
-    """Return the kind of a unit with this name below that parent; None if only a person can say it."""
+    """Return the kind of a unit with this name below that parent; None if the name does not tell."""
     if is_group_name(name) or parent.form in BRANCH_FORMS:
         return UnitKind.PARTY_GROUP
     core = re.sub(r"(临时|流动|功能型)$", "", FORM.sub("", without_council(name)))
@@ -43,13 +43,13 @@ def kind_by_name(name: str, parent: Unit) -> UnitKind | None:
 
 
 def likely_kind(word: str, name: str, parent: Unit) -> UnitKind | None:
-    """Return the kind by the name, unless the list has another word for it, which only a person can explain."""
+    """Return the kind by the name; None if the list gives an unknown `word` as its kind, so that a person is asked."""
     is_explained = not word or form_meant(word) or (parent.form not in BRANCH_FORMS and SEVERAL_KINDS.fullmatch(word))
     return kind_by_name(name, parent) if is_explained or is_group_name(name) else None
 
 
 def is_higher(name: str) -> bool:
-    """Return whether the name is that of a unit with branches below it."""
+    """Return whether the name ends in 党委 or 党总支, which have branches below them."""
     return form_meant(name) in ((UnitForm.COMMITTEE,), (UnitForm.GENERAL_BRANCH,))
 
 

@@ -35,8 +35,9 @@ class Register:
 
 
 class ListImporter(Importer):
-    """Importer that compares the sound rows with its `register`, and writes them when they are confirmed."""
+    """Importer that compares the valid rows with its `register`, and writes them when they are confirmed."""
 
+    #: Used by `compare`; an importer that overrides it needs none.
     register: type[Register]
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:

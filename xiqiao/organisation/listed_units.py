@@ -1,4 +1,4 @@
-"""Finder for the units that a list means, which also uses its title.
+"""Finder for the units that a list means, by its rows and its title.
 
 一支部 in a list of 海舟村 is a branch of that village, even if other villages have one of that name.
 """
@@ -26,7 +26,7 @@ LIST_WORDS = re.compile(
     r"(情况|记录|登记|台账|汇总|统计|计划|安排|一览|表|册|本|簿)*|党员$|(sheet|工作表|表)\s*\d*$|新建.*|未命名|[(（].*?[)）]|20\d\d(年(\d+月)?)?|[\d.\s_-]+",
     re.IGNORECASE,
 )
-#: Words for which the town is entered, such as its offices: 党建办, 镇组织办公室, 团委, 各支部.
+#: Words that stand for the town, such as its offices: 党建办, 镇组织办公室, 团委, 各支部.
 OF_TOWN = re.compile(
     r"(本?镇|镇里|全镇)?(党委|党政|党建|组织|宣传|统战|纪检|纪委|综治|综合|人大|政府|农业|农村|文化|社会|事务|城建|经济|财政|民政|教育|工作"
     r"|发展|卫生|卫健|健康|规划|建设|城市|市场|监管|监督|水利|公共服务|行政|执法|应急|管理|交通|文旅|旅游|体育|生态|环境|环保|司法|信访)*"
@@ -75,7 +75,7 @@ class ListedUnits(UnitFinder):
     def of_row(self, row: Row) -> FoundUnits:
         """Return the unit of a row: by its column, else that of the whole list."""
         word = str(row.values.get("unit"))
-        return self.find_owner(row, _fits_always) if word == row.sheet else self.find_for_row(row, word)
+        return self.find_owner(row, _is_any_unit) if word == row.sheet else self.find_for_row(row, word)
 
     def find_owner(self, row: Row, fits: Fits) -> FoundUnits:
         """Return the unit of a list without such a column: by its title, sheet and file, in this order."""
@@ -139,7 +139,7 @@ def _without_list_words(text: str) -> str:
     return LIST_WORDS.sub("", BEFORE.sub("", text))
 
 
-def _fits_always(_unit: Unit) -> bool:
+def _is_any_unit(_unit: Unit) -> bool:
     """Accept any unit. A lambda would not do, since results are cached by the condition."""
     return True
 

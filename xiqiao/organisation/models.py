@@ -1,7 +1,4 @@
-"""Units in a tree below the town, with the forms and parents that each kind may have; their former states; their terms.
-
-`Named` is a base of members, accounts and lecturers, who belong to units.
-"""
+"""Tables of units, of their former states and of their terms."""
 
 from datetime import date
 
@@ -85,7 +82,7 @@ def why_not_form(kind: UnitKind, form: UnitForm) -> str | None:
     """Return why a unit of this kind cannot have this form; None if it can."""
     if form in FORMS[kind]:
         return None
-    return f"{kind.label}的组织形式应是{'、'.join(form_label.label for form_label in FORMS[kind])}。"
+    return f"{kind.label}的组织形式应是{'、'.join(possible.label for possible in FORMS[kind])}。"
 
 
 def why_not_below(kind: UnitKind, parent_kind: UnitKind | None, parent_form: UnitForm | None) -> str | None:
@@ -188,14 +185,14 @@ class UnitState(Model, Placed):
 
 
 class Named:
-    """Name of a person, with the keys by which lists are sorted."""
+    """Base of members, accounts and lecturers: a name, with the keys by which lists are sorted."""
 
     name: Mapped[str] = described("姓名", String(40), if_empty="请填写姓名。")
     name_pinyin: Mapped[str] = mapped_column(String(120))
     name_strokes: Mapped[str] = mapped_column(String(120))
 
     @validates("name")
-    def _sorted_name(self, _key: str, name: str) -> str:
+    def _set_sort_keys(self, _key: str, name: str) -> str:
         self.name_pinyin = pinyin_key(name)
         self.name_strokes = strokes_key(name)
         return name

@@ -21,7 +21,7 @@ from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitForm, U
 PROPOSED = 3
 #: Least similarity of a proposed name, as `difflib` computes it.
 SIMILAR = 0.6
-#: Most unknown words that are compared with all names. A column with more does not hold units.
+#: Most unknown words for which similar names are searched. A column with more of them does not hold units.
 COMPARED_MOST = 40
 #: Number of a branch, which may be written in figures. Longer numbers are part of a name.
 BRANCH_NUMBER = re.compile(r"(?<!\d)[1-9]\d?(?!\d)")
@@ -62,7 +62,7 @@ class FoundUnits:
 
     @property
     def answer_key(self) -> str:
-        """Return the key under which a person's answer is stored: the question, or the word that is unclear."""
+        """Return the key under which a person's answer is stored: the question, or else the unclear word."""
         return self.question or UnitWord(self.word)
 
     @property

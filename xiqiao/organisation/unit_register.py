@@ -68,7 +68,7 @@ class UnitRegister(Register):
         super().__init__(today)
         #: Ids of units by their full names, which are unique.
         self.full_names = {unit.name: unit.id for unit in self.units.by_id.values()}
-        #: Ids of units that an earlier row meant.
+        #: Ids of the units that earlier rows matched.
         self.matched_ids: set[int] = set()
         #: Ids of units with a term. The day of an election in a list only begins the first one.
         self.with_terms = set(db.session.scalars(select(Term.unit_id)))
@@ -92,7 +92,7 @@ class UnitRegister(Register):
     def with_parents(self, rows: Sequence[Row]) -> list[Row]:
         """Add rows for villages that the list only names as parents, before the first branch of each.
 
-        Parents that are no other unit are removed from their rows.
+        A parent cell is emptied if it only repeats the unit itself, or names a category such as 机关.
         """
         listed_names = {self.units.core(name) for row in rows for name in names_of(row)}
         completed: list[Row] = []
@@ -123,6 +123,7 @@ class UnitRegister(Register):
         return bool(self.units.by_stored_name.get(signless(name)) or self.units.by_full_name.get(self.units.core(name)))
 
     def outcome(self, row: Row) -> RowOutcome:
+        """Return whether the row creates, corrects or repeats a unit; else its conflict."""
         for key, label in (("founded_on", "成立日期"), ("elected_on", "当选日期")):
             if row.values.get(key):
                 first_day = _first_day(str(row.values[key]))
