@@ -47,9 +47,9 @@ def test_new_places_come_in_and_known_ones_are_corrected(take_in, place):
     assert (known_place.capacity, known_place.address) == (45, "东一大榕树旁"), "an empty cell erases nothing"
 
 
-def test_the_same_list_again_changes_nothing(take_in):
-    confirmed(take_in(NEW, KNOWN))
-    assert actions(take_in(NEW, KNOWN)) == [Action.SAME, Action.SAME]
+def test_a_list_without_kinds_leaves_those_of_known_places(take_in):
+    confirmed(take_in(["东一会议室", "其他", "东一"]))
+    assert actions(take_in(["东一会议室", None, "东一"])) == [Action.SAME]
 
 
 @pytest.mark.parametrize(
@@ -155,10 +155,12 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(context
     rows = [
         ["陆静怡", "樵东村", "镇委党校教师", "1.读懂党章\n2、新时代的乡村", "学校、进企业、进农村、公园", 13800001999],
         ["何炳坤", "东一", "别的介绍", "别的课题", None, None],
+        ["何炳坤", "东一"],
+        ["关大年", "区委党校", "长" * 300],
     ]
     workbook = book([["西樵镇讲师团名单", *[None] * 5], LECTURERS, *rows], sheet="讲师团")
     batch = taken_in(workbook, "讲师团.xlsx", "lecturers")
-    assert actions(batch) == [Action.NEW, Action.UPDATE]
+    assert actions(batch) == [Action.NEW, Action.UPDATE, Action.CONFLICT, Action.CONFLICT]
     assert "学校、农村、公园" in staged_rows(batch)[0].changed["请核对"][1]
     confirmed(batch)
     new_lecturer = db.session.scalars(all_lecturers().where(Lecturer.name == "陆静怡")).unique().one()

@@ -23,7 +23,7 @@ from xiqiao.organisation.listed_units import names_in
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.actions import LIST_LABELS
 from xiqiao.resources.importer import ResourcesImporter, outcome_of, with_unit
-from xiqiao.resources.models import Lecturer
+from xiqiao.resources.models import LONGEST_INTRODUCTION, Lecturer
 from xiqiao.resources.queries import all_lecturers
 from xiqiao.resources.settings import AUDIENCES
 from xiqiao.rulebook.queries import in_force
@@ -77,6 +77,8 @@ class _Lecturers(Register):
         if unit is None:
             return super().outcome(row)
         introduction = "；".join(filter(None, (word, str(row.values.get("introduction") or ""))))
+        if error := too_long(introduction, LONGEST_INTRODUCTION):
+            return conflict(row, f"单位和介绍合起来{error}")
         outcome = self.outcome_at(unit, replace(row, values=row.values | {"introduction": introduction}))
         return replace(outcome, row=row)
 

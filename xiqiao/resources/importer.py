@@ -94,10 +94,12 @@ class _PlaceRegister(Register):
         place = places[0] if places else None
         kind_text = str(row.values.get("kind") or "")
         question = f"“{kind_text}”是哪一类阵地？" if kind_text else "没有写类别的阵地是哪一类？"
-        kind = _kind_called(kind_text) or _kind_in(name) or _kind_called(row.answers.get(question, ""))
-        if kind is None and place is None:
-            return conflict(row, "看不出是哪一类阵地，请说明。", {question: [kind.label for kind in PlaceKind]})
-        if place is not None:
+        kind = _kind_called(kind_text)
+        if place is None:  # a guess never replaces the kind of a known place
+            kind = kind or _kind_in(name) or _kind_called(row.answers.get(question, ""))
+            if kind is None:
+                return conflict(row, "看不出是哪一类阵地，请说明。", {question: [kind.label for kind in PlaceKind]})
+        else:
             unit = place.unit  # the list may name the village of a branch's place
             name = place.name
         identity = (unit.id, signless(name))

@@ -17,6 +17,7 @@ from xiqiao.resources.journeys import Journey, distance_words, journey_of, minut
 KIND_LABELS = {"place": "阵地", "route": "红色线路", "lecturer": "讲师"}
 #: Constraint of tables whose rows can be closed: there is a reason if, and only if, there is a day.
 CLOSING_EXPLAINED = "(closed_on IS NULL) = (closing_reason IS NULL)"
+LONGEST_INTRODUCTION = 300
 
 
 def attribute_labels(model: Any) -> dict[str, str]:
@@ -192,7 +193,9 @@ class Lecturer(Model, Named, Closable):
     )
 
     unit_id: Mapped[int] = described("所在单位", ForeignKey("unit.id"), index=True)
-    introduction: Mapped[str] = described("介绍", String(300), hint="职务、专长，例如：镇委党校兼职教师", default="")
+    introduction: Mapped[str] = described(
+        "介绍", String(LONGEST_INTRODUCTION), hint="职务、专长，例如：镇委党校兼职教师", default=""
+    )
     #: The log masks values with the label 手机.
     phone: Mapped[str | None] = described(
         "手机", String(20), hint="约课用；党建办和各支部的书记、文书看得到，其他人看到的是打星号的"
