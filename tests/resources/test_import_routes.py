@@ -11,6 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action
+from xiqiao.resources.actions import edit_resource
 from xiqiao.resources.import_routes import stop_name
 from xiqiao.resources.models import Lesson, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops
@@ -50,8 +51,9 @@ def test_a_route_that_was_worked_on_since_is_not_taken_back(take_in, office):
     import_all(batch, office)
     stop_id = route("东村半日线").stops[1].id
     remove_stop(db.session.scalars(all_stops().where(Stop.id == stop_id)).unique().one(), drawn_from=1, by=office())
+    edit_resource(route("东村半日线"), {"description": "后来写的"}, drawn_from=1, by=office())
     db.session.commit()
-    with pytest.raises(RuleBroken, match="1 处"):
+    with pytest.raises(RuleBroken, match="2 处"):
         roll_back(batch, by=office(), at=now())
 
 

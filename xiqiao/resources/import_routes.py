@@ -135,17 +135,19 @@ class RoutesImporter(ModelImporter):
         return add_stop(route, stop, by=confirmed.by)
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
-        """Refuse also if a route got further stops."""
+        """Refuse also if a route was edited, or got further stops."""
         imported_ids = {trace["id"] for trace in traces}
-        imported_routes = {stop.route for stop in load_records(traces, self.instances()).values()}
-        extended_routes = [route for route in imported_routes if {stop.id for stop in route.stops} - imported_ids]
-        return [*super().why_not_undo(traces), *(f"{route.name}：后来又加了途经点。" for route in extended_routes)]
+        obstacles = super().why_not_undo(traces)
+        for route in dict.fromkeys(stop.route for stop in load_records(traces, self.instances()).values()):
+            if route.version > 1 or any(stop.id not in imported_ids for stop in route.stops):
+                obstacles.append(f"{route.name}：导入后又改过。")
+        return obstacles
 
-    def remove(self, thing: Stop) -> None:
+    def remove(self, stop: Stop) -> None:
         """Remove a stop, and with its last one the route."""
-        route = thing.route
-        route.stops.remove(thing)
-        db.session.delete(thing)
+        route = stop.route
+        route.stops.remove(stop)
+        db.session.delete(stop)
         if not route.stops:
             db.session.flush()
             db.session.delete(route)
