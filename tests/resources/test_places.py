@@ -17,10 +17,9 @@ from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.importer import PlacesImporter
-from xiqiao.resources.lecturer_views import namesakes
 from xiqiao.resources.models import Lecturer, LecturerTopic, Place, PlaceKind, attribute_labels
 from xiqiao.resources.place_views import PlaceForm
-from xiqiao.resources.queries import lecturers, places, routes_through
+from xiqiao.resources.queries import lecturers, members_to_link, places, routes_through
 from xiqiao.resources.uses import Use
 
 TODAY = today()
@@ -92,12 +91,10 @@ def test_a_lecturer_has_topics_in_order_and_may_be_a_member_of_that_name(speaker
     changes = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first().facts["changes"]
     assert changes["课题"] == ["一、二、三", "三、一"]
     assert changes["手机"][1] == "139****0001", "the log never holds a whole phone"
-    (member,) = namesakes(new_lecturer.name, new_lecturer)
+    (member,) = members_to_link(new_lecturer)
     edit_resource(new_lecturer, {"member": member}, drawn_from=2, by=None)
-    assert namesakes(new_lecturer.name, new_lecturer) == [member]
-    assert namesakes(new_lecturer.name, add_resource(Lecturer(**speaker(short="东一")), by=None)) == [], (
-        "one lecturer a member"
-    )
+    assert members_to_link(new_lecturer) == [member]
+    assert members_to_link(add_resource(Lecturer(**speaker(short="东一")), by=None)) == [], "one lecturer a member"
 
 
 def test_a_thing_is_offered_from_its_first_day_to_its_last_and_again_when_reopened(facts, lecturer):

@@ -247,7 +247,12 @@ def test_a_lecturer_is_entered_changed_and_tied(visitor, read_row):
     page = lin.open(f"/lecturers/{key}/edit")
     (member,) = {field["value"] for field in page.document.all("input") if field["name"] == "member_id"} - {"0"}
     lin.submit(page, f"/lecturers/{key}/edit", member_id=member, status=303)
+    edit = f"/lecturers/{key}/edit"
+    lin.submit(lin.open(edit), edit, name="苏雪梅", status=303)  # the name of another member
     assert str(read_row(Lecturer, id=key).member_id) == member
+    lin.submit(lin.open(edit), edit, name="谭老师", status=303)
+    lin.submit(lin.open(edit), edit, member_id="0", status=303)
+    assert read_row(Lecturer, id=key).member_id is None
 
 
 def test_what_cannot_be_a_lecturer_comes_back_with_its_sentence(visitor):

@@ -1,4 +1,4 @@
-"""Enter, change, close and reopen places, routes and lecturers; save lessons."""
+"""Actions on places, routes, lecturers and lessons."""
 
 from collections.abc import Mapping
 from datetime import date, timedelta
@@ -14,12 +14,11 @@ from xiqiao.core.search_keys import search_key
 from xiqiao.core.text import day
 from xiqiao.files.models import File
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import KIND_LABELS, Lecturer, Lesson, Place, Route, Stop
+from xiqiao.resources.models import KIND_LABELS, Lecturer, Lesson, Place, Resource, Route, Stop
 from xiqiao.resources.queries import all_routes
 from xiqiao.resources.settings import CLOSED_AHEAD
 from xiqiao.resources.uses import plans_with
 
-Resource = Place | Route | Lecturer
 T = TypeVar("T", bound=Resource)
 #: Labels of the lists of a lecturer, which have tables of their own.
 LIST_LABELS = {"topics": "课题", "audiences": "可以走进"}
@@ -27,7 +26,7 @@ LIST_LABELS = {"topics": "课题", "audiences": "可以走进"}
 
 def add_resource(resource: T, *, by: Person | None) -> T:
     """Save a new resource. Raises RuleBroken for an ended unit, and for a name that is taken."""
-    _check_name_and_unit(resource, name=resource.name, unit=getattr(resource, "unit", None))
+    _check_name_and_unit(resource, name=resource.name, unit=_unit_of(resource))
     renew_key(resource)
     db.session.add(resource)
     db.session.flush()
@@ -43,8 +42,10 @@ def add_resource(resource: T, *, by: Person | None) -> T:
 def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: int | None, by: Person | None) -> None:
     """Change attributes of a resource. Raises Outdated, and RuleBroken as `add_resource` does."""
     resource.check_version(drawn_from)
-    if any(name in values and values[name] != getattr(resource, name) for name in ("name", "unit")):
-        _check_name_and_unit(resource, name=values["name"], unit=values.get("unit"))
+    name = values.get("name", resource.name)
+    unit = values.get("unit", _unit_of(resource))
+    if name != resource.name or unit != _unit_of(resource):
+        _check_name_and_unit(resource, name=name, unit=unit)
     if values.get("opened_on") and resource.closed_on and values["opened_on"] > resource.closed_on:
         raise RuleBroken("启用日期晚于停用日期。", "opened_on")
     if changes := apply_changes(resource, values, LIST_LABELS):
@@ -64,6 +65,10 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
 def renew_key(resource: Resource) -> None:
     """Renew the search key, which holds the names of the stops of a route too."""
     resource.search_key = search_key(resource.name, resource.search_words)
+
+
+def _unit_of(resource: Resource) -> Unit | None:
+    return None if isinstance(resource, Route) else resource.unit
 
 
 def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) -> None:
@@ -136,3 +141,9 @@ def save_lesson(
         db.session.flush()
         record("lesson.saved", by=by, about=lesson.reference, changes=changes)
     return lesson
+
+
+def remove_lesson(lesson: Lesson, *, by: Person) -> None:
+    """Delete a lesson; the log keeps its facts. The bytes of its file stay, since other records may hold the same."""
+    record("lesson.removed", by=by, about=lesson.reference, speaker=lesson.speaker, address=lesson.address)
+    db.session.delete(lesson)

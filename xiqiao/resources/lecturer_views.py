@@ -1,10 +1,8 @@
-"""讲师团: the list, one lecturer, and entering, changing, closing."""
+"""Pages of the lecturers (讲师团)."""
 
-from collections.abc import Sequence
+from typing import Any
 
 from flask import Blueprint, Response
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 from wtforms import RadioField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
@@ -12,27 +10,26 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, one_or_404
 from xiqiao.core.fields import ChosenField, LinesField, TicksField, choices, field_of, label_of, phone_field
-from xiqiao.core.forms import EditForm
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
-from xiqiao.members.models import PRESENT, Member
-from xiqiao.members.name_conditions import has_name
+from xiqiao.members.models import Member
+from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import offer_units
 from xiqiao.resources.models import Lecturer, LecturerAudience
-from xiqiao.resources.queries import all_lecturers
+from xiqiao.resources.queries import all_lecturers, filter_resources, members_to_link
 from xiqiao.resources.settings import AUDIENCES
 from xiqiao.resources.views import (
     NO_AUTOCOMPLETE,
+    ResourceForm,
     VillageFilter,
-    ask_for_facts,
-    filter_resources,
+    edit_page,
     offer_present_unit,
     serve_closing,
     word_choices,
 )
 
 
-class LecturerForm(EditForm):
+class LecturerForm(ResourceForm):
     name = field_of(Lecturer.name, **NO_AUTOCOMPLETE)
     unit_id = ChosenField(label_of(Lecturer.unit_id), coerce=int)
     introduction = field_of(Lecturer.introduction, **NO_AUTOCOMPLETE)
@@ -45,17 +42,21 @@ class LecturerForm(EditForm):
         description="是同一个人就选上，讲师本人登录后能看到自己的完整号码",
     )
 
+    def attributes(self) -> dict[str, Any]:
+        return {
+            "name": self.name.data,
+            "unit": db.session.get_one(Unit, self.unit_id.data),
+            "introduction": self.introduction.data,
+            "topics": self.topics.data,
+            "audiences": self.audiences.data,
+            "phone": self.phone.data,
+            "member": db.session.get(Member, self.data.get("member_id", 0)),
+        }
+
 
 class LecturerFilter(VillageFilter):
     words = StringField("姓名、拼音或课题", [Optional(), Length(max=40)], default="")
     audience = SelectField("走进哪里", choices=lambda: [*choices([("", "不限")]), *word_choices(AUDIENCES)], default="")
-
-
-def namesakes(name: str, lecturer: Lecturer) -> Sequence[Member]:
-    """Return the members who may be this lecturer: of that name, and no other lecturer."""
-    other_lecturers = select(Lecturer.member_id).where(Lecturer.member_id.is_not(None), Lecturer.id != lecturer.id)
-    members = select(Member).where(has_name(name), Member.standing.in_(PRESENT), Member.id.not_in(other_lecturers))
-    return db.session.scalars(members.options(joinedload(Member.branch)).order_by(Member.id)).all()
 
 
 bp = Blueprint("lecturer", __name__, url_prefix="/lecturers")
@@ -65,7 +66,9 @@ bp = Blueprint("lecturer", __name__, url_prefix="/lecturers")
 def index() -> Response:
     require("read_resources")
     form = LecturerFilter.read()
-    query = filter_resources(all_lecturers(), Lecturer, form)
+    query = filter_resources(
+        all_lecturers(), Lecturer, words=form.words.data, state=form.state.data, unit_id=form.village.data
+    )
     if form.audience.data:
         query = query.where(Lecturer.audience_rows.any(LecturerAudience.audience == form.audience.data))
     return page("resources/lecturers.html", form=form, found=first_rows(query, form.number.data), today=today())
@@ -94,7 +97,7 @@ def edit(lecturer_id: int | None = None) -> Response:
     form.audiences.choices = word_choices(AUDIENCES, lecturer.audiences if lecturer else ())
     offer_units(form.unit_id, lambda unit: True)
     offer_present_unit(form.unit_id, lecturer)
-    members = namesakes(form.name.data, lecturer) if lecturer else ()
+    members = members_to_link(lecturer) if lecturer else ()
     options = [
         (member.id, f"{member.display_name}，{member.branch.short_name if member.branch else '无支部'}")
         for member in members
@@ -102,7 +105,7 @@ def edit(lecturer_id: int | None = None) -> Response:
     form.member_id.choices = choices([(0, "不关联"), *options])
     if not members:
         form.drop("member_id")
-    return ask_for_facts(form, lecturer, Lecturer)
+    return edit_page(form, lecturer, Lecturer)
 
 
 serve_closing(bp, "/<int:lecturer_id>", editable_lecturer)

@@ -1,21 +1,19 @@
-"""党史大课堂: the list, whose lines lead to the videos and documents themselves, and keeping it."""
+"""Pages of 党史大课堂. The list links straight to the videos and documents."""
 
 from flask import Blueprint, Response, abort
 from flask_login import current_user
 from wtforms import StringField
 from wtforms.validators import URL, Length, Optional
 
-from xiqiao.audit.record import record
 from xiqiao.core.authority import require
-from xiqiao.core.db import db, description_of, one_or_404
+from xiqiao.core.db import description_of, one_or_404
 from xiqiao.core.fields import field_of, label_of
 from xiqiao.core.forms import EditForm, PageNumber
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
-from xiqiao.core.search_keys import matching
 from xiqiao.files.attachments import inspect_upload, store_upload, upload_field
 from xiqiao.files.store import send
-from xiqiao.resources.actions import save_lesson
+from xiqiao.resources.actions import remove_lesson, save_lesson
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
 from xiqiao.resources.views import NO_AUTOCOMPLETE
@@ -50,10 +48,7 @@ bp = Blueprint("lesson", __name__, url_prefix="/lessons")
 def index() -> Response:
     require("read_resources")
     form = LessonFilter.read()
-    query = all_lessons()
-    if form.words.data:
-        query = query.where(matching(Lesson.search_key, form.words.data))
-    return page("resources/lessons.html", form=form, found=first_rows(query, form.number.data))
+    return page("resources/lessons.html", form=form, found=first_rows(all_lessons(form.words.data), form.number.data))
 
 
 @bp.get("/<int:lesson_id>/file")
@@ -89,10 +84,8 @@ def edit(lesson_id: int | None = None) -> Response:
 
 @bp.post("/<int:lesson_id>/removal")
 def remove(lesson_id: int) -> Response:
-    """Delete a lesson; the log keeps its facts. The bytes of its file stay, since other records may hold the same."""
     require("keep_lessons")
     lesson = one_or_404(all_lessons(), lesson_id)
-    record("lesson.removed", by=current_user, about=lesson.reference, speaker=lesson.speaker, address=lesson.address)
-    db.session.delete(lesson)
+    remove_lesson(lesson, by=current_user)
     say(f"已删除：{lesson.title}。")
     return go("lesson.index")

@@ -13,7 +13,7 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Named, Unit
 from xiqiao.resources.journeys import Journey, distance_words, journey_of, minutes_words
 
-#: Names of what can be closed, by `Reference.kind`.
+#: Labels of the resources, by `Reference.kind`.
 KIND_LABELS = {"place": "阵地", "route": "红色线路", "lecturer": "讲师"}
 #: Constraint of tables whose rows can be closed: there is a reason if, and only if, there is a day.
 CLOSING_EXPLAINED = "(closed_on IS NULL) = (closing_reason IS NULL)"
@@ -133,7 +133,7 @@ class Route(Model, Closable):
 
     @property
     def teaching(self) -> str:
-        """Return what is taught on the way, a line for each stop."""
+        """Return the teaching of each stop, one on a line."""
         return "\n".join(f"{stop.title}：{stop.teaching}" for stop in self.stops if stop.teaching)
 
 
@@ -232,6 +232,10 @@ class Lecturer(Model, Named, Closable):
         self.audience_rows = [LecturerAudience(audience=audience) for audience in audiences]
 
 
+Resource = Place | Route | Lecturer
+ResourceModel = type[Place] | type[Route] | type[Lecturer]
+
+
 class LecturerTopic(Model):
     """Lecture that a lecturer offers."""
 
@@ -241,7 +245,7 @@ class LecturerTopic(Model):
 
 
 class LecturerAudience(Model):
-    """Audience that a lecturer goes to, of the 五个走进."""
+    """One of the 五个走进 that a lecturer visits."""
 
     lecturer_id: Mapped[int] = mapped_column(ForeignKey("lecturer.id"), index=True)
     audience: Mapped[str] = mapped_column(String(20), index=True)

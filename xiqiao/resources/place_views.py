@@ -1,36 +1,34 @@
-"""阵地: the list, one place, and entering, changing, closing it."""
+"""Pages of the places (阵地)."""
+
+from typing import Any
 
 from flask import Blueprint, Response, url_for
 from sqlalchemy.orm import selectinload
 from wtforms import RadioField, SelectField
 
-from xiqiao.audit.record import log_text
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import description_of, one_or_404
+from xiqiao.core.db import db, one_or_404
 from xiqiao.core.fields import ChosenField, choices, field_of, label_of, of_enum, phone_field
-from xiqiao.core.forms import EditForm
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import Carrier, serve_files
+from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import offer_units
-from xiqiao.resources.models import Place, PlaceAccess, PlaceKind, attribute_labels
-from xiqiao.resources.queries import all_places, routes_through
+from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
+from xiqiao.resources.queries import all_places, filter_resources, routes_through
 from xiqiao.resources.settings import MOST_PHOTOGRAPHS
 from xiqiao.resources.views import (
     NO_AUTOCOMPLETE,
+    ResourceForm,
     VillageFilter,
-    ask_for_facts,
-    filter_resources,
+    edit_page,
     offer_present_unit,
     serve_closing,
 )
 
-#: Facts that the page of a place shows in sentences.
-IN_TEXT = ("name", "kind", "unit", "phone", "opened_on")
 
-
-class PlaceForm(EditForm):
+class PlaceForm(ResourceForm):
     name = field_of(Place.name, **NO_AUTOCOMPLETE)
     kind = field_of(Place.kind)
     unit_id = ChosenField(label_of(Place.unit_id), coerce=int)
@@ -49,6 +47,22 @@ class PlaceForm(EditForm):
     phone = phone_field(Place.phone, "电话")
     opened_on = field_of(Place.opened_on)
 
+    def attributes(self) -> dict[str, Any]:
+        return {
+            "name": self.name.data,
+            "kind": self.kind.data,
+            "unit": db.session.get_one(Unit, self.unit_id.data),
+            "address": self.address.data,
+            "directions": self.directions.data,
+            "opening_hours": self.opening_hours.data,
+            "access": self.access.data,
+            "capacity": self.capacity.data,
+            "accessibility": self.accessibility.data,
+            "contact": self.contact.data,
+            "phone": self.phone.data,
+            "opened_on": self.opened_on.data,
+        }
+
 
 class PlaceFilter(VillageFilter):
     kind = SelectField("类别", choices=[*choices([("", "全部")]), *of_enum(PlaceKind)])
@@ -61,7 +75,9 @@ bp = Blueprint("place", __name__, url_prefix="/places")
 def index() -> Response:
     require("read_resources")
     form = PlaceFilter.read()
-    query = filter_resources(all_places(), Place, form)
+    query = filter_resources(
+        all_places(), Place, words=form.words.data, state=form.state.data, unit_id=form.village.data
+    )
     if form.kind.data:
         query = query.where(Place.kind == PlaceKind(form.kind.data))
     return page("resources/places.html", form=form, found=first_rows(query, form.number.data), today=today())
@@ -74,7 +90,7 @@ def read_place(place_id: int) -> Place:
 
 
 def editable_place(place_id: int) -> Place:
-    """Return a place, for those who may change it."""
+    """Return a place, for people who may change it."""
     place = read_place(place_id)
     require("keep_place", place)
     return place
@@ -83,19 +99,7 @@ def editable_place(place_id: int) -> Place:
 @bp.get("/<int:place_id>")
 def show(place_id: int) -> Response:
     place = read_place(place_id)
-    passing = routes_through(place.id, today())
-    return page("resources/place.html", place=place, fact_texts=_fact_texts(place), routes=passing, today=today())
-
-
-def _fact_texts(place: Place) -> list[tuple[str, str]]:
-    """Return labels and values of the other facts."""
-    texts = []
-    for name, label in attribute_labels(Place).items():
-        if name not in IN_TEXT:
-            value = getattr(place, name)
-            measure = description_of(Place, name).measure
-            texts.append((label, f"{log_text(value)} {measure}".rstrip() if value else "未登记"))
-    return texts
+    return page("resources/place.html", place=place, routes=routes_through(place.id, today()), today=today())
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -108,8 +112,8 @@ def edit(place_id: int | None = None) -> Response:
     offer_units(form.unit_id, lambda unit: bool(may("have_place", unit)))
     offer_present_unit(form.unit_id, place)
     if place is not None:
-        return ask_for_facts(form, place, Place)
-    return ask_for_facts(form, None, Place, then=lambda new_place: url_for("place.index", village=new_place.unit_id))
+        return edit_page(form, place, Place)
+    return edit_page(form, None, Place, then=lambda new_place: url_for("place.index", village=new_place.unit_id))
 
 
 serve_closing(bp, "/<int:place_id>", editable_place)

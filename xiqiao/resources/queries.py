@@ -1,18 +1,27 @@
-"""Queries for places, routes, lecturers and lessons: all of them, or those in use on a day."""
+"""Queries for places, routes, lecturers and lessons."""
 
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, case, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
+from xiqiao.audit.models import Entry
+from xiqiao.audit.queries import newest_entries
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
-from xiqiao.members.models import Member
-from xiqiao.organisation.models import Unit
+from xiqiao.core.db import LARGEST_ID, Reference, db
+from xiqiao.core.search_keys import matching
+from xiqiao.members.models import PRESENT, Member
+from xiqiao.members.name_conditions import has_name
+from xiqiao.organisation.models import VILLAGES, Unit
+from xiqiao.organisation.queries import all_units, ids_inside
 from xiqiao.resources.models import Lecturer, Lesson, Place, Route, Stop
 from xiqiao.resources.settings import ROUTE_THEMES
 from xiqiao.rulebook.queries import in_force
+
+#: Most log entries on the page of a resource.
+ENTRIES_SHOWN = 50
 
 
 def all_places() -> Select[Place]:
@@ -49,14 +58,15 @@ def all_lecturers() -> Select[Lecturer]:
     )
 
 
-def all_lessons() -> Select[Lesson]:
-    """Select all lessons, the newest first."""
-    return select(Lesson).options(joinedload(Lesson.file)).order_by(Lesson.id.desc())
+def all_lessons(words: str = "") -> Select[Lesson]:
+    """Select all lessons, or those with these words, the newest first."""
+    lessons = select(Lesson).options(joinedload(Lesson.file)).order_by(Lesson.id.desc())
+    return lessons.where(matching(Lesson.search_key, words)) if words else lessons
 
 
-def is_open(kind: Any, on: date) -> ColumnElement[bool]:
+def is_open(model: Any, on: date) -> ColumnElement[bool]:
     """SQL: the place, route or lecturer is not closed before that day."""
-    return or_(kind.closed_on.is_(None), kind.closed_on >= on)
+    return or_(model.closed_on.is_(None), model.closed_on >= on)
 
 
 def places(on: date | None = None) -> Select[Place]:
@@ -78,3 +88,34 @@ def lecturers(on: date | None = None) -> Select[Lecturer]:
 def routes_through(place_id: int, on: date) -> list[Route]:
     """Return the routes with a stop at the place that are in use on that day."""
     return list(db.session.scalars(routes(on).where(Route.stops.any(Stop.place_id == place_id))))
+
+
+def filter_resources(query: Select[Any], model: Any, *, words: str, state: str, unit_id: int = 0) -> Select[Any]:
+    """Narrow a list of resources. `state`: "closed", "all", or "" for those in use. `unit_id`: 0 for any unit."""
+    if words:
+        query = query.where(matching(model.search_key, words))
+    if unit_id:
+        query = query.where(model.unit_id.in_(ids_inside([db.session.get_one(Unit, unit_id).path])))
+    if state == "closed":
+        return query.where(model.closed_on < today())
+    return query if state == "all" else query.where(is_open(model, today()))
+
+
+def villages_and(unit_id: int) -> Sequence[Unit]:
+    """Return the villages and communities, and this unit."""
+    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(unit_id, LARGEST_ID))
+    return db.session.scalars(all_units().where(is_offered)).all()
+
+
+def members_to_link(lecturer: Lecturer) -> Sequence[Member]:
+    """Return the linked member, and the present members of the lecturer's name who are no other lecturer."""
+    linked_ids = select(Lecturer.member_id).where(Lecturer.member_id.is_not(None))
+    is_namesake = has_name(lecturer.name) & Member.standing.in_(PRESENT) & Member.id.not_in(linked_ids)
+    members = select(Member).where(or_(Member.id == lecturer.member_id, is_namesake))
+    return db.session.scalars(members.options(joinedload(Member.branch)).order_by(Member.id)).all()
+
+
+def history_of(reference: Reference) -> Sequence[Entry]:
+    """Return the latest log entries about a resource."""
+    entries = newest_entries(Entry.ref_kind == reference.kind, Entry.ref_id == reference.id)
+    return db.session.scalars(entries.limit(ENTRIES_SHOWN)).all()

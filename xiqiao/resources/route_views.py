@@ -1,4 +1,4 @@
-"""红色线路: the list, one route with its sketch; entering, changing, closing it, and the same for its stops."""
+"""Pages of the routes (红色线路) and of their stops."""
 
 from typing import Any
 
@@ -15,15 +15,15 @@ from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.ids import code_for, id_in, is_proved
 from xiqiao.core.pages import go, page
 from xiqiao.core.paging import first_rows
-from xiqiao.resources.models import Place, Route, Stop, attribute_labels
-from xiqiao.resources.queries import all_places, all_routes, all_stops, places, routes
+from xiqiao.resources.models import Place, Route, Stop
+from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
 from xiqiao.resources.settings import ROUTE_THEMES
 from xiqiao.resources.stops import add_stop, edit_stop, move_stop, remove_stop
 from xiqiao.resources.views import (
     NO_AUTOCOMPLETE,
     ResourceFilter,
-    ask_for_facts,
-    filter_resources,
+    ResourceForm,
+    edit_page,
     serve_closing,
     word_choices,
 )
@@ -34,10 +34,13 @@ PUBLIC = "public_route"
 NO_NONCE = ""
 
 
-class RouteForm(EditForm):
+class RouteForm(ResourceForm):
     name = field_of(Route.name, **NO_AUTOCOMPLETE)
     theme = ChosenField(label_of(Route.theme))
     description = field_of(Route.description)
+
+    def attributes(self) -> dict[str, Any]:
+        return {"name": self.name.data, "theme": self.theme.data, "description": self.description.data}
 
 
 class RouteStopForm(EditForm):
@@ -65,10 +68,18 @@ class RouteStopForm(EditForm):
         names = ((place.id, f"{place.unit.short_name} / {place.name}") for place in offered_places)
         self.place_id.choices = choices([(0, "不在名录里（在下面写名称）"), *names])
 
-    @property
-    def next_metres(self) -> int | None:
-        """Return the kilometres, to one decimal as people say them, in metres."""
-        return None if self.next_km.data is None else round(self.next_km.data * 10) * 100
+    def attributes(self) -> dict[str, Any]:
+        """Return the values to store, by attribute. Kilometres are rounded to one decimal."""
+        return {
+            "place": db.session.get(Place, self.place_id.data),
+            "name": self.name.data,
+            "story": self.story.data,
+            "teaching": self.teaching.data,
+            "stay_minutes": self.stay_minutes.data,
+            "next_minutes": self.next_minutes.data,
+            "next_metres": None if self.next_km.data is None else round(self.next_km.data * 10) * 100,
+            "notes": self.notes.data,
+        }
 
 
 class NewStopForm(RouteStopForm):
@@ -93,14 +104,14 @@ bp = Blueprint("route", __name__)
 def index() -> Response:
     require("read_resources")
     form = RouteFilter.read()
-    query = filter_resources(all_routes(), Route, form)
+    query = filter_resources(all_routes(), Route, words=form.words.data, state=form.state.data)
     if form.theme.data:
         query = query.where(Route.theme == form.theme.data)
     return page("resources/routes.html", form=form, found=first_rows(query, form.number.data), today=today())
 
 
 def editable_route(route_id: int) -> Route:
-    """Return a route, for those who may change it."""
+    """Return a route, for people who may change it."""
     require("keep_routes")
     return one_or_404(all_routes(), route_id)
 
@@ -131,8 +142,8 @@ def edit(route_id: int | None = None) -> Response:
     form = RouteForm.drawn(route)
     form.theme.choices = word_choices(ROUTE_THEMES, [route.theme] if route else ())
     if route is not None:
-        return ask_for_facts(form, route, Route)
-    return ask_for_facts(
+        return edit_page(form, route, Route)
+    return edit_page(
         form,
         resource=None,
         model=Route,
@@ -145,7 +156,7 @@ serve_closing(bp, "/routes/<int:route_id>", editable_route)
 
 
 def editable_stop(stop_id: int) -> Stop:
-    """Return a stop, for those who may change its route."""
+    """Return a stop, for people who may change its route."""
     require("keep_routes")
     return one_or_404(all_stops(), stop_id)
 
@@ -167,7 +178,7 @@ def new_stop(route_id: int) -> Response:
     form.offer_positions(route)
     return ask(
         form,
-        lambda: add_stop(route, Stop(**_stop_values(form)), position=form.after.data, by=current_user),
+        lambda: add_stop(route, Stop(**form.attributes()), position=form.after.data, by=current_user),
         "已加上这一站。",
         back_to_stops(route_id, (form.after.data or 0) + 1),
         heading="加一站",
@@ -177,14 +188,6 @@ def new_stop(route_id: int) -> Response:
     )
 
 
-def _stop_values(form: RouteStopForm) -> dict[str, Any]:
-    """Return the values of all attributes that people enter of a stop, by name."""
-    values = form.answers | {"place": None, "next_metres": form.next_metres}
-    if values["place_id"]:
-        values["place"] = db.session.scalars(all_places().where(Place.id == values["place_id"])).one()
-    return {name: values[name] for name in attribute_labels(Stop)}
-
-
 @bp.route("/stops/<int:stop_id>/edit", methods=["GET", "POST"])
 def change_stop(stop_id: int) -> Response:
     stop = editable_stop(stop_id)
@@ -192,7 +195,7 @@ def change_stop(stop_id: int) -> Response:
     form.offer(stop)
     return ask(
         form,
-        lambda: edit_stop(stop, _stop_values(form), drawn_from=form.version.data, by=current_user),
+        lambda: edit_stop(stop, form.attributes(), drawn_from=form.version.data, by=current_user),
         "已保存。",
         back_to_stops(stop.route_id, stop.position),
         record=stop,
@@ -214,8 +217,6 @@ def shift_stop(stop_id: int) -> Response:
 def drop_stop(stop_id: int) -> Response:
     stop = editable_stop(stop_id)
     form = EditForm.drawn(stop)
-    removal = f"从“{stop.route.name}”删除第 {stop.position} 站“{stop.title}”"
-    intro = f"{removal}，后面的站依次提前。写过的故事和教学内容留在修改记录里。"
     return ask(
         form,
         lambda: remove_stop(stop, drawn_from=form.version.data, by=current_user),
@@ -223,7 +224,10 @@ def drop_stop(stop_id: int) -> Response:
         back_to_stops(stop.route_id, stop.position),
         record=stop,
         heading="删除途经点",
-        intro=intro,
+        intro=(
+            f"从“{stop.route.name}”删除第 {stop.position} 站“{stop.title}”，后面的站依次提前。"
+            "写过的故事和教学内容留在修改记录里。"
+        ),
         submit="删除",
         danger=True,
     )

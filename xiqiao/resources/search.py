@@ -13,13 +13,12 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.search import Catalogue, Hit, finds
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Lecturer, Place, Route
+from xiqiao.resources.models import Lecturer, Place, ResourceModel, Route
 from xiqiao.resources.queries import lecturers, places, routes
 from xiqiao.rulebook.models import RuleRow
 
-Kind = type[Place] | type[Route] | type[Lecturer]
 #: The query of each list, and the column that is shown beside a name.
-LISTS: dict[Kind, tuple[Any, Any]] = {
+LISTS: dict[ResourceModel, tuple[Any, Any]] = {
     Place: (places, Place.address),
     Route: (routes, Route.theme),
     Lecturer: (lecturers, Lecturer.introduction),
@@ -27,18 +26,18 @@ LISTS: dict[Kind, tuple[Any, Any]] = {
 
 
 @cached(Place, Route, Lecturer, Unit, RuleRow)
-def _catalogue(kind: Kind, on: date) -> Catalogue[Any]:
-    """List the things in use on a day. The shortest name comes first, since it is nearest to the typed words."""
-    select_all, note = LISTS[kind]
-    query = select_all(on).with_only_columns(kind.id, kind.name, note, kind.search_key)
-    rows = db.session.execute(query.order_by(None).order_by(func.length(kind.name), kind.id))
+def _catalogue(model: ResourceModel, on: date) -> Catalogue[Any]:
+    """List the resources in use on a day. The shortest name comes first, since it is nearest to the typed words."""
+    select_all, note = LISTS[model]
+    query = select_all(on).with_only_columns(model.id, model.name, note, model.search_key)
+    rows = db.session.execute(query.order_by(None).order_by(func.length(model.name), model.id))
     return Catalogue((row, row.search_key) for row in rows)
 
 
-def _hits(kind: Kind, label: str, words: Sequence[str]) -> Iterator[Hit]:
-    for key, name, note, search_key in _catalogue(kind, today()).first(words):
-        arguments: dict[str, Any] = {f"{kind.__tablename__}_id": key}
-        url = url_for(f"{kind.__tablename__}.show", **arguments)
+def _hits(model: ResourceModel, label: str, words: Sequence[str]) -> Iterator[Hit]:
+    for key, name, note, search_key in _catalogue(model, today()).first(words):
+        arguments: dict[str, Any] = {f"{model.__tablename__}_id": key}
+        url = url_for(f"{model.__tablename__}.show", **arguments)
         yield Hit(name, url, note=f"{label}，{note}" if note else label, names=search_key)
 
 

@@ -1,4 +1,4 @@
-"""Pages that places, routes and lecturers share."""
+"""Forms and pages that places, routes and lecturers share."""
 
 from collections.abc import Callable, Iterable
 from datetime import timedelta
@@ -6,40 +6,37 @@ from typing import Any
 
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
-from sqlalchemy import Select, or_
 from wtforms import SelectChoice, SelectField, StringField
 from wtforms.validators import Length, Optional
 
-from xiqiao.audit.models import Entry
-from xiqiao.audit.queries import newest_entries
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
-from xiqiao.core.db import LARGEST_ID, Reference, db
 from xiqiao.core.fields import DayField, choices, not_blank
 from xiqiao.core.forms import EditForm, PageNumber, QueryForm, ReasonForm, ask
 from xiqiao.core.pages import go, go_to, say
-from xiqiao.core.paging import first_rows
-from xiqiao.core.search_keys import matching
-from xiqiao.members.models import Member
-from xiqiao.organisation.models import VILLAGES, Unit
-from xiqiao.organisation.queries import all_units, ids_inside
-from xiqiao.organisation.views import unit_or_404
-from xiqiao.resources.actions import Resource, add_resource, close, edit_resource, reopen
-from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Route
-from xiqiao.resources.queries import is_open
+from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
+from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
+from xiqiao.resources.queries import history_of, villages_and
 from xiqiao.resources.uses import plans_with, uses_of
 from xiqiao.rulebook.definitions import Definition
 from xiqiao.rulebook.queries import in_force
 
-Kind = type[Place] | type[Route] | type[Lecturer]
 STATES = choices([("", "使用中"), ("closed", "已停用"), ("all", "全部")])
 #: HTML attribute, so that browsers do not offer what was typed for another place or lecturer.
 NO_AUTOCOMPLETE = {"autocomplete": "off"}
 
 
 def word_choices(setting: Definition[list[str]], present_words: Iterable[str] = ()) -> list[SelectChoice]:
-    """Return the words of a rule as options. `present_words`: those of the resource, which the rule may have lost."""
+    """Return the words of a rule as options. `present_words`: the resource's own, even if the rule dropped them."""
     return choices((word, word) for word in dict.fromkeys([*in_force(setting), *present_words]))
+
+
+class ResourceForm(EditForm):
+    """Base of the forms of places, routes and lecturers."""
+
+    def attributes(self) -> dict[str, Any]:
+        """Return the values to store, by attribute."""
+        raise NotImplementedError
 
 
 class ClosingForm(EditForm, ReasonForm):
@@ -54,9 +51,7 @@ class ResourceFilter(PageNumber):
 
 def _villages(_form: QueryForm, field: SelectField) -> list[SelectChoice]:
     """Offer villages, communities and the chosen unit, whose page may have led here."""
-    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(field.data, LARGEST_ID))
-    units = db.session.scalars(all_units().where(is_offered))
-    return choices([(0, "全镇"), *((unit.id, unit.short_name) for unit in units)])
+    return choices([(0, "全镇"), *((unit.id, unit.short_name) for unit in villages_and(field.data))])
 
 
 class VillageFilter(ResourceFilter):
@@ -69,47 +64,29 @@ def offer_present_unit(field: SelectField, resource: Place | Lecturer | None) ->
         field.choices = [*(field.choices or ()), *choices([(resource.unit_id, resource.unit.name)])]
 
 
-def history_of(reference: Reference) -> list[Entry]:
-    """Return the first page of the log of a resource."""
-    return first_rows(newest_entries(Entry.ref_kind == reference.kind, Entry.ref_id == reference.id)).rows
-
-
-def filter_resources(query: Select[Any], model: Any, form: ResourceFilter) -> Select[Any]:
-    """Apply the conditions that the filters of all three lists have."""
-    if form.words.data:
-        query = query.where(matching(model.search_key, form.words.data))
-    village_id = form.data.get("village")
-    if village_id and (unit := db.session.get(Unit, village_id)):
-        query = query.where(model.unit_id.in_(ids_inside([unit.path])))
-    if form.state.data == "closed":
-        return query.where(model.closed_on < today())
-    return query if form.state.data == "all" else query.where(is_open(model, today()))
-
-
-def address_of(resource: Resource) -> str:
+def url_of(resource: Resource) -> str:
     kind = resource.reference.kind
     arguments: dict[str, Any] = {f"{kind}_id": resource.id}
     return url_for(f"{kind}.show", **arguments)
 
 
-def _save(form: EditForm, resource: Resource | None, model: Kind) -> Resource:
-    values = form.answers
-    if "unit_id" in values:
-        values["unit"] = unit_or_404(values.pop("unit_id"))
-    if "member_id" in values:
-        values["member"] = db.session.get(Member, values.pop("member_id"))
+def _save(form: ResourceForm, resource: Resource | None, model: ResourceModel) -> Resource:
     if resource is None:
-        return add_resource(model(**values), by=current_user)
-    edit_resource(resource, values, drawn_from=form.version.data, by=current_user)
+        return add_resource(model(**form.attributes()), by=current_user)
+    edit_resource(resource, form.attributes(), drawn_from=form.version.data, by=current_user)
     return resource
 
 
-def ask_for_facts(
-    form: EditForm, resource: Resource | None, model: Kind, then: Callable[[Any], str] = address_of, **context: Any
+def edit_page(
+    form: ResourceForm,
+    resource: Resource | None,
+    model: ResourceModel,
+    then: Callable[[Any], str] = url_of,
+    **context: Any,
 ) -> Response:
-    """Show and save the form of a resource; None for a new one. `then`: returns the address of the next page."""
+    """Show and save the form of a resource; None for a new one. `then`: returns the URL of the next page."""
     name = str(request.blueprint)
-    back_link = (address_of(resource), resource.name) if resource else (url_for(f"{name}.index"), KIND_LABELS[name])
+    back_link = (url_of(resource), resource.name) if resource else (url_for(f"{name}.index"), KIND_LABELS[name])
     verb = "修改" if resource else "登记"
     return ask(
         form,
@@ -128,7 +105,7 @@ def ask_for_facts(
 def serve_closing(bp: Blueprint, path: str, find_resource: Callable[..., Resource]) -> None:
     """Add the pages to close and reopen a resource.
 
-    `find_resource`: returns the resource that the address names, or refuses whoever may not change it.
+    `find_resource`: returns the resource that the address names, or refuses people who may not change it.
     """
     bp.add_url_rule(f"{path}/close", "close", lambda **key: _close(find_resource(**key)), methods=["GET", "POST"])
     bp.add_url_rule(f"{path}/reopen", "reopen", lambda **key: _reopen(find_resource(**key)), methods=["POST"])
@@ -150,7 +127,7 @@ def _close(resource: Resource) -> Response:
             by=current_user,
         ),
         f"已停用：{resource.name}。以前的记录都在。",
-        (address_of(resource), resource.name),
+        (url_of(resource), resource.name),
         record=resource,
         template="resources/close.html",
         uses=uses_of(resource.reference, since),
@@ -164,7 +141,7 @@ def _reopen(resource: Resource) -> Response:
     form = EditForm()
     reopen(resource, drawn_from=form.version.data, by=current_user)
     say(f"已恢复使用：{resource.name}。")
-    return go_to(address_of(resource))
+    return go_to(url_of(resource))
 
 
 bp = Blueprint("resources", __name__, url_prefix="/resources")
