@@ -2,7 +2,7 @@
 
 import pytest
 
-from xiqiao.resources.journeys import distance_words, journey_of, minutes_words
+from xiqiao.resources.journeys import distance_text, journey_of, minutes_text
 from xiqiao.resources.models import Stop
 
 
@@ -29,14 +29,14 @@ def test_how_long_and_how_far_are_said_as_far_as_they_are_known(stops, words):
     ("minutes", "words"), [(0, "0 分钟"), (59, "59 分钟"), (60, "1 小时"), (61, "1 小时 1 分"), (1440, "24 小时")]
 )
 def test_minutes_are_said_as_people_say_them(minutes, words):
-    assert minutes_words(minutes) == words
+    assert minutes_text(minutes) == words
 
 
 @pytest.mark.parametrize(
     ("metres", "words"), [(0, "0 米"), (900, "900 米"), (1000, "1 公里"), (2500, "2.5 公里"), (200_000, "200 公里")]
 )
 def test_distances_are_said_as_people_say_them(metres, words):
-    assert distance_words(metres) == words
+    assert distance_text(metres) == words
 
 
 def test_the_way_to_the_next_stop_says_what_is_known():

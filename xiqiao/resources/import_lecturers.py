@@ -88,7 +88,7 @@ class _Lecturers(Register):
             return conflict(row, "同一张表里已有这个人。")
         self.seen.add((unit.id, name))
         lecturer = self.lecturers.get((unit.id, name))
-        old = {key: getattr(lecturer, key) for key in FACTS} if lecturer else {}
+        old = _facts_of(lecturer) if lecturer else {}
         audiences, unknown_words = audiences_in(str(row.values.get("audiences") or ""))
         if set(audiences) == set(old.get("audiences", ())):
             audiences = []  # only in another order
@@ -109,7 +109,17 @@ class _Lecturers(Register):
         return outcome_of(row, name, resource=lecturer, old=replaced_values, new=new, changes=changes)
 
 
+def _facts_of(lecturer: Lecturer) -> dict[str, Any]:
+    return {
+        "introduction": lecturer.introduction,
+        "phone": lecturer.phone,
+        "topics": lecturer.topics,
+        "audiences": lecturer.audiences,
+    }
+
+
 def _display_text(value: Any) -> str:
+    """Return a fact for the preview; a phone is masked."""
     if isinstance(value, str) and value.isdecimal():
         return masked_phone(value)
     return "；".join(value) if isinstance(value, tuple) else value or ""
@@ -120,11 +130,11 @@ def audiences_in(text: str) -> tuple[list[str], list[str]]:
     words = [word.removeprefix("进") for word in re.split(r"[、，,;；/\s]+|和|及", text) if word]
     audiences = in_force(AUDIENCES)
 
-    def matches(word: str, audience: str) -> bool:
+    def is_match(word: str, audience: str) -> bool:
         return word in audience or audience in word
 
-    named_audiences = [audience for audience in audiences if any(matches(word, audience) for word in words)]
-    unknown_words = [word for word in words if not any(matches(word, audience) for audience in audiences)]
+    named_audiences = [audience for audience in audiences if any(is_match(word, audience) for word in words)]
+    unknown_words = [word for word in words if not any(is_match(word, audience) for audience in audiences)]
     return named_audiences, list(dict.fromkeys(unknown_words))
 
 
@@ -157,7 +167,7 @@ class LecturersImporter(ResourcesImporter):
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         for lecturer in super().current_records(day, by):
-            facts = {column.key: getattr(lecturer, column.key) for column in self.columns}
+            facts = _facts_of(lecturer) | {"name": lecturer.name, "unit": lecturer.unit}
             yield facts if verdict("read_lecturer_phone", by, lecturer) else facts | {"phone": None}
 
     def instances(self) -> Select[Any]:

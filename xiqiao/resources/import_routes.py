@@ -6,7 +6,6 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import Select, select
-from sqlalchemy.orm import joinedload
 
 from xiqiao.core.authority import Person
 from xiqiao.core.characters import plain_signs
@@ -21,12 +20,10 @@ from xiqiao.organisation.unit_names import signless
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, Route, Stop, attribute_labels
 from xiqiao.resources.place_names import PlaceFinder
-from xiqiao.resources.queries import all_places, all_routes, routes
+from xiqiao.resources.queries import all_places, all_routes, all_stops, routes
 from xiqiao.resources.settings import ROUTE_THEMES
-from xiqiao.resources.stops import MOST_STOPS, add_stop
+from xiqiao.resources.stops import MOST_KILOMETRES, MOST_STOPS, add_stop
 from xiqiao.rulebook.queries import in_force
-
-FARTHEST = 200
 
 
 def kilometres(cell: Any) -> cells.Value:
@@ -34,8 +31,8 @@ def kilometres(cell: Any) -> cells.Value:
     text = plain_signs(cells.text_of(cell)).removesuffix("公里").strip()
     if not text:
         return None
-    if not re.fullmatch(r"\d+(\.\d+)?", text, re.ASCII) or float(text) > FARTHEST:
-        raise ValueError(f"请填 0 到 {FARTHEST} 之间的公里数，例如 2.5。")
+    if not re.fullmatch(r"\d+(\.\d+)?", text, re.ASCII) or float(text) > MOST_KILOMETRES:
+        raise ValueError(f"请填 0 到 {MOST_KILOMETRES} 之间的公里数，例如 2.5。")
     return round(float(text) * 10) * 100
 
 
@@ -117,21 +114,36 @@ class RoutesImporter(ModelImporter):
         for route in db.session.scalars(routes(day)).unique():
             route_values = {"route": route.name, "theme": route.theme, "description": route.description}
             for stop in route.stops:
-                values = {name: getattr(stop, name) for name in attribute_labels(Stop)}
-                yield values | route_values | {"name": stop.title, "next_metres": stop.next_km}
+                yield route_values | {
+                    "name": stop.title,
+                    "story": stop.story,
+                    "teaching": stop.teaching,
+                    "stay_minutes": stop.stay_minutes,
+                    "next_metres": stop.next_km,  # the column is in kilometres
+                    "next_minutes": stop.next_minutes,
+                    "notes": stop.notes,
+                }
 
     def instances(self) -> Select[Any]:
-        return select(Stop).options(joinedload(Stop.route).selectinload(Route.stops), joinedload(Stop.place))
+        return all_stops()
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Stop:
-        """Add a stop to its route, which begins with the first one."""
+        """Add a stop to its route. The first stop creates the route."""
         route = db.session.scalar(all_routes().where(Route.name == plan["route"]))
         if route is None:
             route = Route(name=plan["route"], theme=plan["theme"], description=plan.get("description") or "", stops=[])
             add_resource(route, by=confirmed.by)
         place = db.session.get(Place, plan["place_id"]) if plan["place_id"] else None
-        values = {key: plan.get(key) for key in attribute_labels(Stop) if plan.get(key) is not None}
-        stop = Stop(**values | {"place": place, "name": "" if place else plan["name"]})
+        stop = Stop(
+            place=place,
+            name="" if place else plan["name"],
+            story=plan.get("story") or "",
+            teaching=plan.get("teaching") or "",
+            stay_minutes=plan.get("stay_minutes"),
+            next_minutes=plan.get("next_minutes"),
+            next_metres=plan.get("next_metres"),
+            notes=plan.get("notes") or "",
+        )
         return add_stop(route, stop, by=confirmed.by)
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:

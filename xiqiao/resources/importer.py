@@ -45,8 +45,9 @@ def outcome_of(
 
 def with_unit(attributes: dict[str, Any]) -> dict[str, Any]:
     """Replace the id of the unit, if there is one, by the unit."""
-    key = attributes.pop("unit_id", None)
-    return attributes | ({"unit": db.session.get_one(Unit, key)} if key else {})
+    if unit_id := attributes.pop("unit_id", None):
+        attributes["unit"] = db.session.get_one(Unit, unit_id)
+    return attributes
 
 
 class ResourcesImporter(ModelImporter):
@@ -64,12 +65,12 @@ class ResourcesImporter(ModelImporter):
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Any:
         return add_resource(self.model(**self.attribute_values(plan["new"])), by=confirmed.by)
 
-    def correct(self, thing: Any, values: dict[str, Any], confirmed: Confirmed) -> None:
-        edit_resource(thing, self.attribute_values(values), drawn_from=thing.version, by=confirmed.by)
+    def correct(self, resource: Any, values: dict[str, Any], confirmed: Confirmed) -> None:
+        edit_resource(resource, self.attribute_values(values), drawn_from=resource.version, by=confirmed.by)
 
 
 def access_below(header: str) -> cells.Reader:
-    """Make a reader of 是 and 否, if the header asks whether one has to book."""
+    """Return the reader for this header: 是 means booking below 是否预约, and open below 是否开放."""
     if "预约" in header:
         answers = {"是": PlaceAccess.BOOKING.value, "否": PlaceAccess.OPEN.value}
     else:

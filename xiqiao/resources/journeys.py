@@ -16,13 +16,13 @@ class Journey:
     @property
     def duration(self) -> str:
         """Return the time in words, in steps of ten minutes: 约 3 小时 40 分."""
-        rounded = minutes_words(self.minutes if self.minutes < 60 else round(self.minutes, -1))
+        rounded = minutes_text(self.minutes if self.minutes < 60 else round(self.minutes, -1))
         return f"{'约' if self.is_whole else '至少'} {rounded}" if self.minutes else ""
 
     @property
     def words(self) -> str:
         """Return time and length, if they are known: 约 3 小时 40 分，路程 2.2 公里."""
-        return "，".join(filter(None, (self.duration, f"路程 {distance_words(self.metres)}" if self.metres else "")))
+        return "，".join(filter(None, (self.duration, f"路程 {distance_text(self.metres)}" if self.metres else "")))
 
 
 def journey_of(stops: Sequence[Any]) -> Journey:
@@ -33,7 +33,7 @@ def journey_of(stops: Sequence[Any]) -> Journey:
     return Journey(sum(filter(None, minutes)), sum(filter(None, metres)), None not in minutes + metres)
 
 
-def minutes_words(minutes: int) -> str:
+def minutes_text(minutes: int) -> str:
     """Write 90 minutes as 1 小时 30 分."""
     hours, minutes_left = divmod(minutes, 60)
     if not hours:
@@ -41,6 +41,6 @@ def minutes_words(minutes: int) -> str:
     return f"{hours} 小时 {minutes_left} 分" if minutes_left else f"{hours} 小时"
 
 
-def distance_words(metres: int) -> str:
+def distance_text(metres: int) -> str:
     """Write 2500 metres as 2.5 公里."""
     return f"{metres} 米" if metres < 1000 else f"{round(metres / 1000, 1):g} 公里"

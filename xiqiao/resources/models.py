@@ -11,7 +11,7 @@ from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Reference, Versioned, 
 from xiqiao.files.models import File
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Named, Unit
-from xiqiao.resources.journeys import Journey, distance_words, journey_of, minutes_words
+from xiqiao.resources.journeys import Journey, distance_text, journey_of, minutes_text
 
 #: Labels of the resources, by `Reference.kind`.
 KIND_LABELS = {"place": "阵地", "route": "红色线路", "lecturer": "讲师"}
@@ -173,8 +173,8 @@ class Stop(Model, Versioned):
     @property
     def next_stop_text(self) -> str:
         """Return distance and time to the next stop: 2.5 公里，10 分钟."""
-        distance = None if self.next_metres is None else distance_words(self.next_metres)
-        time = None if self.next_minutes is None else minutes_words(self.next_minutes)
+        distance = None if self.next_metres is None else distance_text(self.next_metres)
+        time = None if self.next_minutes is None else minutes_text(self.next_minutes)
         return "，".join(filter(None, (distance, time)))
 
     @property

@@ -1,4 +1,4 @@
-"""Rules of keeping resources: the office all of them, villages and branches their own places. Everybody reads."""
+"""Rules for resources. The office edits all of them, villages and branches their own places; everybody reads."""
 
 from operator import attrgetter
 

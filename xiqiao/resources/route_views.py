@@ -18,7 +18,7 @@ from xiqiao.core.paging import first_rows
 from xiqiao.resources.models import Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
 from xiqiao.resources.settings import ROUTE_THEMES
-from xiqiao.resources.stops import add_stop, edit_stop, move_stop, remove_stop
+from xiqiao.resources.stops import MOST_KILOMETRES, add_stop, edit_stop, move_stop, remove_stop
 from xiqiao.resources.views import (
     NO_AUTOCOMPLETE,
     ResourceFilter,
@@ -51,7 +51,7 @@ class RouteStopForm(EditForm):
     stay_minutes = field_of(Stop.stay_minutes)
     next_km = DecimalField(
         "到下一站（公里）",
-        [Optional(), NumberRange(0, 200, message="请填 0 到 200 之间的公里数。")],
+        [Optional(), NumberRange(0, MOST_KILOMETRES, message=f"请填 0 到 {MOST_KILOMETRES} 之间的公里数。")],
         places=1,
         description="例如 2.5；最后一站不填",
     )

@@ -32,7 +32,7 @@ AUDIENCES: Definition[list[str]] = declare(
     ],
     explanation="登记讲师时勾选可以走进哪里。",
 )
-#: Longest time between closing a thing and its last day.
+#: The last day of a resource may be at most this far ahead.
 CLOSED_AHEAD = timedelta(days=366)
 #: Most photographs of a place.
 MOST_PHOTOGRAPHS = 6

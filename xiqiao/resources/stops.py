@@ -12,6 +12,8 @@ from xiqiao.resources.models import Place, Route, Stop, attribute_labels
 
 #: The sketch of a route has room for so many stops on one sheet.
 MOST_STOPS = 30
+#: Longest way from one stop to the next.
+MOST_KILOMETRES = 200
 
 
 def add_stop(route: Route, stop: Stop, *, position: int | None = None, by: Person | None) -> Stop:

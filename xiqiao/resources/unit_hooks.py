@@ -4,7 +4,6 @@ from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import Select, func, select
-from sqlalchemy.orm import joinedload
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -20,16 +19,16 @@ class ResourcesOnUnits(UnitHooks):
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         counts = []
-        for kind, measure in ((Place, "处阵地"), (Lecturer, "名讲师")):
-            resources = _resources_of(kind, unit, since=on + timedelta(days=1))
+        for model, measure in ((Place, "处阵地"), (Lecturer, "名讲师")):
+            resources = _resources_of(model, unit, since=on + timedelta(days=1))
             if count := db.session.scalar(select(func.count()).select_from(resources.subquery())):
                 counts.append(f"{count} {measure}")
         remaining = "、".join(counts)
         return f"还有 {remaining}属于这里，请先停用或改到别的单位。" if remaining else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        for kind in (Place, Lecturer):
-            for resource in db.session.scalars(_resources_of(kind, unit, since=on)).all():
+        for model in (Place, Lecturer):
+            for resource in db.session.scalars(_resources_of(model, unit, since=on)).all():
                 resource.unit = successor
                 resource.bump()
                 record(
@@ -44,11 +43,6 @@ class ResourcesOnUnits(UnitHooks):
                 )
 
 
-def _resources_of(kind: type[Place] | type[Lecturer], unit: Unit, since: date) -> Select[Any]:
+def _resources_of(model: type[Place] | type[Lecturer], unit: Unit, since: date) -> Select[Any]:
     """Select the resources of the unit that are in use on that day or later."""
-    return (
-        select(kind)
-        .where(kind.unit_id == unit.id, is_open(kind, since))
-        .options(joinedload(kind.unit))
-        .order_by(kind.id)
-    )
+    return select(model).where(model.unit_id == unit.id, is_open(model, since)).order_by(model.id)

@@ -24,7 +24,7 @@ class Use:
 
 #: Returns the plans that need a resource on that day or later, the next first.
 FindPlans = Callable[[Reference, date], list[Use]]
-#: Keys of a dict, since each `create_app` registers the same functions again.
+#: A dict as an ordered set, since each `create_app` registers the same functions again.
 _finders: dict[FindPlans, None] = {}
 
 
