@@ -170,11 +170,13 @@ def test_whoever_waits_for_an_answer_is_named_after_the_import(visitor, upload):
 
 def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_button(app, visitor, upload):
     first, path, person = upload(), upload(), visitor("lin")
+    old_page = person.open(path)
     person.submit(person.open(first), f"{first}/confirm", status=303)
     for action in ("confirm", "compare"):
         assert person.post(f"{path}/{action}").location == path
         assert "正在读取" in person.open(path), action
         read(app, path)
+    assert "预览已经更新" in person.submit(old_page, f"{path}/confirm", status=409)
     person.submit(person.open(path), f"{path}/discard", status=303)
     assert person.post(f"{path}/confirm").status == 409
 
@@ -318,6 +320,8 @@ def test_all_drafts_of_a_plan_are_published_together(app, visitor):
     year = today().year + 1
     rows = [["标题", "日期"], ["植树", "3月12日"], ["读书会", f"{year}年4月"]]
     path = post_file(person, "events", book(rows)).headers["Location"]
+    read(app, path)
+    person.submit(person.open(f"{path}/columns"), f"{path}/answers", status=303)  # which does not ask for the year
     read(app, path)
     page = person.open(path)
     likely = importers()["events"].likely_year(today())
