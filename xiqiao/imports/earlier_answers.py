@@ -1,6 +1,5 @@
 """Answers that were given for earlier lists."""
 
-import re
 from collections.abc import Collection, Sequence
 
 from sqlalchemy import select
@@ -15,8 +14,6 @@ BATCHES_SEARCHED = 40
 
 def earlier_column_answers(kind: str, headers: Collection[str]) -> dict[str, str]:
     """Return the answers about columns of the latest imported list of this kind with exactly these headers."""
-    if any(re.fullmatch("[A-Z]{1,2}列", header) for header in headers):  # letters stand for a missing header
-        return {}
     query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED)
     for batch in db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)):
         answers = batch.answers_about("columns")

@@ -18,6 +18,11 @@ T = TypeVar("T")
 M = TypeVar("M", bound=Any)
 #: Most keys in one statement, since databases limit the number of parameters.
 KEYS_AT_ONCE = 1000
+#: Keys in the changes of a row that are no columns. They are stored with each row, and must not be reworded.
+#: An importer sets `DOUBT` to have the person check a row; the others are added when the row is stored.
+DOUBT = "请核对"
+REASON = "原因"
+ASKS = "asks"
 
 
 class Action(Labelled):
@@ -38,8 +43,7 @@ class RowOutcome:
     """Result of comparing one row. `row`: None for a record that the list does not have.
 
     `changes`: old and new value as people read them, by label. `plan`: data for `Importer.prepare`, as plain JSON.
-    `reason`: why it conflicts. `asks`: questions with their answers. A question without ？ is a word that may mean one
-    of several units.
+    `reason`: why it conflicts. `asks`: questions with their answers. A `UnitWord` asks which unit a word means.
     """
 
     action: Action
@@ -147,7 +151,7 @@ class Importer(Protocol):
         """Return queries for all that `compare` and `prepare` read. If their rows are unchanged, so is the preview."""
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
-        """Compare the sound rows with the register, and return their outcomes in order. Reads only.
+        """Compare the valid rows with the register, and return their outcomes in order. Reads only.
 
         `day`: that of the upload (`day_label`). `rows` has the faulty rows as well, so that their people do not count
         as missing. Records that no row has are outcomes too.

@@ -9,11 +9,10 @@ from sqlalchemy import ColumnElement, Text, case, func, or_, type_coerce
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.imports.batches import staged_rows
 from xiqiao.imports.columns import spaceless
-from xiqiao.imports.importers import WRITTEN, Action
+from xiqiao.imports.importers import ASKS, DOUBT, REASON, WRITTEN, Action
 from xiqiao.imports.models import Batch, StagedRow
 from xiqiao.imports.rows import FindingLevel, RowFinding
 from xiqiao.imports.sentences import FindingKind
-from xiqiao.imports.staging import ASKS, DOUBT, REASON
 
 #: Title of each group of rows, and whether its rows are shown at first; in the order of the page.
 GROUPS = {
@@ -51,17 +50,21 @@ class RowGroup(NamedTuple):
         return GROUPS[self.key][0]
 
 
+def _has_change(key: str) -> ColumnElement[bool]:
+    """SQL: the changes of the row have this key. The colon tells a key of the JSON text from a value."""
+    return type_coerce(StagedRow.changed, Text).contains(f'"{key}":')
+
+
 def group_of() -> ColumnElement[str]:
     """Return the SQL expression for the group of a row: a key of `GROUPS`, "asked", "out" or "wrong".
 
     "asked": the row waits for an answer. "out": the list says that the row is not valid.
     """
     findings = type_coerce(StagedRow.findings, Text)
-    changes = type_coerce(StagedRow.changed, Text)
     is_left_out = [findings.contains(f'"{kind}"') for kind in (FindingKind.LEFT_OUT, FindingKind.CANDIDATE)]
-    is_doubtful = or_(findings.contains(f'"{FindingLevel.WARNING.value}"'), changes.contains(f'"{DOUBT}"'))
+    is_doubtful = or_(findings.contains(f'"{FindingLevel.WARNING.value}"'), _has_change(DOUBT))
     return case(
-        (changes.contains(f'"{ASKS}"') & StagedRow.action.not_in(WRITTEN), "asked"),
+        (_has_change(ASKS) & StagedRow.action.not_in(WRITTEN), "asked"),
         ((StagedRow.action == Action.ERROR) & or_(*is_left_out), "out"),
         (StagedRow.action.in_((Action.ERROR, Action.CONFLICT)), "wrong"),
         (StagedRow.action.in_(WRITTEN) & is_doubtful, "look"),
@@ -77,7 +80,7 @@ def count_groups(batch: Batch) -> Counter[str]:
 
 
 def groups(batch: Batch, counts: Counter[str]) -> list[RowGroup]:
-    """Return the groups of sound rows, each with its first rows."""
+    """Return the groups of valid rows, each with its first rows."""
     has_few_new_rows = counts["new"] <= FEW_ROWS and not counts.keys() - {"new", "same", "absent"}
     row_groups = []
     for key, (_, is_shown_at_first) in GROUPS.items():
@@ -117,6 +120,5 @@ def _remark(finding: RowFinding) -> str:
 
 def waiting_for(batch: Batch) -> dict[str, list[str]]:
     """Return the names of the rows that wait for the answer to each question."""
-    is_waiting = type_coerce(StagedRow.changed, Text).contains(f'"{ASKS}"')
-    rows = staged_rows(batch).with_only_columns(StagedRow.changed, StagedRow.title).where(is_waiting)
+    rows = staged_rows(batch).with_only_columns(StagedRow.changed, StagedRow.title).where(_has_change(ASKS))
     return grouped_rows((question, name) for changes, name in db.session.execute(rows) for question in changes[ASKS])

@@ -12,7 +12,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.text import day
 from xiqiao.imports.described import attributes_of, changes_between, values_of
-from xiqiao.imports.importers import Action, RowOutcome, conflict
+from xiqiao.imports.importers import DOUBT, Action, RowOutcome, conflict
 from xiqiao.imports.names import is_within
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.import_units import (
@@ -247,7 +247,7 @@ class UnitRegister(Register):
         changes = {"简称": ("", unit.short_name), "类别": ("", unit.kind.label), "上级": ("", parent.short_name)}
         changes |= changes_between(Unit, {}, attributes_of(Unit, values)) | _term_change(plan["elected_on"])
         if row.values.get("is_above"):
-            changes["请核对"] = ("", "表里只写作上级，一起登记")
+            changes[DOUBT] = ("", "表里只写作上级，一起登记")
         return RowOutcome(Action.NEW, title, row, changes=changes, plan=plan)
 
     def _new_term(self, row: Row, unit: Unit) -> str:

@@ -15,7 +15,7 @@ from xiqiao.core.phones import masked_phone
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.described import column_of
-from xiqiao.imports.importers import RowOutcome, conflict
+from xiqiao.imports.importers import DOUBT, RowOutcome, conflict
 from xiqiao.imports.names import split_people
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import Register
@@ -102,7 +102,7 @@ class _Lecturers(Register):
         changes = {} if lecturer else {"所在单位": ("", unit.name)}
         changes |= {FACTS[key]: (_display_text(old.get(key)), _display_text(value)) for key, value in new.items()}
         if unknown_words:
-            changes["请核对"] = ("", f"“{'、'.join(unknown_words)}”不在可选的里面，没有读入")
+            changes[DOUBT] = ("", f"“{'、'.join(unknown_words)}”不在可选的里面，没有读入")
         if lecturer is None:
             new |= {"name": name, "unit_id": unit.id}
         replaced_values = {key: old.get(key) for key in new}
