@@ -18,10 +18,9 @@ from xiqiao.imports.columns import Column
 def column_of(model: Any, name: str, *, read: cells.Reader | None = None, **options: Any) -> Column:
     """Return the column of a list for a `described` attribute. `options`: further arguments of `Column`."""
     description = description_of(model, name)
-    hint, _, example = description.hint.partition("例如：")
     columns = model.__table__.columns
     is_telling = name in columns and isinstance(columns[name].type, Enum | Boolean | Date | PartialDateColumn | Integer)
-    options = {"hint": hint.rstrip("，。"), "example": example, "is_telling": is_telling, **options}
+    options = {"hint": description.hint, "is_telling": is_telling, **options}
     return Column(
         name, description.label, read or cells.lenient(_reader_of(columns[name].type, description)), **options
     )

@@ -155,7 +155,7 @@ class LecturersImporter(ResourcesImporter):
                   example="东一", heading_pattern=UNIT),
         column_of(Lecturer, "introduction",
                   aliases=also("职务 职称 职务/职称 简介 专长 擅长领域 擅长 研究方向 专业领域"),
-                  example="老党员，党龄五十年以上"),
+                  hint="职务、专长", example="老党员，党龄五十年以上"),
         Column("topics", "课题", cells.lenient(topics), TOPICS + FIRST_TOPICS, hint="每行一个", is_listed=True,
                example="一名老党员的入党故事"),
         Column("audiences", "可以走进", cells.lenient(cells.text(200)),

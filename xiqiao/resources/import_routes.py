@@ -107,7 +107,7 @@ class RoutesImporter(ModelImporter):
         column_of(Stop, "stay_minutes", aliases=also("停留 停留时间 参观时间"), example="40"),
         Column("next_metres", "路程（公里）", cells.lenient(kilometres), hint="到下一站；最后一站不填", example="2.5"),
         Column("next_minutes", "路上（分钟）", column_of(Stop, "next_minutes").read, hint="到下一站", example="10"),
-        column_of(Stop, "notes"),
+        column_of(Stop, "notes", hint="", example="要提前三天预约；雨天改到室内"),
     )  # fmt: skip
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
