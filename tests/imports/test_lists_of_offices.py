@@ -16,8 +16,8 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import receive
-from xiqiao.imports.columns import header_question
 from xiqiao.imports.forms import answers_form, column_answers
+from xiqiao.imports.header_rows import header_question
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.models import Batch
 from xiqiao.imports.staging import read_batch, read_with_answers

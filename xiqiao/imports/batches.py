@@ -37,8 +37,8 @@ from xiqiao.imports.settings import KEPT_DAYS
 from xiqiao.imports.staging import (
     READ,
     compare_rows,
+    delete_files,
     folder,
-    forget_file,
     names_of_list,
     refuse_unless,
     upload_path,
@@ -100,7 +100,7 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
     traces = zip(outcomes, write(), strict=True)
     row_traces = [{"id": outcome.row.key, "trace": trace} for outcome, trace in traces if outcome.row]
     db.session.execute(update(StagedRow), row_traces)
-    forget_file(batch.id)
+    delete_files(batch.id)
     batch.state = BatchState.CONFIRMED
     batch.confirmed_at = at
     counts = {action: sum(outcome.action is action for outcome in outcomes) for action in WRITTEN}
@@ -139,7 +139,7 @@ def discard(batch: Batch, *, by: Person | None) -> None:
     refuse_unless(batch, BatchState.READING, BatchState.READY)
     batch.state = BatchState.DISCARDED
     db.session.execute(delete(StagedRow).where(StagedRow.batch_id == batch.id))
-    forget_file(batch.id)
+    delete_files(batch.id)
     record("import.discarded", by=by, about=batch.reference)
 
 
@@ -149,6 +149,12 @@ def discard_old(at: datetime) -> None:
     is_old = Batch.received_at < at - timedelta(days=KEPT_DAYS)
     for batch in db.session.scalars(select(Batch).where(is_open, is_old)).all():
         discard(batch, by=None)
+
+
+def visible_batches(person: Person) -> Select[Batch]:
+    """Select the batches of the kinds that the person may import."""
+    kinds = [importer.kind for importer in importers().values() if verdict(importer.rule, person)]
+    return select(Batch).where(Batch.kind.in_(kinds)).order_by(Batch.id.desc())
 
 
 def is_left_behind() -> ColumnElement[bool]:

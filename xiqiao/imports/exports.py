@@ -1,4 +1,4 @@
-"""Write workbooks for download: lists, templates for imports, and the findings of an import.
+"""Write workbooks, and send them and papers as downloads.
 
 Text that people typed never becomes a formula in Excel.
 """
@@ -31,7 +31,6 @@ from xiqiao.core.text import shortened
 from xiqiao.core.word import word_of
 from xiqiao.files.settings import DOCX, XLSX
 from xiqiao.imports.importers import Importer
-from xiqiao.imports.models import StagedRow
 from xiqiao.imports.tables import HELP_SHEET
 
 #: Characters that Excel refuses in the name of a sheet.
@@ -305,22 +304,3 @@ def _cell_value(value: Any) -> str | int:
         return value.isoformat()
     label: str | int = getattr(value, "label", getattr(value, "name", value))
     return label
-
-
-def findings_workbook(rows: Iterable[StagedRow], name: str) -> bytes:
-    """Return a workbook with the findings, by which the author can correct the list."""
-    lines = (
-        (
-            finding.sheet,
-            str(finding.row or ""),
-            finding.cell,
-            finding.level.label,
-            row.title,
-            finding.cell_text,
-            finding.sentence,
-        )
-        for row in rows
-        for finding in row.row_findings
-    )
-    headers = ("工作表", "行", "单元格", "性质", "姓名或名称", "表格里写的", "怎么办")
-    return write_workbook([Sheet("要改的地方", headers, lines, title=f"{name}：要改的地方")])

@@ -4,11 +4,12 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Text, case, func, or_, type_coerce
+from sqlalchemy import ColumnElement, Select, Text, case, func, or_, select, type_coerce
 
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.imports.batches import staged_rows
 from xiqiao.imports.columns import spaceless
+from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import ASKS, DOUBT, REASON, WRITTEN, Action
 from xiqiao.imports.models import Batch, StagedRow
 from xiqiao.imports.rows import FindingLevel, RowFinding
@@ -26,6 +27,8 @@ GROUPS = {
 ROWS_SHOWN = 50
 #: Most new rows that are shown at first.
 FEW_ROWS = 15
+#: Most findings about sheets as a whole.
+FINDINGS_SHOWN = 100
 
 
 class PreviewLine(NamedTuple):
@@ -55,7 +58,7 @@ def _has_change(key: str) -> ColumnElement[bool]:
     return type_coerce(StagedRow.changed, Text).contains(f'"{key}":')
 
 
-def group_of() -> ColumnElement[str]:
+def _group_key() -> ColumnElement[str]:
     """Return the SQL expression for the group of a row: a key of `GROUPS`, "asked", "out" or "wrong".
 
     "asked": the row waits for an answer. "out": the list says that the row is not valid.
@@ -73,8 +76,13 @@ def group_of() -> ColumnElement[str]:
     )
 
 
+def rows_in(batch: Batch, *keys: str) -> Select[StagedRow]:
+    """Select the rows of these groups."""
+    return staged_rows(batch).where(_group_key().in_(keys))
+
+
 def count_groups(batch: Batch) -> Counter[str]:
-    group = group_of()
+    group = _group_key()
     query = staged_rows(batch).with_only_columns(group, func.count(StagedRow.id)).order_by(None).group_by(group)
     return Counter(dict(db.session.execute(query).all()))
 
@@ -85,8 +93,7 @@ def groups(batch: Batch, counts: Counter[str]) -> list[RowGroup]:
     row_groups = []
     for key, (_, is_shown_at_first) in GROUPS.items():
         if counts[key]:
-            rows = db.session.scalars(staged_rows(batch).where(group_of() == key).limit(ROWS_SHOWN))
-            labels, lines = lines_of(rows)
+            labels, lines = lines_of(db.session.scalars(rows_in(batch, key).limit(ROWS_SHOWN)))
             is_open = is_shown_at_first or (key == "new" and has_few_new_rows)
             row_groups.append(RowGroup(key, size=counts[key], labels=labels, lines=lines, is_open=is_open))
     return row_groups
@@ -122,3 +129,39 @@ def waiting_for(batch: Batch) -> dict[str, list[str]]:
     """Return the names of the rows that wait for the answer to each question."""
     rows = staged_rows(batch).with_only_columns(StagedRow.changed, StagedRow.title).where(_has_change(ASKS))
     return grouped_rows((question, name) for changes, name in db.session.execute(rows) for question in changes[ASKS])
+
+
+def first_lines(batch: Batch, *keys: str) -> list[PreviewLine]:
+    """Return the first rows of these groups."""
+    return [_line(row) for row in db.session.scalars(rows_in(batch, *keys).limit(ROWS_SHOWN))]
+
+
+def sheet_findings(batch: Batch) -> list[RowFinding]:
+    """Return the first findings about sheets as a whole."""
+    rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_(None)).order_by(StagedRow.id)
+    return [finding for row in db.session.scalars(rows.limit(FINDINGS_SHOWN)) for finding in row.row_findings]
+
+
+def headers_of(findings: Iterable[RowFinding], kind: FindingKind) -> list[str]:
+    """Return the headers of the columns that have a finding of this kind."""
+    return list(dict.fromkeys(finding.cell_text for finding in findings if finding.kind == kind))
+
+
+def findings_workbook(batch: Batch) -> bytes:
+    """Return a workbook with the findings, by which the author can correct the list."""
+    rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.findings != [])
+    lines = (
+        (
+            finding.sheet,
+            str(finding.row or ""),
+            finding.cell,
+            finding.level.label,
+            row.title,
+            finding.cell_text,
+            finding.sentence,
+        )
+        for row in db.session.scalars(rows.order_by(StagedRow.id))
+        for finding in row.row_findings
+    )
+    headers = ("工作表", "行", "单元格", "性质", "姓名或名称", "表格里写的", "怎么办")
+    return write_workbook([Sheet("要改的地方", headers, lines, title=f"{batch.name}：要改的地方")])

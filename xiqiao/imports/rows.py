@@ -19,6 +19,11 @@ class FindingLevel(Labelled):
     NOTE = "note", "说明"
 
 
+ERROR = FindingLevel.ERROR
+WARNING = FindingLevel.WARNING
+NOTE = FindingLevel.NOTE
+
+
 class RowFinding(NamedTuple):
     """Irregularity at a place of the list, with a sentence on what to do. A row with an error is not imported.
 

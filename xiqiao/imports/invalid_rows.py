@@ -1,0 +1,113 @@
+"""Mark the rows of a table that are invalid, or may be. `row_states` and `remarks` have the words for it."""
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Any
+
+from openpyxl.utils import get_column_letter
+
+from xiqiao.imports.cells import (
+    person_name,
+    shown_text,
+)
+from xiqiao.imports.columns import (
+    plain_header,
+    spaceless,
+)
+from xiqiao.imports.headings import (
+    ColumnHeading,
+)
+from xiqiao.imports.remarks import OF_REMARKS, find_doubtful_remark
+from xiqiao.imports.row_states import CANDIDATES, NOT_YET, PROGRESS, ROW_STATE, find_end_words, is_invalid_state
+from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row
+from xiqiao.imports.sections import NO_MEMBERS
+from xiqiao.imports.sentences import (
+    LEFT_OUT,
+    LEFT_OUT_SENTENCES,
+    LONGEST_QUOTE,
+    FindingKind,
+)
+from xiqiao.imports.sheet_table import SheetTable
+
+#: Most vague remarks that are marked one by one. If more rows have one, the column is kept for other things.
+MARKED_MOST = 20
+
+
+def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
+    """Add an error for each sign that the row is not valid any more, or not yet."""
+    number = row.number
+    for place, header in table.state_headers.items():
+        cell = table.cell(number, place, cells)
+        word = spaceless(shown_text(cell))
+        if word and is_invalid_state(header, word):
+            kind = _left_out_kind(table, word)
+            sentence = f"{header}是“{word[:20]}”，{LEFT_OUT_SENTENCES[kind]}"
+            table.note(ERROR, sentence, row=row, place=place, cell=cell, kind=kind)
+    width = max(len(cells), *table.header_words) + 1
+    full_cells = [table.cell(number, place, cells) for place in range(width)]
+    ends = find_end_words(full_cells, of_people=table.headers.is_of_people, of_members=table.headers.is_of_members)
+    for place, word in ends:
+        header = table.header_words.get(place, "")
+        is_progress = table.headers.is_of_works or (place in table.places and PROGRESS.search(header))
+        if place in table.state_headers or table.headers.is_ignored(header):
+            continue
+        if is_progress and NOT_YET.fullmatch(word):
+            continue
+        if place not in table.places:  # let a person correct that this column tells whether rows are valid
+            state = ColumnHeading(header, ROW_STATE, letter=get_column_letter(place + 1))
+            table.headings = [state if heading.word == header else heading for heading in table.headings]
+        sentence = f"{plain_header(header) or '旁边'}写着“{word[:20]}”，{LEFT_OUT}"
+        kind = FindingKind.LEFT_OUT
+        table.note(ERROR, sentence, row=row, place=place, cell=full_cells[place], kind=kind)
+    first_place = min(table.places)
+    identifying_places = {place for place, column in table.places.items() if column.is_required} | {first_place}
+    if table.struck_cells.issuperset((number, place) for place in identifying_places):
+        kind = FindingKind.STRUCK
+        table.note(ERROR, LEFT_OUT_SENTENCES[kind], row=row, place=first_place, kind=kind)
+
+
+def note_invalid_title(table: SheetTable, row: Row, title: str) -> None:
+    """Add an error to a row below a title or heading such as 已转出党员."""
+    source = "工作表叫" if title == table.sheet.name else "上面写着"
+    kind = _left_out_kind(table, title)
+    table.note(ERROR, f"{source}“{title}”，{LEFT_OUT_SENTENCES[kind]}", kind=kind, row=row)
+
+
+def _left_out_kind(table: SheetTable, word: str) -> FindingKind:
+    """Return why the row stays out: the person is not a member yet, or not any more."""
+    has_left = NO_MEMBERS.search(CANDIDATES.sub("", word))  # 转出党员、积极分子
+    is_candidate = table.headers.is_of_members and CANDIDATES.search(word) and not has_left
+    return FindingKind.CANDIDATE if is_candidate else FindingKind.LEFT_OUT
+
+
+def note_remarks(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
+    """Warn of remarks that may say, in unforeseen words, that somebody is no member any more."""
+    for place in range(len(cells)):
+        cell = table.cell(row.number, place, cells)
+        header = table.header_words.get(place, "")
+        if not isinstance(cell, str) or table.headers.is_ignored(header):
+            continue
+        column = table.places.get(place)
+        is_name = column is not None and column.read is person_name
+        is_remark = is_name or OF_REMARKS.search(plain_header(header)) is not None
+        if column and not is_remark:
+            continue
+        if remark := find_doubtful_remark(cell, is_name=is_name, is_remark=is_remark):
+            question = "是不是党员" if CANDIDATES.search(remark) else "还在不在"
+            sentence = f"写着“{remark[:LONGEST_QUOTE]}”，请核对人{question}。"
+            table.note(WARNING, sentence, place=place, cell=remark, kind=FindingKind.REMARK, row=row)
+
+
+def summarise_remarks(table: SheetTable, rows: Sequence[Row]) -> None:
+    """If many rows have a vague remark, warn once for the sheet instead of beside each row."""
+    remarks = [finding for row in rows for finding in row.findings if finding.kind == FindingKind.REMARK]
+    vague_remarks = {finding for finding in remarks if not find_doubtful_remark(finding.cell_text, is_remark=False)}
+    if len(vague_remarks) <= MARKED_MOST:
+        return
+    examples = Counter(finding.cell_text for finding in vague_remarks).most_common(3)
+    words = "、".join(word for word, _ in examples)
+    table.note(WARNING, f"备注里写着“{words}”等，看不出人还在不在，请抽空核对。")
+    for row in rows:
+        row.findings = [
+            finding._replace(level=NOTE) if finding in vague_remarks else finding for finding in row.findings
+        ]

@@ -1,0 +1,63 @@
+"""Remove ID numbers and addresses from a sheet before it is stored."""
+
+import re
+from dataclasses import replace
+from typing import Any
+
+from xiqiao.imports.cells import shown_text
+from xiqiao.imports.columns import HEADER_WITHIN, Header, Headers, plain_header
+from xiqiao.imports.header_rows import find_header
+from xiqiao.imports.headings import FORBIDDEN
+from xiqiao.imports.layout import UnreadLayout, unread_layout
+from xiqiao.imports.workbook import RawSheet
+
+#: Least number of digits of an ID number.
+ID_DIGITS = 15
+#: ID number in one piece, or with spaces: 440682 19800501 1234.
+ID_NUMBER = re.compile(r"\d{15,}[XxＸｘ]?|(?<!\d)\d{6}[\s-]*\d{4}[\s-]*\d{4}[\s-]*\d{3}[\dXxＸｘ]")
+TWO_PHONES = re.compile(r"(?<!\d)(1[3-9]\d{9})(1[3-9]\d{9})(?!\d)")
+
+
+def without_private_data(sheet: RawSheet, headers: Headers) -> RawSheet:
+    """Remove the columns that are never read, and ID numbers wherever they stand."""
+    header = find_header(sheet, headers)
+    has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
+    forbidden_places = _forbidden_places(sheet, header)
+
+    def kept_value(place: int, cell: Any) -> Any:
+        if has_cards:  # an address may stand anywhere, so only the labels are kept
+            return cell if plain_header(shown_text(cell)) in headers.by_header else None
+        if place in forbidden_places and not FORBIDDEN.search(shown_text(cell)):
+            return None  # the header stays, to say why the column is not read
+        return _without_id_number(cell)
+
+    rows = [
+        (number, is_hidden, [kept_value(place, cell) for place, cell in enumerate(cells)])
+        for number, is_hidden, cells in sheet.rows
+    ]
+    return replace(sheet, rows=rows)
+
+
+def _forbidden_places(sheet: RawSheet, header: Header | None) -> set[int]:
+    """Return the columns that are never read. Without a header, any of the first rows may name them."""
+    header_rows = {number for number, _, _ in sheet.rows[: HEADER_WITHIN + 1]}
+    if header:
+        header_rows &= {*range(header.first, header.last + 1)}
+    places = {
+        place
+        for number, _, cells in sheet.rows
+        if number in header_rows
+        for place, cell in enumerate(cells)
+        if FORBIDDEN.search(shown_text(cell))
+    }
+    for top, left, _, right in sheet.merged:
+        if header and top in header_rows and left - 1 in places:
+            places |= {*range(left - 1, right)}
+    return places
+
+
+def _without_id_number(cell: Any) -> Any:
+    if isinstance(cell, str) and len(cell) >= ID_DIGITS:
+        phones_apart = TWO_PHONES.sub(r"\1、\2", cell)  # two phones that are run together look like an ID number
+        return ID_NUMBER.sub("", phones_apart)
+    return {"long": True} if isinstance(cell, int | float) and abs(cell) >= 10 ** (ID_DIGITS - 1) else cell

@@ -1,0 +1,74 @@
+"""Split a row whose cells hold several values, such as two names, into a row for each."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from xiqiao.imports.cells import (
+    person_name,
+    shown_text,
+)
+from xiqiao.imports.columns import (
+    Column,
+)
+from xiqiao.imports.rows import ERROR, WARNING
+from xiqiao.imports.sheet_table import SheetTable
+
+
+def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any]]:
+    """Return the row once for each value where a cell holds several: 支委会、党员大会."""
+    rows = [cells]
+    for place, column in table.places.items():
+        cell = cells[place] if place < len(cells) else None
+        if not isinstance(cell, str) or not (column.separator or column.split):
+            continue
+        values = [*column.split(cell)] if column.split else _split_by(column, cell)
+        if len(values) == len(rows):  # 书记、组织委员 beside their two names
+            rows = [_with_cell(row, place, value) for row, value in zip(rows, values, strict=True)]
+        elif len(rows) == 1 or column.year_above:
+            rows = [_with_cell(row, place, value) for row in rows for value in values]
+        elif len(values) > 1:
+            sentence = f"{column.label}有{len(values)}个，和旁边的对不上，请一行写一个。"
+            table.note(ERROR, sentence, number=number, place=place, cell=cell)
+            return []
+    if len(rows) > 1 and any(column.read is person_name for column in table.places.values()):
+        _share_out_phones(table, number, cells, rows)
+    return rows
+
+
+def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows: Sequence[list[Any]]) -> None:
+    """Give each of several people in one row their own phone and line of text.
+
+    If there is one phone for several people, nobody gets it. Somebody with two posts is one person, whose phone
+    both rows keep.
+    """
+    name_places = [place for place, column in table.places.items() if column.read is person_name]
+    names = {row[place] for place in name_places for row in rows}
+    for place, column in table.places.items():
+        cell = cells[place] if place < len(cells) else None
+        if column.separator or column.split or cell is None:
+            continue
+        parts = [part.strip() for part in re.split(r"[、，,;；/\n]", str(cell))]
+        if len(parts) == len(rows) and (column.key == "phone" or "\n" in str(cell)):
+            for row, part in zip(rows, parts, strict=True):
+                row[place] = part
+        elif column.key == "phone" and len(names) > 1:
+            sentence = "几个人一个号码，看不出是谁的，没有读入。"
+            table.note(WARNING, sentence, number=number, place=place, cell=shown_text(cell))
+            for row in rows:
+                row[place] = None
+
+
+def _with_cell(cells: Sequence[Any], place: int, value: Any) -> list[Any]:
+    """Return a copy of the row with another value at this place."""
+    return [*cells[:place], value, *cells[place + 1 :]]
+
+
+def _split_by(column: Column, cell: str) -> list[str]:
+    """Return the values of a cell. Names are split if they begin or end alike: 新河东、新河西; not 书屋、会议室."""
+    if re.fullmatch(r"\w(\s+\w){1,3}", cell.strip()):  # 书 记, drawn out to the width of the others
+        return ["".join(cell.split())]
+    parts = [part.strip() for part in re.split(column.separator, cell) if re.search(r"\w", part)]
+    begin_alike = len({part[:2] for part in parts}) == 1
+    end_alike = len({part[-1:] for part in parts}) == 1
+    return parts if parts and (column.is_telling or begin_alike or end_alike) else [cell]

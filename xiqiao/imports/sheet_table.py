@@ -1,0 +1,282 @@
+"""The table on a sheet: its titles, its header, and the meaning of each column."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from openpyxl.utils import get_column_letter
+
+from xiqiao.core.characters import plain_signs
+from xiqiao.imports.cells import (
+    NOTHING,
+    SERIAL_TEXT,
+    UNFILLED,
+    Of1904,
+    Value,
+    shown_text,
+)
+from xiqiao.imports.columns import (
+    HEADER_WITHIN,
+    UNIT,
+    WHICH_ONE,
+    Column,
+    Header,
+    Headers,
+    plain_header,
+    spaceless,
+)
+from xiqiao.imports.header_rows import find_header
+from xiqiao.imports.headings import (
+    FORBIDDEN,
+    LINE_NUMBER,
+    ColumnHeading,
+    Doubt,
+    find_doubts,
+    heading_of,
+)
+from xiqiao.imports.layout import MONTH, UnreadLayout, unread_layout
+from xiqiao.imports.row_states import ROW_STATE
+from xiqiao.imports.rows import NOTE, WARNING, FindingLevel, Row, RowFinding
+from xiqiao.imports.sections import section_headings
+from xiqiao.imports.sentences import (
+    LONGEST_QUOTE,
+    FindingKind,
+)
+from xiqiao.imports.titles import measure_in, values_in_titles
+from xiqiao.imports.unpacking import ROWS_MOST
+from xiqiao.imports.workbook import RawSheet
+
+#: Header of a column with months.
+OF_MONTHS = re.compile(r".*(?<!年)月份?")
+
+
+class SheetTable:
+    """Table on one sheet. `file`: name of the file. A place is the index of a column in the sheet, from 0.
+
+    After `read_header`, `findings` holds findings about the sheet as a whole, and `headings` how each column is read.
+    """
+
+    def __init__(self, sheet: RawSheet, headers: Headers, file: str) -> None:
+        self.sheet = sheet
+        self.headers = headers
+        self.file = file
+        self.title = ""
+        self.findings = list[RowFinding]()
+        self.headings = list[ColumnHeading]()
+        self.header = Header(first=0, last=0, words={})
+        #: Header of each place as one text.
+        self.header_words = dict[int, str]()
+        #: Columns that are read, by place.
+        self.places = dict[int, Column]()
+        #: Further places whose cells belong to a column, by the place of that column.
+        self.joined_places = dict[int, list[int]]()
+        #: Headers of columns that say whether a row is still valid.
+        self.state_headers = dict[int, str]()
+        self.month_place: int | None = None
+        self.doubts = dict[int, Doubt]()
+        #: Required columns that the table does not have.
+        self.missing = list[Column]()
+        #: Values that the titles give to all rows, by column.
+        self.title_values = dict[str, Value]()
+        #: Headings between the rows, by row number.
+        self.sections = dict[int, tuple[Column, str]]()
+        #: Values of merged cells, by row number and place.
+        self.merged_values = dict[tuple[int, int], Any]()
+        self.struck_cells = {(number, place) for number, place in sheet.struck}
+
+    def note(
+        self,
+        level: FindingLevel,
+        sentence: str,
+        *,
+        row: Row | None = None,
+        number: int = 0,
+        place: int | None = None,
+        cell: Any = None,
+        label: str = "",
+        kind: str = "",
+    ) -> None:
+        """Add a finding to a row, at its first column unless `place` is given; or to the sheet.
+
+        `number`: row in which a finding about the sheet stands. `cell`: quoted with the label of its column. Without a
+        label, a finding is about the whole row.
+        """
+        if row:
+            number = row.number
+            place = min(self.places) if place is None else place
+        if place in self.places and cell is not None:
+            label = self.places[place].label
+        finding = RowFinding(
+            level,
+            self.sheet.name,
+            row=number,
+            cell="" if place is None else f"{get_column_letter(place + 1)}{number}",
+            cell_text=shown_text(cell)[:LONGEST_QUOTE],
+            sentence=sentence,
+            label=label,
+            kind=kind,
+        )
+        (row or self).findings.append(finding)
+
+    def read_header(self) -> None:
+        """Find the header and its columns. `places` stays empty if the sheet has no table that can be read."""
+        if not self.sheet.rows:
+            return
+        header = find_header(self.sheet, self.headers)
+        if layout := unread_layout(self.sheet, header, self.headers):
+            self._refuse_layout(layout)
+            return
+        if header is None:
+            labels = "、".join(column.label for column in self.headers.missing(()))
+            sentence = f"前 {HEADER_WITHIN} 行里没有找到表头（要有：{labels}），这张表没有读入。"
+            self.note(WARNING, sentence, kind=FindingKind.NO_HEADER)
+            return
+        self.header = header
+        self.header_words = {place: header.word(place) for place in header.words}
+        self.sections = section_headings(self.sheet, self.headers, header)
+        self._read_titles()
+        columns = self._columns_with_readers()
+        self._classify_columns(columns)
+        proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
+        for column in self.missing:
+            can_be_asked = column.fixed_values or column.is_shared  # for one value for all rows
+            if column.key in proposed_keys or not can_be_asked:
+                self._refuse_header()
+                return
+        self.places = columns
+        if self.sheet.is_hidden:
+            self.note(WARNING, "这张工作表是隐藏的，也读入了，请核对是否该导入。")
+        if self.sheet.is_cut:
+            self.note(WARNING, f"第 {ROWS_MOST} 行以后的没有读入；名单更长的请分几份导入。")
+        self.merged_values = dict(self._merged_down(header.last))
+
+    def _read_titles(self) -> None:
+        """Take values of missing columns from the texts above the table, and find the columns that are in doubt."""
+        rows_above = [
+            cells for number, _, cells in self.sheet.rows if number < self.header.first and number not in self.sections
+        ]
+        titles = [text for cells in rows_above for cell in cells if (text := shown_text(cell))]
+        self.title = " ".join(titles)
+        missing = self.headers.missing(self.header.places.values())
+        values = values_in_titles(titles, sheet=self.sheet.name, file=self.file, missing=missing)
+        known_keys = {*values, *(column.key for column, _ in self.sections.values())}
+        self.doubts = find_doubts(self.sheet, self.header, self.headers, known_keys=known_keys)
+        proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
+        if "" not in proposed_keys:  # no doubtful column may name the unit, so the sheet's name does
+            unit_keys = {column.key for column in missing if column.heading_pattern == UNIT}
+            unit_keys -= proposed_keys | values.keys()
+            values |= dict.fromkeys(unit_keys, self.sheet.name)
+            known_keys |= unit_keys
+        self.title_values = values
+        self.missing = [column for column in missing if column.key not in known_keys]
+
+    def _columns_with_readers(self) -> dict[int, Column]:
+        """Return the columns by place, each with the reader for its header. The title may name the measure of sums."""
+        measure = measure_in(self.title)
+        columns = {}
+        for place, column in self.header.places.items():
+            word = self.header_words[place]
+            columns[place] = column.for_header(word if "元" in word else f"{word}{measure}")
+        return columns
+
+    def _refuse_layout(self, layout: UnreadLayout) -> None:
+        description, advice = layout.value
+        self.note(WARNING, f"没有读入，{advice}", cell=description, kind=FindingKind.LAYOUT)
+
+    def _refuse_header(self) -> None:
+        """Note why the sheet is not read: its header lacks columns."""
+        self.findings = []
+        if sum(MONTH.fullmatch(plain_header(word)) is not None for word in self.header_words.values()) > 1:
+            self.headings = []  # no choice of columns could help
+            self._refuse_layout(UnreadLayout.BY_MONTH)
+            return
+        row = self.header.last
+        labels = "".join(f"“{column.label}”" for column in self.missing)
+        self.note(WARNING, f"第 {row} 行是表头，缺{labels}，这张表没有读入。", number=row)
+
+    def _classify_columns(self, columns: Mapping[int, Column]) -> None:
+        """Decide how each column is read, and note why some are not."""
+        header = self.header
+        width = max(len(cells) for _, _, cells in self.sheet.rows)
+        for place in {*range(width)} - self.header_words.keys():
+            if "、" in (samples := self.sheet.samples(place, header.last)):  # two cells; a single one is a remark
+                self.note(WARNING, "这一列没有表头，没有读入。", number=header.last, place=place, cell=samples)
+        for place, word in self.header_words.items():
+            note = partial(self.note, number=header.last, place=place, cell=word)
+            key = ""
+            if place in columns:
+                key = columns[place].key
+            elif FORBIDDEN.search(word):
+                note(NOTE, "本系统不收身份证号和住址，这一列没有读入。", kind=FindingKind.PRIVATE)
+                continue
+            elif not self.sheet.samples(place, header.last) or LINE_NUMBER.fullmatch(plain_header(word)):
+                continue
+            elif self.headers.is_state(word):
+                self.state_headers[place] = plain_header(word)
+                key = ROW_STATE
+            self.headings.append(heading_of(self.sheet, header, place, doubts=self.doubts, key=key))
+            if key:
+                if place + 1 in self.sheet.hidden_columns:
+                    note(NOTE, "这一列是隐藏的，也读入了。")
+            elif place in self.doubts:
+                note(WARNING, "这一列请说明它是什么。")
+            elif (first := self._first_of_group(place, columns)) is not None:
+                self.joined_places.setdefault(first, []).append(place)
+                note(NOTE, "和左边的一列同一个表头，一起读入。")
+            elif OF_MONTHS.fullmatch(plain_header(word)) and any(column.year_above for column in columns.values()):
+                self.month_place = place
+            else:
+                note(NOTE, "这一列不认识，没有读入。", kind=FindingKind.UNREAD)
+
+    def _first_of_group(self, place: int, columns: Mapping[int, Column]) -> int | None:
+        """Return the place of the column further left that has the same header, with nothing else between."""
+
+        def levels(column_place: int) -> list[str]:
+            return [WHICH_ONE.sub("", spaceless(word)) for word in self.header.words[column_place]]
+
+        columns_to_the_left = {first_place: column for first_place, column in columns.items() if first_place < place}
+        for first_place, column in columns_to_the_left.items():
+            if self.headers.is_progress(column) and levels(first_place)[-1] == levels(place)[-1]:
+                return first_place
+        for first_place in columns_to_the_left:
+            is_adjacent = {*range(first_place + 1, place)} <= {*self.joined_places.get(first_place, ())}
+            if is_adjacent and levels(first_place) == levels(place):  # 书记 电话 文书 电话 are the phones of two people
+                return first_place
+        return None
+
+    def cell(self, number: int, place: int, cells: Sequence[Any]) -> Any:
+        """Return a cell, or the value of its merged cells. Return None for signs of an empty cell."""
+        cell = cells[place] if place < len(cells) else None
+        if cell is None:
+            cell = self.merged_values.get((number, place))
+        if isinstance(cell, str) and (sign := cell.strip()) in UNFILLED:
+            column = self.places.get(place)
+            is_value = sign in NOTHING and column and column.reads(sign) and column.read(sign) != sign
+            return cell if is_value else None  # 分值 of — is 0
+        if not self.sheet.is_of_1904 or cell is None or isinstance(cell, dict | bool):
+            return cell
+        is_text = isinstance(cell, str) and not SERIAL_TEXT.fullmatch(plain_signs(cell))
+        return cell if is_text else Of1904(cell)
+
+    def _merged_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
+        """Yield the value of cells that are merged with the one above them, as 所在支部 over its people."""
+        last = self.sheet.rows[-1][0]
+        for top, bottom, place, value in self.sheet.merged_down(self.header_words, header_row):
+            if place in self.places or place in self.state_headers:
+                sentence = f"合并的单元格，{top}到{bottom}行都按“{shown_text(value)}”读入。"
+                self.note(NOTE, sentence, number=top, place=place, cell=shown_text(value))
+            yield from (((number, place), value) for number in range(top + 1, min(bottom, last) + 1))
+        if self.sheet.merged:
+            return
+        for place, column in self.places.items():
+            is_unit = column.heading_pattern == UNIT or (column.heading_pattern and not column.is_telling)
+            # In other lists an empty cell means something: an event without 承办单位.
+            belongs_to_unit = self.headers.is_of_people or column.is_required or "parent" in self.headers.by_key
+            if not (is_unit and belongs_to_unit):
+                continue
+            other_places = self.places.keys() - {place}
+            if carried_cells := [*self.sheet.carried_down(place, other_places, header_row)]:
+                sentence = f"空着的格按上面一行的{column.label}读入。"
+                self.note(NOTE, sentence, number=header_row, place=place, cell=self.header_words[place])
+                yield from carried_cells
