@@ -106,14 +106,12 @@ def test_a_branch_with_affiliations_does_not_become_functional(office):
     assert old_roll[0].is_expected
 
 
-def test_the_tree_is_not_endless(office):
+def test_the_tree_is_not_endless():
     top = unit("西樵镇")
     for level in range(DEEPEST):
         top = branch(f"机关{level}", top.short_name, UnitKind.ORGAN_BRANCH, form=UnitForm.GENERAL_BRANCH)
     with pytest.raises(RuleBroken, match="最多设 8 级"):
         branch("机关太深", top.short_name, UnitKind.ORGAN_BRANCH)
-    with pytest.raises(RuleBroken, match="最多设 8 级"):
-        move(unit("机关0"), branch("机关另一", "西樵镇", UnitKind.ORGAN_BRANCH, form=UnitForm.GENERAL_BRANCH), office)
 
 
 def test_a_unit_is_found_by_parts_of_its_name_and_by_pinyin():

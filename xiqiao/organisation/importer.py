@@ -10,8 +10,8 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, Column, also
-from xiqiao.imports.described import attributes_of, column_of, values_of
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, find_changes, load_records
+from xiqiao.imports.described import attributes_of, column_of
+from xiqiao.imports.importers import Confirmed, RowOutcome
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Term, Unit, UnitKind
@@ -110,25 +110,18 @@ class UnitsImporter(ModelImporter):
         unmake_unit(unit)
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
-        """Write each unit after its parent, and begin its term."""
-        order = sorted(range(len(outcomes)), key=lambda number: outcomes[number].plan.get("depth", 0))
-        sorted_traces = super().write([outcomes[number] for number in order], confirmed)
-        traces_by_number = dict(zip(order, sorted_traces, strict=True))
-        traces = [traces_by_number[number] for number in range(len(outcomes))]
-        for outcome, trace in zip(outcomes, traces, strict=True):
-            unit = db.session.get_one(Unit, trace["id"])
-            if outcome.action is Action.NEW:
-                trace["made"] = _entered_values(unit)
+        """Write each unit after its parent, and begin its term. Return the traces in the order of the rows."""
+        by_depth = sorted(enumerate(outcomes), key=lambda numbered: numbered[1].plan.get("depth", 0))
+        traces = {}
+        for number, outcome in by_depth:
+            (trace,) = super().write([outcome], confirmed)
             if elected_on := outcome.plan.get("elected_on"):
                 trace["elected_on"] = elected_on
+                unit = db.session.get_one(Unit, trace["id"])
                 began_on = date.fromisoformat(elected_on)
                 begin_term(unit, began_on=began_on, due_on=None, basis=confirmed.basis, by=confirmed.by)
-        return traces
-
-    def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
-        units = load_records(traces, select(Unit))
-        changed_traces = [trace for trace in traces if not _is_merely_enabled(units.get(trace["id"]), trace)]
-        return find_changes(changed_traces, units)
+            traces[number] = trace
+        return [traces[number] for number in sorted(traces)]
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         """Delete the newest units first, since they may be below older ones."""
@@ -136,12 +129,3 @@ class UnitsImporter(ModelImporter):
             if "elected_on" in trace:
                 delete_term(trace["id"], date.fromisoformat(trace["elected_on"]))
         super().undo(sorted(traces, key=lambda trace: int(trace["id"]), reverse=True), confirmed)
-
-
-def _entered_values(unit: Unit) -> dict[str, Any]:
-    return values_of(unit, ("short_name", *(key for key in CORRECTABLE if key != "enabled_on")))
-
-
-def _is_merely_enabled(unit: Unit | None, trace: dict[str, Any]) -> bool:
-    """Return whether a new unit has only been enabled since its import."""
-    return unit is not None and unit.version == trace["version"] + 1 and trace.get("made") == _entered_values(unit)

@@ -90,9 +90,8 @@ class ModelImporter(ListImporter):
         return [select(model).order_by(model.id) for model in (self.model, *self.other_models)]
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
-        instances = load_records(
-            [{"id": outcome.target_id} for outcome in outcomes if outcome.target_id], self.instances()
-        )
+        targets = [{"id": outcome.target_id} for outcome in outcomes if outcome.target_id]
+        instances = load_records(targets, self.instances())
         traces = []
         for outcome in outcomes:
             instance = instances.get(outcome.target_id or 0)

@@ -66,7 +66,7 @@ def successors_of(unit: Unit) -> list[Unit]:
 
 
 def village_names() -> dict[str, str]:
-    """Map the path of each village and community to its short name; ended ones too (see `first_level_of`)."""
+    """Map the path of each village and community, ended ones too, to its short name (see `first_level_of`)."""
     villages = select(Unit.path, Unit.short_name).where(Unit.kind.in_(VILLAGES))
     return {row.path: row.short_name for row in db.session.execute(villages)}
 

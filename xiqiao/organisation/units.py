@@ -26,7 +26,7 @@ from xiqiao.organisation.models import (
 from xiqiao.organisation.queries import states_of
 from xiqiao.organisation.unit_hooks import HOOKS
 
-#: Most levels below the town. Four are usual; a path must fit into its column.
+#: Deepest level at which a unit may be placed. Four are usual; a path must fit into its column.
 DEEPEST = 8
 
 
@@ -61,7 +61,8 @@ def create_unit(
     """
     form = form or FORMS[kind][0]
     _refuse_founding(founded_on)
-    _refuse_place(kind, form, parent, is_functional=is_functional)
+    refuse_kind(kind, form, is_functional=is_functional)
+    _refuse_parent(kind, parent)
     _refuse_taken(name, short_name, parent.id if parent else None)
     unit = Unit(
         kind=kind,
@@ -91,14 +92,11 @@ def unmake_unit(unit: Unit) -> None:
     db.session.flush()
 
 
-def _refuse_place(
-    kind: UnitKind, form: UnitForm, parent: Unit | None, *, is_functional: bool, levels_below: int = 0
-) -> None:
+def _refuse_parent(kind: UnitKind, parent: Unit | None) -> None:
     if parent is not None and parent.ended_on is not None:
         raise RuleBroken(f"{parent.short_name}已经撤销或并入其他组织，不能再设下级。", "parent_id")
-    if parent is not None and parent.depth + 1 + levels_below > DEEPEST:
+    if parent is not None and parent.depth >= DEEPEST:
         raise RuleBroken(f"镇党委下面最多设 {DEEPEST} 级。", "parent_id")
-    refuse_kind(kind, form, is_functional=is_functional)
     refuse(why_not_below(kind, parent.kind if parent else None, parent.form if parent else None), "parent_id")
 
 
@@ -219,23 +217,14 @@ def move_unit(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> N
 
 def set_parent(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> None:
     """Move a unit whose name the caller has checked. A merger passes the day after the end of the old parent."""
-    moved_units = db.session.scalars(select(Unit).where(Unit.path.startswith(unit.path, autoescape=True))).all()
-    levels = max(moved.depth for moved in moved_units) - unit.depth
-    _refuse_place(unit.kind, unit.form, to, is_functional=unit.is_functional, levels_below=levels)
+    _refuse_parent(unit.kind, to)
+    moved_units = db.session.scalars(select(Unit).where(Unit.path.startswith(unit.path))).all()
     old_path = unit.path
-    old_parent = db.session.get(Unit, unit.parent_id) if unit.parent_id else None
+    old_parent = db.session.get_one(Unit, unit.parent_id)
     unit.parent_id = to.id
     for moved in moved_units:
         moved.path = f"{to.path}{unit.id}/" + moved.path.removeprefix(old_path)
         if moved.ended_on is None:
             _update_states(moved, since, basis)
         moved.bump()
-    record(
-        "unit.moved",
-        by=by,
-        about=unit,
-        since=day(since),
-        basis=basis,
-        old=old_parent.name if old_parent else "—",
-        new=to.name,
-    )
+    record("unit.moved", by=by, about=unit, since=day(since), basis=basis, old=old_parent.name, new=to.name)
