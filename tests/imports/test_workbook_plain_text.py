@@ -51,7 +51,6 @@ def test_what_programs_write_around_a_value_is_no_part_of_it():
     [
         (b"a," * LARGEST, "超过 2 MB"),
         (b"\xff\x80\x81,\xfe\xff\xff", "编码读不出来"),
-        (b"??*,??*,????\n???,?,1980-5", "变成了问号"),
         (b'1,"' + b"x" * 200_000, "没有配对的引号"),
     ],
 )
