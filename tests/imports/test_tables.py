@@ -4,7 +4,7 @@ import pytest
 from openpyxl.styles import Font
 
 from tests.imports.books import HE, HEAD, LU, book, on_disk
-from xiqiao.imports import sheet_reader, unpacking
+from xiqiao.imports import sheet_table, unpacking
 from xiqiao.imports.rows import FindingLevel
 from xiqiao.imports.tables import read_workbook
 from xiqiao.imports.workbook import RawSheet, unpack
@@ -189,7 +189,7 @@ def test_far_cells_cost_nothing(tmp_path):
 
 
 def test_more_rows_than_a_list_has_are_said(tmp_path, monkeypatch):
-    for module in (unpacking, sheet_reader):
+    for module in (unpacking, sheet_table):
         monkeypatch.setattr(module, "ROWS_MOST", 20)
     for count, is_said in ((19, False), (20, True)):
         tables = read_workbook(unpack(on_disk(book([HEAD, *[HE] * count]), tmp_path), "名册.xlsx"), COLUMNS, {})

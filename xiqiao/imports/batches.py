@@ -1,4 +1,4 @@
-"""Receive, confirm, roll back and discard a batch. Confirming writes exactly the changes of the preview, or nothing.
+"""Actions on a batch. Confirming writes exactly the changes of the preview, or nothing.
 
 Comparing a workbook with the register takes seconds, so it runs in a transaction that only reads. Before anything is
 written, the compared rows are read again in a transaction that may write, and their digest must be the same. This takes
@@ -21,28 +21,11 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
-from xiqiao.imports.importers import (
-    WRITTEN,
-    Action,
-    Confirmed,
-    Importer,
-    RowOutcome,
-    Write,
-    fingerprint,
-    importers,
-)
+from xiqiao.imports.importers import WRITTEN, Action, Confirmed, Importer, RowOutcome, Write, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import Row
 from xiqiao.imports.settings import KEPT_DAYS
-from xiqiao.imports.staging import (
-    READ,
-    compare_rows,
-    delete_files,
-    folder,
-    names_of_list,
-    refuse_unless,
-    upload_path,
-)
+from xiqiao.imports.staging import READ, compare_rows, delete_files, folder, names_of_list, refuse_unless, upload_path
 from xiqiao.imports.workbook import refuse_at_the_door
 from xiqiao.jobs.worker import queue_job
 

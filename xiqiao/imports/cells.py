@@ -37,7 +37,7 @@ EXACT_DIGITS = 15
 CUT_NUMBER = re.compile(r"-?\d(\.\d+)?E\+\d\d+|#{3,}", re.ASCII)
 #: Whole numbers with a point: 40.0.
 WHOLE_WITH_POINT = re.compile(r"(\d+)\.0", re.ASCII)
-#: A day in Shanghai that a web page wrote by the clock of 1900 begins 43 seconds too early.
+#: Web pages export a day as 23:59:17 of the day before, by Shanghai's time zone of 1900.
 LATE_EVENING = re.compile(r"(\S+) 23:59:(?!00)\d\d", re.ASCII)
 YEAR_MONTH = re.compile(r"(19|20)\d\d\.(\d{1,2})")
 MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
@@ -83,7 +83,7 @@ class LeftOut(ValueError):
 
 
 class CellFault(ValueError):
-    """Error in a cell with a `kind` (`FindingKind`), by which the program treats it in a special way."""
+    """Error in a cell whose finding gets a `kind` (`FindingKind`)."""
 
     def __init__(self, sentence: str, kind: str) -> None:
         super().__init__(sentence)
@@ -151,7 +151,7 @@ def cached_for_short_texts(read: Callable[[str], str]) -> Callable[[str], str]:
 
 @cached_for_short_texts
 def _line(text: str) -> str:
-    """Return a text as one line. Raises ValueError if a program has spoilt it."""
+    """Return a text as one line. Raises ValueError for a moment in UTC, and for a number that was cut off."""
     line = " ".join(str(clean_text(text)).split())
     if UTC_MOMENT.fullmatch(line):
         raise ValueError("这是网页按格林尼治时间写的，可能差一天，请改成 2026-7-1 这样的日期。")

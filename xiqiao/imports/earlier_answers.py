@@ -1,4 +1,4 @@
-"""Answers that were given for earlier lists."""
+"""Reuse the answers that people gave for earlier lists."""
 
 from collections.abc import Collection, Sequence
 

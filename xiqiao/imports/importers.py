@@ -123,7 +123,7 @@ class Importer(Protocol):
     #: Whether that day may be in the future.
     looks_ahead: bool = False
     other_file: OtherFile | None = None
-    #: Measure word for its things: 34 人.
+    #: Measure word for its rows: 34 人.
     measure_word: str = "个"
     #: Endpoint of the page that shows the imported things.
     page_endpoint: str = ""
@@ -186,7 +186,7 @@ def importers() -> dict[str, Importer]:
 
 
 def fingerprint(outcomes: Sequence[RowOutcome]) -> str:
-    """Return a digest that is equal if, and only if, the same would be written."""
+    """Return a digest of all that would be written."""
     content = [
         [
             outcome.action.value,

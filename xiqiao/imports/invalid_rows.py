@@ -4,32 +4,16 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
-from openpyxl.utils import get_column_letter
-
-from xiqiao.imports.cells import (
-    person_name,
-    shown_text,
-)
-from xiqiao.imports.columns import (
-    plain_header,
-    spaceless,
-)
-from xiqiao.imports.headings import (
-    ColumnHeading,
-)
+from xiqiao.imports.cells import person_name, shown_text
+from xiqiao.imports.columns import plain_header, spaceless
 from xiqiao.imports.remarks import OF_REMARKS, find_doubtful_remark
 from xiqiao.imports.row_states import CANDIDATES, NOT_YET, PROGRESS, ROW_STATE, find_end_words, is_invalid_state
 from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row
 from xiqiao.imports.sections import NO_MEMBERS
-from xiqiao.imports.sentences import (
-    LEFT_OUT,
-    LEFT_OUT_SENTENCES,
-    LONGEST_QUOTE,
-    FindingKind,
-)
+from xiqiao.imports.sentences import LEFT_OUT, LEFT_OUT_SENTENCES, LONGEST_QUOTE, FindingKind
 from xiqiao.imports.sheet_table import SheetTable
 
-#: Most vague remarks that are marked one by one. If more rows have one, the column is kept for other things.
+#: Most vague remarks that are marked one by one. With more, the column seems to serve another purpose.
 MARKED_MOST = 20
 
 
@@ -54,11 +38,12 @@ def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
         if is_progress and NOT_YET.fullmatch(word):
             continue
         if place not in table.places:  # let a person correct that this column tells whether rows are valid
-            state = ColumnHeading(header, ROW_STATE, letter=get_column_letter(place + 1))
-            table.headings = [state if heading.word == header else heading for heading in table.headings]
+            table.headings = [
+                heading._replace(key=ROW_STATE, is_doubtful=False) if heading.word == header else heading
+                for heading in table.headings
+            ]
         sentence = f"{plain_header(header) or '旁边'}写着“{word[:20]}”，{LEFT_OUT}"
-        kind = FindingKind.LEFT_OUT
-        table.note(ERROR, sentence, row=row, place=place, cell=full_cells[place], kind=kind)
+        table.note(ERROR, sentence, row=row, place=place, cell=full_cells[place], kind=FindingKind.LEFT_OUT)
     first_place = min(table.places)
     identifying_places = {place for place, column in table.places.items() if column.is_required} | {first_place}
     if table.struck_cells.issuperset((number, place) for place in identifying_places):

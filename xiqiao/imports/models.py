@@ -35,7 +35,7 @@ class Batch(Model):
     digest: Mapped[str] = mapped_column(String(64))
     day: Mapped[date]
     state: Mapped[BatchState] = mapped_column(default=BatchState.READING)
-    #: `done` and `total` are not used any more.
+    #: `done` and `total` are not used any more; dropping them needs a migration.
     done: Mapped[int] = mapped_column(default=0)
     total: Mapped[int] = mapped_column(default=0)
     fingerprint: Mapped[str] = mapped_column(String(64), default="")
@@ -103,7 +103,7 @@ class StagedRow(Model):
     title: Mapped[str] = mapped_column(String(120))
     target_id: Mapped[int | None]
     cells: Mapped[dict[str, Any]] = mapped_column(JsonText, default=dict)
-    #: Old and new value by label; and what `staging` adds to them, such as the open questions.
+    #: Old and new value by label; also `DOUBT`, `REASON` and `ASKS`.
     changed: Mapped[dict[str, list[str]]] = mapped_column("changes", JsonText, default=dict)
     findings: Mapped[list[Any]] = mapped_column(JsonText, default=list)
     trace: Mapped[dict[str, Any] | None] = mapped_column(JsonText)

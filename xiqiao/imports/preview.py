@@ -12,7 +12,7 @@ from xiqiao.imports.columns import spaceless
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import ASKS, DOUBT, REASON, WRITTEN, Action
 from xiqiao.imports.models import Batch, StagedRow
-from xiqiao.imports.rows import FindingLevel, RowFinding
+from xiqiao.imports.rows import ERROR, WARNING, RowFinding
 from xiqiao.imports.sentences import FindingKind
 
 #: Title of each group of rows, and whether its rows are shown at first; in the order of the page.
@@ -65,7 +65,7 @@ def _group_key() -> ColumnElement[str]:
     """
     findings = type_coerce(StagedRow.findings, Text)
     is_left_out = [findings.contains(f'"{kind}"') for kind in (FindingKind.LEFT_OUT, FindingKind.CANDIDATE)]
-    is_doubtful = or_(findings.contains(f'"{FindingLevel.WARNING.value}"'), _has_change(DOUBT))
+    is_doubtful = or_(findings.contains(f'"{WARNING.value}"'), _has_change(DOUBT))
     return case(
         (_has_change(ASKS) & StagedRow.action.not_in(WRITTEN), "asked"),
         ((StagedRow.action == Action.ERROR) & or_(*is_left_out), "out"),
@@ -111,7 +111,7 @@ def _line(row: StagedRow) -> PreviewLine:
     values = {label: (new, f"{source} {old}" if old else "") for label, (old, new) in changes.items()}
     remarks = [row.changed[word][1] for word in (DOUBT, REASON) if word in row.changed]
     for finding in row.row_findings:
-        if finding.label and finding.level is not FindingLevel.ERROR and row.action in WRITTEN:
+        if finding.label and finding.level is not ERROR and row.action in WRITTEN:
             value, _ = values.get(finding.label, ("—", ""))
             values[finding.label] = (value, finding.sentence)
         else:

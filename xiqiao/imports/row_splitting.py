@@ -4,13 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from xiqiao.imports.cells import (
-    person_name,
-    shown_text,
-)
-from xiqiao.imports.columns import (
-    Column,
-)
+from xiqiao.imports.cells import person_name, shown_text
+from xiqiao.imports.columns import Column
 from xiqiao.imports.rows import ERROR, WARNING
 from xiqiao.imports.sheet_table import SheetTable
 

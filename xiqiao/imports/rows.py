@@ -10,7 +10,7 @@ from xiqiao.imports.headings import ColumnHeading
 
 
 class UnitWord(str):
-    """Word of the list that is a question: which unit does it mean?"""
+    """Unclear name of a unit, as the key of the question which unit it means."""
 
 
 class FindingLevel(Labelled):
@@ -78,13 +78,14 @@ class Row:
 
     @property
     def is_asked(self) -> bool:
-        """Return whether answers to the open questions would make the row sound."""
-        errors = [finding for finding in self.findings if finding.level is FindingLevel.ERROR]
+        """Return whether answers to the open questions would make the row valid."""
+        errors = [finding for finding in self.findings if finding.level is ERROR]
         return bool(self.asks) and len(errors) <= len(self.asks)
 
     @property
     def is_sound(self) -> bool:
-        return not any(finding.level is FindingLevel.ERROR for finding in self.findings)
+        """Return whether the row has no error."""
+        return not any(finding.level is ERROR for finding in self.findings)
 
 
 @dataclass

@@ -8,41 +8,15 @@ from typing import Any
 from openpyxl.utils import get_column_letter
 
 from xiqiao.core.characters import plain_signs
-from xiqiao.imports.cells import (
-    NOTHING,
-    SERIAL_TEXT,
-    UNFILLED,
-    Of1904,
-    Value,
-    shown_text,
-)
-from xiqiao.imports.columns import (
-    HEADER_WITHIN,
-    UNIT,
-    WHICH_ONE,
-    Column,
-    Header,
-    Headers,
-    plain_header,
-    spaceless,
-)
+from xiqiao.imports.cells import NOTHING, SERIAL_TEXT, UNFILLED, Of1904, Value, shown_text
+from xiqiao.imports.columns import HEADER_WITHIN, UNIT, WHICH_ONE, Column, Header, Headers, plain_header, spaceless
 from xiqiao.imports.header_rows import find_header
-from xiqiao.imports.headings import (
-    FORBIDDEN,
-    LINE_NUMBER,
-    ColumnHeading,
-    Doubt,
-    find_doubts,
-    heading_of,
-)
+from xiqiao.imports.headings import FORBIDDEN, LINE_NUMBER, ColumnHeading, Doubt, find_doubts, heading_of
 from xiqiao.imports.layout import MONTH, UnreadLayout, unread_layout
 from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.rows import NOTE, WARNING, FindingLevel, Row, RowFinding
 from xiqiao.imports.sections import section_headings
-from xiqiao.imports.sentences import (
-    LONGEST_QUOTE,
-    FindingKind,
-)
+from xiqiao.imports.sentences import LONGEST_QUOTE, FindingKind
 from xiqiao.imports.titles import measure_in, values_in_titles
 from xiqiao.imports.unpacking import ROWS_MOST
 from xiqiao.imports.workbook import RawSheet
@@ -258,6 +232,23 @@ class SheetTable:
             return cell
         is_text = isinstance(cell, str) and not SERIAL_TEXT.fullmatch(plain_signs(cell))
         return cell if is_text else Of1904(cell)
+
+    def joined_cell(self, number: int, place: int, cells: Sequence[Any]) -> Any:
+        """Return a cell together with those below the same header: 3月 and 5日, two phones, two lines of text."""
+        if place not in self.joined_places:
+            return self.cell(number, place, cells)
+        parts = [self.cell(number, part_place, cells) for part_place in (place, *self.joined_places[place])]
+        words = list(dict.fromkeys(shown_text(part) for part in parts if part is not None))
+        if len(words) < 2:
+            return next((part for part in parts if part is not None), None)
+        column = self.places[place]
+        if self.headers.is_progress(column):  # quarter by quarter: the last one holds
+            return words[-1]
+        if "起" in self.header_words[place]:  # 起止时间 above the first and the last day
+            return "至".join(words)
+        if column.year_above:
+            return "".join(words)
+        return ("/" if column.is_telling else "\n").join(words)
 
     def _merged_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
         """Yield the value of cells that are merged with the one above them, as 所在支部 over its people."""

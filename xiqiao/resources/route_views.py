@@ -19,14 +19,7 @@ from xiqiao.resources.models import Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
 from xiqiao.resources.settings import ROUTE_THEMES
 from xiqiao.resources.stops import MOST_KILOMETRES, add_stop, edit_stop, move_stop, remove_stop
-from xiqiao.resources.views import (
-    NO_AUTOCOMPLETE,
-    ResourceFilter,
-    ResourceForm,
-    edit_page,
-    serve_closing,
-    word_choices,
-)
+from xiqiao.resources.views import NO_AUTOCOMPLETE, ResourceFilter, ResourceForm, edit_page, serve_closing, word_choices
 
 #: Purpose of the codes in addresses for schools.
 PUBLIC = "public_route"
