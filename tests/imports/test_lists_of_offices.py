@@ -52,6 +52,7 @@ def bring_in(app):
                 asked |= {f"unit_{at}": word for at, word in enumerate(batch.questions)}
                 for field, word in asked.items():
                     form[field].data = next((said[part] for part in said if part in word), form[field].data)
+                    form[field].raw_data = [form[field].data]  # as if it was posted
                 read_with_answers(
                     batch, column_answers(form, batch.columns_read), form.question_answers(batch), at=now()
                 )
