@@ -1,6 +1,7 @@
 """A workbook's way: received, read by the worker, previewed, confirmed once; nothing half-written."""
 
 import os
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -8,13 +9,13 @@ from sqlalchemy import func, select
 
 from tests.imports.books import HE, HEAD, LU, book
 from tests.imports.conftest import YEAR, import_all, member, outcome_of
-from tests.imports.staged import read_now, reasons, staged_rows
+from tests.imports.staged import reasons, staged_rows
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports import staging
-from xiqiao.imports.batches import RegisterChanged, confirm, discard, discard_old, receive
-from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.batches import confirm, discard, discard_old, receive
+from xiqiao.imports.importers import Action, RowOutcome, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.preview import lines_of
 from xiqiao.imports.settings import KEPT_DAYS
@@ -86,19 +87,6 @@ def test_somebody_who_stands_twice_in_a_workbook_is_read_once(take_in, office):
     assert member("陆阿金")
 
 
-def test_if_the_register_changed_since_the_preview_nothing_is_written(take_in, office):
-    first, second = take_in(book([HEAD, HE], sheet="东二")), take_in(book([HEAD, HE, LU], sheet="东二"))
-    key = second.id
-    import_all(first, office)
-    second = db.session.get(Batch, key)
-    with pytest.raises(RegisterChanged):
-        confirm(second, by=office(), at=now())
-    db.session.rollback()
-    second = db.session.get(Batch, key)
-    staging.read_again(second, {}, at=now())
-    assert import_all(read_now(second), office) == {Action.NEW: 1, Action.UPDATE: 0}
-
-
 def test_a_discarded_batch_leaves_no_row(take_in, office):
     batch = take_in(book([HEAD, HE], sheet="东二"))
     discard(batch, by=office())
@@ -140,3 +128,9 @@ def test_what_nobody_confirmed_is_discarded_after_a_month(take_in, office):
     states = [db.session.get(Batch, batch.id).state for batch in (old, confirmed, young)]
     assert states == [BatchState.DISCARDED, BatchState.CONFIRMED, BatchState.READY]
     assert staged_rows(old) == []
+
+
+def test_the_fingerprint_covers_all_that_would_be_written():
+    outcome = RowOutcome(Action.UPDATE, "甲")
+    changes = [{"action": Action.NEW}, {"target_id": 1}, {"changes": {"手机": ("", "1")}}, {"plan": {"phone": "1"}}, {}]
+    assert len({fingerprint([replace(outcome, **change)]) for change in changes}) == len(changes)

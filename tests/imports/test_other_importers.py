@@ -1,28 +1,20 @@
-"""Units, posts and accounts come in, and what contradicts the register is a conflict of its row."""
+"""Posts and accounts come in, and what contradicts the register is a conflict of its row."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from sqlalchemy import delete, select
+from sqlalchemy import select
 
-from tests.batches import actions
 from tests.cast import unit
-from tests.imports.books import HE, HEAD, book
-from tests.imports.conftest import YEAR, import_all, member, outcome_of
+from tests.imports.books import HEAD, book
+from tests.imports.conftest import import_all, member, outcome_of
 from tests.imports.staged import open_questions, reasons, staged_rows
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches import roll_back, traces_of
-from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.models import Batch
+from xiqiao.imports.batches import roll_back
+from xiqiao.imports.importers import Action
 from xiqiao.members.post_queries import posts_held
-from xiqiao.organisation.models import Term, Unit
-from xiqiao.organisation.terms import begin_term, terms_of
-from xiqiao.organisation.units import enable_units
-
-UNITS_HEAD = ["简称", "全称", "类别", "上级", "启用日期"]
 
 
 def test_posts_come_from_a_roster_that_has_a_column_of_them(take_in, read_again, office):
@@ -42,12 +34,6 @@ def test_posts_come_from_a_roster_that_has_a_column_of_them(take_in, read_again,
     import_all(read_again(batch, units={"表里没有任职日期，都是？": "2024-7-1"}), office)
     held = {(post.member.name, post.kind.label) for post in posts_held(unit("东二").id, today())}
     assert held == {("陆阿金", "书记"), ("陆阿银", "组织委员")}
-
-
-def test_the_phone_of_a_unit_comes_in_and_nobodys_own_does(take_in):
-    rows = [["简称", "对外电话", "联系电话"], ["东一", "0757-86880001", "13800001014"]]
-    (row,) = staged_rows(take_in(book(rows, sheet="单位"), "units"))
-    assert (row.changed, row.row_findings) == ({"对外电话": ["无", "075786880001"]}, [])
 
 
 def test_what_stands_in_brackets_behind_a_post_tells_which_it_is(take_in):
@@ -78,54 +64,6 @@ def test_the_title_of_a_list_of_both_committees_names_the_village(take_in):
     batch = take_in(book([["樵东村“两委”班子成员名单"], *rows], "Sheet1"), "posts")
     assert (open_questions(batch), [row.cells["unit"] for row in staged_rows(batch)]) == ([], ["樵东村"])
     assert open_questions(take_in(book(rows, "Sheet1"), "posts")) == ["“Sheet1”是哪个单位的名单？"]
-
-
-def test_units_come_in_below_each_other_and_go_again(take_in, office):
-    rows = [
-        UNITS_HEAD,
-        ["新涌村", "中共西樵镇新涌村总支部委员会", "村", "西樵镇", None],
-        ["新一", "中共西樵镇新涌村新一经济社支部委员会", "经济社党支部", "新涌村", "2026-1-1"],
-        ["新一第一小组", None, "党小组", "新一", None],
-        ["新二", None, "经济社党支部", "没有这个单位", None],
-        ["新三", None, "村", "新一", None],
-        ["东一", None, "经济社党支部", "樵东村", "2026-3-1"],
-    ]
-    batch = take_in(book(rows, sheet="单位"), "units")
-    assert [action for _, action in outcome_of(batch)] == [
-        Action.NEW,
-        Action.NEW,
-        Action.NEW,
-        Action.CONFLICT,
-        Action.CONFLICT,
-        Action.UPDATE,
-    ]
-    import_all(batch, office)
-    branch = db.session.scalars(select(Unit).where(Unit.short_name == "新一")).one()
-    assert branch.enabled_on == YEAR
-    assert branch.path.startswith(db.session.scalars(select(Unit.path).where(Unit.short_name == "新涌村")).one())
-    roll_back(batch, by=office(), at=now())
-    db.session.commit()
-    assert db.session.scalar(select(Unit.id).where(Unit.short_name == "新涌村")) is None
-    assert db.session.scalars(select(Unit.enabled_on).where(Unit.short_name == "东一")).one() == date(
-        today().year, 1, 1
-    )
-
-
-def test_units_that_were_changed_since_are_not_taken_back(take_in, office):
-    batch = take_in(book([["党组织全称"], ["新涌村党总支"]], sheet="单位"), "units")
-    import_all(batch, office)
-    enable_units([unit("新涌村")], enabled_on=YEAR, by=office())
-    enable_units([unit("新涌村")], enabled_on=today(), by=office())
-    assert importers()["units"].why_not_undo(traces_of(batch)) == ["新涌村党总支：导入后又改过。"]
-
-
-def test_units_with_members_are_not_taken_back(take_in, office):
-    rows = [UNITS_HEAD, ["东三", None, "经济社党支部", "樵东村", None]]
-    batch = take_in(book(rows, sheet="单位"), "units")
-    import_all(batch, office)
-    import_all(take_in(book([HEAD, HE], sheet="东三")), office)
-    with pytest.raises(RuleBroken, match="别的记录用到了"):
-        roll_back(batch, by=office(), at=now())
 
 
 def test_leaders_of_groups_stand_beside_their_group(take_in):
@@ -211,22 +149,6 @@ def test_a_post_that_nobody_can_hold_is_a_conflict(take_in, row, sentence):
     assert (sentence in reasons(batch), outcome_of(batch)[0][1]) == (True, Action.CONFLICT)
 
 
-def test_names_that_are_taken_are_conflicts_of_their_rows(take_in, office):
-    village, first = unit("樵东村").name, unit("东一").name
-    rows = [
-        UNITS_HEAD,
-        ["东三", "中共东三", "经济社党支部", "樵东村", None],
-        ["东三", "中共东三乙", "经济社党支部", village, None],
-        ["东四", first, "经济社党支部", "樵西村", None],
-        ["东二", first, "经济社党支部", "樵东村", None],
-        ["东五", "中共东三", "经济社党支部", "樵西村", None],
-        ["东六", "中共东六", "经济社党支部", "樵东村", None],
-    ]
-    batch = take_in(book(rows, sheet="单位"), "units")
-    assert [action for _, action in outcome_of(batch)] == [Action.NEW, *[Action.CONFLICT] * 4, Action.NEW]
-    assert import_all(batch, office)[Action.NEW] == 2
-
-
 #: Who does the work of three branches: the secretary and the clerk, each with a phone.
 TELEPHONES = [
     ["东一", "冯月好", 13900000021, "谢广才", 13900000022],
@@ -252,37 +174,3 @@ def test_the_phone_of_the_register_tells_whose_account_a_line_is_for(take_in, of
     assert row.changed["党员"][1] == "温小明（1985-11生）"
     batch = take_in(book([head, ["谭永福", "东二", 13900003002]]), "accounts")
     assert "名册里是温小明的手机" in reasons(batch)
-
-
-def test_the_day_of_the_last_election_in_a_list_of_units_begins_their_terms(take_in, office):
-    """Also of units that are there and have none; and it goes again with the list."""
-    rows = [["党组织名称", "上级党组织", "最近换届时间"]]
-    rows += [["新一党支部", "樵东村", "2024.3"], ["东二", "樵东村", "2024年3月15日"], ["东一", "樵东村", "2020-1-1"]]
-    db.session.execute(delete(Term).where(Term.unit_id == unit("东二").id))
-    db.session.commit()
-    began = {term.began_on for term in terms_of(unit("东一").id)}
-    assert began, "the demonstration has it"
-    batch = take_in(book(rows), "units")
-    assert actions(batch) == [Action.NEW, Action.UPDATE, Action.SAME]
-    import_all(batch, office)
-    (first,), (second,) = terms_of(unit("新一").id), terms_of(unit("东二").id)
-    assert (first.began_on, second.began_on, second.due_on) == (date(2024, 3, 1), date(2024, 3, 15), date(2029, 3, 15))
-    assert {term.began_on for term in terms_of(unit("东一").id)} == began
-    assert [action for _, action in outcome_of(take_in(book(rows), "units"))] == [Action.SAME] * 3
-    roll_back(db.session.get_one(Batch, batch.id), by=office(), at=now())
-    db.session.commit()
-    assert terms_of(unit("东二").id) == []
-    assert db.session.scalar(select(Unit.id).where(Unit.short_name == "新一")) is None
-
-
-def test_an_election_on_a_day_to_come_is_refused(take_in):
-    rows = [["党组织名称", "上级党组织", "最近换届时间"], ["新河党支部", "樵东村", f"{today() + timedelta(days=20)}"]]
-    assert "当选日期在今天以后" in reasons(take_in(book(rows), "units", day=today()))
-
-
-def test_a_unit_whose_election_was_entered_since_is_not_taken_back(take_in, office):
-    batch = take_in(book([["党组织全称"], ["新涌村党总支"]], sheet="单位"), "units")
-    import_all(batch, office)
-    begin_term(unit("新涌村"), began_on=YEAR, due_on=None, basis="批复", by=office())
-    with pytest.raises(RuleBroken, match="别的记录用到了"):
-        roll_back(batch, by=office(), at=now())

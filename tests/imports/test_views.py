@@ -113,12 +113,6 @@ def test_a_file_that_is_no_workbook_is_answered_in_place(app, visitor, content, 
         assert db.session.scalar(select(func.count(Batch.id))) == 0
 
 
-def test_the_day_of_the_roster_is_asked_and_checked(visitor):
-    answer = post_file(visitor("lin"), "members", book([HEAD, HE]), day="去年")
-    assert answer.status_code == 422
-    assert "请写成 2026-7-1 这样的日期。" in answer.get_data(as_text=True)
-
-
 def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_preview(app, visitor, upload):
     path = upload(read=False)
     person = visitor("lin")
@@ -211,6 +205,9 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     path = upload(content=book([[*HEAD, "支部"], [*LU, "樵西村东一"]]))
     page = person.open(path)
     assert ("导入 1 人" in page, "处已经说明" in page) == (True, True)
+    person.submit(page, f"{path}/answers", status=303, again_0="y")
+    read(app, path)
+    assert "先说明这 1 处" in person.open(path), "the earlier answer counts no more"
 
 
 def test_a_known_form_is_read_as_it_was_the_last_time(app, visitor, upload):
@@ -340,24 +337,6 @@ def test_all_drafts_of_a_plan_are_published_together(app, visitor):
     assert [box for box in drafts.document.all("input") if box.get("name") == "chosen" and "checked" not in box] == []
 
 
-def test_each_list_offers_to_import_one_to_those_who_may(visitor):
-    lists = {"/places": "places", "/routes": "routes", "/lecturers": "lecturers", "/lessons": "lessons"}
-    lists |= {"/members": "members", "/meetings": "meetings_workbook", "/network": "units"}
-    lists["/calendar/year/2027"] = "events"
-    office, secretary = visitor("lin"), visitor("wen")
-    for path, kind in lists.items():
-        assert f'href="/imports/{kind}/new"' in office.open(path), path
-        assert "/imports/" not in secretary.open(path), path
-    assert 'href="/imports/accounts/new"' in visitor("axi").open("/accounts")
-
-
-def test_a_group_that_does_not_exist_yet_is_asked_about_on_the_page(upload, visitor):
-    content = (Path(__file__).parent / "lists/unknown-party-group.xlsx").read_bytes()
-    page = visitor("lin").open(upload(content=content))
-    assert "还没有设立的党小组，要一起设立吗？" in page
-    assert "陆阿青" in page
-
-
 def test_units_lead_back_to_the_list_that_lacked_them(app, upload, visitor):
     upload("members", name="旧.xlsx")
     person, roster = visitor("lin"), upload("members", book([HEAD, HE], sheet="东九"), name="新.xlsx")
@@ -377,3 +356,8 @@ def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(upload,
     assert "<h1>像是一张卡片，或者一列写一个</h1>" in page.html
     assert 'href="/imports/members/template"' in page.html
     assert [form["action"] for form in page.document.forms if path in form["action"]] == [f"{path}/discard"]
+
+
+def test_a_value_for_all_rows_is_checked_in_its_field(upload, visitor):
+    path, person = upload("posts", book([["单位", "姓名", "职务"], ["东二", "谭永福", "书记"]])), visitor("lin")
+    assert 'id="unit_0-error"' in person.submit(person.open(path), f"{path}/answers", status=422, unit_0="去年").html

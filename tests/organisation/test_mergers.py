@@ -25,6 +25,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending
 from xiqiao.organisation.models import Ending, UnitForm, UnitKind
+from xiqiao.organisation.queries import former_children, state_on
 from xiqiao.organisation.terms import begin_term, terms_of
 from xiqiao.organisation.units import create_unit
 
@@ -49,7 +50,7 @@ def group_of(branch_, short="第一小组"):
 
 
 def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office, end):
-    new_branch = branch("西二")
+    new_branch = branch("西二", founded_on=date(2020, 1, 1))
     member, dead = member_of(new_branch), member_of(new_branch, "莫去世")
     enter(dead, FactKind.DIED, str(ago(9)))
     for ended_unit, on, sentence in [
@@ -58,13 +59,19 @@ def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office, end):
         (unit("东一"), None, "项授权"),
         (unit("西樵镇"), None, "镇党委"),
         (new_branch, ago(-1), "今天以后"),
+        (new_branch, date(2019, 12, 31), "早于上一次变更"),
     ]:
         with pytest.raises(RuleBroken, match=sentence):
             end(ended_unit, on=on)
     transfer_member(member, unit("西一"), since=today(), basis="介绍信", by=office, at=now())
     with pytest.raises(RuleBroken, match="最后一天以后才离开"):
         end(new_branch, on=ago(30))
+    begin_term(new_branch, began_on=ago(-1), due_on=None, basis=BASIS, by=office)
     end(new_branch, on=ago(1))
+    assert (terms_of(new_branch.id), state_on(new_branch, today())) == ([], None)
+    assert former_children(unit("樵西村")) == [new_branch]
+    with pytest.raises(RuleBroken, match="已经撤销的单位"):
+        end(unit("西一"), new_branch)
     assert (new_branch.ending, new_branch.ended_on) == (Ending.DISSOLVED, ago(1))
     with pytest.raises(RuleBroken, match="已经撤销"):
         end(new_branch)
@@ -87,11 +94,9 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, end
     change(namesake, office, short_name="老小组")
     end(old_branch, joint, ago(1))
     assert (member.branch_id, group.parent_id) == (joint.id, joint.id)
-    assert (old_branch.ended_on, old_branch.successor_id, terms_of(old_branch.id)[0].ended_on) == (
-        ago(1),
-        joint.id,
-        ago(1),
-    )
+    assert (old_branch.ended_on, old_branch.successor_id, old_branch.ending) == (ago(1), joint.id, Ending.MERGED)
+    assert terms_of(old_branch.id)[0].ended_on == ago(1)
+    assert state_on(group, ago(1)).parent_id == old_branch.id
     assert [grant.ended_at for grant in grants] == [None, None], "their time was over"
     grant_count = select(func.count(Grant.id)).where(Grant.unit_id == joint.id, Grant.account_id == guest.id)
     assert db.session.scalar(grant_count) == 0
@@ -103,6 +108,7 @@ def test_a_unit_merges_only_into_another_of_its_form_and_a_group_within_its_bran
         (unit("樵东村"), unit("东一"), "不能并入自己"),
         (unit("东一"), unit("樵西村"), "只能并入同为"),
         (unit("东一"), unit("东一"), "不能并入自己"),
+        (unit("东一"), unit("樵园花园"), "只能并入同为"),
         (mine, theirs, "只能并入本支部"),
     ]:
         with pytest.raises(RuleBroken, match=sentence):

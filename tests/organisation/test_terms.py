@@ -1,6 +1,6 @@
 """Terms of committees, and the elections that are due."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -25,10 +25,14 @@ def test_a_new_term_ends_the_one_before_the_day_before(office):
     begin_term(new_branch, began_on=date(2023, 3, 1), due_on=None, basis=BASIS, by=office)
     begin_term(new_branch, began_on=date(2026, 3, 10), due_on=None, basis=BASIS, by=office)
     assert [term.ended_on for term in terms_of(new_branch.id)] == [None, date(2026, 3, 9)]
-    with pytest.raises(RuleBroken, match="上一届"):
-        begin_term(new_branch, began_on=date(2026, 3, 10), due_on=None, basis=BASIS, by=office)
-    with pytest.raises(RuleBroken, match="届满日期"):
-        begin_term(new_branch, began_on=date(2026, 4, 1), due_on=date(2026, 4, 1), basis=BASIS, by=office)
+    assert [present_term(new_branch.id, date(2026, 3, day)).began_on.year for day in (9, 10)] == [2023, 2026]
+    for began_on, due_on, sentence in [
+        (date(2026, 3, 10), None, "上一届"),
+        (date(2026, 4, 1), date(2026, 4, 1), "届满日期"),
+        (today() + timedelta(days=93), None, "最早提前"),
+    ]:
+        with pytest.raises(RuleBroken, match=sentence):
+            begin_term(new_branch, began_on=began_on, due_on=due_on, basis=BASIS, by=office)
 
 
 def test_an_election_is_announced_half_a_year_before_and_when_overdue(office):

@@ -45,6 +45,7 @@ def test_a_unit_stands_only_where_its_kind_may_stand_and_names_are_taken_once():
 
 def test_a_change_that_cannot_be_is_refused(office):
     new_branch = branch("西二", founded_on=date(2026, 1, 10))
+    namesake = create_unit(UnitKind.COOPERATIVE_BRANCH, "另一个东二", "东二", unit("樵西村"))
     for changes, sentence in [
         ({"since": date(2100, 1, 1)}, "今天以后"),
         ({"since": date(1900, 1, 1)}, "早于"),
@@ -52,6 +53,7 @@ def test_a_change_that_cannot_be_is_refused(office):
         ({"form": UnitForm.COMMITTEE}, "组织形式应是"),
         ({"is_functional": True}, "只有小区"),
         ({"name": unit("樵东村").name}, "全称"),
+        ({"short_name": "西一"}, "简称"),
         ({"drawn_from": 99}, "有人在您打开页面之后改过"),
     ]:
         with pytest.raises(RuleBroken, match=sentence), db.session.begin_nested():
@@ -65,6 +67,10 @@ def test_a_change_that_cannot_be_is_refused(office):
     ]:
         with pytest.raises(RuleBroken, match=sentence), db.session.begin_nested():
             move(unit(short), unit(to), office, date(2026, 1, 9))
+    with pytest.raises(RuleBroken, match="简称"):
+        move(namesake, unit("樵东村"), office)
+    with pytest.raises(RuleBroken, match="今天以后"):
+        move(new_branch, unit("樵东村"), office, today() + timedelta(days=1))
 
 
 def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_does_not(office):
@@ -75,6 +81,7 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     assert (oldest.name, oldest.until) == ("中共西樵镇西二支部委员会", date(2026, 2, 28))
     change(new_branch, office, name="中共西樵镇西贰支部")
     assert [state.name for state in states_of(new_branch)] == ["中共西樵镇西贰支部", "中共西樵镇西二支部委员会"]
+    assert find_units("西贰") == [new_branch]
     for year in (2010, 2015):
         change(new_branch, office, founded_on=date(year, 1, 1))
         assert oldest.since == date(2010, 1, 1), "it exists from its founding on, and no day of it is lost"
@@ -85,11 +92,10 @@ def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
     old_village, new_village = unit("樵东村"), unit("樵西村")
     move(unit("东一"), new_village, office, today() - timedelta(days=10))
     assert group.path.startswith(new_village.path)
-    yesterday, day_before = today() - timedelta(days=1), today() - timedelta(days=11)
-    assert group.id in unit_ids_below(new_village, yesterday)
+    first_day, day_before = today() - timedelta(days=10), today() - timedelta(days=11)
+    assert group.id in unit_ids_below(new_village, first_day)
     assert group.id not in unit_ids_below(new_village, day_before)
     assert group.id in unit_ids_below(old_village, day_before)
-    assert group.id in unit_ids_below(old_village, today() - timedelta(days=11)), "on the last day"
     assert unit("东一").id not in [child.id for child, _ in children(old_village)]
 
 

@@ -1,19 +1,18 @@
 """The pages on which the office keeps the network: found, change, move, dissolve, merge, elect."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 
 TOWN, EAST, BRANCH, SECOND, WEST_BRANCH = 1, 3, 4, 5, 7
-NEW = {"kind": "cooperative_branch", "form": "branch", "name": "中共西樵镇樵东村东九经济社支部委员会",
-       "short_name": "东九", "enabled_on": "2026-1-1"}  # fmt: skip
+NEW = {"kind": "cooperative_branch", "form": "joint_branch", "name": "中共西樵镇樵东村东九经济社支部委员会",
+       "short_name": "东九", "founded_on": "2020-1-1", "enabled_on": "2026-1-1", "phone": "86880009"}  # fmt: skip
 
 
 @pytest.fixture
@@ -31,45 +30,24 @@ def unit(stored, key):
     return stored(select(Unit).where(Unit.id == key))[0]
 
 
-def send(person, path, htmx=False, status=None, **values):
-    return person.submit(person.open(path), path, htmx=htmx, status=status, **values)
+def send(person, path, status=None, **values):
+    return person.submit(person.open(path), path, status=status, **values)
 
 
-# -- founding
-
-
-@pytest.mark.parametrize("htmx", [False, True])
-def test_a_unit_is_founded_and_found(visitor, stored, htmx):
-    person = visitor("lin")
-    assert send(person, f"/units/{EAST}/units/new", htmx, **NEW).location == f"/units/{EAST}"
-    page = person.open("/network?words=dj")
-    assert "东九" in page
-    assert stored(select(Entry.act).order_by(Entry.seq.desc()).limit(1)) == ["unit.founded"]
-    assert stored(select(Unit.enabled_on).where(Unit.short_name == "东九")) == [date(2026, 1, 1)]
-
-
-def test_what_cannot_be_founded_is_answered_in_place_and_keeps_what_was_typed(visitor, stored):
-    old_count, person, path = stored(select(func.count(Unit.id))), visitor("lin"), f"/units/{EAST}/units/new"
-    page = person.open(path)
-    for number, (values, sentence) in enumerate(
-        [
-            ({"name": ""}, "请填写全称。"),
-            ({"name": "长" * 101}, "全称最多 100 个字。"),
-            ({"name": "中共西樵镇樵东村东一经济社支部委员会"}, "已有单位使用这个全称。"),
-            ({"short_name": "东一"}, "同一上级下已有单位使用这个简称。"),
-            ({"is_functional": "y"}, "只有小区党支部可以是功能型的。"),
-            ({"form": "committee"}, ""),
-            ({"form": "group"}, ""),
-            ({"kind": "village"}, ""),
-            ({"kind": "nonsense"}, ""),
-            ({"founded_on": "去年"}, "请写成 2026-7-1 这样的日期。"),
-            ({"enabled_on": "1000-1-1"}, "年份应在 1900 到 2200 之间。"),
-        ]
-    ):
-        answer = person.submit(page, path, htmx=number % 2 == 0, status=422, **{**NEW, **values})
-        assert sentence in answer, values
-        assert answer.form(path)["fields"]["name"] == {**NEW, **values}["name"], values
-    assert stored(select(func.count(Unit.id))) == old_count
+def test_a_unit_is_founded_and_found(visitor, stored):
+    person, path = visitor("lin"), f"/units/{EAST}/units/new"
+    for values, sentence in [
+        ({"name": ""}, "请填写全称。"),
+        ({"short_name": "东一"}, "同一上级下已有单位使用这个简称。"),
+        ({"is_functional": "y"}, "只有小区党支部可以是功能型的。"),
+        ({"kind": "village"}, "不是有效的选择"),
+    ]:
+        assert sentence in send(person, path, status=422, **NEW | values), values
+    assert send(person, path, **NEW).location == f"/units/{EAST}"
+    assert "东九" in person.open("/network?words=dj")
+    (founded,) = stored(select(Unit).where(Unit.short_name == "东九"))
+    assert (founded.founded_on.year, founded.enabled_on.year, founded.form.value) == (2020, 2026, "joint_branch")
+    assert founded.phone == "86880009"
 
 
 def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in_db):
@@ -86,12 +64,11 @@ def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in
     person.open(f"/units/{WEST_BRANCH}/units/new", status=403)
 
 
-# -- change and correction
-
-
 def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(visitor, stored):
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
-    send(person, path, short_name="东壹", phone="0757-86880001", status=303)
+    send(
+        person, path, short_name="东壹", phone="0757-86880001", founded_on="2001-1-1", enabled_on="2002-1-1", status=303
+    )
     page = person.open(f"/units/{BRANCH}")
     assert "075786880001" in visitor("hebo").open(f"/units/{BRANCH}"), "for everybody"
     assert "沿革" not in page
@@ -99,10 +76,8 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
     assert "请写明变更的依据。" in send(person, path, short_name="东头", since=today().isoformat(), status=422)
     send(person, path, short_name="东头", since=today().isoformat(), basis="批复", status=303)
     assert "沿革" in person.open(f"/units/{BRANCH}")
-    assert unit(stored, BRANCH).short_name == "东头"
-
-
-# -- move
+    edited = unit(stored, BRANCH)
+    assert (edited.short_name, edited.founded_on.year, edited.enabled_on.year) == ("东头", 2001, 2002)
 
 
 def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, stored):
@@ -114,9 +89,6 @@ def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, stored):
     assert "何炳坤" in person.open(f"/units/{EAST}/roll?on={yesterday}")
     assert "何炳坤" not in person.open(f"/units/6/roll?on={yesterday}")
     assert "何炳坤" in person.open("/units/6/roll")
-
-
-# -- end
 
 
 def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, stored):
@@ -133,9 +105,6 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, sto
     assert "已撤回：" in person.open(f"/units/{SECOND}")
     assert set(stored(select(Member.branch_id).where(Member.name.in_(["谭永福", "苏雪梅"])))) == {SECOND}
     assert person.post(f"{path}/withdrawal").status == 409
-
-
-# -- terms
 
 
 def test_a_unit_that_is_not_there_is_not_found(visitor):

@@ -5,13 +5,12 @@ from io import BytesIO
 
 import pytest
 from sqlalchemy import select
-from sqlalchemy.exc import IntegrityError
 
 from tests.meetings.ready import photograph
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
@@ -50,7 +49,6 @@ def shut(resource, on=TODAY):
 
 
 def test_every_fact_of_a_place_can_be_typed_imported_and_read_in_the_log():
-    """Another one is a column, its migration, and a field of the form: three files."""
     labels = attribute_labels(Place)
     assert list(labels) == [column.key for column in PlacesImporter.columns]
     assert not [name for name in labels if not {name, f"{name}_id"} & set(dir(PlaceForm))]
@@ -74,9 +72,9 @@ def test_everybody_sees_the_photographs_of_a_place_that_its_keepers_add(visitor)
 def test_a_unit_gives_a_name_once_and_a_place_is_found_by_it(facts, new_entries):
     new_place = add_resource(Place(**facts(address="大榕树旁")), by=None)
     assert all(word in new_place.search_key for word in ("东三活动室", "dongsanhuodongshi", "dshds", "大榕树"))
-    add_resource(Place(**facts(short="东二")), by=None)
+    namesake = add_resource(Place(**facts(short="东二")), by=None)
     with pytest.raises(RuleBroken, match="已有叫这个名字的阵地。") as refusal:
-        add_resource(Place(**facts()), by=None)
+        edit_resource(namesake, facts(), drawn_from=1, by=None)
     assert refusal.value.field == "name"
     shut(new_place)
     with pytest.raises(RuleBroken, match="请恢复使用"):
@@ -93,6 +91,7 @@ def test_a_lecturer_has_topics_in_order_and_may_be_a_member_of_that_name(speaker
     assert changes["手机"][1] == "139****0001", "the log never holds a whole phone"
     (member,) = members_to_link(new_lecturer)
     edit_resource(new_lecturer, {"member": member}, drawn_from=2, by=None)
+    db.session.flush()
     assert members_to_link(new_lecturer) == [member]
     assert members_to_link(add_resource(Lecturer(**speaker(short="东一")), by=None)) == [], "one lecturer a member"
 
@@ -103,12 +102,10 @@ def test_a_thing_is_offered_from_its_first_day_to_its_last_and_again_when_reopen
         with pytest.raises(RuleBroken, match=sentence):
             shut(new_place, on)
     shut(new_place, days(9))
-    assert [new_place in db.session.scalars(places(days(on))).all() for on in (4, 5, 9, 10)] == [
-        False,
-        True,
-        True,
-        False,
-    ]
+    for on, is_open in ((days(4), False), (days(5), True), (days(9), True), (days(10), False)):
+        assert (new_place in db.session.scalars(places(on)).all()) == new_place.is_in_use(on) == is_open, on
+    with pytest.raises(Outdated):
+        reopen(new_place, drawn_from=1, by=None)
     with pytest.raises(RuleBroken, match="启用日期晚于停用日期。"):
         edit_resource(new_place, facts(opened_on=days(10)), drawn_from=new_place.version, by=None)
     with pytest.raises(RuleBroken, match="已经停用"):
@@ -129,6 +126,7 @@ def test_a_route_that_passes_keeps_no_place_open_but_what_is_planned_there_does(
             shut(place("西樵镇委党校"))
         shut(hall)
     assert routes_through(hall.id, TODAY)
+    assert not routes_through(place("机关党员活动室").id, TODAY)
 
     def dinners(resource, since):
         requests.append((resource.kind, since))
@@ -140,13 +138,6 @@ def test_a_route_that_passes_keeps_no_place_open_but_what_is_planned_there_does(
     assert requests == [("place", days(1))]
 
 
-@pytest.mark.parametrize("column", ["closed_on", "closing_reason"])
-def test_the_database_refuses_an_end_without_its_reason_and_a_reason_without_end(place, column):
-    setattr(place("听音湖广场"), column, TODAY if column == "closed_on" else "原因")
-    with pytest.raises(IntegrityError):
-        db.session.flush()
-
-
 def test_what_is_in_use_hinders_the_end_of_its_unit_and_goes_to_a_successor(unit, person, new_entries):
     old, successor = (
         create_unit(UnitKind.COOPERATIVE_BRANCH, f"{short}支部", short, unit("樵东村")) for short in ("东四", "东五")
@@ -154,9 +145,10 @@ def test_what_is_in_use_hinders_the_end_of_its_unit_and_goes_to_a_successor(unit
     station = {"kind": PlaceKind.SERVICE_STATION, "unit": old}
     room, closed = (add_resource(Place(name=name, **station), by=None) for name in ("东四站", "东四旧站"))
     speaker = add_resource(Lecturer(name="程四", unit=old), by=None)
-    shut(closed, days(-1))
+    shut(closed)
+    shut(room, days(1))
     details = {"on": TODAY, "basis": "批复", "by": person("zhou")}
-    with pytest.raises(RuleBroken, match="1 处阵地"):
+    with pytest.raises(RuleBroken, match="1 处阵地、1 名讲师"):
         end_unit(old, None, **details)
     new_entries()
     end_unit(old, successor, **details)

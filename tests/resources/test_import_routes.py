@@ -3,13 +3,12 @@
 import pytest
 from sqlalchemy import select
 
+from tests.batches import actions, rolled_back
 from tests.imports.books import book
-from tests.imports.conftest import import_all, office, outcome_of, take_in
+from tests.imports.conftest import import_all, office, read_again, take_in
 from tests.imports.staged import reasons, staged_rows
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action
 from xiqiao.resources.actions import edit_resource
 from xiqiao.resources.import_routes import stop_name
@@ -17,12 +16,12 @@ from xiqiao.resources.models import Lesson, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops
 from xiqiao.resources.stops import remove_stop
 
-__all__ = ["office", "take_in"]
+__all__ = ["office", "read_again", "take_in"]
 
 HEAD = ["线路名称", "主题", "站点", "停留（分钟）", "路程（公里）", "路上（分钟）", "故事"]
 ROWS = [
     ["东村半日线", "乡村振兴", "东一经济社党群服务站", 40, 2.5, "10分钟", "榕树下的第一次会"],
-    ["东村半日线", "乡村振兴", "听音湖码头", "约30", None, None, None],
+    ["东村半日线", None, "听音湖码头", "约30", 201],
 ]
 
 
@@ -32,17 +31,17 @@ def route(name):
 
 def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office):
     batch = take_in(book([HEAD, *ROWS], sheet="线路"), "routes")
-    assert [action for _, action in outcome_of(batch)] == [Action.NEW, Action.NEW]
+    assert actions(batch) == [Action.NEW, Action.NEW]
     import_all(batch, office)
     stops = route("东村半日线").stops
     assert [(stop.title, stop.place is not None, stop.stay_minutes, stop.next_metres) for stop in stops] == [
         ("东一经济社党群服务站", True, 40, 2500),
         ("听音湖码头", False, 30, None),
     ]
+    assert (stops[0].story, stops[0].next_minutes, route("东村半日线").theme) == ("榕树下的第一次会", 10, "乡村振兴")
     repeated_batch = take_in(book([HEAD, *ROWS], sheet="线路"), "routes")
-    assert {action for _, action in outcome_of(repeated_batch)} == {Action.SAME}
-    roll_back(batch, by=office(), at=now())
-    db.session.commit()
+    assert set(actions(repeated_batch)) == {Action.SAME}
+    rolled_back(batch)
     assert route("东村半日线") is None
 
 
@@ -54,7 +53,7 @@ def test_a_route_that_was_worked_on_since_is_not_taken_back(take_in, office):
     edit_resource(route("东村半日线"), {"description": "后来写的"}, drawn_from=1, by=office())
     db.session.commit()
     with pytest.raises(RuleBroken, match="2 处"):
-        roll_back(batch, by=office(), at=now())
+        rolled_back(batch)
 
 
 def test_a_time_behind_a_stop_is_left_out_and_said():
@@ -64,21 +63,24 @@ def test_a_time_behind_a_stop_is_left_out_and_said():
     )
 
 
-def test_a_theme_that_the_office_does_not_have_is_a_question(take_in):
-    batch = take_in(book([HEAD, ["东村线", "红色旅游", "码头"]], sheet="线路"), "routes")
+def test_a_theme_that_the_office_does_not_have_is_a_question(take_in, read_again):
+    batch = take_in(book([HEAD, ["东村线", "红色旅游", "→".join(["码头"] * 31)]], sheet="线路"), "routes")
     assert "红色岁月" in batch.questions["“红色旅游”是哪个主题？"]
+    assert actions(read_again(batch, units={"“红色旅游”是哪个主题？": "红色岁月"})) == [
+        *[Action.NEW] * 30,
+        Action.CONFLICT,
+    ]
 
 
 def test_lessons_come_in_with_the_address_of_their_video(take_in, office):
     head = ["课题", "主讲人", "时长", "视频链接"]
-    rows = [["西樵往事", "何炳坤", "15分钟", "www.xuexi.cn/1"], ["没有视频", "何炳坤", None, None]]
+    rows = [["西樵往事", "何炳坤", "15分钟", "www.xuexi.cn/1"], ["没有视频", "何炳坤"], ["西樵往事", "何炳坤"]]
     batch = take_in(book([head, *rows, ["坏链接", "何炳坤", None, "见群里"]], sheet="慕课"), "lessons")
-    assert [action for _, action in outcome_of(batch)] == [Action.NEW, Action.CONFLICT, Action.ERROR]
+    assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.SAME, Action.ERROR]
     assert "请在党史大课堂登记" in reasons(batch)
-    assert "这不是网址" in staged_rows(batch)[2].row_findings[0].sentence
+    assert "这不是网址" in staged_rows(batch)[3].row_findings[0].sentence
     import_all(batch, office)
     lesson = db.session.scalars(select(Lesson).where(Lesson.title == "西樵往事")).one()
     assert (lesson.minutes, lesson.address) == (15, "http://www.xuexi.cn/1")
-    roll_back(batch, by=office(), at=now())
-    db.session.commit()
+    rolled_back(batch)
     assert db.session.scalars(select(Lesson).where(Lesson.title == "西樵往事")).all() == []

@@ -5,22 +5,19 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
-from tests.batches import actions, confirmed
+from tests.batches import actions, confirmed, rolled_back
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
-from xiqiao.core.clock import now
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches import roll_back
-from xiqiao.imports.exports import list_workbook
 from xiqiao.imports.importers import Action, importers
 from xiqiao.resources.actions import add_resource, edit_resource
 from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind, Route, Stop
-from xiqiao.resources.queries import all_lecturers
 from xiqiao.resources.stops import add_stop
 
 HEAD = ["阵地名称", "类型", "所属村", "地址", "容纳人数", "是否预约", "联系电话", "启用日期"]
-NEW = ["东三服务站", "服务站", "东一", "榕树旁", "约60人", "开放", "0757-86800001", "2026-3-1"]
+NEW = ["东三服务站", "服务站", "东一", "榕树旁", "约60人", "否", "0757-86800001", "2026-3-1"]
 KNOWN = ["东一经济社党群服务站", "党群服务站", "中共西樵镇樵东村东一经济社支部委员会", None, 45, None, None, None]
 
 
@@ -45,10 +42,13 @@ def test_new_places_come_in_and_known_ones_are_corrected(take_in, place):
         "2026-03-01",
     )
     assert (known_place.capacity, known_place.address) == (45, "东一大榕树旁"), "an empty cell erases nothing"
+    downloaded = list(importers()["places"].current_records(today(), None))
+    assert (new_place in downloaded, place("樵东村旧粮仓活动室") in downloaded) == (True, False), "which is closed"
 
 
-def test_a_list_without_kinds_leaves_those_of_known_places(take_in):
-    confirmed(take_in(["东一会议室", "其他", "东一"]))
+def test_a_list_without_kinds_leaves_those_of_known_places(take_in, place):
+    confirmed(take_in(["东一会议室", "其他", "东一"], ["东二会议室", None, "东二"]))
+    assert place("东二会议室").kind is PlaceKind.MEETING_ROOM
     assert actions(take_in(["东一会议室", None, "东一"])) == [Action.SAME]
 
 
@@ -111,8 +111,7 @@ def test_a_place_that_stands_twice_in_a_workbook_is_read_once(take_in):
 def test_a_batch_is_taken_back_whole(take_in, place, person):
     batch = take_in(NEW, KNOWN)
     confirmed(batch)
-    roll_back(batch, by=person("lin"), at=now())
-    db.session.commit()
+    rolled_back(batch)
     assert db.session.scalar(select(Place.id).where(Place.name == "东三服务站")) is None
     assert place("东一经济社党群服务站").capacity == 40
 
@@ -124,7 +123,7 @@ def test_a_place_that_a_route_passes_by_now_is_not_taken_back(take_in, place, pe
     add_stop(route, Stop(place=place("东三服务站")), by=person("lin"))
     db.session.commit()
     with pytest.raises(RuleBroken, match="别的记录用到了"):
-        roll_back(batch, by=person("lin"), at=now())
+        rolled_back(batch)
 
 
 def test_a_place_that_was_changed_since_is_not_taken_back(take_in, place, person):
@@ -134,51 +133,42 @@ def test_a_place_that_was_changed_since_is_not_taken_back(take_in, place, person
     edit_resource(new_place, {"name": "东三站", "unit": new_place.unit}, drawn_from=1, by=person("zhou"))
     db.session.commit()
     with pytest.raises(RuleBroken, match="1 处"):
-        roll_back(batch, by=person("lin"), at=now())
-
-
-def test_the_template_to_fill_in_has_every_column(context):
-    from io import BytesIO
-
-    from openpyxl import load_workbook
-
-    sheet = load_workbook(BytesIO(list_workbook(importers()["places"]))).worksheets[0]
-    assert [cell.value for cell in sheet[1]][:4] == ["名称*", "类别", "所属单位*", "地址"]
+        rolled_back(batch)
 
 
 LECTURERS = ["讲师", "工作单位", "职务", "宣讲题目", "宣讲对象", "联系电话"]
 
 
-def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(context, person):
-    lecturer = db.session.scalars(all_lecturers().where(Lecturer.name == "何炳坤")).unique().one()
-    phone, topics = lecturer.phone, lecturer.topics
+def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecturer, person):
+    phone, topics = lecturer("何炳坤").phone, lecturer("何炳坤").topics
     rows = [
         ["陆静怡", "樵东村", "镇委党校教师", "1.读懂党章\n2、新时代的乡村", "学校、进企业、进农村、公园", 13800001999],
         ["何炳坤", "东一", "别的介绍", "别的课题", None, None],
         ["何炳坤", "东一"],
         ["关大年", "区委党校", "长" * 300],
+        ["关小年", "区委党校"],
+        ["郑小荷", "东一党支部书记"],
     ]
     workbook = book([["西樵镇讲师团名单", *[None] * 5], LECTURERS, *rows], sheet="讲师团")
     batch = taken_in(workbook, "讲师团.xlsx", "lecturers")
-    assert actions(batch) == [Action.NEW, Action.UPDATE, Action.CONFLICT, Action.CONFLICT]
+    assert actions(batch) == [Action.NEW, Action.UPDATE, Action.CONFLICT, Action.CONFLICT, Action.NEW, Action.NEW]
     assert "学校、农村、公园" in staged_rows(batch)[0].changed["请核对"][1]
     confirmed(batch)
-    new_lecturer = db.session.scalars(all_lecturers().where(Lecturer.name == "陆静怡")).unique().one()
-    assert (new_lecturer.topics, new_lecturer.audiences, new_lecturer.phone) == (
-        ("读懂党章", "新时代的乡村"),
-        ("企业",),
-        "13800001999",
-    )
-    known_lecturer = db.session.scalars(all_lecturers().where(Lecturer.name == "何炳坤")).unique().one()
+    new_lecturer = lecturer("陆静怡")
+    assert (new_lecturer.topics, new_lecturer.audiences) == (("读懂党章", "新时代的乡村"), ("企业",))
+    downloaded = {row["name"]: row for row in importers()["lecturers"].current_records(today(), person("lin"))}
+    assert downloaded["陆静怡"]["phone"] == "13800001999"
+    assert [downloaded[name]["unit"].short_name for name in ("关小年", "郑小荷")] == ["西樵镇", "东一"]
+    assert downloaded["郑小荷"]["introduction"] == "东一党支部书记"
+    known_lecturer = lecturer("何炳坤")
     assert (known_lecturer.introduction, known_lecturer.topics, known_lecturer.phone) == (
         "别的介绍",
         ("别的课题",),
         phone,
     ), "empty cells erase nothing"
-    roll_back(batch, by=person("lin"), at=now())
-    db.session.commit()
+    rolled_back(batch)
     assert not db.session.scalars(select(Lecturer).where(Lecturer.name == "陆静怡")).all()
-    assert db.session.scalars(all_lecturers().where(Lecturer.name == "何炳坤")).unique().one().topics == topics
+    assert lecturer("何炳坤").topics == topics
 
 
 def test_two_lecturers_in_one_cell_are_two_people(context, person):

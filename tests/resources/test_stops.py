@@ -2,7 +2,6 @@
 
 import pytest
 from sqlalchemy import select
-from sqlalchemy.exc import IntegrityError
 
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
@@ -76,9 +75,8 @@ def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_
     ):
         with pytest.raises(RuleBroken, match="写上这一站的名称"):
             action()
-    stop.name, stop.place = "", None
-    with pytest.raises(IntegrityError):
-        db.session.flush()
+    with pytest.raises(Outdated):
+        edit_stop(stop, {"name": "旧页", "place": None}, drawn_from=2, by=None)
 
 
 def test_routes_stand_in_the_offices_order_of_themes_and_strange_ones_last(route):

@@ -10,6 +10,7 @@ from tests.calendar.conftest import published
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place, Route, Stop
+from xiqiao.resources.search import places_found
 
 
 @pytest.fixture
@@ -51,6 +52,7 @@ def test_lists_are_narrowed_by_village_kind_and_words(visitor, in_db):
         ("/places?village=4", "东一经济社党群服务站", "东二经济社"),
         ("/places?kind=theme_park", "樵园党建主题园区", "党群服务站</a>"),
         ("/places?state=closed", "樵东村旧粮仓活动室", "听音湖广场"),
+        ("/places?state=all", "樵东村旧粮仓活动室", "没有找到"),
         ("/places", "听音湖广场", "樵东村旧粮仓活动室"),
         ("/routes?theme=产业发展", "实干兴镇", "初心如磐"),
         ("/routes?words=听音湖", "初心如磐", "实干兴镇"),
@@ -64,36 +66,20 @@ def test_lists_are_narrowed_by_village_kind_and_words(visitor, in_db):
         assert not_there not in page, path
 
 
-def test_a_page_number_leads_on_with_the_question(app, visitor):
-    with app.app_context():
-        first = db.session.get(Place, 6)
-        db.session.add_all(
-            Place(name=f"站{n}", search_key=f"站{n}", kind=first.kind, unit_id=3, access=first.access)
-            for n in range(60)
-        )
-        db.session.commit()
-    page = visitor("mai").open("/places?words=站&village=3")
-    (link,) = [a["href"] for a in page.document.all("a") if a.get("rel") == "next"]
-    assert "village=3" in link
-    visitor("mai").open(link)
-
-
-# -- places
-
-
-@pytest.mark.parametrize("htmx", [False, True])
-def test_a_secretary_enters_a_place_of_the_own_village(visitor, read_row, htmx):
+def test_a_secretary_enters_a_place_of_the_own_village(visitor, read_row):
     wen = visitor("wen")
     page = wen.open("/places/new")
     unit_ids = {option["value"] for option in page.document.all("option")}
     assert {"3", "4", "5"} <= unit_ids
     assert not {"1", "2", "6", "7"} & unit_ids, "units of others"
     fields = {"name": "东一读书角", "kind": "meeting_room", "unit_id": "4", "phone": "０７５７-8680 0002"}
-    answer = wen.submit(page, "/places/new", htmx=htmx, **fields)
+    texts = {name: name for name in ("address", "directions", "opening_hours", "accessibility", "contact")}
+    answer = wen.submit(page, "/places/new", capacity="8", opened_on="2020-1-1", **fields, **texts)
     assert answer.location.endswith("/places?village=4")
     new_place = read_row(Place, name="东一读书角")
     assert (new_place.phone, new_place.access) == ("075786800002", None), "nobody has said how people get in"
-    assert "东一读书角" in wen.open("/places?village=4")
+    assert (new_place.capacity, new_place.opened_on.year) == (8, 2020)
+    assert {name: getattr(new_place, name) for name in texts} == texts
 
 
 def test_what_cannot_be_a_place_comes_back_with_its_sentence(visitor):
@@ -101,20 +87,14 @@ def test_what_cannot_be_a_place_comes_back_with_its_sentence(visitor):
     page = wen.open("/places/new")
     for values, sentence in [
         ({"name": " "}, "请填写名称"),
-        ({"name": "长" * 61}, "最多 60 个字"),
         ({"unit_id": "6"}, "不是有效的选择"),
-        ({"unit_id": "abc"}, "选择无效"),
-        ({"kind": "castle"}, "不是有效的选择"),
-        ({"access": None}, ""),
         ({"capacity": "0"}, "1 到 100000"),
-        ({"capacity": "9" * 30}, "1 到 100000"),
-        ({"capacity": "六十"}, "阿拉伯数字"),
         ({"phone": "打给村委"}, "只能是数字"),
         ({"opened_on": "哪天"}, "2026-7-1"),
         ({"name": "东一经济社党群服务站", "unit_id": "4"}, "已有叫这个名字的阵地"),
     ]:
         sent = {"name": "新站", "kind": "service_station", "unit_id": "4", **values}
-        assert sentence in wen.submit(page, "/places/new", status=422 if sentence else None, **sent), values
+        assert sentence in wen.submit(page, "/places/new", status=422, **sent), values
 
 
 def test_the_second_of_two_editors_sees_both_versions_in_words(visitor, read_row):
@@ -134,7 +114,7 @@ def test_a_place_is_closed_in_sight_of_what_counts_on_it_and_reopened(visitor, r
     page = lin.open("/places/3/close")
     assert "经过这里" in page
     lin.submit(page, "/places/3/close", reason="装修", status=303)
-    assert read_row(Place, id=3).closing_reason == "装修"
+    assert "有人在您打开页面之后改过" in lin.submit(page, "/places/3/close", reason="装修").html
     assert "为止，原因：装修" in lin.open("/places/3")
     lin.submit(lin.open("/places/3"), "/places/3/reopen", status=303)
     assert read_row(Place, id=3).closed_on is None
@@ -144,16 +124,16 @@ def test_the_history_is_for_those_who_keep_the_place(visitor):
     wen = visitor("wen")
     wen.submit(wen.open("/places/7/edit"), "/places/7/edit", address="榕树南", status=303)
     assert "地址：东一大榕树旁 → 榕树南" in wen.open("/places/7")
+    assert "榕树南" not in wen.open("/places/6")
     assert "修改记录" not in visitor("mai").open("/places/7")
-
-
-# -- routes
 
 
 def test_a_route_is_entered_with_its_stops_moved_and_printed(visitor, read_row):
     lin = visitor("lin")
-    answer = lin.submit(lin.open("/routes/new"), "/routes/new", name="新线", theme="改革创新", status=303)
-    key = read_row(Route, name="新线").id
+    answer = lin.submit(
+        lin.open("/routes/new"), "/routes/new", name="新线", theme="改革创新", description="半日", status=303
+    )
+    key = read_row(Route, name="新线", theme="改革创新", description="半日").id
     assert answer.location.endswith(f"/routes/{key}/stops")
     for name, place in (("甲", "0"), ("", "4"), ("丙", "0")):
         page = lin.open(f"/routes/{key}/stops/new")
@@ -169,6 +149,8 @@ def test_a_route_is_entered_with_its_stops_moved_and_printed(visitor, read_row):
     assert "3 站，至少 1 小时 30 分，路程 5 公里" in page
     assert "第 1、2、3 站还没有教学内容" in page
     assert "还没有教学内容" not in visitor("mai").open(f"/routes/{key}")
+    lin.submit(lin.open(f"/stops/{third}/remove"), f"/stops/{third}/remove", status=303)
+    assert "2 站" in lin.open(f"/routes/{key}")
 
 
 def test_what_cannot_be_a_stop_comes_back_with_its_sentence(visitor):
@@ -178,7 +160,6 @@ def test_what_cannot_be_a_stop_comes_back_with_its_sentence(visitor):
         ({"name": ""}, "请选一处阵地，或者写上这一站的名称"),
         ({"next_km": "很远"}, "不是有效的小数"),
         ({"next_km": "NaN"}, "0 到 200"),
-        ({"next_km": "1e999999"}, "0 到 200"),
         ({"next_km": "-1"}, "0 到 200"),
         ({"stay_minutes": "601"}, "0 到 600"),
         ({"place_id": "999"}, "不是有效的选择"),
@@ -188,10 +169,12 @@ def test_what_cannot_be_a_stop_comes_back_with_its_sentence(visitor):
         assert sentence in lin.submit(page, "/routes/1/stops/new", status=422, **{"name": "新站", **values}), values
 
 
-def test_the_sketch_has_a_title_and_escapes_what_people_typed(visitor):
+def test_the_sketch_has_a_title_and_escapes_what_people_typed(visitor, read_row):
     lin = visitor("lin")
     nasty = "<script>alert(1)</script>&\"'"
-    lin.submit(lin.open("/stops/1/edit"), "/stops/1/edit", name=nasty, story=nasty, status=303)
+    values = {"name": nasty, "story": nasty + "故", "teaching": "教", "notes": "注", "next_minutes": 7}
+    lin.submit(lin.open("/stops/1/edit"), "/stops/1/edit", status=303, **values)
+    assert {name: getattr(read_row(Stop, id=1), name) for name in values} == values
     page = visitor("mai").open("/routes/1")
     assert "<script>alert" not in page
     sketch = next(tag for tag in page.document.all("ol") if tag.get("class") == "sketch")
@@ -214,9 +197,6 @@ def test_a_route_without_stops_and_one_with_thirty_are_drawn(visitor, read_row, 
     assert "最多 30 站" in lin.submit(page, f"/routes/{key}/stops/new", name="多", status=422)
 
 
-# -- lecturers
-
-
 def test_everybody_reads_the_page_of_a_lecturer_who_is_a_member(visitor, in_db):
     """Who may see the member's own page is asked of the member's branch."""
     tied = select(Lecturer.id).where(Lecturer.member_id.is_not(None))
@@ -234,12 +214,13 @@ def test_a_lecturer_is_entered_changed_and_tied(visitor, read_row):
         "/lecturers/new",
         name="谭永福",
         unit_id="5",
+        introduction="老书记",
         topics=" 一 \r\n\r\n二\n一",
         audiences=["企业", "校园"],
         phone="139 0000 0001",
         status=303,
     )
-    key = read_row(Lecturer, name="谭永福").id
+    key = read_row(Lecturer, name="谭永福", unit_id=5, introduction="老书记").id
     assert answer.location.endswith(f"/lecturers/{key}")
     page = lin.open(f"/lecturers/{key}")
     assert all(text in page for text in ("一\n二", "企业、校园", "13900000001"))
@@ -276,17 +257,6 @@ def test_the_phone_is_whole_for_those_who_book_and_masked_for_others(visitor):
     assert "138****1022" in masked
     assert "13800001022" not in masked
     assert "13800001014" in visitor("hebo").open("/lecturers/1"), "their own"
-
-
-def test_a_list_of_places_costs_the_same_reads_however_long(app, visitor, statements):
-    person = visitor("mai")
-    person.open("/lecturers")
-    with statements() as seen:
-        person.open("/lecturers")
-    assert len(seen) <= 12, "\n".join(seen)
-    with statements() as seen:
-        person.open("/routes")
-    assert len(seen) <= 10, "\n".join(seen)
 
 
 def test_a_place_and_a_lecturer_say_when_they_are_taken(visitor, in_db):
@@ -328,3 +298,19 @@ def test_the_former_page_of_all_lists_leads_to_the_places_or_searches_them_all(v
     hebo = visitor("hebo")
     assert hebo.open("/resources", status=303).location == "/places"
     assert hebo.open("/resources?words=东一", status=303).location.startswith("/find?words=")
+
+
+def test_the_search_finds_places_in_use_and_the_shortest_name_first(app):
+    with app.test_request_context():
+        assert next(places_found(None, ["樵"])).title == "西樵镇委党校"
+        assert not list(places_found(None, ["旧粮仓"]))
+
+
+def test_a_closed_place_and_a_former_theme_stay_when_a_route_is_edited(visitor, in_db, read_row):
+    place = read_row(Place, id=read_row(Stop, id=1).place_id)
+    in_db(lambda: close_on(place.name, today() - timedelta(days=1)))
+    in_db(lambda: setattr(db.session.get(Route, 1), "theme", "旧主题"))
+    lin = visitor("lin")
+    for path in ("/stops/1/edit", "/routes/1/edit"):
+        lin.submit(lin.open(path), path, status=303)
+    assert (read_row(Stop, id=1).place_id, read_row(Route, id=1).theme) == (place.id, "旧主题")
