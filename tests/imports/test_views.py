@@ -86,6 +86,7 @@ def test_each_list_of_batches_shows_the_own_kinds_only(visitor, upload):
     assert "党员名册.xlsx" in visitor("zhou").open("/imports")
     assert "账号清单.xlsx" not in visitor("zhou").open("/imports")
     assert "党员名册.xlsx" not in visitor("axi").open("/imports")
+    assert "/imports/accounts/new" in visitor("axi").open("/accounts")
 
 
 @pytest.mark.parametrize("kind", KINDS)

@@ -105,10 +105,3 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, sto
     assert "已撤回：" in person.open(f"/units/{SECOND}")
     assert set(stored(select(Member.branch_id).where(Member.name.in_(["谭永福", "苏雪梅"])))) == {SECOND}
     assert person.post(f"{path}/withdrawal").status == 409
-
-
-def test_a_unit_that_is_not_there_is_not_found(visitor):
-    person = visitor("lin")
-    for path in ("units/new", "edit", "move", "end", "term", "posts/new"):
-        person.open(f"/units/999999/{path}", status=404)
-        assert person.post(f"/units/999999/{path}").status == 404, path

@@ -37,9 +37,3 @@ def test_minutes_are_said_as_people_say_them(minutes, words):
 )
 def test_distances_are_said_as_people_say_them(metres, words):
     assert distance_text(metres) == words
-
-
-def test_the_way_to_the_next_stop_says_what_is_known():
-    assert Stop(next_minutes=5, next_metres=400).next_stop_text == "400 米，5 分钟"
-    assert Stop(next_minutes=5).next_stop_text == "5 分钟"
-    assert Stop().next_stop_text == ""

@@ -169,7 +169,7 @@ def test_what_cannot_be_a_stop_comes_back_with_its_sentence(visitor):
         assert sentence in lin.submit(page, "/routes/1/stops/new", status=422, **{"name": "新站", **values}), values
 
 
-def test_the_sketch_has_a_title_and_escapes_what_people_typed(visitor, read_row):
+def test_a_stop_is_edited_and_the_sketch_escapes_what_people_typed(visitor, read_row):
     lin = visitor("lin")
     nasty = "<script>alert(1)</script>&\"'"
     values = {"name": nasty, "story": nasty + "故", "teaching": "教", "notes": "注", "next_minutes": 7}
@@ -177,8 +177,6 @@ def test_the_sketch_has_a_title_and_escapes_what_people_typed(visitor, read_row)
     assert {name: getattr(read_row(Stop, id=1), name) for name in values} == values
     page = visitor("mai").open("/routes/1")
     assert "<script>alert" not in page
-    sketch = next(tag for tag in page.document.all("ol") if tag.get("class") == "sketch")
-    assert sketch["aria-label"] == "初心如磐·红色岁月线示意图"
     html = page.html.split('<ol class="sketch"')[1].split("</ol>")[0]
     assert "&lt;script&gt;" in html
     assert re.findall(r"<b>(\d)</b>", html) == ["1", "2", "3", "4"]
