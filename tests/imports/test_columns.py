@@ -216,7 +216,7 @@ def test_what_may_decide_a_vote_is_asked(header, likely):
 
 
 def test_a_column_about_somebody_else_is_not_read():
-    rows = [["姓名", "性别", "配偶", None], [None, None, "出生年月", "联系电话"], [LU, "女", "1979-1", "13900000001"]]
+    rows = [["姓名", "性别", "配偶", None], [None, None, "出生年月", "备注"], [LU, "女", "1979-1", "教师"]]
     (row,) = read(MembersImporter, rows, (1, 3, 1, 4)).rows
     assert row.values == {"name": LU, "sex": "female"}
 

@@ -16,5 +16,5 @@ def test_sheets_have_names_that_excel_takes_and_no_two_alike():
 
 
 def test_a_text_that_looks_like_a_formula_stays_a_text():
-    page = load_workbook(io.BytesIO(write_workbook([Sheet("表", ["列"], [["=1+1"]])]))).active
-    assert (page["A2"].value, page["A2"].data_type) == ("=1+1", "s")
+    page = load_workbook(io.BytesIO(write_workbook([Sheet("表", ["列"], [["=1+1"]], "题", ["尾"])]))).active
+    assert ([cell.value for cell in page["A"]], page["A3"].data_type) == (["题", "列", "=1+1", "尾"], "s")

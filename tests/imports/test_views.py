@@ -147,7 +147,8 @@ def test_it_is_confirmed_once_and_rolled_back(app, visitor, upload):
     assert members(app) == before + 2
     page = person.open(path)
     assert ("导入了 2 人" in page, "下载要改的地方" in page) == (True, True)
-    assert person.post(f"{path}/confirm", htmx=True).status == 409
+    for action in ("confirm", "discard", "compare"):
+        assert person.post(f"{path}/{action}").status == 409, action
     back = person.open(f"{path}/roll-back")
     assert "撤回这 2 人？" in back
     assert person.submit(back, f"{path}/roll-back").location == path
@@ -226,6 +227,7 @@ def test_a_known_form_is_read_as_it_was_the_last_time(app, visitor, upload):
     person.submit(person.open(path), f"{path}/confirm", status=303)
     with app.app_context():
         assert earlier_column_answers("members", rows[0]) == {"组织": "note"}, "the latest answer counts"
+        assert earlier_column_answers("members", HEAD) == earlier_column_answers("posts", rows[0]) == {}
 
 
 def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, visitor, upload):

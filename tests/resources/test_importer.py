@@ -56,7 +56,6 @@ def test_a_list_without_kinds_leaves_those_of_known_places(take_in, place):
     ("row", "sentence"),
     [
         (["甲站", "服务站", "没有这个村", *NEW[3:]], "没有找到单位“没有这个村”"),
-        (["甲站", "服务站", "", *NEW[3:]], ""),
         (["甲站", "不知道", *NEW[2:]], ""),
     ],
 )

@@ -40,16 +40,11 @@ def test_an_address_that_is_none_is_answered_in_place(visitor):
     assert "请填写视频网址，或者选一个文件。" in add(office, status=422)
 
 
-def test_an_address_is_taken_as_people_write_it(visitor):
-    office = visitor("zhou")
-    add(office, address=" www.example.cn/v/1 ")
-    assert "http://www.example.cn/v/1" in {link["href"] for link in office.open("/lessons").document.all("a")}
-
-
 def test_a_lesson_is_changed_and_taken_away_with_a_trace(visitor, in_db):
     office, edit = visitor("zhou"), "/lessons/1/edit"
-    add(office, address=VIDEO)
+    add(office, address=" www.example.cn/1 ")
     page = office.open(edit)
+    assert "http://www.example.cn/1" in page.html
     office.submit(page, edit, minutes="40", status=303)
     assert "有人刚刚改过" in office.submit(page, edit, minutes="50", status=409)
     page = office.open(edit)
