@@ -9,6 +9,8 @@ from tests.meetings.ready import finalised
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.queries import eligible_members
+from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.units import create_unit
 
 
 def link_in(page):
@@ -54,6 +56,16 @@ def test_an_act_of_ones_own_is_taken_back_whole_and_once(visitor, in_db, acts, n
     assert {table: {*rows} ^ {*before[table]} for table, rows in after.items() if rows != before[table]} == {}
     person.fill_in(path, action, **answers)
     person.open(address, 404)
+
+
+def test_a_move_is_not_taken_back_from_under_a_unit_that_was_founded_since(visitor, in_db, acts):
+    login, path, _, answers = acts["移动"]
+    zhou = visitor(login)
+    address = link_in(zhou.open(zhou.fill_in(path, **answers).location))
+    in_db(lambda: create_unit(UnitKind.PARTY_GROUP, "东一第三小组", "第三小组", unit("东一")).id)
+    before = in_db(stored_rows)
+    assert "又有变动" in zhou.fill_in(address, status=422)
+    assert in_db(stored_rows) == before
 
 
 def test_an_act_that_others_went_on_with_is_not_taken_back(visitor, in_db, acts):

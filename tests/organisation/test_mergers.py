@@ -157,7 +157,7 @@ def test_a_merger_with_which_somebody_went_on_is_not_taken_back(office, end):
     change(group, office, short_name="改过的小组")
     db.session.commit()
     merged = stored_rows()
-    with pytest.raises(RuleBroken, match="已经有人接着办了"):
+    with pytest.raises(RuleBroken, match="又有变动"):
         undo_ending(old_branch, by=office, at=now())
     db.session.commit()
     assert stored_rows() == merged

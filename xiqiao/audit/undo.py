@@ -49,5 +49,5 @@ def name_of(act: RememberedAct) -> str:
 def undo_own_act(act: RememberedAct, *, by: Person) -> None:
     name = name_of(act)
     if not take_back(act):
-        raise RuleBroken("办理以后又改过，不能撤回。请先撤回后来办的。")
+        raise RuleBroken("办理以后又有变动，不能撤回。请先撤回后来办的，或者直接改过来。")
     record("act.taken_back", by=by, what=name)

@@ -117,6 +117,6 @@ def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
     if act is None or ended_on is None:
         raise RuleBroken("三十天以内办理的撤销、合并才能撤回。")
     if not take_back(act):
-        raise RuleBroken("办理以后已经有人接着办了。请先撤回后来办的，再撤回这一次；撤不回的，请另设单位，再转接党员。")
+        raise RuleBroken("办理以后又有变动，不能撤回。办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。")
     # Older entries list later changes in `stayed`. Today a later change prevents the undo.
     record("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")

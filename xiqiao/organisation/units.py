@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from typing import TypedDict, Unpack
 
 from sqlalchemy import ColumnElement, delete, select
+from sqlalchemy.orm import aliased
 
 from xiqiao.audit.record import apply_changes, record
 from xiqiao.core.authority import Person
@@ -12,6 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.search_keys import unit_search_key
+from xiqiao.core.taking_back import guard_undo
 from xiqiao.core.text import day
 from xiqiao.organisation.models import (
     BEGINNING,
@@ -28,6 +30,10 @@ from xiqiao.organisation.unit_hooks import HOOKS
 
 #: Deepest level at which a unit may be placed. Four are usual; a path must fit into its column.
 DEEPEST = 8
+
+# A unit that was founded below a moved one would keep its path, and so its readers, when the move is undone.
+_parent = aliased(Unit)
+guard_undo(Unit, select(Unit.id).join(_parent, Unit.parent_id == _parent.id).where(~Unit.path.startswith(_parent.path)))
 
 
 class UnitChanges(TypedDict, total=False):
