@@ -16,7 +16,7 @@ from xiqiao.imports.batches import confirm, roll_back
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
-from xiqiao.matters.importer import is_finished, money_below
+from xiqiao.matters.importer import ProjectsImporter, is_finished, money_below
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_changes import plan_project
 from xiqiao.matters.projects import COLUMNS, ProjectState, list_line, project_snapshot, projects_on
@@ -146,6 +146,9 @@ def test_our_own_list_can_be_read_again():
     rows = [[*list_line(number, each).values()] for number, each in enumerate(before, 1)]
     content = write_workbook([Sheet("重点项目", list(COLUMNS), rows, f"{YEAR}年重点项目清单")])
     told = [figures_of(each) for each in before]
+    _, lights = ProjectsImporter().current_records(last, with_grants(person, today()))
+    assert (lights["planned"], lights["source"], lights["spent"]) == ("12.5万元", "镇财政", "3万元")
+    assert lights["ends_on"] == f"{YEAR}年1月1日至{YEAR}年12月31日"
     roll_back(batch, by=account("lin"), at=now())
     db.session.commit()
     confirm(take_in(content), by=account("lin"), at=now())

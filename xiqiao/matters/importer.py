@@ -27,6 +27,7 @@ from xiqiao.matters.projects import (
     LABELS,
     PROJECT_READERS,
     TEN_THOUSAND,
+    ProjectSnapshot,
     facts_in,
     list_line,
     money,
@@ -148,8 +149,7 @@ class ProjectsImporter(ModelImporter):
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         """Return the list of that year, with unfinished projects of former years."""
         projects, _ = projects_on(by, min(day.replace(month=12, day=31), today()))
-        lines = (list_line(0, project) for project in projects)
-        return [{column.key: line.get(column.label) for column in self.columns} for line in lines]
+        return [_download_row(project) for project in projects]
 
     def instances(self) -> Select[Any]:
         return select(Matter).options(*WHOLE)
@@ -209,6 +209,18 @@ class ProjectsImporter(ModelImporter):
         db.session.delete(thing)
         db.session.flush()
         db.session.execute(delete(SearchPassage).where(SearchPassage.id == thing.passage_id))
+
+
+def _download_row(snapshot: ProjectSnapshot) -> dict[str, str | None]:
+    """Return the cells of a project by the keys of the columns. The printed list has one column for all money."""
+    line = list_line(0, snapshot)
+    sheet = snapshot.sheet
+    return {column.key: line.get(column.label) for column in ProjectsImporter.columns} | {
+        "planned": money(sheet.planned),
+        "source": sheet.source,
+        "spent": money(sheet.spent),
+        "ends_on": line["起止时间"],
+    }
 
 
 def is_on_list_of(year: int) -> ColumnElement[bool]:
