@@ -33,6 +33,7 @@ def candidate(visitor, in_db):
     """The address of a need that wen has proposed, which 佘赛花 had brought."""
     need = in_db(lambda: telling.reported(text=f"市场没有地方停车，打{PHONE}找我", name=NAME, phone=PHONE).id)
     wen, address = visitor("wen"), f"/matters/{need}/proposal"
+    assert "on" not in wen.open(address).form(address)["fields"]
     wen.submit(wen.open(address), address, status=303, title="市场没有地方停车", text="几个村都反映")
     return f"/matters/{in_db(lambda: db.session.query(Matter).filter_by(track=Track.PROJECT).one().id)}"
 
@@ -157,3 +158,28 @@ def test_projects_are_for_the_office_the_responsible_unit_and_those_below(visito
     assert visitor("jie").client.get(f"/matters/{key}").status_code == 404
     assert visitor("wen").client.get(f"/matters/{key}/plan").status_code == 403
     assert "调整计划" not in visitor("wen").open(f"/matters/{key}")
+
+
+def test_the_step_of_the_first_plan_is_no_way_for_the_responsible_unit_to_change_it(visitor, in_db):
+    key = in_db(lambda: telling.chosen().id)
+    lin, action = visitor("lin"), step_url(in_db, key)
+    plan = {"responsible": "3", "goal": "新增 80 个车位", "ends_on": day(60), "theme": ""}
+    old_page = lin.open(f"/matters/{key}")
+    lin.submit(old_page, action, status=303, **plan)
+    assert "有人在您打开页面之后改过" in lin.submit(old_page, action, **plan)
+    version = in_db(lambda: telling.load(key).version)
+    visitor("wen").post(action, status=422, version=version, reason="来不及", state="", **plan)
+
+
+def test_a_stale_form_shows_the_values_that_it_would_overwrite(visitor, in_db):
+    key, lin = in_db(lambda: telling.planned().id), visitor("lin")
+    for act, values in (
+        ("plan", {"leader": "陈立民", "reason": "换人"}),
+        ("progress", {"problem": "要补图纸"}),
+        ("naming", {"title": "市场停车楼"}),
+    ):
+        address = f"/matters/{key}/{act}"
+        old_page = lin.open(address)
+        lin.submit(old_page, address, status=303, **values)
+        refused = lin.submit(old_page, address, status=409, reason="雨季")
+        assert next(iter(values.values())) in refused.words.partition("请对照下表")[2], act

@@ -8,6 +8,7 @@ from sqlalchemy import select
 from tests.matters import telling
 from tests.matters.telling import edit, step_url, unfolded
 from tests.matters.test_decisions import consulted
+from tests.matters.test_figures import dropped, objected
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -220,3 +221,11 @@ def test_a_file_is_added_by_whoever_handles_the_matter(visitor, matter):
     )
     assert "已去掉附件" in wen.open(f"/matters/{matter}")
     assert "勘查表.pdf" not in wen.open(f"/matters/{matter}")
+
+
+def test_a_stale_form_does_not_show_the_words_of_the_reporter(visitor, in_db, matter):
+    in_db(lambda: telling.accepted(telling.load(matter), telling.unit("东一")).id)
+    wen, address = visitor("wen"), f"/matters/{matter}/extension"
+    old_page = wen.open(address)
+    in_db(lambda: objected(dropped(telling.load(matter))).id)
+    assert "还是要办" not in wen.submit(old_page, address, status=409, text="等配件", days="1")

@@ -1,7 +1,8 @@
 """Forms of projects: 筛选, 定责 with its milestones, progress and 评价."""
 
+from dataclasses import asdict
 from decimal import Decimal
-from typing import Self
+from typing import Any, Self
 
 from wtforms import BooleanField, SelectField, ValidationError
 from wtforms.validators import Optional
@@ -20,10 +21,11 @@ from xiqiao.core.fields import (
     text_field,
 )
 from xiqiao.matters.accepting import retitle
-from xiqiao.matters.actions import finish_step
+from xiqiao.matters.actions import finish_step, refuse_stale_edit
 from xiqiao.matters.models import Matter, Satisfaction, Step
 from xiqiao.matters.project_changes import plan_project
 from xiqiao.matters.projects import LABELS, PROJECT_READERS, ProjectState, money, sheet_now
+from xiqiao.matters.step_days import refuse_turn
 from xiqiao.matters.step_forms import StepForm, day_done, themes_for
 from xiqiao.matters.steps import is_milestone, open_steps
 from xiqiao.matters.typed_plans import amount_of, milestone
@@ -39,9 +41,8 @@ class SelectionForm(StepForm):
     on = day_done()
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        """Return the form with the present title, if there is one for everybody."""
-        return cls(version=matter.version, title=matter.title if matter.has_title else "")
+    def stored_values(cls, matter: Matter) -> dict[str, Any]:
+        return {"title": matter.title if matter.has_title else ""}
 
     def enter(self, matter: Matter, step: Step) -> None:
         retitle(matter, self.title.data)
@@ -52,6 +53,7 @@ class ProposalForm(SelectionForm):
     """Form to propose a project. Its text is written anew, as the words of the report are not for its readers."""
 
     text = text_field("要办什么、为什么", 300, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
+    on = None
 
 
 class AmountField(ParsedField):
@@ -98,17 +100,16 @@ class PlanForm(StepForm):
     on = day_done()
 
     @classmethod
+    def stored_values(cls, matter: Matter) -> dict[str, Any]:
+        return asdict(sheet_now(matter)) | {
+            "lines": [f"{step.until} {step.name}" for step in open_steps(matter.steps) if is_milestone(step)],
+            "theme": matter.theme,
+            "responsible": (matter.responsible or matter.unit).id,
+        }
+
+    @classmethod
     def for_matter(cls, matter: Matter) -> Self:
-        """Return the form with the present plan."""
-        sheet = sheet_now(matter)
-        open_milestones = [f"{step.until} {step.name}" for step in open_steps(matter.steps) if is_milestone(step)]
-        form = cls(
-            obj=sheet,
-            version=matter.version,
-            lines=open_milestones,
-            theme=matter.theme,
-            responsible=(matter.responsible or matter.unit).id,
-        )
+        form = super().for_matter(matter)
         units = db.session.scalars(all_units())
         offered_units = [unit for unit in units if unit.depth < 2 or unit in (matter.unit, matter.responsible)]
         form.responsible.choices = choices((unit.id, unit.short_name) for unit in offered_units)
@@ -142,6 +143,8 @@ class PlanForm(StepForm):
         )
 
     def enter(self, matter: Matter, step: Step) -> None:
+        refuse_stale_edit(matter, self.edit)
+        refuse_turn(matter, step)  # later changes are an act of their own, with another rule
         self.plan(matter)
 
 
@@ -159,9 +162,9 @@ class ProgressForm(StepForm):
     on = DayField("截至哪天", [not_blank("请填写日期。")], is_past=True, default=today)
 
     @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
+    def stored_values(cls, matter: Matter) -> dict[str, Any]:
         sheet = sheet_now(matter)
-        return cls(version=matter.version, spent=sheet.spent, problem=sheet.problem)
+        return {"spent": sheet.spent, "problem": sheet.problem}
 
 
 class EvaluationForm(StepForm):

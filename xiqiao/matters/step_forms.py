@@ -1,6 +1,7 @@
 """Forms of steps and other acts on a matter. `vote_forms` and `project_forms` have those of votes and projects."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 from typing import Any, Self
 
 from flask import request
@@ -44,6 +45,16 @@ def themes_for(matter: Matter) -> list[Any]:
     return choices([("", "不选"), *((theme, theme) for theme in themes if theme)])
 
 
+def _last_step_text(matter: Matter) -> str:
+    """Return the last finished step in words, without phones or the words of a reporter, which few may read."""
+    done_steps = [step for step in matter.steps if step.entered_at]
+    last = max(done_steps, key=lambda step: (step.entered_at, step.id), default=None)
+    if last is None:
+        return ""
+    text = "" if last.is_of_reporter else without_phones(last.text)
+    return f"{last.name}（{last.author or '系统'}）{text or last.sentence}"
+
+
 class StepForm(EditForm):
     """Form for a step. Its `version` is that of the matter, so that a change by somebody else is noticed."""
 
@@ -53,9 +64,20 @@ class StepForm(EditForm):
         return Edit(by=current_user, at=now(), drawn_from=self.version.data)
 
     @classmethod
+    def stored_values(cls, matter: Matter) -> dict[str, Any]:
+        """Return the stored values that the form edits, by field. They fill it, and are shown after a stale save."""
+        return {}
+
+    @classmethod
+    def stored_record(cls, matter: Matter) -> SimpleNamespace:
+        """Return the record that a stale form shows beside its own values. Its `text` is by default the last step."""
+        values = {"text": _last_step_text(matter), **cls.stored_values(matter)}
+        return SimpleNamespace(version=matter.version, **values)
+
+    @classmethod
     def for_matter(cls, matter: Matter) -> Self:
-        """Return the form for this matter, filled with its present values."""
-        return cls(version=matter.version, title=matter.title, theme=matter.theme)
+        """Return the form for this matter."""
+        return cls(version=matter.version, **cls.stored_values(matter))
 
     @classmethod
     def for_step(cls, matter: Matter, step: Step) -> Self:
@@ -233,8 +255,12 @@ class NamingForm(StepForm):
     text = text_field("主要内容", 2000, "请写明主要内容。", rows=5)
 
     @classmethod
+    def stored_values(cls, matter: Matter) -> dict[str, Any]:
+        return {"title": matter.title, "text": matter.text}
+
+    @classmethod
     def for_matter(cls, matter: Matter) -> Self:
-        form = cls(version=matter.version, title=matter.title, text=matter.text)
+        form = super().for_matter(matter)
         is_voted = any(is_vote(step) and step.done_on and not step.is_skipped for step in matter.steps)
         # The old text would stand in the steps, which the responsible unit of a project reads too.
         if matter.track is Track.PROJECT or is_voted:
@@ -249,14 +275,17 @@ class ReportTitleForm(StepForm):
     shows_files = BooleanField("照片也给他们看")
 
     @classmethod
+    def stored_values(cls, matter: Matter) -> dict[str, Any]:
+        title = matter.title if matter.has_title else proposed_title(matter)
+        return {"title": title, "theme": matter.theme, "shows_files": bool(matter.report and matter.report.shows_files)}
+
+    @classmethod
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
         if matter.is_direct:
             form.title.description = ReadBy("镇领导看得到，村（社区）看不到；不写姓名和家事")
         if not matter.files:
             form.drop("shows_files")
-        elif matter.report and not form.is_submitted():
-            form.shows_files.data = matter.report.shows_files
         return form
 
 
@@ -269,8 +298,6 @@ class AcceptForm(HandForm, ReportTitleForm):
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
-        if not form.is_submitted():
-            form.title.data = matter.title if matter.has_title else proposed_title(matter)
         form.to.choices = [*choices([(0, f"{matter.holder.short_name}自己办")]), *form.to.choices]
         form.theme.choices = themes_for(matter)
         return form

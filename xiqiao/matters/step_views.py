@@ -1,7 +1,5 @@
 """Page of a matter with the form of its next step, and a page for each other act, such as 延期 and 退回."""
 
-from types import SimpleNamespace
-
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
@@ -9,7 +7,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import No, may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, find_or_404
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
@@ -52,14 +50,6 @@ def go_after_change(matter: Matter) -> Response:
     return go("matter_step.show", matter_id=matter.id) if is_read else go("matter.index")
 
 
-def last_change(matter: Matter) -> SimpleNamespace:
-    """Return the last finished step as a record, which a stale form shows beside its own text."""
-    done_steps = [step for step in matter.steps if step.entered_at]
-    last = max(done_steps, key=lambda step: (step.entered_at, step.id), default=None)
-    text = f"{last.name}（{last.author or '系统'}）{last.text or last.sentence}" if last else ""
-    return SimpleNamespace(version=matter.version, text=text)
-
-
 @bp.route("/<act>", methods=["GET", "POST"])
 def do_act(matter_id: int, act: str) -> Response:
     """Show the form of an act, and do it."""
@@ -70,8 +60,8 @@ def do_act(matter_id: int, act: str) -> Response:
     if not matter_act.is_possible(matter):
         raise RuleBroken(f"现在不能{matter_act.label}。")
     form = matter_act.form.for_matter(matter)
-    if form.accepts(lambda: matter_act.do(matter, form), last_change(matter)):
-        say(f"{matter_act.label}：已登记。{form.made if isinstance(form.made, str) else ''}")
+    if form.accepts(lambda: matter_act.do(matter, form), form.stored_record(matter)):
+        say(f"{matter_act.label}：已登记。")
         return go_after_change(matter)
     return page("matters/act.html", form.status, matter=visible_matter(matter_id), form=form, act=matter_act)
 
@@ -140,7 +130,7 @@ def _new_form(matter: Matter, step: Step, refused_form: StepForm | None) -> Step
     form.version.data = matter.version  # not that of the posted form
     form.version.raw_data = None
     if refused_form is not None:
-        form.form_errors = refused_form.form_errors
+        form.form_errors = refused_form.form_errors or [Outdated().sentence]
         form.conflicts = refused_form.conflicts
     return form
 
@@ -157,7 +147,7 @@ def do_step(matter_id: int, step_id: int) -> Response:
     step = find_or_404(matter.steps, step_id)
     require_handling(matter)
     form = form_for(matter, step)
-    if form.accepts(lambda: form.enter(matter, step), last_change(matter)):
+    if form.accepts(lambda: form.enter(matter, step), form.stored_record(matter)):
         say(form.made or f"“{step.name}”已登记。", "done" if step.done_on or step.since else "warning")
         return go_after_change(matter)
     return matter_page(visible_matter(matter_id), step_id, refused_form=form)
