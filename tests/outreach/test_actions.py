@@ -67,8 +67,6 @@ def test_a_theme_needs_teams_and_reaches_all_of_them(context):
     db.session.flush()
     theme = telling.themed()
     assert {guest.name for guest in theme.invitees} == {"陈立民", "林素芬"}
-    with pytest.raises(RuleBroken, match="结束时间应在开始时间之后"):
-        telling.themed(days=-1)
     for state, is_listed in ((EventState.HELD, True), (EventState.CANCELLED, False)):
         theme.state, theme.reason = state, "台风"
         db.session.flush()

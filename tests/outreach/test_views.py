@@ -225,5 +225,17 @@ def test_what_has_nothing_to_do_with_the_theme_that_runs_is_kept_apart(visitor, 
 def test_the_office_makes_a_theme_known_in_one_form(visitor, team):
     zhou, path = visitor("zhou"), "/outreach/themes/new"
     fields = {"title": "防汛提醒", "since": "2027-5-1", "until": "2027-5-20"}
-    assert "最长半年" in zhou.submit(zhou.open(path), path, status=422, **{**fields, "until": "2027-12-1"})
+    for until in ("2027-4-30", "2027-12-1"):
+        assert 'href="#until"' in zhou.fill_in(path, status=422, **fields | {"until": until})
     assert "防汛提醒" in zhou.open(zhou.submit(zhou.open(path), path, status=303, **fields).location)
+
+
+def test_an_evening_ends_in_the_evening_and_a_stale_page_shows_the_new_arrangement(visitor, team):
+    zhou, path = visitor("zhou"), f"/outreach/{team}/arrangement"
+    page = zhou.open(path)
+    assert 'href="#ends_minute"' in zhou.submit(page, path, status=422, ends_minute="15:00")
+    sent = zhou.submit(page, path, status=303, starts_minute="晚上7点", ends_minute="9点", place_words="文化楼")
+    assert "19:00–21:00" in zhou.open(sent.location)
+    refused = zhou.submit(page, path, status=409)
+    assert "文化楼" in refused
+    zhou.submit(refused, path, status=303)

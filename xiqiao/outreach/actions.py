@@ -1,6 +1,7 @@
 """Give a village its team and day, begin a theme, and write down what a team heard."""
 
 from datetime import date, datetime
+from types import SimpleNamespace
 from typing import Any
 
 from xiqiao.audit.record import record
@@ -18,6 +19,7 @@ from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.models import Member, Visit
+from xiqiao.members.typed_names import names_of
 from xiqiao.members.visits import is_writer, make_visit
 from xiqiao.organisation.models import Unit
 from xiqiao.outreach.queries import arrangements, matters_of, themes
@@ -31,6 +33,26 @@ USUAL_ARRANGEMENT: dict[str, Any] = {
 }
 #: Theme of the calendar for visits, until the office chooses another.
 THEME = "为群众办实事"
+
+
+def arrangement_of(series: Series | None) -> SimpleNamespace:
+    """Return the values for the form of a village's team: those of its present series, or the usual ones.
+
+    Each change makes a new series, so the id of the series serves as the version.
+    """
+    if series is None:
+        return SimpleNamespace(version=0, **USUAL_ARRANGEMENT)
+    return SimpleNamespace(
+        version=series.id,
+        team=names_of(series.invitees),
+        content=series.content,
+        contact=series.contact,
+        contact_phone=series.contact_phone,
+        weekday=series.weekday,
+        starts_minute=series.starts_minute,
+        ends_minute=series.ends_minute,
+        place_words=series.place_words,
+    )
 
 
 def _plan(
@@ -74,6 +96,8 @@ def arrange(
     today: date,
 ) -> Series:
     """Give the village this team from today on, or from tomorrow on if it has another. Raises RuleBroken."""
+    if ends_minute <= starts_minute:
+        raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
     former_series = arrangements(unit)
     since = max(today + ONE_DAY, former_series[-1].since) if former_series else today
     sample = _plan(
@@ -107,6 +131,8 @@ def arrange(
 
 def begin_theme(town: Unit, title: str, since: date, until: date, content: str, *, by: Person, at: datetime) -> Event:
     """Begin a 主题直联 and tell all teams of it. Raises RuleBroken."""
+    if until < since:
+        raise RuleBroken("最后一天早于开始的日期。", "last_day")
     team = list(dict.fromkeys(member for series in arrangements() for member in series.invitees))
     if not team:
         raise RuleBroken("还没有驻点团队，请先给各村（社区）安排驻点。")

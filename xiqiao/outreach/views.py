@@ -16,7 +16,7 @@ from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.db import db, one_or_404
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.pages import go, page, say
@@ -25,16 +25,23 @@ from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.queries import WHOLE, villages
 from xiqiao.matters.views import NeedForm, ask_text, chosen_form, find_home, go_to_new_matter, home_unit, origins
 from xiqiao.members.models import Member, Visit
-from xiqiao.members.typed_names import members_named, names_of
+from xiqiao.members.typed_names import members_named
 from xiqiao.members.visit_views import AdditionForm, visit_or_404
 from xiqiao.members.visits import add_to_note, is_writer
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
-from xiqiao.outreach.actions import USUAL_ARRANGEMENT, arrange, begin_theme, theme_on, withdraw_note, write_visit
+from xiqiao.outreach.actions import (
+    arrange,
+    arrangement_of,
+    begin_theme,
+    theme_on,
+    withdraw_note,
+    write_visit,
+)
 from xiqiao.outreach.queries import arrangements, matters_of, themes, villages_of, visible_visits
 
 
-class ArrangementForm(Form):
+class ArrangementForm(EditForm):
     """Form for the team of a village and its fixed day."""
 
     team = text_field(
@@ -49,14 +56,15 @@ class ArrangementForm(Form):
     contact_phone = phone_field(Series.contact_phone, "电话")
     weekday = SelectField("星期几", coerce=int, choices=choices((n, f"周{word}") for n, word in enumerate(WEEKDAYS)))
     starts_minute = ClockField("开始", [not_blank("请填写开始时间。")])
-    ends_minute = ClockField("结束", [not_blank("请填写结束时间。")])
+    ends_minute = ClockField("结束", [not_blank("请填写结束时间。")], start_field="starts_minute")
     place_words = text_field("地点", 60, "请填写地点。")
 
 
 class ThemedForm(Form):
     title = text_field("主题", 60, if_empty="请填写主题。", hint="例如：反诈宣传")
     since = DayField("从哪天起", [not_blank("请填写开始的日期。")], is_planned=True)
-    until = DayField("最后一天", [not_blank("请填写最后一天。")], is_planned=True)
+    #: The calendar refuses a period that is too long at the field `last_day`.
+    last_day = DayField("最后一天", [not_blank("请填写最后一天。")], is_planned=True, name="until")
     content = text_field("要做什么", 2000, hint="团队在手机上看得到", rows=4)
 
 
@@ -124,14 +132,16 @@ def show(unit_id: int) -> Response:
 def plan_team(unit_id: int) -> Response:
     unit = one_or_404(villages(), unit_id)
     require("plan_event_at", unit)
-    former_series = next(reversed(arrangements(unit)), None)
-    team = former_series.invitees if former_series else []
-    form = ArrangementForm(obj=former_series, data={**USUAL_ARRANGEMENT, "team": names_of(team)})
-    return ask(
-        form,
-        lambda: arrange(
+    series = next(reversed(arrangements(unit)), None)
+    arrangement = arrangement_of(series)
+    form = ArrangementForm.drawn(arrangement)
+
+    def save() -> None:
+        if form.version.data != arrangement.version:
+            raise Outdated
+        arrange(
             unit,
-            members_named(form.team.data, "team", team),
+            members_named(form.team.data, "team", series.invitees if series else []),
             weekday=form.weekday.data,
             starts_minute=form.starts_minute.data,
             ends_minute=form.ends_minute.data,
@@ -142,9 +152,14 @@ def plan_team(unit_id: int) -> Response:
             by=current_user,
             at=now(),
             today=today(),
-        ),
+        )
+
+    return ask(
+        form,
+        save,
         "已排进日程，团队成员都看得到。",
         (url_for("outreach.show", unit_id=unit.id), unit.short_name),
+        record=arrangement,
         heading=f"{unit.short_name}驻点团队和时间",
         submit="排进日程",
         draft=f"outreach:team:{unit.id}",
@@ -254,7 +269,7 @@ def plan_theme() -> Response:
             town_unit,
             title=form.title.data,
             since=form.since.data,
-            until=form.until.data,
+            until=form.last_day.data,
             content=form.content.data,
             by=current_user,
             at=now(),
