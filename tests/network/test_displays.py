@@ -56,6 +56,7 @@ def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visi
     refusal = wen.submit(wen.open(path), path, status=422, **fields, upload=(BytesIO(b"no picture"), "a.jpg"))
     assert "这里只收照片" in refusal
     assert refusal.form(path)["fields"]["brand"] == "党群同心圆"
+    assert "请填写特色项目" in wen.fill_in(path, status=422, upload=(BytesIO(picture()), "a.png"))
     wen.submit(wen.open(path), path, status=303, **fields, upload=(BytesIO(picture()), "a.png"))
     assert "党群同心圆" in visitor("mai").open("/brands")
     assert wen.client.get(f"{path}/photograph").mimetype == "image/png"

@@ -23,9 +23,11 @@ def save_brand(
 ) -> None:
     """Save the card of a unit. `photo` replaces the former one, `removes_photo` removes it."""
     unit.check_version(drawn_from)
+    if photo and not brand:
+        raise RuleBroken("请填写特色项目，照片才能保存。", "brand")
     changes = apply_changes(unit, {"brand": brand, "brand_text": brand_text})
     if photo or removes_photo or not brand:
-        unit.brand_photo_id = photo.id if photo and brand else None
+        unit.brand_photo_id = photo.id if photo else None
     unit.bump()
     record("unit.brand_saved", by=by, about=unit, changes=changes)
 
