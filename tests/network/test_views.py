@@ -341,6 +341,8 @@ def test_the_steps_count_what_is_there(request_context):
     assert (by_title["单位登记了书记"].done, by_title["单位登记了书记"].total) == (3, 13)
     assert not by_title["设了党小组的支部，党员都编了组"].is_done
     assert by_title["账号已激活"].is_done
+    db.session.execute(update(Unit).where(Unit.kind == "party_group").values(ended_on=today(), ending="dissolved"))
+    assert not [step for step in steps(today()) if "党小组" in step.title], "it could never be done"
 
 
 def test_in_an_empty_office_nothing_is_done_and_the_next_step_is_to_enter_the_units(request_context):

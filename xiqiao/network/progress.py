@@ -53,6 +53,14 @@ def steps(on: date) -> list[FirstWeekStep]:
     has_secretary = posts_on(on).where(Post.unit_id == Unit.id, Post.kind == PostKind.SECRETARY).exists()
     # Only branches that have groups: a branch without them needs none (支部工作条例第九条).
     branches_with_groups = select(Unit.parent_id).where(Unit.kind == UnitKind.PARTY_GROUP, is_living)
+    grouping = _step(
+        "设了党小组的支部，党员都编了组",
+        Member,
+        and_(is_present, Member.branch_id.in_(branches_with_groups)),
+        is_done=Member.group_id.is_not(None),
+        action="查看党员名单",
+        url=url_for("member.index"),
+    )
     branch_count = _count(Unit, is_branch)
     in_use = Account.disabled_at.is_(None)
     activated_count = _count(Account, in_use, Account.password_hash.is_not(None))
@@ -84,14 +92,7 @@ def steps(on: date) -> list[FirstWeekStep]:
             action="填写启用日期",
             url=url_for("network.enable"),
         ),
-        _step(
-            "设了党小组的支部，党员都编了组",
-            Member,
-            and_(is_present, Member.branch_id.in_(branches_with_groups)),
-            is_done=Member.group_id.is_not(None),
-            action="查看党员名单",
-            url=url_for("member.index"),
-        ),
+        *([grouping] if grouping.total else []),
         FirstWeekStep(
             "账号已激活",
             done=activated_count,
