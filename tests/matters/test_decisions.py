@@ -18,10 +18,10 @@ from xiqiao.matters.closing import add_round
 from xiqiao.matters.figures import complete_decisions
 from xiqiao.matters.models import MatterState
 from xiqiao.matters.notices import end_notice, post_notice
-from xiqiao.matters.papers import form_papers, notice_paper, publisher
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.step_forms import NoticeForm
 from xiqiao.matters.steps import next_step
+from xiqiao.matters.village_papers import form_papers, notice_paper, publisher
 from xiqiao.matters.votes import begin_record, enter_votes, recorded_votes, take_over_vote
 from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import Confirmation

@@ -19,7 +19,8 @@ from xiqiao.imports.staging import read_with_answers
 from xiqiao.matters.importer import ProjectsImporter, is_finished, money_below
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_changes import plan_project
-from xiqiao.matters.projects import COLUMNS, ProjectState, list_line, project_snapshot, projects_on
+from xiqiao.matters.project_papers import COLUMNS, list_line
+from xiqiao.matters.projects import ProjectState, project_snapshot, projects_on
 from xiqiao.matters.queries import WHOLE
 from xiqiao.meetings.search_index import SearchPassage
 

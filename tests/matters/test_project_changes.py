@@ -11,7 +11,8 @@ from xiqiao.matters.actions import finish_step
 from xiqiao.matters.closing import reopen
 from xiqiao.matters.models import MatterState, Satisfaction
 from xiqiao.matters.project_changes import plan_project, propose
-from xiqiao.matters.projects import ProjectState, bulletin, project_snapshot
+from xiqiao.matters.project_papers import bulletin
+from xiqiao.matters.projects import ProjectState, project_snapshot
 from xiqiao.matters.steps import next_step, steps_to_do
 from xiqiao.matters.taking_back import take_back
 from xiqiao.meetings.duties import period_of

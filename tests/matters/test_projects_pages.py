@@ -13,7 +13,8 @@ from tests.matters.telling import step_url
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, Satisfaction, Track
-from xiqiao.matters.projects import COLUMNS, sheet_now
+from xiqiao.matters.project_papers import COLUMNS
+from xiqiao.matters.projects import sheet_now
 
 NAME, PHONE = "佘赛花", "13988887777"
 

@@ -13,8 +13,8 @@ from tests.matters.telling import step_url
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin, MatterState, Report
-from xiqiao.matters.reports import station_code
 from xiqiao.matters.settings import PUBLIC_FORM
+from xiqiao.matters.stations import station_code
 from xiqiao.resources.models import Place
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.models import RuleRow

@@ -5,8 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from xiqiao.calendar.working_days import Days
+from xiqiao.matters.deadlines import Clock, deadline_of
 from xiqiao.matters.models import NO_LIMIT, Level, Matter, MatterState, Skipping, Step, Track
-from xiqiao.matters.step_days import Clock, deadline_of
 from xiqiao.matters.steps import MEETINGS, next_step, omissions, open_steps, steps_now
 
 FRIDAY, MONDAY = date(2026, 3, 6), date(2026, 3, 9)

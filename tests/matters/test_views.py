@@ -140,5 +140,5 @@ def test_a_decision_begins_from_the_list(visitor, in_db):
 
 
 def test_nobody_begins_a_project_before_units_are_entered(visitor, monkeypatch):
-    monkeypatch.setattr("xiqiao.matters.views.units_to_begin_at", lambda track: [])
+    monkeypatch.setattr("xiqiao.matters.begin_views.units_to_begin_at", lambda track: [])
     assert "还没有录入单位" in visitor("lin").open("/matters/new/project", status=409)

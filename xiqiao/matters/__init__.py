@@ -6,4 +6,6 @@ differ in their track, a list of steps that the office edits like any other rule
 same thing.
 
 `projects` is the office's list of 重点项目, which are matters of one track.
+
+`acts` lists what else people do to a matter. Printed papers are in `village_papers` and `project_papers`.
 """

@@ -20,6 +20,7 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
+from xiqiao.matters.deadlines import answer_due_on, counted_day, days_given, deadline_of, next_deadline_start
 from xiqiao.matters.models import (
     HAND,
     NO_LIMIT,
@@ -45,16 +46,7 @@ from xiqiao.matters.queries import (
 )
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
-from xiqiao.matters.step_days import (
-    answer_due_on,
-    counted_day,
-    days_given,
-    deadline_of,
-    first_day,
-    next_deadline_start,
-    refuse_day,
-    refuse_turn,
-)
+from xiqiao.matters.step_days import first_day, refuse_day, refuse_turn
 from xiqiao.matters.steps import (
     ListedDecision,
     MatterEvent,

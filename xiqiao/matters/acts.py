@@ -9,12 +9,12 @@ from flask_login import current_user
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.core.authority import holds_any, may
 from xiqiao.core.clock import today
-from xiqiao.matters import actions, closing, joining, step_forms, taking_back
+from xiqiao.matters import act_forms, actions, closing, joining, taking_back
 from xiqiao.matters import project_changes as changes
 from xiqiao.matters.accepting import rename
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter, MatterState, Skipping, Track
 from xiqiao.matters.project_forms import PlanForm, ProgressForm, ProposalForm
-from xiqiao.matters.step_forms import StepForm
+from xiqiao.matters.step_forms import ReportTitleForm, StepForm
 from xiqiao.matters.steps import is_milestone, next_step
 
 
@@ -99,14 +99,14 @@ ACTS = {
     "note": MatterAct(
         label="登记进展",
         intro="记一笔办到哪里了，步骤和期限不变。",
-        form=step_forms.MatterNoteForm,
+        form=act_forms.MatterNoteForm,
         do=lambda matter, form: actions.add_note(matter, text=form.text.data, edit=form.edit),
         is_possible=lambda matter: matter.state in (MatterState.OPEN, MatterState.DROPPED) and not _is_planned(matter),
     ),
     "taking-back": MatterAct(
         label="撤回一步",
         intro="点错、写错、日期不对的，撤回再登记一次。写过的和原因都留在步骤里，会议记录不变。",
-        form=step_forms.TakingBackForm,
+        form=act_forms.TakingBackForm,
         do=lambda matter, form: taking_back.take_back(
             matter, text=form.text.data, step_id=form.step.data, edit=form.edit
         ),
@@ -116,35 +116,35 @@ ACTS = {
     "reopening": MatterAct(
         label="重新办理",
         intro="接着没有办完的步骤；已经办结的，从交办起再办一遍。",
-        form=step_forms.MatterReasonForm,
+        form=act_forms.MatterReasonForm,
         do=lambda matter, form: closing.reopen(matter, text=form.text.data, edit=form.edit),
         is_possible=lambda matter: matter.state in (MatterState.DONE, MatterState.DROPPED),
     ),
     "extension": MatterAct(
         label="延期",
         intro="在期限以前申请，每一步只能延一次；反映人在回执上看得到新的期限。",
-        form=step_forms.ExtensionForm,
+        form=act_forms.ExtensionForm,
         do=lambda matter, form: actions.extend(matter, days=form.days.data, text=form.text.data, edit=form.edit),
         is_possible=_can_extend,
     ),
     "return": MatterAct(
         label="退回",
         intro="不是本单位职责的，退给交办的单位；一件事只能退一次，期限不变。",
-        form=step_forms.MatterReasonForm,
+        form=act_forms.MatterReasonForm,
         do=lambda matter, form: actions.send_back(matter, text=form.text.data, edit=form.edit),
         is_possible=_can_go_back,
     ),
     "skipping": MatterAct(
         label="跳过这一步",
         intro="写明为什么不办这一步，接着办下一步。",
-        form=step_forms.MatterReasonForm,
+        form=act_forms.MatterReasonForm,
         do=lambda matter, form: actions.skip_step(matter, text=form.text.data, edit=form.edit),
         is_possible=_can_skip,
     ),
     "wording": MatterAct(
         label="改一句话",
         intro="列表、查找和别人打开这件事时看到的就是这一句。",
-        form=step_forms.ReportTitleForm,
+        form=ReportTitleForm,
         do=lambda matter, form: rename(
             matter, title=form.title.data, shows_files=form.data.get("shows_files", False), edit=form.edit
         ),
@@ -153,14 +153,14 @@ ACTS = {
     "naming": MatterAct(
         label="改名称和内容",
         intro="写错了的在这里改，原来写的留在步骤里。已经表决的内容不变。",
-        form=step_forms.NamingForm,
+        form=act_forms.NamingForm,
         do=lambda matter, form: rename(matter, title=form.title.data, text=form.data.get("text", ""), edit=form.edit),
         is_possible=_can_be_renamed,
     ),
     "rewriting": MatterAct(
         label="改写过的话",
         intro="有错字，或者写了群众姓名、家事的，在这里重写；原来的话不留。",
-        form=step_forms.RewritingForm,
+        form=act_forms.RewritingForm,
         do=lambda matter, form: taking_back.rewrite(
             matter, step_id=form.step.data, text=form.text.data, edit=form.edit
         ),
@@ -169,7 +169,7 @@ ACTS = {
     "joining": MatterAct(
         label="合并办理",
         intro="和另一件说的是同一件事：合在一起办，两边的回执都看得到结果。",
-        form=step_forms.JoiningForm,
+        form=act_forms.JoiningForm,
         do=lambda matter, form: joining.join_with(matter, form.other.data, edit=form.edit),
         is_possible=joining.is_open_report,
     ),
@@ -190,7 +190,7 @@ ACTS = {
     "closing": MatterAct(
         label="不再办理",
         intro="不属于受理范围、表决没有通过，或者不用办了。反映人会看到原因。",
-        form=step_forms.MatterReasonForm,
+        form=act_forms.MatterReasonForm,
         do=lambda matter, form: closing.drop(matter, text=form.text.data, edit=form.edit),
         is_possible=_can_be_dropped,
     ),

@@ -16,6 +16,7 @@ from xiqiao.core.db import db
 from xiqiao.core.desk import DeskLine, OfMatters, TodoItem, register_lines
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
+from xiqiao.matters.deadlines import Lamp
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track
 from xiqiao.matters.queries import (
     handled_as,
@@ -28,7 +29,6 @@ from xiqiao.matters.queries import (
 )
 from xiqiao.matters.reports import reports_to_check, reports_with_news, title_of
 from xiqiao.matters.settings import OFFICE_AFTER, REMINDER_TIME
-from xiqiao.matters.step_days import Lamp
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties import Period
 from xiqiao.rulebook.queries import in_force

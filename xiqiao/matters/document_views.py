@@ -4,46 +4,24 @@ from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 from sqlalchemy.orm import selectinload
 
-from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import outward_url, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, find_or_404, one_or_404
+from xiqiao.core.db import find_or_404, one_or_404
 from xiqiao.core.pages import page
-from xiqiao.imports.exports import Sheet, Value, as_download, papers_at, papers_page, write_workbook
+from xiqiao.imports.exports import Sheet, as_download, papers_at, papers_page, write_workbook
+from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
-from xiqiao.matters.papers import finished_paper, form_papers, notice_paper
+from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin
 from xiqiao.matters.project_views import month_in
 from xiqiao.matters.queries import ROW, WHOLE, clock, public_decisions, visible_matter
-from xiqiao.matters.reports import STATIONS, station_code
 from xiqiao.matters.settings import DECIDED_BY, DECISION_LINES, DECISION_LIST, PUBLIC_FORM, VOTES
-from xiqiao.matters.step_days import Lamp, raised_on
+from xiqiao.matters.stations import station_code, stations_of
 from xiqiao.matters.steps import decision_list, last_round
-from xiqiao.matters.views import DECIDING_KINDS, MatterFilter, filtered_matters, find_branch, tracks_to_begin
+from xiqiao.matters.village_papers import finished_paper, form_papers, notice_paper
 from xiqiao.meetings.documents.workbooks import ROWS_MOST, list_download, read_for_workbook
-from xiqiao.organisation.queries import all_units, ids_inside
-from xiqiao.resources.models import Place
-from xiqiao.resources.queries import places
+from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.queries import in_force
-
-
-def list_row(matter: Matter, lamp: Lamp | None) -> dict[str, Value]:
-    """Return a line of the workbook by its columns, without names and phones of reporters."""
-    return {
-        "编号": matter.code,
-        "种类": matter.track.label,
-        "事项": matter.title,
-        "类别": matter.theme,
-        "哪里的事": matter.unit.name,
-        "承办单位": matter.holder.name,
-        "待办步骤": matter.stage,
-        "从哪天起": matter.since.isoformat() if matter.is_open else "",
-        "期限": matter.due_on.isoformat() if lamp else "",
-        "情况": lamp.label if lamp else matter.state.label,
-        "开始日期": raised_on(matter).isoformat(),
-        "结束日期": matter.ended_on.isoformat() if matter.ended_on else "",
-    }
-
 
 bp = Blueprint("matter_document", __name__, url_prefix="/matters")
 
@@ -88,14 +66,11 @@ def decision_list_page(form: str) -> Response:
 def station_codes() -> Response:
     """Show the codes of the person's stations for printing."""
     require("handle_matters")
-    stations = places().where(Place.kind.in_(STATIONS))
-    if not any(current_user.holds(role) for role in OFFICE):
-        stations = stations.where(Place.unit_id.in_(ids_inside(current_user.reach(*LOCAL))))
     codes = [
         (station, outward_url("station_report.report", code=station_code(station)))
-        for station in db.session.scalars(stations)
+        for station in stations_of(current_user)
     ]
-    return page("matters/stations.html", codes=codes, is_on=in_force(PUBLIC_FORM), definition=PUBLIC_FORM)
+    return page("matters/station_codes.html", codes=codes, is_on=in_force(PUBLIC_FORM), definition=PUBLIC_FORM)
 
 
 @bp.get("/<int:matter_id>/notices")

@@ -15,8 +15,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.statements import Rows
 from xiqiao.core.text import day
+from xiqiao.matters.deadlines import counted_day
 from xiqiao.matters.models import ACCEPT, ANSWER, Matter, MatterState, Step, Track
-from xiqiao.matters.step_days import counted_day
 from xiqiao.matters.steps import MatterEvent, omissions
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside

@@ -23,13 +23,13 @@ from xiqiao.imports.rows import Row
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
 from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Track
 from xiqiao.matters.project_changes import COMPLETION, plan_project, report_progress
+from xiqiao.matters.project_papers import list_line
 from xiqiao.matters.projects import (
     LABELS,
     PROJECT_READERS,
     TEN_THOUSAND,
     ProjectSnapshot,
     facts_in,
-    list_line,
     money,
     projects_on,
     sheet_now,

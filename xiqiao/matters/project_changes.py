@@ -6,6 +6,7 @@ from decimal import Decimal
 from typing import Any
 
 from xiqiao.audit.record import log_text, record
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -23,7 +24,7 @@ from xiqiao.matters.actions import (
 )
 from xiqiao.matters.models import MILESTONES, TEXT, Level, Matter, Skipping, Step, Track
 from xiqiao.matters.projects import LABELS, money, sheet_now
-from xiqiao.matters.queries import working_unit_name
+from xiqiao.matters.queries import visible_matters, working_unit_name
 from xiqiao.matters.steps import MatterEvent, is_milestone, next_step
 from xiqiao.organisation.models import Unit
 
@@ -63,6 +64,12 @@ def propose(need: Matter, text: str, title: str = "", *, edit: Edit) -> Matter:
 def linked_matter_id(matter: Matter) -> int | None:
     """Return the id of the project that was made of a need, or of the need of a project."""
     return next((step.details["other"] for step in matter.steps if step.entry == MatterEvent.PROPOSED.value), None)
+
+
+def linked_matter(matter: Matter, person: Person) -> Matter | None:
+    """Return the matter of `linked_matter_id`, if this person may read it."""
+    linked_id = linked_matter_id(matter)
+    return db.session.scalar(visible_matters(person).where(Matter.id == linked_id)) if linked_id else None
 
 
 def plan_project(

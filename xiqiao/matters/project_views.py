@@ -4,20 +4,17 @@ from datetime import date
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
-from sqlalchemy import select
 
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper, Table
 from xiqiao.imports import exports
-from xiqiao.matters.projects import COLUMNS, LIST_TITLE, ProjectSnapshot, ProjectState, bulletin, list_line, projects_on
+from xiqiao.matters.project_papers import COLUMNS, LIST_TITLE, bulletin, bulletin_author, list_line
+from xiqiao.matters.projects import ProjectState, projects_on, urgency
 from xiqiao.meetings.duties import Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
-from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.queries import town
 
 bp = Blueprint("project", __name__, url_prefix="/projects")
 
@@ -44,12 +41,6 @@ def of_year(year: int = 0) -> Response:
     year = year or today().year
     on = day_in(year)
     projects, candidates = projects_on(current_user, on)
-    order = list(ProjectState)
-
-    def urgency(snapshot: ProjectSnapshot) -> tuple[int, date]:
-        deadlines = [step.until for step in snapshot.open_milestones if step.until]
-        return order.index(snapshot.state), min(deadlines, default=date.max)
-
     projects.sort(key=urgency)
     return page(
         "matters/projects.html",
@@ -58,7 +49,7 @@ def of_year(year: int = 0) -> Response:
         on=on,
         projects=projects,
         candidates=candidates if on == today() else [],
-        counts={state: sum(snapshot.state is state for snapshot in projects) for state in order},
+        counts={state: sum(snapshot.state is state for snapshot in projects) for state in ProjectState},
         months=range(on.month, 0, -1) if may("read_bulletin") else (),
     )
 
@@ -100,10 +91,8 @@ def month_bulletin(year: int, month: int, form: str) -> Response:
     require("read_bulletin")
     period = month_in(year, month)
     on = min(period.until, today())
-    office = db.session.scalar(select(Unit).where(Unit.kind == UnitKind.PARTY_OFFICE, Unit.ended_on.is_(None)))
-    author = office or town()
     projects, _ = projects_on(current_user, on)
-    paper = bulletin(period, on=on, projects=projects, author=author.name if author else "")
+    paper = bulletin(period, on=on, projects=projects, author=bulletin_author())
     return exports.papers_page(
         form,
         paper.title,

@@ -1,10 +1,10 @@
-"""重点项目 of 我为群众办实事: the state of a project on a day, the list of a year, and monthly bulletins.
+"""重点项目 of 我为群众办实事: the facts and the state of a project on a day.
 
 A project is a matter of one track. Each of its steps has a day, and the facts that it changed. So the bulletin of a
-past month has the facts of its last day, whenever it is printed. No paper names the person who proposed a project.
+past month has the facts of its last day, whenever it is printed.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
@@ -17,23 +17,12 @@ from sqlalchemy.orm import selectinload
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, Labelled, db
-from xiqiao.core.paper import Block, Heading, Note, Paper, Signed, Table, paragraph
-from xiqiao.core.phones import without_phones
-from xiqiao.core.text import day
 from xiqiao.matters.models import EVALUATION, MILESTONES, SELECTION, TEXT, Matter, Step, Track
 from xiqiao.matters.queries import ROW, ids_in_village, visible_matters
 from xiqiao.matters.steps import MatterEvent, is_milestone
-from xiqiao.meetings.duties import Period
 from xiqiao.organisation.models import Unit
 
 TEN_THOUSAND = 10_000
-#: Columns of the list, and their widths in millimetres.
-COLUMNS = {
-    "序号": 8, "项目名称": 19, "类别": 9, "来源": 17, "主要内容与举措": 27, "预期目标": 19, "受益范围": 13, "资金": 17,
-    "牵头领导": 11, "责任单位": 12, "配合单位": 13, "起止时间": 15, "里程碑": 28, "进度": 11, "存在问题": 14,
-    "完成情况": 16, "群众评价": 11, "是否公示": 9,
-}  # fmt: skip
-LIST_TITLE = "“我为群众办实事”重点项目"
 #: Hint at each field whose words go into the list.
 PROJECT_READERS = "镇领导、村（社区）都看得到，会印进清单；不写群众的姓名和家事"
 
@@ -172,87 +161,14 @@ def project_snapshot(project: Matter, on: date, today: date) -> ProjectSnapshot 
     return snapshot if is_listed else None
 
 
+def urgency(snapshot: ProjectSnapshot) -> tuple[int, date]:
+    """Return the key that sorts projects by their state, late ones first, and then by their next deadline."""
+    deadlines = [step.until for step in snapshot.open_milestones if step.until]
+    return list(ProjectState).index(snapshot.state), min(deadlines, default=date.max)
+
+
 def sheet_now(project: Matter) -> ProjectSheet:
     return ProjectSnapshot(project, on=date.max, late_before=date.max).sheet
-
-
-def list_line(number: int, snapshot: ProjectSnapshot) -> dict[str, str]:
-    """Return a line of the list, by its columns."""
-    project = snapshot.project
-    sheet = snapshot.sheet
-    spent = f"已用{money(sheet.spent)}" if sheet.spent is not None else ""
-    overspent = "已用资金超过计划" if sheet.is_overspent else ""
-    rating = snapshot.evaluation.satisfaction
-    problems = (snapshot.dropping_step.text if snapshot.dropping_step else "", sheet.problem, overspent)
-    days = "至".join(day(on) for on in (sheet.starts_on, sheet.ends_on) if on)
-    milestones = (
-        f"{step.until.month}.{step.until.day} {step.name}{'' if step in snapshot.open_milestones else '✓'}"
-        for step in snapshot.milestones
-        if step.until
-    )
-    line = {
-        "序号": str(number),
-        "项目名称": project.title,
-        "类别": project.theme,
-        "来源": sheet.brought or f"{project.unit.short_name}{project.origin.label}，{day(project.begun_on)}",
-        "主要内容与举措": sheet.measures,
-        "预期目标": sheet.goal,
-        "受益范围": sheet.reach,
-        "资金": "，".join(filter(None, (money(sheet.planned), sheet.source, spent))),
-        "牵头领导": sheet.leader,
-        "责任单位": sheet.unit,
-        "配合单位": sheet.partners,
-        "起止时间": days,
-        "里程碑": "\n".join(milestones),
-        "进度": snapshot.state.label,
-        "存在问题": "；".join(filter(None, problems)),
-        "完成情况": snapshot.evaluation.text,
-        "群众评价": rating.label if rating else "",
-        "是否公示": "是" if sheet.is_public else "",
-    }
-    return {head: without_phones(word) for head, word in line.items()}
-
-
-def facts_of(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:
-    """Return label and text of the facts, without those that the page of the project shows anyway."""
-    labels_above = ("序号", "项目名称", "类别", "来源", "里程碑", "进度")
-    return [(label, text) for label, text in list_line(0, snapshot).items() if text and label not in labels_above]
-
-
-#: Sections of the bulletin, each with its states, and its columns besides name and unit.
-BULLETIN_SECTIONS = {
-    "已完成": ((ProjectState.DONE,), ("完成情况", "群众评价")),
-    "推进中": ((ProjectState.RUNNING, ProjectState.CHANGED, ProjectState.IDLE), ("里程碑", "本月进展", "存在问题")),
-    "滞后": ((ProjectState.LATE,), ("里程碑", "本月进展", "存在问题")),
-}
-
-
-def bulletin(month: Period, on: date, projects: Sequence[ProjectSnapshot], author: str) -> Paper:
-    """Make the monthly bulletin. The projects are in the order of the list, so that units are not ranked."""
-    counts = list[str]()
-    blocks = list[Block]()
-    for name, (states, columns) in BULLETIN_SECTIONS.items():
-        heads = ("项目名称", "责任单位", *columns)
-        widths = (34, 22, *[100 // len(columns)] * len(columns))
-        rows = []
-        for project in projects:
-            if project.state in states:
-                line = list_line(0, project) | {"本月进展": _progress_since(project, month.since)}
-                rows.append([line[head] for head in heads])
-        if rows:
-            counts.append(f"{name} {len(rows)} 个")
-            blocks += [Heading(name), Table(heads, rows, widths, left=(0, 2, 3, 4), size=12)]
-    total = f"清单上共有 {len(projects)} 个项目：{'，'.join(counts)}。" if projects else "清单上还没有项目。"
-    period = Note(f"{month.label}（截至{day(on)}）")
-    return Paper(f"{LIST_TITLE}进展通报", [period, paragraph(total), *blocks, Signed(author, day(on))], is_letter=True)
-
-
-def _progress_since(snapshot: ProjectSnapshot, since: date) -> str:
-    """Return the milestones that were reached since then, and the reported progress, in words."""
-    steps = [step for step in snapshot.done_steps if step.done_on and step.done_on >= since and not step.is_skipped]
-    milestones = (f"完成{step.name.removeprefix('完成')}" for step in steps if is_milestone(step))
-    reports = (step.text.rstrip("。") for step in steps if step.entry == MatterEvent.PROGRESS.value)
-    return without_phones("；".join(filter(None, (*milestones, *reports)))) or "没有登记"
 
 
 def projects_on(person: Person, on: date) -> tuple[list[ProjectSnapshot], list[Matter]]:

@@ -14,9 +14,9 @@ from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, once_a_transaction, one_or_404
 from xiqiao.core.statements import built_once
+from xiqiao.matters.deadlines import Clock, Lamp
 from xiqiao.matters.models import ACCEPT, ANSWER, RATING, Matter, MatterState, Report, Satisfaction, Step, Track
 from xiqiao.matters.settings import SOON_DAYS
-from xiqiao.matters.step_days import Clock, Lamp
 from xiqiao.meetings.models import Meeting
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
 from xiqiao.organisation.queries import all_units, find_units, handed_to, ids_inside, is_above, merged_into

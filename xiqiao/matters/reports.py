@@ -5,25 +5,45 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select, true
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person, may
 from xiqiao.core.clock import local, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.ids import code_for, new_nonce
+from xiqiao.core.ids import id_in, is_proved, new_nonce
 from xiqiao.core.phones import without_phones
 from xiqiao.core.statements import built_once
 from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.closing import is_rateable
-from xiqiao.matters.models import ANSWER, RATING, Matter, MatterOrigin, MatterState, Report, Track, provisional_title
+from xiqiao.matters.models import (
+    ANSWER,
+    RATING,
+    RECEIPT,
+    Matter,
+    MatterOrigin,
+    MatterState,
+    Report,
+    Track,
+    provisional_title,
+)
 from xiqiao.matters.project_changes import linked_matter_id
-from xiqiao.matters.queries import clock, handled_as, is_answered, is_to_do, joined_into, reported_by, was_accepted
+from xiqiao.matters.queries import (
+    WHOLE,
+    clock,
+    handled_as,
+    is_answered,
+    is_to_do,
+    joined_into,
+    reported_by,
+    was_accepted,
+)
 from xiqiao.matters.settings import REMINDER_TIME, REPORTS_A_DAY
 from xiqiao.matters.steps import rating_step
-from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Place, PlaceKind
+from xiqiao.organisation.models import Unit, first_level_of
+from xiqiao.organisation.queries import ids_inside
+from xiqiao.resources.models import Place
 
 #: Most reports of one person that are looked at for news.
 MOST_ASKED = 20
@@ -31,10 +51,6 @@ MOST_ASKED = 20
 LONGEST_TITLE = 24
 #: Number before the first of several things: 1、 or 一.
 NUMERAL = re.compile(r"\A\s*(?:\d{1,2}|[一二三四五六七八九十]{1,3})\s*[、.．)）]\s*(?!\d)")
-#: Purpose of the codes at stations. They hang on walls, so they are signed without a nonce.
-STATION = "matter_station"
-NO_NONCE = ""
-STATIONS = (PlaceKind.SERVICE_STATION, PlaceKind.SERVICE_CENTRE)
 
 
 def reports_with_news(person: Person) -> list[Matter]:
@@ -118,11 +134,26 @@ def refuse_flood(unit: Unit, today: date) -> None:
         raise RuleBroken("今天从这里反映的事太多，收不下了。内容还在下面，请明天再提交，急事请打上面的电话。")
 
 
-def station_code(place: Place) -> str:
-    return code_for(STATION, place.id, NO_NONCE)
+def find_by_receipt(code: str) -> Matter | None:
+    """Return the report whose receipt has this code."""
+    matter = db.session.scalars(select(Matter).where(Matter.id == (id_in(code) or 0)).options(*WHOLE)).unique().first()
+    if matter is None or matter.report is None:
+        return None
+    return matter if is_proved(code, RECEIPT, key=matter.id, nonce=matter.report.nonce) else None
 
 
-def newest_open_reports(*conditions: ColumnElement[bool]) -> Sequence[Matter]:
+def open_reports_at(station: Place) -> Sequence[Matter]:
+    """Return the newest open reports that came by the code of this station."""
+    return _newest_open_reports(Matter.origin == MatterOrigin.STATION, Matter.origin_id == station.id)
+
+
+def open_reports_near(unit: Unit, only_id: int | None = None) -> Sequence[Matter]:
+    """Return the newest open reports of the unit's village, or the one of them with this id."""
+    in_village = Matter.unit_id.in_(ids_inside([first_level_of(unit.path) or unit.path]))
+    return _newest_open_reports(in_village, true() if only_id is None else Matter.id == only_id)
+
+
+def _newest_open_reports(*conditions: ColumnElement[bool]) -> Sequence[Matter]:
     """Return the last three open reports with these conditions. Everybody may read their titles."""
     is_public = and_(Matter.track == Track.SMALL, Matter.is_direct.is_(False), was_accepted())
     reports = select(Matter).where(*conditions, is_public, is_to_do())

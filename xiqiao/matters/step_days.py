@@ -1,17 +1,11 @@
-"""Days of steps: the day on which each was done, the deadline of the next one, and its colour in lists.
+"""Days on which steps were done. The true day of a step that is entered late lies between those of its neighbours."""
 
-True days of steps that are entered late lie between those of the neighbouring steps.
-"""
-
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable
 from datetime import date
 
-from xiqiao.calendar.working_days import Days, Deadline, add_working_days, working_days_between
-from xiqiao.core.db import Labelled
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day
-from xiqiao.matters.models import ACCEPT, ANSWER, HAND, NO_LIMIT, NOTHING, NOTICE, Matter, Skipping, Step
+from xiqiao.matters.models import ACCEPT, HAND, NOTHING, NOTICE, Matter, Step
 from xiqiao.matters.steps import EVENTS, is_milestone, steps_now, steps_to_do, taken_back_name
 from xiqiao.matters.vote_records import refuse_after_invalid_vote
 from xiqiao.meetings.settings import OLDEST_MEETING
@@ -108,93 +102,3 @@ def _steps_in_order(matter: Matter) -> list[Step]:
 def steps_of_track(matter: Matter) -> list[Step]:
     """Return the steps without other events, such as 延期."""
     return [step for step in matter.steps if step.entry not in EVENTS]
-
-
-def counted_day(step: Step, on: date) -> date:
-    """Return the day that counts for deadlines, if this step was done on `on`.
-
-    受理 keeps its first day: nobody gains time by taking it back.
-    """
-    return step.since if step.entry == ACCEPT and step.since else on
-
-
-def next_deadline_start(matter: Matter, step: Step, on: date) -> date:
-    """Return the day from which the next step's deadline counts. `on`: the counted day of this step.
-
-    Optional steps such as 交办 and 办理 do not move it, nor does a step that is entered later between others.
-    """
-    if step.skipping is Skipping.FREELY and step is not steps_now(matter.steps)[-1]:
-        return matter.since
-    done_steps = [done_step for done_step in steps_of_track(matter) if first_day(done_step)]
-    days = [done_step.done_on for done_step in done_steps if done_step.done_on]
-    is_between = any(done_step.position > step.position for done_step in done_steps if done_step.done_on)
-    return max(days if is_between else [on, *days])
-
-
-def days_given(steps: Sequence[Step]) -> int:
-    """Return the working days for the next step, with those of the optional steps just before it.
-
-    Steps that were entered again share a position, and count once.
-    """
-    last = steps_now(steps)[-1]
-    steps_before = [step for step in steps if step.entry not in EVENTS and step.position < last.position]
-    necessary = max((step.position for step in steps_before if step.skipping is not Skipping.FREELY), default=0)
-    days_by_position = {step.position: step.days for step in steps_before if step.position > necessary}
-    return last.days + sum(days_by_position.values())
-
-
-def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | None:
-    """Return the deadline of the next step, which counts from `since`; None if the step has none.
-
-    A notice is due on the working day after its last one, when people's views on it are entered.
-    """
-    current = steps_now(steps)
-    if not current:
-        return None
-    step = current[-1]
-    if step.entry == NOTICE and step.until is not None:
-        return add_working_days(max(step.until, since), 1, days)
-    if step.until is not None:
-        return Deadline(step.until, is_provisional=False, reason="")
-    if not step.days:
-        return None
-    extension = sum(step.more_days for step in current)
-    return add_working_days(since, days_given(steps) + extension, days)
-
-
-def answer_due_on(matter: Matter) -> date | None:
-    """Return the deadline of a matter that nobody has answered yet; None for others."""
-    is_answered = not any(step.entry == ANSWER and step.done_on is None for step in matter.steps)
-    return None if is_answered or matter.due_on == NO_LIMIT else matter.due_on
-
-
-class Lamp(Labelled):
-    """Colour of a deadline, with the word beside it."""
-
-    ON_TIME = "on_time", "按期"
-    SOON = "soon", "快到期"
-    LATE = "late", "逾期"
-
-
-@dataclass(frozen=True)
-class Clock:
-    """Today, for comparing deadlines. `soon`: deadlines up to this day are near. `days`: the known days off."""
-
-    today: date
-    soon: date
-    days: Days
-
-    def lamp(self, matter: Matter) -> Lamp | None:
-        """Return None for a matter that is over or has no deadline."""
-        if not matter.is_open or matter.due_on == NO_LIMIT:
-            return None
-        if matter.due_on < self.today:
-            return Lamp.LATE
-        return Lamp.SOON if matter.due_on <= self.soon else Lamp.ON_TIME
-
-    def time_left_text(self, matter: Matter) -> str:
-        """Return the time left in words: 逾期 3 个工作日, 今天到期, 还有 4 个工作日."""
-        if matter.due_on == self.today:
-            return "今天到期"
-        days_left = working_days_between(self.today, matter.due_on, self.days)
-        return f"逾期 {max(-days_left, 1)} 个工作日" if matter.due_on < self.today else f"还有 {days_left} 个工作日"

@@ -1,13 +1,11 @@
-"""Forms of steps and other acts on a matter. `vote_forms` and `project_forms` have those of votes and projects."""
+"""Forms of the steps of a matter. `vote_forms` and `project_forms` have those of votes and projects."""
 
 from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any, Self
 
-from flask import request
 from flask_login import current_user
-from wtforms import BooleanField, IntegerField, SelectField
-from wtforms.validators import NumberRange
+from wtforms import BooleanField, SelectField
 
 from xiqiao.accounts.grant_queries import units_with_staff
 from xiqiao.core.clock import now, today
@@ -16,18 +14,15 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import EditForm
 from xiqiao.core.phones import without_phones
-from xiqiao.core.text import brief_day, day, shortened
+from xiqiao.core.text import day
 from xiqiao.matters.accepting import accept
 from xiqiao.matters.actions import Edit, finish_step, hand_over
 from xiqiao.matters.closing import rate
-from xiqiao.matters.joining import display_title, joinable_to
-from xiqiao.matters.models import NOTICE, Matter, Satisfaction, Step, Track
+from xiqiao.matters.models import NOTICE, Matter, Satisfaction, Step
 from xiqiao.matters.notices import end_notice, notice_text, post_notice
 from xiqiao.matters.queries import villages
 from xiqiao.matters.settings import THEMES
-from xiqiao.matters.step_days import first_day
-from xiqiao.matters.steps import MatterEvent, is_vote, last_round
-from xiqiao.matters.taking_back import rewritable_steps, steps_to_take_back
+from xiqiao.matters.steps import last_round
 from xiqiao.matters.wording import proposed_title
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import children, town
@@ -149,54 +144,6 @@ class CallForm(RatingForm):
     on = day_done()
 
 
-class MatterReasonForm(StepForm):
-    text = text_field("原因", 300, "请写明原因。", hint=READ_BY, rows=3)
-
-
-class MatterNoteForm(StepForm):
-    text = text_field("进展", 2000, "请写明进展。", hint=READ_BY, rows=3)
-
-
-class ExtensionForm(MatterReasonForm):
-    days = IntegerField(
-        "延几个工作日", [not_blank("请填写天数。"), NumberRange(1, 365, "请填写 1 到 365 之间的整数。")]
-    )
-
-
-class TakingBackForm(MatterReasonForm):
-    step = ChosenField("哪一步", coerce=int)
-    asks_first = "step"
-
-    @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
-        form.step.choices = choices((step.id, _step_label(step)) for step in steps_to_take_back(matter, current_user))
-        return form
-
-
-class RewritingForm(StepForm):
-    step = ChosenField("哪一段", coerce=int)
-    text = text_field("改成", 2000, "请写明改成什么。", hint=READ_BY, rows=3)
-    asks_first = "step"
-
-    @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
-        form.step.choices = choices(
-            (step.id, f"{_step_label(step)}：{shortened(without_phones(step.text), 30)}")
-            for step in rewritable_steps(matter, current_user)
-        )
-        return form
-
-
-def _step_label(step: Step) -> str:
-    """Return the step's name and day for a choice. A failed vote has its figures too: there may be two on one day."""
-    on = first_day(step)
-    has_failed = step.entry == MatterEvent.FAILED.value
-    figures = f"：{shortened(step.sentence, 30)}" if has_failed else ""
-    return f"{step.name}（{brief_day(on) if on else '跳过'}）{figures}"
-
-
 class NoticeForm(StepForm):
     text = text_field(
         "公开的内容", 2000, "请写明公开的内容。", hint=ReadBy("贴出来谁都看得到；照前面写好的，可以改"), rows=5
@@ -250,24 +197,6 @@ class NoticeEndForm(StepForm):
         end_notice(matter, step, remark=self.remark.data, reason=reason, edit=self.edit)
 
 
-class NamingForm(StepForm):
-    title = text_field("名称", 60, "请填写名称。")
-    text = text_field("主要内容", 2000, "请写明主要内容。", rows=5)
-
-    @classmethod
-    def stored_values(cls, matter: Matter) -> dict[str, Any]:
-        return {"title": matter.title, "text": matter.text}
-
-    @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
-        is_voted = any(is_vote(step) and step.done_on and not step.is_skipped for step in matter.steps)
-        # The old text would stand in the steps, which the responsible unit of a project reads too.
-        if matter.track is Track.PROJECT or is_voted:
-            form.drop("text")
-        return form
-
-
 class ReportTitleForm(StepForm):
     """Form for the title of a report, which everybody can read."""
 
@@ -312,22 +241,3 @@ class AcceptForm(HandForm, ReportTitleForm):
             shows_files=self.data.get("shows_files", False),
             edit=self.edit,
         )
-
-
-class JoiningForm(StepForm):
-    other = ChosenField(
-        "和哪一件合并",
-        coerce=int,
-        name="into",
-        validate_choice=False,  # if the other matter was closed meanwhile, `join` says so
-        description=ReadByFew("答复，包括已经给过的，两件事的反映人都在回执上看得到"),
-    )
-
-    @classmethod
-    def for_matter(cls, matter: Matter) -> Self:
-        form = super().for_matter(matter)
-        if not form.is_submitted():
-            form.other.data = request.args.get("into", type=int)
-        reports = joinable_to(matter, current_user)
-        form.other.choices = choices((report.id, f"{report.code}　{display_title(report)}") for report in reports)
-        return form

@@ -6,18 +6,20 @@ from flask_login import current_user
 from xiqiao.audit.record import record
 from xiqiao.core.authority import No, may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, find_or_404
+from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
+from xiqiao.matters.deadlines import deadline_of
 from xiqiao.matters.joining import display_title, similar_reports
 from xiqiao.matters.models import Matter, Step, Track
-from xiqiao.matters.project_changes import linked_matter_id
-from xiqiao.matters.projects import facts_of, project_snapshot
-from xiqiao.matters.queries import acting_unit, clock, joined_into, visible_matter, visible_matters
+from xiqiao.matters.project_changes import linked_matter
+from xiqiao.matters.project_papers import facts_of
+from xiqiao.matters.projects import project_snapshot
+from xiqiao.matters.queries import acting_unit, clock, joined_into, visible_matter
 from xiqiao.matters.reports import progress_of, readable_reports
-from xiqiao.matters.step_days import deadline_of, proposed_day, raised_on
+from xiqiao.matters.step_days import proposed_day, raised_on
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.step_forms import StepForm
 from xiqiao.matters.steps import MatterEvent, next_step, omissions, open_steps, steps_to_do
@@ -90,8 +92,6 @@ def matter_page(
     if step is not None and is_handled and (refused_form is None or step.id != step_id):
         form = _new_form(matter, step, refused_form)
     time = clock()
-    linked_id = linked_matter_id(matter)
-    linked_matter = visible_matters(current_user).where(Matter.id == linked_id)
     is_project = matter.track is Track.PROJECT
     snapshot = project_snapshot(matter, on=time.today, today=time.today) if is_project else None
     done_steps = [done_step for done_step in matter.steps if done_step.done_on and not done_step.is_passed_over]
@@ -116,7 +116,7 @@ def matter_page(
         omissions=omissions(matter.track, matter.steps) if matter.is_decision and matter.ended_on else [],
         snapshot=snapshot,
         sheet=facts_of(snapshot) if snapshot else [],
-        linked_matter=db.session.scalar(linked_matter) if linked_id else None,
+        linked_matter=linked_matter(matter, current_user),
         joined_matters=joined_into(matter) if MatterEvent.JOINED.value in {step.entry for step in matter.steps} else [],
     )
 

@@ -22,8 +22,9 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.matters.models import Matter, MatterOrigin
+from xiqiao.matters.origin_views import NeedForm, ask_text, chosen_form, go_to_new_matter, origins
+from xiqiao.matters.own_units import find_home, home_unit
 from xiqiao.matters.queries import WHOLE, villages
-from xiqiao.matters.views import NeedForm, ask_text, chosen_form, find_home, go_to_new_matter, home_unit, origins
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.typed_names import members_named
 from xiqiao.members.visit_views import AdditionForm, visit_or_404

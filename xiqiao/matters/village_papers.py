@@ -1,4 +1,4 @@
-"""Papers of 办事: notices, 四议两公开登记表, and the list of matters that were done in a month."""
+"""Papers of a village or 经济社: notices, 四议两公开登记表, and the poster of the matters done in a month."""
 
 import re
 from collections.abc import Iterator

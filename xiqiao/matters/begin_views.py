@@ -1,0 +1,152 @@
+"""Pages on which signed-in people begin a matter: a report, a decision or a project."""
+
+from collections.abc import Collection, Iterable
+
+from flask import Response, abort, request, url_for
+from flask_login import current_user
+from wtforms import Field, RadioField, SelectField, ValidationError
+
+from xiqiao.core.authority import may, require
+from xiqiao.core.clock import now, today
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.fields import ChosenField, choices, not_blank, of_enum, text_field
+from xiqiao.core.forms import Form
+from xiqiao.core.pages import go, page, say
+from xiqiao.files.chosen import keep_chosen
+from xiqiao.matters import queries
+from xiqiao.matters.actions import Edit, begin_matter
+from xiqiao.matters.joining import join
+from xiqiao.matters.models import MOTIVES, Matter, MatterOrigin, Track
+from xiqiao.matters.own_units import NO_UNITS, STAFF_TRACKS, home_unit, tracks_to_begin, units_to_begin_at
+from xiqiao.matters.report_forms import (
+    SignedInReportForm,
+    add_photographs,
+    inspect_photographs,
+    photograph_values,
+)
+from xiqiao.matters.reports import open_reports_near, report_matter
+from xiqiao.matters.settings import DECIDED_BY, ELSEWHERE
+from xiqiao.matters.step_days import day_error
+from xiqiao.matters.step_forms import day_done
+from xiqiao.matters.steps import ListedDecision, decision_list
+from xiqiao.matters.views import bp
+from xiqiao.meetings.policy import recorded_units
+from xiqiao.organisation.models import Unit
+from xiqiao.rulebook.queries import in_force
+
+
+class BeginForm(Form):
+    """Form for a decision from 重要事项清单, or for a project."""
+
+    unit_id = ChosenField("单位", coerce=int)
+    listed_as = SelectField(
+        "清单里的哪一项", [not_blank("请选清单里的一项。")], description="决定走哪些步骤、由谁表决、公开多久"
+    )
+    title = text_field("事项名称", 60, "请填写事项名称。")
+    text = text_field("主要内容", 2000, "请写明主要内容。", hint="为什么办、怎么办、多少钱", rows=5)
+    origin = RadioField("动议事由", coerce=MatterOrigin, choices=of_enum(MOTIVES), default=MatterOrigin.VILLAGERS)
+    on = day_done("提出日期")
+
+    def validate_on(self, field: Field) -> None:
+        error = day_error(field.data, today())
+        if error:
+            raise ValidationError(error)
+
+    def offer(self, units: Iterable[Unit], decisions: Collection[ListedDecision]) -> None:
+        self.unit_id.choices = choices((unit.id, unit.short_name) for unit in units)
+        decision_choices = ((decision.code, f"{decision.code}　{decision.title}") for decision in decisions)
+        self.listed_as.choices = choices([("", "请选择"), *decision_choices])
+        if not decisions:
+            del self.listed_as
+
+
+@bp.route("/new", methods=["GET", "POST"])
+def new() -> Response:
+    """Report something, or join an open report (算我一个) to get its answer too."""
+    require("list_matters")
+    received = inspect_photographs()
+    home = home_unit()
+    recorded = recorded_units(current_user) if may("handle_matters") else []
+    units = {unit.id: unit for unit in (home, *recorded)}
+    is_at_home = all(home.contains(unit) for unit in recorded)  # others have to choose a unit
+    form = SignedInReportForm(unit_id=home.id if is_at_home else None)
+    form.offer(units.values())
+    unit = units.get(form.unit_id.data if "unit_id" in form else 0, home)
+    same_reports = open_reports_near(unit, only_id=request.values.get("same_as", 0, type=int))
+    if form.accepts(lambda: add_photographs(_create_report(form, unit, same_reports), received)):
+        say("已收到。办到哪一步，在这里看得到。")
+        if may("read_matter", form.made) and may("handle_matters"):
+            return go("matter_step.show", matter_id=form.made.id)
+        if form.made.report.account_id is None:  # the receipt belongs to the caller
+            return go("matter.index")
+        return go("report_receipt.show", code=form.made.report.receipt)
+    return page(
+        "matters/report.html",
+        form.status,
+        form=form,
+        in_hand=open_reports_near(unit),
+        may_join="unit_id" not in form,
+        is_at_home=is_at_home,
+        elsewhere=in_force(ELSEWHERE),
+        tracks_to_begin=tracks_to_begin(),
+        **photograph_values(received, url_for("matter.send_photograph")),
+    )
+
+
+@bp.post("/new/photographs")
+def send_photograph() -> Response:
+    """Take one photograph of a report that is still being written."""
+    require("list_matters")
+    return keep_chosen("photo")
+
+
+def _create_report(form: SignedInReportForm, unit: Unit, same_reports: Iterable[Matter]) -> Matter:
+    """Create the report, and join it to those about the same thing."""
+    is_for_caller = form.is_for_somebody_else()
+    matter = report_matter(
+        unit,
+        text=form.text.data,
+        place=form.place.data,
+        name=form.name.data,
+        phone=form.phone.data,
+        is_direct=form.is_direct.data,
+        origin=MatterOrigin.CALL if is_for_caller else MatterOrigin.ACCOUNT,
+        account=None if is_for_caller else current_user,
+        by=current_user,
+        at=now(),
+    )
+    for same_report in same_reports:
+        edit = Edit(by=current_user, at=now(), drawn_from=matter.version)
+        join(matter, into=queries.read_whole(same_report), edit=edit)
+    return matter
+
+
+@bp.route("/new/<track>", methods=["GET", "POST"])
+def begin(track: str) -> Response:
+    """Begin a decision from 重要事项清单, or a project."""
+    require("handle_matters")
+    tracks = {possible.value: possible for possible in (*STAFF_TRACKS, Track.FUNDED)}
+    chosen_track = tracks.get(track) or abort(404)
+    units = {unit.id: unit for unit in units_to_begin_at(chosen_track)}
+    if not units:
+        raise RuleBroken(f"{chosen_track.label}由{DECIDED_BY[track]}登记。" if track in DECIDED_BY else NO_UNITS)
+    form = BeginForm(listed_as=request.args.get("listed_as"))
+    decisions = {decision.code: decision for decision in decision_list(today()) if decision.decided_by == track}
+    form.offer(units.values(), decisions.values())
+    if form.accepts(
+        lambda: begin_matter(
+            chosen_track,
+            units[form.unit_id.data],
+            title=form.title.data,
+            text=form.text.data,
+            origin=form.origin.data,
+            on=form.on.data,
+            by=current_user,
+            at=now(),
+            decision=decisions.get(form.data.get("listed_as")),
+        )
+    ):
+        next_action = "接着办第一步" if may("handle_matter", form.made) else f"第一步由{form.made.holder.short_name}办"
+        say(f"已登记，{next_action}。")
+        return go("matter_step.show", matter_id=form.made.id)
+    return page("matters/begin.html", form.status, form=form, track=chosen_track, tracks_to_begin=tracks_to_begin())

@@ -1,0 +1,119 @@
+"""Pages that turn the task of a meeting into a matter. `outreach` uses their forms for the notes of visits."""
+
+from collections.abc import Callable
+
+from flask import Blueprint, Response, request, url_for
+from flask_login import current_user
+
+from xiqiao.core.authority import may, require
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.fields import ReadBy, ReadByFew, text_field
+from xiqiao.core.forms import Form
+from xiqiao.core.pages import go, page, say
+from xiqiao.matters import queries
+from xiqiao.matters.actions import begin_matter
+from xiqiao.matters.models import Matter, MatterOrigin, Track
+from xiqiao.matters.projects import PROJECT_READERS
+from xiqiao.matters.reports import report_matter
+from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.task_views import visible_task
+from xiqiao.meetings.tasks import close_task, set_task_target
+from xiqiao.organisation.models import Unit
+
+origins = Blueprint("matter_origin", __name__)
+
+
+class NeedForm(Form):
+    """Form for a 微实事 that comes from a task or a visit. Its text is written anew, for other readers."""
+
+    text = text_field("要办什么事", 2000, "请写明要办什么事。", rows=3)
+    place = text_field("在哪里", 100, hint="例如：东一祠堂旁边")
+
+    def begin(self, unit: Unit, origin: MatterOrigin, origin_id: int) -> Matter:
+        return report_matter(
+            unit,
+            text=self.text.data,
+            place=self.place.data,
+            by=current_user,
+            at=now(),
+            origin=origin,
+            origin_id=origin_id,
+            account=current_user,
+        )
+
+
+class CandidateForm(Form):
+    """Form for a candidate for 重点项目 that comes from a task or a visit. Leaders and all villages can read it."""
+
+    title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadBy(PROJECT_READERS))
+    text = text_field("要办什么、为什么", 2000, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
+
+    def begin(self, unit: Unit, origin: MatterOrigin, origin_id: int) -> Matter:
+        return begin_matter(
+            Track.PROJECT,
+            unit,
+            title=self.title.data,
+            text=self.text.data,
+            by=current_user,
+            at=now(),
+            origin=origin,
+            origin_id=origin_id,
+        )
+
+
+def chosen_form() -> NeedForm | CandidateForm:
+    """Return the form of the button that was pressed."""
+    return CandidateForm() if request.values.get("track") == Track.PROJECT.value else NeedForm()
+
+
+@origins.route("/tasks/<int:task_id>/matter", methods=["GET", "POST"])
+def from_task(task_id: int) -> Response:
+    """Turn the task of a meeting into a matter, and close the task."""
+    task = visible_task(task_id)
+    require("begin_matter_at", task.unit)
+    if task.target is not None:
+        raise RuleBroken("这项任务已经转为事项。")
+    form = chosen_form()
+    may_copy_text = not came_of_criticism(task)
+    if may_copy_text and not form.is_submitted():
+        form.text.data = task.text
+
+    def begin() -> Matter:
+        matter = form.begin(task.unit, MatterOrigin.TASK, task.id)
+        set_task_target(task, matter.reference._replace(title=matter.title), drawn_from=task.version, by=current_user)
+        close_task(task, f"已转为{matter.reference.title}", by=current_user, at=now())
+        return matter
+
+    return ask_text(
+        form,
+        begin,
+        unit=task.unit,
+        hidden_text="" if may_copy_text else task.text,
+        back=(url_for("task.show", task_id=task.id), "会议任务"),
+    )
+
+
+def ask_text(
+    form: NeedForm | CandidateForm, begin: Callable[[], Matter], *, unit: Unit, hidden_text: str, back: tuple[str, str]
+) -> Response:
+    """Ask for the text of a matter that comes from a task or a visit.
+
+    `hidden_text`: text that the new readers may not see. It is shown beside the form, and not copied into it.
+    `back`: address and name of the page before.
+    """
+    if isinstance(form, NeedForm):
+        village = queries.village_of(unit)
+        form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
+    if form.accepts(begin):
+        return go_to_new_matter(form.made)
+    track = Track.PROJECT if isinstance(form, CandidateForm) else Track.SMALL
+    return page("matters/from_origin.html", form.status, form=form, hidden_text=hidden_text, track=track, back=back)
+
+
+def go_to_new_matter(matter: Matter) -> Response:
+    """Go to the new matter, or to its village if the person may not read the matter."""
+    say(f"已转为{matter.track.label}，待{matter.holder.short_name}{matter.stage}。")
+    if may("read_matter", matter):
+        return go("matter_step.show", matter_id=matter.id)
+    return go("outreach.show", unit_id=matter.unit_id)
