@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.matters.actions import update_deadline
 from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
 from xiqiao.matters.figures import answered_in_time
-from xiqiao.matters.joining import join, part
+from xiqiao.matters.joining import join, separate
 from xiqiao.matters.models import Satisfaction
 from xiqiao.matters.queries import read_whole
 
@@ -140,5 +140,5 @@ def test_what_goes_on_has_the_time_that_was_left():
     left = matter.due_on
     assert taken_up_again(dropped(matter)).due_on == left
     matter = joined(read_whole(matter), accepted(reported(text="路灯坏了")))
-    part(matter, edit(matter))
+    separate(matter, edit(matter))
     assert read_whole(matter).due_on == left

@@ -179,10 +179,10 @@ def follow_units(matter: Matter) -> None:
     matter.unit = successor_of(matter.unit)
     matter.holder = successor_of(matter.holder)
     matter.responsible = successor_of(matter.responsible) if matter.responsible else None
-    keep_from_village(matter)
+    return_direct_to_town(matter)
 
 
-def keep_from_village(matter: Matter, home: Unit | None = None) -> None:
+def return_direct_to_town(matter: Matter, home: Unit | None = None) -> None:
     """Give a direct report back to the town if a merger would hand it to its village.
 
     `home`: the future unit of the matter, if its unit is about to end.
@@ -215,7 +215,7 @@ def update_open_matters(at: datetime) -> None:
     """
     query = select(Matter).where(Matter.state == MatterState.OPEN, Matter.due_on != NO_LIMIT)
     for matter in db.session.scalars(query.options(*ROW, selectinload(Matter.steps))).all():
-        keep_from_village(matter)
+        return_direct_to_town(matter)
         step = next_step(matter.steps)
         if step is not None and step.entry == RATING and matter.due_on < local(at).date():
             edit = Edit(by=None, at=at, drawn_from=matter.version)
@@ -290,8 +290,14 @@ def write_step(matter: Matter, step: Step, text: str, on: date, edit: Edit, **re
     step.by_name = edit.name
     step.by_unit = working_unit_name(edit.by, matter.holder)
     step.unit_id = matter.holder.id
-    for name, value in result.items():
-        setattr(step, name, value)
+    step.is_skipped = result.get("is_skipped", False)
+    step.remark = result.get("remark", "")
+    step.facts = result.get("facts", "")
+    step.satisfaction = result.get("satisfaction")
+    step.expected = result.get("expected")
+    step.present = result.get("present")
+    step.sentence = result.get("sentence", step.sentence)  # a notice has its place there already
+    step.meeting_id = result.get("meeting_id", step.meeting_id)  # set when the record was begun
 
 
 def facts_as_json(facts: Mapping[str, Any]) -> str:

@@ -177,7 +177,7 @@ ACTS = {
         label="分开办理",
         intro="不是同一件事的，各办各的。",
         form=StepForm,
-        do=lambda matter, form: joining.part(matter, form.edit),
+        do=lambda matter, form: joining.separate(matter, form.edit),
         is_possible=lambda matter: matter.state is MatterState.JOINED,
     ),
     "proposal": MatterAct(

@@ -167,7 +167,6 @@ def rate(
     else:
         today = local(edit.at).date()
         if step:  # the program had closed it, because nobody rated in time
-            step.is_skipped = False
             write_step(matter, step, text=text, on=today, edit=edit, satisfaction=satisfaction)
         else:
             _add_joined_rating(matter, own_matter, satisfaction, text=text, edit=edit)

@@ -8,7 +8,7 @@ from sqlalchemy import func, or_, select, update
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
-from xiqiao.matters.actions import keep_from_village
+from xiqiao.matters.actions import return_direct_to_town
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.matters.queries import ROW, visible_matters
 from xiqiao.organisation.models import Unit
@@ -33,7 +33,7 @@ class MattersOnUnits(UnitHooks):
             db.session.execute(open_matters.where(column == unit.id).values({column: successor.id}))
         direct_matters = select(Matter).where(Matter.is_direct).options(*ROW)
         for matter in db.session.scalars(direct_matters, execution_options={"populate_existing": True}):
-            keep_from_village(matter, successor if matter.unit == unit else None)
+            return_direct_to_town(matter, successor if matter.unit == unit else None)
 
 
 class TasksBecomeMatters:

@@ -89,7 +89,7 @@ def join(matter: Matter, into: Matter, edit: Edit) -> None:
     record("matter.joined", by=edit.by, about=matter, to=into.code)
 
 
-def part(matter: Matter, edit: Edit) -> None:
+def separate(matter: Matter, edit: Edit) -> None:
     """Separate two matters that were joined by mistake. Raises Outdated, RuleBroken."""
     matter.check_version(edit.drawn_from)
     if matter.joined_to is None:

@@ -30,7 +30,7 @@ MILESTONES = "milestones"
 EVALUATION = "evaluation"
 NOTHING = "nothing"
 LISTED = "listed"
-#: Titles that `provisional_title` makes.
+#: Titles that `provisional_title` makes. They are stored without another mark, so their form must not change.
 PROVISIONAL_TITLE = re.compile(r".+，\d\d?月\d\d?日")
 IS_JOINED = text("joined_to_id IS NOT NULL")
 HAS_RECORD = text("meeting_id IS NOT NULL")

@@ -85,8 +85,8 @@ def plan_project(
 ) -> None:
     """Do 定责: store the plan of a project. Later changes need a `reason`, and replace the open milestones.
 
-    Without milestones, the last day is the only one. `facts`: values of `ProjectSheet`, whose `unit` may be a
-    department of the town. Raises Outdated, RuleBroken.
+    Without milestones, the last day is the only one. `facts`: values of `ProjectSheet`, whose `unit` may name a
+    department of the town; else it follows the responsible unit. Raises Outdated, RuleBroken.
     """
     last = facts["ends_on"]
     _refuse_wrong_days(milestones, first=facts["starts_on"], last=last)
@@ -96,8 +96,8 @@ def plan_project(
     is_first = step is not None and step.entry == MILESTONES
     if not reason and not is_first:
         raise RuleBroken("请写明为什么调整。", "reason")
-    if unit != project.responsible:
-        facts = {"unit": unit.short_name, **facts}
+    if unit != project.responsible and facts.get("unit") in (None, sheet_now(project).unit):
+        facts = {**facts, "unit": unit.short_name}
     new_facts, changes = _changed_facts(project, facts)
     if not milestones and not any(is_milestone(done) and done.done_on for done in project.steps):
         milestones = [(last, COMPLETION)]

@@ -1,6 +1,6 @@
 """Forms of projects: 筛选, 定责 with its milestones, progress and 评价."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from decimal import Decimal
 from typing import Any, Self
 
@@ -23,7 +23,7 @@ from xiqiao.core.fields import (
 from xiqiao.matters.accepting import retitle
 from xiqiao.matters.actions import finish_step, refuse_stale_edit
 from xiqiao.matters.models import Matter, Satisfaction, Step
-from xiqiao.matters.project_changes import plan_project
+from xiqiao.matters.project_changes import Milestones, plan_project
 from xiqiao.matters.projects import LABELS, PROJECT_READERS, ProjectState, money, sheet_now
 from xiqiao.matters.step_days import refuse_turn
 from xiqiao.matters.step_forms import StepForm, day_done, themes_for
@@ -121,21 +121,37 @@ class PlanForm(StepForm):
             form.starts_on.description = "不填的，从定责那天起"
         return form
 
-    def validate_lines(self, field: LinesField) -> None:
+    def milestones(self) -> Milestones:
+        """Read the milestones. Raises ValueError with a sentence."""
+        return [milestone(line, today()) for line in self.lines.data]
+
+    def validate_lines(self, _field: LinesField) -> None:
         try:
-            self.milestones = [milestone(line, today()) for line in field.data]
+            self.milestones()
         except ValueError as error:
             raise ValidationError(str(error)) from error
 
     def plan(self, matter: Matter) -> None:
         """Store the plan, or change it."""
-        facts = {name: self.data[name] for name in LABELS if name in self.data}
-        facts["starts_on"] = facts["starts_on"] or self.data.get("on")
+        sheet = replace(
+            sheet_now(matter),
+            leader=self.leader.data,
+            partners=self.partners.data,
+            measures=self.measures.data,
+            goal=self.goal.data,
+            reach=self.reach.data,
+            planned=self.planned.data,
+            source=self.source.data,
+            starts_on=self.starts_on.data or self.data.get("on"),
+            ends_on=self.ends_on.data,
+            is_public=self.is_public.data,
+            state=self.state.data,
+        )
         plan_project(
             matter,
             unit=db.session.get_one(Unit, self.responsible.data),
-            facts=facts,
-            milestones=self.milestones,
+            facts=asdict(sheet),
+            milestones=self.milestones(),
             reason=self.data.get("reason", ""),
             edit=self.edit,
             on=self.data.get("on"),

@@ -61,7 +61,7 @@ def list_line(number: int, snapshot: ProjectSnapshot) -> dict[str, str]:
     return {head: without_phones(word) for head, word in line.items()}
 
 
-def facts_of(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:
+def sheet_facts(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:
     """Return label and text of the facts, without those that the page of the project shows anyway."""
     labels_above = ("序号", "项目名称", "类别", "来源", "里程碑", "进度")
     return [(label, text) for label, text in list_line(0, snapshot).items() if text and label not in labels_above]

@@ -39,7 +39,7 @@ def _has_words(count: int, person: Person) -> ColumnElement[bool]:
 
 
 def with_words(matters: Select[Matter], person: Person, search_text: str) -> Select[Matter]:
-    """Keep matters that the search or the full text finds. Raises RuleBroken for too many words."""
+    """Filter matters by the search or the full text. Raises RuleBroken for too many words."""
     by_content = with_terms(select(Matter), terms_of(search_text)).with_only_columns(Matter.id)
     words = folded(search_text).split()
     return matters.where(or_(Matter.id.in_(by_content), _has_words(len(words), person))).params(parameters(words))

@@ -66,7 +66,7 @@ def matter_differences() -> Iterator[str]:
 
 
 def with_terms(matters: Select[Matter], terms: Sequence[SearchTerm]) -> Select[Matter]:
-    """Keep the matters whose text has all terms."""
+    """Filter for matters whose text has all terms."""
     return matters.where(*(Matter.passage_id.in_(passages_with(phrase_of(term))) for term in terms))
 
 

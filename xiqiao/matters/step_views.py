@@ -15,7 +15,7 @@ from xiqiao.matters.deadlines import deadline_of
 from xiqiao.matters.joining import display_title, similar_reports
 from xiqiao.matters.models import Matter, Step, Track
 from xiqiao.matters.project_changes import linked_matter
-from xiqiao.matters.project_papers import facts_of
+from xiqiao.matters.project_papers import sheet_facts
 from xiqiao.matters.projects import project_snapshot
 from xiqiao.matters.queries import acting_unit, clock, joined_into, visible_matter
 from xiqiao.matters.reports import progress_of, readable_reports
@@ -25,7 +25,7 @@ from xiqiao.matters.step_forms import StepForm
 from xiqiao.matters.steps import MatterEvent, next_step, omissions, open_steps, steps_to_do
 from xiqiao.matters.vote_forms import StartRecordForm
 from xiqiao.matters.vote_records import invalid_votes
-from xiqiao.matters.votes import begin_record, needs_record
+from xiqiao.matters.votes import begin_record, is_members_vote
 from xiqiao.matters.wording import text_for_others
 from xiqiao.meetings.queries import usual_place
 
@@ -48,8 +48,8 @@ def require_handling(matter: Matter) -> None:
 
 def go_after_change(matter: Matter) -> Response:
     """Go back to the matter, or to the list if this person has just given it away."""
-    is_read = may("read_matter", matter)
-    return go("matter_step.show", matter_id=matter.id) if is_read else go("matter.index")
+    may_read = may("read_matter", matter)
+    return go("matter_step.show", matter_id=matter.id) if may_read else go("matter.index")
 
 
 @bp.route("/<act>", methods=["GET", "POST"])
@@ -86,10 +86,10 @@ def matter_page(
     possible_steps = steps_to_do(matter.steps) if matter.is_open else []
     proposed_step = next_step(matter.steps) if matter.is_open else None
     step = next((step for step in possible_steps if step.id == step_id), proposed_step)
-    is_handled = bool(may("handle_matter", matter))
+    may_handle = bool(may("handle_matter", matter))
     form = refused_form
     # A refused form stays, unless somebody else has done its step meanwhile.
-    if step is not None and is_handled and (refused_form is None or step.id != step_id):
+    if step is not None and may_handle and (refused_form is None or step.id != step_id):
         form = _new_form(matter, step, refused_form)
     time = clock()
     is_project = matter.track is Track.PROJECT
@@ -105,17 +105,17 @@ def matter_page(
         possible_steps=possible_steps,
         open_steps=open_steps(matter.steps),
         done_steps=sorted(done_steps, key=lambda done_step: (done_step.entered_at, done_step.position, done_step.id)),
-        step=step if is_handled else None,
-        message=text_for_others(matter) if is_handled and may("read_reporter", matter) else "",
+        step=step if may_handle else None,
+        message=text_for_others(matter) if may_handle and may("read_reporter", matter) else "",
         form=form,
         deadline=deadline_of(matter.steps, matter.since, time.days),
         acts=acts_for(matter),
-        similar_reports=similar_reports(matter, current_user) if is_handled else [],
+        similar_reports=similar_reports(matter, current_user) if may_handle else [],
         start_form=start_form or _start_form(matter, step),
         invalid_votes=list(invalid_votes(matter.steps)),
         omissions=omissions(matter.track, matter.steps) if matter.is_decision and matter.ended_on else [],
         snapshot=snapshot,
-        sheet=facts_of(snapshot) if snapshot else [],
+        sheet=sheet_facts(snapshot) if snapshot else [],
         linked_matter=linked_matter(matter, current_user),
         joined_matters=joined_into(matter) if MatterEvent.JOINED.value in {step.entry for step in matter.steps} else [],
     )
@@ -136,7 +136,7 @@ def _new_form(matter: Matter, step: Step, refused_form: StepForm | None) -> Step
 
 
 def _start_form(matter: Matter, step: Step | None) -> StartRecordForm | None:
-    if step is None or not needs_record(step, today()):
+    if step is None or not is_members_vote(step, today()):
         return None
     return StartRecordForm(formdata=None, on=proposed_day(matter, step, today()))
 
@@ -176,7 +176,7 @@ def read_reporter(matter_id: int) -> Response:
     matter = visible_matter(matter_id)
     require("read_reporter", matter)
     record("matter.reporter_read", by=current_user, about=matter)
-    return page("matters/reporter.html", reports=readable_reports(matter), back_to=matter, **progress_of(matter))
+    return page("matters/reporter.html", reports=readable_reports(matter), opened_matter=matter, **progress_of(matter))
 
 
 def matter_with_files(matter_id: int) -> Matter:

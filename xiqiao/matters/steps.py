@@ -130,7 +130,7 @@ def steps_to_do(steps: Iterable[Step]) -> list[Step]:
 
 
 def taken_back_name(name: str) -> str:
-    """Return the name of a step that was taken back."""
+    """Return the name of a step that was taken back. It is stored and searched for, and must not be reworded."""
     return f"{shortened(name, 15)}（已撤回）"
 
 

@@ -42,9 +42,11 @@ from xiqiao.organisation.models import Unit
 #: Tracks of which only the last step can be taken back.
 LAST_STEP_ONLY = (Track.SMALL, Track.PROJECT)
 #: Events before which no step can be taken back.
-TURNS = {event.value for event in (MatterEvent.RETURN, MatterEvent.REOPENED, MatterEvent.PARTED, MatterEvent.PLANNED)}
+TURNING_EVENTS = {
+    event.value for event in (MatterEvent.RETURN, MatterEvent.REOPENED, MatterEvent.PARTED, MatterEvent.PLANNED)
+}
 #: Events that cannot be taken back themselves. A note with a satisfaction is the rating of a joined reporter.
-FIXED = {*TURNS, MatterEvent.NOTE.value}
+FIXED_EVENTS = {*TURNING_EVENTS, MatterEvent.NOTE.value}
 
 
 def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
@@ -57,7 +59,7 @@ def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
     else:
         present_round = last_round(matter.steps)
         candidates = [step for step in entered_steps if step in present_round or step.entry == MatterEvent.FAILED.value]
-    return _own_steps([step for step in candidates if step.entry not in FIXED or is_reopening(step)], person)
+    return _own_steps([step for step in candidates if step.entry not in FIXED_EVENTS or is_reopening(step)], person)
 
 
 def is_reopening(step: Step) -> bool:
@@ -68,7 +70,7 @@ def is_reopening(step: Step) -> bool:
 def _is_entered(step: Step) -> bool:
     """Return whether a person did or skipped the step, or posted its notice; not if the program closed it."""
     if step.entry in EVENTS:
-        return step.entry in (*TURNS, MatterEvent.FAILED.value) or step.satisfaction is not None
+        return step.entry in (*TURNING_EVENTS, MatterEvent.FAILED.value) or step.satisfaction is not None
     return step.entry != NOTHING and not step.is_passed_over and (step.done_on or first_day(step)) is not None
 
 

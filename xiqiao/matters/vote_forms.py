@@ -14,15 +14,12 @@ from xiqiao.core.forms import Form
 from xiqiao.matters.models import Matter, Step
 from xiqiao.matters.step_forms import StepForm
 from xiqiao.matters.vote_records import record_of
-from xiqiao.matters.votes import enter_votes, letters, needs_record, recorded_votes, take_over_vote
+from xiqiao.matters.votes import enter_votes, is_members_vote, letters, recorded_votes, take_over_vote
 from xiqiao.meetings.votes import voting
 from xiqiao.meetings.votes.fields import figure
 from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
 from xiqiao.meetings.votes.rules import decision_rule_on
-
-#: Figures that only a ballot has.
-BALLOT_FIGURES = ("issued", "returned", "invalid")
 
 
 class StartRecordForm(Form):
@@ -36,7 +33,7 @@ def is_counted_on_paper(matter: Matter, step: Step) -> bool:
     """
     if "vote" in request.form:
         return False
-    if not needs_record(step, today()) or "in_favour" in request.form or "on_paper" in request.args:
+    if not is_members_vote(step, today()) or "in_favour" in request.form or "on_paper" in request.args:
         return True
     return step.meeting is None and not recorded_votes(matter, step)
 
@@ -59,25 +56,35 @@ class CountForm(StepForm):
     @classmethod
     def for_step(cls, matter: Matter, step: Step) -> Self:
         form = cls.for_matter(matter)
-        if needs_record(step, today()):
+        if is_members_vote(step, today()):
             form.entitled.description = "只数有表决权的党员"
         if not set(decision_rule_on(step.entry, today()).rule.methods) & set(voting.BALLOTS):
-            form.drop(*BALLOT_FIGURES)
+            form.drop("issued", "returned", "invalid")
         return form
 
     def enter(self, matter: Matter, step: Step) -> str:
         rule = decision_rule_on(step.entry, today()).rule
-        names = ("entitled", "present", "in_favour", "against", "abstained", *BALLOT_FIGURES)
-        figures = {name: self[name].data for name in names if name in self and self[name].data is not None}
-        if rule.body is Body.VOTERS:
-            figures |= {"members": figures["entitled"], "members_present": figures["present"]}
-        is_ballot = not figures.keys().isdisjoint(BALLOT_FIGURES)
+        is_of_members = rule.body is Body.VOTERS
+        invalid = self.data.get("invalid")
+        figures = voting.Figures(
+            entitled=self.entitled.data,
+            present=self.present.data,
+            in_favour=self.in_favour.data,
+            against=self.against.data or 0,
+            abstained=self.abstained.data or 0,
+            invalid=invalid or 0,
+            issued=self.data.get("issued"),
+            returned=self.data.get("returned"),
+            members=self.entitled.data if is_of_members else 0,
+            members_present=self.present.data if is_of_members else 0,
+        )
+        is_ballot = any(count is not None for count in (figures.issued, figures.returned, invalid))
         methods = [method for method in rule.methods if (method in voting.BALLOTS) is is_ballot]
         verdict = enter_votes(
             matter,
             step,
             method=methods[0] if methods else rule.methods[0],
-            figures=voting.Figures(**figures),
+            figures=figures,
             text=self.text.data,
             on=self.on.data,
             remark=self.remark.data,

@@ -1,7 +1,8 @@
 """Votes that steps took over from the records of meetings, and whether they still count."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
@@ -43,17 +44,25 @@ def taken_elsewhere(matter: Matter, votes: Sequence[Vote]) -> dict[int, str]:
     return {vote.id: title for vote in votes for step, title in steps if is_vote_of(step, vote)}
 
 
-def facts_of_vote(vote: Vote) -> dict[str, Any]:
-    """Return the columns that a step copies from its vote."""
+class VoteCopy(NamedTuple):
+    """Values that a step copies from its vote, besides the subject."""
+
+    on: date | None
+    sentence: str
+    remark: str
+    expected: int | None
+    present: int | None
+
+
+def copy_of(vote: Vote) -> VoteCopy:
     roll = VotingRoll.from_json(vote.roll)
-    return {
-        "done_on": record_of(vote).day,
-        "text": vote.subject,
-        "sentence": vote.sentence,
-        "remark": vote.dissent,
-        "expected": roll.members or vote.entitled,
-        "present": roll.members_present or vote.present,
-    }
+    return VoteCopy(
+        on=record_of(vote).day,
+        sentence=vote.sentence,
+        remark=vote.dissent,
+        expected=roll.members or vote.entitled,
+        present=roll.members_present or vote.present,
+    )
 
 
 class InvalidVote(NamedTuple):
@@ -85,9 +94,10 @@ def _is_valid(step: Step, meeting: Meeting) -> bool:
 
 
 def _differs_from_vote(step: Step, vote: Vote) -> bool:
-    columns = facts_of_vote(vote)
-    text = columns.pop("text")
-    return not step.text.startswith(text) or any(getattr(step, name) != value for name, value in columns.items())
+    stored = VoteCopy(
+        on=step.done_on, sentence=step.sentence, remark=step.remark, expected=step.expected, present=step.present
+    )
+    return not step.text.startswith(vote.subject) or stored != copy_of(vote)
 
 
 def refuse_after_invalid_vote(step: Step, steps: Iterable[Step]) -> None:

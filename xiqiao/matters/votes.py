@@ -33,7 +33,7 @@ from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.settings import LONGEST_WAIT_AFTER_VOTE, MEETING_MINUTE, VOTES
 from xiqiao.matters.step_days import refuse_day
 from xiqiao.matters.steps import MatterEvent, is_vote
-from xiqiao.matters.vote_records import facts_of_vote, invalid_votes, record_of, taken_elsewhere
+from xiqiao.matters.vote_records import copy_of, invalid_votes, record_of, taken_elsewhere
 from xiqiao.meetings.creation import Outline, start_record
 from xiqiao.meetings.minutes import add_item, refuse_fixed
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingState
@@ -44,7 +44,7 @@ from xiqiao.meetings.votes.notation import Body
 from xiqiao.meetings.votes.rules import close_share, decision_rule_on
 
 
-def needs_record(step: Step, on: date) -> bool:
+def is_members_vote(step: Step, on: date) -> bool:
     """Return whether members vote in this step, so that the program can record their meeting."""
     return is_vote(step) and decision_rule_on(step.entry, on).rule.body is Body.VOTERS
 
@@ -157,10 +157,19 @@ def take_over_vote(matter: Matter, step: Step, vote: Vote, edit: Edit) -> None:
         raise RuleBroken(f"《{meeting.sitting.title}》的记录{meeting.state.label}，定稿以后才能办下一步。", "vote")
     if vote.outcome is not Outcome.PASSED:
         raise RuleBroken(f"表决{vote.outcome.label}，不能办下一步：{vote.sentence}", "vote")
-    columns = facts_of_vote(vote)
-    on = columns.pop("done_on")
+    copy = copy_of(vote)
     finish_step(
-        matter, step, **columns, on=on, meeting_id=meeting.id, facts=facts_as_json({"vote": vote.id}), edit=edit
+        matter,
+        step,
+        text=vote.subject,
+        on=copy.on,
+        sentence=copy.sentence,
+        remark=copy.remark,
+        expected=copy.expected,
+        present=copy.present,
+        meeting_id=meeting.id,
+        facts=facts_as_json({"vote": vote.id}),
+        edit=edit,
     )
 
 
@@ -172,7 +181,7 @@ def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person
     refuse_closed(matter)
     refuse_day(matter, step, on=on, today=local(at).date())  # the vote could not be taken over later
     kinds = [kind_of("members_meeting")]
-    records = [record for record in records_like(matter.unit, kinds, on) if record.is_kept_here]
+    records = [meeting for meeting in records_like(matter.unit, kinds, on) if meeting.is_kept_here]
     if records:
         meeting = _with_item(load_meeting(records[0].id), matter.title, by=by, at=at)
     else:
