@@ -33,27 +33,31 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 
 
-class SelectionForm(StepForm):
-    """Form for 筛选. Everybody who gets the list reads the name. Rejected candidates are dropped (不再办理)."""
+class ProjectTitleForm(StepForm):
+    """Form with the name of a project, which everybody who gets the list reads."""
 
     title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadBy(PROJECT_READERS))
-    text = text_field("理由", 300, hint="不列入清单的，请按下面的“不再办理”", rows=2)
-    on = day_done()
 
     @classmethod
     def stored_values(cls, matter: Matter) -> dict[str, Any]:
         return {"title": matter.title if matter.has_title else ""}
+
+
+class SelectionForm(ProjectTitleForm):
+    """Form for 筛选. Rejected candidates are dropped (不再办理)."""
+
+    text = text_field("理由", 300, hint="不列入清单的，请按下面的“不再办理”", rows=2)
+    on = day_done()
 
     def enter(self, matter: Matter, step: Step) -> None:
         retitle(matter, self.title.data)
         super().enter(matter, step)
 
 
-class ProposalForm(SelectionForm):
+class ProposalForm(ProjectTitleForm):
     """Form to propose a project. Its text is written anew, as the words of the report are not for its readers."""
 
     text = text_field("要办什么、为什么", 300, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
-    on = None
 
 
 class AmountField(ParsedField):
