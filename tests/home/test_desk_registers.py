@@ -20,7 +20,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import WorkArea
 from xiqiao.home.desk import waiting_for
-from xiqiao.home.views import coming_lines
+from xiqiao.home.desk_panels import coming_lines
 from xiqiao.jobs.models import Job, JobState, Worker
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind

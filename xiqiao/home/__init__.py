@@ -1,4 +1,5 @@
-"""我的工作台: what waits for this person today, composed in `desk` of rows that the features register; and 意见建议.
+"""我的工作台, and the other pages that combine all features.
 
-`town_views` is 全镇一页. The rows of accounts and handovers are in `account_desk`.
+`desk` collects the lines that the features register, and `town` those of 全镇一页. `handovers` is 交接, `suggestions`
+is 意见建议, and `navigation` has the links of every page.
 """

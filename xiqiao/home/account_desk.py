@@ -113,7 +113,7 @@ def _taken_over(account: Account) -> Iterator[TodoItem]:
             title = f"您的工作已交接给{handover.successor.name}" if handover.successor else "您的授权已终止"
             yield OfAdministration(title, detail=f"依据：{handover.basis}", action="看是哪些", url=url)
         elif handover.heir_id == account.id and count:
-            detail = f"{handover.name}交接：{'、'.join(words for number, words in handover.taken if number)}"
+            detail = f"{handover.name}交接：{'、'.join(label for number, label in handover.taken if number)}"
             yield OfAdministration(
                 f"您接手了 {count} 件事", detail=detail, action="看是哪些", url=url, due=today(), is_first=True
             )

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from flask import Response, url_for
 from sqlalchemy import ColumnElement, and_, select
 
 from xiqiao.accounts.models import Account
@@ -12,9 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signatures, Table
 from xiqiao.core.text import day
 from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, part_key
-from xiqiao.home.handover_views import bp, handover_or_404
 from xiqiao.home.handovers import Handover, parts_handed_over
-from xiqiao.imports.exports import papers_at, papers_page
 from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.policy import came_of_criticism
 from xiqiao.meetings.queries import GIVEN_AT
@@ -25,10 +22,8 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
     """Yield text and deadline of the tasks that go to the successor, as far as this person may read them."""
     is_handed_on: ColumnElement[bool]
     if handover.done_at is None:
-        keys_handed_on = {key for key, way in handover.ways.items() if way == HandoverWay.ON.value}
-        is_handed_on = Task.id.in_(
-            task.id for task in open_tasks_of(handover.leaver) if part_key(task) in keys_handed_on
-        )
+        tasks = open_tasks_of(handover.leaver)
+        is_handed_on = Task.id.in_(task.id for task in tasks if handover.way_of(part_key(task)) is HandoverWay.ON)
     else:
         successor_id = handover.successor.member_id if handover.successor else None
         is_handed_on = and_(Task.owners_before.is_not(None), Task.owners.any(TaskOwner.member_id == successor_id))
@@ -43,7 +38,7 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
             yield text, day(task.due_on) if task.due_on else "—"
 
 
-def list_of(handover: Handover) -> Paper:
+def handover_paper(handover: Handover) -> Paper:
     successor = handover.successor.name if handover.successor else "没有，只终止"
     facts = [
         ("单位", handover.unit.name),
@@ -67,16 +62,3 @@ def list_of(handover: Handover) -> Paper:
     ]
     mark = "" if handover.done_at else "还没有生效"
     return Paper("工作交接清单", blocks, "已撤回" if handover.withdrawn_at else mark)
-
-
-@papers_at(bp, "/handovers/<int:handover_id>/list", "docx")
-def print_list(handover_id: int, form: str) -> Response:
-    handover = handover_or_404(handover_id)
-    return papers_page(
-        form,
-        "交接清单",
-        [list_of(handover)],
-        file_name=f"交接清单 {handover.name}",
-        labels={"docx": "交接清单（Word）"},
-        back=(url_for("handover.show", handover_id=handover.id), f"{handover.name}的交接"),
-    )

@@ -15,8 +15,10 @@ from xiqiao.accounts.roles import Role, serves
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.home.handover_parts import AUTHORITY, CONTACTS, TAKEN_TASKS, HandoverWay, Leaver
-from xiqiao.home.handovers import Handover
+from xiqiao.home.handover_parts import CONTACTS, GRANT_PREFIX, TAKEN_TASKS, HandoverPart, HandoverWay, Leaver, parts_of
+from xiqiao.home.handovers import (
+    Handover,
+)
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.post_queries import in_office, posts_to_come
 from xiqiao.organisation.models import Unit
@@ -48,8 +50,8 @@ def parts_taken_over(leaver: Leaver, successor: Post | None) -> set[str]:
     if latest is None or (successor and successor.member_id != latest.member_id):
         return set()
     grants = open_grants(Grant.account_id == leaver.account.id, Grant.given_at == latest.done_at)
-    contacts = {CONTACTS} if latest.ways.get(CONTACTS) == HandoverWay.ON.value else set()
-    return {TAKEN_TASKS, *contacts, *(f"{AUTHORITY}{grant.id}" for grant in grants)}
+    contacts = {CONTACTS} if latest.way_of(CONTACTS) is HandoverWay.ON else set()
+    return {TAKEN_TASKS, *contacts, *(f"{GRANT_PREFIX}{grant.id}" for grant in grants)}
 
 
 def colleagues_of(leaver: Leaver, successor_id: int) -> list[Account]:
@@ -94,3 +96,8 @@ def _grants_without_post(people: Collection[int], unit: Unit) -> list[Grant]:
     if not secretaries:
         return [grant for grant in grants if grant.account.member_id in people]
     return [grant for grant in grants if grant.account.member_id not in secretaries]
+
+
+def offered_parts(leaver: Leaver) -> list[HandoverPart]:
+    """Return the parts of units that the signed-in person serves: nobody hands on authority above their own."""
+    return [part for part in parts_of(leaver) if serves(current_user, part.unit or leaver.unit)]

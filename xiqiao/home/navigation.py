@@ -1,5 +1,6 @@
-"""The main navigation of every page; the links beside a list; and 更多, which has all else in groups."""
+"""Links to pages, for the bar of every page, for the tabs beside a list, for 更多 and for the search."""
 
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
 from typing import Any
@@ -7,8 +8,9 @@ from typing import Any
 from flask import request, url_for
 from flask_login import current_user
 
-from xiqiao.core.authority import may
+from xiqiao.core.authority import Person, may, verdict
 from xiqiao.core.pages import feature_here
+from xiqiao.core.search import Hit, finds
 
 
 @dataclass(frozen=True)
@@ -162,3 +164,15 @@ def grouped_links() -> dict[str, list[PageLink]]:
 
 #: For the search. If a page has several names here, the last one counts.
 ALL_LINKS = (*ACTIONS, *chain(*list(GROUPS.values())[::-1]), *BESIDE_MEETINGS, *BESIDE_ROUNDS, *BAR)
+
+
+@finds("页面", "open_desk")
+def pages_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    """Find pages by their names, each page once."""
+    labels = {}
+    for link in ALL_LINKS:
+        names = f"{link.label} {link.also}"
+        if all(word in names for word in words) and verdict(link.rule, person):
+            labels[link.url] = link.label
+    for url, label in labels.items():
+        yield Hit(label, url)

@@ -39,7 +39,7 @@ def index() -> Response:
     require("make_suggestion")
     form = PageNumber.read()
     suggestions = first_rows(visible_suggestions(current_user), form.number.data)
-    return page("home/suggestions.html", form=form, found=suggestions)
+    return page("home/suggestions.html", form=form, suggestions=suggestions)
 
 
 @bp.route("/new", methods=["GET", "POST"])

@@ -61,7 +61,7 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **more: Any) ->
     stuck, soon = stuck_and_soon(open_work, day)
     decided = [*stars_decided(month), *matters_passed(month), *closed_in_town(month)]
     return page(
-        "town/month.html",
+        "home/town.html",
         month=month,
         is_present=is_present,
         today=day,

@@ -1,0 +1,76 @@
+"""Panels of 我的工作台 beside its lines: the coming events, and the meetings that are owed."""
+
+from collections.abc import Sequence
+from datetime import date, datetime, timedelta
+from typing import Any, NamedTuple
+
+from xiqiao.accounts.models import Account
+from xiqiao.accounts.roles import OFFICE, READERS
+from xiqiao.calendar.agenda_lines import AgendaLine
+from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, lines
+from xiqiao.calendar.reminders import Notice, last_of_each_event
+from xiqiao.calendar.replies import OwnReply, own_replies
+from xiqiao.calendar.viewers import Viewer
+from xiqiao.core.authority import holds_any
+from xiqiao.core.clock import local
+from xiqiao.home.town import duties_due, month_of
+from xiqiao.meetings.desk import owed_meetings
+from xiqiao.meetings.duties import period_of
+from xiqiao.meetings.duty_actions import urgent_duties
+from xiqiao.meetings.duty_table import branch_board, branch_rows, hidden_late_duties, only_branch
+from xiqiao.meetings.kind_table import Rhythm
+
+#: Most lines of coming events.
+MOST_EVENTS = 5
+#: Days ahead for which they are listed: of the town, where there are some every day, and of one person.
+TOWN_DAYS = timedelta(days=7)
+OWN_DAYS = timedelta(days=60)
+
+
+def is_town_staff(account: Account) -> bool:
+    return holds_any(account, (*OFFICE, *READERS))
+
+
+def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaLine]:
+    """Return the coming events, cancelled ones too: of the town for the office, else the person's own."""
+    is_for_town = is_town_staff(account)
+    day = local(at).date()
+    scope, until = (Scope.TOWN, day + TOWN_DAYS) if is_for_town else (Scope.MINE, day + OWN_DAYS)
+    planned = lines(AgendaCriteria(viewer, scope, day, until), MOST_EVENTS * 2)  # some of today may be over
+    return [line for line in planned if line.event is None or line.event.ends_at > at][:MOST_EVENTS]
+
+
+class NextEvent(NamedTuple):
+    """Next event of a member with their reply, and its notice if it was moved. `changed`: notices of other events."""
+
+    line: AgendaLine | None = None
+    reply: OwnReply | None = None
+    moved: Notice | None = None
+    changed: Sequence[Notice] = ()
+
+
+def next_event_of(account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime) -> NextEvent:
+    """Return the next certain event of a member."""
+    changes = last_of_each_event(notice for notice in news if notice.is_pressing)
+    certain_lines = (line for line in agenda if line.event and not (line.is_cancelled or line.has_open_day))
+    line = next(certain_lines, None)
+    if line is None or line.event is None:
+        return NextEvent(changed=changes)
+    reply = own_replies([line.event], account.member_id or 0, at).get(line.event.id)
+    moved = next((notice for notice in changes if notice.event.id == line.event_id), None)
+    return NextEvent(line, reply, moved=moved, changed=[notice for notice in changes if notice is not moved])
+
+
+def duty_values(account: Account, day: date) -> dict[str, Any]:
+    """Return the values of the desk's template for owed meetings: of the town, below a village, or of one branch."""
+    board = owed_meetings(account)
+    branch = only_branch(account)
+    is_for_town = is_town_staff(account)
+    village_board = None if branch or is_for_town else board
+    quarter = period_of(Rhythm.QUARTER, day)
+    return {
+        "owed": duties_due(month_of(day), board) if board and is_for_town else [],
+        "below": branch_rows(village_board, urgent_duties(village_board, day), day) if village_board else None,
+        "branch": branch_board(branch, board, quarter, day) if board and branch else None,
+        "left": hidden_late_duties(branch, quarter, day) if branch else [],
+    }
