@@ -9,7 +9,8 @@ from sqlalchemy import select
 from tests.cast import unit
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.network.units import dues_of, standing_counts
+from xiqiao.network.dues import dues_of
+from xiqiao.network.units import standing_counts
 from xiqiao.organisation.models import Term
 from xiqiao.organisation.terms import announced_until, begin_term, terms_due
 

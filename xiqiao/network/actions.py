@@ -1,13 +1,10 @@
 """展示卡: save 一村一品 of a unit, and 三亮 of a member."""
 
-from sqlalchemy import Select, select
-from sqlalchemy.orm import joinedload
-
 from xiqiao.audit.record import apply_changes, record
 from xiqiao.core.authority import Person
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.models import File
-from xiqiao.members.models import PRESENT, Member
+from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
 
@@ -30,12 +27,6 @@ def save_brand(
         unit.brand_photo_id = photo.id if photo else None
     unit.bump()
     record("unit.brand_saved", by=by, about=unit, changes=changes)
-
-
-def pledge_cards() -> Select[Member]:
-    """Select the members who show a card, branch by branch."""
-    members = select(Member).join(Member.branch).where(Member.pledge != "", Member.standing.in_(PRESENT))
-    return members.options(joinedload(Member.branch)).order_by(Unit.path, Member.name_strokes, Member.id)
 
 
 def save_pledge(member: Member, pledge: str, *, by: Person) -> None:

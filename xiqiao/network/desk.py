@@ -12,8 +12,8 @@ from xiqiao.core.db import db
 from xiqiao.core.desk import DeskLine, OfOrganisation, TodoItem, register_lines
 from xiqiao.core.text import one_or_many
 from xiqiao.members.models import Member, Post
+from xiqiao.network.dues import terms_to_watch
 from xiqiao.network.progress import steps
-from xiqiao.network.units import terms_to_watch
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.terms import announced_until
 

@@ -5,12 +5,10 @@ from operator import attrgetter
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from flask_wtf.file import FileField
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 from wtforms import BooleanField, IntegerField, StringField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.accounts.roles import BRANCH, LOCAL, by_unit
+from xiqiao.accounts.roles import BRANCH, by_unit
 from xiqiao.core.authority import No, Person, Verdict, require, rule
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, db, one_or_404
@@ -21,12 +19,11 @@ from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import inspect_upload, store_upload
 from xiqiao.files.models import File
 from xiqiao.files.store import send
-from xiqiao.matters.queries import of_units
-from xiqiao.members.models import Member, Post
-from xiqiao.members.queries import posts_on, visible_members
-from xiqiao.network.actions import pledge_cards, save_brand, save_pledge
+from xiqiao.members.models import Member
+from xiqiao.members.queries import visible_members
+from xiqiao.network.actions import save_brand, save_pledge
+from xiqiao.network.queries import brand_cards, members_with_branch, pledge_cards, posts_of, units_without_brand
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units
 from xiqiao.organisation.views import unit_or_404
 
 by_unit("keep_brand", "填写和撤下一村一品：党建办；本单位或上级的书记、文书、审核人。", "一村一品由本单位填写。")
@@ -75,16 +72,8 @@ bp = Blueprint("display", __name__)
 def brands() -> Response:
     require("read_network")
     form = DisplayFilter.read()
-    units = all_units().where(Unit.brand != "")
-    if form.card.data:
-        units = units.where(Unit.id == form.card.data)
-    without_brand = all_units().where(Unit.path.in_(current_user.reach(*LOCAL)), Unit.brand == "")
-    return page(
-        "network/brands.html",
-        form=form,
-        found=first_rows(units, form.number.data),
-        without_brand=db.session.scalars(without_brand).all(),
-    )
+    units = first_rows(brand_cards(only_id=form.card.data), form.number.data)
+    return page("network/brands.html", form=form, units=units, without_brand=units_without_brand(current_user))
 
 
 @bp.route("/units/<int:unit_id>/brand", methods=["GET", "POST"])
@@ -127,15 +116,8 @@ def brand_photograph(unit_id: int) -> Response:
 def pledges() -> Response:
     require("read_network")
     form = DisplayFilter.read()
-    cards = pledge_cards()
-    if form.card.data:
-        cards = cards.where(Member.id == form.card.data)
-    if form.unit.data:
-        cards = cards.where(of_units(Member.branch_id, form.unit.data))
-    members = first_rows(cards, form.number.data)
-    posts = posts_on(today()).where(Post.member_id.in_([member.id for member in members.rows]))
-    posts = posts.options(joinedload(Post.unit)).order_by(Post.since, Post.id)
-    return page("network/pledges.html", form=form, found=members, posts=db.session.scalars(posts).all())
+    members = first_rows(pledge_cards(only_id=form.card.data, unit_words=form.unit.data), form.number.data)
+    return page("network/pledges.html", form=form, members=members, posts=posts_of(members.rows, today()))
 
 
 @bp.route("/pledges/own", methods=["GET", "POST"])
@@ -156,7 +138,7 @@ def own_pledge() -> Response:
 
 @bp.post("/pledges/<int:member_id>/withdrawal")
 def withdraw_pledge(member_id: int) -> Response:
-    member = one_or_404(select(Member).options(joinedload(Member.branch)), member_id)
+    member = one_or_404(members_with_branch(), member_id)
     require("withdraw_pledge", member)
     save_pledge(member, pledge="", by=current_user)
     say("已撤下。")

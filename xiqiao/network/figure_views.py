@@ -30,10 +30,17 @@ class FigureQuery(PageNumber):
 
     @property
     def values(self) -> dict[str, Any]:
-        """Return the conditions that the address sets, by name."""
-        return {name: value for name, value in self.data.items() if value not in (None, "")}
+        """Return the values of `Census.columns` that the address sets."""
+        values = {
+            "standing": self.standing.data,
+            "sex": self.sex.data,
+            "age": self.age.data,
+            "party_age": self.party_age.data,
+            "flow": self.flow.data,
+        }
+        return {column: value for column, value in values.items() if value not in (None, "")}
 
-    def words(self) -> str:
+    def heading(self) -> str:
         """Return the conditions in words: 正式党员、女、61岁及以上."""
         if self.flow.data == "hosted":
             return "流入党员"
@@ -66,7 +73,7 @@ def show(unit_id: int) -> Response:
         on=on,
         is_ahead=on > today(),
         form=form,
-        found=figures,
+        figures=figures,
         sentence=sentence(figures, state.short_name, on) if state and figures else "",
         tables=tables(figures) if figures else [],
     )
@@ -86,7 +93,7 @@ def people(unit_id: int) -> Response:
         state=state,
         on=on,
         form=form,
-        found=members,
+        members=members,
         branches=branch_names(members.rows, on),
         years={member.id: party_age(member.party_age_from, on) for member in members.rows},
     )

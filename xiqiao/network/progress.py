@@ -1,6 +1,6 @@
 """建档: the steps by which an office begins, and the progress of each."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -14,6 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.models import Batch
 from xiqiao.imports.next_steps import NextStep, steps_after
+from xiqiao.meetings.models import Meeting, Source
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
@@ -101,6 +102,25 @@ def steps(on: date) -> list[FirstWeekStep]:
             url=url_for("network.first_week", _anchor="slips"),
         ),
     ]
+
+
+def inactive_accounts() -> Sequence[Any]:
+    """Return each unit with its number of accounts that wait for activation."""
+    counts = select(Unit, func.count(Account.id)).join(Account, Account.unit_id == Unit.id)
+    waiting = counts.where(Account.password_hash.is_(None), Account.disabled_at.is_(None))
+    return db.session.execute(waiting.group_by(Unit.id).order_by(Unit.path)).all()
+
+
+def units_to_enable() -> Sequence[Unit]:
+    """Return the units that lack their 启用日期."""
+    return db.session.scalars(select(Unit).where(holds_meetings(), Unit.enabled_on.is_(None)).order_by(Unit.path)).all()
+
+
+def proposed_first_day() -> date:
+    """Propose a 启用日期: today, or the first day of the earliest year with imported meetings, so that they count."""
+    is_imported = Meeting.source.in_((Source.PLATFORM, Source.WORKBOOK))
+    first_day = db.session.scalar(select(func.min(Meeting.day)).where(is_imported))
+    return date(first_day.year, 1, 1) if first_day else today()
 
 
 @steps_after("units", "members", "posts")

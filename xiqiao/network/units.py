@@ -1,30 +1,14 @@
-"""The tree below the town, terms that end, and what is due in a unit.
-
-What is due is explained, and nothing is forbidden because of it (docs/rules.md#size-and-terms).
-"""
+"""The units below the town as tiles, and the numbers of their members."""
 
 import re
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
-from datetime import date
 from typing import Any, NamedTuple
 
-from flask import url_for
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import func, or_, select
 
-from xiqiao.accounts.roles import LOCAL, OFFICE
-from xiqiao.core.authority import Person, holds_any, may
 from xiqiao.core.db import db
-from xiqiao.core.text import day
-from xiqiao.members.models import PRESENT, Member, Post, PostKind, Standing
-from xiqiao.members.post_queries import has_committee, posts_to_come, why_not_in_office
-from xiqiao.members.posts import post_kinds_for
-from xiqiao.members.queries import groups_of
-from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind, first_level_of
-from xiqiao.organisation.queries import all_units, ids_inside, is_inside
-from xiqiao.organisation.settings import BRANCH_LEAST, BRANCH_MOST, COMMITTEE_FROM, REGULATION
-from xiqiao.organisation.terms import announced_until, terms_due
-from xiqiao.rulebook.queries import in_force
+from xiqiao.members.models import PRESENT, Member, Standing
+from xiqiao.organisation.models import Unit, UnitKind, first_level_of
+from xiqiao.organisation.queries import all_units, ids_inside
 
 #: Kinds of units directly below the town, in their order.
 PARTS = {
@@ -34,10 +18,6 @@ PARTS = {
     UnitKind.ENTERPRISE_BRANCH: "两新组织",
 }
 NUMBERED = re.compile("第?[一二三四五六七八九十0-9]+.")
-#: Least members of a 党总支 and of a 基层党委, with their source.
-GENERAL_BRANCH_LEAST = 50
-COMMITTEE_LEAST = 100
-SIZE_RULES = "《中国共产党党和国家机关基层组织工作条例》等：党员50人以上设总支部，100人以上设基层委员会，经批准可以不足"
 
 
 class Tile(NamedTuple):
@@ -69,16 +49,6 @@ def name_within(name: str, village: str) -> str:
     return name
 
 
-@dataclass(frozen=True)
-class Due:
-    """Something that is due in a unit. `url`: page where it is done; "" if there is only an explanation."""
-
-    sentence: str
-    source: str = ""
-    action: str = ""
-    url: str = ""
-
-
 def standing_counts(unit: Unit) -> dict[Standing, int]:
     """Count today's 正式党员 and 预备党员 of the unit and those below."""
     belongs = or_(Member.branch_id.in_(ids_inside([unit.path])), Member.group_id == unit.id)
@@ -87,81 +57,3 @@ def standing_counts(unit: Unit) -> dict[Standing, int]:
     query = select(Member.standing, func.count(Member.id)).where(Member.standing.in_(PRESENT), belongs)
     counts: dict[Standing, int] = dict(db.session.execute(query.group_by(Member.standing)).all())
     return {standing: counts.get(standing, 0) for standing in PRESENT}
-
-
-def terms_to_watch(person: Person, until: date) -> Select[Term, Unit]:
-    """Select the terms that end by that day or are over: all for the office, else those of the person's units."""
-    terms = terms_due(until)
-    return terms if holds_any(person, OFFICE) else terms.where(is_inside(person.reach(*LOCAL)))
-
-
-def dues_of(unit: Unit, on: date, posts: list[Post], term: Term | None, counts: Mapping[Standing, int]) -> list[Due]:
-    """Return what is due in the unit on that day. It names people who lost a post, so only its keepers may read it."""
-    if unit.ended_on is not None or unit.form is UnitForm.OFFICE or unit.is_functional:
-        return []
-    lost_posts = why_not_in_office(unit, posts, on)
-    has_board = has_committee(post for post in posts if post.member_id not in lost_posts)
-    return [
-        *_post_dues(unit, posts, lost_posts=lost_posts, on=on),
-        *_term_dues(unit, term, on),
-        *_size_dues(unit.form, counts, has_board),
-        *_group_dues(unit),
-    ]
-
-
-def _post_dues(unit: Unit, posts: list[Post], lost_posts: Mapping[int, str], on: date) -> Iterator[Due]:
-    head = PostKind.GROUP_LEADER if unit.form is UnitForm.GROUP else PostKind.SECRETARY
-    if head in post_kinds_for(unit) and head not in {post.kind for post in (*posts, *posts_to_come(unit.id, on))}:
-        yield Due(f"还没有登记{head.label}。", action="登记任职", url=url_for("post.take", unit_id=unit.id))
-    for post in posts:
-        if post.member_id in lost_posts:
-            sentence = f"{post.member.name}还登记着{post.kind.label}：{lost_posts[post.member_id]}"
-            yield Due(sentence, action="登记免职", url=url_for("post.leave", post_id=post.id))
-
-
-def _term_dues(unit: Unit, term: Term | None, on: date) -> Iterator[Due]:
-    if unit.kind is UnitKind.PARTY_GROUP:
-        return
-    action = {"action": "登记换届", "url": url_for("term.begin", unit_id=unit.id)}
-    if term is None:
-        yield Due("还没有登记本届的当选日期，无法提醒换届。", **action)
-    elif term.due_on < on:
-        yield Due(f"本届{day(term.due_on)}任期已满，还没有登记换届。", term.basis, **action)
-    elif term.due_on <= announced_until(on):
-        yield Due(f"本届{day(term.due_on)}任期届满，请筹备换届。", term.basis, **action)
-
-
-def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_board: bool) -> Iterator[Due]:
-    """Yield the rules about size that the unit breaks."""
-    full = counts[Standing.FULL]
-    total = sum(counts.values())
-    if total == 0:
-        return
-    if form is UnitForm.GENERAL_BRANCH and total < GENERAL_BRANCH_LEAST:
-        yield Due(f"党总支一般应有党员 {GENERAL_BRANCH_LEAST} 名以上，现有 {total} 名。", SIZE_RULES)
-    if form is UnitForm.COMMITTEE and total < COMMITTEE_LEAST:
-        yield Due(f"基层党委一般应有党员 {COMMITTEE_LEAST} 名以上，现有 {total} 名。", SIZE_RULES)
-    if form not in BRANCH_FORMS:
-        return
-    least = in_force(BRANCH_LEAST)
-    board_from = in_force(COMMITTEE_FROM)
-    most = in_force(BRANCH_MOST)
-    if full < least and form is UnitForm.BRANCH:
-        yield Due(f"正式党员 {full} 名，不足 {least} 名，应与邻近单位成立联合党支部。", f"{REGULATION}第二章")
-    if full >= board_from and not has_board:
-        sentence = f"正式党员 {full} 名，达到 {board_from} 名，应设立支部委员会（3至5人，一般不超过7人）。"
-        yield Due(sentence, f"{REGULATION}第六章")
-    if full < board_from and has_board:
-        sentence = f"正式党员 {full} 名，不足 {board_from} 名，设1名书记，必要时设1名副书记，不设支部委员会。"
-        yield Due(sentence, f"{REGULATION}第六章")
-    if total > most:
-        yield Due(f"党员 {total} 名，一般不超过 {most} 名，可以考虑分设。", f"{REGULATION}第二章")
-
-
-def _group_dues(unit: Unit) -> Iterator[Due]:
-    ungrouped = (Member.branch_id == unit.id, Member.group_id.is_(None), Member.standing.in_(PRESENT))
-    count = db.session.scalar(select(func.count(Member.id)).where(*ungrouped)) if unit.is_branch else 0
-    if count and (groups := groups_of(unit.id)):
-        target = groups[0] if len(groups) == 1 else unit
-        url = url_for("fact_group.assign", unit_id=target.id) if may("enrol_member", unit) else ""
-        yield Due(f"{count} 名党员还没有编入党小组。", action="编组", url=url)

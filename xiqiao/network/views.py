@@ -1,12 +1,8 @@
 """三级党建网络: the units on one page, the page of each, and 建档."""
 
-from datetime import date
-
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from sqlalchemy import func, select
 
-from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.core.authority import by_roles, may, require
 from xiqiao.core.clock import today
@@ -19,10 +15,10 @@ from xiqiao.meetings.duties import period_of
 from xiqiao.meetings.duty_queries import board_of
 from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.kind_table import Rhythm
-from xiqiao.meetings.models import Meeting, Source
 from xiqiao.members.post_queries import posts_held, posts_to_come
-from xiqiao.network.progress import holds_meetings, steps
-from xiqiao.network.units import dues_of, standing_counts, terms_to_watch, tiles_below
+from xiqiao.network.dues import dues_of, terms_to_watch
+from xiqiao.network.progress import inactive_accounts, proposed_first_day, steps, units_to_enable
+from xiqiao.network.units import standing_counts, tiles_below
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import (
     children,
@@ -65,7 +61,7 @@ def index() -> Response:
         offices=offices,
         parts=parts,
         is_long=sum(1 + len(tile.inside) for tiles in parts.values() for tile in tiles) > MOST_ON_A_PHONE,
-        found=[(unit, units_above_by_id[unit.id][1:]) for unit in units],  # without the town
+        hits=[(unit, units_above_by_id[unit.id][1:]) for unit in units],  # without the town
     )
 
 
@@ -112,22 +108,13 @@ def terms() -> Response:
     """换届提醒: the terms of one's own units that end soon or are over."""
     require("read_network")
     terms_and_units = db.session.execute(terms_to_watch(current_user, announced_until(today()))).all()
-    return page("network/terms.html", found=terms_and_units, today=today())
+    return page("network/terms.html", terms=terms_and_units, today=today())
 
 
 @bp.get("/first-week")
 def first_week() -> Response:
     require("read_first_week")
-    inactive_accounts = (
-        select(Unit, func.count(Account.id))
-        .join(Account, Account.unit_id == Unit.id)
-        .where(Account.password_hash.is_(None), Account.disabled_at.is_(None))
-        .group_by(Unit.id)
-        .order_by(Unit.path)
-    )
-    return page(
-        "network/first_week.html", steps=steps(today()), inactive_accounts=db.session.execute(inactive_accounts).all()
-    )
+    return page("network/first_week.html", steps=steps(today()), inactive_accounts=inactive_accounts())
 
 
 class EnableForm(Form):
@@ -142,12 +129,8 @@ class EnableForm(Form):
 def enable() -> Response:
     """Fill in the 启用日期 of all units that have none. That of a single unit is changed on its page."""
     require("import_units")
-    without_day = select(Unit).where(holds_meetings(), Unit.enabled_on.is_(None)).order_by(Unit.path)
-    imported = Meeting.source.in_((Source.PLATFORM, Source.WORKBOOK))
-    first_imported_day = db.session.scalar(select(func.min(Meeting.day)).where(imported))
-    proposed_day = date(first_imported_day.year, 1, 1) if first_imported_day else today()  # imported meetings count
-    form = EnableForm(data={"enabled_on": proposed_day})
-    units = db.session.scalars(without_day).all()
+    form = EnableForm(data={"enabled_on": proposed_first_day()})
+    units = units_to_enable()
     if form.accepts(lambda: enable_units(units, enabled_on=form.enabled_on.data, by=current_user)):
         say(f"已填写 {len(units)} 个单位的启用日期。")
         return go("network.first_week")
