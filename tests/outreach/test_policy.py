@@ -9,7 +9,7 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
 from xiqiao.members.models import Visit
-from xiqiao.outreach.queries import visible_visits
+from xiqiao.outreach.queries import visible_notes
 
 #: chen is on the team of 樵东村.
 TABLE = """
@@ -35,4 +35,4 @@ def test_lists_hold_what_the_rule_allows(context, person):
     for character in CAST:
         somebody = person(character.login)
         allowed = {visit.id for visit in visits if verdict("keep_outreach", somebody, visit.unit)}
-        assert {visit.id for visit in db.session.scalars(visible_visits(somebody))} == allowed, character.login
+        assert {visit.id for visit in db.session.scalars(visible_notes(somebody))} == allowed, character.login

@@ -22,7 +22,7 @@ from xiqiao.members.models import Member, Visit
 from xiqiao.members.typed_names import names_of
 from xiqiao.members.visits import is_writer, make_visit
 from xiqiao.organisation.models import Unit
-from xiqiao.outreach.queries import arrangements, matters_of, themes
+from xiqiao.outreach.queries import arrangements, matters_of, theme_on
 
 #: Usual time and place since the first teams of 2014: Tuesdays from 15:00 to 18:30.
 USUAL_ARRANGEMENT: dict[str, Any] = {
@@ -150,10 +150,6 @@ def begin_theme(town: Unit, title: str, since: date, until: date, content: str, 
     event = plan_event(plan, by=by, at=at)
     publish_event(event, by=by, at=at)
     return event
-
-
-def theme_on(day: date) -> Event | None:
-    return db.session.scalars(themes().where(Event.day <= day, Event.last_day >= day)).first()
 
 
 def write_visit(

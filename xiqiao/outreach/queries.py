@@ -1,15 +1,16 @@
 """Teams of 直联 with their villages and days, their notes, and what came of these."""
 
 from collections.abc import Iterable
+from datetime import date
 
 from sqlalchemy import ColumnElement, Select, and_, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
-from xiqiao.calendar.models import OUTREACH, THEMED, Event, EventState, Kind
+from xiqiao.calendar.models import OPEN_STATES, OUTREACH, THEMED, Event, EventState, Kind
 from xiqiao.calendar.series import Series
-from xiqiao.core.authority import Person, holds_any
-from xiqiao.core.clock import today
+from xiqiao.core.authority import Person, holds_any, may
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.queries import ROW
@@ -35,7 +36,7 @@ def villages_of(person: Person) -> Select[int]:
     return select(Series.unit_id).where(is_outreach(), Series.invitees.any(Member.id == (person.member_id or 0)))
 
 
-def visible_visits(person: Person) -> Select[Visit]:
+def visible_notes(person: Person) -> Select[Visit]:
     """Select the notes that `may_keep_outreach` lets this person read, the newest first."""
     visits = select(Visit).where(Visit.unit_id.is_not(None)).options(joinedload(Visit.unit))
     if not holds_any(person, OFFICE):
@@ -51,7 +52,7 @@ def matters_of(visits: Iterable[Visit]) -> dict[int | None, Matter]:
     return {matter.origin_id: matter for matter in matters}
 
 
-def themes() -> Select[Event]:
+def themed_events() -> Select[Event]:
     """Select the published 主题直联, the newest first."""
     is_published = Event.state.not_in((EventState.DRAFT, EventState.CANCELLED))
     return (
@@ -59,3 +60,37 @@ def themes() -> Select[Event]:
         .where(Event.kinds.any(Kind.key == THEMED), is_published)
         .order_by(Event.day.desc(), Event.id.desc())
     )
+
+
+def theme_on(day: date) -> Event | None:
+    return db.session.scalars(themed_events().where(Event.day <= day, Event.last_day >= day)).first()
+
+
+def notes_of_theme(theme_id: int) -> Select[Visit]:
+    """Select all notes of a 主题直联, village by village. Only `visible_notes` may be shown with their text."""
+    notes = select(Visit).join(Visit.unit).where(Visit.event_id == theme_id).options(joinedload(Visit.unit))
+    return notes.order_by(Unit.path, Visit.made_on, Visit.id)
+
+
+def readable_ids(visits: Iterable[Visit], person: Person) -> set[int]:
+    """Return the ids of those notes that the person may read."""
+    notes = visible_notes(person).where(Visit.id.in_([visit.id for visit in visits]))
+    return set(db.session.scalars(notes.with_only_columns(Visit.id)))
+
+
+def next_team_day(teams: Iterable[Series]) -> Event | None:
+    """Return the next event of these series that is not over."""
+    events = select(Event).where(Event.series_id.in_([series.id for series in teams]), Event.state.in_(OPEN_STATES))
+    return db.session.scalar(events.where(Event.ends_at >= now()).order_by(Event.starts_at).limit(1))
+
+
+def source_visit(matter: Matter) -> Visit | None:
+    """Return the note of a team or the home visit from which a matter came, if the signed-in person may read it."""
+    if matter.origin is not MatterOrigin.VISIT:
+        return None
+    units = joinedload(Visit.unit), joinedload(Visit.member).joinedload(Member.branch)
+    visit = db.session.get(Visit, matter.origin_id or 0, options=units)
+    if visit is None:
+        return None
+    may_read = may("keep_outreach", visit.unit) if visit.unit else may("keep_visit", visit.member)
+    return visit if may_read else None

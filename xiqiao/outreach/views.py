@@ -5,41 +5,42 @@ from typing import Self
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
-from wtforms import BooleanField, SelectField
+from wtforms import BooleanField, IntegerField, SelectField
+from wtforms.validators import NumberRange, Optional
 
-from xiqiao.calendar.calendar_query import CalendarQuery
-from xiqiao.calendar.models import OPEN_STATES, Event
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.series import Series
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import LARGEST_ID, db, one_or_404
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, Form, PageNumber, ask
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
-from xiqiao.matters.models import Matter, MatterOrigin
+from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.origin_views import NeedForm, ask_text, chosen_form, go_to_new_matter, origins
 from xiqiao.matters.own_units import find_home, home_unit
-from xiqiao.matters.queries import WHOLE, villages
-from xiqiao.members.models import Member, Visit
+from xiqiao.matters.queries import villages
+from xiqiao.members.models import Visit
 from xiqiao.members.typed_names import members_named
 from xiqiao.members.visit_views import AdditionForm, visit_or_404
 from xiqiao.members.visits import add_to_note, is_writer
-from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
-from xiqiao.outreach.actions import (
-    arrange,
-    arrangement_of,
-    begin_theme,
+from xiqiao.outreach.actions import arrange, arrangement_of, begin_theme, withdraw_note, write_visit
+from xiqiao.outreach.queries import (
+    arrangements,
+    matters_of,
+    next_team_day,
+    notes_of_theme,
+    readable_ids,
+    source_visit,
     theme_on,
-    withdraw_note,
-    write_visit,
+    themed_events,
+    villages_of,
+    visible_notes,
 )
-from xiqiao.outreach.queries import arrangements, matters_of, themes, villages_of, visible_visits
 
 
 class ArrangementForm(EditForm):
@@ -92,6 +93,10 @@ class TeamVisitForm(EditForm):
         return form
 
 
+class ThemeQuery(PageNumber):
+    theme = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+
+
 bp = Blueprint("outreach", __name__, url_prefix="/outreach")
 
 
@@ -113,18 +118,16 @@ def index() -> Response:
 def show(unit_id: int) -> Response:
     require("read_network")
     unit = one_or_404(villages(), unit_id)
-    form = CalendarQuery.read()
-    visits = first_rows(visible_visits(current_user).where(Visit.unit_id == unit.id), form.number.data)
+    form = PageNumber.read()
+    visits = first_rows(visible_notes(current_user).where(Visit.unit_id == unit.id), form.number.data)
     teams = arrangements(unit)  # a former one may still have its day today
-    events = select(Event).where(Event.series_id.in_([series.id for series in teams]), Event.state.in_(OPEN_STATES))
-    next_event = events.where(Event.ends_at >= now()).order_by(Event.starts_at).limit(1)
     return page(
         "outreach/show.html",
         unit=unit,
         series=teams[-1] if teams else None,
         form=form,
-        found=visits,
-        next=db.session.scalar(next_event),
+        notes=visits,
+        next_event=next_team_day(teams),
         matters=matters_of(visits.rows),
     )
 
@@ -171,7 +174,7 @@ def plan_team(unit_id: int) -> Response:
 @bp.route("/visits/<int:visit_id>", methods=["GET", "POST"])
 def write(unit_id: int = 0, visit_id: int = 0) -> Response:
     """Write or correct a note. People who did not write it can only add to it."""
-    visit = one_or_404(visible_visits(person_here()), visit_id) if visit_id else None
+    visit = one_or_404(visible_notes(person_here()), visit_id) if visit_id else None
     unit = visit.unit if visit and visit.unit else one_or_404(villages(), unit_id)
     require("keep_outreach", unit)
     made_on = visit.made_on if visit and visit.made_on else today()
@@ -211,7 +214,7 @@ def write(unit_id: int = 0, visit_id: int = 0) -> Response:
 
 @bp.post("/visits/<int:visit_id>/withdrawal")
 def withdraw(visit_id: int) -> Response:
-    visit = one_or_404(visible_visits(person_here()), visit_id)
+    visit = one_or_404(visible_notes(person_here()), visit_id)
     unit_id = visit.unit_id
     require("keep_outreach", visit.unit)
     withdraw_note(visit, by=current_user)
@@ -219,42 +222,22 @@ def withdraw(visit_id: int) -> Response:
     return go("outreach.show", unit_id=unit_id)
 
 
-bp.add_app_template_global(matters_of)
-
-
-@bp.app_template_global()
-def source_of(matter: Matter) -> tuple[str, str] | None:
-    """Return word and address of the visit from which a matter came, if this person may read it."""
-    if matter.origin is not MatterOrigin.VISIT:
-        return None
-    units = joinedload(Visit.unit), joinedload(Visit.member).joinedload(Member.branch)
-    visit = db.session.get(Visit, matter.origin_id or 0, options=units)
-    if visit and visit.unit and may("keep_outreach", visit.unit):
-        return "驻点记录", url_for("outreach.write", visit_id=visit.id)
-    if visit and visit.member and may("keep_visit", visit.member):
-        return "走访记录", url_for("visit.show", visit_id=visit.id)
-    return None
-
-
 @bp.get("/themes")
 def theme() -> Response:
     """Show the latest theme, or the one that is asked for. The list is no ranking, and only their readers see notes."""
     require("read_themed_outreach")
-    form = CalendarQuery.read()
-    events = db.session.scalars(themes()).all()
+    form = ThemeQuery.read()
+    events = db.session.scalars(themed_events()).all()
     theme_event = next((event for event in events if event.id == form.theme.data), events[0] if events else None)
-    of_theme = Visit.event_id == (theme_event.id if theme_event else 0)
-    query = select(Visit).join(Visit.unit).where(of_theme).options(joinedload(Visit.unit))
-    visits = first_rows(query.order_by(Unit.path, Visit.made_on, Visit.id), form.number.data, LONG_PAGE)
-    readable_ids = visible_visits(current_user).where(of_theme).with_only_columns(Visit.id)
+    visits = first_rows(notes_of_theme(theme_event.id if theme_event else 0), form.number.data, LONG_PAGE)
     return page(
         "outreach/theme.html",
         theme=theme_event,
         events=events,
         form=form,
-        found=visits,
+        notes=visits,
         town=town(),
-        readable=set(db.session.scalars(readable_ids)),
+        readable=readable_ids(visits.rows, current_user),
         matters=matters_of(visits.rows),
     )
 
@@ -286,14 +269,13 @@ def plan_theme() -> Response:
 @origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
 def from_visit(visit_id: int) -> Response:
     """Turn a note of a home visit or of a village's team into one matter, however often it is pressed."""
-    team_visit = db.session.scalar(visible_visits(person_here()).where(Visit.id == visit_id))
+    team_visit = db.session.scalar(visible_notes(person_here()).where(Visit.id == visit_id))
     visit = team_visit or visit_or_404(visit_id)
     unit = visit.visited_unit or home_unit()
     require("keep_outreach" if team_visit else "begin_matter_at", unit)
     if not visit.note:
         raise RuleBroken("请先登记走访情况，写明听到的事。")
-    matters = select(Matter).where(Matter.origin == MatterOrigin.VISIT, Matter.origin_id == visit.id).options(*WHOLE)
-    if matter := db.session.scalars(matters.order_by(Matter.id)).unique().first():
+    if matter := matters_of([visit]).get(visit.id):
         return go_to_new_matter(matter)
     endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
     form = chosen_form()
@@ -307,3 +289,7 @@ def from_visit(visit_id: int) -> Response:
         hidden_text="" if has_same_readers else visit.note,
         back=(url_for(endpoint, visit_id=visit.id), label),
     )
+
+
+bp.add_app_template_global(matters_of)
+bp.add_app_template_global(source_visit)
