@@ -17,6 +17,9 @@ from xiqiao.matters.projects import public_projects
 from xiqiao.matters.reports import reports_with_news, title_of
 from xiqiao.meetings.policy import recorded_units
 
+#: Most of the person's own reports that the page lists.
+MOST_OWN = 20
+
 bp = Blueprint("matter", __name__, url_prefix="/matters")
 
 
@@ -36,7 +39,7 @@ def index() -> Response:
         except RuleBroken as error:
             form.words.errors = [error.sentence]
             status = 422
-    own_reports = db.session.scalars(queries.reported_by(current_user).limit(20)).all()
+    own_reports = db.session.scalars(queries.reported_by(current_user).limit(MOST_OWN)).all()
     branch = find_branch()
     tracks = tracks_to_begin() if form.track.data else []
     return page(
