@@ -27,5 +27,5 @@ def test_a_move_opens_the_handover_only_where_something_stays_behind(visitor, in
 
     key, to = in_db(begin)
     lin, path = visitor("lin"), f"/members/{key}/transfer"
-    answer = lin.submit(lin.open(path), path, status=303, to_id=str(to), since=today().isoformat(), basis="介绍信")
+    answer = lin.fill_in(path, to_id=str(to), since=today().isoformat(), basis="介绍信")
     assert answer.location.endswith("/handover") is is_opened

@@ -28,6 +28,7 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.home.account_desk import undoable_handovers
 from xiqiao.home.handover_parts import Leaver, parts_of
 from xiqiao.home.handovers import (
     WITH_PEOPLE,
@@ -67,18 +68,14 @@ def secretary_of(name, unit):
 
 def handover_sent():
     """The clerk of 东一 is followed by 麦小苗, as soon as that is confirmed."""
-    leaver = Leaver(
-        None, db.session.scalars(select(Account).filter_by(login="feng").options(joinedload(Account.unit))).one()
-    )
-    ways = {part.key: part.proposal for part in parts_of(leaver)}
-    return send_handover(leaver, account("mai"), ways, since=today(), basis="调动", by=account("lin"), at=now())
+    return sent_for("feng", "mai")
 
 
 def elect(office, unit=EAST, **names):
     """登记换届, with who is called so in each post."""
     path = f"/units/{unit}/term"
     values = {"began_on": today().isoformat(), "basis": "西樵委〔2026〕9号", **names}
-    return office.submit(office.open(path), path, status=303, **values)
+    return office.fill_in(path, **values)
 
 
 def test_from_the_paper_of_an_election_to_the_first_record_of_the_new_secretary(visitor, in_db, roles):
@@ -94,7 +91,7 @@ def test_from_the_paper_of_an_election_to_the_first_record_of_the_new_secretary(
     assert roles("hebo") == set(), "nobody but the security administrator gives authority"
     assert "请确认温家兴的交接" in (desk := aan.open("/"))
     assert "陈立民的授权和任职不一致" in desk, "and nothing of the two whom the handover settles"
-    aan.submit(aan.open(sent.location), f"{sent.location}/confirmation", status=303)
+    aan.fill_in(sent.location, f"{sent.location}/confirmation")
     assert "您的工作已交接给何炳坤" in visitor("wen").open("/")
     assert (roles("wen"), roles("hebo")) == (set(), {"书记（樵东村）"})
     desk = hebo.open("/").html
@@ -106,12 +103,12 @@ def test_from_the_paper_of_an_election_to_the_first_record_of_the_new_secretary(
 
 def enter_death(lin, member):
     path = f"/members/{member}/facts/new/died"
-    return lin.submit(lin.open(path), path, status=303, since=today().isoformat(), basis="证明").location
+    return lin.fill_in(path, since=today().isoformat(), basis="证明").location
 
 
 def enter_move(lin, member):
     path, values = f"/members/{member}/transfer", {"to_id": "0", "destination": "乐从镇"}
-    return lin.submit(lin.open(path), path, status=303, since=today().isoformat(), basis="介绍信", **values).location
+    return lin.fill_in(path, since=today().isoformat(), basis="介绍信", **values).location
 
 
 @pytest.mark.parametrize(("enters", "kind"), [(enter_death, FactKind.DIED), (enter_move, FactKind.AFFILIATION)])
@@ -125,15 +122,15 @@ def test_who_died_or_moved_away_is_followed_and_a_mistake_gives_the_work_back(vi
     assert "冯月好（已" in page
     assert page.form(opened)["fields"]["card"] == "end"
     sent = lin.submit(page, opened, status=303, heir_id=str(heir), basis="证明").location
-    aan.submit(aan.open(sent), f"{sent}/confirmation", status=303)
+    aan.fill_in(sent, f"{sent}/confirmation")
     assert (roles("feng"), roles("mai")) == (set(), {"支部文书（东一）"})
     assert "您接手了" in visitor("mai").open("/")
     assert "移交人（签字）" not in lin.open(f"{sent}/list")
     newest = select(Fact.id).where(Fact.member_id == key, Fact.kind == kind).order_by(Fact.id.desc())
     path = f"/members/{key}/facts/{in_db(lambda: db.session.scalars(newest).first())}"
     path += "/withdraw" if kind is FactKind.DIED else "/correct"
-    lin.submit(lin.open(path), path, status=303, until="", reason="登记错了人")
-    aan.submit(aan.open(sent), f"{sent}/withdrawal", status=303)
+    lin.fill_in(path, until="", reason="登记错了人")
+    aan.fill_in(sent, f"{sent}/withdrawal")
     assert (roles("feng"), roles("mai")) == ({"支部文书（东一）"}, set())
     assert "您接手了" not in visitor("mai").open("/"), "it is taken back"
     assert "已撤回" in lin.open(f"{sent}/list")
@@ -155,7 +152,7 @@ def test_who_was_ill_for_some_days_gets_the_work_back_and_nothing_of_the_stand_i
     real = clock.now
     monkeypatch.setattr(clock, "now", lambda: real() + timedelta(days=3))
     lin, path = visitor("lin"), f"/accounts/{mai}/handover"
-    sent = lin.submit(lin.open(path), path, status=303, heir_id=str(feng), basis="病愈").location
+    sent = lin.fill_in(path, heir_id=str(feng), basis="病愈").location
     assert lin.open(f"{sent}/list").html.count("把路量好") == 1
     in_db(lambda: confirmed(sent))
     assert "您的工作已交接给冯月好" in visitor("mai").open("/")
@@ -195,6 +192,7 @@ def test_it_can_be_taken_back_to_the_end_of_its_seventh_day(context):
     for days, last in ((WITHDRAWN_WITHIN, today()), (WITHDRAWN_WITHIN + timedelta(days=1), None)):
         handover.done_at = now() - days
         assert handover.until == last
+        assert bool(db.session.scalar(undoable_handovers(account("mai"), today()))) is bool(last)
 
 
 @pytest.mark.parametrize("is_own", [True, False])
@@ -264,9 +262,10 @@ def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_
         assert f"（没有，只终止） 何炳坤（1948-03生） {more}从哪天起" in page, login
         assert f"手上的事 {first}{work}{last}1 个日历订阅{end} 个人卡{end} 送出交接" in page, login
     first_page, heir, key = lin.open(path), *in_db(lambda: (str(account("hebo").id), account("feng").member_id))
+    assert first_page.form(path)["fields"]["card"] == "stays"
     assert lin.open(f"/members/{key}/handover").words == first_page.words
     sent = lin.submit(first_page, path, status=303, heir_id=heir, basis="调令", feeds="end", card="end").location
-    aan.submit(aan.open(sent), f"{sent}/confirmation", status=303)
+    aan.fill_in(sent, f"{sent}/confirmation")
     parts_taken = [
         "评委（西樵镇）",
         "支部文书（东一）",
@@ -282,7 +281,7 @@ def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_
     assert f"您接手了 8 件事 冯月好交接：{'、'.join(parts_taken)} 今天" in visitor("hebo").open("/").words
     assert "您的工作已交接给何炳坤 依据：调令" in visitor("feng").open("/").words
     assert "手上的事 1 个日历订阅" not in lin.open(path).words
-    aan.submit(aan.open(sent), f"{sent}/withdrawal", status=303)
+    aan.fill_in(sent, f"{sent}/withdrawal")
     assert lin.open(path).words == first_page.words
 
 
@@ -290,13 +289,13 @@ def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
     """Its poster opens without signing in."""
     phones = {"": "", "0757-86800000": "0757-86800000", account("feng").phone: account("mai").phone}
     events = {phone: published("东一", contact="冯月好", contact_phone=phone) for phone in phones}
-    past = published("东一", contact="冯月好")
+    past, namesake = published("东一", contact="冯月好"), published("西一", contact="冯月好")
     past.day = past.last_day = today() - timedelta(days=1)
     planned = db.session.scalars(select(Event).where(Event.series_id.is_not(None), Event.day > today())).first()
     series = db.session.get(Series, planned.series_id)
     planned.unit_id, planned.contact, series.contact = BRANCH, "冯月好", "冯月好"
     handed_over("feng", "mai")
-    assert (past.contact, series.contact) == ("冯月好", "麦小苗")
+    assert (past.contact, namesake.contact, series.contact) == ("冯月好", "冯月好", "麦小苗")
     assert {phone: event.contact_phone for phone, event in events.items()} == phones
     assert {event.contact for event in events.values()} == {"麦小苗"}
     told = db.session.scalars(select(Entry).where(Entry.act == "event.contact_handed_on")).first().facts
@@ -307,7 +306,7 @@ def hand_over(visitor, in_db, leaver, heir, **more):
     """Hand over an account with the proposed parts, confirm it, and return its address."""
     lin = visitor("lin")
     path = f"/accounts/{leaver}/handover"
-    sent = lin.submit(lin.open(path), path, status=303, heir_id=str(heir), basis="调令", **more)
+    sent = lin.fill_in(path, heir_id=str(heir), basis="调令", **more)
     in_db(lambda: confirmed(sent.location))
     return sent.location
 
@@ -349,7 +348,7 @@ def test_an_administrator_is_refused_as_the_successor_of_a_secretary_when_it_is_
 
 
 def test_nobody_is_followed_by_a_closed_account(context):
-    sent = sent_for("feng", "mai")
+    sent = handover_sent()
     close("mai")
     with pytest.raises(RuleBroken, match="请另选接手的人"):
         confirm_handover(sent, by=account("aan"), at=now())
@@ -406,7 +405,7 @@ def test_without_a_successor_by_the_register_nobody_is_proposed(visitor, in_db):
     in_db(lambda: secretary_of("温家兴", "樵东村"))
     lin, post = visitor("lin"), in_db(lambda: posts_held(EAST, today())[0].id)
     dismissal, (last_day, first_day) = f"/posts/{post}/end", (str(today() - timedelta(days=days)) for days in (2, 1))
-    path = lin.submit(lin.open(dismissal), dismissal, status=303, until=last_day, basis="免职").location
+    path = lin.fill_in(dismissal, until=last_day, basis="免职").location
     assert elect(lin, secretary="罗耀祥", began_on=first_day).location == path
     assert lin.open(path).form(path)["fields"]["since"] == str(today()), "no work is handed on for days gone by"
     page, role = lin.open(path), in_db(lambda: f"grant-{held(Role.SECRETARY, 'wen').id}")
@@ -424,14 +423,16 @@ def test_who_left_takes_nothing_over(visitor, in_db, roles):
     in_db(lambda: enter(member_named("麦小苗"), FactKind.DIED, today().isoformat()))
     lin, aan = visitor("lin"), visitor("aan")
     path = f"/handovers/{sent}"
-    assert "请另选接手的人" in aan.submit(aan.open(path), f"{path}/confirmation", status=409).html
+    assert "请另选接手的人" in aan.fill_in(path, f"{path}/confirmation", status=409).html
     in_db(lambda: setattr(db.session.get(Handover, sent), "since", day_after_next))
-    aan.submit(aan.open(path), f"{path}/confirmation", status=303)
+    in_db(lambda: carry_out_due(now() + timedelta(days=2)))
+    assert "没有办成" not in aan.open(path), "the night does nothing that is not confirmed"
+    aan.fill_in(path, f"{path}/confirmation")
     in_db(lambda: carry_out_due(now() + timedelta(days=2)))
     assert "请另选接手的人" in aan.open("/")
     assert ["冯月好的交接没有办成" in visitor(login).open("/") for login in ("lin", "zhou")] == [True, False]
     assert roles("feng") == {"支部文书（东一）"}
-    aan.submit(aan.open(path), f"{path}/withdrawal", status=303)
+    aan.fill_in(path, f"{path}/withdrawal")
     assert "麦小苗" not in lin.open(f"/accounts/{in_db(lambda: account('feng').id)}/handover")
 
 
@@ -444,7 +445,8 @@ def test_one_that_waited_while_the_role_went_elsewhere_is_not_done_in_part(visit
         return f"/handovers/{sent}"
 
     path, aan = in_db(merge), visitor("aan")
-    assert "后来有变动" in aan.submit(aan.open(path), f"{path}/confirmation", status=409).html
-    aan.submit(aan.open(path), f"{path}/withdrawal", status=303)
+    assert "后来有变动" in aan.fill_in(path, f"{path}/confirmation", status=409).html
+    aan.fill_in(path, f"{path}/withdrawal")
+    assert "已经撤回" in aan.post(f"{path}/withdrawal")
     assert "已经确认或者撤回" in aan.post(f"{path}/confirmation")
     assert "冯月好的交接" not in aan.open("/")

@@ -20,5 +20,5 @@ def test_a_task_whose_owner_died_is_given_to_somebody_else(visitor, in_db):
     assert "会议任务的责任人潘秀珍已不在" in feng.open("/")
     path = f"/tasks/{in_db(lambda: db.session.scalar(select(Task.id)))}/owner"
     assert path in feng.open("/")
-    feng.submit(feng.open(path), path, status=303, owner_name="麦小苗", reason="原责任人去世")
+    feng.fill_in(path, owner_name="麦小苗", reason="原责任人去世")
     assert "已不在" not in feng.open("/")

@@ -37,9 +37,7 @@ def on_monday(monkeypatch):
 
 
 def elect(office, on=MONDAY, status=303, **names):
-    return office.submit(
-        office.open(TERM), TERM, status=status, began_on=on.isoformat(), basis="西樵委〔2026〕9号", **names
-    )
+    return office.fill_in(TERM, status=status, began_on=on.isoformat(), basis="西樵委〔2026〕9号", **names)
 
 
 def heads(on):
@@ -48,7 +46,7 @@ def heads(on):
 
 def send_and_confirm(visitor, in_db, answer):
     lin = visitor("lin")
-    sent = lin.submit(lin.open(answer.location), answer.location, status=303)
+    sent = lin.fill_in(answer.location)
     in_db(lambda: confirmed(sent.location))
     return sent.location
 
@@ -67,13 +65,13 @@ def test_an_election_of_today_takes_effect_next_monday_with_its_authority(visito
     on_monday(in_db)
     assert in_db(lambda: (roles_of("wen"), roles_of("hebo"))) == (set(), {"书记（樵东村）"})
     assert in_db(lambda: [difference for difference in differences() if difference.unit.id == EAST]) == []
-    aan.submit(aan.open(sent), f"{sent}/withdrawal", status=303)
-    lin.submit(lin.open(f"{TERM}/withdrawal"), f"{TERM}/withdrawal", status=303)
+    aan.fill_in(sent, f"{sent}/withdrawal")
+    lin.fill_in(f"{TERM}/withdrawal")
     assert in_db(lambda: (heads(today()), roles_of("wen"))) == (["温家兴"], {"书记（樵东村）"})
 
 
 def withdraw_election(office):
-    return office.submit(office.open(f"{TERM}/withdrawal"), f"{TERM}/withdrawal", status=303).location
+    return office.fill_in(f"{TERM}/withdrawal").location
 
 
 def test_a_withdrawn_election_takes_its_handover_along(visitor, in_db, on_monday):
@@ -93,7 +91,7 @@ def test_a_withdrawn_election_leads_back_from_a_handover_that_is_done(visitor, i
     lin = visitor("lin")
     path = elect(lin, today(), secretary="何炳坤").location
     heir = in_db(lambda: str(account("hebo").id))
-    sent = lin.submit(lin.open(path), path, status=303, heir_id=heir, basis="批复").location
+    sent = lin.fill_in(path, heir_id=heir, basis="批复").location
     in_db(lambda: confirmed(sent))
     page = lin.open(withdraw_election(lin))
     assert "何炳坤的交接" in page
@@ -111,7 +109,7 @@ def test_the_list_to_sign_says_what_went_to_whom_and_the_words_of_tasks_to_those
     in_db(give)
     lin, aan = visitor("lin"), visitor("aan")
     answer = elect(lin, today(), secretary="何炳坤")
-    sent = lin.submit(lin.open(answer.location), answer.location, status=303).location
+    sent = lin.fill_in(answer.location).location
 
     with_tasks = f"序号 会议任务 期限 1 把路量好 {day(MONDAY)} 2 批评意见的整改，内容见任务页 — "
 
@@ -123,7 +121,7 @@ def test_the_list_to_sign_says_what_went_to_whom_and_the_words_of_tasks_to_those
         ) in visitor(person).open(f"{sent}/list").words, person
 
     told("lin", with_tasks)
-    aan.submit(aan.open(sent), f"{sent}/confirmation", status=303)
+    aan.fill_in(sent, f"{sent}/confirmation")
     for login, tasks in (("lin", with_tasks), ("hebo", with_tasks), ("wen", ""), ("aan", "")):
         told(login, tasks, f"授权确认 岑安然，{day(today())} ")
     assert (

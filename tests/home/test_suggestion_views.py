@@ -11,7 +11,7 @@ from xiqiao.home.suggestions import Suggestion
 def test_every_page_leads_to_a_note_that_knows_the_page(visitor):
     person = visitor("hebo")
     link = next(a["href"] for a in person.open("/rules").document.all("a") if a["href"].startswith("/suggestions/new"))
-    person.submit(person.open(link), "/suggestions/new", text="看不懂", status=303)
+    person.fill_in(link, "/suggestions/new", text="看不懂")
     words = person.open("/suggestions/3").words
     assert ("提出人 何炳坤" in words, "所在页面 /rules" in words) == (True, True)
 
@@ -19,7 +19,7 @@ def test_every_page_leads_to_a_note_that_knows_the_page(visitor):
 @pytest.mark.parametrize("text", ["", "   \n ", "长" * 5001])
 def test_an_empty_or_endless_note_comes_back(visitor, text):
     person = visitor("hebo")
-    answer = person.submit(person.open("/suggestions/new"), "/suggestions/new", text=text, status=422)
+    answer = person.fill_in("/suggestions/new", text=text, status=422)
     assert answer.form("/suggestions/new")["fields"]["text"] == text.strip()
 
 
@@ -41,7 +41,7 @@ def test_the_office_answers_and_the_author_reads_it(visitor):
     assert re.findall(r"(\w答复) ", office.open("/suggestions").words) == ["待答复", "已答复"]
     assert "大字" in visitor("hebo").open("/suggestions/2")
     assert "已答复" in visitor("hebo").open("/suggestions")
-    office.submit(office.open("/suggestions/new"), "/suggestions/new", text="加一张地图", status=303)
+    office.fill_in("/suggestions/new", text="加一张地图")
     assert "加一张地图" in office.open("/suggestions/3")
     assert office.post("/suggestions/3/answer", answer="好").status == 403, "nobody answers themselves"
 

@@ -58,8 +58,8 @@ def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
     ) in visitor("chen").open("/town").words
 
 
-def passed(unit, subject, day, key="voting.resolution", outcome=Outcome.PASSED):
-    meeting = final(unit, day)
+def passed(unit, subject, day, key="voting.resolution", outcome=Outcome.PASSED, **record):
+    meeting = final(unit, day, **record)
     db.session.add(
         Vote(
             meeting_id=meeting.id,
@@ -87,6 +87,7 @@ def test_says_once_what_several_branches_passed_and_nothing_of_persons(in_db, vi
             passed("西一", "修水渠", today())
         passed("西一", "陈大文转正", today(), "voting.confirmation")
         passed("西一", "卖掉祠堂", today(), outcome=Outcome.FAILED)
+        passed("西一", "还在写的", today(), state=MeetingState.DRAFT)
 
     in_db(make)
     page, link_text = visitor("lin").open("/town"), f"表决通过 {brief_day(today())} 看表决"
@@ -166,7 +167,12 @@ def test_of_a_past_month_shows_what_it_left_and_no_present_work(in_db, visitor):
     assert decided.index("东二通过修桥方案") < decided.index("东一通过修路方案"), "the latest first"
     assert "修路方案" not in reader.open("/town")
     assert "卡住了" not in page
-    for path in (f"/town/{today().year + 1}/1", "/town/2026/13", "/town/1/1"):
+    for path in (
+        f"/town/{today().year + 1}/1",
+        month_of(today()).after.since.strftime("/town/%Y/%m"),
+        "/town/2026/13",
+        "/town/1/1",
+    ):
         reader.open(path, status=404)
 
 

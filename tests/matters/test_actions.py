@@ -13,14 +13,16 @@ from tests.matters.telling import (
     reported,
     unit,
 )
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
-from xiqiao.matters.actions import add_note, extend, send_back, skip_step
+from xiqiao.matters.actions import add_note, extend, hand_over, send_back, skip_step
 from xiqiao.matters.closing import rate
-from xiqiao.matters.joining import likeness
 from xiqiao.matters.models import ANSWER, MatterState, Satisfaction, Track
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.settings import TRACK_STEPS
+from xiqiao.matters.steps import next_step, steps_now
 from xiqiao.matters.taking_back import take_back
 from xiqiao.rulebook.actions import change_rule
 
@@ -64,9 +66,18 @@ def test_more_time_is_asked_for_once():
     matter = accepted(reported())
     due = matter.due_on
     assert "最多延 6 个工作日" in refusal(extend, matter, 7, "等配件", edit(matter))
-    extend(matter, 3, "等配件", edit(matter))
-    assert matter.due_on > due
+    extend(matter, 6, "等配件", edit(matter))
+    assert matter.due_on == add_working_days(due, 6, known_days()).day
     assert "已经延过期" in refusal(extend, matter, 1, "还在等", edit(matter))
+    take_back(done(matter), "写错了", edit=edit(matter))
+    assert next_step(matter.steps).more_days == 6, "nobody gets a second extension by taking a step back"
+
+
+def test_a_matter_is_sent_back_once():
+    matter = accepted(reported(), to=unit("东一"))
+    send_back(matter, "不归我们管", edit(matter, "feng"))
+    hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
+    assert "已经退回过一次" in refusal(send_back, matter, "还是不归我们管", edit(matter, "feng"))
 
 
 def test_what_has_to_be_cannot_be_skipped_and_the_rest_only_with_a_reason():
@@ -84,29 +95,6 @@ def test_a_matter_keeps_the_steps_of_its_first_day():
     change_rule(rule, rows, today(), source="镇办会议", reason="先不回访", drawn_from=0, by=account("lin"), at=at)
     assert [step.name for step in matter.steps] == ["受理", "交办", "办理", "答复", "回访", "办结"]
     assert [step.name for step in reported(text="井盖松了").steps] == ["受理", "交办", "办理", "答复", "办结"]
-
-
-def test_the_office_reads_and_writes_a_track_in_its_own_words():
-    rule = TRACK_STEPS[Track.SMALL]
-    shown = rule.kind.show(rule.first[0].value)
-    assert "答复 承办单位" in shown
-    assert rule.kind.parse(shown) == rule.first[0].value
-    with pytest.raises(ValueError, match="谁办"):
-        rule.kind.parse("受理 村长 1 受理 不可跳过")
-
-
-@pytest.mark.parametrize(
-    ("one", "other", "is_alike"),
-    [
-        (LAMP, "村口路灯不亮", True),
-        (LAMP, "第二盏路灯坏了看不见路", True),
-        (LAMP, "公交站没有凳子", False),
-        ("路", "路", False),
-        ("", LAMP, False),
-    ],
-)
-def test_like_words(one, other, is_alike):
-    assert (likeness(one, other) >= 0.4) is is_alike
 
 
 @pytest.mark.parametrize(

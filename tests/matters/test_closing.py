@@ -30,6 +30,9 @@ def test_what_is_given_up_can_go_on_and_what_is_done_begins_at_handing_over():
 
 def test_who_does_not_answer_holds_up_nothing_and_may_still_say_so_later():
     matter = answered()
+    matter.due_on = today()
+    update_open_matters(now())
+    assert matter.is_open, "the last day is not over"
     matter.due_on = today() - timedelta(days=1)
     update_open_matters(now())
     matter = load(matter.id)

@@ -1,7 +1,7 @@
 """四议两公开: six steps, each vote counted by its rule, the members' meeting taken over from its record; and the papers."""
 
 import io
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from docx import Document
@@ -12,6 +12,7 @@ from tests.meetings.conftest import loaded as record_loaded
 from tests.meetings.ready import made_ready
 from tests.once import told_once
 from xiqiao.core.clock import now, today
+from xiqiao.core.dates import eve
 from xiqiao.core.text import day
 from xiqiao.core.word import word_of
 from xiqiao.matters.closing import add_round
@@ -91,8 +92,11 @@ def test_a_notice_ends_early_with_a_reason_alone_and_the_decision_is_not_complet
         step = next_step(matter.steps)
         assert "提前结束的请写明原因" in refusal(end_notice, matter, step, "无", "", edit=edit(matter))
         end_notice(matter, step, "无", "示范", edit=edit(matter))
+        assert (step.posted_until, step.notice_place) == (today(), "公开栏")
+        assert step.remark == f"无\n{day(today())}提前结束：示范"
         matter = read_whole(matter)
     assert matter.state is MatterState.DONE
+    assert not complete_decisions([matter.unit], date.min, eve(today()))
     (figure,) = complete_decisions([matter.unit], today(), today()).values()
     assert figure[:2] == (0, 1)
     assert figure[2][0].endswith("缺：决议公开提前结束、实施结果公开提前结束")
@@ -111,20 +115,17 @@ def test_what_did_not_pass_holds_up_the_next_step_and_stays_on_record():
         enter_votes, matter, next_step(matter.steps), Method.HANDS, figures, "同意。", tomorrow, edit=edit(matter)
     )
     assert later == "日期不能在今天以后。"
+    assert "十年以内" in refusal(voted, matter, figures, 3700)
     assert voted(matter, ALL_FOR)[0]
 
 
 def test_only_a_final_record_whose_vote_passed_leads_on():
-    matter, _ = decided(is_final=False)
+    matter, meeting = decided(is_final=False)
     step = next_step(matter.steps)
     (vote,) = recorded_votes(matter, step)
     assert "定稿以后才能办下一步" in refusal(take_over_vote, matter, step, vote, edit(matter))
-    again = begin_record(matter, step, vote_day(vote), "村委会", by=account("wen"), at=now())
+    again = begin_record(matter, step, meeting.day, "村委会", by=account("wen"), at=now())
     assert again.id == vote.meeting_id
-
-
-def vote_day(vote):
-    return record_loaded(vote.meeting_id).day
 
 
 def test_the_form_has_a_sheet_a_step_with_what_is_known():

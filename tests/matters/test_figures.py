@@ -26,7 +26,8 @@ def test_answers_are_counted_by_their_last_day_and_never_told_in_words():
         matter.due_on = today() - timedelta(days=days)
         if is_answered:
             done(matter)
-    accepted(reported(text="公交站没有凳子"))  # there is time left
+    accepted(reported(text="公交站没有凳子")).due_on = today()  # there is time left
+    answered(is_direct=True)
     dropped = reported(text="小区门禁坏了")
     drop(dropped, "归物业管", edit(dropped))
 

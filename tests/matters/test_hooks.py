@@ -19,8 +19,10 @@ def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
     own = reported(text="水沟堵了", at="西二").id
     held = accepted(reported(text="路灯不亮", at="西一"), to=old, by="lin").id
     closed = done(done(accepted(reported(text="井盖松了", at="西二"), by="lin")), satisfaction=Satisfaction.SATISFIED)
+    project = planned(to="西二").id
     end_unit(old, new, on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
+    assert load(project).responsible == new
     assert (load(own).unit, load(own).holder) == (new, unit("樵西村"))
     assert (load(held).unit, load(held).holder) == (new, new)
     assert (load(closed.id).state, load(closed.id).unit) == (MatterState.DONE, old)

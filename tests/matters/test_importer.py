@@ -45,7 +45,7 @@ PARK = [
     "樵乐社区",
     25,
     f"{YEAR}年3月—11月底前",
-    "4月底完成设计；10月完工",
+    "4月底完成设计；11月完工",
     "已完成",
     "建成84个车位",
     "满意",
@@ -82,8 +82,8 @@ def test_of_several_units_the_leading_one_answers():
 
 def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
     title = [f"{YEAR}年“我为群众办实事”重点项目清单", *[None] * 9]
-    batch = take_in(book([title, HEAD, PARK, LIGHTS, ["合计", *[None] * 9]], sheet="清单"))
-    assert actions(batch) == [Action.NEW, Action.NEW]
+    batch = take_in(book([title, HEAD, PARK, LIGHTS, PARK, ["合计", *[None] * 9]], sheet="清单"))
+    assert actions(batch) == [Action.NEW, Action.NEW, Action.SAME]
     assert staged_rows(batch)[1].changed["完成时限"] == ["长期", f"{YEAR}年12月31日"], "to be compared"
     confirm(batch, by=account("lin"), at=now())
     db.session.commit()
@@ -93,8 +93,12 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
     assert (then.state, then.sheet.planned) == (ProjectState.RUNNING, 250_000)
     assert [(step.until, step.name) for step in then.milestones] == [
         (date(YEAR, 4, 30), "完成设计"),
-        (date(YEAR, 10, 31), "完工"),
+        (date(YEAR, 11, 30), "完工"),
     ]
+    line = list_line(1, project_snapshot(park, today(), today()))
+    assert [line[head] for head in ("起止时间", "里程碑", "完成情况", "群众评价")] == [
+        f"{YEAR}年3月1日至{YEAR}年11月30日", "4.30 完成设计✓\n11.30 完工✓", "建成84个车位", "满意"
+    ]  # fmt: skip
     there = project_snapshot(lights, today(), today())
     assert (there.sheet.brought, then.sheet.brought) == (f"{YEAR}年清单", f"{YEAR}年清单")
     assert (there.state, there.sheet.source, there.sheet.spent) == (ProjectState.LATE, "镇财政", 30_000)
@@ -102,6 +106,7 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
     assert "正在施工" in [step.text for step in lights.steps], "how far it has come is no part of what it is"
 
     assert actions(take_in(book([HEAD, PARK]))) == [Action.SAME]
+    assert actions(take_in(book([HEAD, PARK, LIGHTS]), year=YEAR + 1)) == [Action.NEW, Action.SAME], "one goes on"
     roll_back(batch, by=account("lin"), at=now())
     db.session.commit()
     assert not projects()
@@ -116,22 +121,12 @@ def test_what_was_finished_before_its_last_day_is_finished_today():
     assert (projects()[0].state, projects()[0].ended_on) == (MatterState.DONE, today())
 
 
-@pytest.mark.parametrize(
-    ("cell", "read"),
-    [
-        ("25", "250000.00\t\t"),
-        ("25万元（镇财政 18 万元），已用3万元", "250000.00\t镇财政 18 万元\t30000.00"),
-        ("12,5", None),  # nobody knows whether it is 12.5 or 125
-        ("无", None),
-    ],
-)
-def test_money_below_its_heading(cell, read):
-    reader = money_below("资金（万元）")
-    if cell == "12,5":
-        with pytest.raises(ValueError, match="读不出金额"):
-            reader(cell)
-    else:
-        assert reader(cell) == read
+def test_money_below_its_heading():
+    read = money_below("资金（万元）")
+    assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
+    assert (read("无"), money_below("资金（元）")("25")) == (None, "25.00\t\t")
+    with pytest.raises(ValueError, match="读不出金额"):
+        read("12,5")  # nobody knows whether it is 12.5 or 125
 
 
 def figures_of(there):
@@ -159,32 +154,18 @@ def test_our_own_list_can_be_read_again():
 
 
 def test_what_is_finished_is_said_in_many_ways_and_what_goes_on_too():
-    for word in (
-        "已完成",
-        "已完成100%",
-        "已完成（100%）",
-        "１００％",
-        "100%完成",
-        "1",
-        "已竣工并投入使用",
-        "全部完工。",
-        "已验收",
-        "√",
-    ):
-        assert is_finished(word), word
-    for word in (
-        "",
-        "未完成",
-        "基本完成",
-        "完成80%",
-        "部分完成",
-        "预计年底完成",
-        "推进中",
-        "10%",
-        "已完成设计",
-        "待验收",
-    ):
-        assert not is_finished(word), word
+    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 已验收 √"
+    running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 已完成设计 待验收"
+    assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
+
+
+def test_periods_without_days_and_the_year_of_a_list():
+    rows = [["路灯", "樵东村", "第三季度", "10月 完工"], ["水沟", "樵东村", "看天气", ""]]
+    quarter, unread = staged_rows(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], *rows])))
+    assert quarter.changed["完成时限"][1] == f"{YEAR}年9月30日"
+    assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
+    assert "请核对" in unread.changed
+    assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]
 
 
 #: A list as a township wrote it; the departments of the town are no units of the Party.

@@ -2,10 +2,10 @@
 
 import io
 
-from tests.matters import telling
 from tests.matters.telling import accepted, answered, done, edit, load, refusal, reported, unit
 from tests.matters.test_public import photograph
 from xiqiao.matters.closing import drop
+from xiqiao.matters.hooks import TasksBecomeMatters
 from xiqiao.matters.joining import join, similar_reports
 from xiqiao.matters.models import Satisfaction
 
@@ -30,6 +30,9 @@ def test_what_went_straight_to_the_town_is_joined_to_its_like_alone(context, per
     for matter, into in ((direct, village), (village, direct)):
         assert "直接交镇" in refusal(join, matter, into, edit(matter, "lin"))
     assert similar_reports(direct, person("lin")) == [other]
+    reported(at="西一")
+    assert similar_reports(village, person("lin")) == [], "of another village"
+    assert [target.id for target in TasksBecomeMatters().targets_for(unit("东一"), person("lin"))] == [village.id]
     assert similar_reports(village, person("wen")) == []
     joined(direct, other, by="lin")
 
@@ -50,12 +53,12 @@ def test_a_receipt_keeps_its_own_answer_once_it_is_joined_and_shows_what_its_own
 
     own, other, receipt, theirs = in_db(tell)
     villager, unhappy = visitor(), {"satisfaction": "dissatisfied", "text": "没有来"}
-    villager.submit(villager.open(receipt), f"{receipt}/rating", status=303, **unhappy)
+    villager.fill_in(receipt, f"{receipt}/rating", **unhappy)
     in_db(lambda: joined(load(own), load(other)).id)
     assert "明天换灯泡。" in villager.open(receipt)
     in_db(lambda: done(load(other), "灯和沟都修好了。").id)
     assert "灯和沟都修好了。" in villager.open(receipt)
-    villager.submit(villager.open(receipt), f"{receipt}/rating", status=303, satisfaction="satisfied")
+    villager.fill_in(receipt, f"{receipt}/rating", satisfaction="satisfied")
     page = villager.open(receipt)
     assert ("评价：不满意" in page, "评价：满意" in page) == (True, True)
     assert "评价：" not in villager.open(theirs)
@@ -78,19 +81,16 @@ def test_who_handles_it_reads_what_to_say_and_cannot_rate_as_the_villager(visito
 def test_photographs_are_shown_to_others_once_somebody_has_ticked_it(visitor, in_db):
     hebo, wen, ji = visitor("hebo"), visitor("wen"), visitor("ji")
     photo = (io.BytesIO(photograph()), "井盖.jpg")
-    hebo.submit(hebo.open("/matters/new"), "/matters/new", status=303, text="井盖松了", photo=photo)
+    hebo.fill_in("/matters/new", text="井盖松了", photo=photo)
     file = f"/matters/1/files/{in_db(lambda: load(1).files[0].code)}"
     assert [person.client.get(file).status_code for person in (wen, ji)] == [200, 404]
     assert "<img" not in ji.open("/matters/1").html.partition("<main")[2]
-    in_db(lambda: telling.accepted(load(1), shows_files=True).id)
+    in_db(lambda: accepted(load(1), shows_files=True).id)
     assert ji.client.get(file).status_code == 200
 
 
-def test_the_matter_that_goes_on_leads_to_the_one_that_was_joined_to_it(visitor, in_db):
-    def join_two():
-        other, own = reported(), accepted(reported(text="祠堂边的水沟堵了"))
-        join(other, own, edit(other))
-        return own.id, other.id
-
-    own, other = in_db(join_two)
-    assert f'href="/matters/{other}"' in visitor("wen").open(f"/matters/{own}")
+def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matter):
+    own, wen = in_db(lambda: accepted(reported(text="祠堂边的水沟堵了")).id), visitor("wen")
+    wen.fill_in(f"/matters/{own}/joining", into=matter)
+    assert in_db(lambda: load(matter).joined_to_id) == own
+    assert f'href="/matters/{matter}"' in wen.open(f"/matters/{own}")

@@ -3,8 +3,7 @@
 import re
 from datetime import timedelta
 
-from tests.matters import telling
-from tests.matters.telling import step_url
+from tests.matters.telling import load, step_url, unit
 from tests.matters.test_votes import all_there
 from tests.meetings.conftest import loaded as record_loaded
 from xiqiao.core.clock import now, today
@@ -31,28 +30,28 @@ def settled(record):
 
 
 def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and_one_step_again(visitor, in_db):
-    wen, village = visitor("wen"), in_db(lambda: telling.unit("樵东村").id)
+    wen, village = visitor("wen"), in_db(lambda: unit("樵东村").id)
     assert "鱼塘" not in wen.open("/matters?track=village")
     begun = {"unit_id": str(village), "listed_as": "村4", "title": "鱼塘发包方案", "text": "三十亩鱼塘重新发包。"}
-    page = wen.submit(wen.open("/matters/new/village"), "/matters/new/village", status=303, **begun).location
+    page = wen.fill_in("/matters/new/village", **begun).location
     key = int(page.rsplit("/", 1)[1])
 
     def enter(**fields):
-        return wen.submit(wen.open(page), step_url(in_db, key), status=303, **fields)
+        return wen.fill_in(page, step_url(in_db, key), **fields)
 
     enter(on=ago(40), **FIGURES)
     enter(on=ago(38), **FIGURES)
-    record = wen.submit(wen.open(page), f"{step_url(in_db, key)}/record", status=303, on=ago(35)).location
+    record = wen.fill_in(page, f"{step_url(in_db, key)}/record", on=ago(35)).location
     there = in_db(lambda: all_there(record))
     first = re.search(r'href="([^"]*votes/new\?decision=[^"]*)"', wen.open(f"{record}/minutes").html)[1]
     vote = first.split("&")[0]
-    wen.submit(wen.open(first.replace("&amp;", "&")), vote, status=303, method="hands", in_favour=str(there))
+    wen.fill_in(first.replace("&amp;", "&"), vote, method="hands", in_favour=str(there))
     in_db(lambda: settled(record))
     assert f'href="{page}">回去办' in wen.open(record).html
     enter()  # the vote is chosen already
     enter(on=ago(33), **{**FIGURES, "entitled": "40", "present": "33", "in_favour": "33"})
     enter(on=ago(32), where="村务公开栏")
-    result = wen.submit(wen.open(page), step_url(in_db, key), status=422, on=ago(15))
+    result = wen.fill_in(page, step_url(in_db, key), status=422, on=ago(15))
     assert "请写明公开的内容。" in result, "what was decided is not what came of it"
     assert result.form(step_url(in_db, key))["fields"]["where"] == "村务公开栏", "it hangs where the last one hung"
     enter(on=ago(15), text="三十亩都包出去了。", remark="有人问租金，已经答复")
@@ -68,7 +67,7 @@ def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and
         "on": ago(38),
         "in_favour": "",
     }, "what was written stands there, and votes are counted anew"
-    late = wen.submit(wen.open(page), step_url(in_db, key), status=422, on=ago(34), **FIGURES)
+    late = wen.fill_in(page, step_url(in_db, key), status=422, on=ago(34), **FIGURES)
     assert "日期晚于下一步“党员大会审议”" in late
     enter(on=ago(37), **FIGURES)
     sheets = wen.open(f"{page}/form").html
@@ -76,7 +75,7 @@ def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and
     shown = [sheets.find(f"{day.year}年{day.month}月{day.day}日") for day in days]
     assert -1 < shown[0] < shown[1] < shown[2] < shown[3] < shown[4] < shown[5]
     assert f"党员群众建议，{day(days[0])}" in wen.open(page), "it was raised with its first step at the latest"
-    ended_on = in_db(lambda: telling.load(key).ended_on)
+    ended_on = in_db(lambda: load(key).ended_on)
     sheet = wen.open(f"/matters/done/{village}/{ended_on.year}/{ended_on.month}")
     assert f"{days[0].month}月{days[0].day}日" in sheet
 
@@ -84,7 +83,7 @@ def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and
 def test_what_was_proposed_last_month_begins_on_its_day_and_is_not_late_at_once(visitor, in_db):
     wen, address = visitor("wen"), "/matters/new/village"
     begun = {"listed_as": "村4", "title": "鱼塘发包方案", "text": "三十亩鱼塘重新发包。"}
-    begun["unit_id"] = str(in_db(lambda: telling.unit("樵东村").id))
+    begun["unit_id"] = str(in_db(lambda: unit("樵东村").id))
     form = wen.open(address)
     assert form.form(address)["fields"]["on"] == today().isoformat()
     tomorrow = (today() + timedelta(days=1)).isoformat()
@@ -93,12 +92,12 @@ def test_what_was_proposed_last_month_begins_on_its_day_and_is_not_late_at_once(
     assert f"党员群众建议，{day(today() - timedelta(days=42))}" in wen.open(page)
     assert "逾期" not in wen.open(page)
     key, address = int(page.rsplit("/", 1)[1]), f"{page}/taking-back"
-    due = in_db(lambda: telling.load(key).due_on)
-    early = wen.submit(wen.open(page), step_url(in_db, key), status=422, on=ago(43), **FIGURES)
+    due = in_db(lambda: load(key).due_on)
+    early = wen.fill_in(page, step_url(in_db, key), status=422, on=ago(43), **FIGURES)
     assert "日期早于提出日期" in early
     wen.submit(early, step_url(in_db, key), status=303, on=ago(40), **FIGURES)
-    wen.submit(wen.open(address), address, status=303, text="日期抄错了")
-    assert in_db(lambda: telling.load(key).due_on) == due, "nor once its first step was taken back"
+    wen.fill_in(address, text="日期抄错了")
+    assert in_db(lambda: load(key).due_on) == due, "nor once its first step was taken back"
 
 
 def options(page):

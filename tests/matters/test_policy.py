@@ -1,7 +1,7 @@
 """Who reports, reads and handles matters: each cell by hand."""
 
 from tests import policy
-from tests.matters import telling
+from tests.matters.telling import planned, reported, unit
 
 TABLE = """
                            chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -25,12 +25,12 @@ read_matter_files@project  o    o   o    o  .   .   .     o  o     o   .   o    
 
 
 def test_each_cell_of_the_table(context, person):
-    of_branch = telling.reported()  # its village holds it
-    to_town = telling.reported(text="账目没有公开", is_direct=True)
-    project = telling.planned()  # of the town, for which 樵东村 is responsible
+    of_branch = reported()  # its village holds it
+    to_town = reported(text="账目没有公开", is_direct=True)
+    project = planned()  # of the town, for which 樵东村 is responsible
     things = {
         "project": lambda: (project,),
-        "branch": lambda: (telling.unit("东一"),),
+        "branch": lambda: (unit("东一"),),
         "of-branch": lambda: (of_branch,),
         "to-town": lambda: (to_town,),
     }

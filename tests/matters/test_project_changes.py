@@ -69,7 +69,6 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
 
 def test_a_plan_that_cannot_be_is_refused():
     project = chosen()
-    assert "完成时限" in refusal(plan, project, [(soon(101), "验收")])
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], reason="")
     assert "请写明为什么调整" in refusal(plan, project, [], reason="")

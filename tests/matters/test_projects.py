@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from xiqiao.matters.models import Matter, Step
-from xiqiao.matters.projects import ProjectState, project_snapshot
+from xiqiao.matters.projects import ProjectSheet, ProjectState, project_snapshot, urgency
 
 MARCH, JUNE, JULY = date(2026, 3, 10), date(2026, 6, 30), date(2026, 7, 1)
 TODAY = date(2026, 12, 1)
@@ -67,4 +67,9 @@ def test_money_is_that_of_the_day_whenever_it_was_entered():
     spent = [entry("event.progress", JULY, spent="200000"), entry("event.progress", MARCH, spent="60000")]
     assert project_snapshot(project(*spent), JUNE, TODAY).sheet.spent == 60_000
     assert project_snapshot(project(*spent), JULY, TODAY).sheet.spent == 200_000
-    assert not project_snapshot(project(*spent), JULY, TODAY).sheet.is_overspent
+    assert [ProjectSheet(planned=2, spent=spent).is_overspent for spent in (2, 3)] == [False, True]
+
+
+def test_late_projects_come_first_and_then_those_with_the_nearest_deadline():
+    snapshots = [project_snapshot(project(goal(until)), JULY, TODAY) for until in (TODAY, date(2026, 8, 1), JUNE)]
+    assert sorted(snapshots, key=urgency) == snapshots[::-1]

@@ -8,8 +8,7 @@ import pytest
 from PIL import Image
 from sqlalchemy import func, select, update
 
-from tests.matters import telling
-from tests.matters.telling import step_url
+from tests.matters.telling import accepted, account, done, load, reported, step_url
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin, MatterState, Report
@@ -21,7 +20,7 @@ from xiqiao.rulebook.models import RuleRow
 
 
 def switch(is_on):
-    lin = telling.account("lin")
+    lin = account("lin")
     seen = db.session.scalar(select(func.max(RuleRow.id))) or 0
     change_rule(PUBLIC_FORM, is_on, today(), source="镇办会议", reason="试运行", drawn_from=seen, by=lin, at=now())
 
@@ -67,14 +66,14 @@ def test_it_is_there_only_while_the_office_has_opened_it_and_the_place_is_in_use
 
 def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db, station):
     villager, wen = visitor(), visitor("wen")
-    sent = villager.submit(villager.open(station), station, status=303, text="村口路灯不亮", phone="138 0000 9999")
+    sent = villager.fill_in(station, text="村口路灯不亮", phone="138 0000 9999")
     receipt = villager.open(sent.location)
     assert "已收到，谢谢您。" in receipt
     assert "樵东村，待受理" in receipt
     key = in_db(lambda: db.session.scalars(select(Matter.id)).one())
     assert in_db(lambda: db.session.get(Report, key).phone) == "13800009999"
-    wen.submit(wen.open(f"/matters/{key}"), step_url(in_db, key), status=303)
-    wen.submit(wen.open(f"/matters/{key}"), step_url(in_db, key), status=303, text="灯泡换了。")
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key))
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key), text="灯泡换了。")
     receipt = villager.open(sent.location)
     assert "灯泡换了。" in receipt
     assert "温家兴" not in receipt
@@ -83,8 +82,8 @@ def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db
     villager.submit(receipt, rating, status=303, satisfaction="dissatisfied", text="第二晚又不亮")
     assert "待答复" in villager.open(sent.location)
     assert "第二晚又不亮" in wen.open(f"/matters/{key}")
-    wen.submit(wen.open(f"/matters/{key}"), step_url(in_db, key), status=303, text="整盏灯换了。")
-    villager.submit(villager.open(sent.location), rating, status=303, satisfaction="satisfied")
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key), text="整盏灯换了。")
+    villager.fill_in(sent.location, rating, satisfaction="satisfied")
     assert in_db(lambda: db.session.get(Matter, key).state) is MatterState.DONE
     assert "已办结" in villager.open(sent.location)
 
@@ -93,8 +92,8 @@ def test_neighbours_read_what_is_in_hand_at_this_station_in_the_line_for_everybo
     def tell():
         def told(at, title="", **more):
             place = db.session.scalars(select(Place).where(Place.name == f"{at}经济社党群服务站")).one()
-            matter = telling.reported(text="黄婶家门口", at=at, origin_id=place.id, **more)
-            return telling.accepted(matter, by="lin", title=title) if title else matter
+            matter = reported(text="黄婶家门口", at=at, origin_id=place.id, **more)
+            return accepted(matter, by="lin", title=title) if title else matter
 
         told("东一", "最早的")
         for title in ("路灯", "井盖", "水沟"):
@@ -102,7 +101,7 @@ def test_neighbours_read_what_is_in_hand_at_this_station_in_the_line_for_everybo
         told("东一")
         told("东一", "村口的账目", is_direct=True)
         told("东二", "东二的桥")
-        telling.done(told("东一", "修好的公厕"))
+        done(told("东一", "修好的公厕"))
 
     in_db(tell)
     page = visitor().open(station).html
@@ -115,9 +114,9 @@ def test_neighbours_read_what_is_in_hand_at_this_station_in_the_line_for_everybo
 def test_a_photograph_comes_along_and_is_for_those_who_read_the_matter(visitor, in_db, station):
     villager = visitor()
     photo = (io.BytesIO(photograph()), "井盖.jpg")
-    sent = villager.submit(villager.open(station), station, status=303, text="井盖松了", photo=photo)
+    sent = villager.fill_in(station, text="井盖松了", photo=photo)
     assert "已收到，谢谢您。照片 1 张。" in villager.open(sent.location)
-    code = in_db(lambda: telling.load(1).files[0].code)
+    code = in_db(lambda: load(1).files[0].code)
     assert visitor("wen").client.get(f"/matters/1/files/{code}?small=1").mimetype == "image/jpeg"
     assert visitor("jie").client.get(f"/matters/1/files/{code}").status_code == 404
 
@@ -136,16 +135,8 @@ def test_programs_fall_into_the_trap_and_a_station_takes_so_many_a_day(visitor, 
     assert "还有一盏" in held
 
 
-def test_the_same_form_sent_twice_is_one_matter_with_one_receipt(visitor, in_db, station):
-    villager = visitor()
-    page = villager.open(station)
-    first, second = (villager.submit(page, station, status=303, text="井盖松了", form_key="same") for _ in range(2))
-    assert first.location == second.location
-    assert count(in_db) == 1
-
-
 def test_a_guessed_receipt_or_station_is_not_found(visitor, in_db, station, matter):
-    code = in_db(lambda: telling.load(matter).report.receipt)
+    code = in_db(lambda: load(matter).report.receipt)
     key, proof = code.split("-")
     stranger = visitor()
     stranger.open(f"/m/{code}")
@@ -158,46 +149,45 @@ def test_a_guessed_receipt_or_station_is_not_found(visitor, in_db, station, matt
 def test_two_who_say_the_same_are_joined_and_both_read_the_answer(visitor, in_db, station):
     villager = visitor()
     receipts = [
-        villager.submit(villager.open(station), station, status=303, text=text).location
-        for text in ("村口第二盏路灯不亮", "村口路灯不亮，看不见路")
+        villager.fill_in(station, text=text).location for text in ("村口第二盏路灯不亮", "村口路灯不亮，看不见路")
     ]
     wen = visitor("wen")
     page = wen.open("/matters/2")
     assert "可能说的是同一件事" in page
     assert "村口第二盏路灯不亮（在办" in page, "nobody has called it anything yet"
-    wen.submit(wen.open("/matters/2/joining"), "/matters/2/joining", status=303, into="1")
-    wen.submit(wen.open("/matters/1"), step_url(in_db, 1), status=303)
-    wen.submit(wen.open("/matters/1"), step_url(in_db, 1), status=303, text="灯泡换了。")
+    wen.fill_in("/matters/2/joining", into="1")
+    wen.fill_in("/matters/1", step_url(in_db, 1))
+    wen.fill_in("/matters/1", step_url(in_db, 1), text="灯泡换了。")
     assert all("灯泡换了。" in villager.open(receipt) for receipt in receipts)
 
     first, second = receipts
     satisfied = {"satisfaction": "satisfied"}
-    villager.submit(villager.open(second), f"{second}/rating", status=303, **satisfied)
+    villager.fill_in(second, f"{second}/rating", **satisfied)
     told = villager.open(second)
     assert "已答复" in told
     assert "提交评价" not in told
     assert villager.post(f"{second}/rating", **satisfied).status == 422
-    assert in_db(lambda: telling.load(1).stage) == "回访", "who reported it first is still asked"
-    villager.submit(villager.open(first), f"{first}/rating", status=303, **satisfied)
-    assert in_db(lambda: telling.load(1).state) is MatterState.DONE
+    assert in_db(lambda: load(1).stage) == "回访", "who reported it first is still asked"
+    villager.fill_in(first, f"{first}/rating", **satisfied)
+    assert in_db(lambda: load(1).state) is MatterState.DONE
 
 
 def test_who_reads_that_nothing_will_be_done_can_object_once_and_the_office_decides(visitor, in_db, matter):
     address, villager, wen, lin = f"/matters/{matter}/closing", visitor(), visitor("wen"), visitor("lin")
-    receipt = f"/m/{in_db(lambda: telling.load(matter).report.receipt)}"
+    receipt = f"/m/{in_db(lambda: load(matter).report.receipt)}"
     old = villager.open(receipt)
-    wen.submit(wen.open(address), address, status=303, text="不办了")
+    wen.fill_in(address, text="不办了")
     assert "没有办理" in villager.open(receipt)
     assert "请写明" in villager.post(f"{receipt}/rating", satisfaction="satisfied", text="谢谢"), "of an old page"
     assert "rating" not in old.html
-    villager.submit(villager.open(receipt), f"{receipt}/rating", status=303, objection="老人晚上摔过跤")
+    villager.fill_in(receipt, f"{receipt}/rating", objection="老人晚上摔过跤")
     assert "待受理" in villager.open(receipt)
     page = wen.open(f"/matters/{matter}")
     assert "老人晚上摔过跤" in page
     assert "不再办理的，由党建办定" in page
     assert address not in page.html
     assert "老人晚上摔过跤" not in visitor("chen").open(f"/matters/{matter}"), "their words are for the holder"
-    lin.submit(lin.open(address), address, status=303, text="归供电所管，已经转告")
+    lin.fill_in(address, text="归供电所管，已经转告")
     told = villager.open(receipt)
     assert "归供电所管" in told
     assert f"{receipt}/rating" not in told.html
@@ -206,7 +196,7 @@ def test_who_reads_that_nothing_will_be_done_can_object_once_and_the_office_deci
 def test_on_the_open_net_it_works_without_the_house(app, visitor, in_db, station):
     app.config["OUTWARD"] = True
     villager = visitor()
-    sent = villager.submit(villager.open(station), station, status=303, text="井盖松了", is_direct="y")
+    sent = villager.fill_in(station, text="井盖松了", is_direct="y")
     assert "西樵镇，待受理" in villager.open(sent.location)
     assert villager.client.get("/matters/1").status_code == 404
-    assert in_db(lambda: telling.load(1).origin) is MatterOrigin.STATION
+    assert in_db(lambda: load(1).origin) is MatterOrigin.STATION

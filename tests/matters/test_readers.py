@@ -10,8 +10,7 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.conventions.routes import filled, rows
-from tests.matters import telling
-from tests.matters.telling import step_url
+from tests.matters.telling import reported, step_url, unit
 from tests.meetings.conftest import task_given
 from tests.outreach import telling as telling_outreach
 from tests.turns import by_turns
@@ -51,10 +50,10 @@ def press(person, address, page="", **said):
 def tell():
     """Words of every kind, before anybody has pressed a button."""
     lamp, name = "我叫钟秀兰，村口第二盏路灯不亮，婆媳吵架没人接孙子", "钟秀兰"
-    one = telling.reported(text=lamp, name=name, place="钟秀兰家门口")
-    two = telling.reported(text="村口第二盏路灯不亮，没人接孙子，我有哮喘", name="李伯")
-    three = telling.reported(text="村口第二盏路灯不亮，有人贪污电费", is_direct=True)
-    four = telling.reported(text="村口第二盏路灯不亮，有人贪污，用假公章", is_direct=True)
+    one = reported(text=lamp, name=name, place="钟秀兰家门口")
+    two = reported(text="村口第二盏路灯不亮，没人接孙子，我有哮喘", name="李伯")
+    three = reported(text="村口第二盏路灯不亮，有人贪污电费", is_direct=True)
+    four = reported(text="村口第二盏路灯不亮，有人贪污，用假公章", is_direct=True)
     team = telling_outreach.arranged().unit_id
     telling_outreach.heard(note="村口第二盏路灯不亮，有人搞传销")
     visit = db.session.scalars(select(Visit).where(Visit.member_id.is_not(None))).first()
@@ -149,7 +148,7 @@ NAME, PHONE = "佘赛花", "13988887777"
 
 def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_db):
     """Canary words in each page, list, search, workbook and entry of the log that others can open."""
-    key = in_db(lambda: telling.reported(text=f"井盖松了，打{PHONE}找我", name=NAME, phone=PHONE).id)
+    key = in_db(lambda: reported(text=f"井盖松了，打{PHONE}找我", name=NAME, phone=PHONE).id)
     pages = [
         "/",
         "/matters?state=all",
@@ -182,15 +181,16 @@ def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_
 
 
 def test_what_goes_straight_to_the_town_is_not_there_for_the_village(visitor, in_db):
-    key = in_db(lambda: telling.reported(text="村里的账目没有公开", is_direct=True).id)
+    key = in_db(lambda: reported(text="村里的账目没有公开", is_direct=True).id)
     for login in ("wen", "liang", "feng", "jie"):
         assert visitor(login).client.get(f"/matters/{key}").status_code == 404
         assert "账目" not in visitor(login).open("/matters?state=all")
     hebo = visitor("hebo")
-    hebo.submit(hebo.open("/matters/new"), "/matters/new", status=303, text="账目没有公开")  # nothing is told of it
+    hebo.fill_in("/matters/new", text="账目没有公开")  # nothing is told of it
     zhou = visitor("zhou")
     page = zhou.open(f"/matters/{key}")
     assert "直接交镇" in page
-    village = in_db(lambda: telling.unit("樵东村").id)
+    assert "/proposal" not in page, "the village reads the list of projects"
+    village = in_db(lambda: unit("樵东村").id)
     assert f'<option value="{village}"' not in page
     assert zhou.submit(page, step_url(in_db, key), to=str(village)).status == 422

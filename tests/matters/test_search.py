@@ -1,67 +1,70 @@
-"""The index says what each matter says, after every act; what is not so is named by `xiqiao search verify`."""
+"""Matters in the one search: the likeliest first, by words that one may read, and all of them in the list."""
 
 import pytest
-from sqlalchemy import delete, update
 
-from tests.matters.telling import LINE, accepted, answered, begun, edit, load, reported
-from tests.matters.test_decisions import voted
-from xiqiao.core.clock import today
+from tests.matters.telling import LAMP, accepted, account, answered, edit, load, reported, unit
+from xiqiao.core.authority import verdict
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.matters.actions import add_note, extend
-from xiqiao.matters.closing import drop, rate, reopen
-from xiqiao.matters.models import Matter, Satisfaction
-from xiqiao.matters.search_index import index_rows, matter_differences
-from xiqiao.matters.taking_back import take_back
-from xiqiao.meetings.search_index import SearchRow
-from xiqiao.meetings.votes.voting import Figures
+from xiqiao.matters.closing import drop
+from xiqiao.matters.models import MatterOrigin
+from xiqiao.matters.queries import visible_matters
+from xiqiao.matters.reports import report_matter
+from xiqiao.matters.search import matters_called, own_reports, with_words
+from xiqiao.organisation.mergers import end_unit
 
 pytestmark = pytest.mark.both_engines
 
 
-def test_each_act_leaves_the_index_as_the_matter_is(context):
-    matter = accepted(reported())
-    extend(matter, 1, "等配件", edit(matter))
-    add_note(matter, "报给供电所", edit(matter, None))
-    drop(matter, "归物业管", edit(matter))
-    reopen(matter, "物业没有了", edit(matter))
-    rated = answered(text="井盖松了")
-    rate(rated, Satisfaction.DISSATISFIED, "又松了", edit=edit(rated))
-    assert not voted(begun(), Figures(5, 5, against=5), 1)[0]
-    db.session.commit()
-    db.session.expire_all()
-    assert list(matter_differences()) == []
+def found(person, words):
+    """Matters and one's own reports, as the one search asks for them."""
+    return [hit.title for find in (matters_called, own_reports) for hit in find(person, [words])]
 
 
-def test_what_somebody_says_of_an_answer_is_found_by_nobody_also_when_it_is_taken_back(context):
-    matter = answered()
-    rate(matter, Satisfaction.DISSATISFIED, "电工打人", edit=edit(matter))
-    assert not [row for row in index_rows(load(matter.id)) if "打人" in row]
-    matter = load(matter.id)
-    take_back(matter, "记错了", edit=edit(matter))
-    assert not [row for row in index_rows(load(matter.id)) if "打人" in row]
+def test_one_finds_what_one_reported_oneself(app, person):
+    with app.test_request_context():
+        hebo = account("hebo")
+        report_matter(unit("东一"), LAMP, "祠堂", MatterOrigin.ACCOUNT, hebo.name, account=hebo, by=hebo, at=now())
+        db.session.commit()
+        assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
+        assert found(person("mai"), "第二盏路灯") == []
 
 
-def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):
-    def spoil():
-        lost, other = reported(), reported(text="井盖松了")
-        db.session.execute(delete(SearchRow).where(SearchRow.passage_id == lost.passage_id))
-        db.session.execute(update(Matter).where(Matter.id == other.id).values(title="别的"))
+def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(app, person):
+    """Before 受理 and after it, answered, handed on to a branch, and held by a unit that has ended since."""
+    logins = ("lin", "wen", "jie", "feng", "chen", "gu", "hebo")  # others have the rights of one of these
+    steps = {
+        "上报": lambda: reported("祠堂后面下雨就淹", at="东二"),
+        "受理": lambda: accepted(reported("祠堂后面下雨就淹", at="东二")),
+        "答复": lambda: answered(text="祠堂后面下雨就淹", at="东二"),
+        "交办": lambda: accepted(reported("祠堂后面下雨就淹"), to=unit("东一")),
+        "没有人能登录": lambda: accepted(reported("祠堂后面下雨就淹"), to=unit("东二")),
+        "并入": lambda: ended(accepted(reported("祠堂后面下雨就淹", at="东二"), to=unit("东二")), "东二", "东一"),
+    }
+    with app.test_request_context():
+        if db.engine.dialect.name == "postgresql":  # it is sent the same statements at each step
+            steps = {"并入": steps["并入"]}
+        for name, tell in steps.items():
+            matter = tell()
+            db.session.commit()
+            people = {login: person(login) for login in logins}
+            read = {login for login, each in people.items() if verdict("read_reporter", each, load(matter.id))}
+            assert ("lin" in read, "feng" in read) == (True, name in ("交办", "并入")), name
+            assert {login for login, each in people.items() if found(each, "下雨就淹")} == read, name
+            listed = {
+                login
+                for login, each in people.items()
+                if db.session.scalars(with_words(visible_matters(each), each, "下雨就淹")).all()
+            }
+            assert listed == read, name
+            assert not any(found(each, words) for each in people.values() for words in ("陈大妈", "13800009999")), name
+            matter = load(matter.id)
+            matter.text = matter.place = ""
+            db.session.commit()
 
-    def search(command):
-        answer = app.test_cli_runner().invoke(args=["search", command])
-        return answer.exit_code, answer.output
 
-    in_db(spoil)
-    status, said = search("verify")
-    year = today().year
-    assert status == 1
-    assert f"微实事 {year}-1收录的内容与事项不一致。" in said
-    assert f"微实事 {year}-2收录的内容与事项不一致。" in said
-    assert search("rebuild")[0] == 0
-    assert search("verify")[0] == 0
-
-
-def test_the_search_finds_matters_within_what_one_may_read(visitor, matter, in_db):
-    in_db(lambda: accepted(load(matter)).id)
-    assert LINE in visitor("wen").open("/search?words=路灯")
-    assert LINE not in visitor("jie").open("/search?words=路灯")
+def ended(matter, old, new):
+    """What is over stays with the unit that has ended."""
+    drop(matter, "修好了", edit(matter, "lin"))
+    end_unit(unit(old), unit(new), on=today(), basis="镇党委会议", by=account("lin"))
+    return matter

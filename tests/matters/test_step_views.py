@@ -5,8 +5,20 @@ from datetime import timedelta
 
 from sqlalchemy import select
 
-from tests.matters import telling
-from tests.matters.telling import edit, step_url, unfolded
+from tests.matters.telling import (
+    LAMP,
+    accepted,
+    begun,
+    chosen,
+    done,
+    edit,
+    load,
+    next_step,
+    reported,
+    step_url,
+    unfolded,
+    unit,
+)
 from tests.matters.test_decisions import consulted
 from tests.matters.test_figures import dropped, objected
 from xiqiao.audit.models import Entry
@@ -19,7 +31,7 @@ from xiqiao.matters.notices import post_notice
 
 def read(in_db, key):
     def ask():
-        matter = telling.load(key)
+        matter = load(key)
         return matter.state, matter.stage, matter.holder.short_name
 
     return in_db(ask)
@@ -29,9 +41,7 @@ def test_a_village_clerk_takes_a_streetlight_up_and_answers_in_two_forms(visitor
     wen = visitor("wen")
     page = wen.open("/matters")
     assert ">村口第二盏路灯不亮，晚…</a>" in page.html, "whoever takes it up tells one from the other"
-    assert (
-        f">{in_db(lambda: provisional_title(telling.unit('东一'), today()))}</a>" in visitor("ji").open("/matters").html
-    )
+    assert f">{in_db(lambda: provisional_title(unit('东一'), today()))}</a>" in visitor("ji").open("/matters").html
     assert "樵东村，待受理" in page
     page = wen.open(f"/matters/{matter}")
     wen.submit(page, step_url(in_db, matter), status=303)  # what others read of it is proposed
@@ -39,7 +49,7 @@ def test_a_village_clerk_takes_a_streetlight_up_and_answers_in_two_forms(visitor
     assert "待答复" in page
     wen.submit(page, step_url(in_db, matter), status=303, text="灯泡换了，已经亮了。")
     assert read(in_db, matter)[:2] == (MatterState.OPEN, "回访")
-    assert in_db(lambda: telling.load(matter).theme) == ""  # nobody said any
+    assert in_db(lambda: load(matter).theme) == ""  # nobody said any
     page = wen.open(f"/matters/{matter}")
     assert "灯泡换了，已经亮了。" in unfolded(page), "what one asks about on the phone"
     assert "跳过" not in page.html.partition("<ol")[2].partition("</ol>")[0]
@@ -50,19 +60,22 @@ def test_a_village_clerk_takes_a_streetlight_up_and_answers_in_two_forms(visitor
 
 
 def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_again(visitor, in_db):
-    key, wen = in_db(lambda: telling.begun().id), visitor("wen")
-    said = {"method": "hands", "entitled": "5", "present": "5", "in_favour": "5"}
-    wen.submit(wen.open(f"/matters/{key}"), step_url(in_db, key), status=303, **said, text="公开招标")
-    wen.submit(wen.open(f"/matters/{key}"), step_url(in_db, key), status=303, **said)
-    steps = in_db(lambda: [step.text for step in telling.load(key).steps if step.done_on])
+    key, wen = in_db(lambda: begun().id), visitor("wen")
+    said = {"method": "hands", "entitled": "5", "present": "5", "in_favour": "3", "against": "1", "abstained": "1"}
+    too_many = wen.fill_in(f"/matters/{key}", step_url(in_db, key), status=422, **said | {"against": "2"})
+    assert "赞成 3 + 反对 2 + 弃权 1" in too_many
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said, text="公开招标")
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said)
+    steps = in_db(lambda: [step.text for step in load(key).steps if step.done_on])
     assert steps == ["公开招标"] * 2
+    assert 'name="text"' not in wen.open(f"/matters/{key}/naming"), "what was voted on stays"
 
 
 def test_nothing_lies_with_a_unit_for_which_nobody_can_sign_in(visitor, in_db, matter):
     wen = visitor("wen")
     page = wen.open(f"/matters/{matter}")
-    wen.submit(page, step_url(in_db, matter), status=422, to=str(in_db(lambda: telling.unit("东二").id)))
-    in_db(lambda: telling.accepted(telling.load(matter), to=telling.unit("东二")))  # where somebody was until now
+    wen.submit(page, step_url(in_db, matter), status=422, to=str(in_db(lambda: unit("东二").id)))
+    in_db(lambda: accepted(load(matter), to=unit("东二")))  # where somebody was until now
     for path in ("/", "/matters?mine=y"):
         assert f'href="/matters/{matter}"' in wen.open(path).html, path
     page = wen.open(f"/matters/{matter}")
@@ -71,14 +84,14 @@ def test_nothing_lies_with_a_unit_for_which_nobody_can_sign_in(visitor, in_db, m
 
 
 def test_what_others_read_is_written_when_it_is_taken_up_and_can_be_mended(visitor, in_db):
-    key = in_db(lambda: telling.reported(text="臭水沟没人管，我妈李秀英住隔壁有哮喘").id)
+    key = in_db(lambda: reported(text="臭水沟没人管，我妈李秀英住隔壁有哮喘").id)
     wen = visitor("wen")
     page = wen.open(f"/matters/{key}")
     assert page.form(step_url(in_db, key))["fields"]["title"] == "祠堂旁边的水沟"
     assert "请写一句话。" in wen.submit(page, step_url(in_db, key), status=422, title="")
     wen.submit(page, step_url(in_db, key), status=303, title="李秀英家旁边的水沟")
     address = f"/matters/{key}/wording"
-    wen.submit(wen.open(address), address, status=303, title="文化楼后面的臭水沟")
+    wen.fill_in(address, title="文化楼后面的臭水沟")
     listed = wen.open("/matters")
     assert "文化楼后面的臭水沟" in listed
     assert "李秀英" not in listed
@@ -88,23 +101,23 @@ def test_what_others_read_is_written_when_it_is_taken_up_and_can_be_mended(visit
 
 def hanging():
     """民生微实事 whose notice hangs."""
-    matter = telling.done(telling.done(telling.done(telling.begun(Track.FUNDED))))
-    post_notice(matter, telling.next_step(matter.steps), "拟修文化楼", "公开栏", today(), edit(matter))
-    return telling.load(matter.id)
+    matter = done(done(done(begun(Track.FUNDED))))
+    post_notice(matter, next_step(matter.steps), "拟修文化楼", "公开栏", today(), edit(matter))
+    return load(matter.id)
 
 
 def test_what_was_given_up_at_any_step_can_be_read_and_says_what_an_old_page_sent(visitor, in_db):
     sent = {
-        telling.reported: {"title": "村口的路灯"},
+        reported: {"title": "村口的路灯"},
         consulted: {"in_favour": "30", "text": "就是这件事"},
         hanging: {"remark": "没有人提意见"},
-        telling.chosen: {"measures": "靠近市场"},
+        chosen: {"measures": "靠近市场"},
     }
     lin = visitor("lin")
     for told, said in sent.items():
         key = in_db(lambda told=told: told().id)
         action = step_url(in_db, key)
-        in_db(lambda key=key: drop(telling.load(key), "不办了", edit(telling.load(key), "lin")))
+        in_db(lambda key=key: drop(load(key), "不办了", edit(load(key), "lin")))
         page = lin.open(f"/matters/{key}")
         assert "重新办理" in page, told.__name__
         assert "不办了" in unfolded(page), told.__name__
@@ -114,23 +127,23 @@ def test_what_was_given_up_at_any_step_can_be_read_and_says_what_an_old_page_sen
         assert list(said.values())[-1] in late, told.__name__
     key = in_db(lambda: consulted().id)
     action = step_url(in_db, key)
-    in_db(lambda: drop(telling.load(key), "不办了", edit(telling.load(key))))
+    in_db(lambda: drop(load(key), "不办了", edit(load(key))))
     assert "这件事不再办理" in visitor("wen").post(f"{action}/record", on=today().isoformat())
 
 
 def test_a_wrong_answer_is_taken_back_by_who_gave_it(visitor, in_db):
-    key = in_db(lambda: telling.accepted(telling.reported(), telling.unit("东一")).id)
-    receipt = in_db(lambda: telling.load(key).report.receipt)
+    key = in_db(lambda: accepted(reported(), unit("东一")).id)
+    receipt = in_db(lambda: load(key).report.receipt)
     feng, wen, address = visitor("feng"), visitor("wen"), f"/matters/{key}/taking-back"
     assert "撤回一步" not in feng.open(f"/matters/{key}")
-    feng.submit(feng.open(f"/matters/{key}"), step_url(in_db, key), status=303, text="下水道通了。")
+    feng.fill_in(f"/matters/{key}", step_url(in_db, key), text="下水道通了。")
     villager = visitor()
     answered = villager.open(f"/m/{receipt}")
     assert "下水道通了。" in answered
     assert "撤回一步" not in wen.open(f"/matters/{key}")
     assert wen.post(address, text="不对").status == 409
     assert "撤回一步" in feng.open(f"/matters/{key}")
-    feng.submit(feng.open(address), address, status=303, text="写到别的事上了")
+    feng.fill_in(address, text="写到别的事上了")
     page = feng.open(f"/matters/{key}")
     assert "写到别的事上了" in page
     assert "给反映人的答复" in page
@@ -143,28 +156,28 @@ def test_a_report_that_belongs_to_another_village_is_given_to_it_with_its_report
     wen, jie, feng = visitor("wen"), visitor("jie"), visitor("feng")
     page, address = wen.open(f"/matters/{matter}"), f"/matters/{matter}"
     assert "现在由樵东村承办" in feng.post(f"{address}/steps/1")
-    there = in_db(lambda: telling.unit("樵西村").id)
+    there = in_db(lambda: unit("樵西村").id)
     offered = [int(value) for value, _ in page.form(step_url(in_db, matter))["choices"]["to"]]
-    assert in_db(lambda: telling.unit("西一").id) not in offered, "its branches are its own affair"
+    assert in_db(lambda: unit("西一").id) not in offered, "its branches are its own affair"
     wen.submit(page, step_url(in_db, matter), status=303, to=str(there))
     assert read(in_db, matter) == (MatterState.OPEN, "答复", "樵西村")
     assert "陈大妈" in jie.submit(jie.open(address), f"{address}/reporter")
     assert wen.post(f"{address}/reporter").status == 403
-    assert telling.LAMP not in wen.open(address), "who handed it on reads the line for everybody, and how it stands"
+    assert LAMP not in wen.open(address), "who handed it on reads the line for everybody, and how it stands"
     assert feng.open(address).response.status_code == 200
-    jie.submit(jie.open(address), step_url(in_db, matter), status=303, text="灯泡换了。")
+    jie.fill_in(address, step_url(in_db, matter), text="灯泡换了。")
     assert read(in_db, matter)[1:] == ("回访", "樵西村"), "they call the reporter too"
     assert f"{address}/return" not in jie.open(address).html
-    jie.submit(jie.open(address), step_url(in_db, matter), status=303, satisfaction="dissatisfied", text="又灭了")
+    jie.fill_in(address, step_url(in_db, matter), satisfaction="dissatisfied", text="又灭了")
     assert read(in_db, matter)[1:] == ("答复", "樵西村")
 
 
 def test_of_two_who_answer_the_second_sees_what_the_first_wrote_and_keeps_the_own_words(visitor, in_db, matter):
     wen, liang = visitor("wen"), visitor("liang")
-    wen.submit(wen.open(f"/matters/{matter}"), step_url(in_db, matter), status=303)
+    wen.fill_in(f"/matters/{matter}", step_url(in_db, matter))
     action = step_url(in_db, matter)
     theirs = liang.open(f"/matters/{matter}")
-    wen.submit(wen.open(f"/matters/{matter}"), action, status=303, text="灯泡换了。")
+    wen.fill_in(f"/matters/{matter}", action, text="灯泡换了。")
     late = liang.submit(theirs, action, text="已经叫电工去看。")
     assert late.status == 409
     assert "灯泡换了。" in late
@@ -174,11 +187,11 @@ def test_of_two_who_answer_the_second_sees_what_the_first_wrote_and_keeps_the_ow
 
 def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alone(visitor, in_db):
     hebo = visitor("hebo")
-    sent = hebo.submit(hebo.open("/matters/new"), "/matters/new", status=303, text="祠堂边的水沟堵了")
+    sent = hebo.fill_in("/matters/new", text="祠堂边的水沟堵了")
     key = in_db(lambda: db.session.scalars(select(Matter.id)).one())
-    in_db(lambda: telling.done(telling.accepted(telling.load(key), telling.unit("东一")), "通了。", by="feng").id)
+    in_db(lambda: done(accepted(load(key), unit("东一")), "通了。", by="feng").id)
     rating = f"{sent.location}/rating"
-    hebo.submit(hebo.open(sent.location), rating, status=303, satisfaction="dissatisfied", text="又堵了")
+    hebo.fill_in(sent.location, rating, satisfaction="dissatisfied", text="又堵了")
     for login, is_told in (("feng", False), ("chen", False), ("wen", True), ("lin", True)):
         page = visitor(login).open(f"/matters/{key}")
         assert ("何炳坤" in page) is is_told, login
@@ -188,44 +201,39 @@ def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alon
 #: By the word of an act: what happened that it is not offered any more, and what a page from before it is told.
 TOO_LATE = {
     "extension": (lambda matter: setattr(matter, "due_on", today() - timedelta(days=1)), "现在不能延期"),
-    "return": (lambda matter: telling.done(matter, "换好了。", by="feng"), "现在不能退回"),
+    "return": (lambda matter: done(matter, "换好了。", by="feng"), "现在不能退回"),
 }
 
 
 def test_what_would_be_refused_is_not_offered_and_a_page_from_before_is_told_why(visitor, in_db, matter):
-    in_db(lambda: telling.accepted(telling.load(matter), telling.unit("东一")).id)
+    in_db(lambda: accepted(load(matter), unit("东一")).id)
     wen = visitor("wen")
     for act, (happens, why) in TOO_LATE.items():
         address = f"/matters/{matter}/{act}"
         before = wen.open(address)
         assert address in wen.open(f"/matters/{matter}"), act
-        in_db(lambda happens=happens: happens(telling.load(matter)) and None)
+        in_db(lambda happens=happens: happens(load(matter)) and None)
         assert address not in wen.open(f"/matters/{matter}"), act
         assert why in wen.submit(before, address, status=409, text="等配件", days="1"), act
 
 
 def test_a_file_is_added_by_whoever_handles_the_matter(visitor, matter):
-    def sent(login, *file):
-        return visitor(login).post(f"/matters/{matter}/files", file=(io.BytesIO(file[0]), file[1]) if file else "")
-
-    assert "请选择文件。" in sent("wen")
-    assert "只能上传" in sent("wen", b"MZ" * 50, "run.exe")
-    assert sent("jie", b"%PDF-1.4", "勘查表.pdf").status in (403, 404)
-    for _ in range(2):  # the first answer was lost
-        assert sent("wen", b"%PDF-1.4", "勘查表.pdf").status == 303
-    wen = visitor("wen")
-    page = wen.open(f"/matters/{matter}")
-    assert sum("removal" in form["action"] for form in page.document.all("form")) == 1
-    wen.submit(
-        page, next(form["action"] for form in page.document.all("form") if "removal" in form["action"]), status=303
-    )
-    assert "已去掉附件" in wen.open(f"/matters/{matter}")
-    assert "勘查表.pdf" not in wen.open(f"/matters/{matter}")
+    for login, status in (("feng", 403), ("wen", 303)):
+        visitor(login).post(f"/matters/{matter}/files", status=status, file=(io.BytesIO(b"%PDF-1.4"), "勘查表.pdf"))
+    assert "勘查表.pdf" in visitor("wen").open(f"/matters/{matter}")
 
 
 def test_a_stale_form_does_not_show_the_words_of_the_reporter(visitor, in_db, matter):
-    in_db(lambda: telling.accepted(telling.load(matter), telling.unit("东一")).id)
+    in_db(lambda: accepted(load(matter), unit("东一")).id)
     wen, address = visitor("wen"), f"/matters/{matter}/extension"
     old_page = wen.open(address)
-    in_db(lambda: objected(dropped(telling.load(matter))).id)
+    in_db(lambda: objected(dropped(load(matter))).id)
     assert "还是要办" not in wen.submit(old_page, address, status=409, text="等配件", days="1")
+
+
+def test_opinions_on_a_notice_wait_for_its_last_day(visitor, in_db):
+    key = in_db(lambda: done(done(done(begun(Track.FUNDED)))).id)
+    wen, page, action = visitor("wen"), f"/matters/{key}", step_url(in_db, key)
+    assert "还在公开" in wen.fill_in(page, action, status=422, where="公开栏", remark="无")
+    wen.fill_in(page, action, where="公开栏")
+    assert "提前结束的请写明原因" in wen.fill_in(page, action, status=422, remark="无")

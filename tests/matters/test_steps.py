@@ -7,7 +7,7 @@ import pytest
 from xiqiao.calendar.working_days import Days
 from xiqiao.matters.deadlines import Clock, deadline_of
 from xiqiao.matters.models import NO_LIMIT, Level, Matter, MatterState, Skipping, Step, Track
-from xiqiao.matters.steps import MEETINGS, next_step, omissions, open_steps, steps_now
+from xiqiao.matters.steps import MEETINGS, next_step, omissions, steps_now
 
 FRIDAY, MONDAY = date(2026, 3, 6), date(2026, 3, 9)
 NO_NOTICES = Days({}, frozenset())
@@ -53,13 +53,6 @@ def test_what_can_be_done_now_and_until_when(count, now, due):
     assert next_step(steps) is (steps[steps.index(steps_now(steps)[-1])] if now else None)
     found = deadline_of(steps, FRIDAY, NO_NOTICES)
     assert (found.day if found else None) == due
-
-
-def test_what_is_added_later_stands_where_it_belongs():
-    """交办 once more after it was sent back: between what is done and what follows."""
-    steps = way(("受理", NO, 1, True), ("交办", FREELY, 0, True), ("答复", NO, 1, False))
-    steps.append(Step(id=9, position=2, name="交办", skipping=FREELY, days=0))
-    assert [step.name for step in open_steps(steps)] == ["交办", "答复"]
 
 
 @pytest.mark.parametrize(

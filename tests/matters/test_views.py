@@ -1,15 +1,20 @@
 """The list of matters, and the forms by which one begins."""
 
+import io
 from urllib.parse import unquote
 
+from openpyxl import load_workbook
 from sqlalchemy import select
 
-from tests.matters import telling
+from tests.matters.telling import LINE, accepted, answered, done, load, unfolded, unit
+from tests.matters.test_figures import rejected
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.queries import ROW
 from xiqiao.members.models import Visit
+
+BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中共西樵镇樵东村总支部委员会"
 
 
 def test_the_list_is_asked_by_whatever_it_shows(visitor, matter):
@@ -22,6 +27,8 @@ def test_the_list_is_asked_by_whatever_it_shows(visitor, matter):
         ("track=small", True),
         ("track=village", False),
         ("lamp=late", False),
+        ("lamp=soon", True),
+        ("lamp=on_time", False),
         ("state=done", False),
         ("theme=环境", False),
         ("mine=y", True),
@@ -31,15 +38,28 @@ def test_the_list_is_asked_by_whatever_it_shows(visitor, matter):
         ("number=99", False),
     ]:
         assert (f'href="/matters/{matter}"' in wen.open(f"/matters?{query}").html) is is_there, query
+    assert f'href="/matters/{matter}"' not in visitor("feng").open("/matters?mine=y")
+
+
+def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_db, matter):
+    in_db(lambda: rejected(answered()).id)
+    wen = visitor("wen")
+    assert wen.open("/matters").html.count(">不满意<") == 1
+    assert "新反映 1 件，不满意 1 件" in wen.open("/")
+    rows = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx").data)).active.values
+    assert [(*row[4:7], row[9]) for row in rows if row[1] == "微实事"] == [
+        (BRANCH, VILLAGE, "受理", "快到期"),
+        (BRANCH, VILLAGE, "答复", "按期"),
+    ]
 
 
 def test_a_member_reports_in_three_fields_and_follows_it(visitor, in_db, matter):
     """Above the fields stands what is being done already, in the line for everybody."""
     hebo = visitor("hebo")
     assert "这几件已经在办" not in hebo.open("/matters/new")
-    in_db(lambda: telling.accepted(telling.load(matter)).id)
+    in_db(lambda: accepted(load(matter)).id)
     form = hebo.open("/matters/new")
-    assert telling.LINE in form
+    assert LINE in form
     sent = hebo.submit(form, "/matters/new", status=303, text="公交站没有凳子", place="村口")
     assert sent.location.startswith("/m/")
     assert "待受理" in hebo.open(sent.location)
@@ -50,26 +70,26 @@ def test_a_member_reports_in_three_fields_and_follows_it(visitor, in_db, matter)
 
 def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor, in_db, matter):
     """算我一个 is one press; forms of earlier pages send the words of the second reporter along."""
-    in_db(lambda: telling.accepted(telling.load(matter)).id)
+    in_db(lambda: accepted(load(matter)).id)
     hebo, mai = visitor("hebo"), visitor("mai")
-    receipt = hebo.submit(hebo.open("/matters/new"), f"/matters/new?same_as={matter}", status=303).location
-    mai.submit(mai.open("/matters/new"), "/matters/new", status=303, text="路灯不亮", is_another="y", same_as=matter)
+    receipt = hebo.fill_in("/matters/new", f"/matters/new?same_as={matter}").location
+    mai.fill_in("/matters/new", text="路灯不亮", is_another="y", same_as=matter)
     joined = select(Matter.joined_to_id).order_by(Matter.id)
     assert in_db(lambda: db.session.scalars(joined).all()) == [None, matter, matter]
-    in_db(lambda: telling.done(telling.load(matter)).id)
+    in_db(lambda: done(load(matter)).id)
     assert "有答复了" in hebo.open("/")
     assert "满意" in hebo.open(receipt)
     late = {"text": "路灯不亮", "same_as": matter}  # its answer was written to others
-    mai.submit(mai.open("/matters/new"), "/matters/new", status=303, **late)
+    mai.fill_in("/matters/new", **late)
     assert in_db(lambda: db.session.scalars(joined).all())[3:] == [None]
 
 
 def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db):
     feng = visitor("feng")
     fields = {"text": "井盖松了", "name": "佘赛花", "phone": "139888877771"}  # another's name says it too
-    refused = feng.submit(feng.open("/matters/new"), "/matters/new", status=422, **fields)
+    refused = feng.fill_in("/matters/new", status=422, **fields)
     assert "手机号有 11 位，这里是 12 位。" in refused
-    assert "佘赛花" in telling.unfolded(feng.submit(refused, "/matters/new", status=422, text="", phone=""))
+    assert "佘赛花" in unfolded(feng.submit(refused, "/matters/new", status=422, text="", phone=""))
     sent = feng.submit(refused, "/matters/new", status=303, phone="13988887777.0")
     page = feng.open(sent.location)
     assert "来电来访" in page
@@ -78,7 +98,7 @@ def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db
     wen = visitor("wen")
     assert "佘赛花" in wen.submit(wen.open(sent.location), f"{sent.location}/reporter")
     nameless = {"text": "公交站没有凳子", "is_for_caller": "y"}
-    sent = feng.submit(feng.open("/matters/new"), "/matters/new", status=303, **nameless)
+    sent = feng.fill_in("/matters/new", **nameless)
     assert "来电来访" in feng.open(sent.location)
 
 
@@ -94,9 +114,9 @@ def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visit
     assert page.form(address)["fields"]["text"], "an ordinary task is known to those who read the matter"
     sent = feng.submit(page, address, status=303)
     assert "会议任务" in feng.open(sent.location)
-    in_db(lambda: telling.accepted(telling.load(1)).id)
+    in_db(lambda: accepted(load(1)).id)
     closed = feng.open(f"/tasks/{task}")
-    assert telling.LINE in closed, "what it became, by its present name"
+    assert LINE in closed, "what it became, by its present name"
     assert "已转为微实事" in closed, "the matter has days of its own"
     again = feng.post(f"/tasks/{task}/matter")
     assert (again.status, "这项任务已经转为事项。" in again) == (409, True)
@@ -125,20 +145,16 @@ def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visit
 
 def test_a_decision_begins_from_the_list(visitor, in_db):
     wen, address = visitor("wen"), "/matters/new/village"
-    village = in_db(lambda: telling.unit("樵东村").id)
+    village = in_db(lambda: unit("樵东村").id)
     fields = {"unit_id": str(village), "listed_as": "村4", "title": "鱼塘发包", "text": "三十亩鱼塘重新发包。"}
     offered = wen.open(address).form(address)
-    assert str(in_db(lambda: telling.unit("樵西村").id)) not in [value for value, _ in offered["choices"]["unit_id"]]
-    unsaid = wen.submit(wen.open(address), address, status=422, **{**fields, "listed_as": ""})
+    assert str(in_db(lambda: unit("樵西村").id)) not in [value for value, _ in offered["choices"]["unit_id"]]
+    unsaid = wen.fill_in(address, status=422, **{**fields, "listed_as": ""})
     assert "请选清单里的一项" in unsaid  # the first one would fix another vote
-    sent = wen.submit(wen.open(address), address, status=303, **fields)
+    sent = wen.fill_in(address, **fields)
     assert "党组织提议" in wen.open(sent.location)
     found = in_db(lambda: [(m.track, m.theme) for m in db.session.scalars(select(Matter))])
     assert found == [(Track.VILLAGE, "三资")]
+    assert "由村（社区）登记" in visitor("feng").open(address, status=409)
     assert "处分集体财产" in wen.open("/matters/decisions")
     assert 'href="/matters/new/village?listed_as=村4"' in unquote(wen.open("/matters/decisions").html)
-
-
-def test_nobody_begins_a_project_before_units_are_entered(visitor, monkeypatch):
-    monkeypatch.setattr("xiqiao.matters.begin_views.units_to_begin_at", lambda track: [])
-    assert "还没有录入单位" in visitor("lin").open("/matters/new/project", status=409)

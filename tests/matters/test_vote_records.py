@@ -93,8 +93,8 @@ def test_a_corrected_vote_is_taken_back_and_taken_over_anew(visitor, in_db):
     assert "现在不作数" in refused_in(in_db, key)
     step = in_db(lambda: next(step.id for step in load(key).steps if step.name == "党员大会审议"))
     assert "撤回一步" in wen.open(f"/matters/{key}/record"), "a former address"
-    wen.submit(wen.open(address), address, status=303, step=str(step), text="记录更正了")
-    wen.submit(wen.open(f"/matters/{key}"), step_url(in_db, key), status=303)
+    wen.fill_in(address, step=str(step), text="记录更正了")
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key))
     assert "现在不作数" not in wen.open(f"/matters/{key}")
     assert without_spaces(now_said) in wen.open(f"/matters/{key}/form")
 

@@ -1,6 +1,6 @@
 """Votes in the record of a members' meeting: offered there, and taken over once."""
 
-from urllib.parse import parse_qs, urlsplit
+from datetime import timedelta
 
 import pytest
 from flask import current_app
@@ -26,24 +26,14 @@ def all_there(record):
     return sum(line.is_entitled for line in meeting.attendance)
 
 
-def test_the_record_begun_from_a_step_offers_its_vote_first_about_that_matter(visitor, in_db):
-    key = in_db(lambda: consulted(title="鱼塘承包方案").id)
-    wen = visitor("wen")
-    address = f"{step_url(in_db, key)}/record"
-    record = wen.submit(wen.open(f"/matters/{key}"), address, status=303, on=today().isoformat()).location
+def test_the_record_begun_from_a_step_offers_its_vote_until_it_is_taken(visitor, in_db):
+    key, wen = in_db(lambda: consulted().id), visitor("wen")
+    record = wen.fill_in(f"/matters/{key}", f"{step_url(in_db, key)}/record", on=today().isoformat()).location
     there = in_db(lambda: all_there(record))
-    page = wen.open(f"{record}/minutes")
-    buttons = [link for link in page.document.all("a") if "/votes/new?decision=" in link.get("href", "")]
-    first = buttons[0]["href"]
-    assert parse_qs(urlsplit(first).query) == {"decision": ["voting.village_members"], "subject": ["鱼塘承包方案"]}
-    assert first in wen.open(f"{record}/votes/new").html.replace("&amp;", "&")
-    form = wen.open(first)
-    fields = form.form(first.split("&subject")[0])["fields"]
-    assert fields["subject"] == "鱼塘承包方案"
-    wen.submit(form, first.split("&subject")[0], status=303, method="hands", in_favour=str(there))
-    page = wen.open(f"{record}/minutes")
-    assert not [link for link in page.document.all("a") if "village_members" in link.get("href", "")], "once is enough"
-    assert f'href="/matters/{key}"' in page.html
+    vote = f"{record}/votes/new?decision=voting.village_members"
+    assert vote in wen.open(f"{record}/minutes")
+    wen.fill_in(f"{vote}&subject=五八科创园改造方案", vote, method="hands", in_favour=there)
+    assert vote not in wen.open(f"{record}/minutes")
 
 
 def recorded(title, **figures):
@@ -79,6 +69,10 @@ def test_one_vote_serves_one_matter_and_is_chosen_by_its_name_alone():
     second = consulted(title="鱼塘承包方案二期")
     assert drawn(pond) == (vote.id, [0, vote.id])
     assert drawn(second) == (0, [0, vote.id])
+    assert drawn(consulted(at="樵西村")) == (0, [])
+    for days, offered in ((90, []), (89, [0, vote.id])):  # the meeting was yesterday
+        second.begun_on = today() + timedelta(days=days)
+        assert drawn(second) == (0, offered)
     take_over_vote(pond, next_step(pond.steps), vote, edit(pond))
     assert drawn(second) == (0, [])
     again = refusal(take_over_vote, second, next_step(second.steps), vote, edit(second))

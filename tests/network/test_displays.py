@@ -13,7 +13,7 @@ PLEDGE = "每天早上扫一遍祠堂前的路。"
 
 
 def give(person):
-    return person.submit(person.open("/pledges/own"), "/pledges/own", status=303, pledge=PLEDGE)
+    return person.fill_in("/pledges/own", pledge=PLEDGE)
 
 
 def test_a_card_has_name_branch_and_post_of_the_register_and_the_members_own_words(app, visitor):
@@ -30,17 +30,13 @@ def test_a_card_has_name_branch_and_post_of_the_register_and_the_members_own_wor
 def test_nobody_writes_a_card_for_another_and_the_member_withdraws_it(visitor):
     hebo = visitor("hebo")
     assert "还没有党员写" in hebo.open("/pledges")
+    assert "请用自己的话写一句。" in hebo.fill_in("/pledges/own", status=422)
     give(hebo)
     assert visitor("jie").post(f"/pledges/{HEBO}/withdrawal").status == 403
     assert PLEDGE in hebo.open("/pledges")
-    hebo.submit(hebo.open("/pledges"), f"/pledges/{HEBO}/withdrawal", status=303)
+    hebo.fill_in("/pledges", f"/pledges/{HEBO}/withdrawal")
     assert PLEDGE not in hebo.open("/pledges")
     visitor("gu").open("/pledges/own", status=403)  # an account of no member
-
-
-def test_an_empty_promise_is_asked_for(visitor):
-    hebo = visitor("hebo")
-    assert "请用自己的话写一句。" in hebo.submit(hebo.open("/pledges/own"), "/pledges/own", status=422, pledge="")
 
 
 def picture():
@@ -53,17 +49,17 @@ def test_a_village_shows_what_it_is_known_for_with_a_photograph_if_it_likes(visi
     wen, path = visitor("wen"), f"/units/{VILLAGE}/brand"
     assert "写樵东村的" in wen.open("/brands")
     fields = {"brand": "党群同心圆", "brand_text": "每月围一张圆桌。"}
-    refusal = wen.submit(wen.open(path), path, status=422, **fields, upload=(BytesIO(b"no picture"), "a.jpg"))
+    refusal = wen.fill_in(path, status=422, **fields, upload=(BytesIO(b"no picture"), "a.jpg"))
     assert "这里只收照片" in refusal
     assert refusal.form(path)["fields"]["brand"] == "党群同心圆"
     assert "请填写特色项目" in wen.fill_in(path, status=422, upload=(BytesIO(picture()), "a.png"))
-    wen.submit(wen.open(path), path, status=303, **fields, upload=(BytesIO(picture()), "a.png"))
+    wen.fill_in(path, **fields, upload=(BytesIO(picture()), "a.png"))
     assert "党群同心圆" in visitor("mai").open("/brands")
     assert wen.client.get(f"{path}/photograph").mimetype == "image/png"
     assert "一村一品" in wen.open(f"/units/{VILLAGE}")
-    wen.submit(wen.open(path), path, status=303, is_bare="y")
+    wen.fill_in(path, is_bare="y")
     wen.open(f"{path}/photograph", status=404)
-    wen.submit(wen.open(path), path, status=303, brand="")
+    wen.fill_in(path, brand="")
     assert "党群同心圆" not in wen.open("/brands")
     assert visitor("feng").post(path).status == 403
     visitor("feng").open(f"/units/{BRANCH}/brand")

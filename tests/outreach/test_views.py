@@ -19,7 +19,7 @@ from xiqiao.outreach.queries import arrangements
 
 def noted(person, village, **more):
     path = f"/outreach/{village}/visits/new"
-    return person.submit(person.open(path), path, status=303, note=HEARD, **more)
+    return person.fill_in(path, note=HEARD, **more)
 
 
 def visit_id(app):
@@ -92,7 +92,7 @@ def test_the_village_adds_to_what_the_team_heard_and_rewrites_nothing(app, visit
     page = wen.open(path)
     assert page.form(path)["fields"]["note"] == ""
     wen.submit(page, path, status=303, note="没有这回事", made_on="2026-1-1")
-    assert "请写明要补充的。" in wen.submit(wen.open(path), path, status=422, note="")
+    assert "请写明要补充的。" in wen.fill_in(path, status=422, note="")
     with app.app_context():
         visit = db.session.get(Visit, visit_id(app))
         assert (visit.made_by, visit.made_on) == ("陈立民", today())
@@ -111,7 +111,7 @@ def test_a_note_written_by_mistake_is_taken_away_by_its_writer_until_others_go_o
     noted(zhou, team)
     path = f"/outreach/visits/{visit_id(app)}"
     old_page = zhou.open(path)
-    wen.submit(wen.open(path), path, status=303, note="已经去看过")
+    wen.fill_in(path, note="已经去看过")
     assert "不能删除" in zhou.submit(old_page, f"{path}/withdrawal", status=409)
 
 
@@ -119,7 +119,7 @@ def test_a_village_whose_team_comes_no_more_says_so(app, visitor, team):
     zhou, path = visitor("zhou"), f"/calendar/series/{latest(app).id}/end"
     assert f'href="{path}"' in zhou.open(f"/outreach/{team}").html
     tomorrow = (today() + timedelta(days=1)).isoformat()
-    zhou.submit(zhou.open(path), path, status=303, since=tomorrow, reason="团队撤回")
+    zhou.fill_in(path, since=tomorrow, reason="团队撤回")
     assert latest(app).until == today()
     assert path not in zhou.open(f"/outreach/{team}").html, "it is ended once"
 
@@ -142,7 +142,7 @@ def test_on_the_day_of_a_change_the_pages_say_when_the_team_comes_next(visitor, 
     village = in_db(lambda: telling.arranged(weekday=yesterday).unit_id)
     zhou, path = visitor("zhou"), f"/outreach/{village}/arrangement"
     fields = {"weekday": str(next_weekday), "starts_minute": "15:00", "ends_minute": "17:30"}
-    shown_page = zhou.open(zhou.submit(zhou.open(path), path, status=303, **fields).location)
+    shown_page = zhou.open(zhou.fill_in(path, **fields).location)
     for page in (shown_page, zhou.open("/outreach")):
         assert f"每周{WEEKDAYS[next_weekday]} 15:00–17:30" in page
         assert f"每周{WEEKDAYS[yesterday]} 15:00–18:30" not in page
@@ -199,26 +199,26 @@ def test_one_page_says_who_has_been_where_and_gives_words_to_those_concerned(vis
 
 def test_a_note_belongs_to_the_theme_in_whose_time_the_team_was_there(app, visitor, team, theme):
     chen, path = visitor("chen"), f"/outreach/{team}/visits/new"
-    chen.submit(chen.open(path), path, status=303, note=HEARD, made_on="2026-01-05")
+    chen.fill_in(path, note=HEARD, made_on="2026-01-05")
     assert HEARD not in chen.open("/outreach/themes")
     with app.app_context():
         path = f"/outreach/visits/{db.session.scalars(select(Visit.id).where(Visit.note == HEARD)).one()}"
-    chen.submit(chen.open(path), path, status=303, made_on=today().isoformat())
+    chen.fill_in(path, made_on=today().isoformat())
     assert HEARD in chen.open("/outreach/themes"), "the day was wrong"
 
 
 def test_what_has_nothing_to_do_with_the_theme_that_runs_is_kept_apart(visitor, in_db, team, theme):
     chen, path = visitor("chen"), f"/outreach/{team}/visits/new"
     assert "反诈宣传" in chen.open(path), "it says to what the note will belong"
-    chen.submit(chen.open(path), path, status=303, note=HEARD)
+    chen.fill_in(path, note=HEARD)
     assert HEARD in chen.open("/outreach/themes")
     path = f"/outreach/visits/{in_db(lambda: db.session.scalar(select(Visit.id).where(Visit.note == HEARD)))}"
     for is_apart in (True, False):
-        chen.submit(chen.open(path), path, status=303, is_apart="y" if is_apart else None)
+        chen.fill_in(path, is_apart="y" if is_apart else None)
         assert (HEARD in chen.open("/outreach/themes")) is not is_apart
         assert HEARD in chen.open(f"/outreach/{team}")
-    chen.submit(chen.open(path), path, status=303, is_apart="y")
-    chen.submit(chen.open(path), path, status=303, note=f"{HEARD}晚上更暗。")
+    chen.fill_in(path, is_apart="y")
+    chen.fill_in(path, note=f"{HEARD}晚上更暗。")
     assert "晚上更暗" not in chen.open("/outreach/themes"), "a correction leaves it where it is"
 
 
@@ -227,7 +227,7 @@ def test_the_office_makes_a_theme_known_in_one_form(visitor, team):
     fields = {"title": "防汛提醒", "since": "2027-5-1", "until": "2027-5-20"}
     for until in ("2027-4-30", "2027-12-1"):
         assert 'href="#until"' in zhou.fill_in(path, status=422, **fields | {"until": until})
-    assert "防汛提醒" in zhou.open(zhou.submit(zhou.open(path), path, status=303, **fields).location)
+    assert "防汛提醒" in zhou.open(zhou.fill_in(path, **fields).location)
 
 
 def test_an_evening_ends_in_the_evening_and_a_stale_page_shows_the_new_arrangement(visitor, team):

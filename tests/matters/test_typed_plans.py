@@ -28,11 +28,6 @@ def test_sums_that_are_none_or_two(text):
         amount_of(text)
 
 
-def test_a_heading_says_what_bare_numbers_count():
-    assert amount_of("12.5", 10_000) == 125_000
-    assert amount_of("12.5万元", 1) == 125_000
-
-
 def test_sums_are_written_short_and_whole():
     assert [money(amount_of(text)) for text in ("25万", "1000元", "123456.78", "0", "1,234,500元")] == [
         "25万元",

@@ -2,6 +2,7 @@
 
 import io
 from datetime import timedelta
+from urllib.parse import parse_qsl
 
 import pytest
 from docx import Document
@@ -9,7 +10,7 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.matters import telling
-from tests.matters.telling import step_url
+from tests.matters.telling import chosen, done, load, next_step, reported, step_url, unit
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, Satisfaction, Track
@@ -17,6 +18,7 @@ from xiqiao.matters.project_papers import COLUMNS
 from xiqiao.matters.projects import sheet_now
 
 NAME, PHONE = "佘赛花", "13988887777"
+SHEET = dict(parse_qsl("theme=交通&reach=两千人&source=镇财政&leader=陈立民&partners=城管办&state=changed&is_public=y"))
 
 
 def day(days):
@@ -32,10 +34,10 @@ def word_text(person, path):
 @pytest.fixture
 def candidate(visitor, in_db):
     """The address of a need that wen has proposed, which 佘赛花 had brought."""
-    need = in_db(lambda: telling.reported(text=f"市场没有地方停车，打{PHONE}找我", name=NAME, phone=PHONE).id)
+    need = in_db(lambda: reported(text=f"市场没有地方停车，打{PHONE}找我", name=NAME, phone=PHONE).id)
     wen, address = visitor("wen"), f"/matters/{need}/proposal"
     assert "on" not in wen.open(address).form(address)["fields"]
-    wen.submit(wen.open(address), address, status=303, title="市场没有地方停车", text="几个村都反映")
+    wen.fill_in(address, title="市场没有地方停车", text="几个村都反映")
     return f"/matters/{in_db(lambda: db.session.query(Matter).filter_by(track=Track.PROJECT).one().id)}"
 
 
@@ -60,15 +62,18 @@ def test_from_a_need_to_the_list_and_a_milestone_in_two_taps(visitor, in_db, can
     need = wen.open(f"/matters/{in_db(lambda: db.session.scalar(select(Matter.id).where(small)))}")
     assert "报为重点项目" in need
     assert "待筛选" in need
+    assert "/proposal" not in need, "it is proposed once"
     planned, key = choose_and_plan(lin, in_db, candidate)
     assert planned.status == 303
     page = wen.open("/projects")
     assert "完成设计" in page
     assert f'href="{candidate}#now"' in page.html
-    wen.submit(wen.open(candidate), step_url(in_db, key), status=303)  # nothing to fill in
+    wen.fill_in(candidate, step_url(in_db, key))  # nothing to fill in
     assert "验收" in wen.open("/projects")
+    assert ("/closing" in (page := wen.open(candidate)), "/naming" in page) == (False, False), "for the office alone"
     address = f"{candidate}/progress"
-    wen.submit(wen.open(address), address, status=303, spent="1,000元", text="付了设计费。", problem="要补图纸。")
+    assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=day(1))
+    wen.fill_in(address, spent="1,000元", text="付了设计费。", problem="要补图纸。")
     assert "1000元" in wen.open(candidate)
     told = lin.open(f"/projects/{today().year}/{today().month}")
     assert "完成设计；付了设计费" in told
@@ -77,13 +82,13 @@ def test_from_a_need_to_the_list_and_a_milestone_in_two_taps(visitor, in_db, can
 
 def test_a_project_of_last_month_is_planned_with_its_true_days_and_nothing_unfolded(visitor, in_db):
     lin, address = visitor("lin"), "/matters/new/project"
-    begun = {"unit_id": str(in_db(lambda: telling.unit("樵东村").id)), "title": "社区食堂改造", "text": "加座位。"}
-    page = lin.submit(lin.open(address), address, status=303, on=day(-60), **begun).location
+    begun = {"unit_id": str(in_db(lambda: unit("樵东村").id)), "title": "社区食堂改造", "text": "加座位。"}
+    page = lin.fill_in(address, on=day(-60), **begun).location
     key = int(page.rsplit("/", 1)[1])
-    lin.submit(lin.open(page), step_url(in_db, key), status=303, text="群众反映多", on=day(-50))
+    lin.fill_in(page, step_url(in_db, key), text="群众反映多", on=day(-50))
     plan = {"goal": "加 20 个座位", "ends_on": day(-10), "lines": f"{day(-20)} 完工"}
-    lin.submit(lin.open(page), step_url(in_db, key), status=303, on=day(-40), **plan)
-    sheet = in_db(lambda: sheet_now(telling.load(key)))
+    lin.fill_in(page, step_url(in_db, key), on=day(-40), **plan)
+    sheet = in_db(lambda: sheet_now(load(key)))
     assert sheet.starts_on == today() - timedelta(days=40)
 
 
@@ -114,8 +119,8 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db):
             step.since = step.since and last - timedelta(days=40)
             step.done_on = step.done_on and last - timedelta(days=40)
         project.begun_on = last - timedelta(days=40)
-        telling.next_step(project.steps).until = last
-        return telling.done(project, "").id
+        next_step(project.steps).until = last
+        return done(project, "").id
 
     key = in_db(told)
     zhou = visitor("zhou")
@@ -125,7 +130,7 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db):
     now = zhou.open(f"/projects/{today().year}/{today().month}")
     assert "共有 1 个项目：已完成 1 个。" in now
     assert "群众评价" in now
-    in_db(lambda: telling.done(telling.load(key), "车位不够。", by="lin", satisfaction=Satisfaction.DISSATISFIED).id)
+    in_db(lambda: done(load(key), "车位不够。", by="lin", satisfaction=Satisfaction.DISSATISFIED).id)
     assert "不满意" in zhou.open("/projects"), "finished, and not good"
     before = (last - timedelta(days=40)).replace(day=1) - timedelta(days=1)
     assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
@@ -135,12 +140,14 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db):
 
 def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, candidate):
     lin = visitor("lin")
-    choose_and_plan(lin, in_db, candidate, measures=f"打{PHONE}联系")
+    choose_and_plan(lin, in_db, candidate, measures=f"打{PHONE}联系", **SHEET)
     year = today().year
     content = lin.client.get(f"/projects/{year}/list.xlsx").data
     rows = [[cell.value or "" for cell in row] for row in load_workbook(io.BytesIO(content)).active]
     assert rows[1] == list(COLUMNS)
-    assert rows[2][1] == "市场停车场"
+    assert rows[2][1:3] == ["市场停车场", "交通"]
+    assert rows[2][5:11] == ["新增 80 个车位", "两千人", "12.5万元，镇财政", "陈立民", "东一", "城管办"]
+    assert (rows[2][13], rows[2][17]) == ("调整", "是")
     told = str(rows)
     told += lin.open(f"/projects/{year}/list").html + word_text(lin, f"/projects/{year}/{today().month}/bulletin.docx")
     assert NAME not in told
@@ -162,13 +169,13 @@ def test_projects_are_for_the_office_the_responsible_unit_and_those_below(visito
 
 
 def test_the_step_of_the_first_plan_is_no_way_for_the_responsible_unit_to_change_it(visitor, in_db):
-    key = in_db(lambda: telling.chosen().id)
+    key = in_db(lambda: chosen().id)
     lin, action = visitor("lin"), step_url(in_db, key)
     plan = {"responsible": "3", "goal": "新增 80 个车位", "ends_on": day(60), "theme": ""}
     old_page = lin.open(f"/matters/{key}")
     lin.submit(old_page, action, status=303, **plan)
     assert "有人在您打开页面之后改过" in lin.submit(old_page, action, **plan)
-    version = in_db(lambda: telling.load(key).version)
+    version = in_db(lambda: load(key).version)
     visitor("wen").post(action, status=422, version=version, reason="来不及", state="", **plan)
 
 

@@ -6,8 +6,7 @@ from decimal import Decimal
 import pytest
 
 from tests.cast import member
-from tests.matters import telling
-from tests.matters.telling import edit
+from tests.matters.telling import LAMP, accepted, account, begun, done, edit, load, planned, reported, unit
 from tests.matters.test_taking_back import finished
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
@@ -22,7 +21,7 @@ def decision(in_db):
 
 
 def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_db, decision):
-    in_db(lambda: telling.begun(title="还没有定的事").id)
+    in_db(lambda: begun(title="还没有定的事").id)
     hebo = visitor("hebo")
     page = hebo.open("/matters")
     assert "五八科创园改造方案" in page
@@ -32,54 +31,54 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
     assert "樵东村村民委员会" in hung
     assert hebo.client.get(f"/matters/{decision}").status_code == 404
     assert hebo.client.get(f"/matters/{decision + 1}/notices").status_code == 404
-    in_db(lambda: setattr(member("何炳坤"), "branch", telling.unit("西一")))
+    in_db(lambda: setattr(member("何炳坤"), "branch", unit("西一")))
     assert "五八科创园改造方案" not in visitor("hebo").open("/matters")
     assert visitor("hebo").client.get(f"/matters/{decision}/notices").status_code == 404
 
 
 def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
     def publish():
-        project = telling.planned()
+        project = planned()
         facts = {"is_public": True, "ends_on": today() + timedelta(days=100), "starts_on": None, "planned": Decimal(1)}
-        plan_project(project, telling.unit("樵东村"), facts, [], "已经贴出", edit=edit(project, "lin"))
+        plan_project(project, unit("樵东村"), facts, [], "已经贴出", edit=edit(project, "lin"))
 
     hebo = visitor("hebo")
-    in_db(lambda: telling.planned(title="没有公示的项目").id)
+    in_db(lambda: planned(title="没有公示的项目").id)
     assert "没有公示的项目" not in hebo.open("/matters")
     in_db(publish)
     page = hebo.open("/matters")
     assert "穗丰市场停车场" in page
     assert "没有公示的项目" not in page
     for other in ("gu", "axi"):
-        in_db(lambda other=other: setattr(telling.account(other), "unit", telling.unit("樵东村")))
+        in_db(lambda other=other: setattr(account(other), "unit", unit("樵东村")))
         assert "穗丰市场停车场" not in visitor(other).open("/matters"), "no member of the village"
-    in_db(lambda: setattr(member("何炳坤"), "branch", telling.unit("西一")))
+    in_db(lambda: setattr(member("何炳坤"), "branch", unit("西一")))
     assert "穗丰市场停车场" not in visitor("hebo").open("/matters"), "of another village"
 
 
 def test_the_sheet_of_a_month_says_what_was_done_in_the_line_for_everybody(visitor, in_db):
     def tell():
         def over(title, **more):
-            matter = telling.accepted(telling.reported(**more), by="lin", title=title)
-            telling.done(telling.done(matter, "换好了，陈大妈知道。"), satisfaction=Satisfaction.SATISFIED)
+            matter = accepted(reported(**more), by="lin", title=title)
+            done(done(matter, "换好了，陈大妈知道。"), satisfaction=Satisfaction.SATISFIED)
 
         over("村口牌坊的路灯")
         over("村里的账目", is_direct=True)
         over("西一的井盖", at="西一")
-        telling.done(telling.done(telling.planned(at="樵东村"), ""), "")
-        telling.done(telling.load(4), by="lin", satisfaction=Satisfaction.SATISFIED)
-        telling.reported()
-        telling.unit("樵东村").phone = "0757-86800000"
+        done(done(planned(at="樵东村"), ""), "")
+        done(load(4), by="lin", satisfaction=Satisfaction.SATISFIED)
+        reported()
+        unit("樵东村").phone = "0757-86800000"
 
     in_db(tell)
     wen, month = visitor("wen"), today()
-    village = in_db(lambda: telling.unit("樵东村").id)
+    village = in_db(lambda: unit("樵东村").id)
     address = f"/matters/done/{village}/{month.year}/{month.month}"
     assert f'href="{address}"' in wen.open("/matters").html
     sheet = wen.open(address)
     for word in ("村口牌坊的路灯", "还有1件正在办", "打0757-86800000", "樵东村村民委员会"):
         assert word in sheet, word
-    for hidden in ("账目", "井盖", "停车场", "陈大妈", telling.LAMP, "祠堂旁边"):
+    for hidden in ("账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
         assert hidden not in sheet, hidden
     former = eve(month.replace(day=1))
     assert "正在办" not in wen.open(f"/matters/done/{village}/{former.year}/{former.month}"), "that was so today"

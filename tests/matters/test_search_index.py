@@ -1,0 +1,67 @@
+"""The index says what each matter says, after every act; what is not so is named by `xiqiao search verify`."""
+
+import pytest
+from sqlalchemy import delete, update
+
+from tests.matters.telling import LINE, accepted, answered, begun, edit, load, reported
+from tests.matters.test_decisions import voted
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.matters.actions import add_note, extend
+from xiqiao.matters.closing import drop, rate, reopen
+from xiqiao.matters.models import Matter, Satisfaction
+from xiqiao.matters.search_index import index_rows, matter_differences
+from xiqiao.matters.taking_back import take_back
+from xiqiao.meetings.search_index import SearchRow
+from xiqiao.meetings.votes.voting import Figures
+
+pytestmark = pytest.mark.both_engines
+
+
+def test_each_act_leaves_the_index_as_the_matter_is(context):
+    matter = accepted(reported())
+    extend(matter, 1, "等配件", edit(matter))
+    add_note(matter, "报给供电所", edit(matter, None))
+    drop(matter, "归物业管", edit(matter))
+    reopen(matter, "物业没有了", edit(matter))
+    rated = answered(text="井盖松了")
+    rate(rated, Satisfaction.DISSATISFIED, "又松了", edit=edit(rated))
+    assert not voted(begun(), Figures(5, 5, against=5), 1)[0]
+    db.session.commit()
+    db.session.expire_all()
+    assert list(matter_differences()) == []
+
+
+def test_what_somebody_says_of_an_answer_is_found_by_nobody_also_when_it_is_taken_back(context):
+    matter = answered()
+    rate(matter, Satisfaction.DISSATISFIED, "电工打人", edit=edit(matter))
+    assert not [row for row in index_rows(load(matter.id)) if "打人" in row]
+    matter = load(matter.id)
+    take_back(matter, "记错了", edit=edit(matter))
+    assert not [row for row in index_rows(load(matter.id)) if "打人" in row]
+
+
+def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):
+    def spoil():
+        lost, other = reported(), reported(text="井盖松了")
+        db.session.execute(delete(SearchRow).where(SearchRow.passage_id == lost.passage_id))
+        db.session.execute(update(Matter).where(Matter.id == other.id).values(title="别的"))
+
+    def search(command):
+        answer = app.test_cli_runner().invoke(args=["search", command])
+        return answer.exit_code, answer.output
+
+    in_db(spoil)
+    status, said = search("verify")
+    year = today().year
+    assert status == 1
+    assert f"微实事 {year}-1收录的内容与事项不一致。" in said
+    assert f"微实事 {year}-2收录的内容与事项不一致。" in said
+    assert search("rebuild")[0] == 0
+    assert search("verify")[0] == 0
+
+
+def test_the_search_finds_matters_within_what_one_may_read(visitor, matter, in_db):
+    in_db(lambda: accepted(load(matter)).id)
+    assert LINE in visitor("wen").open("/search?words=路灯")
+    assert LINE not in visitor("jie").open("/search?words=路灯")
