@@ -17,13 +17,15 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
 from xiqiao.matters.actions import add_note, extend, hand_over, send_back, skip_step
-from xiqiao.matters.closing import rate
+from xiqiao.matters.closing import drop, rate, reopen
+from xiqiao.matters.joining import join, separate
 from xiqiao.matters.models import ANSWER, MatterState, Satisfaction, Track
+from xiqiao.matters.project_changes import propose
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.settings import TRACK_STEPS
 from xiqiao.matters.steps import next_step, steps_now
-from xiqiao.matters.taking_back import take_back
+from xiqiao.matters.taking_back import rewrite, take_back
 from xiqiao.rulebook.actions import change_rule
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -52,16 +54,6 @@ def test_who_did_the_last_step_takes_it_back_and_it_waits_as_before():
     assert "只能撤回自己刚办的一步" in refusal(take_back, matter, "晚了", edit=edit(matter, "feng"))
 
 
-def test_a_matter_goes_back_to_a_unit_that_has_another_name_by_now():
-    village, branch = unit("樵东村"), unit("东一")
-    handed, answer = accepted(reported(), to=branch), accepted(reported(text="井盖松了"), to=branch)
-    answer = done(answer, "盖好了。", by="feng")
-    village.short_name, branch.short_name = "樵东新村", "新一"
-    send_back(handed, "不归我们管", edit(handed, "feng"))
-    take_back(answer, "写到别的事上了", edit=edit(answer, "feng"))
-    assert (handed.holder, answer.holder) == (village, branch)
-
-
 def test_more_time_is_asked_for_once():
     matter = accepted(reported())
     due = matter.due_on
@@ -76,6 +68,7 @@ def test_more_time_is_asked_for_once():
 def test_a_matter_is_sent_back_once():
     matter = accepted(reported(), to=unit("东一"))
     send_back(matter, "不归我们管", edit(matter, "feng"))
+    assert matter.holder == unit("樵东村")
     hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
     assert "已经退回过一次" in refusal(send_back, matter, "还是不归我们管", edit(matter, "feng"))
 
@@ -110,3 +103,19 @@ def test_a_matter_keeps_the_steps_of_its_first_day():
 )
 def test_a_title_is_the_first_sentence_without_phones(text, title):
     assert title_of(text) == title
+
+
+def test_a_direct_report_is_not_handed_to_its_village():
+    matter = reported(is_direct=True)
+    assert "直接交镇" in refusal(accepted, matter, unit("东一"), "lin")
+
+
+def test_each_act_refuses_a_stale_version():
+    matter = reported()
+    stale = edit(matter)
+    matter.bump()
+    for act, *arguments in (
+        (rewrite, 1, ""), (take_back, ""), (reopen, ""), (drop, ""), (propose, ""), (rate, None, ""), (send_back, ""),
+        (skip_step, ""), (extend, 1, ""), (join, matter), (separate,),
+    ):  # fmt: skip
+        assert "有人在您打开页面之后改过" in refusal(act, matter, *arguments, edit=stale), act

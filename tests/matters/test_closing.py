@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from tests.matters.telling import answered, edit, load, refusal, reported
+from tests.matters.test_figures import dropped, objected
 from xiqiao.core.clock import now, today
 from xiqiao.matters.actions import finish_step, update_open_matters
 from xiqiao.matters.closing import drop, rate, reopen
@@ -22,6 +23,7 @@ def test_what_is_given_up_can_go_on_and_what_is_done_begins_at_handing_over():
     assert "不再办理" in refusal(finish_step, matter, matter.steps[0], edit=edit(matter))
     reopen(matter, "物业没有了", edit(matter))
     assert matter.stage == "受理"
+    assert "已经提过一次" in refusal(objected, dropped(objected(dropped(matter))))
     matter = answered(text="井盖松了")
     rate(matter, Satisfaction.SATISFIED, "", edit=edit(matter))
     reopen(matter, "又松了", edit(matter))

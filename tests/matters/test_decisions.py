@@ -1,10 +1,8 @@
 """四议两公开: six steps, each vote counted by its rule, the members' meeting taken over from its record; and the papers."""
 
-import io
 from datetime import date, timedelta
 
 import pytest
-from docx import Document
 from flask import current_app
 
 from tests.matters.telling import account, begun, edit, load, refusal, unit
@@ -14,7 +12,6 @@ from tests.once import told_once
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.text import day
-from xiqiao.core.word import word_of
 from xiqiao.matters.closing import add_round
 from xiqiao.matters.figures import complete_decisions
 from xiqiao.matters.models import MatterState
@@ -145,9 +142,7 @@ def test_the_form_has_a_sheet_a_step_with_what_is_known():
     blank = dict(papers[3].blocks[1].pairs)
     assert blank["内　　容"] == "旧厂房改造成科创园。", "before the meeting too"
     assert "☑村干部提议" in facts["动议事由"]
-    document = Document(io.BytesIO(word_of(papers)))
-    assert len(document.tables) == 6
-    assert sum(paragraph.text.startswith("村级重大事务“四议两公开”") for paragraph in document.paragraphs) == 6
+    assert papers[0].title.startswith("村级重大事务")
 
 
 def test_the_town_signs_from_the_third_step_on_in_each_round():

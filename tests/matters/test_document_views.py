@@ -29,11 +29,11 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
     hung = hebo.open(f"/matters/{decision}/notices")
     assert "换好了。" in hung
     assert "樵东村村民委员会" in hung
-    assert hebo.client.get(f"/matters/{decision}").status_code == 404
-    assert hebo.client.get(f"/matters/{decision + 1}/notices").status_code == 404
+    hebo.open(f"/matters/{decision}", status=404)
+    hebo.open(f"/matters/{decision + 1}/notices", status=404)
     in_db(lambda: setattr(member("何炳坤"), "branch", unit("西一")))
     assert "五八科创园改造方案" not in visitor("hebo").open("/matters")
-    assert visitor("hebo").client.get(f"/matters/{decision}/notices").status_code == 404
+    visitor("hebo").open(f"/matters/{decision}/notices", status=404)
 
 
 def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
@@ -65,8 +65,9 @@ def test_the_sheet_of_a_month_says_what_was_done_in_the_line_for_everybody(visit
         over("村口牌坊的路灯")
         over("村里的账目", is_direct=True)
         over("西一的井盖", at="西一")
+        over("")
         done(done(planned(at="樵东村"), ""), "")
-        done(load(4), by="lin", satisfaction=Satisfaction.SATISFIED)
+        done(load(5), by="lin", satisfaction=Satisfaction.SATISFIED)
         reported()
         unit("樵东村").phone = "0757-86800000"
 
@@ -78,9 +79,9 @@ def test_the_sheet_of_a_month_says_what_was_done_in_the_line_for_everybody(visit
     sheet = wen.open(address)
     for word in ("村口牌坊的路灯", "还有1件正在办", "打0757-86800000", "樵东村村民委员会"):
         assert word in sheet, word
-    for hidden in ("账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
+    for hidden in ("东一，", "账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
         assert hidden not in sheet, hidden
     former = eve(month.replace(day=1))
     assert "正在办" not in wen.open(f"/matters/done/{village}/{former.year}/{former.month}"), "that was so today"
     assert wen.client.get(f"{address}/sheet.docx").status_code == 200
-    assert wen.client.get(f"/matters/done/{village}/{month.year + 1}/1").status_code == 404
+    wen.open(f"/matters/done/{village}/{month.year + 1}/1", status=404)

@@ -137,12 +137,13 @@ def test_our_own_list_can_be_read_again():
     batch = take_in(book([HEAD, PARK, LIGHTS]))
     confirm(batch, by=account("lin"), at=now())
     db.session.commit()
-    person, last = account("lin"), date(YEAR, 12, 31)
-    before = projects_on(with_grants(person, today()), last)[0]
+    person, last = with_grants(account("lin"), today()), date(YEAR, 12, 31)
+    before = projects_on(person, last)[0]
     rows = [[*list_line(number, each).values()] for number, each in enumerate(before, 1)]
     content = write_workbook([Sheet("重点项目", list(COLUMNS), rows, f"{YEAR}年重点项目清单")])
     told = [figures_of(each) for each in before]
-    _, lights = ProjectsImporter().current_records(last, with_grants(person, today()))
+    assert len(projects_on(person, today())[0]) == 1, "the other one was finished last year"
+    _, lights = ProjectsImporter().current_records(last, person)
     assert (lights["planned"], lights["source"], lights["spent"]) == ("12.5万元", "镇财政", "3万元")
     assert lights["ends_on"] == f"{YEAR}年1月1日至{YEAR}年12月31日"
     roll_back(batch, by=account("lin"), at=now())

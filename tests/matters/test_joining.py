@@ -34,7 +34,18 @@ def test_what_went_straight_to_the_town_is_joined_to_its_like_alone(context, per
     assert similar_reports(village, person("lin")) == [], "of another village"
     assert [target.id for target in TasksBecomeMatters().targets_for(unit("东一"), person("lin"))] == [village.id]
     assert similar_reports(village, person("wen")) == []
-    joined(direct, other, by="lin")
+    assert TasksBecomeMatters().url(direct.reference, person("wen")) == ""
+
+
+def test_another_village_that_handles_a_direct_report_reads_no_other_direct_reporter(visitor, in_db):
+    def hand_over():
+        own = reported(is_direct=True)
+        joined(reported(name="李伯", is_direct=True), own, by="lin")
+        accepted(load(own.id), unit("樵西村"), "lin")
+
+    in_db(hand_over)
+    page = visitor("jie").post("/matters/1/reporter")
+    assert ("陈大妈" in page, "李伯" in page) == (True, False)
 
 
 def test_what_is_alike_is_told_by_words_that_the_person_may_read(context, person):

@@ -8,6 +8,7 @@ from tests.matters.test_votes import all_there
 from tests.meetings.conftest import loaded as record_loaded
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day
+from xiqiao.matters.figures import complete_decisions
 from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import Confirmation
 from xiqiao.meetings.transitions import confirm
@@ -76,6 +77,8 @@ def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and
     assert -1 < shown[0] < shown[1] < shown[2] < shown[3] < shown[4] < shown[5]
     assert f"党员群众建议，{day(days[0])}" in wen.open(page), "it was raised with its first step at the latest"
     ended_on = in_db(lambda: load(key).ended_on)
+    assert ended_on < today(), "a notice hung until its last day"
+    assert in_db(lambda: complete_decisions([unit("樵东村")], ended_on, ended_on))[village][:2] == (1, 1)
     sheet = wen.open(f"/matters/done/{village}/{ended_on.year}/{ended_on.month}")
     assert f"{days[0].month}月{days[0].day}日" in sheet
 

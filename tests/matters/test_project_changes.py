@@ -5,12 +5,12 @@ from decimal import Decimal
 
 import pytest
 
-from tests.matters.telling import chosen, done, edit, load, planned, refusal, reported, unit
+from tests.matters.telling import chosen, done, edit, load, planned, refusal, unit
 from xiqiao.core.clock import today
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.closing import reopen
 from xiqiao.matters.models import MatterState, Satisfaction
-from xiqiao.matters.project_changes import plan_project, propose
+from xiqiao.matters.project_changes import plan_project
 from xiqiao.matters.project_papers import bulletin
 from xiqiao.matters.projects import ProjectState, project_snapshot
 from xiqiao.matters.steps import next_step, steps_to_do
@@ -50,6 +50,8 @@ def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
     first, second = steps_to_do(project.steps)[:2]
     finish_step(project, second, on=today() - timedelta(days=2), edit=edit(project))
     assert (load(project.id).stage, first.done_on, first.is_skipped) == ("完成设计", None, False)
+    snapshots = [project_snapshot(project, today(), today())]
+    assert "没有登记" in str(bulletin(period_of(Rhythm.MONTH, today()).after, today(), snapshots, "")), "not that month"
 
 
 def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper():
@@ -69,6 +71,7 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
 
 def test_a_plan_that_cannot_be_is_refused():
     project = chosen()
+    assert "完成时限" in refusal(plan, project, [(soon(101), "验收")])
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], reason="")
     assert "请写明为什么调整" in refusal(plan, project, [], reason="")
@@ -91,13 +94,3 @@ def test_a_moved_milestone_counts_from_today_and_the_past_stays():
     assert [step.name for step in project.steps if step.is_skipped] == ["完成设计"]
     paper = bulletin(period_of(Rhythm.MONTH, today()), today(), [project_snapshot(project, today(), today())], "党建办")
     assert "没有登记" in str(paper), "what was moved was not reached"
-
-
-def test_a_need_becomes_a_candidate_and_who_brought_it_stays_there():
-    need = reported(text="村口没有地方停车，打13800009999找我", origin_id=1)
-    project = propose(need, "几个村都反映", edit=edit(need))
-    project = load(project.id)
-    assert (project.stage, project.holder.short_name, project.report) == ("筛选", "西樵镇", None)
-    assert "13800009999" not in project.text
-    assert project.origin_id is None, "of one visit there is one matter"
-    assert load(need.id).state is MatterState.OPEN

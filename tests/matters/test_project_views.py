@@ -134,8 +134,8 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db):
     assert "不满意" in zhou.open("/projects"), "finished, and not good"
     before = (last - timedelta(days=40)).replace(day=1) - timedelta(days=1)
     assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
-    assert zhou.client.get(f"/projects/{today().year}/13").status_code == 404
-    assert zhou.client.get(f"/projects/{today().year + 1}/1").status_code == 404
+    zhou.open(f"/projects/{today().year}/13", status=404)
+    zhou.open(f"/projects/{today().year + 1}/1", status=404)
 
 
 def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, candidate):
@@ -163,8 +163,8 @@ def test_projects_are_for_the_office_the_responsible_unit_and_those_below(visito
     assert seen == {"zhou": True, "chen": True, "wen": True, "feng": True, "jie": False}
     assert "旧厂房" not in visitor("feng").open(f"/matters/{key}"), "what the need was told in"
     assert "穗丰市场停车场" not in visitor("feng").open("/matters?words=旧厂房")
-    assert visitor("jie").client.get(f"/matters/{key}").status_code == 404
-    assert visitor("wen").client.get(f"/matters/{key}/plan").status_code == 403
+    visitor("jie").open(f"/matters/{key}", status=404)
+    visitor("wen").open(f"/matters/{key}/plan", status=403)
     assert "调整计划" not in visitor("wen").open(f"/matters/{key}")
 
 

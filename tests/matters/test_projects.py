@@ -59,10 +59,6 @@ def test_it_stands_still_until_its_first_day():
     assert project_snapshot(project(goal(JUNE), starts_on="2026-05-01"), MARCH, TODAY).state is IDLE
 
 
-def test_before_it_was_chosen_it_is_on_no_list():
-    assert project_snapshot(project(), date(2026, 2, 28), TODAY) is None
-
-
 def test_money_is_that_of_the_day_whenever_it_was_entered():
     spent = [entry("event.progress", JULY, spent="200000"), entry("event.progress", MARCH, spent="60000")]
     assert project_snapshot(project(*spent), JUNE, TODAY).sheet.spent == 60_000

@@ -48,7 +48,7 @@ def photograph():
 
 def test_it_is_there_only_while_the_office_has_opened_it_and_the_place_is_in_use(visitor, in_db):
     path = f"/s/{in_db(code_of)}"
-    assert visitor().client.get(path).status_code == 404
+    visitor().open(path, status=404)
     in_db(lambda: switch(True))
     page = visitor().open(path)
     assert "东一经济社党群服务站" in page
@@ -57,11 +57,11 @@ def test_it_is_there_only_while_the_office_has_opened_it_and_the_place_is_in_use
     codes = visitor("feng").open("/matters/stations")
     assert ("东一经济社" in codes, "东二经济社" in codes) == (True, False)
     in_db(lambda: switch(False))
-    assert visitor().client.get(path).status_code == 404
+    visitor().open(path, status=404)
     in_db(lambda: switch(True))
     closed = {"closed_on": today() - timedelta(days=1), "closing_reason": "危房"}
     in_db(lambda: db.session.execute(update(Place).values(**closed)).rowcount)
-    assert visitor().client.get(path).status_code == 404
+    visitor().open(path, status=404)
 
 
 def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db, station):
@@ -118,7 +118,7 @@ def test_a_photograph_comes_along_and_is_for_those_who_read_the_matter(visitor, 
     assert "已收到，谢谢您。照片 1 张。" in villager.open(sent.location)
     code = in_db(lambda: load(1).files[0].code)
     assert visitor("wen").client.get(f"/matters/1/files/{code}?small=1").mimetype == "image/jpeg"
-    assert visitor("jie").client.get(f"/matters/1/files/{code}").status_code == 404
+    visitor("jie").open(f"/matters/1/files/{code}", status=404)
 
 
 def test_programs_fall_into_the_trap_and_a_station_takes_so_many_a_day(visitor, in_db, station, monkeypatch):
@@ -141,9 +141,9 @@ def test_a_guessed_receipt_or_station_is_not_found(visitor, in_db, station, matt
     stranger = visitor()
     stranger.open(f"/m/{code}")
     for wrong in (f"{int(key) + 1}-{proof}", f"{key}-{'0' * 30}", key, "2026-1", "x", f"{'9' * 30}-{proof}"):
-        assert stranger.client.get(f"/m/{wrong}").status_code == 404
+        stranger.open(f"/m/{wrong}", status=404)
         assert stranger.post(f"/m/{wrong}/rating", satisfaction="satisfied").status == 404
-    assert stranger.client.get(re.sub(r"\d+-", "1-", station)).status_code == 404
+    stranger.open(re.sub(r"\d+-", "1-", station), status=404)
 
 
 def test_two_who_say_the_same_are_joined_and_both_read_the_answer(visitor, in_db, station):
@@ -198,5 +198,5 @@ def test_on_the_open_net_it_works_without_the_house(app, visitor, in_db, station
     villager = visitor()
     sent = villager.fill_in(station, text="井盖松了", is_direct="y")
     assert "西樵镇，待受理" in villager.open(sent.location)
-    assert villager.client.get("/matters/1").status_code == 404
+    villager.open("/matters/1", status=404)
     assert in_db(lambda: load(1).origin) is MatterOrigin.STATION

@@ -183,7 +183,7 @@ def test_what_a_villager_said_of_themselves_is_found_by_nobody_else(visitor, in_
 def test_what_goes_straight_to_the_town_is_not_there_for_the_village(visitor, in_db):
     key = in_db(lambda: reported(text="村里的账目没有公开", is_direct=True).id)
     for login in ("wen", "liang", "feng", "jie"):
-        assert visitor(login).client.get(f"/matters/{key}").status_code == 404
+        visitor(login).open(f"/matters/{key}", status=404)
         assert "账目" not in visitor(login).open("/matters?state=all")
     hebo = visitor("hebo")
     hebo.fill_in("/matters/new", text="账目没有公开")  # nothing is told of it

@@ -68,3 +68,10 @@ def ended(matter, old, new):
     drop(matter, "修好了", edit(matter, "lin"))
     end_unit(unit(old), unit(new), on=today(), basis="镇党委会议", by=account("lin"))
     return matter
+
+
+def test_titles_come_first_then_open_matters_then_the_newest(app, person):
+    with app.test_request_context():
+        _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
+        drop(over, "修好了", edit(over))
+        assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]

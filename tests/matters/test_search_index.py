@@ -21,7 +21,8 @@ pytestmark = pytest.mark.both_engines
 def test_each_act_leaves_the_index_as_the_matter_is(context):
     matter = accepted(reported())
     extend(matter, 1, "等配件", edit(matter))
-    add_note(matter, "报给供电所", edit(matter, None))
+    add_note(matter, "报给供电所 13800008888", edit(matter, None))
+    assert "13800008888" not in "".join(index_rows(matter)).replace(" ", "")
     drop(matter, "归物业管", edit(matter))
     reopen(matter, "物业没有了", edit(matter))
     rated = answered(text="井盖松了")

@@ -11,10 +11,8 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
 from xiqiao.matters.actions import extend, finish_step, hand_over, send_back, update_open_matters
-from xiqiao.matters.figures import complete_decisions
-from xiqiao.matters.models import MatterState, Track
-from xiqiao.matters.notices import end_notice, post_notice
-from xiqiao.matters.queries import read_whole
+from xiqiao.matters.models import Track
+from xiqiao.matters.notices import post_notice
 from xiqiao.matters.steps import next_step, steps_now
 from xiqiao.matters.votes import begin_record
 from xiqiao.meetings.votes.voting import Figures
@@ -26,41 +24,19 @@ def ago(days):
     return today() - timedelta(days=days)
 
 
-def shown(matter, days):
-    """Post the next notice that many days ago, and take it down."""
-    post_notice(matter, next_step(matter.steps), "同意出租。", "公开栏", ago(days), edit(matter))
-    end_notice(matter, next_step(matter.steps), "无", "", edit=edit(matter))
-    return read_whole(matter)
-
-
-def test_a_decision_of_last_month_that_is_begun_today_has_its_true_days():
-    matter = begun(Track.COOPERATIVE, at="东一", title="旧祠堂出租", listed_as="社1")
-    matter = done(matter, "五户提出。", on=ago(40))
-    matter = voted(matter, Figures(5, 5, in_favour=5), 35)[1]
-    days = next_step(matter.steps).days
-    assert matter.due_on == add_working_days(ago(35), days, known_days()).day, (
-        "since the vote, not since it was entered"
-    )
-    matter = voted(matter, ALL_FOR, 32)[1]
-    matter = shown(shown(matter, 30), 15)
-    done_on = [step.done_on for step in sorted(matter.steps, key=lambda step: step.position)]
-    assert done_on[:3] == [ago(40), ago(35), ago(32)]
-    assert ago(30) < done_on[3] < ago(15) < done_on[4] < today(), "a notice was up until its last day, not until today"
-    assert (matter.state, matter.ended_on) == (MatterState.DONE, done_on[4])
-    assert complete_decisions([matter.unit], ago(40), today())[matter.unit_id][:2] == (1, 1)
-
-
 def test_what_was_said_of_a_notice_is_written_down_when_it_is_over_and_no_late_entry_makes_it_late():
     for posted in (0, 30):
         matter = done(begun(Track.COOPERATIVE, at="东一", listed_as="社1"), on=ago(40))
         matter = voted(voted(matter, Figures(5, 5, in_favour=5), 35)[1], ALL_FOR, 32)[1]
         step = next_step(matter.steps)
         post_notice(matter, step, "同意出租。", "公开栏", ago(posted), edit(matter))
+        assert step.until == add_working_days(ago(posted), matter.notice_days, known_days()).day
         assert matter.due_on == add_working_days(max(step.until, today()), 1, known_days()).day, posted
 
 
 def test_nothing_is_made_public_or_minuted_before_what_comes_first():
     matter = consulted()
+    assert matter.since == ago(2), "since the vote, not since it was entered"
     step = next_step(matter.steps)
     early = refusal(begin_record, matter, step, ago(10), "村委会", by=account("wen"), at=now())
     assert early == f"日期早于上一步“两委商议”的{ago(2).year}年{ago(2).month}月{ago(2).day}日。"

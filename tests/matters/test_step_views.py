@@ -65,7 +65,7 @@ def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_aga
     too_many = wen.fill_in(f"/matters/{key}", step_url(in_db, key), status=422, **said | {"against": "2"})
     assert "赞成 3 + 反对 2 + 弃权 1" in too_many
     wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said, text="公开招标")
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said)
+    wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said | {"against": ""}, issued=5, returned=5, invalid=1)
     steps = in_db(lambda: [step.text for step in load(key).steps if step.done_on])
     assert steps == ["公开招标"] * 2
     assert 'name="text"' not in wen.open(f"/matters/{key}/naming"), "what was voted on stays"

@@ -112,3 +112,9 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
 )
 def test_what_a_decision_left_out_whatever_steps_the_office_has_set(track, way, left_out):
     assert omissions(track, way) == left_out
+
+
+def test_a_skipped_step_is_left_out():
+    steps = decided("text", *FOUR, "notice", "notice")
+    steps[0].is_skipped = True
+    assert omissions(Track.VILLAGE, steps) == ["第1步"]

@@ -17,7 +17,8 @@ from xiqiao.members.models import Visit
 BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中共西樵镇樵东村总支部委员会"
 
 
-def test_the_list_is_asked_by_whatever_it_shows(visitor, matter):
+def test_the_list_is_asked_by_whatever_it_shows(visitor, in_db, matter):
+    in_db(lambda: setattr(load(matter), "due_on", today()))
     wen = visitor("wen")
     for query, is_there in [
         ("unit=樵东", True),

@@ -11,6 +11,8 @@ from tests.meetings.conftest import loaded as record_loaded
 from xiqiao.core.clock import now
 from xiqiao.matters.notices import without_spaces
 from xiqiao.matters.queries import read_whole
+from xiqiao.matters.steps import next_step
+from xiqiao.matters.votes import recorded_votes
 from xiqiao.meetings.models import Confirmation
 from xiqiao.meetings.transitions import confirm, reopen, void
 from xiqiao.meetings.votes.deciding import correct_vote, withdraw_vote
@@ -50,6 +52,7 @@ def test_nothing_goes_on_from_a_vote_whose_record_says_otherwise_by_now(happens)
     assert "“党员大会审议”的表决现在不作数" in refusal(voted, matter, ALL_FOR)
     matter = taken_back(read_whole(matter), "党员大会审议")
     assert matter.stage == "党员大会审议"
+    assert bool(recorded_votes(matter, next_step(matter.steps))) is (happens in (failed, opened))
 
 
 def test_the_matter_says_so_and_its_form_leaves_the_vote_blank(visitor, in_db):
@@ -90,14 +93,9 @@ def test_a_corrected_vote_is_taken_back_and_taken_over_anew(visitor, in_db):
     wen, address = visitor("wen"), f"/matters/{key}/taking-back"
     assert "现在不作数" in wen.open(f"/matters/{key}")
     assert without_spaces(before) not in wen.open(f"/matters/{key}/form")
-    assert "现在不作数" in refused_in(in_db, key)
     step = in_db(lambda: next(step.id for step in load(key).steps if step.name == "党员大会审议"))
     assert "撤回一步" in wen.open(f"/matters/{key}/record"), "a former address"
     wen.fill_in(address, step=str(step), text="记录更正了")
     wen.fill_in(f"/matters/{key}", step_url(in_db, key))
     assert "现在不作数" not in wen.open(f"/matters/{key}")
     assert without_spaces(now_said) in wen.open(f"/matters/{key}/form")
-
-
-def refused_in(in_db, key):
-    return in_db(lambda: refusal(voted, load(key), ALL_FOR))
