@@ -166,9 +166,10 @@ def test_contradictions_from_before_are_mended_piece_by_piece():
     duplicate = new_fact(member, K.CONFIRMED, partial("2012-07-01").first, basis="导入", by=None, at=now())
     db.session.add(duplicate)
     db.session.flush()
-    edit(member, phone="13900000000")
+    standing(member, K.AFFILIATION)[0].since = partial("2009-01-01").first
+    correct(member, K.JOINED, since=partial("2010-06-01").first)  # the 组织关系 still begins before it
+    refused("已经登记过", enter, member, K.CONFIRMED, "2013-07-01")
     withdraw_fact(member, duplicate, "导入重复", by=None, at=now())
-    refused("已经登记过", enter, member, K.CONFIRMED, "2012-07-01")
     refused("不能撤回，只能更正", take_back, member, K.JOINED)
 
 

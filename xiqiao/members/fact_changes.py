@@ -3,7 +3,7 @@
 A fact is never changed: another takes its place, with a reason.
 """
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from datetime import date, datetime
 from typing import Any
@@ -17,7 +17,15 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day, shortened
 from xiqiao.members.derived_columns import update_derived_columns
 from xiqiao.members.fact_queries import end_of_probation, facts_of, parents_of
-from xiqiao.members.facts import FactKind, contradictions, covered_days, decided_on, groups_not_covered, valid_facts
+from xiqiao.members.facts import (
+    FactKind,
+    contradictions,
+    covered_days,
+    decided_on,
+    groups_not_covered,
+    valid_facts,
+    why_worse,
+)
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.party_age import probation_ends
 from xiqiao.members.settings import NEWLY_CONFIRMED
@@ -129,25 +137,20 @@ def checked_change(
 ) -> Iterator[None]:
     """Refuse new contradictions after the change within, and update the derived columns.
 
-    Earlier contradictions may stay, so that they can be mended piece by piece. With `reason_to_move_groups`, stays in a
-    党小组 are first limited to the days at its branch.
+    With `reason_to_move_groups`, stays in a 党小组 are first limited to the days at its branch.
     """
     facts = facts_of(member.id)
-    old_contradictions = {*contradictions(facts, member.birth), *groups_not_covered(facts, parents_of(facts))}
+    old_contradictions = [*contradictions(facts, member.birth), *groups_not_covered(facts, parents_of(facts))]
     yield
     with db.session.no_autoflush:  # else the database would refuse an overlap first, without a sentence
         new_facts = [fact for fact in db.session.new if isinstance(fact, Fact) and fact.member_id == member.id]
-        _refuse_new(contradictions([*facts_of(member.id), *new_facts], member.birth), old_contradictions)
+        refuse(why_worse(old_contradictions, contradictions([*facts_of(member.id), *new_facts], member.birth)))
     if reason_to_move_groups:
         limit_groups_to_branch(member, reason_to_move_groups, by=by, at=at)
     facts = facts_of(member.id)
-    _refuse_new(groups_not_covered(facts, parents_of(facts)), old_contradictions)
+    refuse(why_worse(old_contradictions, groups_not_covered(facts, parents_of(facts))))
     update_derived_columns(member, facts, local(at).date())
     db.session.flush()
-
-
-def _refuse_new(sentences: Iterable[str], old_contradictions: Collection[str]) -> None:
-    refuse(next((sentence for sentence in sentences if sentence not in old_contradictions), None))
 
 
 def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> Fact:

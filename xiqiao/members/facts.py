@@ -1,14 +1,14 @@
-"""Kinds of dated facts about a member, their labels, and the contradictions between them.
+"""Rules for the dated facts about a member. No function here reads the database.
 
-Everything about a member that has a date is such a fact; nothing is overwritten (`models.Fact`), so any earlier day can
-be asked again. No function here reads the database.
+Everything about a member that has a date is such a fact. Nothing is overwritten (`models.Fact`), so the register of any
+earlier day can be read again.
 """
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime
 from itertools import pairwise
-from typing import Protocol, TypeVar
+from typing import NamedTuple, Protocol, TypeVar
 
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import Labelled, grouped_rows
@@ -50,6 +50,8 @@ PLACING = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.PARTICIPATION, FactKin
 ONCE = (FactKind.JOINED, FactKind.CONFIRMED, FactKind.DIED, FactKind.LEFT_PARTY)
 #: Facts that may hold at several units at a time.
 SHARED = (FactKind.PARTICIPATION, FactKind.HOSTED)
+#: Facts that cannot begin before 入党, with the label of their date.
+AFTER_JOINING = {FactKind.CONFIRMED: "转正日期", FactKind.AFFILIATION: "组织关系的开始日期"}
 
 
 class LeftOutClass(Labelled):
@@ -127,6 +129,7 @@ def decided_on(fact: FactLike) -> date | None:
 
     转正 is dated to the end of 预备期, from which 党龄 counts, and approved weeks later (发展党员工作细则第三十二条).
     """
+    # `FactLike` lacks both days: external programs pass facts without them.
     days = (getattr(fact, "consent_on", None), getattr(fact, "approval_on", None))
     return max((on for on in days if on is not None), default=None)
 
@@ -136,75 +139,83 @@ def is_pending(fact: FactLike, on: date, decided_by: date) -> bool:
     return fact.kind in DECIDED and fact.since <= on and (decided_on(fact) or fact.since) > decided_by
 
 
-def contradictions(facts: Sequence[FactLike], birth: PartialDate | None) -> Iterator[str]:
-    """Yield a sentence for each contradiction among the facts that are not superseded."""
-    facts = valid_facts(facts)
-    repeated = [kind for kind, count in Counter(fact.kind for fact in facts).items() if count > 1]
-    for kind in repeated:
-        if kind in ONCE:
-            yield f"已经登记过“{kind.label}”；要改日期，请更正原来那一条。"
-        else:
-            yield from _overlaps(_of_kind(facts, kind), kind)
+class Contradiction(NamedTuple):
+    """Contradiction among facts. `key` names the broken rule without any date, so correcting a date keeps it."""
+
+    key: tuple[str, FactKind]
+    sentence: str
+
+
+def why_worse(old: Iterable[Contradiction], new: Iterable[Contradiction]) -> str:
+    """Return the sentence of a rule that is broken more often than before; "" if none is.
+
+    Earlier contradictions may stay, so that people can correct them one by one.
+    """
+    tolerated = Counter(key for key, _ in old)
+    for key, sentence in new:
+        if not tolerated[key]:
+            return sentence
+        tolerated[key] -= 1
+    return ""
+
+
+def contradictions(facts: Sequence[FactLike], birth: PartialDate | None) -> Iterator[Contradiction]:
+    """Yield the contradictions among the facts that are not superseded."""
+    facts = sorted(valid_facts(facts), key=lambda fact: fact.since)
+    yield from _overlaps(facts)
     yield from _wrong_dates(facts, birth)
-    yield from _guests_at_home(facts)
+    for guest in valid_facts(facts, FactKind.HOSTED):
+        if covered_days(guest, facts, [guest.unit_id]):
+            sentence = f"流动党员只能登记在本人组织关系以外的党支部（{day(guest.since)}起的那一条）。"
+            yield Contradiction(("at_own_branch", guest.kind), sentence)
 
 
-def groups_not_covered(facts: Sequence[FactLike], parents: Mapping[int, Collection[int]]) -> Iterator[str]:
-    """Yield a sentence for each stay in a 党小组 outside the days at its branch.
+def groups_not_covered(facts: Sequence[FactLike], parents: Mapping[int, Collection[int]]) -> Iterator[Contradiction]:
+    """Yield a contradiction for each stay in a 党小组 outside the days at its branch.
 
     `parents`: all former and present branches of each group.
     """
-    facts = valid_facts(facts)
-    for stay in _of_kind(facts, FactKind.GROUP):
+    for stay in valid_facts(facts, FactKind.GROUP):
         if covered_days(stay, facts, parents.get(stay.unit_id or 0, ())) != [(stay.since, stay.until)]:
-            yield f"只能编入组织关系所在支部的党小组，{day(stay.since)}起的“党小组”有的日子不在那个支部。"
+            sentence = f"只能编入组织关系所在支部的党小组，{day(stay.since)}起的“党小组”有的日子不在那个支部。"
+            yield Contradiction(("outside_branch", stay.kind), sentence)
 
 
 def covered_days(
     stay: FactLike, facts: Sequence[FactLike], branches: Collection[int | None]
 ) -> list[tuple[date, date | None]]:
     """Return the spans of a fact within which the 组织关系 is at one of these branches."""
-    homes = [(fact.since, fact.until) for fact in _of_kind(facts, FactKind.AFFILIATION) if fact.unit_id in branches]
+    homes = [(fact.since, fact.until) for fact in valid_facts(facts, FactKind.AFFILIATION) if fact.unit_id in branches]
     return within((stay.since, stay.until), homes)
 
 
-def _guests_at_home(facts: Sequence[FactLike]) -> Iterator[str]:
-    """Yield a sentence for each stay as a guest at the member's own branch."""
-    for guest in _of_kind(facts, FactKind.HOSTED):
-        if covered_days(guest, facts, [guest.unit_id]):
-            yield f"流动党员只能登记在本人组织关系以外的党支部（{day(guest.since)}起的那一条）。"
-
-
-def _of_kind(facts: Sequence[FactLike], kind: FactKind) -> list[FactLike]:
-    return sorted((fact for fact in facts if fact.kind is kind), key=lambda fact: fact.since)
-
-
-def _overlaps(facts: list[FactLike], kind: FactKind) -> Iterator[str]:
-    series = grouped_rows((fact.unit_id if kind in SHARED else None, fact) for fact in facts)
-    for exclusive in series.values():
+def _overlaps(facts: list[FactLike]) -> Iterator[Contradiction]:
+    """Yield a contradiction for each fact that repeats or overlaps the one before. `facts`: the earliest first."""
+    series = grouped_rows(((fact.kind, fact.unit_id if fact.kind in SHARED else None), fact) for fact in facts)
+    for (kind, _), exclusive in series.items():
         for previous, current in pairwise(exclusive):
-            if previous.until is None or current.since <= previous.until:
-                yield (
-                    f"{day(current.since)}起的“{kind.label}”和{day(previous.since)}起的那一条在时间上重叠，"
-                    "请先结束前一条。"
-                )
+            if kind in ONCE:
+                yield Contradiction(("repeated", kind), f"已经登记过“{kind.label}”；要改日期，请更正原来那一条。")
+            elif previous.until is None or current.since <= previous.until:
+                both = f"{day(current.since)}起的“{kind.label}”和{day(previous.since)}起的那一条"
+                yield Contradiction(("overlap", kind), f"{both}在时间上重叠，请先结束前一条。")
 
 
-def _wrong_dates(facts: list[FactLike], birth: PartialDate | None) -> Iterator[str]:
-    joining = next(iter(_of_kind(facts, FactKind.JOINED)), None)
-    confirmation = next(iter(_of_kind(facts, FactKind.CONFIRMED)), None)
-    death = next(iter(_of_kind(facts, FactKind.DIED)), None)
-    if birth is not None:
-        for fact in facts:
-            if fact.since < birth.first:
-                yield f"“{fact.kind.label}”的日期（{day(fact.since)}）早于出生年月（{birth}）。"
-    if joining is not None and confirmation is not None and not _may_follow(confirmation, joining.since):
-        yield f"转正日期（{day(confirmation.since)}）早于入党日期（{day(joining.since)}）。"
+def _wrong_dates(facts: list[FactLike], birth: PartialDate | None) -> Iterator[Contradiction]:
+    """Yield a contradiction for each fact before birth, before joining the Party, or after death."""
+    joined = day_of(facts, FactKind.JOINED)
+    died = day_of(facts, FactKind.DIED)
     for fact in facts:
-        if joining is not None and fact.kind is FactKind.AFFILIATION and not _may_follow(fact, joining.since):
-            yield f"组织关系的开始日期（{day(fact.since)}）早于入党日期（{day(joining.since)}）。"
-        if death is not None and fact.since > death.since and fact.kind not in PLACING:  # a merger moves the dead too
-            yield f"已登记{day(death.since)}去世，之后不能有“{fact.kind.label}”（{day(fact.since)}）。"
+        kind = fact.kind
+        if birth and fact.since < birth.first:
+            sentence = f"“{kind.label}”的日期（{day(fact.since)}）早于出生年月（{birth}）。"
+            yield Contradiction(("before_birth", kind), sentence)
+        if joined and kind in AFTER_JOINING and not _may_follow(fact, joined.first):
+            sentence = f"{AFTER_JOINING[kind]}（{day(fact.since)}）早于入党日期（{day(joined.first)}）。"
+            yield Contradiction(("before_joining", kind), sentence)
+        if died and fact.since > died.first and kind not in PLACING:  # a merger moves the dead too
+            sentence = f"已登记{day(died.first)}去世，之后不能有“{kind.label}”（{day(fact.since)}）。"
+            yield Contradiction(("after_death", kind), sentence)
 
 
 def _may_follow(fact: FactLike, previous_day: date) -> bool:

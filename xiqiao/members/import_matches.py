@@ -276,7 +276,7 @@ class Roster(PeopleRegister):
         else:
             plan |= {"name": row.values["name"], "note": row.values.get("note") or "", "branch_id": branch.id}
             if fault := next(contradictions(facts_planned(plan), _date_of(row, "birth")), None):
-                return conflict(row, fault)
+                return conflict(row, fault.sentence)
         is_full = party_age_start(joined, confirmed) is not None
         if unclear := _standing_conflict(
             row, joined, is_full=is_full, is_new=is_new, is_estimated=estimate is not None

@@ -15,7 +15,7 @@ from xiqiao.imports.importers import Action, Confirmed, RowOutcome, split_keys
 from xiqiao.members.derived_columns import update_derived_columns
 from xiqiao.members.fact_changes import copy_of, is_recently_confirmed
 from xiqiao.members.fact_queries import facts_by_member
-from xiqiao.members.facts import FactKind, contradictions
+from xiqiao.members.facts import FactKind, contradictions, why_worse
 from xiqiao.members.models import Fact, Member, Sex
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.units import create_unit
@@ -109,17 +109,15 @@ def people_with_facts(outcomes: Sequence[RowOutcome]) -> dict[int, tuple[Member,
 
 
 def refuse_contradictions(outcome: RowOutcome, people: dict[int, tuple[Member, list[Fact]]]) -> RowOutcome:
-    """Return the update, or a conflict if it would make consistent facts contradict each other."""
+    """Return the update, or a conflict if it would add a contradiction to the facts of the member."""
     if outcome.action is not Action.UPDATE:
         return outcome
     member, facts = people[outcome.target_id or 0]
     new, superseded = corrections(facts, outcome.plan, date.max)
     birth = identity(outcome.plan["new"]).get("birth", member.birth)
     corrected_facts = [*(fact for fact in facts if fact not in superseded), *new]
-    old_contradictions = {*contradictions(facts, member.birth)}
-    for sentence in contradictions(corrected_facts, birth):
-        if sentence not in old_contradictions:
-            return replace(outcome, action=Action.CONFLICT, changes={}, plan={}, reason=sentence)
+    if reason := why_worse(contradictions(facts, member.birth), contradictions(corrected_facts, birth)):
+        return replace(outcome, action=Action.CONFLICT, changes={}, plan={}, reason=reason)
     return outcome
 
 
