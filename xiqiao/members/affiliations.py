@@ -6,7 +6,6 @@ A change of 组织关系 also ends stays in a 党小组, stays as a guest at the
 from collections.abc import Collection, Iterable
 from datetime import date, datetime, timedelta
 from functools import partial
-from typing import Any
 
 from sqlalchemy import ColumnElement, and_, func, or_, select, update
 from sqlalchemy.orm import joinedload
@@ -93,18 +92,24 @@ def refuse_twin(name: str, birth: PartialDate | None, *, except_id: int | None, 
         raise RuleBroken(f"{description}。同一个人请办理转接；重新入党的，或者确是两个人的，请在姓名后注明。", "name")
 
 
-def edit_member(member: Member, *, drawn_from: int | None, by: Person, at: datetime, **values: Any) -> None:
-    """Correct the columns that identify a member (`values`). Dated changes are facts.
-
-    Raises Outdated, RuleBroken.
-    """
+def edit_member(
+    member: Member,
+    *,
+    name: str,
+    sex: Sex,
+    birth: PartialDate | None,
+    phone: str | None,
+    note: str,
+    drawn_from: int | None,
+    by: Person,
+    at: datetime,
+) -> None:
+    """Correct the columns that identify a member; dated changes are facts. Raises Outdated, RuleBroken."""
     member.check_version(drawn_from)
-    name = values["name"]
-    birth = values["birth"]
     if (name, birth) != (member.name, member.birth):
         refuse_twin(name, birth, except_id=member.id, by=by)
     with checked_change(member, by=by, at=at):
-        changes = apply_changes(member, values)
+        changes = apply_changes(member, {"name": name, "sex": sex, "birth": birth, "phone": phone, "note": note})
     if changes:
         member.bump()
         record("member.edited", by=by, about=member, changes=changes)

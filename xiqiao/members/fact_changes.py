@@ -31,11 +31,6 @@ from xiqiao.members.party_age import probation_ends
 from xiqiao.members.settings import NEWLY_CONFIRMED
 from xiqiao.organisation.models import Unit, UnitKind
 
-#: Columns of a fact that a copy has too.
-COPIED = (
-    "member_id", "kind", "unit_id", "is_rough", "left_out_class", "left_out_scope", "consent", "approval", "consent_on",
-    "approval_on", "basis",
-)  # fmt: skip
 #: Check of the unit for each kind of fact that has one, with the refusal of other units.
 UNIT_CHECKS: dict[FactKind, tuple[Callable[[Unit], bool], str]] = {
     FactKind.AFFILIATION: (lambda unit: unit.is_branch, "组织关系只能落在党支部（功能型党支部除外）。"),
@@ -71,7 +66,7 @@ def new_fact(
     )
 
 
-def place_of(fact: Fact) -> Unit | None:
+def unit_of(fact: Fact) -> Unit | None:
     return db.session.get(Unit, fact.unit_id) if fact.unit_id else None
 
 
@@ -79,7 +74,7 @@ def fact_text(fact: Fact) -> str:
     """Return the kind of the fact, with its class or unit."""
     if fact.left_out_class:
         return f"{fact.kind.label}（{fact.left_out_class.label}）"
-    unit = place_of(fact)
+    unit = unit_of(fact)
     return f"{fact.kind.label}（{unit.short_name}）" if unit else fact.kind.label
 
 
@@ -89,13 +84,24 @@ def span_text(fact: Fact) -> str:
 
 def copy_of(fact: Fact, *, until: date | None, since: date | None = None, by: Person | None, at: datetime) -> Fact:
     """Copy a fact with another end, or another beginning."""
-    copy = Fact(**{name: getattr(fact, name) for name in COPIED})
-    copy.since = since or fact.since
-    copy.until = until
-    copy.entered_at = at
-    copy.entered_by_name = actor_name(by)
-    copy.left_basis = fact.left_basis if until == fact.until else ""
-    return copy
+    return Fact(
+        member_id=fact.member_id,
+        kind=fact.kind,
+        unit_id=fact.unit_id,
+        since=since or fact.since,
+        until=until,
+        is_rough=fact.is_rough,
+        left_out_class=fact.left_out_class,
+        left_out_scope=fact.left_out_scope,
+        consent=fact.consent,
+        approval=fact.approval,
+        consent_on=fact.consent_on,
+        approval_on=fact.approval_on,
+        basis=fact.basis,
+        left_basis=fact.left_basis if until == fact.until else "",
+        entered_at=at,
+        entered_by_name=actor_name(by),
+    )
 
 
 def supersede(fact: Fact, reason: str, *replacements: Fact, at: datetime) -> None:
@@ -160,7 +166,7 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
     预备党员. An old one counts from its own date.
     """
     today = local(at).date()
-    unit = place_of(fact)
+    unit = unit_of(fact)
     if fact.kind is FactKind.CONFIRMED and decided_on(fact) is None and is_recently_confirmed(fact.since, today):
         fact.consent_on = today
     refuse_fact(fact, today)
@@ -200,38 +206,38 @@ def refuse_odd_probation(member: Member, fact: Fact, corrected: Fact | None = No
     Old files may have them, so a person can confirm them (党章第七条、发展党员工作细则; 待办公室核对). `corrected`: the
     fact that this one replaces.
     """
-    objection = ""
+    doubt = ""
     probation_end = end_of_probation(member)
     if fact.kind is FactKind.CONFIRMED and probation_end and fact.since < probation_end.replace(day=1):
-        objection = f"{member.name}的预备期到{day(probation_end)}才满。"
+        doubt = f"{member.name}的预备期到{day(probation_end)}才满。"
     elif fact.kind is FactKind.PROBATION_EXTENDED and fact.until:
         first_end = probation_ends(member.joined, extended_until=None) or fact.since
         earliest = eve(later(first_end, months=6))
         latest = later(first_end, years=1)
         if any(extension is not corrected for extension in valid_facts(facts_of(member.id), fact.kind)):
-            objection = "预备期已经延长过，只能延长一次。"
+            doubt = "预备期已经延长过，只能延长一次。"
         elif not earliest <= fact.until <= latest:
-            objection = f"预备期只能延长半年到一年，到{day(earliest)}至{day(latest)}之间。"
-    if objection:
-        raise RuleBroken(f"{objection}请核对日期；档案上确实是这样的，请勾选后再保存。", "is_sure")
+            doubt = f"预备期只能延长半年到一年，到{day(earliest)}至{day(latest)}之间。"
+    if doubt:
+        raise RuleBroken(f"{doubt}请核对日期；档案上确实是这样的，请勾选后再保存。", "is_sure")
 
 
 def refuse_fact(fact: Fact, today: date) -> None:
     """Refuse a fact that is impossible regardless of the others."""
-    unit = place_of(fact)
+    unit = unit_of(fact)
     if fact.since > today:
         raise RuleBroken("开始日期不能在今天以后，请到那一天再登记。", "since")
     if fact.until is not None and fact.until < fact.since:
         raise RuleBroken("结束日期早于开始日期。", "until")
-    for field in ("consent_on", "approval_on"):
-        decided_on_day = getattr(fact, field)
-        if decided_on_day is not None and decided_on_day > today:
+    for field, decision_day in (("consent_on", fact.consent_on), ("approval_on", fact.approval_on)):
+        if decision_day and decision_day > today:
             raise RuleBroken("批准和通过的日期不能在今天以后。", field)
     if fact.kind is FactKind.LEFT_OUT and fact.left_out_class is None:
         raise RuleBroken("请选择是五种情形中的哪一种。", "left_out_class")
     if fact.kind in UNIT_CHECKS:
         fits, sentence = UNIT_CHECKS[fact.kind]
-        refuse("" if unit and fits(unit) else sentence, "unit_id")
+        if unit is None or not fits(unit):
+            raise RuleBroken(sentence, "unit_id")
     if unit is not None and unit.ended_on is not None and fact.since > unit.ended_on:
         raise RuleBroken(f"{unit.short_name}已于{day(unit.ended_on)}撤销或并入其他组织。", "unit_id")
 
@@ -302,11 +308,11 @@ def reopen(
     for ended_fact in facts:
         if ended_fact.kind not in kinds or ended_fact.superseded_at != ended_at:
             continue
-        place = place_of(ended_fact)
+        unit = unit_of(ended_fact)
         until = min(filter(None, (ended_fact.until, fact.until)), default=None)
-        if place and place.ended_on and (until is None or until > place.ended_on):
+        if unit and unit.ended_on and (until is None or until > unit.ended_on):
             if ended_fact.kind is FactKind.AFFILIATION:
-                unit_ended = f"{place.short_name}已于{day(place.ended_on)}撤销或并入其他组织"
+                unit_ended = f"{unit.short_name}已于{day(unit.ended_on)}撤销或并入其他组织"
                 raise RuleBroken(f"{unit_ended}，组织关系不能退回那里。请办理转接，转到现在的支部。")
             continue
         ended_copy = next((copy for copy in facts if copy.replaces_id == ended_fact.id), None)

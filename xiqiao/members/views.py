@@ -45,12 +45,12 @@ class FormAboutPeople(Form):
     """Base of forms about people. It refuses ID numbers in every field."""
 
     def validate(self, extra_validators: Any = None) -> bool:
-        is_sound = bool(super().validate(extra_validators))
+        is_valid = bool(super().validate(extra_validators))
         for field in self:
             if isinstance(field.data, str) and has_id_number(field.data):
                 self.refuse(RuleBroken("本系统不收身份证号，请删去。", field.short_name))
-                is_sound = False
-        return is_sound
+                is_valid = False
+        return is_valid
 
 
 class PersonForm(FormAboutPeople, EditForm):
@@ -168,7 +168,17 @@ def edit(member_id: int) -> Response:
     form = PersonForm.drawn(member)
     return ask(
         form,
-        lambda: edit_member(member, drawn_from=form.version.data, by=current_user, at=now(), **form.answers),
+        lambda: edit_member(
+            member,
+            name=form.name.data,
+            sex=form.sex.data,
+            birth=form.birth.data,
+            phone=form.phone.data,
+            note=form.note.data,
+            drawn_from=form.version.data,
+            by=current_user,
+            at=now(),
+        ),
         "已保存。",
         back_to_member(member),
         record=member,
