@@ -94,6 +94,7 @@ def test_a_refused_enrolment_says_all_at_once_and_writes_nothing(visitor, stored
         ),
         ({"joined": "2026-7-1", "confirmed": "2025-7-1"}, ["早于入党日期"]),
         ({"birth": "5月3日"}, ['id="birth-error"']),
+        ({"confirmed": "2100-7"}, ['id="confirmed-error"']),
         ({"group_id": "999"}, []),
         ({"kind": "affiliation2"}, []),
         ({"name": "440621199001011234"}, ["本系统不收身份证号，请删去。"]),

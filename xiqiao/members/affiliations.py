@@ -56,9 +56,12 @@ def enrol_member(
     entered_on = local(at).date()
     refuse_ended(branch)
     refuse_twin(name, birth, except_id=None, by=by)
-    member = Member(name=name, sex=sex, birth=birth, phone=phone, note=note, standing=Standing.PROBATIONARY, version=1)
-    member.branch_id = branch.id
-    member.branch = branch
+    for field, past_date in (("joined", joined), ("confirmed", confirmed)):
+        if past_date and past_date.first > entered_on:
+            raise RuleBroken("日期不能在今天以后。", field)
+    member = Member(
+        name=name, sex=sex, birth=birth, phone=phone, note=note, standing=Standing.PROBATIONARY, branch=branch
+    )
     db.session.add(member)
     db.session.flush()
     make_fact = partial(new_fact, member, basis=basis, by=by, at=at)
