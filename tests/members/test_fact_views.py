@@ -1,5 +1,6 @@
 """Pages on which facts about a member are entered, corrected and withdrawn; and transfers."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -7,6 +8,7 @@ from sqlalchemy import select
 
 from tests.members.conftest import BRANCH, HEBO, SHUGEN, member
 from tests.members.people import enter, probationer
+from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
@@ -209,10 +211,11 @@ def test_who_transferred_the_wrong_member_takes_it_back_from_the_next_page(visit
     feng = visitor("feng")
     old_group_id = member(stored, HEBO).group_id
     answer = send(feng, f"{OF_HEBO}/transfer", since=str(today()), basis="介绍信", **to)
-    undo = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/withdraw"
-    assert f'<a href="{undo}">撤回转接</a>' in feng.open(answer.location)
-    visitor("jie").open(undo, status=200 if to["to_id"] == str(OTHER) else 404)
-    send(feng, undo, reason="选错了人")
+    withdrawal = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/withdraw"
+    visitor().open(withdrawal, status=303)
+    (undo,) = re.findall('<a href="([^"]+)">撤回转接</a>', feng.open(answer.location).html)
+    feng.fill_in(undo)
+    assert stored(select(Account.unit_id).where(Account.member_id == HEBO)) == [BRANCH]
     restored = member(stored, HEBO)
     assert (restored.branch_id, restored.group_id, restored.is_present) == (BRANCH, old_group_id, True)
 

@@ -12,11 +12,8 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
-from xiqiao.core.pages import offer_undo
 from xiqiao.members.affiliations import assign_group, transfer_member
-from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.fact_views import bp, refuse_unless_office
-from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.leaving import handover_url
 from xiqiao.members.models import Member, Standing
 from xiqiao.members.post_views import MOST_CHOICES
@@ -47,10 +44,10 @@ def transfer(member_id: int) -> Response:
     branch_name = member.branch.name if member.branch and member.standing is not Standing.MOVED_OUT else "不在本镇"
     return ask(
         form,
-        lambda: _transfer(form, member),
+        lambda: undoable("转接", lambda: _transfer(form, member), by=current_user),
         f"已办理转接：{member.name}。以前的名册和会议不变。",
         back_to_member(member),
-        then=lambda _: _after_transfer(member),
+        then=lambda _: handover_url([member_id]) or url_for("member.index"),
         template="members/transfer.html",
         search=search,
         are_many=len(all_choices) > MOST_CHOICES,
@@ -59,13 +56,6 @@ def transfer(member_id: int) -> Response:
         submit="办理转接",
         intro=f"{member.name}，现在{branch_name}。以前的名册、会议不变。",
     )
-
-
-def _after_transfer(member: Member) -> str:
-    """Offer to take the transfer back, and return the address of the next step."""
-    latest = valid_facts(facts_of(member.id), FactKind.AFFILIATION)[-1]
-    offer_undo("撤回转接", url_for("member_fact.withdraw", member_id=member.id, fact_id=latest.id))
-    return handover_url([member.id]) or url_for("member.index")
 
 
 def _transfer(form: TransferForm, member: Member) -> None:
