@@ -6,9 +6,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from tests.cast import account
-from tests.members.people import enrol, probationer
+from tests.members.people import enrol, enter, probationer
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
+from xiqiao.members.facts import FactKind
 from xiqiao.members.list_views import FiftyFilter
 from xiqiao.members.models import Sex
 from xiqiao.rulebook.actions import change_rule
@@ -25,13 +26,13 @@ def crowd(in_db, monkeypatch):
 
     monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 23, tzinfo=UTC))
 
-    def enter():
+    def enrol_all():
         on = today()
         probationer("莫预备", str(on - timedelta(days=360)))
         enrol("莫光荣", sex=Sex.MALE, birth="1940-02", joined=f"{on.year - 50}-03", confirmed="")
         enrol("莫生日", birth="1970-01", joined=f"1999-{on.month:02}-15", confirmed="2001-01-01")
 
-    in_db(enter)
+    in_db(enrol_all)
 
 
 def test_each_list_names_its_people_to_those_who_may_see_them_only(crowd, visitor, statements):
@@ -92,6 +93,8 @@ def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):
         login for login in ("jie", "feng", "wen", "liang", "lin", "hebo", "chen") if title in visitor(login).open("/")
     }
     assert logins == {"jie", "feng", "wen"}
+    undated = {"short": "东一", "joined": "", "confirmed": ""}
+    in_db(lambda: enter(enrol("莫延", **undated), FactKind.PROBATION_EXTENDED, "2026-01-01", "2026-12-01"))
     page = visitor("liang").open("/lists/probation")
     assert "莫满" in page
     assert "facts/new/confirmed" not in page, "a reviewer reads it"
