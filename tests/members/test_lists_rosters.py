@@ -8,13 +8,20 @@ import pytest
 from openpyxl import load_workbook
 from sqlalchemy import func, select
 
+from tests.accounts.test_role_grants import give
+from tests.cast import one
 from tests.members.conftest import BRANCH, PHONE, acts
+from tests.members.people import enrol, enter
+from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import own_transaction
 from xiqiao.members import list_views as roster_views
+from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
+from xiqiao.members.roster import roster_members
+from xiqiao.organisation.models import Unit
 
 
 def exported(visitor, login="lin", **values):
@@ -78,3 +85,12 @@ def test_the_printed_roster_is_a_page_with_the_same_footer_in_the_order_of_strok
     names = re.findall(r'scope="row"[^>]*>([^<]+)<', page.html)
     assert names == ["冯月好", "关树根", "何炳坤", "李丽华", "麦小苗", "罗耀祥", "郭美玲", "黄国权", "温家兴", "潘秀珍"]
     assert acts(stored) == ["member.roster_exported"]
+
+
+def test_a_functional_branch_does_not_export_the_members_of_other_branches(person):
+    garden = one(Unit, is_functional=True)
+    participant = enrol("莫参加")
+    enter(participant, FactKind.PARTICIPATION, "2026-01-01", place=garden)
+    give("ji", Role.RECORDER, garden.short_name)
+    for login, is_listed in (("lin", True), ("ji", False)):
+        assert (participant in db.session.scalars(roster_members(person(login), garden))) is is_listed

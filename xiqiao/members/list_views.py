@@ -23,12 +23,11 @@ from xiqiao.members.lists import (
     probations_ending,
     units_to_choose,
 )
-from xiqiao.members.models import PRESENT, Member
+from xiqiao.members.models import Member
 from xiqiao.members.party_age import fifty_years_in, how_counted, joining_warnings, period_of
-from xiqiao.members.queries import members_of
 from xiqiao.members.roll_queries import counts_below, roll
 from xiqiao.members.rolls import sentence, totals
-from xiqiao.members.roster import roster_workbook
+from xiqiao.members.roster import roster_members, roster_workbook
 from xiqiao.members.settings import PROBATION_NOTICE
 from xiqiao.organisation.models import UnitForm
 from xiqiao.organisation.views import unit_or_404
@@ -173,8 +172,9 @@ def export_roster(unit_id: int) -> Response:
         )
     reason = f"用途：{form.reason.data}。含个人信息，用后妥善保管。"
     footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，{reason}"
+    members = roster_members(current_user, unit)
     with reading_aside():
-        people = list(db.session.scalars(members_of(unit).where(Member.standing.in_(PRESENT))))
+        people = list(db.session.scalars(members))
         with_phone = form.with_phone.data
         if form.way.data == "print":
             response = page("members/roster_print.html", unit=unit, people=people, footer=footer, with_phone=with_phone)
