@@ -125,6 +125,11 @@ def test_a_post_that_cannot_be_held_is_refused(context):
         posts_held(unit("东二").id, date(2026, month, day))[0].member.name for month, day in ((4, 30), (5, 1))
     ]
     assert secretaries == ["莫任职", "莫接任"]
+    deputy = appoint(person, PostKind.DEPUTY_SECRETARY, short="东二")
+    leave_post(deputy, until=date(2026, 4, 30), basis="换届", by=None)
+    appoint(person, PostKind.DEPUTY_SECRETARY, "2026-05-01", "东二")
+    with pytest.raises(RuleBroken, match="莫任职从2026年5月1日起任副书记"):
+        leave_post(deputy, until=date(2026, 5, 1), basis="换届", by=None)
 
 
 def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context):

@@ -80,10 +80,10 @@ def leave_post(post: Post, *, until: date, basis: str, by: Person | None) -> Non
 
 
 def _why_taken(post: Post, until: date | None) -> str | None:
-    """Return who has a single post next, if that prevents holding it until that day (None: for good)."""
-    if post.kind not in SINGLE:
-        return None
+    """Return why a later post prevents holding this one until that day (None: for good); None if none does."""
     later_posts = select(Post).where(Post.unit_id == post.unit_id, Post.kind == post.kind, Post.since > post.since)
+    if post.kind not in SINGLE:
+        later_posts = later_posts.where(Post.member_id == post.member_id)
     successor = db.session.scalar(later_posts.options(joinedload(Post.member)).order_by(Post.since).limit(1))
     if successor is None or (until is not None and until < successor.since):
         return None
