@@ -53,3 +53,5 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
     namesake.birth = PartialDate(people[0].birth.year, people[0].birth.month % 12 + 1, None)
     db.session.flush()
     assert members_named(names_of(people), "names") == people, "born in one year"
+    namesake.name = f"{FENG}（大）"
+    assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, people[1]]

@@ -32,7 +32,11 @@ def members_named(
     it, all of the town. Raises RuleBroken for a name that nobody or several have.
     """
     is_candidate = _is_candidate(former_members, condition)
-    members = list[Member]()
+    # The register tells some namesakes apart by a note in brackets, which must not be dropped as a remark.
+    noted_members = db.session.scalars(select(Member).where(is_candidate, Member.name.contains("（")))
+    members = [member for member in noted_members if member.name in text]
+    for member in members:
+        text = text.replace(member.name, "\n")
     errors = list[str]()
     text = NUMBERED.sub("\n", REMARK.sub(" ", HEADING.sub("", text)))
     for line in dict.fromkeys(filter(None, map(str.strip, BETWEEN_NAMES.split(text)))):
@@ -45,7 +49,7 @@ def members_named(
             errors.append(f"{line}（名册里没有）")
     if errors:
         raise RuleBroken(f"这些人没有认出来：{'、'.join(errors[:10])}。", field)
-    return members
+    return list(dict.fromkeys(members))
 
 
 def _is_candidate(members: Iterable[Member], condition: ColumnElement[bool] | None = None) -> ColumnElement[bool]:
