@@ -3,18 +3,7 @@
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from sqlalchemy import (
-    ColumnElement,
-    Select,
-    String,
-    and_,
-    case,
-    func,
-    or_,
-    select,
-    true,
-    type_coerce,
-)
+from sqlalchemy import ColumnElement, Select, String, and_, case, func, or_, select, true, type_coerce
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.core.authority import Person, holds_any
@@ -24,7 +13,7 @@ from xiqiao.members.fact_queries import end_of_probation, facts_by_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.members.queries import name_order, visible_members
-from xiqiao.members.settings import PROBATION_NOTICE
+from xiqiao.members.settings import MEDAL_YEARS, PROBATION_NOTICE
 from xiqiao.organisation.models import Unit, UnitForm
 from xiqiao.organisation.queries import all_units, ids_inside, is_inside
 from xiqiao.rulebook.queries import in_force
@@ -78,9 +67,9 @@ def fifty_years(members: Select[Member], year: int, *, with_earlier: bool) -> Se
     Fifty years were full within the year before; with `with_earlier` also those who were candidates in earlier years.
     """
     on = date(year, 7, 1)
-    has_fifty_years = is_years_ago(Member.party_age_from, 50, on)
+    has_fifty_years = is_years_ago(Member.party_age_from, MEDAL_YEARS, on)
     if not with_earlier:
-        has_fifty_years = and_(has_fifty_years, ~is_years_ago(Member.party_age_from, 50, date(year - 1, 7, 1)))
+        has_fifty_years = and_(has_fifty_years, ~is_years_ago(Member.party_age_from, MEDAL_YEARS, date(year - 1, 7, 1)))
     candidates = members.where(has_fifty_years, has_fact(on, FactKind.AFFILIATION), is_in_party(on))
     return candidates.order_by(None).order_by(Member.party_age_from, *name_order())
 

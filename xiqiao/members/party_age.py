@@ -9,6 +9,7 @@ from functools import lru_cache
 
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.text import day
+from xiqiao.members.settings import MEDAL_YEARS
 
 
 @dataclass(frozen=True)
@@ -90,13 +91,13 @@ def party_age_words(start: PartialDate | None, on: date) -> str:
 
 def is_fifty_years_candidate(start: PartialDate | None, year: int) -> bool:
     """Return whether fifty years are full on 1 July of that year (光荣在党50年, 中组部 2021 年起)."""
-    return start is not None and start.first <= date(year - 50, 7, 1)
+    return start is not None and start.first <= date(year - MEDAL_YEARS, 7, 1)
 
 
 def fifty_years_in(start: PartialDate) -> int:
     """Return the first year on whose 1 July fifty years are full."""
     is_after_july = start.first > date(start.year, 7, 1)
-    return start.year + (51 if is_after_july else 50)
+    return start.year + MEDAL_YEARS + is_after_july
 
 
 def how_counted(joined: PartialDate | None, confirmed: PartialDate | None) -> str:

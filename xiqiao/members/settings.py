@@ -46,6 +46,8 @@ VISIT_NOTICE = declare(
     first=[First(3, "办公惯例")],
     explanation="安排的走访提前多少天出现在支部和安排人的工作台，到登记或者撤回为止。",
 )
+#: Party age for the medal 光荣在党50年.
+MEDAL_YEARS = 50
 #: Least number of people in a 支委会.
 COMMITTEE_LEAST = 3
 #: Time for which the roll names people who left, with the reason.

@@ -1,4 +1,4 @@
-"""走访慰问: plan visits, enter those that were made, and find members to visit."""
+"""Actions and queries of 走访慰问."""
 
 import re
 from collections.abc import Sequence
@@ -25,17 +25,17 @@ from xiqiao.rulebook.queries import in_force
 
 #: Length of the column `Visit.made_by`.
 LONGEST_MADE_BY = 100
-#: Beginning of an addition to the note of somebody else.
-ADDITION = re.compile(r"^\d+年\d+月\d+日，.+补充：", re.MULTILINE)
+#: Words between the name of a person and their addition to a note. Stored notes have nothing else to tell that somebody
+#: added to them, so they must not be reworded.
+ADDED = "补充："
+ADDITION = re.compile(rf"^\d+年\d+月\d+日，.+{ADDED}", re.MULTILINE)
 
 
 def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -> Visit:
     """Plan a visit. The log, which keeps everything for ever, leaves out the purpose: it may be an illness."""
     if not member.is_present:
         raise RuleBroken(f"{member.name}{member.standing.label}，不能安排走访。")
-    visit = Visit(
-        member_id=member.id, member=member, purpose=purpose, planned_for=planned_for, planned_by_name=by.name, version=1
-    )
+    visit = Visit(member=member, purpose=purpose, planned_for=planned_for, planned_by_name=by.name)
     db.session.add(visit)
     db.session.flush()
     record("visit.planned", by=by, about=member, on=day(planned_for))
@@ -99,7 +99,7 @@ def is_writer(visit: Visit, person: Person) -> bool:
 def add_to_note(visit: Visit, note: str, *, drawn_from: int | None, by: Person) -> None:
     """Append a person's words to the note. Raises Outdated."""
     visit.check_version(drawn_from)
-    visit.note = f"{visit.note}\n{day(today())}，{by.name}补充：{note}".strip()
+    visit.note = f"{visit.note}\n{day(today())}，{by.name}{ADDED}{note}".strip()
     visit.bump()
     record("visit.made", by=by, about=visit, on=day(visit.made_on or today()))
 
