@@ -22,7 +22,7 @@ from xiqiao.imports.models import Batch
 from xiqiao.imports.names import is_called
 from xiqiao.imports.next_steps import NextStep, steps_after
 from xiqiao.imports.rows import Row
-from xiqiao.members.import_matches import PeopleRegister, is_member_of, known_members
+from xiqiao.members.import_people import PeopleRegister, is_member_of, known_members
 from xiqiao.members.models import Member
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Unit

@@ -18,7 +18,7 @@ from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, lo
 from xiqiao.imports.names import split_people
 from xiqiao.imports.rows import Row
 from xiqiao.imports.sentences import question_for_all
-from xiqiao.members.import_matches import PeopleRegister, is_group, known_facts, known_members
+from xiqiao.members.import_people import PeopleRegister, is_group, known_facts, known_members
 from xiqiao.members.importer import PHONE_WORDS
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts import SINGLE, post_kinds_for, why_not_elected

@@ -1,35 +1,36 @@
 """Write an imported roster: new members with their facts, and corrections of known ones."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from functools import lru_cache
 from typing import Any
 
 from sqlalchemy import select
 
 from xiqiao.core.clock import local
-from xiqiao.core.dates import PartialDate, eve
+from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, split_keys
 from xiqiao.members.derived_columns import update_derived_columns
 from xiqiao.members.fact_changes import copy_of, is_recently_confirmed
 from xiqiao.members.fact_queries import facts_by_member
 from xiqiao.members.facts import FactKind, contradictions, why_worse
+from xiqiao.members.import_people import parse_date
 from xiqiao.members.models import Fact, Member, Sex
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.units import create_unit
 
 DATED = {"joined": FactKind.JOINED, "confirmed": FactKind.CONFIRMED}
-#: Columns that identify a member, with their types.
-IDENTITY: dict[str, Callable[[str], Any]] = {"sex": Sex, "birth": PartialDate.parse, "phone": str}
-
-_parse_date = lru_cache(maxsize=20_000)(PartialDate.parse)  # thousands of people share a few thousand days
 
 
-def identity(values: dict[str, Any]) -> dict[str, Any]:
-    """Return the values that identify a person, as far as they are given."""
-    return {name: read(values[name]) if values[name] else None for name, read in IDENTITY.items() if name in values}
+def _set_identity(member: Member, values: dict[str, Any]) -> None:
+    """Set sex, birth and phone, as far as the values of a plan have them."""
+    if "sex" in values:
+        member.sex = Sex(values["sex"])
+    if "birth" in values:
+        member.birth = parse_date(values["birth"])
+    if "phone" in values:
+        member.phone = values["phone"]
 
 
 def facts_planned(plan: dict[str, Any]) -> list[Fact]:
@@ -46,8 +47,7 @@ def _dated_facts(plan: dict[str, Any]) -> list[Fact]:
     """Return the facts of 入党 and 转正. The basis of an estimated 转正 says so."""
     facts = []
     for key, kind in DATED.items():
-        if key in plan["new"]:
-            value = _parse_date(plan["new"][key])
+        if value := parse_date(plan["new"].get(key)):
             basis = plan.get("how_counted", "") if kind is FactKind.CONFIRMED else ""
             facts.append(Fact(kind=kind, since=value.first, is_rough=value.is_rough, basis=basis))
     return facts
@@ -108,13 +108,13 @@ def people_with_facts(outcomes: Sequence[RowOutcome]) -> dict[int, tuple[Member,
     return people
 
 
-def refuse_contradictions(outcome: RowOutcome, people: dict[int, tuple[Member, list[Fact]]]) -> RowOutcome:
+def checked_outcome(outcome: RowOutcome, people: dict[int, tuple[Member, list[Fact]]]) -> RowOutcome:
     """Return the update, or a conflict if it would add a contradiction to the facts of the member."""
     if outcome.action is not Action.UPDATE:
         return outcome
     member, facts = people[outcome.target_id or 0]
     new, superseded = corrections(facts, outcome.plan, date.max)
-    birth = identity(outcome.plan["new"]).get("birth", member.birth)
+    birth = parse_date(outcome.plan["new"].get("birth")) or member.birth
     corrected_facts = [*(fact for fact in facts if fact not in superseded), *new]
     if reason := why_worse(contradictions(facts, member.birth), contradictions(corrected_facts, birth)):
         return replace(outcome, action=Action.CONFLICT, changes={}, plan={}, reason=reason)
@@ -157,8 +157,7 @@ class RosterWriting:
 
     def _enter(self, member: Member, facts: Sequence[Fact], new: Sequence[Fact], plan: dict[str, Any]) -> None:
         """Prepare a member with the new facts, beside those that the register has."""
-        for name, value in identity(plan["new"]).items():
-            setattr(member, name, value)
+        _set_identity(member, plan["new"])
         for fact in new:
             fact.basis = f"{self.confirmed.basis}{fact.basis or ''}"
             fact.batch_id = self.confirmed.batch_id
@@ -215,12 +214,10 @@ def restore_facts(member: Member, facts: Sequence[Fact], trace: dict[str, Any], 
     for fact in facts:
         if fact.id in trace["superseded"]:
             copy = copy_of(fact, until=fact.until, by=confirmed.by, at=confirmed.at)
-            copy.member_id = member.id
             copy.batch_id = fact.batch_id
             copy.replaces_id = replacements.get(fact.id)
             copies.append(copy)
-    for name, value in identity(trace["old"]).items():
-        setattr(member, name, value)
+    _set_identity(member, trace["old"])
     member.bump()
     update_derived_columns(member, [*facts, *copies], local(confirmed.at).date())
     return copies

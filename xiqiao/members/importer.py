@@ -27,8 +27,10 @@ from xiqiao.imports.row_states import CANDIDATES
 from xiqiao.imports.rows import Row
 from xiqiao.imports.sentences import NO_MEMBER_YET, FindingKind
 from xiqiao.members.fact_queries import facts_by_member
-from xiqiao.members.import_matches import Roster, known_facts, known_members, year_alone
-from xiqiao.members.import_rows import RosterWriting, people_with_facts, refuse_contradictions, restore_facts
+from xiqiao.members.import_changes import SEX_LABEL
+from xiqiao.members.import_matches import Roster
+from xiqiao.members.import_people import known_facts, known_members, year_alone
+from xiqiao.members.import_rows import RosterWriting, checked_outcome, people_with_facts, restore_facts
 from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.mergers import end_unit
@@ -99,7 +101,7 @@ class MembersImporter(ListImporter):
     columns = (
         Column("name", "姓名", cells.person_name, also("党员姓名 名字"), is_required=True, is_telling=True,
                example="何秀英"),
-        Column("sex", "性别", cells.choice(SEXES), is_required=True, is_telling=True, hint="男或女", example="女"),
+        Column("sex", SEX_LABEL, cells.choice(SEXES), is_required=True, is_telling=True, hint="男或女", example="女"),
         Column("birth", "出生年月", cells.birth, also("出生日期 出生年月日 出生 生日"), is_telling=True,
                doubtful_headers=rf"^(?!.*({OTHER_PEOPLE.pattern}|地)).*(出生|生日)",
                hint="用来区分同名的人；只知道年月的写年月", example="1960-7"),
@@ -137,10 +139,10 @@ class MembersImporter(ListImporter):
             if row.is_sound:
                 outcomes.append(roster.outcome(row))
             else:
-                roster.pass_over(row)
+                roster.skip(row)
         outcomes += roster.absent()
         people = people_with_facts(outcomes)
-        return [refuse_contradictions(outcome, people) for outcome in outcomes]
+        return [checked_outcome(outcome, people) for outcome in outcomes]
 
     def list_warnings(self, outcomes: Sequence[RowOutcome]) -> Iterator[tuple[str, str]]:
         new_rows = [outcome.row.values for outcome in outcomes if outcome.row and outcome.action is Action.NEW]
@@ -180,13 +182,13 @@ class MembersImporter(ListImporter):
 
 
 @steps_after("members")
-def who_left(batch: Batch) -> Iterator[NextStep]:
-    """Yield a step for each present member who is dead, gone or no member by the list: no import ends a membership."""
+def departures_to_enter(batch: Batch) -> Iterator[NextStep]:
+    """Yield a step for each present member who died or left according to the list. No import ends a membership."""
     rows = select(StagedRow.action, StagedRow.target_id).where(
         StagedRow.batch_id == batch.id, StagedRow.target_id.isnot(None)
     )
     member_ids = grouped_rows(db.session.execute(rows))
-    # Of the rows with an error, only these have a target (`Roster.pass_over`).
+    # Of the rows with an error, only these have a target (`Roster.skip`).
     left_ids = {*member_ids[Action.ERROR]} - {*member_ids[Action.SAME], *member_ids[Action.UPDATE]}
     members = select(Member).where(Member.id.in_([*left_ids][:KEYS_AT_ONCE]), Member.standing.in_(PRESENT))
     for member in db.session.scalars(members.order_by(Member.id).limit(NAMED)):

@@ -1,0 +1,158 @@
+"""Compare one row of a roster with its member: the changes for the preview, and the plan for `import_rows`."""
+
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import Any
+
+from xiqiao.audit.record import Changes
+from xiqiao.core.dates import PartialDate, later
+from xiqiao.core.phones import masked_phone
+from xiqiao.imports.importers import Action, RowOutcome
+from xiqiao.imports.rows import Row
+from xiqiao.members.facts import contradictions, why_worse
+from xiqiao.members.import_people import KnownMember, date_of, parse_date, year_alone
+from xiqiao.members.import_rows import facts_planned
+from xiqiao.members.models import Sex
+from xiqiao.members.party_age import joining_warnings, party_age_start, period_of, probation_ends
+from xiqiao.members.settings import OF_AGE
+from xiqiao.organisation.models import Unit
+
+#: Findings of a batch store this label instead of the key of the column, so it must not be reworded.
+SEX_LABEL = "性别"
+#: Labels of the values that are compared, by their keys in a row.
+DATES = {"birth": "出生年月", "joined": "入党日期", "confirmed": "转正日期"}
+COMPARED = {"sex": SEX_LABEL, **DATES, "phone": "手机", "group": "党小组"}
+NO_CONFIRMATION = "没有转正日期，请补上；是预备党员的，请写明。"
+
+
+class RowComparison:
+    """Row of a roster beside the stored values of its member. `member`: None for a new one. `on`: day of the roster."""
+
+    def __init__(self, row: Row, branch: Unit, group: Unit | None, member: KnownMember | None, on: date) -> None:
+        self.row = row
+        self.branch = branch
+        self.group = group
+        self.member = member
+        self.old = _stored_values(member) if member else dict.fromkeys(COMPARED)
+        values = {**row.values, **_new_dates(row, self.old), "group": group.id if group else None}
+        self.joined = parse_date(values["joined"] or self.old["joined"])
+        self.confirmed = parse_date(values["confirmed"] or self.old["confirmed"])
+        may_estimate = not self.confirmed and (member is None or row.values.get("standing") == "full")
+        #: Month of a 转正 that neither the row nor the register has.
+        self.estimate = _estimated_confirmation(row, self.joined, on) if may_estimate else None
+        if self.estimate:
+            self.confirmed = self.estimate
+            values["confirmed"] = self.estimate.iso
+        self.is_full = party_age_start(self.joined, self.confirmed) is not None
+        self.new = {key: values[key] for key in COMPARED if values.get(key) not in (None, "", self.old[key])}
+        self.plan = self._plan(since=max(on, self.joined.first) if self.joined else on)
+
+    def _plan(self, since: date) -> dict[str, Any]:
+        plan: dict[str, Any] = {"new": self.new, "since": since.isoformat()}
+        values = self.row.values
+        if self.member:
+            plan |= {"version": self.member.version, "old": {key: self.old[key] for key in ("sex", "birth", "phone")}}
+        else:
+            plan |= {"name": values["name"], "note": values.get("note") or "", "branch_id": self.branch.id}
+        if (group := self.group) and group.id < 0:
+            plan["founds"] = {
+                "id": group.id,
+                "below": group.parent_id,
+                "name": group.name,
+                "short_name": group.short_name,
+            }
+        if self.estimate:
+            year = year_alone(values.get("joined"))
+            plan["how_counted"] = f"，{year}年入党，转正按入党满一年算" if year else "，转正按入党满一年算"
+        return plan
+
+    def why_refused(self) -> str:
+        """Return why the dates are impossible, or leave open whether somebody is 正式 and so has a vote; else ""."""
+        if not self.member and (
+            reason := why_worse([], contradictions(facts_planned(self.plan), date_of(self.row, "birth")))
+        ):
+            return reason
+        standing = self.row.values.get("standing")
+        if standing == "probationary":
+            return "写着预备党员，但日期说明已经是正式党员，请核对。" if self.is_full else ""
+        # Without an estimate the 预备期 is not over yet, so a date of joining says enough.
+        is_probationary = not standing and (self.member or probation_ends(self.joined, extended_until=None))
+        return "" if self.is_full or is_probationary else NO_CONFIRMATION
+
+    def outcome(self, units: Mapping[int, Unit]) -> RowOutcome:
+        """Return the outcome with the changes of a known member, or with all values of a new one."""
+        row = self.row
+        changes = Changes()
+        if not self.member:
+            changes = {"支部": ("", self.branch.short_name), "类别": ("", "正式党员" if self.is_full else "预备党员")}
+        for key, value in self.new.items():
+            old = masked_phone(self.old[key]) if key == "phone" and self.old[key] else self.old[key]
+            changes[COMPARED[key]] = (
+                _value_text(key, old, units) if self.member else "",
+                _value_text(key, value, units),
+            )
+        if note := self.plan.get("note"):
+            changes["备注"] = ("", note)
+        if doubts := "".join(self._doubts()):
+            changes["请核对"] = ("", doubts)
+        if not self.member:
+            return RowOutcome(Action.NEW, row.title, row, changes=changes, plan=self.plan)
+        action = Action.UPDATE if self.new else Action.SAME
+        plan = self.plan if self.new else {}
+        return RowOutcome(action, self.member.name, row, target_id=self.member.id, changes=changes, plan=plan)
+
+    def _doubts(self) -> Iterator[str]:
+        """Yield the warnings about a row that can be imported."""
+        row = self.row
+        if (name := row.values.get("group")) and self.group is None:
+            yield f"支部里没有党小组“{name}”，先不编组。"
+        birth = date_of(row, "birth")
+        joined = date_of(row, "joined")
+        if birth and joined and joined.first < later(birth.first, years=OF_AGE):  # 党章第一条; mostly a year is wrong
+            yield f"入党时不满 {OF_AGE} 岁，请核对出生年月和入党日期。"
+        if not self.member and not year_alone(row.values.get("joined")):  # `list_warnings` has one sentence for those
+            yield from joining_warnings(joined, self.confirmed)
+
+
+def _stored_values(member: KnownMember) -> dict[str, Any]:
+    """Return the values of a member as a roster has them."""
+    dates = {"birth": member.birth, "joined": member.joined, "confirmed": member.confirmed}
+    values = {key: value and value.iso for key, value in dates.items()}
+    return values | {"sex": member.sex.value, "phone": member.phone, "group": member.group_id}
+
+
+def _new_dates(row: Row, old: dict[str, Any]) -> dict[str, Any]:
+    """Return the dates of a row. A year alone is None, and so is the month of the stored day."""
+    dates = {key: row.values[key] if date_of(row, key) else None for key in DATES}
+    return {key: None if old[key] and value == old[key][:7] else value for key, value in dates.items()}
+
+
+def _value_text(key: str, value: Any, units: Mapping[int, Unit]) -> str:
+    if key == "group" and value in units:
+        return f"{units[value].short_name}{'（一起设立）' if value < 0 else ''}"
+    if key == "group" or value is None:
+        return "无"
+    return Sex(value).label if key == "sex" else str(value)
+
+
+def _estimated_confirmation(row: Row, joined: PartialDate | None, on: date) -> PartialDate | None:
+    """Return the month in which 预备期 ended, for people who must be full members by now; None if it is not sure.
+
+    If the roster has only the year, it is the first possible month.
+    """
+    if row.values.get("standing") == "probationary" or (joined and not period_of(joined).has_probation):
+        return None
+    if (year := year_alone(row.values.get("confirmed"))) and year <= on.year:
+        return PartialDate(year, joined.month if joined and joined.year + 1 == year else 1)
+    earliest_joined = joined
+    latest_joined = joined
+    if joined is None and (year := year_alone(row.values.get("joined"))):
+        earliest_joined = PartialDate(year, 1)
+        latest_joined = PartialDate(year, 12)
+        if not period_of(earliest_joined).has_probation:
+            return earliest_joined
+    earliest_end = probation_ends(earliest_joined, extended_until=None)
+    latest_end = probation_ends(latest_joined, extended_until=None)
+    if earliest_end is None or latest_end is None or latest_end >= on:
+        return None
+    return PartialDate(earliest_end.year, earliest_end.month)

@@ -1,0 +1,91 @@
+"""Find the members whom the rows of a list name, for the imports of the roster, of posts and of accounts."""
+
+from collections.abc import Sequence
+from datetime import date
+from functools import lru_cache
+from typing import Any
+
+import sqlalchemy
+from sqlalchemy import Select, select
+from sqlalchemy.orm import joinedload
+
+from xiqiao.core.dates import PartialDate
+from xiqiao.core.db import db, grouped_rows
+from xiqiao.imports import cells
+from xiqiao.imports.names import is_called, name_alone
+from xiqiao.imports.rows import Row
+from xiqiao.members.models import PRESENT, Fact, Member
+from xiqiao.organisation.list_importer import Register
+from xiqiao.organisation.models import Unit, UnitKind
+
+#: Row of `known_members`.
+KnownMember = sqlalchemy.Row[Any]
+
+
+def known_members() -> Select[Any]:
+    """Select all members, with the columns that are compared with a roster."""
+    return select(
+        Member.id, Member.name, Member.birth, Member.sex, Member.phone, Member.standing,
+        Member.branch_id, Member.group_id, Member.joined, Member.confirmed, Member.version,
+    ).order_by(Member.id)  # fmt: skip
+
+
+def known_facts() -> Select[Any]:
+    """Select the present facts of all members, with which an import has to agree."""
+    columns: list[Any] = [Fact.id, Fact.member_id, Fact.kind, Fact.unit_id, Fact.since, Fact.until, Fact.is_rough]
+    return select(*columns).where(Fact.superseded_at.is_(None)).order_by(Fact.id)
+
+
+class PeopleRegister(Register):
+    """Base for lists that name members, such as those of posts and accounts."""
+
+    def __init__(self, today: date) -> None:
+        super().__init__(today)
+        self.members = self.load_members()
+        self.by_name = grouped_rows((name_alone(member.name), member) for member in self.members)
+
+    def load_members(self) -> Sequence[Any]:
+        members = select(Member).where(Member.standing.in_(PRESENT)).options(joinedload(Member.branch))
+        return db.session.scalars(members.order_by(Member.id)).all()
+
+    def namesakes(self, row: Row) -> list[Any]:
+        """Return the members with the name of the row whose month of birth may be the same."""
+        name = str(row.values.get("name") or "")
+        birth = date_of(row, "birth")
+        members = [member for member in self.by_name[name_alone(name)] if is_called(member.name, name)]
+        return [member for member in members if may_be_same_month(member.birth, birth)]
+
+    def people_of(self, row: Row, unit: Unit) -> list[Member]:
+        """Return the members whom a row may mean. The unit and then the phone decide between namesakes."""
+        phone = row.values.get("phone")
+        members = self.namesakes(row)
+        members = [member for member in members if is_member_of(member, unit)] or members
+        return [member for member in members if phone and member.phone == phone] or members
+
+
+def is_member_of(member: Member, unit: Unit) -> bool:
+    return member.group_id == unit.id or (member.branch is not None and unit.contains(member.branch))
+
+
+def is_group(unit: Unit) -> bool:
+    return unit.kind is UnitKind.PARTY_GROUP
+
+
+def may_be_same_month(first: PartialDate | None, second: PartialDate | None) -> bool:
+    """Return whether two dates have the same month, or one of them is unknown."""
+    return first is None or second is None or first.iso[:7] == second.iso[:7]
+
+
+def date_of(row: Row, key: str) -> PartialDate | None:
+    return parse_date(row.values.get(key))
+
+
+@lru_cache(maxsize=20_000)  # thousands of rows share a few thousand days
+def parse_date(text: Any) -> PartialDate | None:
+    """Parse a date of a row; None without one, or for a year alone (`year_alone`)."""
+    return PartialDate.parse(text) if isinstance(text, str) and text and not cells.YEAR_ALONE.fullmatch(text) else None
+
+
+def year_alone(text: Any) -> int | None:
+    """Return the year of a date of which no more is known."""
+    return int(text) if isinstance(text, str) and cells.YEAR_ALONE.fullmatch(text) else None
