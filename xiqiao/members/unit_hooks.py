@@ -1,0 +1,93 @@
+"""Effects on members when a unit ends, merges or becomes 功能型."""
+
+from datetime import date, datetime, timedelta
+
+from sqlalchemy import ColumnElement, and_, func, or_, select, update
+
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import now, today
+from xiqiao.core.dates import eve
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text import day, shortened
+from xiqiao.members.affiliations import leave_branch
+from xiqiao.members.dated_conditions import has_fact
+from xiqiao.members.fact_changes import checked_change, copy_of, end_at
+from xiqiao.members.fact_queries import facts_of
+from xiqiao.members.facts import OVER, PLACING, FactKind, valid_facts
+from xiqiao.members.models import Fact, Member, Post, Visit
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.unit_hooks import UnitHooks
+
+
+class MembersOnUnits(UnitHooks):
+    def why_not_end(self, unit: Unit, on: date) -> str | None:
+        count = _count_members(unit, on + timedelta(days=1), PLACING)
+        advice = "或在最后一天以后才离开，请先办理转接、编入别的党小组，或改用较晚的日期。"
+        return f"还有 {count} 名党员在这里，{advice}" if count else None
+
+    def why_not_functional(self, unit: Unit, since: date) -> str | None:
+        count = _count_members(unit, since, (FactKind.AFFILIATION,))
+        return f"{day(since)}或以后还有 {count} 名党员的组织关系在这里，请先办理转接。" if count else None
+
+    def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
+        """Move the members of `unit` to `successor` from `on`, with their visits; posts of the unit end."""
+        at = now()
+        reason = f"{unit.name}并入{successor.name}：{basis}"
+        members = select(Member).where(_is_placed(unit, on, PLACING), ~has_fact(on, *OVER))
+        for member in db.session.scalars(members).all():
+            try:
+                _hand_on_facts(member, unit, successor, on=on, reason=reason, by=by, at=at)
+            except RuleBroken as broken:
+                raise RuleBroken(f"{member.name}：{broken.sentence}", "on") from broken
+        posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until > today()))
+        for post in db.session.scalars(posts):
+            if post.since > today():
+                db.session.delete(post)  # the unit ends before the post begins
+            else:
+                post.until = max(post.since, eve(on))
+                post.left_basis = shortened(reason, 200)
+        db.session.execute(update(Visit).where(Visit.unit_id == unit.id).values(unit_id=successor.id))
+
+
+def _is_placed(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> ColumnElement[bool]:
+    """SQL: members with a fact of these kinds at the unit on that day or later."""
+    reaches = and_(Fact.superseded_at.is_(None), or_(Fact.until.is_(None), Fact.until >= on))
+    return Member.id.in_(select(Fact.member_id).where(Fact.unit_id == unit.id, Fact.kind.in_(kinds), reaches))
+
+
+def _count_members(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> int:
+    statement = select(func.count(Member.id)).where(_is_placed(unit, on, kinds), ~has_fact(on, *OVER))
+    return db.session.scalar(statement) or 0
+
+
+def _hand_on_facts(
+    member: Member, unit: Unit, successor: Unit, *, on: date, reason: str, by: Person, at: datetime
+) -> None:
+    """Move the places of a member. Raises RuleBroken for a guest who is at both units."""
+    facts = valid_facts(facts_of(member.id), *PLACING)
+    stays = [fact for fact in facts if fact.unit_id == unit.id and (fact.until is None or fact.until >= on)]
+    with checked_change(member, by=by, at=at):
+        for fact in stays:
+            if fact.since >= on:
+                raise RuleBroken(f"{day(fact.since)}才到{unit.short_name}，合并的日期要在这之后。")
+            end_at(fact, eve(on), reason, by=by, at=at)
+            copy = copy_of(fact, since=on, until=fact.until, by=by, at=at)
+            copy.unit_id = successor.id
+            copy.is_rough = False
+            copy.basis = shortened(reason, 200)
+            db.session.add(copy)
+        if any(fact.kind is FactKind.AFFILIATION for fact in stays):
+            leave_branch(member, successor, since=on, reason=reason, by=by, at=at)
+    member.bump()
+    record(
+        "member.moved",
+        by=by,
+        about=member.reference,
+        unit_path=successor.path,
+        old=unit.name,
+        new=successor.name,
+        since=day(on),
+        basis=reason,
+    )
