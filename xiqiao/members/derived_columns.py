@@ -12,7 +12,7 @@ from sqlalchemy import and_, or_, select
 from xiqiao.core.db import db
 from xiqiao.imports.importers import split_keys
 from xiqiao.members.fact_queries import facts_by_member
-from xiqiao.members.facts import ENDED, ON_ROLL, FactKind, FactLike, day_of, fact_in_force, valid_facts
+from xiqiao.members.facts import ENDED, ON_ROLL, SHARED, FactKind, FactLike, day_of, fact_in_force, valid_facts
 from xiqiao.members.models import Fact, Member, Standing
 from xiqiao.members.party_age import party_age_start
 from xiqiao.members.settings import LOOKED_BACK
@@ -51,12 +51,12 @@ def _place(facts: Sequence[FactLike], on: date) -> FactLike | None:
 
 
 def _standing_on(member: Member, facts: Sequence[FactLike], on: date) -> Standing:
-    """Return the type of a member, whose `party_age_from` was updated before."""
+    """Return the standing of a member. `party_age_from` must be up to date."""
     for kind in ENDED:
         if fact_in_force(facts, kind, on) is not None:
             return Standing(kind.value)  # both enums have the same value for it
     if fact_in_force(facts, FactKind.AFFILIATION, on) is None:
-        is_guest = any(fact_in_force(facts, kind, on) for kind in ON_ROLL[1:])
+        is_guest = any(fact_in_force(facts, kind, on) for kind in SHARED)
         return Standing.GUEST if is_guest else Standing.MOVED_OUT
     is_full = member.party_age_from is not None and member.party_age_from.first <= on
     return Standing.FULL if is_full else Standing.PROBATIONARY

@@ -48,7 +48,7 @@ DECIDED = (
 PLACING = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.PARTICIPATION, FactKind.HOSTED)
 #: Facts that happen once in a life and do not end.
 ONCE = (FactKind.JOINED, FactKind.CONFIRMED, FactKind.DIED, FactKind.LEFT_PARTY)
-#: Facts that may hold at several units at a time.
+#: Stays as a guest, which may hold at several units at a time.
 SHARED = (FactKind.PARTICIPATION, FactKind.HOSTED)
 #: Facts that cannot begin before 入党, with the label of their date.
 AFTER_JOINING = {FactKind.CONFIRMED: "转正日期", FactKind.AFFILIATION: "组织关系的开始日期"}

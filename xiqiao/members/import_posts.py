@@ -6,7 +6,6 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import Select, delete, select, update
-from sqlalchemy.orm import joinedload
 
 from xiqiao.core.authority import Person
 from xiqiao.core.dates import PartialDate, eve
@@ -21,6 +20,7 @@ from xiqiao.imports.sentences import question_for_all
 from xiqiao.members.import_people import PeopleRegister, is_group, known_facts, known_members
 from xiqiao.members.importer import PHONE_WORDS
 from xiqiao.members.models import Member, Post, PostKind
+from xiqiao.members.post_queries import WHOLE_POSTS
 from xiqiao.members.posts import SINGLE, post_kinds_for, why_not_elected
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.models import Term, Unit
@@ -66,7 +66,7 @@ class PostRegister(PeopleRegister):
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
-        posts = db.session.scalars(select(Post).options(joinedload(Post.member)).order_by(Post.since, Post.id))
+        posts = db.session.scalars(WHOLE_POSTS.order_by(Post.since, Post.id))
         self.posts = grouped_rows(((post.unit_id, post.kind), post) for post in posts)
         terms = db.session.scalars(select(Term).where(Term.ended_on.is_(None)).order_by(Term.began_on))
         self.terms = {term.unit_id: term.began_on for term in terms}
@@ -163,12 +163,11 @@ class PostsImporter(ListImporter):
     )  # fmt: skip
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        posts = select(Post).join(Post.unit).where(Post.until.is_(None)).order_by(Unit.path, Post.kind, Post.since)
-        units = {unit.id: unit for unit in db.session.scalars(select(Unit))}
-        for post in db.session.scalars(posts.options(joinedload(Post.member))):
-            unit = units[post.unit_id]
+        posts = WHOLE_POSTS.join(Post.unit).where(Post.until.is_(None)).order_by(Unit.path, Post.kind, Post.since)
+        for post in db.session.scalars(posts):
+            unit = post.unit
             yield {
-                "unit": units[unit.parent_id or 0] if is_group(unit) else unit,
+                "unit": db.session.get(Unit, unit.parent_id) if is_group(unit) else unit,
                 "group": unit if is_group(unit) else None,
                 "name": post.member.name,
                 "birth": post.member.birth,

@@ -1,4 +1,4 @@
-"""Pages of 名单 (预备党员, 光荣在党50年, 政治生日), of 某日名册, and the export of 党员名册."""
+"""Pages of 各类名单 and 名册."""
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user

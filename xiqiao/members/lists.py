@@ -1,4 +1,4 @@
-"""Queries of the pages 名单: 预备期, 光荣在党50年, 政治生日, and the units that narrow a list."""
+"""Queries of the lists of members."""
 
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -12,11 +12,26 @@ from xiqiao.members.dated_conditions import has_fact, is_in_party, is_years_ago
 from xiqiao.members.fact_queries import end_of_probation, facts_by_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PRESENT, Member, Standing
-from xiqiao.members.queries import name_order, visible_members
+from xiqiao.members.queries import is_at, name_order, visible_members
+from xiqiao.members.search import matching_members
 from xiqiao.members.settings import MEDAL_YEARS, PROBATION_NOTICE
 from xiqiao.organisation.models import Unit, UnitForm
 from xiqiao.organisation.queries import all_units, ids_inside, is_inside
 from xiqiao.rulebook.queries import in_force
+
+
+def filtered_members(person: Person, unit: Unit | None, *, words: str, standing: str) -> Select[Member]:
+    """Select the members of 党员名单. `standing`: a `Standing`, "all", or "" and "no_phone" for present members."""
+    members = visible_members(person)
+    if unit:
+        members = members.where(is_at(unit))
+    if words:
+        members = matching_members(members, words)
+    if standing == "no_phone":
+        members = members.where(Member.phone.is_(None))
+    if standing in ("", "no_phone"):
+        return members.where(Member.standing.in_(PRESENT))
+    return members if standing == "all" else members.where(Member.standing == Standing(standing))
 
 
 def members_seen(person: Person, unit: Unit | None) -> Select[Member]:
@@ -64,7 +79,7 @@ def on_probation(members: Select[Member]) -> Select[Member]:
 def fifty_years(members: Select[Member], year: int, *, with_earlier: bool) -> Select[Member]:
     """Select the candidates on 1 July of that year, the longest in the Party first, present on that day.
 
-    Fifty years were full within the year before; with `with_earlier` also those who were candidates in earlier years.
+    They completed fifty years since the 1 July before. `with_earlier`: or at any time before.
     """
     on = date(year, 7, 1)
     has_fifty_years = is_years_ago(Member.party_age_from, MEDAL_YEARS, on)

@@ -19,7 +19,7 @@ class Sex(Labelled):
 
 
 class Standing(Labelled):
-    """Type of a member today; for other days see the facts."""
+    """Standing of a member today; for other days see the facts."""
 
     FULL = "full", "正式党员"
     PROBATIONARY = "probationary", "预备党员"
@@ -95,7 +95,7 @@ class Member(Model, Named, Versioned):
 
 
 class Fact(Model):
-    """Something that is true of a member from `since` to `until` (its last day; None: until further notice).
+    """Dated fact about a member, true from `since` to `until` (its last day; None: until further notice).
 
     A fact is never changed: a correction enters another one that supersedes it. So any earlier state of the register
     can be read again.
@@ -213,7 +213,7 @@ class Visit(Model, Versioned):
     )
 
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
-    #: Only of a team's visit: the village, and the 主题直联 to which the visit belongs.
+    #: For the visit of a team: the village, and the 主题直联 to which the visit belongs.
     unit_id: Mapped[int | None] = mapped_column(ForeignKey("unit.id"))
     event_id: Mapped[int | None] = mapped_column(ForeignKey("event.id"))
     purpose: Mapped[str] = described("走访事由", String(60), if_empty="请填写事由。", hint="例如：七一慰问老党员")

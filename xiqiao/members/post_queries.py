@@ -6,6 +6,7 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
+from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.text import day
@@ -15,8 +16,11 @@ from xiqiao.members.models import COMMITTEE, Fact, Member, Post, PostKind
 from xiqiao.members.queries import posts_on
 from xiqiao.members.rolls import why_no_vote
 from xiqiao.members.settings import COMMITTEE_LEAST
+from xiqiao.members.typed_names import names_of
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import unit_ids_below
+
+WHOLE_POSTS = select(Post).options(joinedload(Post.member), joinedload(Post.unit))
 
 
 def posts_held(unit_id: int, on: date) -> list[Post]:
@@ -32,7 +36,7 @@ def posts_held(unit_id: int, on: date) -> list[Post]:
 
 def posts_of(member_id: int) -> list[Post]:
     """Return the present and former posts of a member, the latest first."""
-    posts = select(Post).where(Post.member_id == member_id).options(joinedload(Post.unit))
+    posts = WHOLE_POSTS.where(Post.member_id == member_id)
     return list(db.session.scalars(posts.order_by(Post.since.desc(), Post.id)))
 
 
@@ -95,3 +99,19 @@ def committee_of(unit: Unit, on: date) -> list[Post]:
 def has_committee(posts: Iterable[Post]) -> bool:
     """Return whether these posts make a 支委会, which has 3 to 5 people (支部工作条例第六章)."""
     return len({post.member_id for post in posts if post.kind in COMMITTEE}) >= COMMITTEE_LEAST
+
+
+def proposed_committee(unit: Unit, elected: str) -> dict[str, str]:
+    """Return the names for each post, to fill the form of 换届: today's committee, or the `elected`.
+
+    Elected members who have a post today keep it; the others become 委员.
+    """
+    present_posts = posts_held(unit.id, today())
+    elected_names = elected.split("、") if elected else []
+    if elected_names:
+        present_posts = [post for post in present_posts if post.member.name in elected_names]
+    names = {kind: names_of(post.member for post in present_posts if post.kind is kind) for kind in COMMITTEE}
+    present_names = {post.member.name for post in present_posts}
+    new_names = [name for name in elected_names if name not in present_names]
+    names[PostKind.COMMITTEE_MEMBER] = "\n".join(filter(None, [names[PostKind.COMMITTEE_MEMBER], *new_names]))
+    return {kind.value: people.replace("\n", "、") for kind, people in names.items()}

@@ -3,8 +3,7 @@
 from collections.abc import Collection, Mapping
 from datetime import date
 
-from sqlalchemy import or_, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import or_
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -16,7 +15,7 @@ from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.leaving import withdraw_handovers
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind, Standing
-from xiqiao.members.post_queries import posts_held
+from xiqiao.members.post_queries import WHOLE_POSTS, posts_held
 from xiqiao.members.rolls import why_no_vote
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.terms import terms_of, why_too_far
@@ -42,10 +41,10 @@ def take_post(member: Member, unit: Unit, kind: PostKind, *, since: date, basis:
     refuse(why_too_far(since), "since")
     refuse_ended(unit)
     refuse(why_not_elected(member, unit, since), "member_id")
-    overlapping = select(Post).where(
+    overlapping = WHOLE_POSTS.where(
         Post.unit_id == unit.id, Post.kind == kind, or_(Post.until.is_(None), Post.until >= since)
     )
-    for other_post in db.session.scalars(overlapping.options(joinedload(Post.member))):
+    for other_post in db.session.scalars(overlapping):
         if other_post.member_id == member.id:
             raise RuleBroken(f"{member.name}在这段时间已经任{kind.label}。", "member_id")
         if kind in SINGLE:
@@ -81,10 +80,10 @@ def leave_post(post: Post, *, until: date, basis: str, by: Person | None) -> Non
 
 def _why_taken(post: Post, until: date | None) -> str | None:
     """Return why a later post prevents holding this one until that day (None: for good); None if none does."""
-    later_posts = select(Post).where(Post.unit_id == post.unit_id, Post.kind == post.kind, Post.since > post.since)
+    later_posts = WHOLE_POSTS.where(Post.unit_id == post.unit_id, Post.kind == post.kind, Post.since > post.since)
     if post.kind not in SINGLE:
         later_posts = later_posts.where(Post.member_id == post.member_id)
-    successor = db.session.scalar(later_posts.options(joinedload(Post.member)).order_by(Post.since).limit(1))
+    successor = db.session.scalar(later_posts.order_by(Post.since).limit(1))
     if successor is None or (until is not None and until < successor.since):
         return None
     return f"{successor.member.name}从{day(successor.since)}起任{post.kind.label}。"
@@ -131,7 +130,7 @@ def replace_committee(
 
 
 def withdraw_term(unit: Unit, first_day: str, *, by: Person) -> str:
-    """Delete the latest term with its posts, and let the term before go on. `first_day`: that of the term on the page.
+    """Delete the latest term with its posts, and let the term before go on. `first_day`: of the term that was shown.
 
     Return the address for handing back the work that was handed over already; "" if none was. Raises RuleBroken if
     somebody else holds a post by now that the term before would get back.
@@ -140,7 +139,7 @@ def withdraw_term(unit: Unit, first_day: str, *, by: Person) -> str:
     if not terms or str(terms[0].began_on) != first_day:
         raise RuleBroken("页面打开以后，换届又有变动。请回到单位页面核对。")
     latest = terms[0]
-    posts = select(Post).where(Post.unit_id == unit.id).options(joinedload(Post.member), joinedload(Post.unit))
+    posts = WHOLE_POSTS.where(Post.unit_id == unit.id)
     new_posts = posts.where(Post.since == latest.began_on, Post.basis == latest.basis)
     handover_urls = [withdraw_post(post, by=by) for post in db.session.scalars(new_posts).all()]
     ended_posts = posts.where(Post.until == eve(latest.began_on), Post.left_basis == latest.basis)

@@ -1,4 +1,4 @@
-"""名册（某日）: who belongs, should attend, and has a vote, with the reason for each.
+"""名册（某日）: rules for membership, 应到 and votes on a day, each with its reason.
 
 No function reads the database. Sources: 党章第七条、第十七条、第四十一条; 《支部工作条例》第十一条; docs/rules.md#roll.
 """
@@ -85,7 +85,7 @@ def punishment_text(facts: list[FactLike], on: date) -> str:
 
 
 class RollStanding(Labelled):
-    """How a person stands on the roll of a unit on a day."""
+    """Standing of a person on the roll of a unit on a day."""
 
     FULL = "full", "正式党员"
     PROBATIONARY = "probationary", "预备党员"
@@ -265,6 +265,7 @@ def _left_out(facts: list[FactLike], on: date) -> tuple[LeftOutScope | None, str
     fact = fact_in_force(facts, FactKind.LEFT_OUT, on)
     if fact is None or fact.left_out_class is None or fact.left_out_scope is None:
         return None, ""
+    # `FactLike` lacks both days: external programs pass facts without them.
     consent = _approval_text(fact.consent, getattr(fact, "consent_on", None))
     approval = _approval_text(fact.approval, getattr(fact, "approval_on", None))
     reason = fact.left_out_class.label

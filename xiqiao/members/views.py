@@ -1,4 +1,4 @@
-"""Pages of 党员: the list, one member with the facts, enrolment, and correction of name, birth and phone."""
+"""Pages of 党员: their list, and the page and the forms of one member."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -25,13 +25,13 @@ from xiqiao.members.affiliations import edit_member, enrol_member
 from xiqiao.members.fact_changes import is_recently_confirmed
 from xiqiao.members.fact_queries import facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
-from xiqiao.members.models import PRESENT, Member, Standing
+from xiqiao.members.lists import filtered_members
+from xiqiao.members.models import Member, Standing
 from xiqiao.members.party_age import joining_warnings, party_age_start, party_age_words, probation_ends
 from xiqiao.members.post_queries import posts_of
 from xiqiao.members.post_views import DecisionQuery, NameSearch
-from xiqiao.members.queries import groups_of, is_at, visible_members
+from xiqiao.members.queries import groups_of, visible_members
 from xiqiao.members.rolls import known, punishment_text
-from xiqiao.members.search import matching_members
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
@@ -108,22 +108,12 @@ def index() -> Response:
     require("list_members")
     form = MemberFilter.read()
     unit = db.session.get(Unit, form.unit.data) if form.unit.data else None
-    statement = visible_members(current_user)
-    if unit is not None:
-        statement = statement.where(is_at(unit))
-    if form.words.data:
-        statement = matching_members(statement, form.words.data)
-    standing = form.standing.data
-    if standing in ("", "no_phone"):
-        statement = statement.where(Member.standing.in_(PRESENT))
-    elif standing != "all":
-        statement = statement.where(Member.standing == Standing(standing))
-    if standing == "no_phone":
-        statement = statement.where(Member.phone.is_(None))
+    statement = filtered_members(current_user, unit, words=form.words.data, standing=form.standing.data)
     own_ids = list(current_user.own_units(*BRANCH))
     enrols_at = unit or (db.session.get(Unit, own_ids[0]) if len(own_ids) == 1 else None)  # for the button 登记党员
-    matches = first_rows(statement, form.number.data)
-    return page("members/index.html", form=form, found=matches, unit=unit, enrols_at=enrols_at)
+    return page(
+        "members/index.html", form=form, found=first_rows(statement, form.number.data), unit=unit, enrols_at=enrols_at
+    )
 
 
 def member_for(rule: str, member_id: int) -> Member:
