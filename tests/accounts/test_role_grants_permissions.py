@@ -13,6 +13,7 @@ def test_the_roles_of_a_line_are_those_the_rule_says_yes_to(context):
     assert by_action["查看账号名单"] == ["支部文书", "系统管理员", "安全管理员"]
     assert len(by_action["打开我的工作台"]) == len(Role)
     assert by_action["停用和恢复账号、结束其登录"] is None
+    assert [line.feature for line in permission_lines() if line.action == "查看党员资料"] == ["党员和单位"]
 
 
 def test_the_page_agrees_with_the_table_written_by_hand(visitor):

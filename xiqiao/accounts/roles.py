@@ -1,5 +1,6 @@
-"""Roles, the usual rule for things of a unit (`by_unit`), and the roles that one person may not combine."""
+"""Roles and their groups, from which the policies of all features are made."""
 
+import sys
 from collections.abc import Callable, Iterable
 from typing import Any
 
@@ -72,6 +73,7 @@ def by_unit(
 
     allowed.__name__ = f"may_{name}"
     allowed.__doc__ = sentence
+    allowed.__module__ = sys._getframe(1).f_globals["__name__"]  # 权限一览 lists a rule under the package of its caller
     rule(allowed)
 
 
