@@ -202,13 +202,16 @@ def test_signing_out_ends_the_session_on_the_server(visitor):
     thief.open("/me", status=303)
 
 
-def test_own_sessions_are_listed_and_ended_elsewhere(visitor):
+def test_own_sessions_are_listed_and_ended_elsewhere(visitor, in_db):
+    visitor("feng")
+    with in_db:
+        one(Session).expires_at = now()
     this_browser, other_browser = visitor("feng"), visitor("feng")
     page = this_browser.open("/me")
     assert page.html.count("Windows 电脑") == 2
     this_browser.submit(page, "/me/sessions/end-others", status=303)
     other_browser.open("/me", status=303)
-    this_browser.open("/me")
+    assert "已退出其他 1 处登录" in this_browser.open("/me")
 
 
 def test_one_session_of_the_list_is_ended_as_a_part_of_the_page(visitor):

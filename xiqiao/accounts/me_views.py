@@ -4,14 +4,13 @@ from typing import Any
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from sqlalchemy import select
 from wtforms import PasswordField
 
 from xiqiao.accounts import authentication
 from xiqiao.accounts.grant_queries import grants_lent_by, open_grants
-from xiqiao.accounts.models import Grant, Session
+from xiqiao.accounts.models import Grant
 from xiqiao.accounts.passwords import verify_password
-from xiqiao.accounts.sessions import current_session, end_sessions, open_session, open_sessions
+from xiqiao.accounts.sessions import current_session, end_sessions, open_session, open_sessions, sessions_of
 from xiqiao.accounts.sign_in_views import PASSWORD, NewPasswordForm, second_factor_page
 from xiqiao.audit.record import record
 from xiqiao.core.authority import require
@@ -51,7 +50,7 @@ def own_sessions() -> dict[str, Any]:
 @me.post("/sessions/<int:session_id>/end")
 def end_session(session_id: int) -> Response:
     require("keep_own_account")
-    session = one_or_404(select(Session).where(Session.account_id == current_user.id), session_id)
+    session = one_or_404(sessions_of(current_user.id), session_id)
     session.ended_at = session.ended_at or now()
     _record_ended(1)
     return part("accounts/_sessions.html", fallback=go("me.show"), **own_sessions())

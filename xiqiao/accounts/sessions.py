@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from flask import Flask, current_app, g, request
 from flask import session as cookie
 from flask_login import LoginManager
-from sqlalchemy import bindparam, select, update
+from sqlalchemy import Select, bindparam, select, update
 from sqlalchemy.orm import Session as DatabaseSession
 from sqlalchemy.orm import joinedload
 
@@ -137,10 +137,14 @@ def open_session(account: Account, *, remember: bool, pending: str | None, at: d
     return session
 
 
+def sessions_of(account_id: int) -> Select[Session]:
+    """Select the sessions of an account, the one used last first."""
+    return select(Session).where(Session.account_id == account_id).order_by(Session.seen_at.desc())
+
+
 def open_sessions(account_id: int, at: datetime) -> list[Session]:
-    """Return the open sessions of an account, the one used last first."""
-    sessions = select(Session).where(Session.account_id == account_id, Session.ended_at.is_(None))
-    return [session for session in db.session.scalars(sessions.order_by(Session.seen_at.desc())) if session.is_open(at)]
+    sessions = db.session.scalars(sessions_of(account_id).where(Session.ended_at.is_(None)))
+    return [session for session in sessions if session.is_open(at)]
 
 
 def end_current_session(at: datetime) -> None:
@@ -152,8 +156,10 @@ def end_current_session(at: datetime) -> None:
 
 
 def end_sessions(account_id: int, at: datetime, *, except_session: Session | None = None) -> int:
-    """End all open sessions of an account; return their number."""
-    statement = update(Session).where(Session.account_id == account_id, Session.ended_at.is_(None)).values(ended_at=at)
-    if except_session is not None:
-        statement = statement.where(Session.id != except_session.id)
-    return int(db.session.execute(statement, execution_options={"synchronize_session": "fetch"}).rowcount)  # type: ignore[attr-defined]  # a cursor result has it
+    """End the sessions of an account; return how many of them had not expired."""
+    count = 0
+    for session in db.session.scalars(sessions_of(account_id).where(Session.ended_at.is_(None))):
+        if session is not except_session:
+            count += session.is_open(at)
+            session.ended_at = at
+    return count
