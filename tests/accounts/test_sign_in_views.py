@@ -253,6 +253,7 @@ def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db,
     assert person.submit(page, "/me/second-factor", code="000000", status=422)
     code = pyotp.TOTP(secret).now()
     person.submit(page, "/me/second-factor", code=code, status=303)
+    assert "已经启用" in person.submit(page, "/me/second-factor", code=code, status=422)
 
     second_browser = visitor()
     assert sign_in(second_browser).location == "/sign-in/second-factor"

@@ -110,6 +110,8 @@ def check_second_factor(account: Account, code: str, at: datetime) -> bool:
 
 def add_second_factor(account: Account, secret: str, code: str, at: datetime) -> None:
     """Store a new second factor once its first code proves that the phone has it. Raises RuleBroken."""
+    if account.totp_secret:
+        raise RuleBroken("已经启用动态口令。换了手机的，请系统管理员重置。")
     if not pyotp.TOTP(secret).verify(code, for_time=at, valid_window=1):
         raise RuleBroken("动态口令不对，请等下一组数字再试。", "code")
     account.totp_secret = secret
