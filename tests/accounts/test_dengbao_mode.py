@@ -70,7 +70,8 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, 
     answer = person.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())
     assert answer.location == "/sign-in/new-password"
     page = person.open(answer.location)
-    assert person.submit(page, "/sign-in/new-password", password="Short1!", repeated="Short1!").status == 422
+    for password, sentence in (("Short1!", "至少 10 位，"), (PASSWORD, "不能和现在的一样")):
+        assert sentence in person.submit(page, "/sign-in/new-password", password=password, repeated=password)
     fresh = "Osmanthus-terrace-9"
     assert person.submit(page, "/sign-in/new-password", password=fresh, repeated=fresh).location == "/"
     assert sign_in(visitor(), password=PASSWORD).status == 422

@@ -134,6 +134,13 @@ def set_password(account: Account, password: str, *, act: str, at: datetime) -> 
     record(act, by=account, about=account.reference)
 
 
+def renew_password(account: Account, password: str, at: datetime) -> None:
+    """Replace the password by another one. Raises RuleBroken."""
+    if verify_password(account.password_hash, password):
+        raise RuleBroken("新密码不能和现在的一样。", "password")
+    set_password(account, password, act="account.password_changed", at=at)
+
+
 def usable_slip(code: str, at: datetime) -> ActivationSlip:
     """Return the valid slip with this code; spaces and hyphens do not matter. Raises RuleBroken."""
     plain_code = "".join(character for character in code.upper() if character.isalnum())

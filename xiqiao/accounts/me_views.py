@@ -84,7 +84,7 @@ def _replace_password(form: ChangePasswordForm) -> None:
     if not verify_password(current_user.password_hash, form.current.data):
         raise RuleBroken("现在的密码不对。", "current")
     session = current_session()
-    authentication.set_password(current_user, form.password.data, act="account.password_changed", at=now())
+    authentication.renew_password(current_user, form.password.data, at=now())
     open_session(current_user, remember=bool(session and session.is_remembered), pending=None, at=now())
 
 

@@ -178,7 +178,7 @@ def new_password() -> Response:
         if is_activation:
             authentication.activate_account(account, slip_id=cookie.get(SLIP), password=form.password.data, at=now())
         else:
-            authentication.set_password(account, form.password.data, act="account.password_changed", at=now())
+            authentication.renew_password(account, form.password.data, at=now())
 
     if not form.accepts(save):
         return page("accounts/new_password.html", form.status, form=form, account=account, is_activation=is_activation)
