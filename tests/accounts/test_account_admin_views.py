@@ -3,12 +3,14 @@
 import pytest
 from sqlalchemy import select
 
-from tests.cast import account, one
+from tests import cast
+from tests.cast import account, one, unit
 from tests.members.people import enrol
 from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
@@ -69,8 +71,12 @@ def test_a_faulty_form_comes_back_with_its_fault_and_its_content(in_db, visitor)
         assert db.session.query(Account).count() == 15
 
 
-def test_an_edit_records_old_and_new(in_db, visitor):
+def test_an_edit_records_old_and_new_and_does_not_undo_a_transfer(in_db, visitor):
     admin = visitor("axi")
+    stale = admin.open("/accounts/14/edit")
+    with in_db:
+        transfer_member(cast.member("何炳坤"), unit("东二"), since=today(), basis="介绍信", by=None, at=now())
+    admin.submit(stale, "/accounts/14/edit", status=409)
     admin.fill_in("/accounts/14/edit", name="何秉坤", phone="13900000000")
     with in_db:
         changes = newest_entry().facts["changes"]

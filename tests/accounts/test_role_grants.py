@@ -7,8 +7,9 @@ from sqlalchemy import select
 
 from tests.cast import account, one, unit
 from xiqiao.accounts.grant_queries import effective_grants, open_grants, with_grants
-from xiqiao.accounts.grants import AccountsOnUnits, delegate, end_grant, give_grant
+from xiqiao.accounts.grants import delegate, end_grant, give_grant
 from xiqiao.accounts.models import Grant
+from xiqiao.accounts.moves import AccountsOnUnits
 from xiqiao.accounts.roles import Role, why_not_together
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today

@@ -1,9 +1,8 @@
-"""Grants: give, lend and end roles at units, and move them with a unit or a member."""
+"""Actions that give, lend and end roles."""
 
 from datetime import date, datetime
 
-from sqlalchemy import event, func, inspect, or_, select, update
-from sqlalchemy.orm import Session
+from sqlalchemy import or_
 
 from xiqiao.accounts.essential_roles import is_shut_out, keeping_essential_roles
 from xiqiao.accounts.grant_queries import open_grants
@@ -12,19 +11,13 @@ from xiqiao.accounts.roles import Role, why_not_together
 from xiqiao.accounts.settings import ADMIN_SPLIT, DELEGATION_DAYS
 from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.spans import within
 from xiqiao.core.text import day
-from xiqiao.imports.importers import split_keys
-from xiqiao.members.models import Member
-from xiqiao.organisation.models import BRANCH_FORMS, Unit
-from xiqiao.organisation.unit_hooks import UnitHooks
+from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.queries import in_force
-
-BRANCHES = select(Unit.id).where(Unit.form.in_(BRANCH_FORMS), ~Unit.is_functional)
-NEW_BRANCH = select(Member.branch_id).where(Member.id == Account.member_id).scalar_subquery()
 
 
 def why_no_role(account: Account, role: Role) -> str:
@@ -48,7 +41,7 @@ def give_grant(
 ) -> Grant:
     """Give a role at a unit. A loan of the same role does not stand in its way.
 
-    Raises RuleBroken: own account, 三员 separation, the same grant twice, days in disorder.
+    Raises RuleBroken, for example for one's own account, or against the separation of 三员.
     """
     if by is not None and by.id == account.id:
         raise RuleBroken("不能给自己授权。")
@@ -106,7 +99,7 @@ def delegate(
 def end_grant(grant: Grant, reason: str, *, by: Person, at: datetime) -> int:
     """End a grant and all that was lent from it; return how many ended.
 
-    Raises RuleBroken for one's own work, and for the last holder of an essential role.
+    Raises RuleBroken for one's own role, and for the last holder of an essential role.
     """
     with_loans = open_grants(or_(Grant.id == grant.id, Grant.delegated_from_id == grant.id))
     if grant not in with_loans:
@@ -117,45 +110,6 @@ def end_grant(grant: Grant, reason: str, *, by: Person, at: datetime) -> int:
         for ended_grant in with_loans:
             ended_grant.end(reason if ended_grant is grant else f"委托人的授权终止：{reason}", by=by, at=at)
     return len(with_loans)
-
-
-class AccountsOnUnits(UnitHooks):
-    def why_not_end(self, unit: Unit, on: date) -> str | None:
-        accounts = db.session.scalar(select(func.count(Account.id)).where(Account.unit_id == unit.id))
-        grants = len(open_grants(Grant.unit_id == unit.id, or_(Grant.until.is_(None), Grant.until > on)))
-        if not accounts and not grants:
-            return None
-        return f"还有 {accounts} 个账号属于这里、{grants} 项授权有效，请管理员先调整。"
-
-    def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Move the accounts. Only the role of members moves too: any other would give access to more people's data."""
-        for grant in open_grants(Grant.unit_id == unit.id):
-            if grant.role is Role.MEMBER and grant.delegated_from_id is None:
-                grant.unit = successor
-            else:
-                grant.end(f"{unit.short_name}并入{successor.short_name}", by=by, at=now())
-        db.session.execute(update(Account).where(Account.unit_id == unit.id).values(unit_id=successor.id))
-
-
-@event.listens_for(Session, "after_flush")
-def move_accounts(session: Session, _context: object) -> None:
-    """Move accounts whenever a member's branch changes, by a transfer, a correction or an import."""
-    members = [member for member in session.dirty if isinstance(member, Member) and member.branch_id]
-    moved = [member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()]
-    for member_ids in split_keys(moved):
-        is_theirs = Account.member_id.in_(member_ids)
-        accounts = update(Account).where(is_theirs, Account.unit_id.in_(BRANCHES))
-        session.connection().execute(accounts.values(unit_id=NEW_BRANCH))
-        grants = update(Grant).where(
-            Grant.role == Role.MEMBER,
-            Grant.ended_at.is_(None),
-            Grant.delegated_from_id.is_(None),
-            Grant.account_id.in_(select(Account.id).where(is_theirs)),
-            Grant.unit_id.in_(BRANCHES),
-        )
-        of_holder = select(Member.branch_id).join(Account, Account.member_id == Member.id)
-        new_unit = of_holder.where(Account.id == Grant.account_id).scalar_subquery()
-        session.connection().execute(grants.values(unit_id=new_unit))
 
 
 def may_hold(grant: Grant) -> bool:
