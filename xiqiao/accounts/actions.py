@@ -1,4 +1,4 @@
-"""Accounts: open, edit, disable and enable them, and issue the slips that activate them."""
+"""Actions of administrators on accounts."""
 
 import re
 import secrets
@@ -11,7 +11,7 @@ from sqlalchemy import select, update
 from xiqiao.accounts.essential_roles import keeping_essential_roles
 from xiqiao.accounts.grant_queries import grants_lent_by
 from xiqiao.accounts.models import Account, ActivationSlip, digest
-from xiqiao.accounts.queries import account_by_identifier
+from xiqiao.accounts.queries import account_by_identifier, account_of_member
 from xiqiao.accounts.sessions import end_sessions
 from xiqiao.accounts.settings import SLIP_DAYS
 from xiqiao.audit.record import apply_changes, record
@@ -80,8 +80,8 @@ def refuse_taken(login: str | None, phone: str | None, member: Member | None, ex
             raise RuleBroken(f"已有账号使用这个{word}。", field)
     if member is None:
         return
-    owner = db.session.scalar(select(Account).where(Account.member_id == member.id, Account.id != except_id))
-    if owner is not None:
+    owner = account_of_member(member.id)
+    if owner is not None and owner.id != except_id:
         raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。确是同名的另一个人，请填出生年月。", "name")
 
 
@@ -104,7 +104,7 @@ def issue_slip(account: Account, *, by: Person | None, at: datetime, reason: str
     """Issue a one-time slip; return its code, which is stored as a digest, and when it expires.
 
     Older slips become void. The old password keeps working until the slip is used, so a lost slip locks nobody out.
-    `reason` is given by the command on the server only.
+    Only the command on the server gives a `reason`.
     """
     if account.is_guest:
         raise RuleBroken(f"{account.name}用评委条评分，不用激活。")
@@ -161,3 +161,12 @@ def enable_account(account: Account, reason: str, *, drawn_from: int | None, by:
     account.disabled_reason = None
     account.bump()
     record("account.enabled", by=by, about=account.reference, reason=reason)
+
+
+def reset_second_factor(account: Account, *, by: Person, at: datetime) -> None:
+    """Remove the second factor of a lost phone. In 等保模式 the next sign-in asks to enrol again."""
+    if account.totp_secret is None:
+        raise RuleBroken("这个账号没有启用动态口令。")
+    account.totp_secret = None
+    end_sessions(account.id, at)
+    record("account.second_factor_reset", by=by, about=account.reference, reason="本人申请，手机遗失或更换")

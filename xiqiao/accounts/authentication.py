@@ -68,7 +68,7 @@ def check_password(login: str, password: str, at: datetime) -> Account:
 
 
 def is_open_to(account: Account, at: datetime) -> bool:
-    """Return whether the account is neither disabled nor of somebody who left."""
+    """Return whether the account may be used: it is not disabled, and its member has not left."""
     return account.is_active and not is_shut_out(account, local(at).date())
 
 

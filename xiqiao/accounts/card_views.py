@@ -3,16 +3,12 @@
 from flask import Blueprint, Response, request
 from flask_login import current_user
 
-from xiqiao.accounts.cards import issue_card, revoke_card, valid_cards
-from xiqiao.audit.record import record
+from xiqiao.accounts.cards import cards_to_print, issue_card, revoke_card, valid_cards
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form, ReasonForm
 from xiqiao.core.pages import go, page, say
-from xiqiao.members.models import PRESENT, Member
-from xiqiao.members.queries import members_of
 from xiqiao.members.views import member_for
 from xiqiao.organisation.views import back_to, unit_or_404
 
@@ -27,7 +23,7 @@ def show(member_id: int) -> Response:
         say("个人卡已制好。以前的卡（如果有）已失效。")
         return go("card.show", member_id=member.id)
     card = valid_cards([member.id]).get(member.id)
-    return page("accounts/card.html", member=member, printed=card, form=ReasonForm())
+    return page("accounts/card.html", member=member, card=card, form=ReasonForm())
 
 
 @bp.post("/members/<int:member_id>/card/revocation")
@@ -40,7 +36,7 @@ def revoke(member_id: int) -> Response:
     if form.accepts(lambda: revoke_card(card, reason=form.reason.data, by=current_user, at=now())):
         say("个人卡已作废。")
         return go("card.show", member_id=member.id)
-    return page("accounts/card.html", form.status, member=member, printed=card, form=form)
+    return page("accounts/card.html", form.status, member=member, card=card, form=form)
 
 
 @bp.route("/units/<int:unit_id>/cards", endpoint="ask", methods=["GET", "POST"])
@@ -60,9 +56,4 @@ def print_cards(unit_id: int) -> Response:
             cancel_url="",
             htmx_target="",
         )
-    present_members = db.session.scalars(members_of(unit).where(Member.standing.in_(PRESENT)))
-    members = sorted(present_members, key=lambda member: member.branch.path if member.branch else "")
-    old_cards = valid_cards([member.id for member in members])
-    cards = [old_cards.get(member.id) or issue_card(member, by=current_user, at=now()) for member in members]
-    record("card.printed", by=current_user, about=unit, count=len(cards))
-    return page("accounts/cards.html", unit=unit, cards=cards)
+    return page("accounts/cards.html", unit=unit, cards=cards_to_print(unit, by=current_user, at=now()))

@@ -14,7 +14,9 @@ from xiqiao.core.db import Model, Reference, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import code_for, id_in, is_proved, new_nonce
 from xiqiao.core.text import shortened
-from xiqiao.members.models import Member
+from xiqiao.members.models import PRESENT, Member
+from xiqiao.members.queries import members_of
+from xiqiao.organisation.models import Unit
 
 PURPOSE = "card"
 
@@ -76,7 +78,7 @@ def issue_card(member: Member, *, by: Person, at: datetime) -> Card:
     for old_card in valid_cards([member.id]).values():
         old_card.revoked_at = at
         old_card.revoked_reason = "换发新卡"
-    card = Card(member_id=member.id, member=member, nonce=new_nonce(), issued_at=at, issued_by_name=by.name)
+    card = Card(member=member, nonce=new_nonce(), issued_at=at, issued_by_name=by.name)
     db.session.add(card)
     db.session.flush()
     record("card.issued", by=by, about=member)
@@ -88,3 +90,13 @@ def revoke_card(card: Card, reason: str, *, by: Person, at: datetime) -> None:
     card.revoked_at = at
     card.revoked_reason = shortened(reason, 100)
     record("card.revoked", by=by, about=card.member.reference, reason=reason)
+
+
+def cards_to_print(unit: Unit, *, by: Person, at: datetime) -> list[Card]:
+    """Return the cards of a unit's present members by branch, and issue those that are missing."""
+    present_members = db.session.scalars(members_of(unit).where(Member.standing.in_(PRESENT)))
+    members = sorted(present_members, key=lambda member: member.unit_path)
+    old_cards = valid_cards([member.id for member in members])
+    cards = [old_cards.get(member.id) or issue_card(member, by=by, at=at) for member in members]
+    record("card.printed", by=by, about=unit, count=len(cards))
+    return cards

@@ -64,7 +64,7 @@ def vacancies() -> list[Role]:
 def is_shut_out(account: Account, on: date) -> bool:
     """Return whether the account is closed because its member died, or left the Party or the town.
 
-    That of an administrator stays open until somebody else can use the role.
+    The account of an administrator stays open until somebody else can use the role.
     """
     member = db.session.get(Member, account.member_id) if account.member_id else None
     if member is None or member.standing in HERE:

@@ -8,13 +8,13 @@ from flask import Flask, Response, abort, jsonify, make_response, render_templat
 from flask import session as cookie
 from flask_login import current_user
 from flask_wtf.csrf import CSRFError, CSRFProtect, generate_csrf
-from sqlalchemy import select
 from wtforms import HiddenField, PasswordField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.accounts import authentication
 from xiqiao.accounts.devices import DEVICE_COOKIE
 from xiqiao.accounts.models import Account
+from xiqiao.accounts.queries import account_by_public_id
 from xiqiao.accounts.sessions import SECRET, current_session
 from xiqiao.accounts.sign_in_views import PASSWORD, bp
 from xiqiao.core.app import SAFE_METHODS
@@ -50,7 +50,7 @@ def sign_in_again() -> Response:
     """Open a new session above the page whose session expired, for the same account; the page stays as it is."""
     at = now()
     form = SignInAgainForm()
-    account = account_drawn_for(form.account.data) or abort(404)
+    account = account_by_public_id(form.account.data) or abort(404)
     try:
         if not form.validate_on_submit():
             raise RuleBroken("请填写密码。")
@@ -107,7 +107,7 @@ csrf = CSRFProtect()
 
 def init_anonymous(app: Flask) -> None:
     @app.before_request
-    def know_device() -> None:
+    def derive_token() -> None:
         """Derive the CSRF token of a known device from its cookie while nobody is signed in.
 
         Otherwise a late answer could set another cookie and end a new sign-in.
@@ -137,17 +137,13 @@ def drawn_for() -> str:
     return public_id.replace("\0", "")  # PostgreSQL compares no text that has one
 
 
-def account_drawn_for(public_id: str) -> Account | None:
-    return db.session.scalar(select(Account).where(Account.public_id == public_id))
-
-
 def answer_anonymous() -> Response:
     if request.method in SAFE_METHODS and not wants_part():
         return go("sign_in.sign_in", next=request.full_path.rstrip("?"))
     if request.headers.get("X-Polling"):  # the page asked by itself, so it stays as it is
         return swap_into(make_response("", 401), "this", "none")
     db.session.rollback()
-    account = account_drawn_for(drawn_for())
+    account = account_by_public_id(drawn_for())
     if account is None or not wants_part():
         return error_response(401)
     return sign_in_dialog(account, 401)

@@ -16,6 +16,8 @@ from xiqiao.core.statements import built_once
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
+WHOLE_GRANTS = select(Grant).options(joinedload(Grant.unit), joinedload(Grant.account))
+
 
 def is_open_grant(on: Any, grant: Any = Grant) -> ColumnElement[bool]:
     """SQL: a grant that was not ended, and whose last day is not over; it may begin later."""

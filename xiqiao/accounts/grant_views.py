@@ -1,20 +1,14 @@
-"""授权: the security administrator gives and ends roles; people lend their own; everybody may read 权限一览."""
-
-from collections.abc import Callable
-from functools import partial
+"""Pages that give, lend and end roles."""
 
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 from wtforms import SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.account_views import account_or_404, back_to_account, offered_units
-from xiqiao.accounts.grant_queries import grants_lent_by, open_grants
-from xiqiao.accounts.grants import delegate, end_grant, give_grant
+from xiqiao.accounts.grant_queries import WHOLE_GRANTS, grants_lent_by, open_grants
+from xiqiao.accounts.grants import default_unit, delegate, end_grant, give_grant
 from xiqiao.accounts.me_views import me
-from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.permissions import permission_lines
 from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.role_differences import (
@@ -22,21 +16,20 @@ from xiqiao.accounts.role_differences import (
     all_differences,
     differences,
     heads_without_account,
+    open_questions,
 )
-from xiqiao.accounts.roles import LOCAL, Role
+from xiqiao.accounts.roles import Role
 from xiqiao.accounts.settings import MOST_UNFOLDED
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, find_or_404, grouped_rows, one_or_404
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, WordsForm, ask
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, local_path, page, say
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import town
 
 
 class GrantForm(Form):
@@ -99,18 +92,10 @@ def give(account_id: int = 0) -> Response:
     )
 
 
-def default_unit(role: Role, account: Account) -> Unit:
-    """Return the person's own unit for a local role, else the town. Raises RuleBroken without a unit."""
-    unit = account.unit if role in (*map(Role, LOCAL), Role.MEMBER) else town()
-    if unit is None:
-        raise RuleBroken(f"{account.name}没有所属单位，请选择单位。", "unit_id")
-    return unit
-
-
 @bp.route("/grants/<int:grant_id>/end", methods=["GET", "POST"])
 def end(grant_id: int) -> Response:
     require("give_grant")
-    grant = one_or_404(select(Grant).options(joinedload(Grant.unit), joinedload(Grant.account)), grant_id)
+    grant = one_or_404(WHOLE_GRANTS, grant_id)
     intro = f"终止 {grant.account.display_name} 的“{grant.title}”。对方下一次操作时即失效，由此委托出去的权限一并终止。"
     form = ReasonForm()
     return ask(
@@ -225,25 +210,15 @@ class AcceptedDifferencesForm(ReasonForm):
 def accept() -> Response:
     """Accept differences between roles and posts. `?key=`: prefix of those that are ticked beforehand."""
     require("give_grant")
-    acceptances: dict[str, Callable[..., None]] = {}
-    labels: dict[str, str] = {}
-    for difference in differences():
-        role = f"{difference.role.label}（{difference.unit.short_name}）"
-        acceptances[difference.key] = partial(
-            accept_difference, difference.subject, cause=difference.cause, why=difference.why
-        )
-        labels[difference.key] = f"{difference.account.name}，{role}：{difference.why}"
-    for post in heads_without_account():
-        if not post.accepted:
-            acceptances[f"head-{post.id}"] = partial(accept_difference, post, cause="", why="不能登录")
-            labels[f"head-{post.id}"] = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
+    questions = open_questions()
     prefix = request.args.get("key", "-")
-    form = AcceptedDifferencesForm(data={"keys": [key for key in acceptances if key.startswith(prefix)]})
-    form.keys.choices = choices(labels.items())
+    form = AcceptedDifferencesForm(data={"keys": [key for key in questions if key.startswith(prefix)]})
+    form.keys.choices = choices((key, question.label) for key, question in questions.items())
 
     def accept_ticked() -> None:
         for key in form.keys.data:
-            acceptances[key](reason=form.reason.data, by=current_user)
+            question = questions[key]
+            accept_difference(question.subject, question.cause, question.why, form.reason.data, by=current_user)
 
     return ask(
         form,
@@ -252,7 +227,7 @@ def accept() -> Response:
         (url_for("grants.review"), "授权复核表"),
         heading="和任职不一致、不用改的授权",
         submit="不用改",
-        nothing=() if acceptances else ["授权和任职已经一致。"],
+        nothing=() if questions else ["授权和任职已经一致。"],
     )
 
 

@@ -7,7 +7,7 @@ from sqlalchemy import or_
 from xiqiao.accounts.essential_roles import is_shut_out, keeping_essential_roles
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.accounts.roles import Role, why_not_together
+from xiqiao.accounts.roles import LOCAL, Role, why_not_together
 from xiqiao.accounts.settings import ADMIN_SPLIT, DELEGATION_DAYS
 from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import Person
@@ -17,6 +17,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.spans import within
 from xiqiao.core.text import day
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import town
 from xiqiao.rulebook.queries import in_force
 
 
@@ -119,3 +120,11 @@ def may_hold(grant: Grant) -> bool:
     clash = why_not_together({other.role for other in other_grants}, grant.role, in_force(ADMIN_SPLIT))
     is_usable = grant.account.is_active and not is_shut_out(grant.account, today())
     return is_usable and not (grant.unit.ended_on or is_twice or clash)
+
+
+def default_unit(role: Role, account: Account) -> Unit:
+    """Return the person's own unit for a local role, else the town. Raises RuleBroken without a unit."""
+    unit = account.unit if role in (*map(Role, LOCAL), Role.MEMBER) else town()
+    if unit is None:
+        raise RuleBroken(f"{account.name}没有所属单位，请选择单位。", "unit_id")
+    return unit

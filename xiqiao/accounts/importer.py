@@ -1,4 +1,4 @@
-"""Accounts from a workbook: opened without password and without authority, tied to the member they belong to."""
+"""Import of accounts. They get neither a password nor a role, and are linked to their members."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -116,8 +116,12 @@ class AccountsImporter(ModelImporter):
         """Yield the accounts of units; people from outside are entered one by one."""
         active = select(Account).join(Account.unit).where(Account.disabled_at.is_(None))
         for account in db.session.scalars(active.options(contains_eager(Account.unit)).order_by(Account.id)):
-            yield {key: getattr(account, key) for key in ("name", "unit", "login", "phone")} | {
-                "birth": account.birth_month
+            yield {
+                "name": account.name,
+                "unit": account.unit,
+                "login": account.login,
+                "phone": account.phone,
+                "birth": account.birth_month,
             }
 
     def sources(self) -> Sequence[Select[Any]]:
@@ -125,8 +129,15 @@ class AccountsImporter(ModelImporter):
         return [select(Unit).order_by(Unit.id), known_members(), accounts.order_by(Account.id)]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Account:
-        values = {name: plan.get(name) for name in ("login", "name", "unit_id", "phone", "member_id")}
-        account = Account(**values, birth_month=(plan.get("birth") or "")[:7] or None, opened_at=confirmed.at)
+        account = Account(
+            login=plan["login"],
+            name=plan["name"],
+            unit_id=plan["unit_id"],
+            phone=plan.get("phone"),
+            member_id=plan["member_id"],
+            birth_month=(plan.get("birth") or "")[:7] or None,
+            opened_at=confirmed.at,
+        )
         db.session.add(account)
         return account
 

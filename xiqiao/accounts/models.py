@@ -1,4 +1,4 @@
-"""Account with its sessions, activation slips and known devices; Grant, a role at a unit and below for some days."""
+"""Tables of accounts, their roles and their sign-ins."""
 
 import hashlib
 import secrets
@@ -24,7 +24,7 @@ HERE = (*PRESENT, Standing.GUEST)
 
 
 class Grant(Model):
-    """Given by the security administrator, or lent by its holder (`delegated_from_id`) for some days.
+    """Role of an account at a unit and below, given by the security administrator or lent (`delegated_from_id`).
 
     Days are the township's; `until` is the last day. An ended grant stays as a row.
     """

@@ -1,4 +1,4 @@
-"""Accounts: those that a person may see, and their state."""
+"""Queries of accounts."""
 
 from typing import Any, NamedTuple
 
@@ -11,19 +11,26 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.phones import phone_digits
 from xiqiao.members.models import Member
+from xiqiao.members.name_conditions import matches_name
 from xiqiao.organisation.queries import ids_inside
 
 
 def visible_accounts(person: Person) -> Select[Account]:
     """Select the accounts that a person may list: administrators all, recorders their branch's, others their own."""
-    accounts = (
-        select(Account)
-        .options(joinedload(Account.unit), joinedload(Account.member))
-        .order_by(*name_order(), Account.id)
-    )
+    with_branch = joinedload(Account.member).joinedload(Member.branch)
+    accounts = select(Account).options(joinedload(Account.unit), with_branch).order_by(*name_order(), Account.id)
     if holds_any(person, ("system_admin", "security_admin")):
         return accounts
     return accounts.where(or_(Account.id == person.id, Account.unit_id.in_(ids_inside(person.reach("recorder")))))
+
+
+def filtered_accounts(person: Person, *, words: str, state: str) -> Select[Account]:
+    """Select the visible accounts with these words in name or login. `state`: a key of `STATES`, or "" for all."""
+    accounts = visible_accounts(person)
+    if words:
+        in_login = Account.login.contains(normal_login(words), autoescape=True)
+        accounts = accounts.where(or_(in_login, matches_name(words, Account)))
+    return accounts.where(STATES[state].condition) if state else accounts
 
 
 def awaits_role() -> ColumnElement[bool]:
@@ -33,10 +40,14 @@ def awaits_role() -> ColumnElement[bool]:
 
 
 def has_valid_slip() -> ColumnElement[bool]:
-    """SQL: an activation slip was printed for the account that still sets a password."""
+    """SQL: the account has an activation slip that can still be used."""
     moment = bindparam("now", callable_=now, type_=ActivationSlip.expires_at.type, unique=True)
     is_valid = and_(ActivationSlip.used_at.is_(None), ~ActivationSlip.is_void, ActivationSlip.expires_at > moment)
     return exists().where(ActivationSlip.account_id == Account.id, is_valid)
+
+
+def ids_with_valid_slip() -> set[int]:
+    return set(db.session.scalars(select(Account.id).where(has_valid_slip())))
 
 
 def name_order() -> tuple[Any, ...]:
@@ -48,6 +59,14 @@ def account_by_identifier(text: str) -> Account | None:
     """Return the account with this login or phone."""
     has_identifier = or_(Account.login == normal_login(text), Account.phone == phone_digits(text))
     return db.session.scalar(select(Account).where(has_identifier))
+
+
+def account_by_public_id(public_id: str) -> Account | None:
+    return db.session.scalar(select(Account).where(Account.public_id == public_id))
+
+
+def account_of_member(member_id: int) -> Account | None:
+    return db.session.scalar(select(Account).where(Account.member_id == member_id))
 
 
 def is_still_here() -> ColumnElement[bool]:

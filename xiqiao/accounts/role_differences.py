@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from sqlalchemy import and_, exists, or_, select
 from sqlalchemy.orm import contains_eager, defaultload, joinedload
@@ -199,3 +200,25 @@ def heads_without_account() -> list[Post]:
         .order_by(Unit.path, Post.since)
     )
     return list(db.session.scalars(posts))
+
+
+class ReviewQuestion(NamedTuple):
+    """Difference, or 书记 without an account, that the security administrator may accept (`accept_difference`)."""
+
+    label: str
+    subject: Grant | Post
+    cause: str
+    why: str
+
+
+def open_questions() -> dict[str, ReviewQuestion]:
+    """Return everything that is not accepted yet, by the key of its choice in the form."""
+    questions = {}
+    for difference in differences():
+        label = f"{difference.account.name}，{difference.role.label}（{difference.unit.short_name}）：{difference.why}"
+        questions[difference.key] = ReviewQuestion(label, difference.subject, difference.cause, difference.why)
+    for post in heads_without_account():
+        if not post.accepted:
+            label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
+            questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="", why="不能登录")
+    return questions

@@ -64,7 +64,7 @@ def current_session() -> Session | None:
     if "account_session" not in g:
         secret = cookie.get(SECRET)
         session = session_of(secret, now()) if isinstance(secret, str) else None
-        if session is not None and not is_allowed(session, with_grants(session.account, today()).roles, now()):
+        if session is not None and not may_continue(session, with_grants(session.account, today()).roles, now()):
             session = None
         if session is not None:
             _touch(session, now())
@@ -81,7 +81,7 @@ def session_of(secret: str, at: datetime) -> Session | None:
     return None if is_shut_out(session.account, local(at).date()) else session
 
 
-def is_allowed(session: Session, roles: set[Role], at: datetime) -> bool:
+def may_continue(session: Session, roles: set[Role], at: datetime) -> bool:
     """Return whether the session may last this long with the roles held now; some may have come since it began."""
     if session.is_remembered:
         return roles <= {Role.MEMBER}

@@ -1,16 +1,20 @@
-"""Activation slips: print them for accounts, or together with the accounts that are opened for members."""
+"""Pages that print activation slips."""
 
 from flask import Response, request, url_for
 from flask_login import current_user
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
-from xiqiao.accounts.account_views import AccountFilter, bp, filtered_accounts, member_choices
+from xiqiao.accounts.account_views import AccountFilter, bp, member_choices
 from xiqiao.accounts.actions import issue_slip, open_account
 from xiqiao.accounts.models import Account
-from xiqiao.accounts.queries import STATES, account_by_identifier, has_valid_slip, visible_accounts
+from xiqiao.accounts.queries import (
+    account_by_identifier,
+    account_of_member,
+    filtered_accounts,
+    ids_with_valid_slip,
+    visible_accounts,
+)
 from xiqiao.accounts.role_differences import heads_without_account
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db, one_or_404
 from xiqiao.core.exceptions import RuleBroken
@@ -20,6 +24,7 @@ from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, page
 from xiqiao.core.paging import ticked_rows
 from xiqiao.members.models import Member
+from xiqiao.members.queries import listed_members
 
 #: Most slips that are printed at once.
 MOST_SLIPS = 100
@@ -41,7 +46,7 @@ def print_slips() -> Response:
     for account in accounts:
         require("issue_slip", account)
     answer = request.form.get("valid_slips")
-    ids_with_slip = set(db.session.scalars(select(Account.id).where(has_valid_slip())))
+    ids_with_slip = ids_with_valid_slip()
     with_slip = [account for account in accounts if account.id in ids_with_slip]
     without_slip = [account for account in accounts if account.id not in ids_with_slip]
     if with_slip and not answer:
@@ -50,14 +55,16 @@ def print_slips() -> Response:
 
 
 def ticked_accounts() -> list[Account]:
-    is_whole_list = bool(request.form.get("everything"))
-    accounts = filtered_accounts(AccountFilter.read()) if is_whole_list else visible_accounts(person_here())
+    accounts = visible_accounts(current_user)
+    if request.form.get("everything"):
+        form = AccountFilter.read()
+        accounts = filtered_accounts(current_user, words=form.words.data, state=form.state.data)
     return ticked_rows(accounts, Account.id, MOST_SLIPS)
 
 
 def waiting_accounts(unit_ids: list[int]) -> list[Account]:
     """Return the accounts of these units that are not activated."""
-    accounts = visible_accounts(person_here()).where(STATES["waiting"].condition, Account.unit_id.in_(unit_ids))
+    accounts = filtered_accounts(current_user, words="", state="waiting").where(Account.unit_id.in_(unit_ids))
     return list(db.session.scalars(accounts))
 
 
@@ -77,10 +84,10 @@ class MembersForm(Form):
 def new_for(member_id: int = 0) -> Response:
     """Open accounts by the register and print their slips: for one member, or for each 书记 without an account."""
     require("open_account")
-    if account := db.session.scalar(select(Account).where(Account.member_id == member_id)):
+    if account := account_of_member(member_id):
         return go("account.show", account_id=account.id)
     if member_id:
-        members = {member_id: one_or_404(select(Member).options(joinedload(Member.branch)), member_id)}
+        members = {member_id: one_or_404(listed_members(), member_id)}
     else:
         members = {post.member_id: post.member for post in heads_without_account() if not post.accepted}
     form = MembersForm(data={"members": [*members]})
