@@ -186,9 +186,9 @@ def test_a_certificate_is_asked_for_before_it_ends(house, monkeypatch):
 def test_the_service_is_reached_by_the_network_or_by_the_proxy_alone(house):
     alone = load_settings()
     assert "HOST=0.0.0.0\n" in unit(alone)
-    behind = unit(replace(alone, https=True, backup_folder="/mnt/backup/xiqiao"))
+    behind = unit(replace(alone, https=True, backup_folder="/mnt/My Passport"))
     assert "HOST=127.0.0.1\n" in behind
-    assert f"ReadWritePaths={house} -/mnt/backup/xiqiao\n" in behind
+    assert f"ReadWritePaths={house} '-/mnt/My Passport'\n" in behind
 
 
 def test_a_second_installation_does_not_take_over_the_first(tmp_path, monkeypatch):

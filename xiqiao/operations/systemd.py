@@ -90,7 +90,7 @@ def refuse_second_installation() -> None:
 
 def unit(settings: Settings) -> str:
     """Return the unit file. The service listens to this machine only if a proxy speaks TLS, else to the network."""
-    backups = f"-{settings.backups}" if settings.backup_folder else ""
+    backups = shlex.quote(f"-{settings.backups}") if settings.backup_folder else ""
     data = settings.instance
     return SERVICE.format(user=USER, data=data, program=PROGRAM, host=_host(settings), backups=backups)
 
