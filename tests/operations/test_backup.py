@@ -23,7 +23,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
 from xiqiao.operations import backup as backups
 from xiqiao.operations import databases
-from xiqiao.operations.backup import create_backup, drill, list_backups
+from xiqiao.operations.backup import create_backup, list_backups
+from xiqiao.operations.restore import drill
 
 
 def reseal(backup) -> None:

@@ -20,9 +20,9 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.files.store import path_of, put
-from xiqiao.operations import backup as restoring
 from xiqiao.operations import databases
-from xiqiao.operations.backup import BackupFault, create_backup, list_backups, verify
+from xiqiao.operations.backup import BackupFault, create_backup, list_backups
+from xiqiao.operations.restore import verify
 from xiqiao.operations.schema import known_revision
 
 pytestmark = pytest.mark.both_engines
@@ -125,7 +125,7 @@ def test_a_restore_that_fails_leaves_the_present_data(run, app, backup, monkeypa
     def disk_full(*_: object) -> None:
         raise OSError(28, "No space left on device")
 
-    monkeypatch.setattr(restoring, "replace_database", disk_full)
+    monkeypatch.setattr("xiqiao.operations.restore.replace_database", disk_full)
     code, output = run("backup", "restore", backup.name, "--yes")
     assert code == 1
     assert "恢复没有完成" in output

@@ -19,9 +19,8 @@ from tests.jobs.test_worker import until
 from xiqiao.core.clock import now
 from xiqiao.files import store
 from xiqiao.operations import backup, databases
-from xiqiao.operations import databases as room
 from xiqiao.operations.backup import create_backup, delete_leftovers
-from xiqiao.operations.databases import copying
+from xiqiao.operations.copy_lock import copying
 from xiqiao.operations.opening import why_not_opened
 
 Disk = namedtuple("Disk", "total used free")
@@ -34,7 +33,7 @@ def left_in(settings) -> set[str]:
 
 @pytest.mark.both_engines
 def test_without_room_a_backup_or_restore_is_refused_before_it_begins(run, backup, settings, monkeypatch):
-    monkeypatch.setattr(room.shutil, "disk_usage", lambda _: Disk(1 << 30, 0, 15 << 20))
+    monkeypatch.setattr(databases.shutil, "disk_usage", lambda _: Disk(1 << 30, 0, 15 << 20))
     for command, sentence in ((("create",), "备份需要"), (("restore", backup.name, "--yes"), "没有改动现有数据。")):
         code, output = run("backup", *command)
         assert (code, "磁盘空间不够：" in output, "只剩 15 MB" in output, sentence in output) == (1, True, True, True)
@@ -132,7 +131,7 @@ def test_what_was_left_behind_goes_unless_somebody_copies(app, attachment, setti
 
 
 def test_where_folders_cannot_be_locked_only_what_is_old_goes(app, attachment, settings, monkeypatch):
-    monkeypatch.setattr(room, "fcntl", None)
+    monkeypatch.setattr("xiqiao.operations.copy_lock.fcntl", None)
     for name, age in ((".part-old", 3 * 86400), (".part-young", 3600), (".part-ahead", -400 * 86400)):
         part = settings.backups / name
         part.mkdir(parents=True)
@@ -178,6 +177,6 @@ def test_a_database_that_a_full_disk_keeps_closed_is_not_taken_for_a_broken_one(
     """SQLite says `disk I/O error` where it cannot even make the file beside its log."""
     error = OperationalError("", {}, sqlite3.OperationalError("disk I/O error"))
     assert "从备份恢复" in why_not_opened(settings, error)
-    monkeypatch.setattr(room.shutil, "disk_usage", lambda _: Disk(1 << 30, 1 << 30, 0))
+    monkeypatch.setattr(databases.shutil, "disk_usage", lambda _: Disk(1 << 30, 1 << 30, 0))
     assert why_not_opened(settings, error).startswith("磁盘已满")
     assert "磁盘已满" in databases.cause_of(error)

@@ -48,7 +48,8 @@ from xiqiao.meetings.votes.models import Vote
 from xiqiao.members.models import Fact, Visit
 from xiqiao.members.roll_queries import roll
 from xiqiao.operations import backup, databases, schema
-from xiqiao.operations.backup import drill, list_backups
+from xiqiao.operations.backup import list_backups
+from xiqiao.operations.restore import drill
 from xiqiao.operations.schema import MIGRATIONS, known_revision, stored_revision
 from xiqiao.rulebook.definitions import definition_of
 

@@ -1,4 +1,4 @@
-"""Backups of database and attachments: `xiqiao backup create`, `drill` and `restore`.
+"""Backups of the database and the attachments.
 
 A backup is a folder with `database.sqlite3` (by VACUUM INTO) or `database.dump` (by pg_dump), `files/`, and
 `manifest.json`: the digest of each file, the rows per table and the head of the audit chain. The folder gets its final
@@ -11,51 +11,40 @@ import os
 import shutil
 import tempfile
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 from typing import Any
-
-from flask import current_app
-from sqlalchemy import Engine
 
 from xiqiao.audit.record import record
 from xiqiao.config import mkdir_command, owner_fault
 from xiqiao.core.clock import local, now
 from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import db
-from xiqiao.files.store import PART, gone_afterwards, path_of, sync_folder
+from xiqiao.files.store import PART, gone_afterwards, sync_folder
+from xiqiao.operations.copy_lock import copying, delete_unfinished
 from xiqiao.operations.databases import (
     FAULTS,
     RESTORING,
-    SQLITE_COPY,
     BackupFault,
     cause_of,
-    copying,
-    database_facts,
-    delete_unfinished,
     drop_scratch_databases,
     dump,
     engine_name,
     link_or_copy,
     octets_of_copy,
-    refuse_if_in_use,
     refuse_without_room,
-    replace_database,
-    restored_copy,
     settings,
     sync_file,
 )
-from xiqiao.operations.schema import is_older, why_not_fitting, why_not_served
+from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_KEPT
 
 MANIFEST = "manifest.json"
 MANIFEST_KEYS = {"made_at", "engine", "contents", "counts", "head", "revision"}
 #: File beside the backups with the fingerprint of their installation.
 OWNER = "owner"
-#: Values of the manifest that a restored database must have, with their labels.
-COMPARED_FACTS = {"counts": "行数", "head": "审计链头", "revision": "数据库版本"}
 
 
 @dataclass(frozen=True)
@@ -103,21 +92,21 @@ def backup_folders() -> list[Path]:
 def load_backup(folder: Path) -> Backup | None:
     try:
         manifest = json.loads((folder / MANIFEST).read_text("utf-8"))
-        is_whole = manifest.keys() >= MANIFEST_KEYS and Backup(folder, manifest).made_at.tzinfo is not None
+        is_complete = manifest.keys() >= MANIFEST_KEYS and Backup(folder, manifest).made_at.tzinfo is not None
     except (OSError, ValueError, AttributeError, TypeError):
         return None
-    return Backup(folder, manifest) if is_whole else None
+    return Backup(folder, manifest) if is_complete else None
 
 
 def folder_fault() -> str:
     """Return why no backup can go to the folder that the office has set, or "".
 
-    Only our own folder is made by itself: where the backup disk is not mounted, one would lie on the system's disk.
+    That folder is never created here: while the backup disk is not mounted, it would lie on the system's disk.
     """
-    folder = settings().backups
-    note = disk_note()
     if not settings().backup_folder:
         return ""
+    folder = settings().backups
+    note = disk_note()
     if not folder.is_dir():
         command = mkdir_command(folder)
         return f"找不到备份文件夹 {folder}。请检查备份盘是否接好、挂载；第一次使用，请先用 root 建立它：{command}"
@@ -245,7 +234,7 @@ def copy_files(target: Path) -> None:
     """Link the attachments, or copy them to another disk. They never change, so a link is a copy."""
     source = settings().files_folder
     target.mkdir()
-    for path in source.glob("??/*") if source.exists() else ():
+    for path in source.glob("??/*"):
         if not path.name.startswith(PART):
             copy = target / path.relative_to(source)
             copy.parent.mkdir(exist_ok=True)
@@ -290,92 +279,3 @@ def backups_fault() -> str:
     if folder.exists() and (damaged_backups() or not list_backups()):
         return owner_fault(folder)
     return ""
-
-
-def verify(backup: Backup) -> None:
-    """Raise BackupFault if a file is missing, changed or added since the backup was made.
-
-    Names in the manifest are only compared, never opened, so it cannot point outside its folder.
-    """
-    expected = backup.manifest["contents"]
-    found_files = {path.relative_to(backup.folder).as_posix(): path for path in contents(backup.folder)}
-    for name in sorted(expected.keys() | found_files.keys()):
-        if name not in found_files:
-            raise BackupFault(f"备份缺少 {name}。")
-        if name not in expected:
-            raise BackupFault(f"备份里多出了 {name}。")
-        if found_files[name].is_symlink() or describe(found_files[name]) != expected[name]:
-            raise BackupFault(f"备份里的 {name} 被改动过。")
-
-
-def drill(backup: Backup) -> dict[str, int]:
-    """Restore into a scratch database, and return its rows per table. Raises BackupFault if anything differs."""
-    with as_backup_fault("演练"), checked_copy(backup):
-        counts: dict[str, int] = backup.manifest["counts"]  # `checked_copy` has compared them
-    return counts
-
-
-@contextmanager
-def checked_copy(backup: Backup) -> Iterator[Engine]:
-    """Restore into a scratch database, which exists within this context. Raises BackupFault if anything differs."""
-    if backup.manifest["engine"] != engine_name():
-        raise BackupFault("这份备份来自另一种数据库，在这里不能恢复。")
-    verify(backup)
-    with copying(backup.folder.parent, delete_leftovers), restored_copy(backup.folder) as copy:
-        with copy.connect() as connection:
-            facts = database_facts(connection)
-        for key, label in COMPARED_FACTS.items():
-            if facts[key] != backup.manifest[key]:
-                raise BackupFault(f"恢复出来的{label}与备份时不一致。")
-        yield copy
-
-
-@contextmanager
-def as_backup_fault(work: str) -> Iterator[None]:
-    """Turn errors of the system and the database into a BackupFault, which says that this work was not finished."""
-    try:
-        yield
-    except FAULTS as error:
-        raise BackupFault(f"{work}没有完成：{cause_of(error)}。") from error
-
-
-def restore(backup: Backup) -> str | None:
-    """Drill the backup, then put it in place of the present data. Return where the former database is kept.
-
-    Attachments that came later stay; `xiqiao doctor` counts them as not registered.
-    """
-    revision = backup.manifest["revision"]
-    if (why_not := why_not_fitting(revision)) and not is_older(revision):
-        raise BackupFault(f"这份备份不能恢复：{why_not}")
-    refuse_if_in_use()
-    with as_backup_fault("恢复"), checked_copy(backup) as copy:
-        missing_files = [path for path in contents(backup.folder / "files") if not is_sound(path_of(path.name))]
-        database = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []  # PostgreSQL has a disk of its own
-        refuse_without_room(settings().instance, octets_of([*database, *missing_files]), "恢复")
-        restore_files(missing_files)  # before the rows that need them
-        former_database = replace_database(backup.folder, copy)
-    try:
-        if why_not_served() is None:  # an older database must be upgraded before it can take the entry
-            record("backup.restored", by=None, name=backup.name)
-            db.session.commit()
-    except FAULTS:  # the restore itself has succeeded
-        db.session.rollback()
-        current_app.logger.exception("the restore is not in the log")
-    return former_database
-
-
-def is_sound(attachment: Path) -> bool:
-    """Return whether the attachment exists and its content still has the digest that is its name."""
-    return attachment.exists() and describe(attachment)["sha256"] == attachment.name
-
-
-def restore_files(paths: list[Path]) -> None:
-    """Copy attachments back by a rename: writing into the present file would change the backups that link to it."""
-    for path in paths:
-        target = path_of(path.name)
-        target.parent.mkdir(parents=True, exist_ok=True)
-        with gone_afterwards(target.with_name(f"{PART}{target.name}")) as part:
-            shutil.copyfile(path, part)
-            sync_file(part)
-            part.replace(target)
-        sync_folder(target.parent)

@@ -1,21 +1,13 @@
-"""Copying, testing and replacing databases on both engines.
-
-Whoever copies holds a shared lock on the folder of the backups. A process that gets the lock exclusively knows that
-nobody copies, so it may delete all unfinished copies there.
-"""
+"""Copy and replace the database, on both engines."""
 
 import os
 import re
 import secrets
 import shutil
-import signal
 import subprocess
-import threading
-import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from types import FrameType
 from typing import Any
 from urllib.parse import quote
 from zlib import crc32
@@ -34,15 +26,8 @@ from xiqiao.core.transactions import reading
 from xiqiao.files.store import PART, gone_afterwards, sync_folder
 from xiqiao.operations.schema import revision_of
 
-try:
-    import fcntl
-except ImportError:  # Windows
-    fcntl = None  # type: ignore[assignment]  # the other branch is never taken there
-
 #: Bytes that stay free for people who save meanwhile.
 RESERVE = 16 << 20
-#: Age of copies that may be deleted without a lock.
-STALE_SECONDS = 2 * 86400
 SQLITE_COPY = "database.sqlite3"
 POSTGRESQL_COPY = "database.dump"
 #: Suffix of the copy that is about to replace the database.
@@ -74,60 +59,6 @@ def is_full(folder: Path) -> bool:
 
 def in_megabytes(octets: int) -> str:
     return f"{octets / (1 << 20):.0f} MB"
-
-
-@contextmanager
-def copying(root: Path, clear_up: Callable[[bool], None]) -> Iterator[None]:
-    """Hold the shared lock within this context. Before, `clear_up(is_alone)` deletes what crashes left behind."""
-    descriptor = None if fcntl is None else os.open(root, os.O_RDONLY)
-    try:
-        clear_up(descriptor is not None and try_lock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB))
-        if descriptor is not None:
-            try_lock(descriptor, fcntl.LOCK_SH)  # waits while another process clears up
-        with exit_on_signal():
-            yield
-    finally:
-        if descriptor is not None:
-            os.close(descriptor)
-
-
-def try_lock(descriptor: int, operation: int) -> bool:
-    """Try to lock; False if others hold the lock or the file system has none."""
-    try:
-        fcntl.flock(descriptor, operation)
-    except OSError:
-        return False
-    return True
-
-
-def delete_unfinished(paths: Iterable[Path], *, is_alone: bool) -> None:
-    """Delete unfinished copies; while others may be copying, only old ones."""
-    for path in paths:
-        if not is_alone and abs(time.time() - path.lstat().st_mtime) < STALE_SECONDS:
-            continue
-        with gone_afterwards(path):
-            pass
-
-
-@contextmanager
-def exit_on_signal() -> Iterator[None]:
-    """Turn SIGTERM and SIGHUP into SystemExit, so that a command cleans up. The worker has handlers of its own."""
-    default_signals: list[int] = []
-    if threading.current_thread() is threading.main_thread():
-        names = ("SIGTERM", "SIGHUP")  # Windows has no SIGHUP
-        numbers = [getattr(signal, name) for name in names if hasattr(signal, name)]
-        default_signals = [number for number in numbers if signal.getsignal(number) is signal.SIG_DFL]
-
-    def end(number: int, _frame: FrameType | None) -> None:
-        raise SystemExit(128 + number)
-
-    for number in default_signals:
-        signal.signal(number, end)
-    try:
-        yield
-    finally:
-        for number in default_signals:
-            signal.signal(number, signal.SIG_DFL)
 
 
 def cause_of(error: Exception) -> str:
@@ -273,7 +204,7 @@ def restored_copy(backup_folder: Path) -> Iterator[Engine]:
 
 def restore_dump(backup_folder: Path) -> str:
     """Restore a dump into a new PostgreSQL database, and return its name. The role needs CREATEDB."""
-    name = f"{scratch_name()}{secrets.token_hex(4)}"
+    name = f"{scratch_prefix()}{secrets.token_hex(4)}"
     try:
         with administration_engine().connect() as connection:
             program = client_path("pg_restore", connection)
@@ -289,7 +220,7 @@ def restore_dump(backup_folder: Path) -> str:
     return name
 
 
-def scratch_name() -> str:
+def scratch_prefix() -> str:
     """Return the prefix of our scratch databases. Other installations may use the same server."""
     name = make_url(settings().sqlalchemy_url).database or ""
     return f"xiqiao_drill_{crc32(name.encode()):08x}_"
@@ -301,7 +232,7 @@ def drop_scratch_databases() -> None:
         with administration_engine().connect() as connection:
             names = connection.scalars(text("SELECT datname FROM pg_database")).all()
         for name in names:
-            if name.startswith(scratch_name()):
+            if name.startswith(scratch_prefix()):
                 drop_database(name)
 
 

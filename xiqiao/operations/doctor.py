@@ -1,4 +1,4 @@
-"""Checks of the installation, for `xiqiao doctor`, the nightly round and the page 系统状态."""
+"""Checks of the installation, for `xiqiao doctor`, the nightly job and the page 系统状态."""
 
 import os
 import shlex
@@ -25,7 +25,6 @@ from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.jobs.channels import lacks_apprise
-from xiqiao.jobs.models import DEAD, Outbox
 from xiqiao.jobs.worker import failed_jobs, is_working, overdue
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.meetings.documents.final_documents import FinalDocument
@@ -37,11 +36,12 @@ from xiqiao.operations.backup import (
     damaged_backups,
     folder_fault,
     is_on_our_disk,
-    is_sound,
     list_backups,
 )
 from xiqiao.operations.databases import settings
 from xiqiao.operations.installation import FIRST_ADMINISTRATORS, Installation, is_other_key, key_changed_at
+from xiqiao.operations.job_status import dead_letters
+from xiqiao.operations.restore import is_intact
 from xiqiao.operations.schema import why_not_started
 from xiqiao.operations.settings import BACKUP_AGE, CERTIFICATE_ENDS, CERTIFICATE_WARNS, FREE_WANTED, KEY_IS_NEW
 
@@ -53,8 +53,8 @@ GUARDS = {
     "audit_entry_append", "audit_entry_no_update", "meeting_version_no_update", "meeting_version_no_delete",
     "official_document_no_update", "official_document_no_delete",
 }  # fmt: skip
-OF_SQLITE = {"audit_entry_no_delete"}
-OF_POSTGRESQL = {"audit_entry_no_truncate", "meeting_version_no_truncate"}
+SQLITE_GUARDS = {"audit_entry_no_delete"}
+POSTGRESQL_GUARDS = {"audit_entry_no_truncate", "meeting_version_no_truncate"}
 
 
 @dataclass(frozen=True)
@@ -170,8 +170,8 @@ def _messages() -> Iterator[DoctorFinding]:
         yield DoctorFinding(
             "warn", "通知渠道", "channel_urls 里有要用 apprise 的渠道（例如邮件），但没有安装它，通知发不出去。"
         )
-    dead = db.session.scalars(select(Outbox).where(Outbox.state.in_(DEAD)).order_by(Outbox.id.desc())).all()
-    example = f"例如“{dead[0].subject}”（{dead[0].fault}）" if dead else ""
+    dead = dead_letters()
+    example = f"例如“{dead[-1].subject}”（{dead[-1].fault}）" if dead else ""
     fault = f"有 {len(dead)} 条没有发出或不知是否送达，{example}。请在系统状态页决定是否再发。" if dead else ""
     yield check_result("待发通知", fault=fault, success="没有发不出去的。", level="warn")
 
@@ -216,7 +216,7 @@ def certificate_ends(path: Path) -> datetime:
     openssl = ["openssl", "x509", "-noout", "-enddate", "-in", str(path)]
     answer = subprocess.run(openssl, capture_output=True, text=True, check=False)  # noqa: S603  # ours
     if answer.returncode:
-        raise ValueError(answer.stderr.strip().splitlines()[0])
+        raise ValueError(answer.stderr.strip().partition("\n")[0])
     return datetime.fromtimestamp(ssl.cert_time_to_seconds(answer.stdout.strip().removeprefix("notAfter=")), UTC)
 
 
@@ -287,7 +287,7 @@ def _roles() -> Iterator[DoctorFinding]:
             yield DoctorFinding("warn", "角色", f"没有在职的{role.label}能登录。请安全管理员授权。")
             continue
         grants = own_grants({role})
-        has_holder = any(use_of(grant) for grant in grants)  # who has not used the slip yet, or has left
+        has_holder = any(use_of(grant) for grant in grants)  # not activated yet, or gone
         first_logins = {first_role: login for login, _, first_role in FIRST_ADMINISTRATORS}
         login = grants[-1].account.login if grants else first_logins[role]
         remedy = command(f"admin-slip {login} --role {role.value} --reason 原因")
@@ -300,10 +300,10 @@ def _roles() -> Iterator[DoctorFinding]:
 def _guards() -> Iterator[DoctorFinding]:
     """Check the triggers that protect the log. A missing one means that somebody wanted to change it."""
     if settings().is_sqlite:
-        expected = GUARDS | OF_SQLITE
+        expected = GUARDS | SQLITE_GUARDS
         query = "SELECT name FROM sqlite_master WHERE type = 'trigger'"
     else:
-        expected = GUARDS | OF_POSTGRESQL
+        expected = GUARDS | POSTGRESQL_GUARDS
         query = "SELECT tgname FROM pg_trigger WHERE tgenabled = 'O'"
     missing = sorted(expected - set(db.session.scalars(text(query))))
     fault = f"数据库里的保护被去掉了：{'、'.join(missing)}。请查明是谁做的。" if missing else ""
@@ -346,7 +346,7 @@ def _files() -> Iterator[DoctorFinding]:
     }
     stored_files = {path.name: path for path in settings().files_folder.glob("??/*")}
     missing_digests = sorted(expected - stored_files.keys())
-    changed_digests = sorted(digest for digest in expected & stored_files.keys() if not is_sound(stored_files[digest]))
+    changed_digests = sorted(digest for digest in expected & stored_files.keys() if not is_intact(stored_files[digest]))
     for digests, verb in ((missing_digests, "丢失"), (changed_digests, "变了")):
         if digests:
             yield DoctorFinding(

@@ -1,4 +1,4 @@
-"""The installation: real or a demonstration, its secret key, and its first administrators.
+"""Identity of the installation, and the administrators whom only the server can appoint.
 
 `secret_key` is in no backup. The log keeps a digest of it, so that a restored database shows whether the present key is
 the one under which its cards and feeds were issued.
@@ -62,7 +62,7 @@ def is_demo() -> bool:
 
 @cached(Installation)
 def in_use_since() -> date:
-    """Return the day from which on records are expected. A demonstration pretends to have begun a month earlier."""
+    """Return the day from which records are expected. A demonstration pretends to have begun a month earlier."""
     installation = db.session.get(Installation, 1)
     if installation is None:
         return date.min
@@ -101,10 +101,7 @@ def note_key() -> None:
 
 
 def first_slips(at: datetime) -> list[str]:
-    """Open the accounts of the three administrators and of the office, which begins at once; return their slips.
-
-    Commits.
-    """
+    """Open the accounts of the three administrators and of the office, and return their slips. Commits."""
     town_unit = town() or create_unit(UnitKind.TOWN, name="中共西樵镇委员会", short_name="西樵镇", parent=None)
     lines = []
     for login, name, role in (*FIRST_ADMINISTRATORS, ("dangjian", "党建办", Role.CLERK)):

@@ -2,20 +2,26 @@
 
 from flask import Blueprint, Response, jsonify
 from flask_login import current_user
-from sqlalchemy import select, text
+from sqlalchemy import text
 
 from xiqiao.appraisal.rounds.queries import is_any_scored
-from xiqiao.audit.record import record
 from xiqiao.core.authority import by_roles, outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db, reading_aside
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import go, page, say
 from xiqiao.jobs.channels import has_channel, try_channels
-from xiqiao.jobs.models import DEAD, Job, JobState, Outbox, Worker
+from xiqiao.jobs.models import Worker
 from xiqiao.jobs.worker import failed_jobs, is_working
 from xiqiao.operations.backup import list_backups
 from xiqiao.operations.doctor import examine
+from xiqiao.operations.job_status import (
+    JOB_NAMES,
+    dead_letters,
+    dismiss_failure,
+    find_message,
+    latest_jobs,
+    latest_messages,
+)
 from xiqiao.operations.schema import why_not_served
 
 by_roles(
@@ -31,18 +37,6 @@ by_roles(
     "没有发出的通知和失败的后台任务由系统管理员处理。",
 )
 
-#: Names of jobs on the page.
-JOB_NAMES = {
-    "nightly": "夜间备份与检查",
-    "calendar.digest": "每日活动汇总",
-    "calendar.at_once": "活动变更通知",
-    "calendar.keep_up": "系列活动续排",
-    "calendar.series": "系列活动调整",
-    "calendar.act": "一起办的活动",
-    "imports.read": "读取导入文件",
-    "meetings.draw_document": "生成定稿文件",
-}
-
 bp = Blueprint("system", __name__)
 
 
@@ -54,22 +48,14 @@ def show() -> Response:
         findings=examine(quick=True),
         backups=list_backups()[:10],
         shows_growth=not is_any_scored(),
-        jobs=list(db.session.scalars(select(Job).order_by(Job.id.desc()).limit(20))),
-        messages=list(db.session.scalars(select(Outbox).order_by(Outbox.id.desc()).limit(10))),
-        dead_letters=list(db.session.scalars(select(Outbox).where(Outbox.state.in_(DEAD)).order_by(Outbox.id))),
+        jobs=latest_jobs(),
+        messages=latest_messages(),
+        dead_letters=dead_letters(),
         failed=list(db.session.scalars(failed_jobs())),
         worker=db.session.get(Worker, 1) if is_working() else None,
         has_channel=has_channel(),
         job_names=JOB_NAMES,
     )
-
-
-def find_message(message_id: int) -> Outbox:
-    """Return the message, or say that it is gone: settled ones are deleted after a month."""
-    message = db.session.get(Outbox, message_id)
-    if message is None:
-        raise RuleBroken("这条通知已经不在了，不用处理。")
-    return message
 
 
 @bp.post("/system/messages/<int:message_id>/resending")
@@ -104,11 +90,7 @@ def send_test() -> Response:
 @bp.post("/system/jobs/<int:job_id>/dismissal")
 def dismiss_job(job_id: int) -> Response:
     require("settle_messages")
-    job = db.session.get(Job, job_id)
-    if job is None or job.state is not JobState.FAILED:
-        raise RuleBroken("这个任务没有失败，或者已经处理过了。")
-    record("job.dismissed", by=current_user, kind=JOB_NAMES.get(job.kind, job.kind), fault=job.fault or "")
-    db.session.delete(job)
+    dismiss_failure(job_id, by=current_user)
     say("已处理，不再提醒。")
     return go("system.show")
 
@@ -125,5 +107,4 @@ def healthz() -> Response:
 def readyz() -> tuple[Response, int]:
     """Answer whether the database can be reached and fits the program."""
     db.session.execute(text("SELECT 1"))
-    why_not = why_not_served()
-    return jsonify(status="ok" if why_not is None else "not ready"), 200 if why_not is None else 503
+    return (jsonify(status="not ready"), 503) if why_not_served() else (jsonify(status="ok"), 200)

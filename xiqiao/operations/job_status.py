@@ -1,0 +1,53 @@
+"""Jobs and messages as the page 系统状态 shows and settles them."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import select
+
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.jobs.models import DEAD, Job, JobState, Outbox
+
+#: Names of jobs on the page.
+JOB_NAMES = {
+    "nightly": "夜间备份与检查",
+    "calendar.digest": "每日活动汇总",
+    "calendar.at_once": "活动变更通知",
+    "calendar.keep_up": "系列活动续排",
+    "calendar.series": "系列活动调整",
+    "calendar.act": "一起办的活动",
+    "imports.read": "读取导入文件",
+    "meetings.draw_document": "生成定稿文件",
+}
+
+
+def latest_jobs() -> Sequence[Job]:
+    return db.session.scalars(select(Job).order_by(Job.id.desc()).limit(20)).all()
+
+
+def latest_messages() -> Sequence[Outbox]:
+    return db.session.scalars(select(Outbox).order_by(Outbox.id.desc()).limit(10)).all()
+
+
+def dead_letters() -> Sequence[Outbox]:
+    """Return the messages that failed or may not have arrived, the oldest first."""
+    return db.session.scalars(select(Outbox).where(Outbox.state.in_(DEAD)).order_by(Outbox.id)).all()
+
+
+def find_message(message_id: int) -> Outbox:
+    """Return the message. Raises RuleBroken if it is gone: settled ones are deleted after a month."""
+    message = db.session.get(Outbox, message_id)
+    if message is None:
+        raise RuleBroken("这条通知已经不在了，不用处理。")
+    return message
+
+
+def dismiss_failure(job_id: int, *, by: Person) -> None:
+    """Delete a failed job, so that the doctor no longer reports it. Raises RuleBroken."""
+    job = db.session.get(Job, job_id)
+    if job is None or job.state is not JobState.FAILED:
+        raise RuleBroken("这个任务没有失败，或者已经处理过了。")
+    record("job.dismissed", by=by, kind=JOB_NAMES.get(job.kind, job.kind), fault=job.fault or "")
+    db.session.delete(job)
