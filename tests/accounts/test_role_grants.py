@@ -183,3 +183,14 @@ def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
     assert lent.ended_at
     assert [grant.unit for grant in effective_grants(account("hebo").id, today())] == [new]
     assert account("hebo").unit_id == new.id
+
+
+def test_the_administrator_is_asked_to_renew_what_ends_and_nothing_else(visitor, in_db):
+    """What was lent for some days ends as it should; what was renewed goes on."""
+    aan, soon = visitor("aan"), today() + timedelta(days=5)
+    in_db(lambda: lend() and None)
+    assert "两周内到期" not in aan.open("/")
+    in_db(lambda: give("gu", Role.INSPECTOR, "西樵镇", until=soon) and None)
+    assert "1 项授权两周内到期" in aan.open("/")
+    in_db(lambda: give("gu", Role.INSPECTOR, "西樵镇", since=soon + timedelta(days=1)) and None)
+    assert "两周内到期" not in aan.open("/")
