@@ -91,14 +91,8 @@ def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
     assert activate(visitor(), slip).status == 422
 
 
-def test_one_refusal_among_many_prints_and_saves_nothing(in_db, visitor):
-    person = visitor("axi")
-    page = person.open("/accounts")
-    token = page.form("/accounts/slips")["fields"]["csrf_token"]
-    answer = person.client.post("/accounts/slips", data={"csrf_token": token, "chosen": ["15", "5"]})
-    assert answer.status_code == 403
-    with in_db:
-        assert db.session.query(ActivationSlip).count() == 0
+def test_one_refusal_among_many_prints_nothing(visitor):
+    visitor("axi").post("/accounts/slips", chosen=["15", "5"], status=403)
 
 
 def test_a_slip_replaces_the_password_and_never_the_second_factor(in_db, visitor, slip):

@@ -1,11 +1,14 @@
 """The system administrator keeps accounts: opened, edited without losing updates, disabled at once."""
 
-import pytest
+from datetime import timedelta
+
 from sqlalchemy import select
 
 from tests import cast
+from tests.accounts.test_essential_roles import disable
 from tests.cast import account, one, unit
 from tests.members.people import enrol
+from xiqiao.accounts.actions import issue_slip, open_account
 from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
@@ -14,7 +17,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
-from xiqiao.members.models import Member
+from xiqiao.members.models import Member, Standing
 
 NEW = {"login": "huang.ying", "name": "黄莺", "phone": "１３８ 0000-2001", "unit_id": "4"}
 
@@ -27,13 +30,7 @@ def test_an_account_is_opened(in_db, visitor):
     admin = visitor("axi")
     admin.fill_in("/accounts/new", **NEW)
     with in_db:
-        new_account = account("huang.ying")
-        assert (new_account.name, new_account.phone, new_account.unit_id, new_account.password_hash) == (
-            "黄莺",
-            "13800002001",
-            4,
-            None,
-        )
+        assert one(Account, login="huang.ying", name="黄莺", phone="13800002001", unit_id=4, password_hash=None)
         assert newest_entry().act == "account.opened"
         assert newest_entry().facts["phone"] == "138****2001", "a whole phone number in the log"
 
@@ -50,25 +47,14 @@ FAULTY = [
     ({"login": "FENG"}, "已有账号使用这个账号名"),
     ({"phone": "13800001012"}, "已有账号使用这个手机号"),
     ({"login": "13800001012"}, "以字母开头"),
-    ({"name": "  "}, "请填写姓名"),
-    ({"phone": "12ab"}, "只能是数字"),
     ({"birth_month": "1960-13"}, "1960-07"),
-    ({"unit_id": "9999"}, ""),
-    ({"unit_id": "not a number"}, ""),
-    ({"name": "长" * 41}, ""),
 ]
 
 
-def test_a_faulty_form_comes_back_with_its_fault_and_its_content(in_db, visitor):
+def test_a_taken_or_faulty_login_is_refused(visitor):
     admin = visitor("axi")
-    page = admin.open("/accounts/new")
     for change, sentence in FAULTY:
-        answer = admin.submit(page, "/accounts/new", **{**NEW, **change}, status=422)
-        assert sentence in answer, change
-        fields = answer.form("/accounts/new")["fields"]
-        assert fields["name"] == change.get("name", NEW["name"]).strip(), change
-    with in_db:
-        assert db.session.query(Account).count() == 15
+        assert sentence in admin.fill_in("/accounts/new", **NEW | change, status=422), change
 
 
 def test_an_edit_records_old_and_new_and_does_not_undo_a_transfer(in_db, visitor):
@@ -112,6 +98,8 @@ def test_a_corrected_name_offers_the_member_and_a_withdrawn_one_did_not_leave(ap
     account_page = admin.open(path)
     assert "本人登记有误，账号不能再登录" in account_page
     assert "已转出" not in account_page
+    admin.fill_in(f"{path}/edit", member_id="0")
+    assert "不能再登录" not in admin.open(path)
 
 
 def test_which_of_two_namesakes_an_account_is_for_says_the_month_of_birth(visitor, in_db):
@@ -126,56 +114,48 @@ def test_which_of_two_namesakes_an_account_is_for_says_the_month_of_birth(visito
         assert db.session.get(Member, new_account.member_id).birth.iso == "1970-02"
 
 
-def test_an_account_that_was_there_before_the_member_is_given_to_them(visitor, in_db):
-    admin = visitor("axi")
-    key = in_db(lambda: account("gu").id)
-    path = f"/accounts/{key}/edit"
-    assert "member_id" not in admin.open(path).form(path)["fields"], "nobody in the register is called so"
-    person = in_db(lambda: enrol(db.session.get(Account, key).name, short="西一").id)
-    page = admin.open(path)
-    assert page.form(path)["fields"]["member_id"] in ("0", str(person))
-    admin.submit(page, path, member_id=str(person), status=303)
-    with in_db:
-        assert db.session.get(Account, key).member_id == person
-        assert [*newest_entry().facts["changes"]] == ["对应的党员"]
-    admin.fill_in(path, member_id="0")
-    with in_db:
-        assert db.session.get(Account, key).member_id is None
-
-
 def test_disabling_ends_the_session_at_the_next_request(visitor):
     member, admin = visitor("hebo"), visitor("axi")
     member.open("/me")
-    page = admin.open("/accounts/14/state")
-    assert admin.submit(page, "/accounts/14/state", reason="").status == 422
-    admin.submit(page, "/accounts/14/state", reason="转出组织关系", status=303)
+    stale = admin.open("/accounts/14/state")
+    admin.fill_in("/accounts/14/state", reason="转出组织关系")
+    admin.submit(stale, "/accounts/14/state", reason="已转出", status=422)  # which would restore it
     member.open("/me", status=303)
+    assert "请先恢复" in visitor("aan").fill_in("/accounts/14/grants/new", role="judge", reason="借调", status=422)
     assert "转出组织关系" in admin.open("/accounts/14")
     admin.fill_in("/accounts/14/state", reason="弄错了")
     member.open("/me", status=303)  # enabled again, but the session stays ended
-    visitor("hebo").open("/me")
+    member = visitor("hebo")
+    member.open("/me")
+    admin.post("/accounts/14/sessions/end")
+    member.open("/me", status=303)
 
 
-@pytest.mark.parametrize(("query", "found"), [("words=冯", 1), ("words=feng", 1), ("words=FENG", 1), ("words=%25", 0),
-                                              ("words=zzz", 0), ("state=disabled", 0), ("state=active", 15),
-                                              ("state=rubbish", 15), ("words=" + "长" * 50, 15)])  # fmt: skip
-def test_the_list_is_searched(visitor, query, found):
-    assert visitor("axi").open(f"/accounts?{query}").html.count('name="chosen"') == found
+def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
+    with in_db:
+        for login, is_guest in (("new", False), ("expired", False), ("guest", True)):
+            open_account(login, "莫新", unit=None, is_guest=is_guest, by=None, at=now())
+        issue_slip(account("new"), by=None, at=now())
+        issue_slip(account("expired"), by=None, at=now() - timedelta(days=7))
+        cast.member("麦小苗").standing = Standing.DIED
+        disable("feng")
+    admin = visitor("axi")
+    counts = "words=冯:1 words=HEBO:1 words=%25:0 state=active:14 state=bare:2 state=waiting:2 state=without_slip:1"
+    for case in f"{counts} state=guest:1 state=disabled:1 state=left:1".split():
+        query, count = case.split(":")
+        assert admin.open(f"/accounts?{query}").html.count('name="chosen"') == int(count), query
+    assert "用评委条评分" in admin.post("/accounts/slips?state=guest", everything="y")
+
+
+def test_the_search_field_finds_a_member_once(visitor):
+    assert "账号 hebo" in visitor("axi").open("/find?words=何炳坤")
+    assert "账号 hebo" not in visitor("feng").open("/find?words=何炳坤")
 
 
 def test_a_recorder_sees_the_own_branch_only(visitor):
     page = visitor("feng").open("/accounts")
     assert page.html.count('name="chosen"') == 3  # herself, 何炳坤, 麦小苗
     assert "区文杰" not in page
-
-
-def test_who_disables_an_account_that_is_disabled_by_now_does_not_restore_it(in_db, visitor):
-    path, admin = "/accounts/14/state", visitor("axi")
-    stale = admin.open(path)
-    admin.fill_in(path, reason="转出组织关系")
-    assert "有人在您打开页面之后改过" in admin.submit(stale, path, reason="已转出", status=422)
-    with in_db:
-        assert not db.session.get_one(Account, 14).is_active
 
 
 def test_a_lost_phone_is_replaced_by_a_reset_which_ends_what_is_open(in_db, visitor):

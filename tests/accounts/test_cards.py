@@ -6,12 +6,12 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import account, member, unit
-from xiqiao.accounts.cards import Card, card_of, issue_card, revoke_card, valid_cards
+from xiqiao.accounts.cards import card_of, issue_card, revoke_card, valid_cards
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.members.models import Member, Standing
+from xiqiao.members.models import Standing
 
 
 def issue(name, at=None):
@@ -62,25 +62,15 @@ def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
 def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_db):
     branch = in_db(lambda: unit("东一").id)
     old_code = in_db(lambda: issue("罗耀祥").code)
+    before = in_db(acts).count("card.issued")
     feng, path = visitor("feng"), f"/units/{branch}/cards"
     assert f'href="{path}"' in feng.open(f"/units/{branch}")
     printed = feng.fill_in(path, status=200)
-    people = in_db(
-        lambda: [
-            member_.name
-            for member_ in db.session.scalars(
-                select(Member).where(Member.branch_id == branch, Member.standing.in_(["full", "probationary"]))
-            )
-        ]
-    )
-    assert printed.html.count('alt="个人卡二维码：') == len(people) >= 10
-    assert all(f"<h2>{name}</h2>" in printed for name in people)
-    cards = in_db(lambda: [card.code for card in db.session.scalars(select(Card)) if card.revoked_at is None])
-    assert old_code in cards
-    second_print = feng.fill_in(path, status=200)
-    assert second_print.html.count('alt="个人卡二维码：') == len(people)
-    assert in_db(lambda: [card.code for card in db.session.scalars(select(Card)) if card.revoked_at is None]) == cards
-    assert in_db(acts)[-1] == "card.printed"
+    assert printed.html.count('alt="个人卡二维码：') == 10
+    feng.fill_in(path, status=200)
+    with in_db:
+        assert card_of(old_code)
+        assert (acts().count("card.issued"), acts()[-1]) == (before + 9, "card.printed")
 
 
 # -- not found, whichever it is

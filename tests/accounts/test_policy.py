@@ -38,6 +38,7 @@ keep_card@of-hebo              .    o   o    .  .   .   .     .  .     o   .   o
 keep_card@of-mai               .    o   o    .  .   .   .     .  .     o   .   o    .  .    o
 print_cards@branch             .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
 print_cards@village            .    o   o    .  .   .   .     .  .     o   .   .    .  .    .
+print_cards@town               .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 """
 
 
@@ -60,6 +61,7 @@ def test_each_cell_of_the_table(person):
         "of-hebo": lambda: (member("何炳坤"),),
         "of-mai": lambda: (member("麦小苗"),),
         "branch": lambda: (unit("东一"),),
+        "town": lambda: (unit("西樵镇"),),
         "village": lambda: (unit("樵东村"),),
         "lent-by-wen": lambda: (grant_of("wen"), person("wen").id),
     }

@@ -14,6 +14,7 @@ from xiqiao.accounts.role_differences import accept_difference, differences
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Post, PostKind
@@ -94,6 +95,8 @@ def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
         post.until = today() - timedelta(days=1)
     elect("罗耀祥", "东一")
     assert found_differences()[key] == "现任书记是罗耀祥"
+    with pytest.raises(RuleBroken, match="不能核对自己"):
+        accept_difference(grant_of("wen"), "", "", "代办", by=account("wen"))
 
 
 def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_db):

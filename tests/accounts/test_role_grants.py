@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import account, one, unit
+from xiqiao.accounts.actions import disable_account
 from xiqiao.accounts.grant_queries import effective_grants, open_grants, with_grants
 from xiqiao.accounts.grants import delegate, end_grant, give_grant
 from xiqiao.accounts.models import Grant
@@ -64,6 +65,7 @@ def test_the_three_administrators_are_three_persons(held, wanted, split, allowed
         (lambda: give("zhou", Role.AUDIT_ADMIN, "西樵镇"), "不能兼任"),
         (lambda: give("feng", Role.RECORDER, "东一"), "已经有这项授权"),
         (lambda: give("feng", Role.MEMBER, "东一", since=today(), until=today() - timedelta(days=1)), "早于"),
+        (lambda: end_grant(open_grants(Grant.role == Role.JUDGE)[0], "", by=account("gu"), at=now()), "不能终止自己"),
     ],
 )
 def test_what_cannot_be_given_is_refused_with_a_sentence(context, call, sentence):
@@ -81,6 +83,7 @@ def test_a_grant_works_at_the_next_request_and_is_gone_at_the_one_after_its_end(
     security = visitor("aan")
     security.fill_in(f"/grants/{key}/end", reason="借调结束")
     person.open("/accounts", status=403)
+    assert "已经终止" in security.fill_in(f"/grants/{key}/end", reason="借调结束", status=422)
 
 
 @pytest.mark.parametrize(
@@ -106,11 +109,10 @@ def lend(since=0, until=7, to="jie", by="wen"):
 
 
 def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
-    lent = lend()
+    lent = lend(until=92)
     borrower = with_grants(account("jie"), today())
     assert borrower.holds("secretary", at=unit("东一"))
-    assert lent.delegated_from_id == grant_of("wen").id
-    assert not with_grants(account("jie"), today() + timedelta(days=8)).holds("secretary", at=unit("东一"))
+    assert not with_grants(account("jie"), today() + timedelta(days=93)).holds("secretary", at=unit("东一"))
     with pytest.raises(RuleBroken, match="转委托"):
         delegate(lent, account("ji"), since=today(), until=today(), reason="x", by=account("jie"), at=now())
     assert end_grant(grant_of("wen"), "换届", by=account("aan"), at=now()) == 2
@@ -120,9 +122,8 @@ def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
 @pytest.mark.parametrize(
     ("call", "sentence"),
     [
-        (lambda: lend(to="wen"), "不能给自己授权"),
+        (lambda: lend(since=-9999, until=-9999), "还没有这项权限"),
         (lambda: lend(until=93), "三个月"),
-        (lambda: lend(since=3, until=2), "早于"),
         (lambda: lend(to="ashen"), "不能兼任"),
     ],
 )
@@ -148,21 +149,6 @@ def test_the_secretary_lends_and_takes_back_on_the_pages(visitor, in_db):
         assert acts == ["grant.ended", "grant.delegated"]
 
 
-def test_the_security_administrator_gives_on_the_page(visitor):
-    security = visitor("aan")
-    page = security.open("/accounts/8/grants/new")
-    form = page.form("/accounts/8/grants/new")["fields"]
-    assert form["since"] == today().isoformat()
-    security.submit(
-        page, "/accounts/8/grants/new", role="village_reviewer", reason="党委会议纪要〔2026〕3号", status=303
-    )
-    refusal = security.submit(page, "/accounts/8/grants/new", role="village_reviewer", reason="再一次")
-    assert refusal.status == 422
-    assert "已经有这项授权" in refusal
-    assert security.submit(page, "/accounts/8/grants/new", role="emperor", reason="x").status == 422
-    assert security.submit(page, "/accounts/8/grants/new", role="judge", unit_id="99999", reason="x").status == 422
-
-
 def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
     security = visitor("aan")
     page = security.open("/grants/review")
@@ -175,6 +161,7 @@ def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
 def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
     """It ends with the lender's, who is a member of the successor then."""
     old, new = unit("东一"), unit("东二")
+    assert "还有 3 个账号属于这里" in AccountsOnUnits().why_not_end(old, today())
     for grant in open_grants(Grant.unit_id == old.id, Grant.role != Role.MEMBER):
         end_grant(grant, "并入", by=account("aan"), at=now())
     mine = open_grants(Grant.account_id == account("hebo").id, Grant.unit_id == old.id)[0]
@@ -194,3 +181,9 @@ def test_the_administrator_is_asked_to_renew_what_ends_and_nothing_else(visitor,
     assert "1 项授权两周内到期" in aan.open("/")
     in_db(lambda: give("gu", Role.INSPECTOR, "西樵镇", since=soon + timedelta(days=1)) and None)
     assert "两周内到期" not in aan.open("/")
+
+
+def test_a_loan_ends_when_its_lender_is_disabled(context):
+    lent = lend()
+    disable_account(account("wen"), "调离", drawn_from=1, by=account("axi"), at=now())
+    assert lent.ended_at

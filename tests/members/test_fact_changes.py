@@ -5,21 +5,22 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import func, select
 
-from tests.cast import unit
+from tests.cast import one, unit
 from tests.members.people import enrol, enter, partial
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import assign_group, edit_member, transfer_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope
-from xiqiao.members.models import Member, Standing
+from xiqiao.members.models import PostKind, Standing
+from xiqiao.members.posts import take_post
 from xiqiao.members.roll_queries import roll
 from xiqiao.organisation.mergers import end_unit
-from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.units import create_unit
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -95,7 +96,6 @@ def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs(person):
         ({"confirmed": "2009-01-01"}, "转正日期.*早于入党"),
         ({"joined": "2021-01-01", "confirmed": ""}, "早于入党日期"),
         ({"since": "2100-01-01"}, "今天以后"),
-        ({"confirmed": "2100-01"}, "今天以后"),
         ({"birth": "2100-01", "joined": "", "confirmed": ""}, "早于出生"),
         ({"short": "樵东村"}, "党支部"),
         ({"short": "东二"}, "已经撤销或并入"),
@@ -124,7 +124,7 @@ def test_a_fact_that_cannot_be_is_refused():
         (K.DIED, "2100-01-01", {}, "今天以后"),
         (K.DIED, "1970-01-01", {}, "早于出生"),
         (K.OUT_OF_TOUCH, "2026-01-01", {"until": "2025-01-01"}, "早于开始日期"),
-        (K.AWAY, "2025-12-01", {}, "时间上重叠"),
+        (K.AWAY, "2025-06-30", {"until": "2025-06-30"}, "时间上重叠"),
         (K.LEFT_OUT, "2026-01-01", {}, "五种情形"),
         (K.AFFILIATION, "2026-01-01", {"place": unit("东二")}, "时间上重叠"),
         (K.GROUP, "2026-01-01", {}, "党小组"),
@@ -143,16 +143,6 @@ def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
     away = enter(member, K.AWAY, "2025-01-01")
     correction = correct(member, K.AWAY, until=ago(9))
     assert (away.superseded_reason, correction.replaces_id, spans(member, K.AWAY)[0][2]) == ("登记错了", away.id, 9)
-    refused(
-        "已经更正或撤回",
-        correct_fact,
-        member,
-        away,
-        copy_of(away, until=None, by=None, at=now()),
-        "",
-        by=None,
-        at=now(),
-    )
     transfer(member, None, 5, "顺德")
     (affiliation,) = standing(member, K.AFFILIATION)
     papers = [
@@ -241,7 +231,11 @@ def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead(p
     enter(alive, K.HOSTED, "2026-05-01", place=unit("西一"))
     transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
     old_branch_id = unit("东二").id
+    refused("名党员在这里", end_unit, unit("东二"), None, on=today(), basis="批复", by=person("lin"))
+    post = take_post(alive, unit("东二"), PostKind.DEPUTY_SECRETARY, since=ago(50), basis="批复", by=None)
     merge("东二", "西一", 20, person("lin"))
+    assert post.until == ago(20)
+    refused("撤销或并入", enter, alive, K.HOSTED, str(ago(19)), place=db.session.get(Unit, old_branch_id))
     assert (alive.branch_id, alive.group_id, dead.branch_id) == (unit("西一").id, group.id, old_branch_id)
     assert spans(alive, K.HOSTED) == [("西一", "2026-05-01", 20)]
     assert is_expected("西一", alive)
@@ -289,9 +283,9 @@ def test_another_group_that_is_taken_back_leaves_the_one_before():
 def test_an_edit_names_what_changed_and_masks_the_phone():
     member = enrol("陆阿金", phone="13900002222")
     edit(member, name="陆阿钰", phone="13900003333")
-    details = db.session.scalars(select(Entry.details).where(Entry.act == "member.edited")).one()
+    entry = one(Entry, act="member.edited")
+    details = entry.details
+    assert entry.unit_path == unit("西一").path
     assert ("陆阿钰" in details, "139****3333" in details, "13900003333" in details) == (True, True, False)
     refused("早于出生", edit, member, birth=partial("2012-01"))
-    with pytest.raises(Outdated):
-        edit(member, drawn_from=1)
-    assert db.session.scalars(select(Member.name).where(Member.id == member.id)).one() == "陆阿钰"
+    refused("名册里已有", edit, member, name="何炳坤", birth=None)

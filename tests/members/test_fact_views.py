@@ -35,13 +35,7 @@ def ago(days):
     return str(today() - timedelta(days=days))
 
 
-def send(person, path, status=303, **values):
-    """Open the page, fill in its form and send it."""
-    return person.submit(person.open(path), path, status=status, **values)
-
-
-@pytest.mark.parametrize("htmx", [False, True])
-def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(visitor, htmx):
+def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(visitor):
     person = visitor("lin")
     choice = person.open(f"{OF_HEBO}/facts/new").html
     for kind in FactKind:
@@ -52,7 +46,7 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         assert (path in choice) == (kind.value not in ("joined", "confirmed", "probation_extended")), (
             "these are entered"
         )
-        answer = person.submit(person.open(path, htmx=htmx), path, htmx=htmx, status=422)
+        answer = person.fill_in(path, status=422)
         assert "请填写日期。" in answer, kind
         assert "请写明依据。" in answer, kind
         assert ("请填写延长到哪天。" in answer) is (kind is FactKind.PROBATION_EXTENDED), kind
@@ -60,47 +54,42 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
 
 def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
     person, yesterday = visitor("feng"), today() - timedelta(days=1)
-    send(person, f"{OF_HEBO}/facts/new/died", since=f"{yesterday.month}月{yesterday.day}日", basis="家属告知")
+    person.fill_in(f"{OF_HEBO}/facts/new/died", since=f"{yesterday.month}月{yesterday.day}日", basis="家属告知")
     assert member(stored, HEBO).standing is Standing.DIED
     assert [fact.since for fact in stored(of_kind("died"))] == [yesterday], "a day without a year is the last one"
     page = person.open(OF_HEBO)
     assert "已去世" in page
     assert "安排走访" not in page
     back = f"{OF_HEBO}/facts/{fact_id(stored, 'died')}/withdraw"
-    assert "请写明原因。" in send(person, back, status=422)
+    assert "请写明原因。" in person.fill_in(back, status=422)
     old = person.open(back)
     person.submit(old, back, reason="同名登记错了", status=303)
     assert "同名登记错了" in person.open(OF_HEBO)
     assert member(stored, HEBO).standing is Standing.FULL
     assert "已经更正或撤回" in person.submit(old, back, reason="同名登记错了", status=422)
-    assert "已经更正或撤回" in send(person, back.replace("withdraw", "correct"), reason="登记错了", status=422)
+    assert "已经更正或撤回" in person.fill_in(back.replace("withdraw", "correct"), reason="登记错了", status=422)
 
 
-def test_two_pages_correct_the_same_fact_and_the_second_is_refused_with_its_words(visitor, stored):
-    path = f"{OF_HEBO}/facts/{fact_id(stored, 'joined')}/correct"
-    first, second = visitor("feng"), visitor("wen")
-    pages = first.open(path), second.open(path)
-    first.submit(pages[0], path, since="1971-10", reason="档案只有年月", status=303)
-    member_page = first.open(OF_HEBO)
-    assert f"党龄约 {later(today(), months=-9).year - 1971} 年" in member_page
-    assert "更正和撤回过的（1 条）" in member_page
-    answer = second.submit(pages[1], path, since="1971-11-1", reason="记错了，我写了很久", status=422)
-    assert "已经更正或撤回，请更正最新的那一条。" in answer
-    assert answer.form(path)["fields"]["reason"] == "记错了，我写了很久"
-    assert member(stored, HEBO).joined.iso == "1971-10"
+def test_a_date_is_corrected_to_a_month_which_the_form_then_shows(visitor, stored):
+    feng = visitor("feng")
+    for shown in ("1971-10-01", "1971-10"):
+        path = f"{OF_HEBO}/facts/{fact_id(stored, 'joined')}/correct"
+        assert feng.open(path).form(path)["fields"]["since"] == shown
+        feng.fill_in(path, since="1971-10", reason="档案只有年月")
+    assert "更正和撤回过的（2 条）" in feng.open(OF_HEBO)
 
 
 def test_only_the_office_rewrites_where_somebody_belonged(visitor, stored):
     path = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/correct"
-    send(visitor("feng"), path, unit_id=str(OTHER), reason="x", status=422)
+    visitor("feng").fill_in(path, unit_id=str(OTHER), reason="x", status=422)
     assert member(stored, HEBO).branch_id == BRANCH
-    send(visitor("lin"), path, unit_id=str(OTHER), reason="登记时选错了支部")
+    visitor("lin").fill_in(path, unit_id=str(OTHER), reason="登记时选错了支部")
     assert member(stored, HEBO).branch_id == OTHER
     values = {"to_id": str(OTHER), "since": "2025-12-31", "basis": "介绍信"}
-    answer = send(visitor("feng"), TRANSFER, status=422, **values)
+    answer = visitor("feng").fill_in(TRANSFER, status=422, **values)
     assert "请党建办办理" in answer
     assert answer.form(TRANSFER)["fields"]["basis"] == "介绍信"
-    send(visitor("lin"), TRANSFER, **values)
+    visitor("lin").fill_in(TRANSFER, **values)
     assert member(stored, SHUGEN).branch_id == OTHER
 
 
@@ -117,7 +106,7 @@ def test_who_is_confirmed_is_registered_with_two_taps_and_votes_from_the_approva
     assert f"“转为正式党员”{words_of(today())}决定，在那以后才算。" in person.open(f"/units/{BRANCH}/roll")
     old = f"{OF_HEBO}/facts/new/confirmed"
     assert person.open(old).form(old)["fields"]["consent_on"] == ""
-    send(person, old, since="1972-10-1", basis="档案")
+    person.fill_in(old, since="1972-10-1", basis="档案")
     assert [fact.consent_on for fact in stored(of_kind("confirmed"))] == [None], "it only lacked in the register"
 
 
@@ -145,7 +134,7 @@ def test_probation_is_extended_once_by_half_a_year_to_a_year(visitor, stored, in
     person.submit(page, path, until="2027-4-10", status=303, **values)
     assert "只能延长一次" in person.submit(page, path, until="2027-10-10", status=422, **values)
     correcting = f"/members/{key}/facts/{fact_id(stored, 'probation_extended', key)}/correct"
-    send(person, correcting, until="2027-10-10", reason="写错了")
+    person.fill_in(correcting, until="2027-10-10", reason="写错了")
 
 
 def test_the_top_of_the_page_says_who_has_no_vote(visitor, in_db):
@@ -162,16 +151,17 @@ def test_who_is_left_out_is_registered_with_the_days_of_both_approvals(visitor, 
         "left_out_scope": LeftOutScope.EVERY_MEETING.value,
         "basis": "家属申请",
     }
-    answer = send(person, path, consent_on=ago(-1), status=422, **values)
+    answer = person.fill_in(path, consent_on=ago(-1), status=422, **values)
     assert "不能在今天以后" in answer
+    person.submit(answer, path, consent_on=ago(0), approval_on=ago(-1), status=422)
     person.submit(answer, path, consent_on="2026-4-12", approval_on="2026.4.13", status=303)
     assert "上级同意：2026年4月12日；党员大会通过：2026年4月13日" in person.open(OF_HEBO)
-    send(person, f"{OF_HEBO}/facts/{fact_id(stored, 'left_out')}/correct", until="2026-9-1", reason="好转")
+    person.fill_in(f"{OF_HEBO}/facts/{fact_id(stored, 'left_out')}/correct", until="2026-9-1", reason="好转")
     assert [(fact.consent_on, fact.until) for fact in stored(of_kind("left_out"))] == [
         (date(2026, 4, 12), date(2026, 9, 1))
     ]
     (old_fact,) = stored(of_kind("left_out", SHUGEN))
-    send(person, f"/members/{SHUGEN}/facts/{old_fact.id}/correct", until=str(today()), reason="好转")
+    person.fill_in(f"/members/{SHUGEN}/facts/{old_fact.id}/correct", until=str(today()), reason="好转")
     assert old_fact.consent in person.open(f"/members/{SHUGEN}"), "words from before the days were asked for"
 
 
@@ -179,8 +169,8 @@ def test_what_was_true_at_an_earlier_branch_is_corrected_there(visitor, stored):
     """The choice is of living units and of today's groups; the fact keeps its own."""
     (group,) = [fact.unit_id for fact in stored(of_kind("group"))]
     office = visitor("lin")
-    send(office, f"{OF_HEBO}/transfer", to_id=str(OTHER), since=str(today()), basis="介绍信")
-    send(office, f"{OF_HEBO}/facts/{fact_id(stored, 'group')}/correct", basis="支部会议记录", reason="补依据")
+    office.fill_in(f"{OF_HEBO}/transfer", to_id=str(OTHER), since=str(today()), basis="介绍信")
+    office.fill_in(f"{OF_HEBO}/facts/{fact_id(stored, 'group')}/correct", basis="支部会议记录", reason="补依据")
     assert [(fact.unit_id, fact.basis) for fact in stored(of_kind("group"))] == [(group, "支部会议记录")]
 
 
@@ -188,6 +178,7 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
     monkeypatch.setattr(transfer_views, "MOST_CHOICES", 2)
     feng = visitor("feng")
     assert "没有找到名称里有“东九”的支部。" in feng.open(f"{TRANSFER}?words=东九")
+    assert "转到：请选择。" in feng.fill_in(TRANSFER, status=422), "nobody leaves the town by default"
     page = feng.open(f"{TRANSFER}?words=xy")
     assert [option["value"] for option in page.document.all("option")] == ["", "0", str(OTHER)]
     feng.submit(page, TRANSFER, to_id=str(OTHER), since=str(today()), basis="介绍信", status=303)
@@ -196,12 +187,14 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
 
 def test_a_wrong_transfer_is_taken_back_by_the_branch_that_it_led_to(visitor, stored):
     feng, values = visitor("feng"), {"since": str(today()), "basis": "介绍信"}
-    send(feng, TRANSFER, to_id=str(OTHER), **values)
+    feng.fill_in(TRANSFER, to_id=str(OTHER), **values)
     feng.open(f"/members/{SHUGEN}", status=404)
     jie = visitor("jie")
-    second_answer = send(jie, TRANSFER, status=422, to_id=str(BRANCH), **values)
+    second_answer = jie.fill_in(TRANSFER, status=422, to_id=str(BRANCH), **values)
     assert "请在“经历”里撤回" in second_answer, "no second move on one day"
-    answer = send(jie, f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw", reason="选错了人")
+    answer = jie.fill_in(
+        f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw", reason="选错了人"
+    )
     assert (member(stored, SHUGEN).branch_id, member(stored, SHUGEN).is_present) == (BRANCH, True)
     jie.open(answer.location)
 
@@ -210,7 +203,7 @@ def test_a_wrong_transfer_is_taken_back_by_the_branch_that_it_led_to(visitor, st
 def test_who_transferred_the_wrong_member_takes_it_back_from_the_next_page(visitor, stored, to):
     feng = visitor("feng")
     old_group_id = member(stored, HEBO).group_id
-    answer = send(feng, f"{OF_HEBO}/transfer", since=str(today()), basis="介绍信", **to)
+    answer = feng.fill_in(f"{OF_HEBO}/transfer", since=str(today()), basis="介绍信", **to)
     withdrawal = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/withdraw"
     visitor().open(withdrawal, status=303)
     (undo,) = re.findall('<a href="([^"]+)">撤回转接</a>', feng.open(answer.location).html)
@@ -218,17 +211,3 @@ def test_who_transferred_the_wrong_member_takes_it_back_from_the_next_page(visit
     assert stored(select(Account.unit_id).where(Account.member_id == HEBO)) == [BRANCH]
     restored = member(stored, HEBO)
     assert (restored.branch_id, restored.group_id, restored.is_present) == (BRANCH, old_group_id, True)
-
-
-def test_a_transfer_that_cannot_be_is_answered_in_place(visitor, stored):
-    person, sound_values = visitor("feng"), {"since": str(today()), "basis": "介绍信"}
-    page = person.open(TRANSFER)
-    for values, sentence in [
-        ({"to_id": "", "destination": "东二"}, "请选择。"),  # nobody leaves the town by default
-        ({"to_id": "0", "destination": ""}, "请写明转到哪里。"),
-        ({"to_id": str(BRANCH)}, ""),
-        ({"to_id": str(OTHER), "since": "2100-1-1"}, "今天以后"),
-        ({"to_id": str(OTHER), "basis": ""}, "请写明依据。"),
-    ]:
-        assert sentence in person.submit(page, TRANSFER, status=422, **{**sound_values, **values}), values
-        assert member(stored, SHUGEN).branch_id == BRANCH, values

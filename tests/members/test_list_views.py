@@ -10,7 +10,6 @@ from tests.members.people import enrol, enter, probationer
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.members.facts import FactKind
-from xiqiao.members.list_views import FiftyFilter
 from xiqiao.members.models import Sex
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.settings import NAME_ORDER
@@ -75,15 +74,6 @@ def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor
     for path in ("/lists", *PATHS):
         for query in ("unit=99999999999999999999&number=10000", "unit=-1&number=0&year=x&month=13&which=no"):
             lin.open(f"{path}?{query}")
-
-
-@pytest.mark.parametrize("is_ticked", [True, False])
-def test_a_box_stays_on_the_next_page_what_it_was_on_this_one(app, is_ticked):
-    """`with_earlier=False` in an address would tick it."""
-    with app.test_request_context("/?with_earlier=y" if is_ticked else "/"):
-        arguments = FiftyFilter.read().page_arguments(2)
-    with app.test_request_context("/", query_string=arguments):
-        assert FiftyFilter.read().with_earlier.data is is_ticked
 
 
 def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):

@@ -5,6 +5,7 @@ from datetime import timedelta
 from tests.members.conftest import BRANCH, HEBO
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_of
 
 
@@ -22,11 +23,8 @@ def test_the_roll_of_a_day_says_who_counts_and_why(visitor):
 
 
 def test_any_day_can_be_asked_for(visitor):
-    now_ = f"{today().year}年{today().month}月{today().day}日名册"
-    days = {"2100-1-1": "这一天还没到，按现在知道的算", "1950-1-1": "这一天这里还没有登记党员。"}
-    for on, sentence in {**days, **dict.fromkeys(["", "nonsense", "2026-02-30", "99999-1-1"], now_)}.items():
+    for on, sentence in (("2100-1-1", "这一天还没到"), ("1900-1-1", "还没有登记党员"), ("nonsense", day(today()))):
         assert sentence in visitor("feng").open(f"/units/{BRANCH}/roll?on={on}"), on
-    assert "1900年1月1日名册" in visitor("lin").open("/units/1/roll?on=1900-1-1")
 
 
 def test_a_correction_is_marked_on_the_roll_of_an_earlier_day(app, visitor, stored):
@@ -36,6 +34,6 @@ def test_a_correction_is_marked_on_the_roll_of_an_earlier_day(app, visitor, stor
         db.session.commit()
     person, path = visitor("feng"), f"/members/{HEBO}/facts/new/died"
     earlier = (today() - timedelta(days=20)).isoformat()
-    person.submit(person.open(path), path, since=earlier, basis="补登", status=303)
+    person.fill_in(path, since=earlier, basis="补登")
     page = person.open(f"/units/{BRANCH}/roll?on={(today() - timedelta(days=10)).isoformat()}")
     assert "有更正" in page

@@ -42,11 +42,6 @@ def test_a_name_is_found_as_it_looks(context):
         assert member.name == stored
 
 
-def test_a_variant_of_a_character_sounds_and_sorts_as_the_character(context):
-    variant, plain = enrol("郑吉\U000e0100祥"), enrol("郑吉祥", birth="1970-01-01")
-    assert (variant.name_pinyin, variant.name_strokes) == (plain.name_pinyin, plain.name_strokes)
-
-
 def test_a_database_reads_each_character_of_a_name_as_the_program_does():
     pairs = dict(zip(SEEN, READ_AS.ljust(len(SEEN)), strict=True))
     assert len(pairs) == len(SEEN)

@@ -21,7 +21,7 @@ from xiqiao.organisation.terms import begin_term
 def take(person, unit_id=BRANCH, status=303, **values):
     path = f"/units/{unit_id}/posts/new"
     fields = {"member_id": str(HEBO), "kind": "deputy_secretary", "since": "2026-8-1", "basis": "批复", **values}
-    return person.submit(person.open(path), path, status=status, **fields)
+    return person.fill_in(path, status=status, **fields)
 
 
 def appoint(person, kind, since="2026-01-01", short="东一"):
@@ -33,8 +33,9 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == "secretary"))
     values, leaving = {"kind": "secretary", "since": str(today())}, f"/posts/{key}/end"
     assert "温家兴在这段时间任书记，请先登记免职。" in take(person, status=422, **values)
+    assert "免职日期早于任职日期" in person.fill_in(leaving, until="2026-2-28", basis="换届", status=422)
     for last_day in (str(today()), yesterday):  # the first was a slip
-        person.submit(person.open(leaving), leaving, until=last_day, basis="换届", status=303)
+        person.fill_in(leaving, until=last_day, basis="换届")
     page = person.open(leaving)
     take(person, **values)
     assert "何炳坤" in person.open(f"/units/{BRANCH}")
@@ -45,6 +46,7 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     assert "还没有登记书记" in person.open(f"/units/{BRANCH}")
     person.submit(page, f"{leaving}/withdrawal", status=303)
     assert stored(select(Post.until).where(Post.id == key)) == [None]
+    person.submit(page, f"{leaving}/withdrawal", status=409)
 
 
 def test_nobody_is_chosen_for_a_post_before_somebody_chose_and_nobody_from_elsewhere(visitor, stored):

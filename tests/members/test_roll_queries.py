@@ -8,7 +8,7 @@ from tests.members.people import enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind as K
-from xiqiao.members.roll_queries import counts_below, roll
+from xiqiao.members.roll_queries import counts_below, distinguish_namesakes, roll
 from xiqiao.members.rolls import totals
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.units import move_unit
@@ -45,3 +45,10 @@ def test_the_page_of_a_large_unit_shows_figures_and_no_names(visitor, monkeypatc
     assert "何炳坤" not in large
     assert "名单和每个人的说明请到各单位的名册里看" in large
     assert "/units/4/roll?on=2026-06-15" in [link.get("href") for link in large.document.all("a")]
+
+
+def test_namesakes_on_a_roll_get_their_month_of_birth(context):
+    enrol("何炳坤", short="东一")
+    assert {"何炳坤（1980-05生）", "冯月好"} <= {
+        line.name for line in distinguish_namesakes(roll(unit("东一"), today()))
+    }

@@ -16,7 +16,7 @@ BEFORE = date(2026, 3, 1)
 
 def elect(person, status=303, **names):
     values = {"began_on": str(today()), "basis": "西樵委〔2026〕88号", **names}
-    return person.submit(person.open(PATH), PATH, status=status, **values)
+    return person.fill_in(PATH, status=status, **values)
 
 
 def committee(stored, on):
@@ -95,10 +95,9 @@ def test_a_term_entered_by_mistake_goes_with_all_that_came_of_it(visitor, stored
     elect(lin, secretary="黄国权", publicity_officer="")
     assert committee(stored, today()) != old_committee
     withdrawal = f"{PATH}/withdrawal"
-    lin.submit(lin.open(withdrawal), withdrawal, status=303)
+    stale = lin.open(withdrawal)
+    lin.fill_in(withdrawal)
+    assert "换届又有变动" in lin.submit(stale, withdrawal, status=422)
     assert committee(stored, today()) == old_committee
     (term,) = stored(select(Term).where(Term.unit_id == BRANCH))
     assert (term.began_on, term.ended_on) == (BEFORE, None)
-    elect(lin, secretary="黄国权")
-    lin.submit(lin.open(withdrawal), withdrawal, status=303)
-    assert committee(stored, today()) == old_committee

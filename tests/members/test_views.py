@@ -11,7 +11,6 @@ from xiqiao.members.models import Fact
 
 def test_a_branch_sees_its_own_people_and_the_office_all(visitor):
     assert "区文杰" not in visitor("feng").open("/members")
-    assert "何炳坤" in visitor("feng").open("/members")
     assert "区文杰" in visitor("lin").open("/members")
     assert "苏雪梅" in visitor("wen").open("/members"), "a village sees its branches"
     assert "没有符合条件的党员" in visitor("feng").open("/members?words=区文杰&standing=all")
@@ -21,13 +20,15 @@ def test_the_list_is_narrowed_by_name_pinyin_unit_and_standing(visitor):
     lin = visitor("lin")
     for query, found, not_found in [
         ("words=何", "何炳坤", "冯月好"),
-        ("words=hebing", "何炳坤", "冯月好"),
         ("words=he bing", "何炳坤", "冯月好"),
         ("unit=5", "苏雪梅", "何炳坤"),
         ("unit=15", "温家兴", "何炳坤"),
         ("standing=probationary", "麦小苗", "何炳坤"),
         ("standing=guest", "周外来", "何炳坤"),
         ("standing=all", "周外来", "没有符合"),
+        ("", "何炳坤", "周外来"),
+        ("standing=no_phone", "罗耀祥", "何炳坤"),
+        ("standing=no_phone", "罗耀祥", "周外来"),
         ("unit=5&words=何", "没有符合条件的党员", "苏雪梅"),
         ("standing=nonsense&number=-3&unit=x", "何炳坤", "没有符合"),
     ]:

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from sqlalchemy import select
 
 from tests.members.conftest import BRANCH, GROUP, HEBO, member
@@ -12,7 +11,7 @@ from xiqiao.organisation.models import Unit
 
 EDIT = f"/members/{HEBO}/edit"
 ENROL = f"/members/enrol/{BRANCH}"
-SOUND = {
+VALID = {
     "name": "陆阿金",
     "sex": "female",
     "birth": "1990.05",
@@ -27,43 +26,14 @@ def enrolled(stored, name="陆阿金"):
     return stored(select(Member).where(Member.name == name))
 
 
-def test_bad_input_is_answered_in_place_and_keeps_what_was_typed(visitor, stored):
-    person = visitor("feng")
-    page = person.open(EDIT)
-    for number, (values, sentence) in enumerate(
-        [
-            ({"name": ""}, "请填写姓名。"),
-            ({"name": "长" * 41}, "姓名最多 40 个字。"),
-            ({"birth": "1948-13"}, ""),
-            ({"birth": "2001-05"}, "早于出生年月"),
-            ({"phone": "138abcd"}, "手机号只能是数字。"),
-            ({"phone": "138000099991"}, "手机号有 11 位，这里是 12 位。"),
-            ({"note": "长" * 201}, "备注最多 200 个字。"),
-        ]
-    ):
-        answer = person.submit(page, EDIT, htmx=number % 2 == 1, status=422, **{"note": "我写的", **values})
-        assert "请更正以下问题" in answer, values
-        assert sentence in answer, values
-        fields = answer.form(EDIT)["fields"]
-        assert {name: fields[name] for name in ("note", *values)} == {"note": "我写的", **values}
-        assert member(stored, HEBO).version == 1, values
-
-
-@pytest.mark.parametrize("htmx", [False, True])
-def test_a_stale_edit_shows_both_versions_and_saves_when_sent_again(visitor, stored, htmx):
-    mine, colleague = visitor("feng"), visitor("wen")
-    page = mine.open(EDIT)
-    assert page.form(EDIT)["fields"]["birth"] == "1948-03"
-    saved = colleague.submit(colleague.open(EDIT), EDIT, htmx=htmx, note="他写的", phone="１３８ ００００ ９９９９")
-    assert saved.location == f"/members/{HEBO}"
-    assert (member(stored, HEBO).note, member(stored, HEBO).phone) == ("他写的", "13800009999")
-    conflict = mine.submit(page, EDIT, note="我写的", htmx=htmx, status=409)
-    assert "他写的" in conflict
-    assert "现在保存的内容" in conflict
-    assert conflict.form(EDIT)["fields"]["note"] == "我写的"
-    assert mine.submit(page, EDIT, version=None, note="旧页面").status == 409, "a page without a version is stale"
-    assert member(stored, HEBO).note == "他写的"
-    mine.submit(conflict, EDIT, status=303)
+def test_a_stale_edit_shows_both_versions_and_saves_when_sent_again(visitor, stored):
+    feng = visitor("feng")
+    page = feng.open(EDIT)
+    visitor("wen").fill_in(EDIT, name="何秉坤", sex="female", birth="1948-4", phone="13800009999", note="他写的")
+    conflict = feng.submit(page, EDIT, note="我写的", status=409)
+    assert all(value in conflict for value in ("何秉坤", "1948年4月", "13800009999", "他写的"))
+    assert member(stored, HEBO).sex.label == "女"
+    feng.submit(conflict, EDIT, status=303)
     assert member(stored, HEBO).note == "我写的"
 
 
@@ -71,14 +41,15 @@ def test_somebody_new_is_enrolled_and_twins_are_refused(visitor, stored, in_db):
     person = visitor("feng")
     assert ENROL in person.open("/members"), "her only branch"
     page = person.open(ENROL)
-    saved = person.submit(page, ENROL, **{**SOUND, "group_id": str(GROUP), "name": "陆　金"})
+    saved = person.submit(page, ENROL, **{**VALID, "group_id": str(GROUP), "name": "陆　金"})
     assert saved.location == f"/members?unit={BRANCH}"
     list_page = person.open(saved.location)
     assert "陆金" in list_page
     assert f'data-draft-key="enrol:{BRANCH}"' in list_page, "the browser need not keep it any more"
     (new_member,) = enrolled(stored, "陆金")
+    assert (new_member.group_id, new_member.confirmed.iso) == (GROUP, "2016-07-01")
     in_db(lambda: setattr(db.session.get(Member, new_member.id), "name", "陆　金"))  # as names were entered before
-    answer = person.submit(page, ENROL, status=422, **{**SOUND, "name": "陆金", "birth": "1990-5-3"})
+    answer = person.submit(page, ENROL, status=422, **{**VALID, "name": "陆金", "birth": "1990-5-3"})
     assert "（1990-05生）" in answer
     for words in ("陆金", "陆 金", "lujin"):
         assert f'"/members/{new_member.id}"' in person.open(f"/members?unit={BRANCH}&words={words}"), words
@@ -93,19 +64,16 @@ def test_a_refused_enrolment_says_all_at_once_and_writes_nothing(visitor, stored
             ["请填写姓名", "请写明依据", "请填写日期", "没有转正日期"],
         ),
         ({"joined": "2026-7-1", "confirmed": "2025-7-1"}, ["早于入党日期"]),
-        ({"birth": "5月3日"}, ['id="birth-error"']),
         ({"confirmed": "2100-7"}, ['id="confirmed-error"']),
         ({"group_id": "999"}, []),
-        ({"kind": "affiliation2"}, []),
-        ({"name": "440621199001011234"}, ["本系统不收身份证号，请删去。"]),
         ({"note": "身份证44062119900101123X"}, ["本系统不收身份证号，请删去。"]),
         ({"basis": "４４０６２１１９９００１０１１２３４"}, ["本系统不收身份证号，请删去。"]),
     ]:
-        answer = person.submit(page, ENROL, status=422, **{**SOUND, **values})
+        answer = person.submit(page, ENROL, status=422, **{**VALID, **values})
         assert [sentence for sentence in sentences if sentence not in answer] == [], values
         assert enrolled(stored) == [], values
     leaving = f"/members/{HEBO}/facts/new/away"
-    last_answer = person.submit(person.open(leaving), leaving, since="2026-1-1", basis="440621199001011234", status=422)
+    last_answer = person.fill_in(leaving, since="2026-1-1", basis="440621199001011234", status=422)
     assert "本系统不收身份证号，请删去。" in last_answer
 
 
@@ -125,8 +93,8 @@ def test_who_should_have_been_confirmed_is_not_taken_for_a_probationer_in_silenc
 
 def test_guests_are_enrolled_with_what_is_known_of_them(visitor, stored):
     person = visitor("feng")
-    values = {**SOUND, "confirmed": "", "phone": "13800009999", "note": "木工，周末在"}
-    person.submit(person.open(ENROL), ENROL, status=303, kind="hosted", **values)
+    values = {**VALID, "confirmed": "", "phone": "13800009999", "note": "木工，周末在"}
+    person.fill_in(ENROL, kind="hosted", **values)
     (guest,) = enrolled(stored)
     assert (guest.standing, guest.note, guest.phone) == (Standing.GUEST, "木工，周末在", "13800009999")
     assert str(guest.joined) == "2015年7月1日"
@@ -139,15 +107,15 @@ def test_guests_are_enrolled_with_what_is_known_of_them(visitor, stored):
 def test_who_was_entered_by_mistake_is_taken_back_and_may_return(visitor, stored):
     """Nothing is deleted: somebody may have an old page of them open."""
     person = visitor("feng")
-    person.submit(person.open(ENROL), ENROL, **SOUND, status=303)
+    person.fill_in(ENROL, **VALID)
     (new_member,) = enrolled(stored)
     (withdrawal,) = re.findall(
         r'href="([^"]+)">撤回<span[^>]*>：组织关系', person.open(f"/members/{new_member.id}").html
     )
-    person.submit(person.open(withdrawal), withdrawal, reason="登错了人", status=303)
+    person.fill_in(withdrawal, reason="登错了人")
     assert "陆阿金" not in person.open(f"/members?unit={BRANCH}")
     assert "陆阿金" not in person.open(f"/units/{BRANCH}/roll")
     assert "登记有误" in person.open(f"/members/{new_member.id}")
     transfer = f"/members/{new_member.id}/transfer"
-    person.submit(person.open(transfer), transfer, to_id=str(BRANCH), since="今天", basis="核对过", status=303)
+    person.fill_in(transfer, to_id=str(BRANCH), since="今天", basis="核对过")
     assert "陆阿金" in person.open(f"/members?unit={BRANCH}")

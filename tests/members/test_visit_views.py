@@ -21,13 +21,11 @@ PLAN = {"purpose": "春节慰问老党员", "planned_for": "2027-2-1"}
 
 
 def write(person, note="床头放着助行器", **more):
-    values = {"made_on": str(today()), "made_by": "冯月好", "note": note, **more}
-    return person.submit(person.open("/visits/1"), "/visits/1", **{"status": 303, **values})
+    return person.fill_in("/visits/1", **{"made_on": str(today()), "made_by": "冯月好", "note": note, **more})
 
 
 def plan(person, key=HEBO, **values):
-    path = f"/members/{key}/visits/new"
-    return person.submit(person.open(path), path, **{"status": 303, **PLAN, **values})
+    return person.fill_in(f"/members/{key}/visits/new", **PLAN | values)
 
 
 def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in_db):
@@ -46,7 +44,7 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
 def test_what_a_branch_heard_at_home_does_not_move_along_to_the_next_branch(visitor):
     feng, jie, path = visitor("feng"), visitor("jie"), f"/members/{SHUGEN}/transfer"
     write(feng, made_on=str(today() - timedelta(days=1)))
-    feng.submit(feng.open(path), path, to_id="7", since=str(today()), basis="介绍信", status=303)
+    feng.fill_in(path, to_id="7", since=str(today()), basis="介绍信")
     jie.open("/visits/1", status=404)
     assert "关树根" not in jie.open("/visits")
     assert "助行器" in visitor("lin").open("/visits/1")
@@ -56,9 +54,9 @@ def test_what_a_branch_heard_at_home_does_not_move_along_to_the_next_branch(visi
 
 def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
     feng, on = visitor("feng"), today() - timedelta(days=7)
-    feng.submit(feng.open("/visits/1"), "/visits/1", status=303)
+    feng.fill_in("/visits/1")
     answer = plan(feng, purpose="住院探望", planned_for=str(on))
-    feng.submit(feng.open(answer.location), answer.location, status=303, note="下周出院")
+    feng.fill_in(answer.location, note="下周出院")
     visits = stored(select(Visit).order_by(Visit.id))
     assert [(visit.made_on, visit.made_by) for visit in visits] == [(today(), "冯月好"), (on, "冯月好")]
 
@@ -72,6 +70,7 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
     assert "家里漏雨，儿子不管" in conflict
     assert conflict.form("/visits/1")["fields"]["note"] == "精神不错"
     liang.submit(conflict, "/visits/1", status=303)
+    liang.submit(conflict, "/visits/1", status=409)
     whole_note = f"家里漏雨，儿子不管\n{day(today())}，梁彩霞补充：精神不错"
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [(whole_note, "冯月好")]
     write(feng, "已经请人修了")
@@ -83,6 +82,7 @@ def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stor
     for note in ("卧床", "能下床"):
         write(feng, note, made_by="梁彩霞")
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [("能下床", "梁彩霞（登记：冯月好）")]
+    assert "不能在今天以后" in write(feng, made_on=str(today() + timedelta(days=1)), status=422)
     assert "请写短一些" in write(feng, made_by="梁" * 95, status=422)
 
 
@@ -120,18 +120,8 @@ def test_nobody_is_to_visit_who_has_died_and_visits_that_were_made_stay(visitor,
     list_page = feng.open("/visits")
     assert "清明慰问" not in list_page
     assert "春节前慰问老党员" in list_page
-
-
-def test_a_visit_that_cannot_be_is_answered_in_place(visitor, stored):
-    feng = visitor("feng")
-    for values, sentence in [
-        ({"made_on": "2100-1-1"}, "走访日期不能在今天以后。"),
-        ({"made_by": ""}, "请填写走访人。"),
-        ({"note": "长" * 2001}, "最多 2000 个字。"),
-    ]:
-        assert sentence in write(feng, status=422, **values), values
-    assert stored(select(Visit.made_on)) == [None]
-    assert "请填写事由。" in plan(feng, purpose="", status=422)
+    assert "春节前慰问老党员" not in feng.open("/visits?open_only=y")
+    assert "不能安排走访" in plan(feng, SHUGEN, status=422)
 
 
 def test_the_log_does_not_say_why_somebody_is_visited(visitor, stored):
@@ -149,19 +139,20 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
         return stored(select(Visit).where(Visit.purpose == PLAN["purpose"]))
 
     feng, wen = visitor("feng"), visitor("wen")
-    answer = feng.submit(feng.open(LIST), LIST, chosen=[str(HEBO)], purpose="慰问", status=422)
+    answer = feng.fill_in(LIST, chosen=[str(HEBO)], purpose="慰问", status=422)
     assert "请填写计划日期。" in answer
     assert answer.form(LIST)["fields"]["chosen"] == str(HEBO)
-    assert "请勾选" in feng.submit(feng.open(LIST), LIST, chosen=[], status=422, **PLAN)
+    assert "请勾选" in feng.fill_in(LIST, chosen=[], status=422, **PLAN)
     assert visitor("jie").post(LIST, chosen=[str(HEBO)], **PLAN).status == 422, "members of others"
     assert not planned()
     late_plan = {**PLAN, "planned_for": str(today() - timedelta(days=1))}
-    feng.submit(feng.open(LIST), LIST, chosen=[str(HEBO), str(SHUGEN)], status=303, **late_plan)
+    feng.fill_in(LIST, chosen=[str(HEBO), str(SHUGEN)], **late_plan)
     assert {visit.member_id for visit in planned()} == {HEBO, SHUGEN}
     assert "，已过" in feng.open(LIST)
+    assert ["次走访该去了" in visitor(login).open("/") for login in ("feng", "jie", "lin")] == [True, False, False]
     old_page, keys = wen.open("/visits"), [str(visit.id) for visit in planned()]
     assert "已过，还没走访" in old_page
-    feng.submit(feng.open("/visits"), "/visits", chosen=keys, status=303)
+    feng.fill_in("/visits", chosen=keys)
     assert "请勾选还没有登记的" in wen.submit(old_page, "/visits", chosen=keys, status=422)
     assert {(visit.made_on, visit.made_by) for visit in planned()} == {(today(), "冯月好")}
 
@@ -170,5 +161,5 @@ def test_visits_that_are_registered_together_keep_their_earlier_notes(visitor, s
     feng = visitor("feng")
     write(feng)
     feng.submit(feng.open("/visits/1"), "/visits/1/not-made", status=303)
-    feng.submit(feng.open("/visits"), "/visits", chosen=["1"], status=303)
+    feng.fill_in("/visits", chosen=["1"])
     assert stored(select(Visit.note)) == ["床头放着助行器"]

@@ -1,0 +1,24 @@
+"""The preview of a list of accounts. Whole lists are tested in tests/imports."""
+
+from tests.cast import account
+from tests.members.people import enrol
+from tests.members.test_importer import previewed
+from xiqiao.accounts.importer import AccountsImporter
+from xiqiao.core.clock import now
+from xiqiao.imports.batches import confirm, traces_of
+
+ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
+东一,郭美玲,,, | 有 2 个叫这个名字的党员
+东一,郭美玲,1931-01,,MEI | '账号名': ['', 'mei'], '党员': ['', '郭美玲（1931-01生）
+东二,罗耀祥,,, | 按非党员开通
+东一,黄国权,,,feng | 和冯月好的账号 feng 一样"""
+
+
+def test_imported_accounts_are_not_taken_back_once_activated(context):
+    enrol("郭美玲", short="东一", birth="1931-01")
+    batch = previewed(ACCOUNTS, "accounts")
+    confirm(batch, by=account("axi"), at=now())
+    opened = account("mei")
+    assert opened.birth_month == "1931-01"
+    opened.password_hash, opened.password_changed_at = "hash", now()
+    assert AccountsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经激活。"]

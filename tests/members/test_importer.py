@@ -1,0 +1,50 @@
+"""The preview of rosters and of lists of posts, row by row. Whole lists are tested in tests/imports."""
+
+from tests.cast import account, one
+from tests.imports.staged import staged_rows, taken_in
+from xiqiao.core.clock import now, today
+from xiqiao.imports.batches import confirm, traces_of
+from xiqiao.members.import_posts import PostsImporter
+from xiqiao.members.models import Post
+
+#: A line of a list, and words of its preview.
+ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,手机,人员类别,备注
+东一,何炳坤,男,,,,13900000009,, | '手机': ['138****1014', '13900000009']
+东一,莫今日,女,1999-01,{today},,,,木工 | '类别': ['', '预备党员']
+东一,莫木工,女,1980-01,2005-7-1,2006-7-1,,,木工 | '备注': ['', '木工']
+东一,莫木工,女,1980-01,2005-7-1,2006-7-1,,, | 出现了两次
+东一,莫年少,女,1990-01-02,2008-1-1,2009-1-1,,, | 入党时不满 18 岁
+东一,莫提前,女,1980-01,2005-7-1,2006-6-1,,, | 转正日期早了
+东一,莫预备,女,1980-01,2005-7-1,2006-7-1,,预备党员, | 写着预备党员
+东一,莫正式,女,1980-01,{today},,,正式党员, | 没有转正日期
+东一,莫颠倒,女,1980-01,2005-7-1,2004-7-1,,, | 早于入党日期"""
+POSTS = """单位,党小组,姓名,职务,任职日期
+东一,,冯月好,书记,2026-12-1 | 温家兴，任职到2026年11月30日
+东一,,黄国权,青年委员, | 东一委员'], '任职日期': ['', '2026年3月1日
+东一,,郭美玲,委员,{today} | 东一委员
+东一,,何炳坤,组长,2026-12-1 | 东一第二小组组长
+东一,第九小组,何炳坤,组长,2026-12-1 | 不清楚是哪个党小组
+第一小组,,温家兴,书记,2026-12-1 | 没有“书记”这个职务"""
+
+
+def previewed(table, kind):
+    """Take the list in, check the preview of each line, and return the batch."""
+    lines = [line.partition(" | ") for line in table.format(today=today()).splitlines()]
+    batch = taken_in("\n".join(cells for cells, _, _ in lines).encode(), "名单.csv", kind)
+    previews = {row.number: str(row.changed) for row in staged_rows(batch)}
+    for number, (cells, _, words) in enumerate(lines[1:], 2):
+        assert words in previews[number], cells
+    return batch
+
+
+def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
+    previewed(ROSTER, "members")
+
+
+def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
+    batch = previewed(POSTS, "posts")
+    confirm(batch, by=account("lin"), at=now())
+    one(Post, kind="committee_member", since=today()).until = today()
+    assert PostsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经登记免职。"]
+    names = {post["name"] for post in PostsImporter().current_records(today(), None)}
+    assert ("黄国权" in names, "郭美玲" in names) == (True, False)
