@@ -48,7 +48,7 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         )
         answer = person.fill_in(path, status=422)
         assert "请填写日期。" in answer, kind
-        assert "请写明依据。" in answer, kind
+        assert ("属于哪一种：请选择。" in answer) is (kind is FactKind.LEFT_OUT), kind
         assert ("请填写延长到哪天。" in answer) is (kind is FactKind.PROBATION_EXTENDED), kind
 
 

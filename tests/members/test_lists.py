@@ -13,7 +13,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.lists import (
     fifty_years,
-    members_seen,
+    filtered_members,
     on_probation,
     party_birthdays,
     probations_ending,
@@ -182,7 +182,7 @@ def test_a_list_holds_only_those_whom_the_person_may_see(context, person):
         ("gu", None, set()),
         ("ji", None, set()),
     ]:
-        members = members_seen(person(login), unit(short) if short else None)
+        members = filtered_members(person(login), unit(short) if short else None)
         assert {*names(members)} == expected, (login, short)
 
 

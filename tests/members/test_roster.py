@@ -20,7 +20,6 @@ from xiqiao.core.transactions import own_transaction
 from xiqiao.members import list_views as roster_views
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
-from xiqiao.members.roster import roster_members
 from xiqiao.organisation.models import Unit
 
 
@@ -72,6 +71,7 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     assert len(rows) == 2 + 10 + 1
     assert "林素芬" in rows[-1][0]
     assert "上报区委组织部" in rows[-1][0]
+    assert "'何炳坤', '男', '1948-03'" in str(rows)
     assert PHONE not in str(rows)
     assert PHONE in str(cells_of(exported(visitor, with_phone="y")))
     assert acts(stored) == ["member.roster_exported"]
@@ -87,10 +87,11 @@ def test_the_printed_roster_is_a_page_with_the_same_footer_in_the_order_of_strok
     assert acts(stored) == ["member.roster_exported"]
 
 
-def test_a_functional_branch_does_not_export_the_members_of_other_branches(person):
-    garden = one(Unit, is_functional=True)
-    participant = enrol("莫参加")
-    enter(participant, FactKind.PARTICIPATION, "2026-01-01", place=garden)
-    give("ji", Role.RECORDER, garden.short_name)
+def test_a_functional_branch_does_not_export_the_members_of_other_branches(in_db, visitor):
+    with in_db:
+        garden = one(Unit, is_functional=True)
+        enter(enrol("莫参加"), FactKind.PARTICIPATION, "2026-01-01", place=garden)
+        give("ji", Role.RECORDER, garden.short_name)
+        path = f"/units/{garden.id}/roster"
     for login, is_listed in (("lin", True), ("ji", False)):
-        assert (participant in db.session.scalars(roster_members(person(login), garden))) is is_listed
+        assert ("莫参加" in visitor(login).fill_in(path, reason="上报", way="print", status=200)) is is_listed

@@ -53,7 +53,7 @@ def enrol_member(
     """
     entered_on = local(at).date()
     refuse_ended(branch)
-    refuse_twin(name, birth, except_id=None, by=by)
+    refuse_twin(name, birth, by=by)
     for field, past_date in (("joined", joined), ("confirmed", confirmed)):
         if past_date and past_date.first > entered_on:
             raise RuleBroken("日期不能在今天以后。", field)
@@ -78,12 +78,12 @@ def enrol_member(
     return member
 
 
-def refuse_twin(name: str, birth: PartialDate | None, *, except_id: int | None, by: Person | None) -> None:
+def refuse_twin(name: str, birth: PartialDate | None, *, except_id: int = 0, by: Person | None) -> None:
     """Refuse somebody with the name and month of birth of another member, until a note is added to the name.
 
     People who may not read that member learn only that there is one.
     """
-    twins = select(Member).where(has_name(name), Member.id != (except_id or 0)).options(joinedload(Member.branch))
+    twins = select(Member).where(has_name(name), Member.id != except_id).options(joinedload(Member.branch))
     for twin in db.session.scalars(twins):
         if birth is not None and twin.birth is not None and twin.birth.iso[:7] != birth.iso[:7]:
             continue

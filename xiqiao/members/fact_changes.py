@@ -232,8 +232,6 @@ def refuse_fact(fact: Fact, today: date) -> None:
     for field, decision_day in (("consent_on", fact.consent_on), ("approval_on", fact.approval_on)):
         if decision_day and decision_day > today:
             raise RuleBroken("批准和通过的日期不能在今天以后。", field)
-    if fact.kind is FactKind.LEFT_OUT and fact.left_out_class is None:
-        raise RuleBroken("请选择是五种情形中的哪一种。", "left_out_class")
     if fact.kind in UNIT_CHECKS:
         fits, sentence = UNIT_CHECKS[fact.kind]
         if unit is None or not fits(unit):

@@ -73,14 +73,14 @@ class PostRegister(PeopleRegister):
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         kind = PostKind(str(row.values["post"]))
-        is_of_a_group = kind is PostKind.GROUP_LEADER and unit.is_branch
-        if not is_of_a_group and kind not in post_kinds_for(unit):
+        leads_group = kind is PostKind.GROUP_LEADER and unit.is_branch
+        if not leads_group and kind not in post_kinds_for(unit):
             return conflict(row, f"{unit.short_name}没有“{kind.label}”这个职务。")
         people = self.people_of(row, unit)
         if len(people) != 1:
             sentence = f"有 {len(people)} 个叫这个名字的党员，请补上出生年月。"
             return conflict(row, sentence if people else "名册里没有这个党员，请先导入党员。")
-        group = self._group(row, unit, people[0]) if is_of_a_group else unit
+        group = self._group(row, unit, people[0]) if leads_group else unit
         if group is None:
             return conflict(row, "不清楚是哪个党小组的组长，请核对“党小组”一列。")
         return self._post_outcome(row, group, kind, people[0])
@@ -189,7 +189,6 @@ class PostsImporter(ListImporter):
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
         posts = list[Post]()
-        ended_posts = list[dict[str, Any]]()
         for plan in (outcome.plan for outcome in outcomes):
             post = Post(unit_id=plan["unit_id"], member_id=plan["member_id"], kind=PostKind(plan["post"]))
             post.since = date.fromisoformat(plan["since"])
@@ -197,11 +196,11 @@ class PostsImporter(ListImporter):
             post.batch_id = confirmed.batch_id
             posts.append(post)
             if plan["replaces"]:
-                ended_posts.append({"id": plan["replaces"], "until": eve(post.since), "left_basis": post.basis})
+                predecessor = db.session.get_one(Post, plan["replaces"])
+                predecessor.until = eve(post.since)
+                predecessor.left_basis = post.basis
         db.session.add_all(posts)
         db.session.flush()
-        if ended_posts:
-            db.session.execute(update(Post), ended_posts)
         return [
             {"id": post.id, "title": outcome.title, "replaces": outcome.plan["replaces"]}
             for post, outcome in zip(posts, outcomes, strict=True)

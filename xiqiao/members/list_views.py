@@ -17,7 +17,7 @@ from xiqiao.core.paging import LONG_PAGE, first_rows, slice_of
 from xiqiao.imports.exports import as_download
 from xiqiao.members.lists import (
     fifty_years,
-    members_seen,
+    filtered_members,
     on_probation,
     party_birthdays,
     probations_ending,
@@ -27,7 +27,7 @@ from xiqiao.members.models import Member
 from xiqiao.members.party_age import fifty_years_in, how_counted, joining_warnings, period_of
 from xiqiao.members.roll_queries import counts_below, roll
 from xiqiao.members.rolls import sentence, totals
-from xiqiao.members.roster import roster_members, roster_workbook
+from xiqiao.members.roster import roster_workbook
 from xiqiao.members.settings import PROBATION_NOTICE
 from xiqiao.organisation.models import UnitForm
 from xiqiao.organisation.views import unit_or_404
@@ -83,7 +83,7 @@ def members_for(form: ListFilter) -> Select[Member]:
     if form.unit.data not in units:
         form.unit.data = 0
     form.unit.choices = choices([(0, "我能看到的全部"), *((unit.id, unit.short_name) for unit in units.values())])
-    return members_seen(current_user, units.get(form.unit.data))
+    return filtered_members(current_user, units.get(form.unit.data), standing="all")
 
 
 @lists.get("/probation")
@@ -172,7 +172,8 @@ def export_roster(unit_id: int) -> Response:
         )
     reason = f"用途：{form.reason.data}。含个人信息，用后妥善保管。"
     footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，{reason}"
-    members = roster_members(current_user, unit)
+    # A 功能型 branch has participants from other branches, whom its staff may not see.
+    members = filtered_members(current_user, unit)
     with reading_aside():
         people = list(db.session.scalars(members))
         with_phone = form.with_phone.data

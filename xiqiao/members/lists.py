@@ -16,12 +16,15 @@ from xiqiao.members.queries import is_at, name_order, visible_members
 from xiqiao.members.search import matching_members
 from xiqiao.members.settings import MEDAL_YEARS, PROBATION_NOTICE
 from xiqiao.organisation.models import Unit, UnitForm
-from xiqiao.organisation.queries import all_units, ids_inside, is_inside
+from xiqiao.organisation.queries import all_units, is_inside
 from xiqiao.rulebook.queries import in_force
 
 
-def filtered_members(person: Person, unit: Unit | None, *, words: str, standing: str) -> Select[Member]:
-    """Select the members of 党员名单. `standing`: a `Standing`, "all", or "" and "no_phone" for present members."""
+def filtered_members(person: Person, unit: Unit | None, *, words: str = "", standing: str = "") -> Select[Member]:
+    """Select the members whom the person may see: all, or those of a unit and below.
+
+    `standing`: the value of a `Standing`, "all", "" for present members, or "no_phone" for those of them without one.
+    """
     members = visible_members(person)
     if unit:
         members = members.where(is_at(unit))
@@ -32,12 +35,6 @@ def filtered_members(person: Person, unit: Unit | None, *, words: str, standing:
     if standing in ("", "no_phone"):
         return members.where(Member.standing.in_(PRESENT))
     return members if standing == "all" else members.where(Member.standing == Standing(standing))
-
-
-def members_seen(person: Person, unit: Unit | None) -> Select[Member]:
-    """Select the members whom the person may see: all, or those of one unit and the units below it."""
-    members = visible_members(person)
-    return members.where(Member.branch_id.in_(ids_inside([unit.path]))) if unit else members
 
 
 def units_to_choose(person: Person, chosen_id: int) -> dict[int, Unit]:

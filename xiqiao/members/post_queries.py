@@ -1,4 +1,4 @@
-"""Posts of a unit and of a member, and whether their holders can act on a day."""
+"""Queries of posts and of their holders."""
 
 from collections.abc import Collection, Iterable
 from datetime import date
@@ -20,6 +20,8 @@ from xiqiao.members.typed_names import names_of
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import unit_ids_below
 
+#: Posts from the highest to the lowest.
+RANKS = list(PostKind)
 WHOLE_POSTS = select(Post).options(joinedload(Post.member), joinedload(Post.unit))
 
 
@@ -30,8 +32,7 @@ def posts_held(unit_id: int, on: date) -> list[Post]:
         .where(Post.unit_id == unit_id)
         .options(joinedload(Post.unit), joinedload(Post.member).joinedload(Member.branch))
     )
-    order = list(PostKind)
-    return sorted(db.session.scalars(posts), key=lambda post: (order.index(post.kind), post.member.name_strokes))
+    return sorted(db.session.scalars(posts), key=lambda post: (RANKS.index(post.kind), post.member.name_strokes))
 
 
 def posts_of(member_id: int) -> list[Post]:
@@ -44,8 +45,7 @@ def posts_to_come(unit_id: int, on: date) -> list[Post]:
     """Return the posts that begin on a later day, the earliest first."""
     statement = select(Post).where(Post.unit_id == unit_id, Post.since > on)
     posts = db.session.scalars(statement.options(joinedload(Post.member).joinedload(Member.branch)))
-    order = list(PostKind)
-    return sorted(posts, key=lambda post: (post.since, order.index(post.kind), post.id))
+    return sorted(posts, key=lambda post: (post.since, RANKS.index(post.kind), post.id))
 
 
 def why_not_in_office(unit: Unit, posts: Iterable[Post], on: date) -> dict[int, str]:

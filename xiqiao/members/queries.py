@@ -1,4 +1,4 @@
-"""Members of today: those that a person may see, those of a unit, and the holders of posts."""
+"""Queries of members by their derived columns, which hold for today."""
 
 from typing import Any
 

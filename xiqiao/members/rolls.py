@@ -246,14 +246,14 @@ def _member_line(blank: RollLine, facts: list[FactLike], on: date) -> RollLine:
         if fact := fact_in_force(facts, kind, on):
             reasons.append(f"{day(fact.since)}{sentence}")
     votes = is_full and not punishment
-    at_every_meeting = left_out is LeftOutScope.EVERY_MEETING
+    is_expected = left_out is not LeftOutScope.EVERY_MEETING
     return replace(
         blank,
         standing=RollStanding.FULL if is_full else RollStanding.PROBATIONARY,
         belongs=True,
-        is_expected=not at_every_meeting,
+        is_expected=is_expected,
         votes=votes,
-        is_entitled=votes and not at_every_meeting,
+        is_entitled=votes and is_expected,
         is_entitled_to_elect=votes and left_out is None,
         reasons=tuple(reasons),
         is_left_out_of_admissions=left_out is LeftOutScope.ADMISSION,

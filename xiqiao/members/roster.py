@@ -2,20 +2,11 @@
 
 from collections.abc import Sequence
 
-from sqlalchemy import Select
-
-from xiqiao.core.authority import Person
 from xiqiao.imports.exports import Sheet, write_workbook
-from xiqiao.members.models import PRESENT, Member
-from xiqiao.members.queries import is_at, visible_members
+from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
 HEADERS = ("姓名", "性别", "出生年月", "支部", "党小组", "身份", "入党日期", "转正日期", "备注")
-
-
-def roster_members(person: Person, unit: Unit) -> Select[Member]:
-    """Select the present members of a unit. Of a 功能型 branch, only the participants whom the person may see."""
-    return visible_members(person).where(is_at(unit), Member.standing.in_(PRESENT))
 
 
 def roster_workbook(unit: Unit, people: Sequence[Member], footer: str, *, with_phone: bool) -> bytes:

@@ -93,7 +93,6 @@ def assign(unit_id: int) -> Response:
         abort(404)
     candidates = [member for member in db.session.scalars(eligible_members(branch)) if member.group_id != unit.id]
     candidates.sort(key=lambda member: member.group_id is not None)  # members without a group first
-    members = {member.id: member for member in candidates}
     form = GroupForm(data={"since": today()})
     form.group_id.choices = choices((group.id, group.short_name) for group in groups.values())
     if is_group:
@@ -108,7 +107,7 @@ def assign(unit_id: int) -> Response:
             "编组",
             lambda: assign_group(
                 groups[form.data.get("group_id", unit.id)],
-                [members[key] for key in form.people.data],
+                [member for member in candidates if member.id in form.people.data],
                 since=form.since.data,
                 by=current_user,
                 at=now(),

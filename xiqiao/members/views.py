@@ -108,11 +108,11 @@ def index() -> Response:
     require("list_members")
     form = MemberFilter.read()
     unit = db.session.get(Unit, form.unit.data) if form.unit.data else None
-    statement = filtered_members(current_user, unit, words=form.words.data, standing=form.standing.data)
+    matches = filtered_members(current_user, unit, words=form.words.data, standing=form.standing.data)
     own_ids = list(current_user.own_units(*BRANCH))
     enrols_at = unit or (db.session.get(Unit, own_ids[0]) if len(own_ids) == 1 else None)  # for the button 登记党员
     return page(
-        "members/index.html", form=form, found=first_rows(statement, form.number.data), unit=unit, enrols_at=enrols_at
+        "members/index.html", form=form, found=first_rows(matches, form.number.data), unit=unit, enrols_at=enrols_at
     )
 
 

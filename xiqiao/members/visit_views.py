@@ -215,8 +215,7 @@ def show(visit_id: int) -> Response:
 
 @bp.post("/visits/<int:visit_id>/not-made")
 def unmake(visit_id: int) -> Response:
-    visit = visit_or_404(visit_id)
-    unmake_visit(visit, by=current_user)
+    unmake_visit(visit_or_404(visit_id), by=current_user)
     say("已改回“还没走访”。")
     return go("visit.show", visit_id=visit_id)
 
