@@ -33,7 +33,6 @@ issue_slip@axi                 .    .   .    .  .   .   .     .  .     .   .   .
 issue_slip@disabled            .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 delegate_grant@grant-of-wen    .    .   .    .  .   .   .     .  .     o   .   .    .  .    .
 delegate_grant@grant-of-axi    .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
-end_delegation@lent-by-wen     .    .   .    .  .   o   .     .  .     o   .   .    .  .    .
 keep_card@of-hebo              .    o   o    .  .   .   .     .  .     o   .   o    .  o    .
 keep_card@of-mai               .    o   o    .  .   .   .     .  .     o   .   o    .  .    o
 print_cards@branch             .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
@@ -63,7 +62,6 @@ def test_each_cell_of_the_table(person):
         "branch": lambda: (unit("东一"),),
         "town": lambda: (unit("西樵镇"),),
         "village": lambda: (unit("樵东村"),),
-        "lent-by-wen": lambda: (grant_of("wen"), person("wen").id),
     }
     check(TABLE, things, person)
 

@@ -138,8 +138,8 @@ def lend(grant_id: int) -> Response:
 
 @me.route("/delegations/<int:grant_id>/end", methods=["GET", "POST"])
 def end_delegation(grant_id: int) -> Response:
-    grant = find_or_404(grants_lent_by(person_here().id), grant_id)
-    require("end_delegation", grant, current_user.id)
+    require("keep_own_account")
+    grant = find_or_404(grants_lent_by(current_user.id), grant_id)
     form = ReasonForm()
     return ask(
         form,
@@ -200,8 +200,7 @@ def give_by_posts() -> Response:
     return go("grants.review")
 
 
-class AcceptedDifferencesForm(ReasonForm):
-    asks_first = "keys"
+class AcceptedDifferencesForm(Form):
     keys = TicksField("不用改的", validators=[not_blank("请勾选不用改的。")])
     reason = text_field("原因", 60, "请写明原因。", hint="例如：新书记到任前继续代办")
 

@@ -70,16 +70,10 @@ def may_issue_slip(person: Person, account: Account) -> Verdict:
 
 @rule
 def may_delegate_grant(person: Person, grant: Grant) -> Verdict:
-    """临时委托自己的权限：本人；三员的权限不能委托。"""
+    """临时委托自己的权限：本人，随时可以收回；三员的权限不能委托。"""
     if grant.account_id != person.id:
         return No("只能委托自己的权限。")
     return grant.role not in ADMINISTRATORS or No("三员的权限不能委托。")
-
-
-@rule
-def may_end_delegation(person: Person, grant: Grant, lender_id: int) -> Verdict:
-    """收回临时委托：委托人本人，或安全管理员。"""
-    return person.id == lender_id or person.holds("security_admin") or No("只有委托人可以收回。")
 
 
 @rule
