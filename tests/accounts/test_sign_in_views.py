@@ -214,16 +214,11 @@ def test_own_sessions_are_listed_and_ended_elsewhere(visitor, in_db):
     assert "已退出其他 1 处登录" in this_browser.open("/me")
 
 
-def test_one_session_of_the_list_is_ended_as_a_part_of_the_page(visitor):
-    this_browser, other_browser = visitor("feng"), visitor("feng")
-    page = this_browser.open("/me")
-    action = next(
-        form["action"]
-        for form in page.document.forms
-        if form["action"].startswith("/me/sessions/") and "others" not in form["action"]
-    )
-    part = this_browser.submit(page, action, htmx=True, status=200)
-    assert part.html.lstrip().startswith('<div id="sessions"')
+def test_one_session_is_ended_by_its_owner_alone(visitor, in_db):
+    other_browser = visitor("feng")
+    path = f"/me/sessions/{in_db(lambda: one(Session).id)}/end"
+    visitor("jie").post(path, status=404)
+    visitor("feng").fill_in("/me", path)
     other_browser.open("/me", status=303)
 
 
@@ -237,13 +232,6 @@ def test_another_password_needs_the_old_one_and_ends_what_is_open_elsewhere(visi
     this_browser.submit(page, "/me/password", current=PASSWORD, status=303, **new_passwords)
     other_browser.open("/me", status=303)
     this_browser.open("/me")
-
-
-def test_nobody_ends_sessions_of_others(visitor, in_db):
-    visitor("jie")
-    with in_db:
-        foreign = one(Session).id
-    assert visitor("feng").post(f"/me/sessions/{foreign}/end").status == 404
 
 
 def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db, visitor):

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import or_
 
 from xiqiao.accounts.essential_roles import is_shut_out, keeping_essential_roles
-from xiqiao.accounts.grant_queries import open_grants
+from xiqiao.accounts.grant_queries import open_grants, roles_to_come
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import LOCAL, Role, why_not_together
 from xiqiao.accounts.settings import ADMIN_SPLIT, DELEGATION_DAYS
@@ -23,8 +23,7 @@ from xiqiao.rulebook.queries import in_force
 
 def why_no_role(account: Account, role: Role) -> str:
     """Return why the roles that the account has exclude this one; "" if they do not."""
-    roles = {grant.role for grant in open_grants(Grant.account_id == account.id)}
-    clash = why_not_together(roles, role, in_force(ADMIN_SPLIT))
+    clash = why_not_together(roles_to_come(account.id, today()), role, in_force(ADMIN_SPLIT))
     return f"{account.name}：{clash}" if clash else ""
 
 

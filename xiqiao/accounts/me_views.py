@@ -1,7 +1,5 @@
 """我的账号: one's own sign-ins, password and second factor."""
 
-from typing import Any
-
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
 from wtforms import PasswordField
@@ -18,7 +16,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, one_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import ask
-from xiqiao.core.pages import go, page, part, say
+from xiqiao.core.pages import go, page, say
 from xiqiao.organisation.models import Unit
 
 
@@ -38,13 +36,9 @@ def show() -> Response:
         unit=db.session.get(Unit, current_user.unit_id) if current_user.unit_id else None,
         to_come=open_grants(Grant.account_id == current_user.id, Grant.since > today()),
         lent=grants_lent_by(current_user.id),
-        **own_sessions(),
+        sessions=open_sessions(current_user.id, now()),
+        current=current_session(),
     )
-
-
-def own_sessions() -> dict[str, Any]:
-    """Return the values of `accounts/_sessions.html`."""
-    return {"sessions": open_sessions(current_user.id, now()), "current": current_session()}
 
 
 @me.post("/sessions/<int:session_id>/end")
@@ -53,7 +47,7 @@ def end_session(session_id: int) -> Response:
     session = one_or_404(sessions_of(current_user.id), session_id)
     session.ended_at = session.ended_at or now()
     _record_ended(1)
-    return part("accounts/_sessions.html", fallback=go("me.show"), **own_sessions())
+    return go("me.show")
 
 
 @me.post("/sessions/end-others")

@@ -2,7 +2,6 @@
 
 from flask import Blueprint, Response, jsonify
 from flask_login import current_user
-from sqlalchemy import text
 
 from xiqiao.appraisal.rounds.queries import is_any_scored
 from xiqiao.core.authority import by_roles, outward, public, require
@@ -106,5 +105,4 @@ def healthz() -> Response:
 @public
 def readyz() -> tuple[Response, int]:
     """Answer whether the database can be reached and fits the program."""
-    db.session.execute(text("SELECT 1"))
     return (jsonify(status="not ready"), 503) if why_not_served() else (jsonify(status="ok"), 200)
