@@ -62,7 +62,6 @@ def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
 def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_db):
     branch = in_db(lambda: unit("东一").id)
     old_code = in_db(lambda: issue("罗耀祥").code)
-    before = in_db(acts).count("card.issued")
     feng, path = visitor("feng"), f"/units/{branch}/cards"
     assert f'href="{path}"' in feng.open(f"/units/{branch}")
     printed = feng.fill_in(path, status=200)
@@ -70,7 +69,7 @@ def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_d
     feng.fill_in(path, status=200)
     with in_db:
         assert card_of(old_code)
-        assert (acts().count("card.issued"), acts()[-1]) == (before + 9, "card.printed")
+        assert (acts().count("card.issued"), acts()[-1]) == (10, "card.printed")
 
 
 # -- not found, whichever it is
