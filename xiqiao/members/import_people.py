@@ -24,10 +24,11 @@ KnownMember = sqlalchemy.Row[Any]
 
 def known_members() -> Select[Any]:
     """Select all members, with the columns that are compared with a roster."""
-    return select(
+    columns: list[Any] = [
         Member.id, Member.name, Member.birth, Member.sex, Member.phone, Member.standing,
         Member.branch_id, Member.group_id, Member.joined, Member.confirmed, Member.version,
-    ).order_by(Member.id)  # fmt: skip
+    ]  # fmt: skip
+    return select(*columns).order_by(Member.id)
 
 
 def known_facts() -> Select[Any]:
