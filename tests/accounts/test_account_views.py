@@ -41,6 +41,8 @@ def test_without_a_login_it_is_the_name_in_pinyin(app, visitor):
         values = {**NEW, "login": "", "name": "区莹莹", "phone": "", "unit_id": "0"}
         answer = admin.fill_in("/accounts/new", **values)
         assert expected in admin.open(answer.location)
+    refusal = visitor("aan").fill_in(f"{answer.location}/grants/new", role="member", reason="上报", status=422)
+    assert "没有所属单位" in refusal
 
 
 FAULTY = [

@@ -50,10 +50,12 @@ def test_the_fifth_failure_locks_even_the_known_device(dengbao, in_db, visitor):
     assert sign_in(visitor()).location == "/sign-in/second-factor"
 
 
-def test_who_has_no_second_factor_enrols_before_the_desk(dengbao, visitor):
+def test_who_has_no_second_factor_enrols_before_the_desk(dengbao, in_db, visitor):
     person = visitor()
     assert sign_in(person).location == "/sign-in/enrol"
     person.open("/", status=303)
+    public_id = in_db(lambda: account("feng").public_id)
+    assert visitor().post("/sign-in/again", account=public_id, password=PASSWORD).location == "/sign-in"
     page = person.open("/sign-in/enrol")
     code = pyotp.TOTP(page.document.text("code")).now()
     assert person.submit(page, "/sign-in/enrol", code=code).location == "/"

@@ -18,7 +18,7 @@ def test_imported_accounts_are_not_taken_back_once_activated(context):
     enrol("郭美玲", short="东一", birth="1931-01")
     batch = previewed(ACCOUNTS, "accounts")
     confirm(batch, by=account("axi"), at=now())
+    assert {"login": "mei", "birth": "1931-01"}.items() <= [*AccountsImporter().current_records(None, None)][-2].items()
     opened = account("mei")
-    assert opened.birth_month == "1931-01"
     opened.password_hash, opened.password_changed_at = "hash", now()
     assert AccountsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经激活。"]

@@ -202,7 +202,9 @@ def test_a_secretary_who_needs_no_account_is_asked_of_once(visitor, in_db):
     in_db(lambda: elect("罗耀祥", "樵东村"))
     security, line = visitor("aan"), "书记罗耀祥还不能登录"
     assert line in security.open("/")
+    assert "罗耀祥" in visitor("axi").open("/accounts/new/secretaries")
     security.fill_in(f"{ACCEPTED}?key=head-", ACCEPTED, reason="由文书代办")
     assert "樵东村书记罗耀祥不用账号：由文书代办" in security.open("/grants/review")
     assert line not in security.open("/")
     assert line not in visitor("axi").open("/")
+    assert "书记都有账号了" in visitor("axi").open("/accounts/new/secretaries")

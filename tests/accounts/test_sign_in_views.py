@@ -164,6 +164,8 @@ def test_polling_is_no_activity(in_db, visitor):
     person.open("/me")
     with in_db:
         assert one(Session).seen_at > last_seen
+    assert person.post("/session/keep").response.json == {"seconds": 1800}
+    assert person.open("/sign-in", status=303).location == "/"
 
 
 def test_a_known_device_signs_in_again_without_a_cookie_of_the_refusal(app, visitor):

@@ -17,6 +17,7 @@ from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope
 from xiqiao.members.models import PostKind, Standing
+from xiqiao.members.post_queries import posts_of
 from xiqiao.members.posts import take_post
 from xiqiao.members.roll_queries import roll
 from xiqiao.organisation.mergers import end_unit
@@ -232,8 +233,9 @@ def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead(p
     old_branch_id = unit("东二").id
     refused("名党员在这里", end_unit, unit("东二"), None, on=today(), basis="批复", by=person("lin"))
     post = take_post(alive, unit("东二"), PostKind.DEPUTY_SECRETARY, since=ago(50), basis="批复", by=None)
+    take_post(alive, unit("东二"), PostKind.SECRETARY, since=ago(-9), basis="批复", by=None)
     merge("东二", "西一", 20, person("lin"))
-    assert post.until == ago(20)
+    assert (posts_of(alive.id), post.until) == ([post], ago(20))
     refused("撤销或并入", enter, alive, K.HOSTED, str(ago(19)), place=db.session.get(Unit, old_branch_id))
     assert (alive.branch_id, alive.group_id, dead.branch_id) == (unit("西一").id, group.id, old_branch_id)
     assert spans(alive, K.HOSTED) == [("西一", "2026-05-01", 20)]

@@ -13,18 +13,14 @@ from xiqiao.members.affiliations import assign_group
 from xiqiao.members.roll_queries import roll
 
 
-def group(short="第一小组"):
-    return unit(short)
-
-
 def names_on(day, short="第一小组"):
-    return {line.name for line in roll(group(short), day) if line.is_expected}
+    return {line.name for line in roll(unit(short), day) if line.is_expected}
 
 
 def test_members_of_a_branch_are_put_into_a_group_at_once(visitor, app):
     feng = visitor("feng")
     with app.app_context():
-        key, luo, mei = group().id, member("潘秀珍"), member("郭美玲")
+        key, luo, mei = unit("第一小组").id, member("潘秀珍"), member("郭美玲")
         ticked, before = [luo.id, mei.id], names_on(today())
     page = feng.open(f"/units/{key}")
     assert "编入党员" in page
@@ -41,7 +37,7 @@ def test_members_of_a_branch_are_put_into_a_group_at_once(visitor, app):
 def test_at_a_branch_with_several_groups_one_is_chosen(visitor, app):
     feng = visitor("feng")
     with app.app_context():
-        branch, second, mei = unit("东一").id, group("第二小组").id, member("郭美玲").id
+        branch, second, mei = unit("东一").id, unit("第二小组").id, member("郭美玲").id
     path = f"/units/{branch}/group"
     page = feng.open(path)
     refused = feng.submit(page, path, people=[], since="今天", status=422)
@@ -59,4 +55,4 @@ def test_at_a_branch_with_several_groups_one_is_chosen(visitor, app):
 def test_a_refusal_names_the_person_and_puts_nobody_into_the_group(context):
     late = enrol("卢阿银", short="东一", since="2026-12-01")
     with pytest.raises(RuleBroken, match="卢阿银："):
-        assign_group(group(), [late], since=date(2026, 11, 1), by=None, at=now())
+        assign_group(unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())

@@ -1,11 +1,14 @@
 """The preview of rosters and of lists of posts, row by row. Whole lists are tested in tests/imports."""
 
-from tests.cast import account, one
+from flask import current_app
+
+from tests.cast import account, one, unit
 from tests.imports.staged import staged_rows, taken_in
 from xiqiao.core.clock import now, today
-from xiqiao.imports.batches import confirm, traces_of
+from xiqiao.imports.batches import confirm, roll_back, traces_of
 from xiqiao.members.import_posts import PostsImporter
-from xiqiao.members.models import Post
+from xiqiao.members.importer import departures_to_enter
+from xiqiao.members.models import Member, Post
 
 #: A line of a list, and words of its preview.
 ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,手机,人员类别,备注
@@ -18,6 +21,9 @@ ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,�
 东一,莫预备,女,1980-01,2005-7-1,2006-7-1,,预备党员, | 写着预备党员
 东一,莫正式,女,1980-01,{today},,,正式党员, | 没有转正日期
 东一,莫颠倒,女,1980-01,2005-7-1,2004-7-1,,, | 早于入党日期"""
+GROUPS = """所在支部,姓名,党小组,出生年月,人员类别
+东一,何炳坤,第一小组,1948-03, | '党小组': ['第二小组', '第一小组']
+东一,罗耀祥,,,已去世 | """
 POSTS = """单位,党小组,姓名,职务,任职日期
 东一,,冯月好,书记,2026-12-1 | 温家兴，任职到2026年11月30日
 东一,,黄国权,青年委员, | 东一委员'], '任职日期': ['', '2026年3月1日
@@ -39,6 +45,16 @@ def previewed(table, kind):
 
 def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     previewed(ROSTER, "members")
+
+
+def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):
+    batch = previewed(GROUPS, "members")
+    confirm(batch, by=account("lin"), at=now())
+    assert one(Member, name="何炳坤", group_id=unit("第一小组").id)
+    with current_app.test_request_context():
+        assert [step.title for step in departures_to_enter(batch)] == ["登记罗耀祥的变动"]
+    roll_back(batch, by=account("lin"), at=now())
+    assert one(Member, name="何炳坤", group_id=unit("第二小组").id)
 
 
 def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):

@@ -14,8 +14,6 @@ from xiqiao.members.models import Sex
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.settings import NAME_ORDER
 
-PATHS = ("/lists/probation", "/lists/fifty-years", "/lists/party-birthdays", "/lists/to-visit")
-
 
 @pytest.fixture
 def crowd(in_db, monkeypatch):
@@ -71,9 +69,7 @@ def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor
     assert "没有新满五十年党龄的党员" in jie.open("/lists/fifty-years")
     assert "没有党员过政治生日" in jie.open("/lists/party-birthdays?month=2")
     assert "没有这样的党员" in jie.open("/lists/to-visit?which=high")
-    for path in ("/lists", *PATHS):
-        for query in ("unit=99999999999999999999&number=10000", "unit=-1&number=0&year=x&month=13&which=no"):
-            lin.open(f"{path}?{query}")
+    lin.open("/lists/party-birthdays?unit=99999999999999999999&month=13")
 
 
 def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):

@@ -10,6 +10,8 @@ from hypothesis import strategies as st
 from xiqiao.core.dates import PartialDate
 from xiqiao.members.party_age import (
     PERIODS,
+    fifty_years_in,
+    is_fifty_years_candidate,
     joining_warnings,
     party_age,
     party_age_start,
@@ -140,6 +142,14 @@ def test_what_looks_wrong_is_said(joined, confirmed, sentence):
 )  # fmt: skip
 def test_what_is_in_order_is_left_alone(joined, confirmed):
     assert joining_warnings(read(joined), read(confirmed)) == []
+
+
+def test_the_medal_needs_fifty_years_on_the_first_of_july():
+    starts = PartialDate(1976, 7, 1), PartialDate(1976, 7, 2)
+    assert [(is_fifty_years_candidate(start, 2026), fifty_years_in(start)) for start in starts] == [
+        (True, 2026),
+        (False, 2027),
+    ]
 
 
 def test_the_political_birthday_needs_a_day():

@@ -152,6 +152,8 @@ def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context)
     assert [sits(on) for on in ("2026-12-11", "2026-12-15")] == [False, True]
     enter(punished, FactKind.DISCIPLINARY_PROBATION, "2026-12-12", "2026-12-13")
     assert not sits("2026-12-15"), "punished on the very day of the election"
+    enter(punished, FactKind.DIED, "2026-12-14")
+    assert "去世" in why_not_in_office(branch, posts_held(branch.id, today()), today())[punished.id]
 
 
 def test_on_the_day_of_an_election_the_new_committee_meets(context):

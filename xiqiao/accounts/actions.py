@@ -75,13 +75,9 @@ def free_login(name: str, taken_logins: Container[str]) -> str:
 def refuse_taken(login: str | None, phone: str | None, member: Member | None, except_id: int = 0) -> None:
     """Raise RuleBroken if another account signs in by this login or phone, or is that of this member."""
     for field, word, value in (("login", "账号名", login), ("phone", "手机号", phone)):
-        owner = account_by_identifier(value) if value else None
-        if owner is not None and owner.id != except_id:
+        if value and (owner := account_by_identifier(value)) and owner.id != except_id:
             raise RuleBroken(f"已有账号使用这个{word}。", field)
-    if member is None:
-        return
-    owner = account_of_member(member.id)
-    if owner is not None and owner.id != except_id:
+    if member and (owner := account_of_member(member.id)) and owner.id != except_id:
         raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。确是同名的另一个人，请填出生年月。", "name")
 
 

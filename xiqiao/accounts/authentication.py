@@ -124,7 +124,7 @@ def set_password(account: Account, password: str, *, act: str, at: datetime) -> 
 
     `act` is the audit act: `account.activated` or `account.password_changed`. Raises RuleBroken.
     """
-    is_administrator = bool(ADMINISTRATORS & {grant.role for grant in effective_grants(account.id, local(at).date())})
+    is_administrator = any(grant.role in ADMINISTRATORS for grant in effective_grants(account.id, local(at).date()))
     why_not = why_not_password(password, login=account.login, name=account.name, is_administrator=is_administrator)
     refuse(why_not, "password")
     account.password_hash = hash_password(password)

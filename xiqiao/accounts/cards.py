@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, outward_url
-from xiqiao.core.db import Model, Reference, db
+from xiqiao.core.db import Model, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import code_for, id_in, is_proved, new_nonce
 from xiqiao.core.text import shortened
@@ -38,10 +38,6 @@ class Card(Model):
     revoked_reason: Mapped[str | None] = mapped_column(String(100))
 
     member: Mapped[Member] = relationship(lazy="raise_on_sql")
-
-    @property
-    def reference(self) -> Reference:
-        return Reference("card", self.id, self.member.name)
 
     @property
     def code(self) -> str:

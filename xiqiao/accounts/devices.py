@@ -1,10 +1,10 @@
-"""The browser of a request: its address, its system, and whether an account signed in there before."""
+"""The browser of a request, and whether an account signed in on it before."""
 
 import secrets
 from datetime import datetime
 
 from flask import request
-from sqlalchemy import and_, select
+from sqlalchemy import select
 
 from xiqiao.accounts.models import Account, KnownDevice, digest
 from xiqiao.core.db import db
@@ -35,8 +35,7 @@ def known_device(account: Account | None) -> str | None:
     device = request.cookies.get(DEVICE_COOKIE)
     if device is None or account is None:
         return None
-    is_known = and_(KnownDevice.digest == digest(device), KnownDevice.account_id == account.id)
-    return db.session.scalar(select(KnownDevice.digest).where(is_known))
+    return db.session.scalar(select(KnownDevice.digest).filter_by(digest=digest(device), account_id=account.id))
 
 
 def remember_device(account: Account, at: datetime) -> str | None:

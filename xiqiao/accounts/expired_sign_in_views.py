@@ -96,10 +96,9 @@ def remaining() -> Response:
 def keep_session() -> Response:
     """Keep the session open (继续使用)."""
     require("keep_own_account")
-    session = current_session()
-    if session is not None:
-        session.seen_at = now()
-    return jsonify(seconds=session.idle_seconds if session else 0)
+    session = current_session() or abort(401)
+    session.seen_at = now()
+    return jsonify(seconds=session.idle_seconds)
 
 
 csrf = CSRFProtect()

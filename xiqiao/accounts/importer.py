@@ -1,6 +1,5 @@
 """Import of accounts. They get neither a password nor a role, and are linked to their members."""
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from typing import Any
@@ -10,7 +9,7 @@ from sqlalchemy import Select, delete, func, select
 from sqlalchemy.orm import contains_eager
 
 from xiqiao.accounts.actions import free_login
-from xiqiao.accounts.models import Account, ActivationSlip, normal_login
+from xiqiao.accounts.models import LOGIN, Account, ActivationSlip, normal_login
 from xiqiao.accounts.queries import STATES
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db, grouped_rows
@@ -26,8 +25,6 @@ from xiqiao.members.import_people import PeopleRegister, is_member_of, known_mem
 from xiqiao.members.models import Member
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Unit
-
-LOGIN = re.compile(r"[a-z][\w.-]{1,39}")
 
 
 def read_login(cell: Any) -> cells.Value:

@@ -1,6 +1,7 @@
 """Tables of accounts, their roles and their sign-ins."""
 
 import hashlib
+import re
 import secrets
 import unicodedata
 from datetime import date, datetime, timedelta
@@ -21,6 +22,8 @@ from xiqiao.organisation.models import Named, Unit, UnitKind
 
 #: Members of the town, and those who take part here.
 HERE = (*PRESENT, Standing.GUEST)
+#: A login after `normal_login`.
+LOGIN = re.compile(r"[a-z][\w.-]{1,39}$")
 
 
 class Grant(Model):

@@ -64,10 +64,10 @@ def current_session() -> Session | None:
     if "account_session" not in g:
         secret = cookie.get(SECRET)
         session = session_of(secret, now()) if isinstance(secret, str) else None
-        if session is not None and not may_continue(session, with_grants(session.account, today()).roles, now()):
-            session = None
-        if session is not None:
+        if session and may_continue(session, with_grants(session.account, today()).roles, now()):
             _touch(session, now())
+        else:
+            session = None
         g.account_session = session
     current: Session | None = g.account_session
     return current
