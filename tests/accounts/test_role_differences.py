@@ -104,6 +104,7 @@ def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_d
     security = visitor("aan")
     assert "处授权和任职不一致" in security.open("/")
     page = security.open("/grants/review")
+    assert "现任书记是何炳坤" in page.words.partition("现有授权")[2]
     (ending,) = [form["action"] for form in page.document.forms if (form["action"] or "").endswith("/end")]
     assert security.submit(page, ending, status=303).location == "/grants/review"
     hebo = in_db(lambda: account("hebo").id)

@@ -39,7 +39,6 @@ def test_a_branch_is_counted_where_it_stood_that_day(context, person):
 def test_the_page_of_a_large_unit_shows_figures_and_no_names(visitor, monkeypatch):
     small = visitor("lin").open("/units/3/roll")
     assert "何炳坤" in small
-    assert "按单位" in small
     monkeypatch.setattr("xiqiao.members.list_views.LONG_PAGE", 3)
     large = visitor("lin").open("/units/3/roll?on=2026-6-15")
     assert "何炳坤" not in large

@@ -162,16 +162,10 @@ def review() -> Response:
         record("grant.reviewed", by=current_user, count=len(grants))
         say("已记录本次授权复核。")
         return go("grants.review")
-    shown_differences = all_differences()
     return page(
         "accounts/review.html",
         grants=grants,
-        differences=shown_differences,
-        why={
-            difference.grant.id: difference.why
-            for difference in shown_differences
-            if difference.grant and not difference.accepted
-        },
+        differences=all_differences(),
         heads=heads_without_account(),
         most=MOST_UNFOLDED,
         newest=head(),

@@ -254,7 +254,7 @@ def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: da
     left the town, only the departure is withdrawn.
     """
     similar = valid_facts(facts_of(member.id), fact.kind)
-    if fact.superseded_at is None and fact.kind is FactKind.JOINED and len(similar) == 1:
+    if fact.kind is FactKind.JOINED and len(similar) == 1:
         raise RuleBroken("“加入党组织”不能撤回，只能更正日期。")
     if fact.superseded_at is None and fact.kind in (FactKind.AFFILIATION, FactKind.GROUP) and fact is not similar[-1]:
         raise RuleBroken(f"后面还有{day(similar[-1].since)}起的{fact_text(similar[-1])}，请先撤回那一条。")

@@ -170,8 +170,9 @@ def export_roster(unit_id: int) -> Response:
             htmx_target="",
             back=(url_for("member.index", unit=unit.id), "党员名单"),
         )
-    reason = f"用途：{form.reason.data}。含个人信息，用后妥善保管。"
-    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，{reason}"
+    footer = (
+        f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，用途：{form.reason.data}。含个人信息，用后妥善保管。"
+    )
     # A 功能型 branch has participants from other branches, whom its staff may not see.
     members = filtered_members(current_user, unit)
     with reading_aside():
