@@ -43,8 +43,8 @@ def move_accounts(session: Session, _context: object) -> None:
     """Move accounts whenever a member's branch changes, by a transfer, a correction or an import."""
     members = [member for member in session.dirty if isinstance(member, Member) and member.branch_id]
     moved = [member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()]
-    new_branch = select(Member.branch_id).where(Member.id == Account.member_id).scalar_subquery()
     for member_ids in split_keys(moved):
+        new_branch = select(Member.branch_id).where(Member.id == Account.member_id).scalar_subquery()
         is_theirs = Account.member_id.in_(member_ids)
         accounts = update(Account).where(is_theirs, Account.unit_id.in_(BRANCHES))
         session.connection().execute(accounts.values(unit_id=new_branch, version=Account.version + 1))
