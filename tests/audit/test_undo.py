@@ -3,11 +3,13 @@
 import pytest
 
 from tests.appraisal.rounds import planned
-from tests.cast import unit
+from tests.cast import member, unit
 from tests.database import stored_rows
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.members.models import PostKind
+from xiqiao.members.posts import take_post
 from xiqiao.members.queries import eligible_members
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
@@ -66,6 +68,21 @@ def test_a_move_is_not_taken_back_from_under_a_unit_that_was_founded_since(visit
     before = in_db(stored_rows)
     assert "又有变动" in zhou.fill_in(address, status=422)
     assert in_db(stored_rows) == before
+
+
+def test_a_transfer_is_not_taken_back_from_under_a_post_that_was_taken_since(visitor, in_db):
+    key, branch = in_db(lambda: (member("李丽华").id, unit("西一").id))
+    zhou = visitor("zhou")
+    answer = zhou.fill_in(f"/members/{key}/transfer", to_id=branch, since=today(), basis="介绍信")
+    address = link_in(zhou.open(answer.location))
+    in_db(
+        lambda: (
+            take_post(
+                member("李丽华"), unit("西一"), PostKind.COMMITTEE_MEMBER, since=today(), basis="补选", by=None
+            ).id
+        )
+    )
+    assert "又有变动" in zhou.fill_in(address, status=422)
 
 
 def test_an_act_that_others_went_on_with_is_not_taken_back(visitor, in_db, acts):

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from functools import partial
 
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import aliased, joinedload
 
 from xiqiao.audit.record import apply_changes, record
 from xiqiao.core.authority import Person, verdict
@@ -16,17 +16,30 @@ from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate, eve
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.taking_back import guard_undo
 from xiqiao.core.text import day
 from xiqiao.members.fact_changes import add_fact, checked_change, end_at, new_fact, refuse_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import OVER, FactKind, is_in_force, valid_facts
-from xiqiao.members.models import Member, Sex, Standing
+from xiqiao.members.models import Member, Post, Sex, Standing
 from xiqiao.members.name_conditions import has_name
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.units import refuse_ended
 
 #: Facts that every transfer ends. `leave_branch` ends others too.
 ENDED_BY_TRANSFER = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.AWAY)
+
+# An undo that moves members must leave nobody in a group of another branch, or with a post outside their own units.
+_branch = aliased(Unit)
+guard_undo(Member, select(Member.id).join(Unit, Member.group_id == Unit.id).where(Unit.parent_id != Member.branch_id))
+guard_undo(
+    Member,
+    select(Post.id)
+    .join(Post.member)
+    .join(Post.unit)
+    .join(_branch, Member.branch_id == _branch.id)
+    .where(Post.until.is_(None), Member.group_id.is_distinct_from(Unit.id), ~_branch.path.startswith(Unit.path)),
+)
 
 
 def enrol_member(
