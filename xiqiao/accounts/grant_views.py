@@ -86,7 +86,7 @@ def give(account_id: int = 0) -> Response:
         then=_next_path(),
         heading="授权",
         submit="授权",
-        intro=f"给{names}授权，对所选单位及其全部下级有效。对方下一次操作时生效。",
+        intro=f"给{names}授权，村和支部的角色对所选单位及其下级有效，党建办的对全镇有效。对方下一次操作时生效。",
         form_url=url_for("grants.give", account_id=account_id or None, accounts=ticked),
         nothing=() if accounts else ["没有勾选账号。请在账号名单里勾选。"],
     )

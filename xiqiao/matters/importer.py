@@ -18,7 +18,7 @@ from xiqiao.core.text import day as day_words
 from xiqiao.imports import cells
 from xiqiao.imports.cells import Reader, lenient
 from xiqiao.imports.columns import UNIT, Column
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
+from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
 from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Track
@@ -261,7 +261,7 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
     if plan["measures"] != texts["measures"]:  # it has unread milestones too
         changes[LABELS["measures"]] = (texts["measures"], plan["measures"])
     if period is None:
-        changes["请核对"] = ("", f"完成时限“{texts['ends_on'][:20]}”读不出日期，先按年底算。")
+        changes[DOUBT] = ("", f"完成时限“{texts['ends_on'][:20]}”读不出日期，先按年底算。")
     for column in ProjectsImporter.columns:
         if column.key not in ("name", "milestones", "brought") and plan[column.key]:
             value = str(plan[column.key])

@@ -7,7 +7,7 @@ from typing import Any
 from xiqiao.audit.record import Changes
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.phones import masked_phone
-from xiqiao.imports.importers import Action, RowOutcome
+from xiqiao.imports.importers import DOUBT, Action, RowOutcome
 from xiqiao.imports.rows import Row
 from xiqiao.members.facts import contradictions, why_worse
 from xiqiao.members.import_people import KnownMember, date_of, parse_date, year_alone
@@ -94,7 +94,7 @@ class RowComparison:
         if note := self.plan.get("note"):
             changes["备注"] = ("", note)
         if doubts := "".join(self._doubts()):
-            changes["请核对"] = ("", doubts)
+            changes[DOUBT] = ("", doubts)
         if not self.member:
             return RowOutcome(Action.NEW, row.title, row, changes=changes, plan=self.plan)
         action = Action.UPDATE if self.new else Action.SAME

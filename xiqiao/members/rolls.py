@@ -85,7 +85,7 @@ def punishment_text(facts: list[FactLike], on: date) -> str:
 
 
 class RollStanding(Labelled):
-    """Standing of a person on the roll of a unit on a day."""
+    """Standing of a person on the roll of a unit on a day. Final records store the labels: do not reword them."""
 
     FULL = "full", "正式党员"
     PROBATIONARY = "probationary", "预备党员"
