@@ -11,7 +11,6 @@ from tests.meetings.ready import photograph
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.photographs import (
     add_photographs,
-    describe_photograph,
     held_below,
     latest_photographs,
     photographs_of,
@@ -70,16 +69,19 @@ def test_only_what_its_recorder_ticked_leaves_the_house(visitor, in_db):
     assert outside.client.get(f"{poster}/photographs/{inside[0].rsplit('/')[-1]}").status_code == 404
 
 
-def test_a_photograph_added_since_the_page_was_opened_keeps_its_caption(visitor, in_db):
-    feng = visitor("feng")
-    send(feng, photograph("red"))
-    page = feng.open(f"{EVENT}/photographs/edit")
+def test_an_old_page_saves_only_what_was_changed_on_it(visitor, in_db):
+    feng, path = visitor("feng"), f"{EVENT}/photographs/edit"
+    send(feng, photograph("red"), photograph("green"))
+    first, second = in_db(lambda: [f"p{each.id}-" for each in photographs_of(loaded(1))])
+    feng.fill_in(path, **{first + "may_go_out": "y"})
+    old_page = feng.open(path)
+    feng.fill_in(path, **{first + "may_go_out": None, second + "caption": "合影"})
     send(feng, photograph("blue"))
-    with in_db:
-        event = loaded(1)
-        describe_photograph(event, photographs_of(event)[1], "合影", may_go_out=True, by=account("feng"))
-    feng.submit(page, f"{EVENT}/photographs/edit", status=303)
-    assert in_db(lambda: [(each.caption, each.may_go_out) for each in photographs_of(loaded(1))][1]) == ("合影", True)
+    feng.submit(old_page, path, status=303, **{first + "caption": "会场"})
+    stored = in_db(lambda: [(each.caption, each.may_go_out) for each in photographs_of(loaded(1))])
+    assert stored == [("会场", False), ("合影", False), ("", False)]
+    feng.fill_in(path, **{first + "is_removed": "y"})
+    assert len(pictures_on(feng.open(EVENT))) == 2
 
 
 def pictured(colour, *args, **more):

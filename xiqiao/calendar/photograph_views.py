@@ -5,8 +5,9 @@ from functools import partial
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
-from wtforms import BooleanField
+from wtforms import BooleanField, HiddenField
 
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.photographs import (
     MOST_PHOTOGRAPHS,
     EventPhotograph,
@@ -31,11 +32,13 @@ from xiqiao.organisation.models import Unit
 
 
 class PhotographForm(Form):
-    """Form of one photograph; the page has one for each."""
+    """Form of one photograph; the page has one for each. The hidden fields hold the values that the page showed."""
 
     caption = field_of(EventPhotograph.caption)
     may_go_out = BooleanField("可以对外（看不出是谁）")
     is_removed = BooleanField("去掉这张")
+    shown_caption = HiddenField()
+    shown_may_go_out = HiddenField()
 
 
 bp = Blueprint("event_photograph", __name__, url_prefix="/calendar/events/<int:event_id>/photographs")
@@ -53,9 +56,9 @@ def add(event_id: int) -> Response:
     old_count = len(photographs_of(event))
     add_photographs(event, received, by=current_user, at=now())
     photographs = photographs_of(event)
-    back_link = go("event.show", event_id=event_id, _anchor="photographs")
+    redirect = go("event.show", event_id=event_id, _anchor="photographs")
     status = 201 if len(photographs) > old_count else 200
-    return part("calendar/_photographs_sent.html", back_link, status=status, event_id=event_id, photographs=photographs)
+    return part("calendar/_photographs_sent.html", redirect, status=status, event_id=event_id, photographs=photographs)
 
 
 @bp.get("/<file_code>")
@@ -79,17 +82,37 @@ def edit(event_id: int) -> Response:
     photographs = photographs_of(event)
     if request.method == "POST":  # one that was added since the page was opened stays as it is
         photographs = [photograph for photograph in photographs if f"p{photograph.id}-caption" in request.form]
-    forms = [(photograph, PhotographForm(prefix=f"p{photograph.id}", obj=photograph)) for photograph in photographs]
-    are_sound = [form.validate_on_submit() for _, form in forms]
-    if forms and all(are_sound):
+    forms = [(photograph, _form_of(photograph)) for photograph in photographs]
+    valid_forms = [form for _, form in forms if form.validate_on_submit()]
+    if forms and len(valid_forms) == len(forms):
         for photograph, form in forms:
-            if form.is_removed.data:
-                remove_photograph(event, photograph, by=current_user)
-            else:
-                describe_photograph(
-                    event, photograph, form.caption.data, may_go_out=form.may_go_out.data, by=current_user
-                )
+            _save(event, photograph, form)
         say("已保存。")
         return go("event.show", event_id=event_id, _anchor="photographs")
     status = max((form.status for _, form in forms), default=200)
     return page("calendar/photographs.html", status, event=event, forms=forms)
+
+
+def _form_of(photograph: EventPhotograph) -> PhotographForm:
+    return PhotographForm(
+        prefix=f"p{photograph.id}",
+        obj=photograph,
+        shown_caption=photograph.caption,
+        shown_may_go_out=str(photograph.may_go_out),
+    )
+
+
+def _save(event: Event, photograph: EventPhotograph, form: PhotographForm) -> None:
+    """Save only the values that the person changed, since somebody else may have changed the others meanwhile."""
+    if form.is_removed.data:
+        remove_photograph(event, photograph, by=current_user)
+        return
+    is_caption_changed = form.caption.data != form.shown_caption.data
+    is_tick_changed = str(form.may_go_out.data) != form.shown_may_go_out.data
+    describe_photograph(
+        event,
+        photograph,
+        caption=form.caption.data if is_caption_changed else photograph.caption,
+        may_go_out=form.may_go_out.data if is_tick_changed else photograph.may_go_out,
+        by=current_user,
+    )
