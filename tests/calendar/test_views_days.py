@@ -46,7 +46,7 @@ def test_the_year_of_the_next_holidays_is_shown_without_asking_for_one(visitor, 
     ],
 )
 def test_a_cell_has_a_mark_and_the_weightiest_line(context, day, mark, line, kind):
-    found = signs_of(day, day)[day]
+    found = signs_of(date(2025, 12, 31), date(2027, 3, 1))[day]
     assert (found.mark, found.line, found.kind) == (mark, line, kind)
 
 

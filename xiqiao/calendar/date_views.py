@@ -1,13 +1,11 @@
 """Parts of forms that HTMX fetches while somebody types: the words beside a day, and the month to pick from."""
 
-from datetime import date
-
 from flask import Blueprint, Response, make_response, render_template, request
 from wtforms import IntegerField, SelectMultipleField, StringField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.calendar.day_fields import PickedDayField, picker_of
-from xiqiao.calendar.day_signs import DaySign, signs_of
+from xiqiao.calendar.day_signs import sign_of
 from xiqiao.calendar.queries import kept_event
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
@@ -17,15 +15,9 @@ from xiqiao.core.fields import ClockField
 from xiqiao.core.forms import QueryForm
 from xiqiao.core.ids import id_of
 from xiqiao.organisation.models import Unit
-from xiqiao.rulebook.definitions import YEARS
 
 bp = Blueprint("date", __name__, url_prefix="/calendar/days")
-
-
-@bp.app_template_global()
-def sign_of(day: date | None) -> DaySign | None:
-    """Return the calendar sign of a day, to be shown beside a field; None outside the calendar."""
-    return signs_of(day, day)[day] if day and day.year in YEARS else None
+bp.add_app_template_global(sign_of)
 
 
 @bp.get("/words/<any(past,coming,planned):which>")

@@ -1,7 +1,7 @@
 """Signs of a day in months, weeks and date fields: 休 or 班, and a short line with feast, solar term or lunar day."""
 
 from calendar import Calendar
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import groupby
@@ -31,7 +31,7 @@ class DaySign:
     line: str
     kind: str
     notice_name: str
-    names: list[str]
+    names: tuple[str, ...]
 
     @property
     def mark(self) -> str:
@@ -60,15 +60,20 @@ def year_sheet(year: int) -> Iterator[tuple[Weeks, list[tuple[str, str]]]]:
         yield weeks, _notes([sign for week in weeks for sign in week if sign])
 
 
-def signs_of(since: date, until: date) -> dict[date, DaySign]:
+def signs_of(since: date, until: date) -> Mapping[date, DaySign]:
     """Return the signs of each day from `since` to `until`."""
     return _signs(since, until, today())
 
 
+def sign_of(day: date | None) -> DaySign | None:
+    """Return the calendar sign of a day, to be shown beside a field; None outside the calendar."""
+    return signs_of(day, day)[day] if day and day.year in YEARS else None
+
+
 @cached(RuleRow)
-def _signs(since: date, until: date, on: date) -> dict[date, DaySign]:
+def _signs(since: date, until: date, on: date) -> Mapping[date, DaySign]:
     days = known_days(on)
-    years = (year for year in (since.year, until.year) if year in YEARS)  # there are no rules for other years
+    years = (year for year in range(since.year, until.year + 1) if year in YEARS)  # other years have no rules
     commemorated = {day: names for year in years for day, names in commemorations(year).items()}
     return {day: _day_sign(day, days, commemorated.get(day, ())) for day in days_between(since, until)}
 
@@ -98,7 +103,7 @@ def _day_sign(day: date, days: Days, commemorated: Sequence[tuple[str, str]]) ->
         line=line,
         kind=kind,
         notice_name=notice_name,
-        names=[name for name in dict.fromkeys(names) if name != notice_name],
+        names=tuple(name for name in dict.fromkeys(names) if name != notice_name),
     )
 
 
