@@ -2,12 +2,14 @@
 
 from datetime import timedelta
 
+from tests.actions import cancel_event
 from tests.calendar.conftest import drawn_up, loaded, published
-from tests.cast import account, one
+from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.lectures import ask_lecturer
 from xiqiao.calendar.models import EventState, Layer
 from xiqiao.core.clock import now, today
+from xiqiao.members.models import Standing
 from xiqiao.resources.models import Lecturer
 
 NEW, DAY = "/calendar/lectures/new", today() + timedelta(days=20)
@@ -194,6 +196,16 @@ def test_a_lecturer_accepts_no_second_booking_that_was_planned_meanwhile(visitor
         published("东一", DAY, starts="16:00", ends="17:00", lecturer=one(Lecturer, name="何炳坤"))
     answer = visitor("hebo").post(lecture_path(event, "acceptance"))
     assert (answer.status, "16:00–17:00已有安排（东一" in answer) == (409, True)
+
+
+def test_the_desk_asks_for_another_lecturer_for_one_who_died_until_the_event_is_cancelled(visitor, in_db):
+    with in_db:
+        key = published("樵西村", DAY, title="村史", lecturer=one(Lecturer, name="何炳坤")).id
+        member("何炳坤").standing = Standing.DIED
+    jie = visitor("jie")
+    assert "请另请一位：村史" in jie.open("/")
+    in_db(lambda: cancel_event(loaded(key), "停办"))
+    assert "请另请一位" not in jie.open("/")
 
 
 def test_each_who_keeps_the_event_answers_only_for_lecturers_without_an_account(visitor, in_db):

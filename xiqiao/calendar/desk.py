@@ -15,7 +15,7 @@ from xiqiao.calendar.date_format import near_words
 from xiqiao.calendar.guides import month_without_guide
 from xiqiao.calendar.holiday_notice import NOT_YET
 from xiqiao.calendar.holidays import lacks_of_notice
-from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
+from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.replies import excuses_of_lecturers
 from xiqiao.calendar.settings import ARTWORKS_WAIT
 from xiqiao.core.authority import Person
@@ -61,7 +61,7 @@ def _without_lecturer(account: Person, on: date) -> Select[Event]:
 
 
 def _lecturer_gone(account: Person, on: date) -> Select[Event]:
-    return _own_events(account, Event.last_day >= on, LECTURER_IS_GONE)
+    return _own_events(account, Event.last_day >= on, Event.state.in_(OPEN_STATES), LECTURER_IS_GONE)
 
 
 def _unanswered_requests(_account: Person, on: date) -> Select[Event]:
