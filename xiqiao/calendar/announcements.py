@@ -7,10 +7,9 @@ from collections.abc import Iterable
 from itertools import groupby
 
 from xiqiao.calendar.agenda_lines import AgendaLine
-from xiqiao.calendar.date_format import short_day, span_words
+from xiqiao.calendar.date_format import last_day_until, short_day, span_words
 from xiqiao.calendar.event_plan import audience_words
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, EventChange, EventState, Part
-from xiqiao.core.clock import local
 from xiqiao.core.paper import Block, Gap, Paper, Run, Signed, Text, paragraph
 from xiqiao.core.text import day, numeral
 
@@ -21,9 +20,10 @@ def event_text(event: Event) -> str:
     online = f"线上：{event.online}" if event.online else ""
     place = "，".join(filter(None, (place_name, event.place_words, online)))
     reply = ""
-    if event.wants_reply and event.state in PUBLISHED_STATES:
-        until = f"，{short_day(local(event.reply_until).date())}前" if event.reply_until else ""
-        reply = f"请回复参加或请假{until}"
+    if (event.wants_reply or event.reply_until) and event.state in PUBLISHED_STATES:
+        reply = "请报名" if event.audience is Audience.OPEN else "请回复参加或请假"
+        if event.reply_until:
+            reply += f"，到{short_day(last_day_until(event.reply_until))}为止"
     facts = _facts(event, place, reply)
     head = {EventState.CANCELLED: "【活动取消】", EventState.MOVED: "【活动改期】"}.get(event.state, "【活动通知】")
     lines = [f"{head}{event.title}", *(f"{label}：{text}" for label, text in facts)]

@@ -5,7 +5,7 @@ Other code does not format the time of an event itself: only these functions kno
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 
 from flask import Flask
@@ -91,6 +91,11 @@ def start_on(event: Event, day: date) -> str:
     if event.has_open_day or day != event.day or event.is_whole_day or last_evening(event) != day:
         return time_on(event, day)
     return mark_provisional(clock_words(event.starts_at), event.is_provisional)
+
+
+def last_day_until(end: datetime) -> date:
+    """Return the last day of a time with this end. An end at midnight belongs to the day before."""
+    return local(end - timedelta(seconds=1)).date()
 
 
 def last_evening(event: Event) -> date:

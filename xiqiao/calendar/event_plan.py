@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from uuid import uuid4
 
 from xiqiao.audit.record import actor_name
-from xiqiao.calendar.date_format import short_day, span_words
+from xiqiao.calendar.date_format import last_day_until, short_day, span_words
 from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind, Layer, Part, Theme, Whose
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.core.authority import Person
@@ -113,8 +113,7 @@ def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_
     event.ends_at = ends_at
     event.is_whole_day = is_whole_day
     event.day = local(starts_at).date()
-    # An end at midnight belongs to the day before.
-    event.last_day = max(event.day, local(ends_at - timedelta(seconds=1)).date())
+    event.last_day = max(event.day, last_day_until(ends_at))
 
 
 def whose_of(kinds: Sequence[Kind]) -> Whose:

@@ -9,7 +9,7 @@ from flask_login import current_user
 from wtforms import BooleanField, HiddenField, IntegerField, SelectChoice, SelectField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.calendar.date_format import DAWN, last_evening
+from xiqiao.calendar.date_format import DAWN, last_day_until, last_evening
 from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, refuse_unlikely_year
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Answer, Audience, Event, Part, Theme
@@ -415,9 +415,10 @@ def span_of(day: date, last_day: date, starts: int, ends: int | None) -> tuple[d
 
 
 def _reply_deadline(form: EventForm, starts_at: datetime) -> datetime | None:
-    """Return the end of the last day for replies, or the start of the event if that is on the same day."""
+    """Return the end of the last day for replies and sign-ups, or the start of the event on that day."""
     last_day = form.reply_until.data
-    if not (form.wants_reply.data and last_day):
+    is_asked = form.wants_reply.data or form.audience.data is Audience.OPEN
+    if not (is_asked and last_day):
         return None
     return starts_at if last_day == local(starts_at).date() else start_of_day(last_day + timedelta(days=1))
 
@@ -435,7 +436,7 @@ def form_values(event: Event) -> dict[str, Any]:
         "audience_units": [unit.id for unit in own_audience(event)],
         "co_holders": [unit.id for unit in co_holders_of(event)],
         "invitees": names_of(event.invitees),
-        "reply_until": local(event.reply_until - timedelta(seconds=1)).date() if event.reply_until else None,
+        "reply_until": last_day_until(event.reply_until) if event.reply_until else None,
     }
 
 

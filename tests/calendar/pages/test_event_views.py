@@ -188,12 +188,13 @@ def test_an_open_day_that_is_set_keeps_nothing_of_the_month(visitor, publish):
 
 
 def test_an_open_activity_for_which_people_signed_up_stays_open(visitor, publish):
-    event = publish("东一", SOON, audience_kind=Audience.OPEN)
-    hebo = visitor("hebo")
+    event, hebo = publish("东一", SOON, audience_kind=Audience.OPEN), visitor("hebo")
     hebo.fill_in(f"/calendar/events/{event.id}", f"/calendar/events/{event.id}/sign-up")
     feng, path = visitor("feng"), f"/calendar/events/{event.id}/edit"
     refusal = feng.fill_in(path, status=422, audience="units", kinds=kinds_of(event))
     assert "已有 1 人报名，不能改成“单位内的党员”" in refusal
+    feng.fill_in(path, reply_until=today() + timedelta(days=3))
+    assert f"请报名，到{short_day(today() + timedelta(days=3))}为止" in feng.open(f"/calendar/events/{event.id}/text")
 
 
 @pytest.mark.parametrize("htmx", [False, True])
