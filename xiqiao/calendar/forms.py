@@ -266,6 +266,8 @@ def _place_choices(unit: Unit, chosen_place: Place | None) -> list[SelectChoice]
 def offer_planned(form: PlannedForm, unit: Unit, planned: Event | Series | None) -> None:
     """Fill the choices of the fields that events and series have in common."""
     form.invited = planned.invitees if planned else ()
+    if planned and not form.is_submitted():
+        form.placed.data = f"{planned.place_id or 0}:{planned.place_words}"
     by_kind = [] if planned else [(0, "（按类别）")]
     form.theme_id.choices = options_of(_with_chosen(themes(), planned and planned.theme), *by_kind)
     form.kinds.choices = options_of(kinds(with_former=planned is not None))
@@ -445,7 +447,6 @@ def planned_form_values(planned: Event | Series) -> dict[str, Any]:
     field_names = [column.key for column in type(planned).__table__.columns if column.info]  # see `described`
     values = {name: getattr(planned, name) for name in field_names}
     values |= {name: values[name] or 0 for name in ("place_id", "route_id", "lecturer_id")}
-    values["placed"] = f"{values['place_id']}:{values['place_words']}"
     values["kinds"] = [kind.id for kind in planned.kinds]
     return values
 

@@ -202,7 +202,7 @@ def test_a_stale_form_shows_both_versions_in_words(visitor, stored, htmx):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     kinds = kinds_of(loaded(stored))
     early, late = feng.open(path), wen.open(path)
-    feng.submit(early, path, status=303, title="冯月好改的", kinds=kinds)
+    feng.submit(early, path, status=303, title="冯月好改的", place_words="祠堂")
     conflict = wen.submit(late, path, htmx=htmx, status=409, title="温家兴改的", starts="15:00", kinds=kinds)
     assert "冯月好改的" in conflict
     assert "温家兴改的" in conflict
@@ -210,7 +210,7 @@ def test_a_stale_form_shows_both_versions_in_words(visitor, stored, htmx):
     table = re.search(r"<table.*?</table>", conflict.html, re.DOTALL)[0]
     assert "object at" not in conflict.html
     assert "&lt;" not in table
-    assert table.count("<tr") == 3, table  # the head, the name, the time; what is the same is not listed
+    assert table.count("<tr") == 4, table  # the head, name, time and place; what is the same is not listed
     saved = wen.submit(conflict, path, status=303, kinds=kinds, reason="两人商量过")
     assert "温家兴改的" in wen.open(saved.location)
 
