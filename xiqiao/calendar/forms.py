@@ -428,7 +428,6 @@ def _reply_deadline(form: EventForm, starts_at: datetime) -> datetime | None:
 def form_values(event: Event) -> dict[str, Any]:
     """Return the values of the form for an event."""
     return planned_form_values(event) | {
-        "version": event.version,
         "day": event.day,
         "is_whole_day": event.is_whole_day,
         "starts": None if event.is_whole_day else minute_of(event.starts_at),
@@ -437,18 +436,32 @@ def form_values(event: Event) -> dict[str, Any]:
         "audience": event.audience,
         "audience_units": [unit.id for unit in own_audience(event)],
         "co_holders": [unit.id for unit in co_holders_of(event)],
-        "invitees": names_of(event.invitees),
         "reply_until": last_day_until(event.reply_until) if event.reply_until else None,
+        "artworks_until": event.artworks_until,
     }
 
 
 def planned_form_values(planned: Event | Series) -> dict[str, Any]:
     """Return the form data that events and series have in common."""
-    field_names = [column.key for column in type(planned).__table__.columns if column.info]  # see `described`
-    values = {name: getattr(planned, name) for name in field_names}
-    values |= {name: values[name] or 0 for name in ("place_id", "route_id", "lecturer_id")}
-    values["kinds"] = [kind.id for kind in planned.kinds]
-    return values
+    return {
+        "version": planned.version,
+        "title": planned.title,
+        "theme_id": planned.theme_id,
+        "kinds": [kind.id for kind in planned.kinds],
+        "place_id": planned.place_id or 0,
+        "place_words": planned.place_words,
+        "online": planned.online,
+        "content": planned.content,
+        "teaching": planned.teaching,
+        "route_id": planned.route_id or 0,
+        "lecturer_id": planned.lecturer_id or 0,
+        "invitees": names_of(planned.invitees),
+        "capacity": planned.capacity,
+        "wants_reply": planned.wants_reply,
+        "contact": planned.contact,
+        "contact_phone": planned.contact_phone,
+        "cost": planned.cost,
+    }
 
 
 def blank_values(unit: Unit) -> dict[str, Any]:

@@ -43,7 +43,6 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.times_of_day import MINUTES
 from xiqiao.files.store import digest_of
-from xiqiao.members.typed_names import names_of
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import branches, ids_inside
 from xiqiao.organisation.views import unit_or_404
@@ -191,23 +190,23 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
 
 
 def series_values(series: Series) -> dict[str, Any]:
-    """Return the values of a series for its form."""
-    names = ("weekday", "month", "shift", "since", "until", "window_days", "is_published")
-    return (
-        planned_form_values(series)
-        | {name: getattr(series, name) for name in names}
-        | {
-            "on_day": series.day,
-            "week": series.week or 1,
-            "repeat": series.repeat.value,
-            "starts": series.starts_minute,
-            "ends": series.ends_minute,
-            "units": [unit.id for unit in series.units] if len(series.units) <= MOST_NAMED else [ALL_BELOW],
-            "audience_units": [unit.id for unit in series.audience_units],
-            "invitees": names_of(series.invitees),
-            "is_open": series.audience is Audience.OPEN,
-        }
-    )
+    """Return the values of a series for the form that changes it."""
+    return planned_form_values(series) | {
+        "repeat": series.repeat.value,
+        "on_day": series.day,
+        "week": series.week or 1,
+        "weekday": series.weekday or 0,
+        "month": series.month,
+        "shift": series.shift,
+        "until": series.until,
+        "starts": series.starts_minute,
+        "ends": series.ends_minute,
+        "units": [unit.id for unit in series.units] if len(series.units) <= MOST_NAMED else [ALL_BELOW],
+        "window_days": series.window_days,
+        "is_published": series.is_published,
+        "audience_units": [unit.id for unit in series.audience_units],
+        "is_open": series.audience is Audience.OPEN,
+    }
 
 
 bp = Blueprint("series", __name__, url_prefix="/calendar/series")
@@ -269,6 +268,8 @@ def new() -> Response:
 
 def _save_if_seen(form: SeriesForm, unit: Unit) -> Series | None:
     """Save a new or changed series. Return None until the person has seen its dates and units."""
+    if form.old_series is not None:
+        form.old_series.check_version(form.version.data)
     series = series_from(form, unit)
     form.preview = preview_of(series, today(), replaced=form.old_series)
     days = [occurrence.actual.day.isoformat() for occurrence in form.preview.dates]
@@ -294,10 +295,11 @@ def _save_if_seen(form: SeriesForm, unit: Unit) -> Series | None:
 def change(series_id: int) -> Response:
     """Change a series from a date on."""
     series = kept_series(series_id)
-    form = SeriesForm(data=series_values(series) | {"since": today() + timedelta(days=1)})
+    values = SimpleNamespace(**series_values(series))
+    form = SeriesForm.drawn(values, since=today() + timedelta(days=1))
     offer(form, series.unit, series)
     form.needs(reason="请写明原因。")
-    if form.accepts(lambda: _save_if_seen(form, series.unit)) and form.made:
+    if form.accepts(lambda: _save_if_seen(form, series.unit), values) and form.made:
         say("已调整。以前的活动不变。")
         return go("series.show", series_id=form.made.id)
     series = kept_series(series_id)

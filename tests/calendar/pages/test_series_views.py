@@ -109,6 +109,7 @@ def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visito
     assert 'value="18:30"' in page, "an end before the new start was left there, and the length is kept"
     saved = feng.submit(page, path, status=303, kinds=kinds, units=values["units"])
     assert saved.location != f"/calendar/series/{series.id}"
+    assert "有人刚刚改过" in feng.submit(page, path, status=409), "an old page would double the events"
     assert "每月12日" in feng.open(saved.location)
     ending, end = feng.open(saved.location + "/end"), saved.location + "/end"
     assert ending.form(end)["fields"]["since"] == (today() + timedelta(days=1)).isoformat(), "mostly from now on"
