@@ -1,5 +1,6 @@
 """One event from draft to end: what it needs, what its changes say, and what cannot be."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -16,10 +17,11 @@ from tests.actions import (
     restore_event,
 )
 from tests.calendar.conftest import at, loaded
+from tests.cast import member
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import span_words
 from xiqiao.calendar.event_actions import discard_draft
-from xiqiao.calendar.event_plan import audience_words, layer_of, whose_of
+from xiqiao.calendar.event_plan import audience_words, layer_of, plan_of, whose_of
 from xiqiao.calendar.models import Audience, Change, EventState, Kind, Layer, Whose
 from xiqiao.calendar.queries import changes_of
 from xiqiao.core.clock import now, today
@@ -148,6 +150,12 @@ def test_another_place_is_told_and_the_event_is_not_called_moved(publish, draw_u
     edit_event(event, draw_up(day=DAY, place_words="村委会二楼"), reason="", drawn_from=event.version)
     assert (event.state, event.sequence) == (EventState.PUBLISHED, 1)
     assert changes_of(event.id)[0].sentence == f"{span_words(event)}，地点：东一党群服务站 → 村委会二楼。"
+
+
+def test_another_guest_in_place_of_one_is_a_change_and_is_told(publish):
+    event = publish(audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
+    edit_event(event, replace(plan_of(event), invitees=[member("麦小苗")]), reason="", drawn_from=event.version)
+    assert (event.sequence, acts_of(event)[-1]) == (1, "event.edited")
 
 
 def test_saving_what_is_there_already_changes_nothing(publish, draw_up):

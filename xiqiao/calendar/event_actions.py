@@ -10,6 +10,7 @@ from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.date_format import short_day, span_words
 from xiqiao.calendar.digest import ask_at_once
 from xiqiao.calendar.event_plan import (
+    LABELS,
     Plan,
     audience_words,
     fill_event,
@@ -44,8 +45,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusals, refuse_all, required_text
 from xiqiao.members.models import Member
 
-#: Labels whose changes are told to people; others are only shown on the page.
-TOLD_LABELS = ("名称", "时间", "阵地", "地点", "线路", "线上方式", "参加范围")
+#: Keys of `texts_of` whose changes are announced to people; others are only shown on the page.
+ANNOUNCED_FIELDS = ("title", "time", "place", "place_words", "route", "online", "audience")
 
 
 def plan_event(plan: Plan, *, by: Person | None, at: datetime) -> Event:
@@ -99,10 +100,13 @@ def apply_plan(
     _refuse_for_sign_ups(event, plan)
     old_hours = event.hours
     was_whole_day = event.is_whole_day
+    old_invitees = set(event.invitees)
     old_texts = texts_of(event)
     fill_event(event, plan)
     new_texts = texts_of(event)
-    changes = {label: (text, new_texts[label]) for label, text in old_texts.items() if text != new_texts[label]}
+    changes = {name: (text, new_texts[name]) for name, text in old_texts.items() if text != new_texts[name]}
+    if set(event.invitees) != old_invitees:  # the text only counts them
+        changes["audience"] = (old_texts["audience"], new_texts["audience"])
     if not changes:
         return {}
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
@@ -115,7 +119,7 @@ def apply_plan(
         change = _mark_moved(event, old_hours, reason) if is_moved else Change.EDITED
         _tell_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
     promote(event, at)
-    return changes
+    return {LABELS[name]: texts for name, texts in changes.items()}
 
 
 def _tell_edit(
@@ -129,9 +133,13 @@ def _tell_edit(
     at: datetime,
 ) -> None:
     """Tell people of the changes that concern them, if there are any."""
-    texts = [f"{label}：{old or '无'} → {new or '无'}" for label, (old, new) in changes.items() if label in TOLD_LABELS]
+    texts = [
+        f"{LABELS[name]}：{old or '无'} → {new or '无'}"
+        for name, (old, new) in changes.items()
+        if name in ANNOUNCED_FIELDS
+    ]
     if texts:
-        time_text = "" if "时间" in changes else f"{span_words(event)}，"
+        time_text = "" if "time" in changes else f"{span_words(event)}，"
         sentence = f"{time_text}{'；'.join(texts)}{_ending(reason, _note_on_change(event, change, old_hours))}"
         tell_change(event, change, sentence, by=by, at=at, old_day=None if change is Change.EDITED else old_hours.day)
 

@@ -1,8 +1,9 @@
 """Plan of an event: its checks, and how it is written into the row."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
+from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from xiqiao.audit.record import actor_name
@@ -16,6 +17,9 @@ from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.resources.models import Lecturer, Place, Route
+
+if TYPE_CHECKING:
+    from xiqiao.calendar.series import Series
 
 
 @dataclass(frozen=True)
@@ -50,24 +54,72 @@ class Plan:
     capacity: int | None = None
 
 
-#: Columns that are copied from a plan, with their words in log and notices.
-LABELS = labels_of(Event, Plan)
+#: Labels of the fields of a plan that are columns of the event.
+COLUMN_LABELS = labels_of(Event, Plan)
+#: Labels of all changes in log and notices.
+LABELS = COLUMN_LABELS | {"time": "时间", "kinds": "类别", "holders": "承办", "audience": "参加范围"}
 
 
 def plan_of(event: Event) -> Plan:
     """Return the plan of an event, to be changed in part."""
-    return Plan(
-        **{name: getattr(event, name) for name in LABELS},
-        unit=event.unit,
-        kinds=event.kinds,
-        audience=event.audience,
-        audience_units=event.units_as(Part.AUDIENCE),
-        starts_at=event.starts_at,
-        ends_at=event.ends_at,
+    return replace(
+        read_plan(event, event.unit, event.units_as(Part.AUDIENCE), event.starts_at, event.ends_at),
         is_whole_day=event.is_whole_day,
-        invitees=event.invitees,
-        co_holders=[unit for unit in event.units_as(Part.HOLDER) if unit.id != event.unit_id],
+        co_holders=event.co_holders,
+        reply_until=event.reply_until,
+        artworks_until=event.artworks_until,
+        guest=event.guest,
     )
+
+
+def read_plan(
+    row: "Event | Series", unit: Unit, audience_units: Sequence[Unit], starts_at: datetime, ends_at: datetime
+) -> Plan:
+    """Return a plan with the values that events and series have in common."""
+    return Plan(
+        title=row.title,
+        theme=row.theme,
+        unit=unit,
+        kinds=row.kinds,
+        audience=row.audience,
+        audience_units=audience_units,
+        starts_at=starts_at,
+        ends_at=ends_at,
+        invitees=row.invitees,
+        place=row.place,
+        place_words=row.place_words,
+        route=row.route,
+        lecturer=row.lecturer,
+        online=row.online,
+        content=row.content,
+        teaching=row.teaching,
+        cost=row.cost,
+        contact=row.contact,
+        contact_phone=row.contact_phone,
+        wants_reply=row.wants_reply,
+        capacity=row.capacity,
+    )
+
+
+def write_plan(row: "Event | Series", plan: Plan) -> None:
+    """Write the values that events and series have in common."""
+    row.title = plan.title
+    row.theme = plan.theme
+    row.kinds = list(plan.kinds)
+    row.audience = plan.audience
+    row.invitees = list(plan.invitees) if plan.audience is Audience.INVITED else []
+    row.place = plan.place
+    row.place_words = plan.place_words
+    row.route = plan.route
+    row.lecturer = plan.lecturer
+    row.online = plan.online
+    row.content = plan.content
+    row.teaching = plan.teaching
+    row.cost = plan.cost
+    row.contact = plan.contact
+    row.contact_phone = plan.contact_phone
+    row.wants_reply = plan.wants_reply
+    row.capacity = plan.capacity
 
 
 def new_event(plan: Plan, *, by: Person | None, at: datetime) -> Event:
@@ -90,10 +142,10 @@ def new_event(plan: Plan, *, by: Person | None, at: datetime) -> Event:
 
 def fill_event(event: Event, plan: Plan) -> None:
     """Write the plan into the row, with the columns that are computed from it."""
-    for name in LABELS:
-        setattr(event, name, getattr(plan, name))
-    event.audience = plan.audience
-    event.kinds = list(plan.kinds)
+    write_plan(event, plan)
+    event.reply_until = plan.reply_until
+    event.artworks_until = plan.artworks_until
+    event.guest = plan.guest
     event.whose = whose_of(plan.kinds)
     event.layer = layer_of(plan)
     set_times(event, plan.starts_at, plan.ends_at, is_whole_day=plan.is_whole_day)
@@ -104,7 +156,6 @@ def fill_event(event: Event, plan: Plan) -> None:
         old_parts.get((unit.id, part)) or EventUnit(unit_id=unit.id, part=part, unit=unit)
         for unit, part in dict.fromkeys(parts)
     ]
-    event.invitees = list(plan.invitees) if plan.audience is Audience.INVITED else []
 
 
 def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_day: bool = False) -> None:
@@ -173,21 +224,20 @@ def unready(event: Event) -> Iterator[RuleBroken]:
         yield RuleBroken(f"“{event.theme.name}”要写明教学内容，不能只是参观休闲。", "teaching")
     if event.audience is Audience.INVITED and not event.invitees:
         yield RuleBroken("还没有写明邀请谁。", "invitees")
-    for name in ("place", "route", "lecturer"):
-        resource = getattr(event, name)
+    for resource, field in ((event.place, "place_id"), (event.route, "route_id"), (event.lecturer, "lecturer_id")):
         if resource is not None and not resource.is_in_use(event.day):
             until = short_day(resource.closed_on)
-            yield RuleBroken(f"“{resource.name}”只用到{until}，请换一个，或者先恢复使用。", f"{name}_id")
+            yield RuleBroken(f"“{resource.name}”只用到{until}，请换一个，或者先恢复使用。", field)
 
 
 def texts_of(event: Event) -> dict[str, str]:
-    """Return the fields of an event in words, to compare them later."""
-    fields = {label: _value_text(getattr(event, name)) for name, label in LABELS.items()}
-    return fields | {
-        "时间": span_words(event),
-        "类别": "、".join(kind.name for kind in event.kinds),
-        "承办": "、".join(sorted(unit.short_name for unit in event.units_as(Part.HOLDER))),
-        "参加范围": audience_words(event),
+    """Return the values of an event as texts, to compare them later. The keys are those of `LABELS`."""
+    texts = {name: _value_text(value) for name, value in vars(plan_of(event)).items() if name in COLUMN_LABELS}
+    return texts | {
+        "time": span_words(event),
+        "kinds": "、".join(kind.name for kind in event.kinds),
+        "holders": "、".join(sorted(unit.short_name for unit in event.units_as(Part.HOLDER))),
+        "audience": audience_words(event),
     }
 
 
@@ -205,7 +255,7 @@ def audience_words(event: Event) -> str:
 
 
 def _value_text(value: object) -> str:
-    if value is None or value == "":
+    if value is None:
         return ""
     if isinstance(value, bool):
         return "是" if value else "否"

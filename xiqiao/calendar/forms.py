@@ -245,7 +245,7 @@ def offer(form: EventForm, unit: Unit, event: Event | None = None) -> None:
     units_below, neighbours = units_to_join(unit)
     if event:
         units_below += own_audience(event)
-        neighbours += co_holders_of(event)
+        neighbours += event.co_holders
     form.audience_units.choices = unit_choices(dict.fromkeys([unit, *units_below]))
     form.co_holders.choices = unit_choices(dict.fromkeys(neighbours))
 
@@ -286,12 +286,7 @@ def _with_chosen(rows: Iterable[Any], chosen_row: Any) -> list[Any]:
 
 def own_audience(event: Event) -> list[Unit]:
     """Return the units of the audience that do not hold the event."""
-    co_holders = co_holders_of(event)
-    return [unit for unit in event.units_as(Part.AUDIENCE) if unit not in co_holders]
-
-
-def co_holders_of(event: Event) -> list[Unit]:
-    return [unit for unit in event.units_as(Part.HOLDER) if unit.id != event.unit_id]
+    return [unit for unit in event.units_as(Part.AUDIENCE) if unit not in event.co_holders]
 
 
 def plan_from(form: EventForm, unit: Unit) -> Plan:
@@ -435,7 +430,7 @@ def form_values(event: Event) -> dict[str, Any]:
         "last_day": event.last_day if event.last_day != event.day else None,
         "audience": event.audience,
         "audience_units": [unit.id for unit in own_audience(event)],
-        "co_holders": [unit.id for unit in co_holders_of(event)],
+        "co_holders": [unit.id for unit in event.co_holders],
         "reply_until": last_day_until(event.reply_until) if event.reply_until else None,
         "artworks_until": event.artworks_until,
     }

@@ -280,6 +280,10 @@ class Event(Model, Planned, Versioned):
         return [row.unit for row in self.parts if row.part is part]
 
     @property
+    def co_holders(self) -> list[Unit]:
+        return [unit for unit in self.units_as(Part.HOLDER) if unit.id != self.unit_id]
+
+    @property
     def hours(self) -> "Hours":
         """Day and hours to which an answer given now applies."""
         return Hours(self.day, self.starts_at, self.ends_at)

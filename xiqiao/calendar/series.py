@@ -8,7 +8,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, String, func, select
 from sqlalchemy.orm import Mapped, composite, mapped_column, relationship
 
 from xiqiao.audit.record import actor_name
-from xiqiao.calendar.event_plan import Plan
+from xiqiao.calendar.event_plan import Plan, write_plan
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Audience, Event, EventState, Kind, Planned, Theme
 from xiqiao.calendar.recurrence import Occurrence, Repeat, RepeatRule, actual_date, is_second_in_week, last_day_of
@@ -17,7 +17,7 @@ from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import later
-from xiqiao.core.db import Model, Reference, Versioned, db, labels_of, link_table
+from xiqiao.core.db import Model, Reference, Versioned, db, link_table
 from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.members.models import Member
@@ -190,10 +190,6 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
     return SeriesPreview(dates=planned[:12], units=units, count=len(planned) * units, doubles=doubles)
 
 
-#: Columns that `Series` and `Plan` have in common.
-SHARED_COLUMNS = tuple(labels_of(Series, Plan))
-
-
 def new_series(
     sample: Plan,
     rhythm: RepeatRule,
@@ -208,13 +204,9 @@ def new_series(
     is_published: bool = True,
 ) -> Series:
     """Make a series from a sample event, without saving it. `units`: those that hold it."""
-    return Series(
-        **{name: getattr(sample, name) for name in SHARED_COLUMNS},
+    series = Series(
         unit=sample.unit,
-        audience=sample.audience,
-        kinds=list(sample.kinds),
         audience_units=list(sample.audience_units),
-        invitees=list(sample.invitees),
         rhythm=rhythm,
         shift=shift,
         since=since,
@@ -225,6 +217,8 @@ def new_series(
         window_days=window_days,
         is_published=is_published,
     )
+    write_plan(series, sample)
+    return series
 
 
 def add_series(series: Series, *, by: Person | None, at: datetime, today: date) -> None:

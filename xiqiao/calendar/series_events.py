@@ -5,10 +5,10 @@ from datetime import date, datetime, timedelta
 
 from sqlalchemy import select
 
-from xiqiao.calendar.event_plan import LABELS, Plan, new_event, refuse_plan, unready
+from xiqiao.calendar.event_plan import COLUMN_LABELS, Plan, new_event, read_plan, refuse_plan, unready
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.recurrence import Occurrence
-from xiqiao.calendar.series import SHARED_COLUMNS, Series, without_ended
+from xiqiao.calendar.series import Series, without_ended
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse_all
@@ -63,18 +63,9 @@ def set_window(event: Event, day: date, window_days: int) -> None:
 
 def plan_on(series: Series, unit: Unit, day: date) -> Plan:
     """Return the plan of one unit on a day; if several units hold the series, each invites its own people."""
-    starts_at, ends_at = series.hours_on(day)
     is_alone = unit.id == series.unit_id and len(series.holders) == 1
-    return Plan(
-        **{name: getattr(series, name) for name in SHARED_COLUMNS},
-        unit=unit,
-        kinds=series.kinds,
-        audience=series.audience,
-        audience_units=without_ended(series.audience_units) if is_alone else [unit],
-        invitees=series.invitees,
-        starts_at=starts_at,
-        ends_at=ends_at,
-    )
+    audience_units = without_ended(series.audience_units) if is_alone else [unit]
+    return read_plan(series, unit, audience_units, *series.hours_on(day))
 
 
 def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
@@ -82,7 +73,9 @@ def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
 
     `old_plan`: the plan by the series as it was; values of the event that differ from it were changed by hand.
     """
-    names = [name for name in LABELS if name != "reply_until" and getattr(event, name) != getattr(old_plan, name)]
+    names = [
+        name for name in COLUMN_LABELS if name != "reply_until" and getattr(event, name) != getattr(old_plan, name)
+    ]
     if event.is_own_way:
         names += ["starts_at", "ends_at", "is_whole_day", "reply_until"]
     return replace(plan, **{name: getattr(event, name) for name in names})
