@@ -129,12 +129,13 @@ def test_what_was_changed_by_hand_stays_and_the_rest_follows(repeat, change, dra
     series = repeat(until=YEAR_END)
     november, december = [event for event in events_of(series) if event.nominal >= NOVEMBER]
     move_event(november, at(date(2026, 11, 9)), at(date(2026, 11, 9), "16:00"), "台风")
-    plan = draw_up("东一", december.day, title="每月主题党日", place_words="村委会二楼")
+    plan = draw_up("东一", december.day, title="每月主题党日", place_words="村委会二楼", audience=["东一", "东二"])
     edit_event(december, plan, reason="", drawn_from=december.version)
     db.session.commit()
     november, december = events_of(change(series, place_words="樵山文化中心", rhythm=TWELFTH))
     assert (november.day, november.place_label) == (date(2026, 11, 9), "樵山文化中心")
     assert (december.day, december.place_label) == (date(2026, 12, 14), "村委会二楼")
+    assert texts_of(december)["audience"] == "东一、东二党员"
 
 
 def test_surplus_is_cancelled_where_it_was_known_and_deleted_where_it_was_not(repeat, change):

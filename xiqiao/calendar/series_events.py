@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
+from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.calendar.event_plan import COLUMN_LABELS, Plan, new_event, read_plan, refuse_plan, unready
+from xiqiao.calendar.event_plan import Plan, new_event, plan_of, read_plan, refuse_plan, unready
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.recurrence import Occurrence
 from xiqiao.calendar.series import Series, without_ended
@@ -73,9 +74,19 @@ def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
 
     `old_plan`: the plan by the series as it was; values of the event that differ from it were changed by hand.
     """
-    names = [
-        name for name in COLUMN_LABELS if name != "reply_until" and getattr(event, name) != getattr(old_plan, name)
-    ]
-    if event.is_own_way:
-        names += ["starts_at", "ends_at", "is_whole_day", "reply_until"]
-    return replace(plan, **{name: getattr(event, name) for name in names})
+    own_plan = plan_of(event)
+    old_values = vars(old_plan)
+    changes = {name: value for name, value in vars(own_plan).items() if not _is_same(value, old_values[name])}
+    times = own_plan if event.is_own_way else plan
+    return replace(
+        replace(plan, **changes),
+        starts_at=times.starts_at,
+        ends_at=times.ends_at,
+        is_whole_day=times.is_whole_day,
+        reply_until=times.reply_until,
+    )
+
+
+def _is_same(value: Any, other: Any) -> bool:
+    """Return whether two values of plans are equal; lists in any order."""
+    return set(value) == set(other) if isinstance(value, list) else bool(value == other)
