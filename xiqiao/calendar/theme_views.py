@@ -2,19 +2,18 @@
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from sqlalchemy import select
 from wtforms import BooleanField, IntegerField, RadioField, StringField
 from wtforms.validators import Length, NumberRange, Optional
 
 from xiqiao.calendar.models import Kind, Palette, Theme, Whose
 from xiqiao.calendar.queries import kinds, themes
-from xiqiao.calendar.themes import save_row
+from xiqiao.calendar.themes import save_kind, save_theme
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
-from xiqiao.core.db import one_or_404
+from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import enum_field, field_of, not_blank
-from xiqiao.core.forms import EditForm
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.pages import page
 
 
 class ThemeForm(EditForm):
@@ -37,7 +36,7 @@ class ThemeForm(EditForm):
 class KindForm(EditForm):
     name = field_of(Kind.name)
     whose = enum_field("应当参加的人", Whose, validators=[not_blank("请选择。")])
-    position = IntegerField("排在第几", [not_blank("请填写。"), NumberRange(1, 999, "应在 1 到 999 之间。")])
+    position = ThemeForm.position
     is_active = BooleanField("在用", default=True)
 
 
@@ -54,22 +53,48 @@ def index() -> Response:
 @bp.route("/<int:theme_id>", methods=["GET", "POST"])
 def edit(theme_id: int | None = None) -> Response:
     require("keep_themes")
-    theme = Theme(version=1) if theme_id is None else one_or_404(select(Theme), theme_id)
-    form = ThemeForm.drawn(theme) if theme_id else ThemeForm(data={"since_year": today().year, "position": 100})
-    return _edit_page(form, theme, heading="修改主题" if theme_id else "增加主题", template="calendar/theme_edit.html")
+    theme = Theme() if theme_id is None else find_or_404(themes(), theme_id)
+    form = ThemeForm.drawn(theme) if theme_id else ThemeForm(since_year=today().year, position=100)
+
+    def save() -> None:
+        save_theme(
+            theme,
+            name=form.name.data,
+            sign=form.sign.data,
+            palette=form.palette.data,
+            position=form.position.data,
+            since_year=form.since_year.data,
+            until_year=form.until_year.data,
+            needs_teaching=form.needs_teaching.data,
+            explanation=form.explanation.data,
+            drawn_from=form.version.data,
+            by=current_user,
+        )
+
+    heading = "修改主题" if theme_id else "增加主题"
+    return ask(form, save, "已保存。", _back_link(), record=theme, heading=heading, template="calendar/theme_edit.html")
 
 
 @bp.route("/kinds/new", methods=["GET", "POST"])
 @bp.route("/kinds/<int:kind_id>", methods=["GET", "POST"])
 def edit_kind(kind_id: int | None = None) -> Response:
     require("keep_themes")
-    kind = Kind(version=1) if kind_id is None else one_or_404(select(Kind), kind_id)
-    form = KindForm.drawn(kind) if kind_id else KindForm(data={"position": 200, "whose": Whose.ANYBODY})
-    return _edit_page(form, kind, heading="修改类别" if kind_id else "增加类别")
+    kind = Kind() if kind_id is None else find_or_404(kinds(with_former=True), kind_id)
+    form = KindForm.drawn(kind) if kind_id else KindForm(position=200, whose=Whose.ANYBODY)
+
+    def save() -> None:
+        save_kind(
+            kind,
+            name=form.name.data,
+            whose=form.whose.data,
+            position=form.position.data,
+            is_active=form.is_active.data,
+            drawn_from=form.version.data,
+            by=current_user,
+        )
+
+    return ask(form, save, "已保存。", _back_link(), record=kind, heading="修改类别" if kind_id else "增加类别")
 
 
-def _edit_page(form: EditForm, row: Theme | Kind, heading: str, template: str = "ui/ask.html") -> Response:
-    if form.accepts(lambda: save_row(row, form.answers, drawn_from=form.version.data, by=current_user), row):
-        say("已保存。")
-        return go("theme.index")
-    return page(template, form.status, form=form, heading=heading, back=(url_for("theme.index"), "主题和类别"))
+def _back_link() -> tuple[str, str]:
+    return url_for("theme.index"), "主题和类别"

@@ -5,35 +5,66 @@ from typing import Any
 from sqlalchemy import select
 
 from xiqiao.audit.record import apply_changes, record
-from xiqiao.calendar.models import Kind, Theme
+from xiqiao.calendar.models import Kind, Palette, Theme, Whose
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 
 
-def save_row(row: Theme | Kind, values: dict[str, Any], *, drawn_from: int | None, by: Person) -> Theme | Kind:
-    """Store a new or changed theme or kind. Raises Outdated, and RuleBroken for a name that is taken."""
-    if values.get("until_year") is not None and values["until_year"] < values["since_year"]:
+def save_theme(
+    theme: Theme,
+    *,
+    name: str,
+    sign: str,
+    palette: Palette,
+    position: int,
+    since_year: int,
+    until_year: int | None,
+    needs_teaching: bool,
+    explanation: str,
+    drawn_from: int | None,
+    by: Person,
+) -> None:
+    """Store a new or changed theme."""
+    if until_year is not None and until_year < since_year:
         raise RuleBroken("结束的年份早于开始的年份。", "until_year")
+    values = {
+        "name": name,
+        "sign": sign,
+        "palette": palette,
+        "position": position,
+        "since_year": since_year,
+        "until_year": until_year,
+        "needs_teaching": needs_teaching,
+        "explanation": explanation,
+    }
+    if changes := _store(theme, values, drawn_from):
+        record("theme.saved", by=by, about=theme.reference, changes=changes)
+
+
+def save_kind(
+    kind: Kind, *, name: str, whose: Whose, position: int, is_active: bool, drawn_from: int | None, by: Person
+) -> None:
+    """Store a new or changed kind."""
+    if changes := _store(
+        kind, {"name": name, "whose": whose, "position": position, "is_active": is_active}, drawn_from
+    ):
+        record("event_kind.saved", by=by, about=kind.reference, changes=changes)
+
+
+def _store(row: Theme | Kind, values: dict[str, Any], drawn_from: int | None) -> dict[str, tuple[str, str]]:
+    """Write the values, and return the changes. Raises Outdated, and RuleBroken for a name that is taken."""
     is_new = row.id is None
     model = type(row)
     if not is_new:
         row.check_version(drawn_from)
-    same_name = select(model.id).where(model.name == values["name"], model.id != (row.id or 0))
-    if db.session.scalar(same_name) is not None:
+    if db.session.scalar(select(model.id).where(model.name == values["name"], model.id != (row.id or 0))):
         raise RuleBroken("已有这个名称。", "name")
     changes = apply_changes(row, values)
     if is_new:
         db.session.add(row)
         db.session.flush()
-        changes = {label: ("", new) for label, (_, new) in changes.items()}
-    elif changes:
-        row.bump()
+        return {label: ("", new) for label, (_, new) in changes.items()}
     if changes:
-        record(
-            "theme.saved" if isinstance(row, Theme) else "event_kind.saved",
-            by=by,
-            about=row.reference,
-            changes=changes,
-        )
-    return row
+        row.bump()
+    return changes

@@ -8,7 +8,8 @@ from tests.actions import plan_event
 from tests.calendar.pages.conftest import NEW
 from tests.cast import one
 from xiqiao.calendar.guides import MonthlyGuide
-from xiqiao.calendar.models import Kind
+from xiqiao.calendar.models import Kind, Whose
+from xiqiao.calendar.queries import themes
 from xiqiao.core.db import db
 
 
@@ -46,8 +47,11 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou, path = visitor("zhou"), "/calendar/themes/new"
     values = {"name": "学榜样", "sign": "榜", "palette": "rose", "position": "300", "since_year": "2026"}
     assert "请选择颜色" in zhou.fill_in(path, status=422, **{**values, "palette": None})
-    zhou.fill_in(path, **values)
+    zhou.fill_in(path, **values, until_year="2027", needs_teaching="y")
     assert "学榜样" in zhou.open("/calendar/themes")
+    theme = themes()[-1]
+    assert (theme.name, theme.sign, theme.palette.value, theme.needs_teaching) == ("学榜样", "榜", "rose", True)
+    assert [theme in themes(year) for year in (2025, 2026, 2027, 2028)] == [False, True, True, False]
     assert "已有这个名称" in zhou.fill_in(path, status=422, **values)
     assert "早于开始的年份" in zhou.fill_in(path, status=422, **{**values, "name": "x", "until_year": "2025"})
     old = f"/calendar/themes/{ids['theme_id']}"
@@ -59,8 +63,10 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
 
 def test_a_kind_is_added_and_taken_out_of_use(visitor, ids):
     zhou, path = visitor("zhou"), "/calendar/themes/kinds/new"
-    zhou.fill_in(path, name="学习沙龙", whose="anybody", position="300")
+    for name in ("学习沙龙", "读书会"):  # each gets a key of its own
+        zhou.fill_in(path, name=name, whose="members", position="300")
     db.session.rollback()
-    key = one(Kind, name="学习沙龙").id
+    key = one(Kind, name="学习沙龙", whose=Whose.MEMBERS, position=300).id
     zhou.fill_in(f"/calendar/themes/kinds/{key}", is_active=None)
     assert "学习沙龙" not in visitor("feng").open(NEW.format(ids["east"]))
+    zhou.open(f"/calendar/themes/kinds/{key}")
