@@ -1,13 +1,13 @@
 """Pages of 月度指引."""
 
+from typing import Any
+
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
-from sqlalchemy import select
 
-from xiqiao.audit.record import record
 from xiqiao.calendar.guides import (
-    NEWEST_FIRST,
     MonthlyGuide,
+    all_guides,
     guide_before,
     guide_of,
     guide_text,
@@ -15,20 +15,18 @@ from xiqiao.calendar.guides import (
     published_guide,
     save_guide,
     take_guide,
+    withdraw_guide,
 )
 from xiqiao.calendar.queries import kept_event
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
-from xiqiao.core.forms import EditForm
+from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.pages import go, page, say
 from xiqiao.rulebook.definitions import YEARS
 
-#: Fields that a new guide takes from the one before it.
-COPIED_FIELDS = ("acts", "headings", "source")
 #: Months that are offered for a new guide, as a quarter is often written at once.
 MONTHS_TO_WRITE = 4
 
@@ -40,6 +38,15 @@ class GuideForm(EditForm):
     headings = field_of(MonthlyGuide.headings)
     source = field_of(MonthlyGuide.source)
 
+    def texts(self) -> dict[str, str]:
+        return {
+            "topic": self.topic.data,
+            "acts": self.acts.data,
+            "readings": self.readings.data,
+            "headings": self.headings.data,
+            "source": self.source.data,
+        }
+
 
 bp = Blueprint("guide", __name__, url_prefix="/calendar/guides")
 
@@ -47,8 +54,7 @@ bp = Blueprint("guide", __name__, url_prefix="/calendar/guides")
 @bp.get("")
 def index() -> Response:
     require("read_calendar")
-    guides = db.session.scalars(select(MonthlyGuide).order_by(*NEWEST_FIRST))
-    visible_guides = [guide for guide in guides if guide.published_at or may("keep_guide")]
+    visible_guides = [guide for guide in all_guides() if guide.published_at or may("keep_guide")]
     months = [later(today().replace(day=1), months=number) for number in range(MONTHS_TO_WRITE)]
     months_written = {(guide.year, guide.month) for guide in visible_guides}
     missing = [month for month in months if (month.year, month.month) not in months_written]
@@ -76,22 +82,21 @@ def find_guide(year: int, month: int) -> MonthlyGuide | None:
 def edit(year: int, month: int) -> Response:
     require("keep_guide")
     guide = find_guide(year, month)
-    last_guide = guide_before(year, month) if guide is None else None
-    defaults = {name: getattr(last_guide, name) for name in COPIED_FIELDS} if last_guide else {}
-    form = GuideForm.drawn(guide, data={"version": 0, **defaults})
-    if form.accepts(
-        lambda: save_guide(year, month, form.answers, drawn_from=form.version.data, by=current_user), guide
-    ):
-        say("已保存。")
-        return go("guide.show", year=year, month=month)
-    return page(
-        "ui/ask.html",
-        form.status,
-        form=form,
+    form = GuideForm.drawn(guide, version=0)
+    intro: dict[str, Any] = {}
+    if guide is None and (previous := guide_before(year, month)):
+        form = GuideForm(version=0, acts=previous.acts, headings=previous.headings, source=previous.source)
+        intro = {"intro": f"规定动作、议程和依据照{previous.month}月的填好了，可以改。"}
+    return ask(
+        form,
+        lambda: save_guide(year, month, form.texts(), drawn_from=form.version.data, by=current_user),
+        "已保存。",
+        (url_for("guide.index"), "月度指引"),
+        record=guide,
+        then=url_for("guide.show", year=year, month=month),
         heading=f"编写{year}年{month}月指引",
-        back=(url_for("guide.index"), "月度指引"),
         draft=f"guide:{year}-{month}",
-        **({"intro": f"规定动作、议程和依据照{last_guide.month}月的填好了，可以改。"} if last_guide else {}),
+        **intro,
     )
 
 
@@ -104,13 +109,7 @@ def publish(year: int, month: int) -> Response:
 
 @bp.post("/<int:year>/<int:month>/withdrawal")
 def withdraw(year: int, month: int) -> Response:
-    """Turn a published guide into a draft again. Events that took its text keep it."""
-    guide = _kept_guide(year, month)
-    if guide.published_at is None:
-        raise RuleBroken("这个月的指引还没有发布。")
-    guide.published_at = None
-    guide.bump()
-    record("guide.withdrawn", by=current_user, about=guide.reference)
+    withdraw_guide(_kept_guide(year, month), by=current_user)
     say("已撤回成草稿。取用过的活动不变。")
     return go("guide.show", year=year, month=month)
 

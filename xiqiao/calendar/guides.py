@@ -1,5 +1,6 @@
 """月度指引: written by the town for a month, and copied by branches into their events."""
 
+from collections.abc import Sequence
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, Index, Select, String, Text, bindparam, select, tuple_
@@ -42,6 +43,10 @@ class MonthlyGuide(Model, Versioned):
 NEWEST_FIRST = (MonthlyGuide.year.desc(), MonthlyGuide.month.desc())
 
 
+def all_guides() -> Sequence[MonthlyGuide]:
+    return db.session.scalars(select(MonthlyGuide).order_by(*NEWEST_FIRST)).all()
+
+
 def guide_of(year: int, month: int) -> MonthlyGuide | None:
     return db.session.scalar(_guide(), {"of_year": year, "of_month": month})
 
@@ -73,7 +78,7 @@ def published_guide(day: date) -> MonthlyGuide | None:
 
 
 def save_guide(year: int, month: int, texts: dict[str, str], *, drawn_from: int | None, by: Person) -> MonthlyGuide:
-    """Write or change the guide of a month. Events that took it keep the former text."""
+    """Write or change the guide of a month. `texts`: by column. Events that took it keep the former text."""
     guide = guide_of(year, month)
     if guide is None:
         guide = MonthlyGuide(year=year, month=month, version=0)
@@ -96,6 +101,15 @@ def publish_guide(guide: MonthlyGuide, *, by: Person, at: datetime) -> None:
     guide.published_at = at
     guide.bump()
     record("guide.published", by=by, about=guide.reference)
+
+
+def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
+    """Turn a published guide into a draft again. Events that took its text keep it."""
+    if guide.published_at is None:
+        raise RuleBroken("这个月的指引还没有发布。")
+    guide.published_at = None
+    guide.bump()
+    record("guide.withdrawn", by=by, about=guide.reference)
 
 
 def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: datetime) -> None:

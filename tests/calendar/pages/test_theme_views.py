@@ -20,6 +20,7 @@ def test_a_guide_is_written_published_and_taken_with_one_tap(visitor, draw_up):
     assert "请填写主题" in zhou.fill_in(f"{path}/edit", status=422)
     zhou.fill_in(f"{path}/edit", topic="五月主题", acts="重温誓词")
     feng.open(path, status=404)
+    assert ["五月主题" in person.open("/calendar/guides") for person in (zhou, feng)] == [True, False]
     assert "还没有发布" in feng.post(f"/calendar/guides/events/{event.id}")
     zhou.fill_in(path, f"{path}/publication")
     assert "五月主题" in feng.open(path)
