@@ -9,10 +9,13 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.core.db import Base, JsonText, Labelled, Model, Reference, enum_type
 from xiqiao.organisation.models import Unit
 
-#: First words of `ActEvent.why` if a moved event lost its place.
+# `ActEvent.why` is stored, and nothing else tells these outcomes. Queries look for the three texts: do not reword them.
+#: A moved event lost its place.
 NO_PLACE = "地点待定"
-#: The same if it lost its lecturer.
+#: A moved event lost its lecturer.
 NO_LECTURER = "讲师待定"
+#: The event still waited when the act was stopped.
+STOPPED = "停下时还没有办"
 
 
 class ActKind(Labelled):

@@ -17,7 +17,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.act_events import apply_act, put_back
-from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, Act, ActEvent, ActEventState, ActKind, ActState
+from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, STOPPED, Act, ActEvent, ActEventState, ActKind, ActState
 from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import OPEN_STATES, Event
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -37,8 +37,6 @@ PORTION = 20
 #: Seconds between two transactions, in which others can write.
 PAUSE = 0.05
 CONTINUE = "calendar.act"
-#: Remark on an event that still waited when the act was stopped.
-STOPPED = "停下时还没有办"
 #: `coalesce` keeps SQLite from using the index on these columns, which are empty for most events.
 _without_place = func.coalesce(Event.place_id, 0) == 0
 _without_lecturer = func.coalesce(Event.lecturer_id, 0) == 0
@@ -158,7 +156,7 @@ def _process(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
         row.why = "系统出错，没有办成，请逐项办理。"
     else:
         row.state = ActEventState.UNDONE if is_undo else ActEventState.DONE
-        row.why = lacks
+        row.why = shortened(lacks, 200)
 
 
 @job(CONTINUE)

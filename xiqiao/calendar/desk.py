@@ -13,8 +13,7 @@ from xiqiao.calendar.acts import lacking_events
 from xiqiao.calendar.artworks import Artwork
 from xiqiao.calendar.date_format import near_words
 from xiqiao.calendar.guides import month_without_guide
-from xiqiao.calendar.holiday_notice import NOT_YET
-from xiqiao.calendar.holidays import lacks_of_notice
+from xiqiao.calendar.holidays import HOLIDAYS, missing_festivals
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.replies import excuses_of_lecturers
 from xiqiao.calendar.settings import ARTWORKS_WAIT
@@ -27,17 +26,19 @@ from xiqiao.core.text import first_names, one_or_many
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.resources.models import Lecturer
+from xiqiao.rulebook.queries import in_force
 
 #: The State Council announces a year's days off in the November before it.
 ANNOUNCED = 11
-WORKS = (*LOCAL, *OFFICE)
+#: Roles that plan events.
+PLANNERS = (*LOCAL, *OFFICE)
 #: The lecturer died, or left the Party or the town.
 LECTURER_IS_GONE = Event.lecturer.has(Lecturer.member.has(Member.standing.not_in(HERE)))
 
 
 def _own_events(account: Person, *conditions: ColumnElement[bool]) -> Select[Event]:
     """Select activities of the units that the person works for, the earliest first."""
-    is_own = Event.unit_id.in_(account.own_units(*WORKS))
+    is_own = Event.unit_id.in_(account.own_units(*PLANNERS))
     return select(Event).where(is_own, *conditions).order_by(Event.day, Event.id)
 
 
@@ -88,11 +89,11 @@ def _holidays(_account: Account) -> Iterator[TodoItem]:
     years = [today().year]
     if today().month >= ANNOUNCED:
         years.append(today().year + 1)
-    if incomplete := [year for year in years if lacks_of_notice(year)]:
+    if incomplete := [year for year in years if missing_festivals(year)]:
         names = "、".join(f"{year}年" for year in incomplete)
-        lack = lacks_of_notice(incomplete[0])
-        is_begun = lack != NOT_YET
-        detail = f"{lack}，把国办通知整篇粘贴进来" if is_begun else "把国办通知粘贴进来"
+        missing = "、".join(missing_festivals(incomplete[0]))
+        is_begun = bool(in_force(HOLIDAYS.of(incomplete[0])))
+        detail = f"还缺{missing}，把国办通知整篇粘贴进来" if is_begun else "把国办通知粘贴进来"
         url = url_for("calendar_days.show", year=incomplete[0])
         yield OfCalendar(f"{names}放假安排没有录{'全' if is_begun else ''}", detail, "去录入", url)
 
@@ -104,7 +105,7 @@ def _event_line(
     several: str,
     action: str,
     *,
-    due: str = "day",
+    due: Callable[[Event], date | None] = lambda event: event.day,
     anchor: str | None = None,
 ) -> DeskLine:
     """Return one line of the desk for all activities of a query. It names a single one, and counts several."""
@@ -115,18 +116,22 @@ def _event_line(
         titles = [event.title for event in events]
         detail = near_words(first) if len(events) == 1 else first_names(dict.fromkeys(titles))
         url = url_for("event.show", event_id=first.id, _anchor=anchor)
-        yield OfCalendar(one_or_many(titles, single, several), detail, action, url, getattr(first, due))
+        yield OfCalendar(one_or_many(titles, single, several), detail, action, url, due(first))
 
     return DeskLine(lines, roles, query)
 
 
 register_lines(
     _event_line(LOCAL, _without_place, "改期后还缺地点或讲师：{}", "{} 项活动改期后还缺地点或讲师", "去补"),
-    _event_line(LOCAL, _drafts, "请定时间地点：{}", "{} 项活动等支部定时间地点", "去安排", due="window_until"),
-    _event_line(WORKS, _without_lecturer, "讲师不能来：{}", "{} 次活动的讲师不能来", "另请一位"),
-    _event_line(WORKS, _lecturer_gone, "讲师已不在，请另请一位：{}", "{} 次活动的讲师已不在，请另请一位", "去换讲师"),
+    _event_line(
+        LOCAL, _drafts, "请定时间地点：{}", "{} 项活动等支部定时间地点", "去安排", due=lambda event: event.window_until
+    ),
+    _event_line(PLANNERS, _without_lecturer, "讲师不能来：{}", "{} 次活动的讲师不能来", "另请一位"),
+    _event_line(
+        PLANNERS, _lecturer_gone, "讲师已不在，请另请一位：{}", "{} 次活动的讲师已不在，请另请一位", "去换讲师"
+    ),
     _event_line(OFFICE, _unanswered_requests, "等讲师答复：{}", "{} 次讲课等讲师答复", "看活动"),
-    _event_line(WORKS, _artworks, "作品征集已截止：{}", "{} 次作品征集已截止", "去选用", anchor="artworks"),
+    _event_line(PLANNERS, _artworks, "作品征集已截止：{}", "{} 次作品征集已截止", "去选用", anchor="artworks"),
     DeskLine(_guide, OFFICE),
     DeskLine(_holidays, ("manager",)),
 )

@@ -30,8 +30,12 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: Signs of people, place and lecturer, with the words if they are free.
-FREE = {"人": "都有空", "地": "空着", "讲": "有空"}
+#: Signs of the facts about a day.
+PEOPLE = "人"
+PLACE = "地"
+LECTURER = "讲"
+#: Texts of facts without a clash.
+FREE = {PEOPLE: "都有空", PLACE: "空着", LECTURER: "有空"}
 #: Most clashes of one kind that are described for a day. The others are counted.
 MOST_DESCRIBED = 2
 
@@ -61,12 +65,13 @@ class DayFact:
 
 @dataclass(frozen=True)
 class DayChoice:
-    """A day to choose. `mark`, `palette`: 满, or the sign and colour of an event of the same people."""
+    """A day to choose. `is_full`: place or lecturer are taken. `mark`, `palette`: those of its last clash."""
 
     day: date
     sign: DaySign
     is_worked: bool
     facts: Sequence[DayFact]
+    is_full: bool = False
     mark: str = ""
     palette: str = ""
 
@@ -106,18 +111,18 @@ def days_to_choose(search: DaySearch, viewer: Viewer, since: date, until: date) 
     """Return each day from `since` to `until`, both included, with what this person may know of it."""
     notices = known_days()
     clashes = defaultdict[tuple[date, str], list[str]](list)
-    marks: dict[date, Clash] = {}
+    last_clashes: dict[date, Clash] = {}
     for day, clash in _clashes_by_day(search, viewer, since, until):
         clashes[day, clash.sign].append(clash.words)
-        marks[day] = clash
-    subjects = {"人": search.audience_units, "地": search.place_id, "讲": search.lecturer_id}
+        last_clashes[day] = clash
+    subjects = {PEOPLE: search.audience_units, PLACE: search.place_id, LECTURER: search.lecturer_id}
     choices = []
     for day, sign in signs_of(since, until).items():
         facts = [DayFact("休", f"{sign.notice_name}放假")] if sign.is_holiday else []
         facts += [_fact(kind, clashes[day, kind]) for kind, subject in subjects.items() if subject]
         choice = DayChoice(day, sign, is_working_day(day, notices), facts)
-        if day in marks:
-            choice = replace(choice, mark=marks[day].mark, palette=marks[day].palette)
+        if last := last_clashes.get(day):
+            choice = replace(choice, is_full=last.sign != PEOPLE, mark=last.mark, palette=last.palette)
         choices.append(choice)
     return choices
 
@@ -151,7 +156,12 @@ def _with_people(search: DaySearch, viewer: Viewer, since: date, until: date) ->
         if line.circle is Circle.ALL and not (line.is_cancelled or line.has_open_day):
             words = f"{line.hours_text()} {line.title}" + (f"，{line.units_text}" if line.count > 1 else "")
             yield Clash(
-                line.day, line.last_day, sign="人", words=words, mark=line.theme.sign, palette=line.theme.palette.value
+                line.day,
+                line.last_day,
+                sign=PEOPLE,
+                words=words,
+                mark=line.theme.sign,
+                palette=line.theme.palette.value,
             )
 
 
@@ -166,10 +176,10 @@ def _with_invited(search: DaySearch, viewer: Viewer, since: date, until: date) -
         if may_know:
             words = f"{time_on(event, event.day)} {event.title}，{count} 人去"
             yield Clash(
-                event.day, last, sign="人", words=words, mark=event.theme.sign, palette=event.theme.palette.value
+                event.day, last, sign=PEOPLE, words=words, mark=event.theme.sign, palette=event.theme.palette.value
             )
         else:
-            yield Clash(event.day, last, sign="人", words=f"有 {count} 人没空", mark="约")
+            yield Clash(event.day, last, sign=PEOPLE, words=f"有 {count} 人没空", mark="约")
 
 
 @built_once
@@ -198,9 +208,9 @@ def _with_bookings(search: DaySearch, viewer: Viewer, since: date, until: date) 
             continue
         words = f"{time_on(event, event.day)} {event.title if may_read else '已有安排'}"
         if event.place_id and event.place_id == search.place_id:
-            yield Clash(event.day, event.last_day, sign="地", words=words, mark="满")
+            yield Clash(event.day, event.last_day, sign=PLACE, words=words, mark="满")
         if event.lecturer_id and event.lecturer_id == search.lecturer_id:
-            yield Clash(event.day, event.last_day, sign="讲", words=words, mark="满")
+            yield Clash(event.day, event.last_day, sign=LECTURER, words=words, mark="满")
 
 
 def _is_within(event: Event, minutes: tuple[int, int]) -> bool:

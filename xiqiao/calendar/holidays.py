@@ -145,10 +145,6 @@ def _unnamed(year: int, rows: Sequence[Sequence[str]]) -> list[str]:
     return ["、".join(names) for day, names in sorted(festivals(year).items()) if day.isoformat() not in named_days]
 
 
-def lacks_of_notice(year: int) -> str:
-    """Return what the notice of a year lacks: 尚未公布, 还缺春节、清明节, or "" if it is complete."""
-    rows = in_force(HOLIDAYS.of(year))
-    unnamed = _unnamed(year, rows)
-    if not unnamed:
-        return ""
-    return f"还缺{'、'.join(unnamed)}" if rows else NOT_YET
+def missing_festivals(year: int) -> list[str]:
+    """Return the festivals that the notice of a year does not name; all of them if it was not entered."""
+    return _unnamed(year, in_force(HOLIDAYS.of(year)))

@@ -96,13 +96,13 @@ def month_size(weeks: Sequence[Sequence[DayCell]]) -> str:
 
 def _height(cell: DayCell, letters: int) -> float:
     """Return the height of a day in lines of text. Figures and signs are half as wide as Chinese."""
-    texts = (f"{line.hours_text()} {line_title(line)}，{line.place_label}" for line in cell.lines)
+    texts = (f"{line.hours_text()} {_title(line)}，{line.place_label}" for line in cell.lines)
     widths = (sum(1 if letter > "\u2e7f" else 0.55 for letter in text) for text in texts)
     return 1.5 + 1.3 * len(cell.lanes) + sum(ceil(width / letters) + 0.2 for width in widths)
 
 
-def line_title(line: AgendaLine) -> str:
-    """每月5日主题党日，302 个单位"""
+def _title(line: AgendaLine) -> str:
+    """Return the title of a line as it is printed: 每月5日主题党日，302 个单位."""
     return f"{line.title}，{line.units_text}" if line.count > 1 else line.title
 
 
@@ -130,6 +130,7 @@ class PlanRow:
     facts: Sequence[str]
     fields: Sequence[PlanField]
     is_own: bool
+    is_provisional: bool
 
 
 @dataclass
@@ -192,7 +193,8 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
     else:
         units = largest.event.unit.short_name if largest.event else f"{largest.count} 个单位"
         facts = [units, _hours(largest), largest.place_label]
-    if any(line.is_provisional and not line.has_open_day for line in agenda):
+    is_provisional = any(line.is_provisional and not line.has_open_day for line in agenda)
+    if is_provisional:
         facts.append("（暂定）")
     return PlanRow(
         line=largest,
@@ -200,6 +202,7 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
         facts=[fact for fact in facts if fact],
         fields=_by_month(agenda, year) if is_shared else _fields(agenda, year),
         is_own=any(line.own_event for line in agenda),
+        is_provisional=is_provisional,
     )
 
 
