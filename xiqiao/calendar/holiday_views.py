@@ -32,7 +32,7 @@ def show(year: int | None = None) -> Response:
         abort(404)
     notice = line_in_force(HOLIDAYS.of(year))
     return page(
-        "calendar/days.html",
+        "calendar/holidays.html",
         year=year,
         years=[neighbour for neighbour in (year - 1, year + 1) if neighbour in YEARS],
         notice_of_year=notice,
