@@ -11,7 +11,8 @@ from tests.calendar.answers import answer, enter, excuse, states
 from tests.calendar.conftest import events_of, loaded
 from xiqiao.calendar import acts
 from xiqiao.calendar.act_models import ActEvent, ActEventState, ActKind, ActState
-from xiqiao.calendar.acts import begin, counts_of, take_back, units_by_outcome
+from xiqiao.calendar.act_queries import counts_of, lacking_rows, units_by_outcome
+from xiqiao.calendar.acts import begin, take_back
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_plan import plan_of, texts_of
 from xiqiao.calendar.models import Answer, Audience, EventState
@@ -63,7 +64,7 @@ def test_all_are_moved_and_back_again_as_if_nothing_had_happened(three, person):
     assert {(event.state, event.reason) for event in restored} == {(EventState.PUBLISHED, "")}
     assert [event.uid for event in restored] == uids
     assert [event.sequence for event in restored] == [number + 2 for number in sequences], "programs take the newer one"
-    assert (act.state, counts_of(act.id)[ActEventState.UNDONE]) == (ActState.UNDONE, 3)
+    assert (act.state, counts_of(act.id).undone) == (ActState.UNDONE, 3)
 
 
 def test_answers_for_the_old_day_count_again_and_those_for_the_other_do_not(three, person):
@@ -126,7 +127,7 @@ def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(th
     act = act_on(three)
     undo(act, person)
     assert {loaded(event.id).day for event in three} == {DAY}
-    assert (act.state, counts_of(act.id)[ActEventState.UNDONE], counts_of(act.id)[ActEventState.LEFT]) == (
+    assert (act.state, counts_of(act.id).undone, counts_of(act.id).left) == (
         ActState.UNDONE,
         1,
         2,
@@ -180,6 +181,9 @@ def test_a_hall_that_is_taken_then_is_open_until_the_branch_finds_another(publis
     act = act_on([event])
     assert (loaded(event.id).place, act.state) == (None, ActState.DONE)
     assert all_of(act, ActEventState.DONE) == [(event.id, f"地点待定：{hall.name}那时有“换届会”")]
+    for place_words, count in (("祠堂", 0), ("", 1)):
+        loaded(event.id).place_words = place_words
+        assert len(lacking_rows(act)) == count
     undo(act, person)
     assert loaded(event.id).place == hall
 

@@ -10,8 +10,8 @@ from tests.calendar.answers import answer, enter
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, loaded
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import series_actions as actions
-from xiqiao.calendar.act_models import ActEventState
-from xiqiao.calendar.acts import counts_of, take_back
+from xiqiao.calendar.act_queries import counts_of
+from xiqiao.calendar.acts import take_back
 from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.event_plan import texts_of
 from xiqiao.calendar.models import Audience, Change, EventChange, EventState
@@ -222,7 +222,7 @@ def test_a_change_without_dates_changes_nothing(repeat, change):
 def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat, person):
     series = repeat(shift=Shift.KEEP, until=YEAR_END)
     act = end_series(series, NOVEMBER, "支部合并", by=person("zhou"), at=AFTERWARDS, today=AUGUST)
-    assert counts_of(act.id)[ActEventState.DONE] == 2
+    assert counts_of(act.id).done == 2
     db.session.commit()
     states = [(event.nominal.month, event.state, event.reason) for event in events_of(series)]
     assert states == [

@@ -3,7 +3,9 @@
 The choice stands in the address, however many they are, so that a page can be loaded again or sent to a colleague.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 from typing import Any
 
 from flask import g
@@ -84,6 +86,21 @@ def with_others_of_series(events: Select[Event], event_ids: Sequence[int]) -> Se
     first = aliased(Event)
     is_alike = and_(first.series_id == Event.series_id, first.day == Event.day, first.state == Event.state)
     return events.where(select(first.id).where(first.id.in_(event_ids), is_alike).exists())
+
+
+def counts_by_day(events: Select[Event], rows: Iterable[Event]) -> dict[Any, dict[date, int]]:
+    """Count the events of each series that is among these rows: (series, state) → day → number."""
+    series_ids = {event.series_id for event in rows if event.series_id}
+    columns = (Event.series_id, Event.state, Event.day)
+    of_series = events.where(Event.series_id.in_(series_ids)).order_by(None).group_by(*columns)
+    counts = defaultdict[Any, dict[date, int]](dict)
+    for series_id, state, day, count in db.session.execute(of_series.with_only_columns(*columns, func.count())):
+        counts[series_id, state][day] = count
+    return counts
+
+
+def count_of(events: Select[Event]) -> int:
+    return db.session.scalar(select(func.count()).select_from(events.order_by(None).subquery())) or 0
 
 
 def _matches(words: str) -> Iterator[ColumnElement[bool]]:

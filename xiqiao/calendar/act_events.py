@@ -161,7 +161,7 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     event.bump()
     if event.state is not EventState.DRAFT:
         refuse_all(unready(event))  # its place may have closed since
-        change, sentence = _change_told(act.kind, event)
+        change, sentence = _notice_of_undo(act.kind, event)
         tell_change(event, change, sentence, by=by, at=at, old_day=old_day if old_day != event.day else None)
     record("event.put_back", by=by, about=event, when=span_words(event), acts=act.title)
     promote(event, at)
@@ -183,8 +183,8 @@ def _later_change_text(event: Event) -> str:
     return f"后来又改过，现在是{short_day(event.day)}，{event.place_text}，{event.state.label}。"
 
 
-def _change_told(kind: ActKind, event: Event) -> tuple[Change, str]:
-    """Return the change, and the sentence in which people are told that the event is as before."""
+def _notice_of_undo(kind: ActKind, event: Event) -> tuple[Change, str]:
+    """Return the change, and the sentence that announces that the event is as before."""
     if event.state is EventState.CANCELLED:
         return Change.CANCELLED, f"{span_words(event)}的活动仍然取消。原因：{event.reason}"
     if kind is ActKind.PLACE:

@@ -77,7 +77,7 @@ def selection_of(events: Select[Event]) -> Selection | None:
     if not selected:
         return None
     units = {event.unit_id: event.unit for event in selected}
-    are_branches = all(unit.form in BRANCH_FORMS for unit in units.values())
+    has_only_branches = all(unit.form in BRANCH_FORMS for unit in units.values())
     return Selection(
         keys=[(event.id, event.unit_id) for event in selected],
         day=selected[0].day,
@@ -88,7 +88,9 @@ def selection_of(events: Select[Event]) -> Selection | None:
             for event in selected
         ),
         place_label=_common_value(event.place_label for event in selected),
-        units=_units_text([unit.short_name for unit in units.values()], len(selected), are_branches=are_branches),
+        units=_units_text(
+            [unit.short_name for unit in units.values()], len(selected), has_only_branches=has_only_branches
+        ),
         wants_reply=any(event.wants_reply for event in selected),
         is_known=any(event.state is not EventState.DRAFT for event in selected),
     )
@@ -100,9 +102,9 @@ def _common_value(values: Iterable[str]) -> str:
     return different.pop() if len(different) == 1 else ""
 
 
-def _units_text(names: Sequence[str], event_count: int, *, are_branches: bool) -> str:
+def _units_text(names: Sequence[str], event_count: int, *, has_only_branches: bool) -> str:
     """东一；304 个支部；3 个单位的 12 项活动"""
-    units = names[0] if len(names) == 1 else f"{len(names)} 个{'支部' if are_branches else '单位'}"
+    units = names[0] if len(names) == 1 else f"{len(names)} 个{'支部' if has_only_branches else '单位'}"
     return units if len(names) == event_count else f"{units}的 {event_count} 项活动"
 
 

@@ -4,25 +4,26 @@ Each transaction writes a portion of the events, so that nobody else waits long 
 stays as it is, with the reason, and the others go on.
 """
 
-from collections.abc import Iterable, Sequence
-from datetime import date, datetime
+from collections.abc import Iterable
+from datetime import datetime, timedelta
 from posixpath import commonpath
 from time import sleep
 from typing import Any
 
 from flask import current_app
-from sqlalchemy import ColumnElement, Select, and_, exists, func, insert, or_, select, update
+from sqlalchemy import Select, insert, select, update
 
 from xiqiao.accounts.models import Account
-from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.act_events import apply_act, put_back
-from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, STOPPED, Act, ActEvent, ActEventState, ActKind, ActState
+from xiqiao.calendar.act_models import STOPPED, Act, ActEvent, ActEventState, ActKind, ActState
+from xiqiao.calendar.act_words import OWN_HALL, selection_of, title_of
+from xiqiao.calendar.event_actions import refuse_outside
 from xiqiao.calendar.holidays import KEEP_UP
-from xiqiao.calendar.models import OPEN_STATES, Event
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series import Series
-from xiqiao.core.authority import Person, holds_any
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -30,21 +31,13 @@ from xiqiao.core.taking_back import to_column_values, to_json_value
 from xiqiao.core.text import shortened
 from xiqiao.jobs.worker import ensure_job, job, queue_job
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import ids_inside
+from xiqiao.resources.models import Place
 
 #: Most events that one transaction writes.
 PORTION = 20
 #: Seconds between two transactions, in which others can write.
 PAUSE = 0.05
 CONTINUE = "calendar.act"
-#: `coalesce` keeps SQLite from using the index on these columns, which are empty for most events.
-_without_place = func.coalesce(Event.place_id, 0) == 0
-_without_lecturer = func.coalesce(Event.lecturer_id, 0) == 0
-#: SQL: the event lost its place or lecturer by the act, and nobody has found another one yet.
-LACKS_RESOURCE = or_(
-    and_(ActEvent.why.contains(NO_PLACE), _without_place, Event.place_words == "", Event.online == ""),
-    and_(ActEvent.why.contains(NO_LECTURER), _without_lecturer),
-)
 
 
 def begin(
@@ -88,6 +81,60 @@ def begin(
     return act
 
 
+def begin_on(
+    events: Select[Event],
+    kind: ActKind,
+    reason: str = "",
+    *,
+    by: Account,
+    at: datetime,
+    by_days: int = 0,
+    day_off: str | None = None,
+    place_id: int = 0,
+    place_words: str = "",
+) -> Act:
+    """Begin an act on these events, with the facts for its message. Raises RuleBroken if there are none.
+
+    `day_off`: the new day (ISO), if it is a day off and that is meant.
+    """
+    selection = selection_of(events)
+    if selection is None:
+        raise RuleBroken(f"没有能{kind.label}的活动。")
+    if kind is ActKind.MOVE:
+        for event in db.session.scalars(events.where(Event.window_since.is_not(None)).options(*WHOLE_EVENTS)):
+            refuse_outside(event, event.starts_at + timedelta(days=by_days))
+    new_place = _new_place(place_id, place_words) if kind is ActKind.PLACE else ""
+    own_unit = db.session.get(Unit, by.unit_id or 0)
+    return begin(
+        kind,
+        selection.keys,
+        title=title_of(kind, selection, reason, by_days=by_days, new_place=new_place),
+        reason=reason,
+        by=by,
+        at=at,
+        asked={
+            "day": selection.facts["day"],
+            "told": selection.facts,
+            "signed": own_unit.name if own_unit else by.name,
+            "where": new_place,
+            "by_days": by_days,
+            "day_off": day_off,
+            "place_id": place_id,
+            "place_words": place_words,
+        },
+    )
+
+
+def _new_place(place_id: int, words: str) -> str:
+    """Return the place to which events are moved, in words."""
+    if place_id == OWN_HALL:
+        return "各单位自己的党群服务站"
+    place = db.session.get(Place, place_id) if place_id else None
+    if place is None and not words:
+        raise RuleBroken("请选阵地，或者写明地点。", "place_words")
+    return "，".join(filter(None, (place.name if place else "", words)))
+
+
 def _common_unit_id(unit_ids: set[int]) -> int:
     """Return the id of the lowest unit that contains all of these."""
     paths = db.session.scalars(select(Unit.path).where(Unit.id.in_(unit_ids))).all()
@@ -114,8 +161,9 @@ def _continue_series(act: Act) -> None:
     """Continue a series that the act ended, unless it was changed since."""
     series = db.session.get_one(Series, act.series_id)
     if to_json_value(series.until) == act.asked["closed"]:
-        for name, value in to_column_values(Series.__table__, act.asked["former"]).items():
-            setattr(series, name, value)
+        former = to_column_values(Series.__table__, act.asked["former"])
+        series.until = former["until"]
+        series.planned_until = former["planned_until"]
         series.bump()
 
 
@@ -166,50 +214,3 @@ def continue_act(act_id: int) -> None:
     if act.state in (ActState.RUNNING, ActState.UNDOING):
         account_id = act.undone_by_id if act.state is ActState.UNDOING else act.by_id
         _process_portion(act, by=db.session.get(Account, account_id) if account_id else None, at=now())
-
-
-def units_in_acts(series: Series) -> int:
-    """Count the units that wait for an act which ends the series, or continues it."""
-    is_waiting = or_(
-        and_(Act.state == ActState.RUNNING, ActEvent.state == ActEventState.WAITING),
-        and_(Act.state == ActState.UNDOING, ActEvent.state == ActEventState.DONE),
-    )
-    unit_count = select(func.count(ActEvent.unit_id.distinct())).join(Act, ActEvent.act_id == Act.id)
-    return db.session.scalar(unit_count.where(Act.series_id == series.id, is_waiting)) or 0
-
-
-def counts_of(act_id: int) -> dict[ActEventState, int]:
-    query = select(ActEvent.state, func.count()).where(ActEvent.act_id == act_id).group_by(ActEvent.state)
-    counts = dict(db.session.execute(query).all())
-    return {state: counts.get(state, 0) for state in ActEventState}
-
-
-def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
-    """Return the names of the units with events that follow the act, and of those with others; a unit may be in both.
-
-    An event of an act that was undone follows it if it is as before.
-    """
-    is_as_wanted: ColumnElement[bool] = ActEvent.state.in_((ActEventState.DONE, ActEventState.WAITING))
-    if act.state in (ActState.UNDOING, ActState.UNDONE):
-        is_restored = and_(ActEvent.state == ActEventState.UNDONE, ActEvent.why == "")
-        is_untouched = and_(ActEvent.state == ActEventState.LEFT, ActEvent.why == STOPPED)
-        is_as_wanted = or_(is_restored, is_untouched)
-    unit_ids = select(ActEvent.unit_id).where(ActEvent.act_id == act.id)
-    names = select(Unit.short_name).order_by(Unit.path)
-    followed = db.session.scalars(names.where(Unit.id.in_(unit_ids.where(is_as_wanted)))).all()
-    not_followed = db.session.scalars(names.where(Unit.id.in_(unit_ids.where(~is_as_wanted)))).all()
-    return followed, not_followed
-
-
-def acts_kept_by(person: Person) -> Select[Act]:
-    """Select the acts that the person may see and take back."""
-    if holds_any(person, OFFICE):
-        return select(Act)
-    return select(Act).where(or_(Act.by_id == person.id, Act.unit_id.in_(ids_inside(person.reach(*LOCAL)))))
-
-
-def lacking_events(units: Select[int], on: date) -> Select[Event]:
-    """Select the events of these units that still lack a hall or a lecturer since an act moved them."""
-    is_lacking = exists().where(ActEvent.event_id == Event.id, ActEvent.state == ActEventState.DONE, LACKS_RESOURCE)
-    events = select(Event).where(Event.last_day >= on, Event.state.in_(OPEN_STATES), Event.unit_id.in_(units))
-    return events.where(is_lacking).order_by(Event.day, Event.id)

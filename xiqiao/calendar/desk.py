@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, and_, or_, select
 
 from xiqiao.accounts.models import HERE, Account
 from xiqiao.accounts.roles import LOCAL, OFFICE
-from xiqiao.calendar.acts import lacking_events
+from xiqiao.calendar.act_queries import lacking_events
 from xiqiao.calendar.artworks import Artwork
 from xiqiao.calendar.date_format import near_words
 from xiqiao.calendar.guides import month_without_guide

@@ -17,7 +17,8 @@ from sqlalchemy import Select, select
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
 from xiqiao.calendar.act_models import Act, ActKind
-from xiqiao.calendar.acts import begin, units_in_acts
+from xiqiao.calendar.act_queries import units_in_acts
+from xiqiao.calendar.acts import begin
 from xiqiao.calendar.date_format import short_day, span_words
 from xiqiao.calendar.event_actions import apply_plan, drop_events, tell_change
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
@@ -93,7 +94,7 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
     """
     _refuse_change(series, since, reason, today)
     events = [event for event in db.session.scalars(events_from(series, since)) if is_dropped(event, since, today)]
-    old_values = {name: to_json_value(getattr(series, name)) for name in ("until", "planned_until")}
+    old_values = {"until": to_json_value(series.until), "planned_until": to_json_value(series.planned_until)}
     _close(series, since)
     record("series.ended", by=by, about=series, since=day(since), events=len(events), reason=reason)
     title = f"{reason}，{short_day(since)}起结束“{series.title}”，{len(events)} 次"
