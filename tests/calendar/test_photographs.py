@@ -11,11 +11,9 @@ from tests.meetings.ready import photograph
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.photographs import (
     add_photographs,
-    held_below,
-    latest_photographs,
+    photographs_below,
     photographs_of,
 )
-from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
@@ -92,15 +90,10 @@ def pictured(colour, *args, **more):
     return event.id
 
 
-def test_the_latest_pictures_are_those_of_a_units_own_events_and_of_no_closed_meeting(person):
+def test_the_latest_pictures_are_those_of_a_units_own_events_and_of_no_closed_meeting(person, monkeypatch):
     first = pictured("red", "东一", today() - timedelta(days=9))
     second = pictured("blue", "东二", today() - timedelta(days=2))
     pictured("green", "东一", today() - timedelta(days=1), audience_kind=Audience.INVITED, invitees=[member("麦小苗")])
-    hebo = viewer_of(person("hebo"))
-
-    def shown(*which):
-        return [each.event_id for each in db.session.scalars(latest_photographs(hebo, *which, limit=6))]
-
-    assert shown() == [second, first]
-    assert shown(held_below(unit_named("东一"))) == [first]
-    assert shown(held_below(unit_named("樵东村"))) == [second, first]
+    monkeypatch.setattr("xiqiao.calendar.photographs.person_here", lambda: person("hebo"))
+    for unit, event_ids in (("东一", [first]), ("樵东村", [second, first])):
+        assert [each.event_id for each in photographs_below(unit_named(unit))] == event_ids

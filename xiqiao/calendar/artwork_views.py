@@ -5,14 +5,22 @@ from collections.abc import Iterator
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.calendar.artworks import Artwork, artworks_of, choose_artwork, record_artwork, send_artwork, why_closed
-from xiqiao.calendar.models import Event, EventState
-from xiqiao.calendar.queries import kept_event, read_event, visible_events
+from xiqiao.calendar.artworks import (
+    Artwork,
+    artworks_of,
+    choose_artwork,
+    collecting_events,
+    remove_artwork,
+    send_artwork,
+    why_closed,
+)
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.queries import kept_event, read_event
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, find_or_404
-from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.db import find_or_404
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
@@ -45,13 +53,9 @@ bp.add_app_template_global(lambda event: why_closed(event, today()), "why_no_art
 
 @bp.get("/artworks")
 def index() -> Response:
-    """List the events that collect works, the latest deadline first."""
     require("read_calendar")
-    events = visible_events(viewer_of(current_user)).where(
-        Event.artworks_until.is_not(None), Event.state != EventState.DRAFT
-    )
-    latest_first = events.order_by(None).order_by(Event.artworks_until.desc())
-    return page("calendar/artworks.html", found=first_rows(latest_first).rows, today=today())  # there are a few a year
+    events = first_rows(collecting_events(viewer_of(current_user))).rows
+    return page("calendar/artworks.html", found=events, today=today())  # there are a few a year
 
 
 def own_artwork(event: Event, artwork_id: int) -> Artwork:
@@ -59,7 +63,8 @@ def own_artwork(event: Event, artwork_id: int) -> Artwork:
     artwork = find_or_404(artworks_of(event), artwork_id)
     if artwork.account_id != current_user.id:
         require("keep_event", event)
-    refuse("这件作品已经选用，不能再改；要改请联系举办单位。" if artwork.is_chosen else "")
+    if artwork.is_chosen:
+        raise RuleBroken("这件作品已经选用，不能再改；要改请联系举办单位。")
     return artwork
 
 
@@ -69,7 +74,7 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
     received = inspect_upload()
     event = read_event(event_id)
     artwork = own_artwork(event, artwork_id) if artwork_id else None
-    form = ArtworkForm(obj=artwork, data={"author": current_user.name})
+    form = ArtworkForm(obj=artwork, author=current_user.name)
     file_name = artwork.file.name if artwork and artwork.file else ""
     form.has_file = bool(file_name)
     if not may("keep_event", event):
@@ -109,8 +114,7 @@ def read_file(event_id: int, artwork_id: int) -> Response:
 def remove(event_id: int, artwork_id: int) -> Response:
     event = read_event(event_id)
     artwork = own_artwork(event, artwork_id)
-    record_artwork(event, artwork, change="收回了", by=current_user)
-    db.session.delete(artwork)  # the bytes of its file stay, since other records may hold the same
+    remove_artwork(event, artwork, by=current_user)
     say(f"已收回：{artwork.title}。")
     return go("event.show", event_id=event_id, _anchor="artworks")
 

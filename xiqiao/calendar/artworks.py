@@ -6,11 +6,12 @@ Until a work is chosen, only its author and whoever holds the event see it. Ther
 from collections.abc import Sequence
 from datetime import date, datetime
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, or_, select, true
+from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, Text, or_, select, true
 from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
+from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, may, person_here
 from xiqiao.core.db import NUMBERS_ONCE, Model, db, described
 from xiqiao.core.exceptions import RuleBroken
@@ -49,6 +50,12 @@ def artworks_of(event: Event) -> Sequence[Artwork]:
     return db.session.scalars(artworks.order_by(Artwork.is_chosen.desc(), Artwork.id)).all()
 
 
+def collecting_events(viewer: Viewer) -> Select[Event]:
+    """Select the events that collect works, the latest deadline first."""
+    is_collecting = (Event.artworks_until.is_not(None), Event.state != EventState.DRAFT)
+    return select(Event).where(viewer.may_see(), *is_collecting).order_by(Event.artworks_until.desc())
+
+
 def why_closed(event: Event, today: date) -> str:
     """Return why no work can be sent now; "" if one can."""
     if event.artworks_until is not None and event.state is EventState.DRAFT:
@@ -81,11 +88,17 @@ def send_artwork(
     if file:
         saved.file = file
     db.session.add(saved)
-    record_artwork(event, saved, change="修改了" if artwork else "交了", by=by)
+    _record_change(event, saved, change="修改了" if artwork else "交了", by=by)
     return saved
 
 
-def record_artwork(event: Event, artwork: Artwork, change: str, by: Person) -> None:
+def remove_artwork(event: Event, artwork: Artwork, *, by: Person) -> None:
+    """Delete a work. The bytes of its file stay, since other records may hold the same."""
+    _record_change(event, artwork, change="收回了", by=by)
+    db.session.delete(artwork)
+
+
+def _record_change(event: Event, artwork: Artwork, change: str, by: Person) -> None:
     record("event.artwork_changed", by=by, about=event, how=change, artwork=artwork.title, author=artwork.author)
 
 
@@ -93,4 +106,4 @@ def choose_artwork(event: Event, artwork: Artwork, *, is_chosen: bool, by: Perso
     """Choose an artwork, or take that back. Everybody who sees the event sees what is chosen."""
     if artwork.is_chosen != is_chosen:
         artwork.is_chosen = is_chosen
-        record_artwork(event, artwork, change="选用了" if is_chosen else "不再选用", by=by)
+        _record_change(event, artwork, change="选用了" if is_chosen else "不再选用", by=by)

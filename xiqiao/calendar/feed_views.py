@@ -2,14 +2,13 @@
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
-from sqlalchemy import select
 from wtforms import SelectField
 
 from xiqiao.calendar.announcement_views import poster_url, published_event
 from xiqiao.calendar.feeds import Feed, FeedKind, as_feed_event, events_in, feed_of, feeds_of, make_feed, revoke_feed
 from xiqiao.calendar.ical import MEDIA_TYPE, render_event, render_feed, version_of
 from xiqiao.calendar.models import Theme
-from xiqiao.calendar.queries import themes
+from xiqiao.calendar.queries import themes, units_at
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, outward_url, require
 from xiqiao.core.clock import now, today
@@ -18,7 +17,6 @@ from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import digest_of
-from xiqiao.organisation.models import Unit
 
 bp = Blueprint("feed", __name__)
 
@@ -37,7 +35,7 @@ def read(code: str) -> Response:
     version = version_of(feed.title, events)
     is_known = request.if_none_match.contains_weak(version)
     content = b"" if is_known else render_feed(feed.title, events)
-    response = _answer(content, version, f"feed-{feed.id}.ics", inline=True)
+    response = _response(content, version, f"feed-{feed.id}.ics", inline=True)
     response.headers["Cache-Control"] = f"private, max-age={MAX_AGE}"
     return response
 
@@ -46,10 +44,10 @@ def read(code: str) -> Response:
 def event_file(event_id: int) -> Response:
     event = published_event(event_id)
     content = render_event(as_feed_event(event, poster_url(event)))
-    return _answer(content, digest_of(content), f"event-{event.id}.ics", inline=False)
+    return _response(content, digest_of(content), f"event-{event.id}.ics", inline=False)
 
 
-def _answer(content: bytes, version: str, name: str, *, inline: bool) -> Response:
+def _response(content: bytes, version: str, name: str, *, inline: bool) -> Response:
     """Make the response with a strong ETag.
 
     It has no Last-Modified: that date would move backwards when an event is deleted.
@@ -84,9 +82,7 @@ def index() -> Response:
         name, _, theme_id = form.kind.data.partition("-")
         kind = FeedKind(name)
         theme = db.session.get(Theme, int(theme_id)) if theme_id else None
-        unit = None
-        if kind in homes:
-            unit = db.session.scalar(select(Unit).where(Unit.path == min(homes[kind])))
+        unit = units_at(homes[kind])[0] if kind in homes else None
         return make_feed(kind, by=current_user, at=now(), unit=unit, theme=theme)
 
     if form.accepts(make):

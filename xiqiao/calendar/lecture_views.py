@@ -8,21 +8,24 @@ from typing import Any
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
-from sqlalchemy import or_
-from sqlalchemy.orm import joinedload
 from wtforms import BooleanField, SelectChoice, SelectField
 from wtforms.validators import Optional
 
-from xiqiao.accounts.models import HERE
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.calendar_query import EventFilter
 from xiqiao.calendar.day_fields import PickedDayField, is_turned, note_day_off, picker_of, refuse_day_off
-from xiqiao.calendar.event_actions import publish_event
 from xiqiao.calendar.event_plan import Plan, plan_of
 from xiqiao.calendar.event_views import event_page, refuse_answer_to_old_time
 from xiqiao.calendar.forms import DayForm, PlannedForm, form_values, span_of
-from xiqiao.calendar.lectures import ask_lecturer, decline_lecture, refuse_hour
+from xiqiao.calendar.lectures import (
+    accept_lecture,
+    ask_lecturer,
+    decline_lecture,
+    has_left,
+    lecture_theme,
+    lectures_from,
+)
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.calendar.viewers import viewer_of
@@ -35,14 +38,10 @@ from xiqiao.core.forms import reason_form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
-from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Lecturer
 from xiqiao.resources.queries import lecturers
-
-#: Sign of the theme 听红色党课, whose name the office may change.
-THEME_SIGN = "课"
 
 
 class LectureForm(DayForm):
@@ -84,13 +83,7 @@ class LectureForm(DayForm):
 
 
 bp = Blueprint("lecture", __name__, url_prefix="/calendar/lectures")
-
-
-@bp.app_template_test("gone")
-def has_left(lecturer: Lecturer) -> bool:
-    """Return whether the lecturer died, or left the Party or the town, by the register."""
-    member = db.session.get(Member, lecturer.member_id) if lecturer.member_id else None
-    return member is not None and member.standing not in HERE
+bp.add_app_template_test(has_left, "gone")
 
 
 @bp.get("")
@@ -98,10 +91,7 @@ def index() -> Response:
     """List events that have a lecturer or look for one, from a day on."""
     require("read_calendar")
     form = EventFilter.read()
-    is_lecture = or_(Event.lecturer_id.is_not(None), Event.asked_at.is_not(None))
-    is_coming = Event.last_day >= (form.day.data or today())
-    lectures = calendar.visible_events(viewer_of(current_user)).where(is_lecture, is_coming)
-    rows = first_rows(lectures.options(joinedload(Event.unit), joinedload(Event.lecturer)), form.number.data)
+    rows = first_rows(lectures_from(form.day.data or today(), viewer_of(current_user)), form.number.data)
     return page("calendar/lectures.html", form=form, found=rows, now=now())
 
 
@@ -133,7 +123,7 @@ def ask(event_id: int | None = None) -> Response:
 def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan:
     """Return the plan of the form. The town holds a lecture for an outside organisation."""
     chosen_unit = next((unit for unit in units if "unit_id" not in form or unit.id == form.unit_id.data), None)
-    guest = form.guest.data if "guest" in form else ""
+    guest = form.data.get("guest", "")
     unit = chosen_unit or town()
     if unit is None or not (chosen_unit or guest):
         raise RuleBroken("请写明是哪个单位请的。", "guest")
@@ -143,27 +133,28 @@ def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan
         refuse_day_off(day, is_meant=form.is_off.data)
     place, room = calendar.place_called(form.place_words.data)
     lecturer_id, _, topic = form.topic.data.partition(":")
-    values: dict[str, Any] = {
-        "title": topic,
-        "lecturer": db.session.get_one(Lecturer, int(lecturer_id)),
-        "place": place,
-        "place_words": room,
-        "starts_at": starts_at,
-        "ends_at": ends_at,
-        **{name: form[name].data for name in ("content", "contact", "contact_phone")},
-    }
-    if event is not None:
-        return replace(plan_of(event), **values)
-    active = calendar.themes(day.year) or calendar.themes()
-    theme = next((theme for theme in active if theme.sign == THEME_SIGN), active[0])
-    return Plan(
-        theme=theme,
+    blank_plan = Plan(
+        title=topic,
+        theme=lecture_theme(day.year),
         unit=unit,
         kinds=[calendar.kind_of("party_lecture")],
         guest=guest,
         audience=Audience.UNITS,
         audience_units=[] if guest else [unit],
-        **values,
+        starts_at=starts_at,
+        ends_at=ends_at,
+    )
+    return replace(
+        plan_of(event) if event else blank_plan,
+        title=topic,
+        lecturer=db.session.get_one(Lecturer, int(lecturer_id)),
+        place=place,
+        place_words=room,
+        starts_at=starts_at,
+        ends_at=ends_at,
+        content=form.content.data,
+        contact=form.contact.data,
+        contact_phone=form.contact_phone.data,
     )
 
 
@@ -196,11 +187,7 @@ def asked_event(event_id: int) -> Event:
 
 @bp.post("/<int:event_id>/acceptance")
 def accept(event_id: int) -> Response:
-    """Accept the request, and publish the event."""
-    event = asked_event(event_id)
-    refuse_hour(event, current_user, now())
-    event.asked_at = None
-    publish_event(event, by=current_user, at=now())
+    accept_lecture(asked_event(event_id), by=current_user, at=now())
     say("已答应，排进日历了。")
     return go("event.show", event_id=event_id)
 

@@ -4,19 +4,28 @@ Until then it is a draft with `asked_at`. After a refusal it has no lecturer and
 A lecturer who accepted and cannot come after all answers 请假 (`replies`).
 """
 
-from datetime import datetime
+from datetime import date, datetime
 
+from sqlalchemy import Select, or_
+from sqlalchemy.orm import joinedload
+
+from xiqiao.accounts.models import HERE
 from xiqiao.audit.record import record
 from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.date_format import clock_words, span_words
-from xiqiao.calendar.event_actions import edit_event, plan_event
+from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event
 from xiqiao.calendar.event_plan import Plan
-from xiqiao.calendar.models import Event, EventState
-from xiqiao.calendar.viewers import viewer_of
+from xiqiao.calendar.models import Event, EventState, Theme
+from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day
+from xiqiao.members.models import Member
+from xiqiao.resources.models import Lecturer
+
+#: Sign of the theme 听红色党课, whose name the office may change.
+THEME_SIGN = "课"
 
 
 def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | None, by: Person, at: datetime) -> Event:
@@ -33,7 +42,7 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     event.asked_at = at
     event.reason = ""
     db.session.flush()
-    refuse_hour(event, by, at)
+    _refuse_hour(event, by, at)
     record(
         "event.lecturer_asked",
         by=by,
@@ -44,7 +53,7 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     return event
 
 
-def refuse_hour(event: Event, by: Person, at: datetime) -> None:
+def _refuse_hour(event: Event, by: Person, at: datetime) -> None:
     """Refuse an hour that is over or taken. Only people who may read the other booking learn what it is."""
     if event.starts_at <= at:
         raise RuleBroken(f"{day(event.starts_at)}{clock_words(event.starts_at)}已经过了，请约以后的时间。", "day")
@@ -63,3 +72,29 @@ def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
     event.reason = f"{name}不能来：{reason}"
     event.bump()
     record("event.lecturer_declined", by=by, about=event, lecturer=name)
+
+
+def accept_lecture(event: Event, *, by: Person, at: datetime) -> None:
+    """Enter that the lecturer comes, and publish the event."""
+    _refuse_hour(event, by, at)
+    event.asked_at = None
+    publish_event(event, by=by, at=at)
+
+
+def lectures_from(since: date, viewer: Viewer) -> Select[Event]:
+    """Select the events that have a lecturer or look for one."""
+    is_lecture = or_(Event.lecturer_id.is_not(None), Event.asked_at.is_not(None))
+    lectures = calendar.visible_events(viewer).where(is_lecture, Event.last_day >= since)
+    return lectures.options(joinedload(Event.unit), joinedload(Event.lecturer))
+
+
+def lecture_theme(year: int) -> Theme:
+    """Return the theme 听红色党课, else the first one."""
+    active = calendar.themes(year) or calendar.themes()
+    return next((theme for theme in active if theme.sign == THEME_SIGN), active[0])
+
+
+def has_left(lecturer: Lecturer) -> bool:
+    """Return whether the lecturer died, or left the Party or the town, by the register."""
+    member = db.session.get(Member, lecturer.member_id or 0)
+    return member is not None and member.standing not in HERE

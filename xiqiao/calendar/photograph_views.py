@@ -1,6 +1,5 @@
 """Pages of 活动照片."""
 
-from collections.abc import Sequence
 from functools import partial
 
 from flask import Blueprint, Response, request
@@ -13,22 +12,18 @@ from xiqiao.calendar.photographs import (
     EventPhotograph,
     add_photographs,
     describe_photograph,
-    held_below,
-    latest_photographs,
+    photographs_below,
     photographs_of,
     remove_photograph,
 )
 from xiqiao.calendar.queries import event_for, read_event
-from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, part, say
 from xiqiao.files.store import file_or_404, send
 from xiqiao.files.uploads import inspect_uploads
-from xiqiao.organisation.models import Unit
 
 
 class PhotographForm(Form):
@@ -42,6 +37,7 @@ class PhotographForm(Form):
 
 
 bp = Blueprint("event_photograph", __name__, url_prefix="/calendar/events/<int:event_id>/photographs")
+bp.add_app_template_global(photographs_below)
 #: Return the event, if this person may change its photographs.
 photographed_event = partial(event_for, "keep_photographs")
 
@@ -67,12 +63,6 @@ def read(event_id: int, file_code: str) -> Response:
     event = read_event(event_id)
     files = (photograph.file for photograph in photographs_of(event))
     return send(file_or_404(files, file_code), thumbnail="small" in request.args)
-
-
-@bp.app_template_global()
-def photographs_below(unit: Unit) -> Sequence[EventPhotograph]:
-    """Return the latest photographs of a unit and the units below it."""
-    return db.session.scalars(latest_photographs(viewer_of(current_user), held_below(unit), limit=4)).all()
 
 
 @bp.route("/edit", methods=["GET", "POST"])

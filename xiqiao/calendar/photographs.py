@@ -10,11 +10,13 @@ from sqlalchemy import ColumnElement, ForeignKey, Index, Select, String, func, s
 from sqlalchemy.orm import Mapped, contains_eager, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import apply_changes, record
+from xiqiao.calendar.agenda_view import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
-from xiqiao.calendar.viewers import Viewer
-from xiqiao.core.authority import Person
+from xiqiao.calendar.viewers import viewer_of
+from xiqiao.core.authority import Person, person_here
 from xiqiao.core.db import NUMBERS_ONCE, Model, db, described
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.statements import built_once
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, store_unlogged
 from xiqiao.files.uploads import Received
@@ -50,24 +52,34 @@ def public_photographs(event: Event) -> list[EventPhotograph]:
     return [photograph for photograph in photographs_of(event) if photograph.may_go_out]
 
 
-def latest_photographs(viewer: Viewer, *conditions: ColumnElement[bool], limit: int) -> Select[EventPhotograph]:
-    """Select the first photograph of each of the latest events that the viewer may see."""
+def _latest(*conditions: ColumnElement[bool]) -> Select[EventPhotograph]:
+    """Select the first photograph of each event, the latest event first."""
     first = (
         select(func.min(EventPhotograph.id))
         .join(EventPhotograph.event)
-        .where(viewer.may_see(), *conditions)
+        .where(*conditions)
         .group_by(EventPhotograph.event_id)
     )
     photographs = select(EventPhotograph).join(EventPhotograph.event).where(EventPhotograph.id.in_(first))
     loaded = photographs.options(contains_eager(EventPhotograph.event), joinedload(EventPhotograph.file))
-    return loaded.order_by(Event.day.desc(), Event.id.desc()).limit(limit)
+    return loaded.order_by(Event.day.desc(), Event.id.desc())
 
 
-def held_below(unit: Unit) -> ColumnElement[bool]:
-    """SQL: the unit or one below it holds the event."""
+def photographs_below(unit: Unit) -> Sequence[EventPhotograph]:
+    """Return the latest photographs of the events that a unit or one below it holds."""
     is_below = EventUnit.unit_id.in_(ids_inside([unit.path]))
-    event_ids = select(EventUnit.event_id).where(EventUnit.part == Part.HOLDER, is_below)
-    return Event.id.in_(event_ids)
+    is_held = Event.id.in_(select(EventUnit.event_id).where(EventUnit.part == Part.HOLDER, is_below))
+    return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(4)).all()
+
+
+def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:
+    """Return the latest photographs of a part of the calendar."""
+    return db.session.scalars(_latest_in(criteria.template), criteria.viewer.parameters).all()
+
+
+@built_once
+def _latest_in(criteria: AgendaCriteria) -> Select[EventPhotograph]:
+    return _latest(matches(criteria)).limit(6)
 
 
 def add_photographs(event: Event, received: Sequence[Received], *, by: Person, at: datetime) -> None:

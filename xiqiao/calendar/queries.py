@@ -17,7 +17,7 @@ from xiqiao.core.db import bound_or_404, db, with_key
 from xiqiao.core.statements import built_once
 from xiqiao.core.text import shortened
 from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.queries import all_units
+from xiqiao.organisation.queries import all_units, branches, is_inside
 from xiqiao.resources.models import Lecturer, Place, PlaceKind, Route, Stop
 from xiqiao.resources.queries import places
 
@@ -179,6 +179,14 @@ def units_to_plan_for(viewer: Viewer) -> list[Unit]:
         return list(db.session.scalars(all_units().where(Unit.kind.in_((UnitKind.TOWN, *FIRST_LEVEL)))))
     unit_ids = [int(path.strip("/").split("/")[-1]) for path in viewer.kept_paths]
     return list(db.session.scalars(all_units().where(or_(Unit.id.in_(unit_ids), Unit.parent_id.in_(unit_ids)))))
+
+
+def branches_below(unit: Unit) -> list[Unit]:
+    return list(db.session.scalars(branches().where(is_inside([unit.path]), Unit.id != unit.id)))
+
+
+def units_at(paths: Iterable[str]) -> Sequence[Unit]:
+    return db.session.scalars(select(Unit).where(Unit.path.in_(paths)).order_by(Unit.path)).all()
 
 
 def planner_of(event: Event) -> Unit:

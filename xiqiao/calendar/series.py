@@ -1,11 +1,11 @@
-"""Series of events: the model, its dates among the holidays, and the preview before it is saved."""
+"""Series of events, and their dates among the holidays."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, String, func, select
-from sqlalchemy.orm import Mapped, composite, mapped_column, relationship
+from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, func, or_, select
+from sqlalchemy.orm import Mapped, composite, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import actor_name
 from xiqiao.calendar.event_plan import Plan, write_plan
@@ -17,11 +17,12 @@ from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import later
-from xiqiao.core.db import Model, Reference, Versioned, db, link_table
-from xiqiao.core.exceptions import RuleBroken, refuse_all
+from xiqiao.core.db import Model, Reference, Versioned, db, link_table, one_or_404
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import ids_inside
 from xiqiao.resources.models import Lecturer, Place, Route
 
 series_to_kind = link_table("series_to_kind", series_id="series.id", kind_id="event_kind.id")
@@ -33,6 +34,8 @@ series_to_audience = link_table("series_to_audience", series_id="series.id", uni
 series_to_member = link_table("series_to_member", series_id="series.id", member_id="member.id", is_indexed=True)
 #: Most events that are planned at once: a month each for 302 branches, over twelve months.
 MOST_EVENTS = 5000
+#: Most days of a series that are listed: a year of weeks.
+DAYS_LISTED = 53
 
 
 class Series(Model, Planned, Versioned):
@@ -101,6 +104,26 @@ class Series(Model, Planned, Versioned):
         return f"{self.rhythm.words()} {clock_of(self.starts_minute)}–{clock_of(self.ends_minute)}"
 
 
+def series_or_404(series_id: int) -> Series:
+    return one_or_404(select(Series), series_id)
+
+
+def series_inside(paths: Sequence[str]) -> Select[Series]:
+    """Select the series of the units at or below these paths, also those that a higher unit planned for them."""
+    unit_ids = ids_inside(paths)
+    is_inside = or_(Series.unit_id.in_(unit_ids), Series.units.any(Unit.id.in_(unit_ids)))
+    return select(Series).where(is_inside).order_by(Series.id.desc())
+
+
+def days_ahead(series: Series, today: date) -> list[tuple[Event, int]]:
+    """Return one event for each day to come, with the number of units that hold theirs on it."""
+    days = select(func.min(Event.id), func.count()).where(Event.series_id == series.id, Event.day >= today)
+    next_days = days.group_by(Event.day).order_by(Event.day).limit(DAYS_LISTED)
+    counts = dict(db.session.execute(next_days).all())
+    events = select(Event).where(Event.id.in_(counts)).options(joinedload(Event.unit)).order_by(Event.day)
+    return [(event, counts[event.id]) for event in db.session.scalars(events)]
+
+
 def occurrences(series: Series, since: date, until: date) -> Iterator[Occurrence]:
     """Yield the dates from `since` to `until`.
 
@@ -118,22 +141,15 @@ def occurrences(series: Series, since: date, until: date) -> Iterator[Occurrence
             yield Occurrence(nominal, actual)
 
 
-def order_errors(since: date, until: date | None, starts: int, ends: int) -> Iterator[RuleBroken]:
-    """Yield an error for each pair of days or hours that ends before it begins."""
-    if until is not None and until < since:
-        yield RuleBroken("结束日期早于开始日期。", "until")
-    if ends <= starts:
-        yield RuleBroken("结束时间应在开始时间之后。", "ends")
-
-
 def dates_ahead(series: Series, today: date) -> list[Occurrence]:
     """Return the dates that are planned at once. Raises RuleBroken if the series cannot be held like this.
 
     Each event is checked again when it is planned.
     """
-    refuse_all(
-        order_errors(since=series.since, until=series.until, starts=series.starts_minute, ends=series.ends_minute)
-    )
+    if series.until is not None and series.until < series.since:
+        raise RuleBroken("结束日期早于开始日期。", "until")
+    if series.ends_minute <= series.starts_minute:
+        raise RuleBroken("结束时间应在开始时间之后。", "ends")
     if not series.units:
         raise RuleBroken("请选择由哪些单位举行。", "units")
     if series.audience is Audience.INVITED and not series.invitees:

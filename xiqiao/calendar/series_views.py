@@ -7,8 +7,6 @@ from typing import Any
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from sqlalchemy import func, or_, select
-from sqlalchemy.orm import joinedload
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField
 from wtforms.validators import Length, NumberRange, Optional
 
@@ -25,9 +23,18 @@ from xiqiao.calendar.forms import (
     units_by_ids,
     units_to_join,
 )
-from xiqiao.calendar.models import Audience, Event
+from xiqiao.calendar.models import Audience
+from xiqiao.calendar.queries import branches_below
 from xiqiao.calendar.recurrence import WEEKS, Repeat, RepeatRule
-from xiqiao.calendar.series import Series, SeriesPreview, new_series, order_errors, preview_of
+from xiqiao.calendar.series import (
+    Series,
+    SeriesPreview,
+    days_ahead,
+    new_series,
+    preview_of,
+    series_inside,
+    series_or_404,
+)
 from xiqiao.calendar.series_actions import change_following, end_series, plan_series, units_waiting
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.calendar.viewers import viewer_of
@@ -35,7 +42,6 @@ from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.dates import WEEKDAYS
-from xiqiao.core.db import db, one_or_404
 from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.forms import Form, PageNumber
@@ -44,15 +50,11 @@ from xiqiao.core.paging import first_rows
 from xiqiao.core.times_of_day import MINUTES
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import branches, ids_inside
-from xiqiao.organisation.views import unit_or_404
 
 #: Choice of all branches below the unit.
 ALL_BELOW = 0
 #: Most branches that are offered one by one. A town offers only all of them.
 MOST_NAMED = 40
-#: Most days of a series that are listed: a year of weeks.
-DAYS_LISTED = 53
 
 
 class SeriesForm(PlannedForm):
@@ -96,10 +98,6 @@ class SeriesForm(PlannedForm):
             yield from refusals(self.rhythm)
         if not self.is_open.data:
             yield from refusals(self.guests)
-        if self.since.data is not None and self.starts.data is not None:
-            yield from order_errors(
-                since=self.since.data, until=self.until.data, starts=self.starts.data, ends=self.ends_minute
-            )
 
     @property
     def ends_minute(self) -> int:
@@ -146,11 +144,6 @@ def offer(form: SeriesForm, unit: Unit, series: Series | None = None) -> None:
     all_branches = [(ALL_BELOW, f"下级全部党支部（{len(branches_of_unit)} 个）")] if branches_of_unit else []
     offered_units = dict.fromkeys([unit, *one_by_one, *chosen_units])
     form.units.choices = choices([*all_branches, *((holder.id, holder.short_name) for holder in offered_units)])
-
-
-def branches_below(unit: Unit) -> list[Unit]:
-    is_below = Unit.path.startswith(unit.path, autoescape=True)
-    return list(db.session.scalars(branches().where(is_below, Unit.id != unit.id)))
 
 
 def series_from(form: SeriesForm, unit: Unit) -> Series:
@@ -214,18 +207,15 @@ bp = Blueprint("series", __name__, url_prefix="/calendar/series")
 
 @bp.get("")
 def index() -> Response:
-    """List the series of the person's units, also those that a higher unit planned for them."""
     require("plan_events")
-    unit_ids = ids_inside(viewer_of(current_user).kept_paths)
     form = PageNumber.read()
-    series = select(Series).where(or_(Series.unit_id.in_(unit_ids), Series.units.any(Unit.id.in_(unit_ids))))
-    rows = first_rows(series.order_by(Series.id.desc()), form.number.data)
+    rows = first_rows(series_inside(viewer_of(current_user).kept_paths), form.number.data)
     return page("calendar/series_index.html", found=rows, form=form, today=today())
 
 
 def kept_series(series_id: int) -> Series:
     require("plan_events")
-    series = one_or_404(select(Series), series_id)
+    series = series_or_404(series_id)
     require("plan_event_at", series.unit)
     return series
 
@@ -236,19 +226,10 @@ def show(series_id: int) -> Response:
     return page(
         "calendar/series_show.html",
         series=series,
-        days=days_ahead(series),
+        days=days_ahead(series, today()),
         today=today(),
         waiting=units_waiting(series),
     )
-
-
-def days_ahead(series: Series) -> list[tuple[Event, int]]:
-    """Return one event for each day to come, with the number of units that hold theirs on it."""
-    days = select(func.min(Event.id), func.count()).where(Event.series_id == series.id, Event.day >= today())
-    next_days = days.group_by(Event.day).order_by(Event.day).limit(DAYS_LISTED)
-    counts = dict(db.session.execute(next_days).all())
-    events = select(Event).where(Event.id.in_(counts)).options(joinedload(Event.unit)).order_by(Event.day)
-    return [(event, counts[event.id]) for event in db.session.scalars(events)]
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -263,7 +244,7 @@ def new() -> Response:
     if form.accepts(lambda: _save_if_seen(form, unit)) and form.made:
         say(f"已安排系列活动：{form.made.title}。")
         return go("series.show", series_id=form.made.id)
-    return page("calendar/series_edit.html", form.status, form=form, unit=unit_or_404(unit.id), series=None)
+    return page("calendar/series_edit.html", form.status, form=form, unit=unit, series=None)
 
 
 def _save_if_seen(form: SeriesForm, unit: Unit) -> Series | None:
@@ -302,21 +283,19 @@ def change(series_id: int) -> Response:
     if form.accepts(lambda: _save_if_seen(form, series.unit), values) and form.made:
         say("已调整。以前的活动不变。")
         return go("series.show", series_id=form.made.id)
-    series = kept_series(series_id)
     return page("calendar/series_edit.html", form.status, form=form, series=series)
 
 
 @bp.route("/<int:series_id>/end", methods=["GET", "POST"])
 def end(series_id: int) -> Response:
     series = kept_series(series_id)
-    form = EndForm(data={"since": today() + timedelta(days=1)})
+    form = EndForm(since=today() + timedelta(days=1))
     if form.accepts(
         lambda: end_series(
             series, since=form.since.data, reason=form.reason.data, by=current_user, at=now(), today=today()
         )
     ):
         return go("act.show", act_id=form.made.id)
-    series = kept_series(series_id)
     effect = (
         "那天起已发布的取消，草稿删除，改过时间的也一样。半小时内刚发布、没有人回复过的直接撤回。结束以后可以撤回。"
     )

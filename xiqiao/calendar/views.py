@@ -7,24 +7,21 @@ from typing import Any
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
-from sqlalchemy import Select, select
 
 from xiqiao.calendar.agenda_lines import Circle, by_day, by_first_day, week_of
 from xiqiao.calendar.agenda_view import (
-    AgendaCriteria,
     Scope,
     events_of_line,
     home_paths,
     lines,
     lines_up_to,
-    matches,
     scopes_for,
 )
 from xiqiao.calendar.calendar_query import CalendarQuery, usual_scope
 from xiqiao.calendar.day_signs import WHOLE_WEEKS, signs_of
 from xiqiao.calendar.guides import guide_of
-from xiqiao.calendar.photographs import EventPhotograph, latest_photographs
-from xiqiao.calendar.queries import themes
+from xiqiao.calendar.photographs import photographs_in
+from xiqiao.calendar.queries import themes, units_at
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for
@@ -34,11 +31,8 @@ from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
-from xiqiao.core.db import db
 from xiqiao.core.pages import go, page
 from xiqiao.core.paging import first_rows
-from xiqiao.core.statements import built_once
-from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.definitions import YEARS
 
 #: Most days of the list.
@@ -57,9 +51,7 @@ bp = Blueprint("calendar", __name__, url_prefix="/calendar")
 def owner_text(viewer: Viewer, scope: Scope) -> str:
     """Return whose calendar it is, for paper and copied texts: 全镇；樵东村"""
     paths = home_paths(viewer, scope)
-    if not paths:
-        return scope.label
-    return "、".join(db.session.scalars(select(Unit.short_name).where(Unit.path.in_(paths)).order_by(Unit.path)))
+    return "、".join(unit.short_name for unit in units_at(paths)) if paths else scope.label
 
 
 def common_context(form: CalendarQuery, viewer: Viewer, day: date) -> dict[str, Any]:
@@ -130,9 +122,7 @@ def month(year: int | None = None, month: int | None = None) -> Response:
         of_chosen=[line for line in agenda if chosen_day and line.day <= chosen_day <= line.last_day],
         around=(later(first, months=-1), later(first, months=1)),
         guide=guide_of(first.year, first.month),
-        photographs=db.session.scalars(
-            _photographs(form.criteria(viewer, first, last).template), viewer.parameters
-        ).all(),
+        photographs=photographs_in(form.criteria(viewer, first, last)),
         signs=signs_of(since, until),
         **common_context(form, viewer, first),
     )
@@ -143,11 +133,6 @@ def _coming_days(first: date, last: date) -> tuple[date, date]:
     if not first <= today() <= last:
         return first, last
     return today(), max(last, today() + timedelta(days=DAYS_BESIDE_MONTH))
-
-
-@built_once
-def _photographs(criteria: AgendaCriteria) -> Select[EventPhotograph]:
-    return latest_photographs(criteria.viewer, matches(criteria), limit=6)
 
 
 def day_or_404(year: int, month: int, day: int = 1) -> date:
