@@ -16,8 +16,9 @@ from xiqiao.calendar.acts import begin, take_back
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_plan import plan_of, texts_of
 from xiqiao.calendar.models import Answer, Audience, EventState
+from xiqiao.calendar.participants import expected_people
 from xiqiao.calendar.queries import hall_of
-from xiqiao.calendar.replies import expected_people, sign_ups, summary_of
+from xiqiao.calendar.replies import sign_ups, summary_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db

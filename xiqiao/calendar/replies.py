@@ -1,4 +1,4 @@
-"""回复、报名、到场: the people of an event, their answers, places and arrivals.
+"""Answers of members to an event: 回复, 报名 and 到场.
 
 Only one request writes at a time (`core.transactions`), so that nobody takes a place between counting and signing up.
 """
@@ -19,49 +19,20 @@ from xiqiao.calendar.models import (
     Audience,
     Event,
     EventState,
-    Part,
     Reply,
     SignUp,
     SignUpState,
-    Whose,
 )
-from xiqiao.calendar.policy import concerned_paths
 from xiqiao.calendar.viewers import viewer_of_member
-from xiqiao.core.authority import Person, may, person_here
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.core.statements import built_once
-from xiqiao.members.dated_conditions import has_fact
-from xiqiao.members.facts import ENDED, ON_ROLL
 from xiqiao.members.models import PRESENT, Member, Standing
-from xiqiao.members.post_queries import committee_of
-from xiqiao.members.queries import name_order
-from xiqiao.members.roll_queries import roll
-from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units
 from xiqiao.resources.models import Lecturer
 
 T = TypeVar("T", Reply, SignUp, Reply | SignUp)
-
-
-def expected_people(event: Event) -> list[Member]:
-    """Return the people who are expected, by name. For an event open to all there are none."""
-    if event.audience is Audience.OPEN:
-        return []
-    if event.audience is Audience.INVITED:
-        is_here = and_(has_fact(event.day, *ON_ROLL), ~has_fact(event.day, *ENDED))
-        return members_by_ids((guest.id for guest in event.invitees), is_here)
-    units = event.units_as(Part.AUDIENCE)
-    if event.whose is Whose.COMMITTEE:
-        return members_by_ids(post.member_id for unit in units for post in committee_of(unit, event.day))
-    lines = (line for unit in units for line in roll(unit, event.day, at_meeting=True))
-    return members_by_ids(line.member_id for line in lines if line.is_expected)
-
-
-def members_by_ids(keys: Iterable[int], *conditions: ColumnElement[bool]) -> list[Member]:
-    members = select(Member).where(Member.id.in_(list(dict.fromkeys(keys))), *conditions).order_by(*name_order())
-    return list(db.session.scalars(members.options(joinedload(Member.branch))))
 
 
 def may_answer(event: Event, member: Member) -> bool:
@@ -356,22 +327,6 @@ def _asked_again_text(row: Reply | SignUp) -> str:
     return "时间改了，要来的请再报一次名。" if _is_signed_up(row) else ""
 
 
-def units_on_own_lists(event: Event) -> Sequence[Unit]:
-    """Return the units for which this person keeps the lists of an event. In a joint event each branch has its own."""
-    if may("keep_event", event):
-        return [event.unit]
-    return db.session.scalars(all_units().where(Unit.path.in_(concerned_paths(person_here(), event)))).all()
-
-
-def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:
-    """Return those of the people for whom this person keeps the lists, including guests of the branch."""
-    if may("keep_event", event):
-        return list(people)
-    lines = (line for unit in units_on_own_lists(event) for line in roll(unit, event.day, at_meeting=True))
-    member_ids = {line.member_id for line in lines if line.belongs or line.is_expected}
-    return [member for member in people if member.id in member_ids]
-
-
 @dataclass(frozen=True)
 class ReplySummary:
     """Replies to an event, by name. `earlier`: by member, replies from before the event was moved."""
@@ -402,14 +357,3 @@ def sign_ups(event: Event) -> list[SignUp]:
     rows = db.session.scalars(sign_ups_for_now(event.id).options(joinedload(SignUp.member)))
     order = list(SignUpState)
     return sorted(rows, key=lambda row: (order.index(row.state), row.number))
-
-
-def listed_people(event: Event) -> list[Member]:
-    """Return the people on the sign-in sheet: the expected ones, or those with a place."""
-    if event.audience is Audience.OPEN:
-        return members_by_ids(row.member_id for row in sign_ups(event) if row.state is SignUpState.CONFIRMED)
-    return expected_people(event)
-
-
-def people_who_came(event: Event) -> list[Member]:
-    return members_by_ids(db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event.id)))

@@ -13,6 +13,14 @@ from xiqiao.calendar.date_format import span_words
 from xiqiao.calendar.event_views import event_page, refuse_answer_to_old_time
 from xiqiao.calendar.forms import ReplyForm, SeatForm
 from xiqiao.calendar.models import Answer, Audience, Event, SignUp, SignUpState
+from xiqiao.calendar.participants import (
+    listed_people,
+    own_expected_people,
+    own_listed_people,
+    people_on_own_lists,
+    people_who_came,
+    units_on_own_lists,
+)
 from xiqiao.calendar.queries import event_for, kept_event, read_event, visible_event
 from xiqiao.calendar.sign_in_sheet import sign_in_paper
 from xiqiao.core.authority import Person, may, person_here
@@ -121,7 +129,7 @@ def replies_page(
 
 def sign_ups_page(event: Event, form: OthersForm) -> Response:
     all_rows = replies.sign_ups(event)
-    own_members = replies.people_on_own_lists((row.member for row in all_rows), event)
+    own_members = people_on_own_lists((row.member for row in all_rows), event)
     return page(
         "calendar/sign_ups.html",
         form.status,
@@ -143,7 +151,7 @@ def enter_others(event_id: int) -> Response:
     def enter_all() -> list[tuple[Member, SignUp]]:
         refuse_answer_to_old_time(event)
         people = members_named(form.names.data, "names")
-        if len(replies.people_on_own_lists(people, event)) < len(people):
+        if len(people_on_own_lists(people, event)) < len(people):
             raise RuleBroken("只能代本单位的党员报名。", "names")
         return [
             (member, replies.sign_up(event, member, by=current_user, at=now(), is_on_behalf=True)) for member in people
@@ -165,7 +173,7 @@ def take_out(event_id: int, member_id: int) -> Response:
     if row is None:
         raise RuleBroken("这个人没有报名。")
     member = db.session.get_one(Member, row.member_id)
-    if not replies.people_on_own_lists([member], event):
+    if not people_on_own_lists([member], event):
         abort(404)
     replies.withdraw(event, member, by=current_user, at=now())
     say(f"已代{member.name}退出报名。")
@@ -175,11 +183,6 @@ def take_out(event_id: int, member_id: int) -> Response:
 def own_summary(event: Event) -> replies.ReplySummary:
     """Return the replies of the people for whom this person answers."""
     return replies.summary_of(event, own_expected_people(event))
-
-
-def own_expected_people(event: Event) -> list[Member]:
-    """Return the expected people for whom this person answers."""
-    return replies.people_on_own_lists(replies.expected_people(event), event)
 
 
 @bp.post("/phones")
@@ -248,15 +251,9 @@ def arrivals(event_id: int) -> Response:
     return arrivals_page(listed_event(event_id), SeatForm())
 
 
-def own_listed_people(event: Event) -> list[Member]:
-    """Return the people on the list, and then others who came, as far as this person answers for them."""
-    people = dict.fromkeys([*replies.listed_people(event), *replies.people_who_came(event)])
-    return replies.people_on_own_lists(people, event)
-
-
 def arrivals_page(event: Event, form: SeatForm) -> Response:
     people = own_listed_people(event)
-    arrived_members = [member for member in replies.people_who_came(event) if member in people]
+    arrived_members = [member for member in people_who_came(event) if member in people]
     url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
     return page(
         "calendar/arrivals.html", form.status, event=event, people=people, came=arrived_members, url=url, form=form
@@ -288,7 +285,7 @@ def tick_arrivals(event_id: int) -> Response:
 def sheet(event_id: int, form: str) -> Response:
     """Return the 签到表 as a paper, with the names filled in."""
     event = listed_event(event_id)
-    units = replies.units_on_own_lists(event)
+    units = units_on_own_lists(event)
     facts = [
         ("活动", event.title),
         ("单位", "、".join(unit.name for unit in units)),
@@ -297,7 +294,7 @@ def sheet(event_id: int, form: str) -> Response:
         ("主持人", ""),
         ("记录人", ""),
     ]
-    people = replies.people_on_own_lists(replies.listed_people(event), event)
+    people = people_on_own_lists(listed_people(event), event)
     paper = sign_in_paper(facts, [(member.name, member.standing.label) for member in people])
     back_link = (url_for("reply.index", event_id=event_id), "回复情况")
     name = f"签到表 {event.title[:30]} {event.day}"
