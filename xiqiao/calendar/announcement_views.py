@@ -1,45 +1,22 @@
-"""Pages for people outside the intranet: texts to copy, 会议通知 in Word, posters, and personal cards.
+"""Pages with what is passed on to people outside the intranet: texts to copy, 会议通知 in Word, and posters."""
 
-Pages for a card or the code of a poster are `outward`: nobody is signed in, and the address alone identifies the
-reader. A revoked or invented address is not found.
-"""
-
-from dataclasses import replace
-from datetime import timedelta
-
-from flask import Blueprint, Response, abort, request, url_for
+from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
-from sqlalchemy import select
 
-from xiqiao.accounts.cards import Card, card_of
-from xiqiao.calendar.agenda_lines import Circle, by_first_day
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_lines import Circle
+from xiqiao.calendar.agenda_view import lines
 from xiqiao.calendar.announcements import change_text, event_text, month_text, notice_paper
 from xiqiao.calendar.calendar_query import CalendarQuery
 from xiqiao.calendar.event_plan import audience_words
-from xiqiao.calendar.forms import SeatForm
-from xiqiao.calendar.models import Audience, Event, EventState, NoticeKind, card_signature
-from xiqiao.calendar.photographs import public_photographs
-from xiqiao.calendar.queries import WHOLE_EVENT, changes_of, read_event, visible_events
+from xiqiao.calendar.models import Audience, Event, EventState
+from xiqiao.calendar.queries import changes_of, read_event
 from xiqiao.calendar.recurrence import last_day_of
-from xiqiao.calendar.reminders import moves_and_cancellations
-from xiqiao.calendar.replies import own_replies, own_reply, queue_length
-from xiqiao.calendar.reply_views import take_answer
-from xiqiao.calendar.viewers import viewer_of, viewer_of_member
+from xiqiao.calendar.viewers import viewer_of
 from xiqiao.calendar.views import day_or_404, owner_text
-from xiqiao.core.authority import outward, outward_url, require
-from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, one_or_404
-from xiqiao.core.forms import Form
-from xiqiao.core.pages import go, page, say
+from xiqiao.core.authority import outward_url, require
+from xiqiao.core.pages import page
 from xiqiao.core.word import word_of
-from xiqiao.files.store import file_or_404, send
 from xiqiao.imports.exports import as_download
-
-#: Days ahead that a card shows.
-DAYS_ON_CARD = 90
-#: Most events that a card shows.
-EVENTS_ON_CARD = 30
 
 
 def published_event(event_id: int) -> Event:
@@ -55,10 +32,10 @@ def poster_url(event: Event) -> str:
     return "" if event.audience is Audience.INVITED else outward_url("announcement_poster.show_poster", uid=event.uid)
 
 
-texts = Blueprint("announcement", __name__, url_prefix="/calendar")
+bp = Blueprint("announcement", __name__, url_prefix="/calendar")
 
 
-@texts.get("/events/<int:event_id>/text")
+@bp.get("/events/<int:event_id>/text")
 def of_event(event_id: int) -> Response:
     event = published_event(event_id)
     changes = [(change, change_text(event, change)) for change in changes_of(event.id)[:5]]
@@ -68,20 +45,20 @@ def of_event(event_id: int) -> Response:
     )
 
 
-@texts.get("/events/<int:event_id>/notice.docx")
+@bp.get("/events/<int:event_id>/notice.docx")
 def notice(event_id: int) -> Response:
     event = published_event(event_id)
     return as_download(word_of([notice_paper(event)]), f"通知 {event.title[:30]} {event.day}.docx")
 
 
-@texts.get("/events/<int:event_id>/poster")
+@bp.get("/events/<int:event_id>/poster")
 def poster(event_id: int) -> Response:
     """Return a sheet of A4 to pin up. Its code leads to the page of the event."""
     event = published_event(event_id)
     return page("calendar/poster.html", event=event, audience=audience_words(event), url=poster_url(event))
 
 
-@texts.get("/month/<int:year>/<int:month>/text")
+@bp.get("/month/<int:year>/<int:month>/text")
 def of_month(year: int, month: int) -> Response:
     require("read_calendar")
     form = CalendarQuery.read()
@@ -94,111 +71,3 @@ def of_month(year: int, month: int) -> Response:
     return page(
         "calendar/text.html", heading=f"{month}月活动安排文字", back=back_link, text=text, event=None, changes=()
     )
-
-
-cards = Blueprint("announcement_schedule", __name__, url_prefix="/c/<code>")
-posters = Blueprint("announcement_poster", __name__)
-
-
-def card_or_404(code: str) -> Card:
-    return card_of(code) or abort(404)
-
-
-def event_of(card: Card, event_id: int) -> Event:
-    """Return an event that concerns the holder of the card."""
-    viewer = viewer_of_member(card.member_id)
-    return one_or_404(visible_events(viewer).where(viewer.is_for).options(*WHOLE_EVENT), event_id)
-
-
-@cards.get("")
-@outward
-def show(code: str) -> Response:
-    card = card_or_404(code)
-    since = today()
-    viewer = viewer_of_member(card.member_id)
-    changes = moves_and_cancellations(viewer, now())
-    # Events that are cancelled later than tomorrow stand among the changes alone.
-    tomorrow = since + timedelta(days=1)
-    cancelled = {notice.event.id for notice in changes if notice.kind is NoticeKind.CANCELLED and notice.day > tomorrow}
-    planned = lines(
-        AgendaCriteria(viewer, Scope.MINE, since, since + timedelta(days=DAYS_ON_CARD)),
-        limit=EVENTS_ON_CARD + len(cancelled),
-    )
-    card_lines = [line for line in planned if line.event_id not in cancelled][:EVENTS_ON_CARD]
-    events = [line.event for line in card_lines if line.event]
-    own_answers = own_replies(events, card.member.id, now())
-    own_answers |= {
-        event.id: replace(own_answers[event.id], queue=queue_length(event)) for event in events if event.capacity
-    }
-    return page(
-        "calendar/card.html",
-        owner=card,
-        days=by_first_day(card_lines, since),
-        own=own_answers,
-        today=since,
-        changes=changes,
-    )
-
-
-@cards.get("/events/<int:event_id>")
-@outward
-def event(code: str, event_id: int) -> Response:
-    card = card_or_404(code)
-    return outward_event_page(event_of(card, event_id), card, SeatForm())
-
-
-def outward_event_page(event: Event, card: Card | None = None, form: Form | None = None) -> Response:
-    """Return the page of an event for the holder of a card, who may reply, or for readers of its poster."""
-    return page(
-        "calendar/card_event.html",
-        form.status if form else 200,
-        card=card,
-        event=event,
-        form=form,
-        state=event.state_at(now()),
-        audience=audience_words(event),
-        photographs=public_photographs(event),
-        own=own_reply(event, card.member, now()) if card else None,
-    )
-
-
-@cards.post("/events/<int:event_id>/withdrawal", defaults={"act": "withdrawal"})
-@cards.post("/events/<int:event_id>/sign-up", defaults={"act": "sign-up"})
-@cards.post("/events/<int:event_id>/reply", defaults={"act": "reply"})
-@outward
-def answer(code: str, event_id: int, act: str) -> Response:
-    """Store the reply of a card's holder. The log says that it came by card."""
-    card = card_or_404(code)
-    event = event_of(card, event_id)
-    by_name = card_signature(card.member)
-    form, sentence = take_answer(act, event, lambda: card.member, by=None, by_name=by_name, at=now())
-    if sentence:
-        say(sentence)
-        if act == "reply":
-            return go("announcement_schedule.show", code=code)
-        return go("announcement_schedule.event", code=code, event_id=event_id)
-    card = card_or_404(code)
-    return outward_event_page(event_of(card, event_id), card, form)
-
-
-def public_event(uid: str) -> Event:
-    """Return the event of a poster. Drafts and meetings of invited people have none."""
-    if not (uid.isascii() and uid.isalnum()):
-        abort(404)
-    public = select(Event).where(Event.uid == uid, Event.state != EventState.DRAFT, Event.audience != Audience.INVITED)
-    return db.session.scalars(public.options(*WHOLE_EVENT)).unique().one_or_none() or abort(404)
-
-
-@posters.get("/p/<uid>")
-@outward
-def show_poster(uid: str) -> Response:
-    """Show the page that a poster leads to."""
-    return outward_event_page(public_event(uid))
-
-
-@posters.get("/p/<uid>/photographs/<file_code>")
-@outward
-def photograph(uid: str, file_code: str) -> Response:
-    """Send a public photograph of an event; with `?small` its thumbnail."""
-    files = (photograph.file for photograph in public_photographs(public_event(uid)))
-    return send(file_or_404(files, file_code), thumbnail="small" in request.args)

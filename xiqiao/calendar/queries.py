@@ -7,7 +7,7 @@ from functools import partial
 from sqlalchemy import ColumnElement, Select, and_, func, literal, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from xiqiao.calendar.models import Event, EventChange, EventState, EventUnit, Kind, Theme, Whose
+from xiqiao.calendar.models import Audience, Event, EventChange, EventState, EventUnit, Kind, Theme, Whose
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import person_here, require
@@ -206,6 +206,12 @@ def visible_event(event_id: int) -> Event:
 @built_once
 def _visible_event_by_id(template: Viewer) -> Select[Event]:
     return with_key(visible_events(template).options(*WHOLE_EVENT))
+
+
+def poster_event(uid: str) -> Event | None:
+    """Return the event of a poster. Drafts and meetings of invited people have none."""
+    public = select(Event).where(Event.uid == uid, Event.state != EventState.DRAFT, Event.audience != Audience.INVITED)
+    return db.session.scalars(public.options(*WHOLE_EVENT)).unique().one_or_none()
 
 
 def event_for(rule: str, event_id: int) -> Event:
