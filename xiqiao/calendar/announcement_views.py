@@ -8,6 +8,7 @@ from xiqiao.calendar.agenda_view import lines
 from xiqiao.calendar.announcements import change_text, event_text, month_text, notice_paper
 from xiqiao.calendar.calendar_query import CalendarQuery
 from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.event_views import link_to
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import changes_of, read_event
 from xiqiao.calendar.recurrence import last_day_of
@@ -39,9 +40,13 @@ bp = Blueprint("announcement", __name__, url_prefix="/calendar")
 def of_event(event_id: int) -> Response:
     event = published_event(event_id)
     changes = [(change, change_text(event, change)) for change in changes_of(event.id)[:5]]
-    back_link = (url_for("event.show", event_id=event.id), event.title)
     return page(
-        "calendar/text.html", heading="通知文字", back=back_link, text=event_text(event), event=event, changes=changes
+        "calendar/text.html",
+        heading="通知文字",
+        back=link_to(event),
+        text=event_text(event),
+        event=event,
+        changes=changes,
     )
 
 

@@ -144,21 +144,18 @@ def picker_of(form: Any, unit: Unit | None = None, event: Event | None = None) -
 
 def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
     """Return time, place, lecturer and audience of the form. Fields that it lacks are taken from the event."""
-
-    def value_of(name: str) -> Any:
-        return form[name].data if name in form else getattr(event, name, None)
-
+    values = form.data
     starts = form.starts.data
     minutes = (0, MINUTES)
     if starts is not None:
-        minutes = (starts, value_of("ends") or min(starts + USUAL_MINUTES, MINUTES))
-    lecturer_id = value_of("lecturer_id")
+        minutes = (starts, values.get("ends") or min(starts + USUAL_MINUTES, MINUTES))
+    lecturer_id = values.get("lecturer_id", event and event.lecturer_id)
     if "topic" in form:
         lecturer_id = id_of((form.topic.data or "").partition(":")[0])
-    is_for_units = value_of("audience") in (None, "", Audience.UNITS, "units")
+    is_for_units = values.get("audience", event and event.audience) in (None, "", Audience.UNITS, Audience.UNITS.value)
     return DaySearch(
         audience_units=_audience_of(form, unit, event) if is_for_units else [],
-        place_id=value_of("place_id"),
+        place_id=values.get("place_id", event and event.place_id),
         lecturer_id=lecturer_id,
         minutes=minutes,
         except_id=event.id if event else 0,

@@ -1,6 +1,5 @@
 """Pages of one event: plan, edit, publish, move and cancel it. Everybody who sees the event may read its 附件."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
@@ -11,7 +10,7 @@ from wtforms.validators import Optional
 
 from xiqiao.calendar import event_actions as actions
 from xiqiao.calendar.date_format import near_words
-from xiqiao.calendar.day_fields import is_turned, note_day_off, picker_of, refuse_day_off, refuse_unlikely_year
+from xiqiao.calendar.day_fields import is_turned, note_day_off, picker_of
 from xiqiao.calendar.event_plan import audience_words, unready
 from xiqiao.calendar.forms import (
     EventForm,
@@ -43,9 +42,9 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import minute_of, now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken, refusals, refuse_all
+from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.fields import DayField
-from xiqiao.core.forms import Form, QueryForm
+from xiqiao.core.forms import Form, QueryForm, ask
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
@@ -85,6 +84,11 @@ def event_page(event: Event, form: Form) -> Response:
         excused=excuse_of_lecturer(event),
         own=own_reply(event, db.session.get(Member, current_user.member_id or 0), now()),
     )
+
+
+def link_to(event: Event) -> tuple[str, str]:
+    """Return URL and label of the link back to an event."""
+    return url_for("event.show", event_id=event.id), event.title
 
 
 def refuse_answer_to_old_time(event: Event) -> None:
@@ -197,7 +201,7 @@ def _move_form(event: Event) -> EventMoveForm:
     """Return the form for another time of an event. People who were told the old time need a reason."""
     day = ProposedDay.read().to.data or event.day
     starts = None if event.is_whole_day else minute_of(event.starts_at)
-    form = EventMoveForm(data={"day": day, "starts": starts, "hours": hours_value(event)})
+    form = EventMoveForm(day=day, starts=starts, hours=hours_value(event))
     if event.is_whole_day:
         form.starts.description = "还是全天的不填"
         form.ends.description = "不填按两小时"
@@ -217,12 +221,10 @@ def move(event_id: int) -> Response:
     is_cancelled = event.state is EventState.CANCELLED
     state = f"{near_words(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_words(event)}"
     intro = f"{event.title}，{state}。"
-    back_link = (url_for("event.show", event_id=event.id), event.title)
+    back_link = link_to(event)
     if not is_turned() and form.accepts(lambda: _move(form, event)):
         say(f"已{act}。")
         return go("event.show", event_id=event_id)
-    if not (form.is_past.errors or form.is_past.data):
-        form.drop("is_past")
     picker = picker_of(form, event=visible_event(event_id))
     return page(
         "calendar/move.html",
@@ -253,58 +255,28 @@ def refuse_unseen_change(event: Event, form: EventMoveForm | EventReasonForm) ->
 def _move(form: EventMoveForm, event: Event) -> None:
     refuse_unseen_change(event, form)
     starts_at, ends_at = moved_span(form, event)
-    day = form.day.data
-    if day != event.day:
-        refuse_all(
-            refusals(
-                lambda: refuse_unlikely_year(day, is_meant=form.is_past.data),
-                lambda: refuse_day_off(day, is_meant=form.is_off.data),
-            )
-        )
+    if form.day.data != event.day:
+        refuse_all(form.day_questions())
     actions.refuse_outside(event, starts_at)
     actions.move_event(event, starts_at, ends_at, reason=form.reason.data, by=current_user, at=now())
     note_day_off(event, form)
 
 
-def _with_reason(
-    event_id: int,
-    action: Callable[[Event, Any], None],
-    form_class: type[EventReasonForm],
-    *,
-    message: str,
-    effect: str,
-    **context: Any,
-) -> Response:
-    """Ask for a reason, then run the action, and show `message`. `effect`: what it will do; `context`: for the page."""
+@bp.route("/<int:event_id>/cancellation", methods=["GET", "POST"])
+def cancel(event_id: int) -> Response:
     event = kept_event(event_id)
-    form = form_class(data={"hours": hours_value(event)})
+    form = EventReasonForm(hours=hours_value(event))
 
     def act() -> None:
         refuse_unseen_change(event, form)
-        action(event, form)
+        actions.cancel_event(event, form.reason.data, by=current_user, at=now())
 
-    if form.accepts(act):
-        say(message)
-        return go("event.show", event_id=event.id)
-    event = visible_event(event_id)
-    return page(
-        "ui/ask.html",
-        form.status,
-        form=form,
-        intro=f"{event.title}，{near_words(event)}。{effect}",
-        back=(url_for("event.show", event_id=event.id), event.title),
-        **context,
-    )
-
-
-@bp.route("/<int:event_id>/cancellation", methods=["GET", "POST"])
-def cancel(event_id: int) -> Response:
-    return _with_reason(
-        event_id,
-        lambda event, form: actions.cancel_event(event, form.reason.data, by=current_user, at=now()),
-        EventReasonForm,
-        message="已取消。日历里仍看得到，写着原因。",
-        effect="取消后仍留在日历里，写着原因；参加的人会看到。",
+    return ask(
+        form,
+        act,
+        "已取消。日历里仍看得到，写着原因。",
+        link_to(event),
+        intro=f"{event.title}，{near_words(event)}。取消后仍留在日历里，写着原因；参加的人会看到。",
         heading="取消活动",
         submit="取消这次活动",
         cancel_url="",  # a link 取消 would be mistaken for this button
@@ -314,18 +286,15 @@ def cancel(event_id: int) -> Response:
 
 @bp.route("/<int:event_id>/restoration", methods=["GET", "POST"])
 def restore(event_id: int) -> Response:
-    def act(event: Event, form: EventRestoreForm) -> None:
+    event = kept_event(event_id)
+    form = EventRestoreForm(hours=hours_value(event))
+
+    def act() -> None:
+        refuse_unseen_change(event, form)
         actions.restore_event(event, form.reason.data, form.place_words.data, by=current_user, at=now())
 
-    return _with_reason(
-        event_id,
-        act,
-        EventRestoreForm,
-        message="已恢复。",
-        effect="恢复后照常举行，参加的人会看到。换一天的，请用“改期”。",
-        heading="恢复活动",
-        submit="恢复",
-    )
+    intro = f"{event.title}，{near_words(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
+    return ask(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")
 
 
 @bp.post("/<int:event_id>/removal")

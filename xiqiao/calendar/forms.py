@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -81,9 +82,18 @@ class ReplyForm(SeatForm):
 
 
 class DayForm(EditForm):
-    """Base of forms that edit a record with a day."""
+    """Base of forms that set the day of an event. Its two checkboxes confirm an unlikely day."""
 
     day: PickedDayField
+    is_past = BooleanField("日期没有写错")
+    is_off = BooleanField("放假那天也照常")
+
+    def day_questions(self) -> Iterator[RuleBroken]:
+        """Yield the questions about the day that were not confirmed yet."""
+        yield from refusals(
+            lambda: refuse_unlikely_year(self.day.data, is_meant=self.is_past.data),
+            lambda: refuse_day_off(self.day.data, is_meant=self.is_off.data),
+        )
 
     def show_conflict(self, error: Outdated, record: Any) -> None:
         """Take the stored day, unless the person chose another one."""
@@ -138,16 +148,6 @@ class PlannedForm(EditForm):
         if not self.place_id.errors:
             yield from refusals(lambda: place_from(self))
 
-    @property
-    def route(self) -> Route | None:
-        """Return the chosen route with its stops."""
-        return db.session.scalar(all_routes().where(Route.id == self.route_id.data)) if self.route_id.data else None
-
-    @property
-    def teaching_text(self) -> str:
-        """Return the teaching content, by default that of the route."""
-        return self.teaching.data or shortened(self.route.teaching if self.route else "", 2000)
-
     def guests(self) -> list[Member]:
         """Return the invited members. Raises RuleBroken for unknown names."""
         return members_named(self.invitees.data or "", "invitees", self.invited)
@@ -158,8 +158,6 @@ class EventForm(PlannedForm, DayForm):
 
     day = PickedDayField("日期", [not_blank("请填写日期。")])
     last_day = DayField("最后一天", [Optional()], is_planned=True, description="只有一天的不填")
-    is_past = BooleanField("日期没有写错")
-    is_off = BooleanField("放假那天也照常")
     is_whole_day = BooleanField("全天")
     audience = enum_field("参加的人", Audience, default=Audience.UNITS)
     co_holders = TicksField("联合承办", coerce=int)
@@ -187,10 +185,7 @@ class EventForm(PlannedForm, DayForm):
         if self.day.data is None:
             return
         if self.event is None or self.day.data != self.event.day:
-            yield from refusals(
-                lambda: refuse_unlikely_year(self.day.data, is_meant=self.is_past.data),
-                lambda: refuse_day_off(self.day.data, is_meant=self.is_off.data),
-            )
+            yield from self.day_questions()
         times = (self.last_day, self.starts, self.ends)
         if not any(field.errors for field in times) and (self.starts.data is not None or self.is_whole_day.data):
             yield from refusals(lambda: span_from(self))
@@ -216,13 +211,11 @@ class EventForm(PlannedForm, DayForm):
         return [*ticked, *(match.unit for match in matches if match.unit)]
 
 
-class EventMoveForm(Form):
+class EventMoveForm(DayForm):
     """Form for 改期. `hours`: the time that the page showed."""
 
     hours = HiddenField()
     day = PickedDayField("改到哪天", [not_blank("请填写日期。")])
-    is_past = BooleanField("日期没有写错")
-    is_off = BooleanField("放假那天也照常")
     starts = ClockField("开始", [Optional()])
     ends = ClockField("结束", [Optional()], description="不填的，时长不变", start_field="starts")
     reason = text_field("原因", 200)
@@ -291,52 +284,55 @@ def own_audience(event: Event) -> list[Unit]:
 
 def plan_from(form: EventForm, unit: Unit) -> Plan:
     """Return the plan that the form describes. Raises RuleBroken for people who are not found."""
-    audience = form.audience.data
     starts_at, ends_at = span_from(form)
     holders = form.chosen_co_holders()
     guest = form.event.guest if form.event else ""
-    return Plan(
-        audience=audience,
-        is_whole_day=form.is_whole_day.data,
-        artworks_until=form.artworks_until.data,
-        unit=unit,
+    return replace(
+        common_plan(form, unit, form.audience.data, starts_at, ends_at),
         audience_units=[*(units_by_ids(form.audience_units.data) or ([] if guest else [unit])), *holders],
-        starts_at=starts_at,
-        ends_at=ends_at,
+        is_whole_day=form.is_whole_day.data,
         co_holders=holders,
-        invitees=form.guests() if audience is Audience.INVITED else (),
         reply_until=_reply_deadline(form, starts_at),
+        artworks_until=form.artworks_until.data,
         guest=guest,
-        capacity=form.capacity.data if audience is Audience.OPEN else None,
-        **common_values(form),
     )
 
 
-def common_values(form: PlannedForm) -> dict[str, Any]:
-    """Return the arguments of a Plan that events and series have in common."""
+def common_plan(form: PlannedForm, unit: Unit, audience: Audience, starts_at: datetime, ends_at: datetime) -> Plan:
+    """Return a plan with the values of the fields that events and series have in common."""
     chosen_kinds = kinds_by_ids(form.kinds.data or [])
-    theme = db.session.get(Theme, form.theme_id.data) if form.theme_id.data else usual_theme(chosen_kinds, today().year)
+    theme = db.session.get(Theme, form.theme_id.data or 0) or usual_theme(chosen_kinds, today().year)
     if theme is None:
         raise RuleBroken("请选择主题。", "theme_id")
-    return {
-        "title": form.title.data or default_title(chosen_kinds),
-        "theme": theme,
-        "kinds": chosen_kinds,
-        **place_from(form),
-        "route": form.route,
-        "teaching": form.teaching_text,
-        "lecturer": db.session.get(Lecturer, form.lecturer_id.data) if form.lecturer_id.data else None,
-        "online": form.online.data,
-        "content": form.content.data,
-        "cost": form.cost.data,
-        "contact": form.contact.data,
-        "contact_phone": form.contact_phone.data,
-        "wants_reply": form.wants_reply.data,
-    }
+    place, place_words = place_from(form)
+    route = db.session.scalar(all_routes().where(Route.id == form.route_id.data))
+    return Plan(
+        title=form.title.data or default_title(chosen_kinds),
+        theme=theme,
+        unit=unit,
+        kinds=chosen_kinds,
+        audience=audience,
+        audience_units=units_by_ids(form.audience_units.data) or [unit],
+        starts_at=starts_at,
+        ends_at=ends_at,
+        invitees=form.guests() if audience is Audience.INVITED else (),
+        place=place,
+        place_words=place_words,
+        route=route,
+        lecturer=db.session.get(Lecturer, form.lecturer_id.data or 0),
+        online=form.online.data,
+        content=form.content.data,
+        teaching=form.teaching.data or shortened(route.teaching if route else "", 2000),
+        cost=form.cost.data,
+        contact=form.contact.data,
+        contact_phone=form.contact_phone.data,
+        wants_reply=form.wants_reply.data,
+        capacity=form.capacity.data if audience is Audience.OPEN else None,
+    )
 
 
-def place_from(form: PlannedForm) -> dict[str, Any]:
-    """Return `place` and `place_words`. Words that name a place of the list become that place.
+def place_from(form: PlannedForm) -> tuple[Place | None, str]:
+    """Return the place and further words about it. Words that name a place of the list become that place.
 
     A place that was chosen anew replaces words that were left unchanged.
     """
@@ -347,12 +343,12 @@ def place_from(form: PlannedForm) -> dict[str, Any]:
         words = ""
     named_place, room = place_called(words)
     if not place_id or (named_place and named_place.id == place_id):
-        return {"place": named_place, "place_words": room}
+        return named_place, room
     chosen_place = db.session.get_one(Place, place_id)
     if named_place:
         sentence = f"阵地选的是{chosen_place.name}，地点写的是{named_place.name}，请只留一个。"
         raise RuleBroken(sentence, "place_words")
-    return {"place": chosen_place, "place_words": words}
+    return chosen_place, words
 
 
 def span_from(form: EventForm) -> tuple[datetime, datetime]:

@@ -8,7 +8,7 @@ from typing import Any
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
-from wtforms import BooleanField, SelectChoice, SelectField
+from wtforms import SelectChoice, SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.roles import OFFICE
@@ -49,7 +49,6 @@ class LectureForm(DayForm):
 
     topic = SelectField("讲师和课题", [not_blank("请选择讲师和课题。")])
     day = PickedDayField("哪天", [not_blank("请填写日期。")])
-    is_off = BooleanField("放假那天也照常")
     starts = ClockField("几点开始", [not_blank("请填写开始时间。")], description="例如 14:30")
     place_words = text_field("在哪里讲", 60, "请写明在哪里讲。")
     unit_id = SelectField("哪个单位听课", coerce=int)

@@ -10,7 +10,7 @@ from flask_login import current_user
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar import replies
 from xiqiao.calendar.date_format import span_words
-from xiqiao.calendar.event_views import event_page, refuse_answer_to_old_time
+from xiqiao.calendar.event_views import event_page, link_to, refuse_answer_to_old_time
 from xiqiao.calendar.forms import ReplyForm, SeatForm
 from xiqiao.calendar.models import Answer, Audience, Event, SignUp, SignUpState
 from xiqiao.calendar.participants import (
@@ -326,7 +326,7 @@ def at_the_door(event_id: int, code: str) -> Response:
         heading=event.title,
         intro=f"{span_words(event)}，{event.place_text}。",
         submit="我到了",
-        back=(url_for("event.show", event_id=event.id), event.title),
+        back=link_to(event),
         cancel_url="",
     )
 

@@ -10,13 +10,12 @@ from flask_login import current_user
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.event_views import choice_of_unit, unit_to_plan_for
 from xiqiao.calendar.forms import (
     PlannedForm,
     adjusted_end,
     blank_values,
-    common_values,
+    common_plan,
     offer_planned,
     planned_form_values,
     unit_choices,
@@ -156,20 +155,9 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
         form.units.data = [key for key in form.units.data if key != unit.id]
     units = list(dict.fromkeys([*units_by_ids(form.units.data), *branches_of_unit]))
     midnight = start_of_day(form.since.data)
-    guests = [] if form.is_open.data else form.guests()
-    audience = Audience.INVITED if guests else Audience.UNITS
-    sample = Plan(
-        unit=unit,
-        audience=Audience.OPEN if form.is_open.data else audience,
-        invitees=guests,
-        audience_units=units_by_ids(form.audience_units.data) or [unit],
-        starts_at=midnight,
-        ends_at=midnight,
-        capacity=form.capacity.data if form.is_open.data else None,
-        **common_values(form),
-    )
+    audience = Audience.OPEN if form.is_open.data else Audience.INVITED if form.guests() else Audience.UNITS
     return new_series(
-        sample,
+        common_plan(form, unit, audience, starts_at=midnight, ends_at=midnight),
         form.rhythm(),
         shift=form.shift.data,
         since=form.since.data,
