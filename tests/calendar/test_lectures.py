@@ -66,7 +66,7 @@ def test_while_the_lecturer_has_not_answered_there_is_nothing_to_publish(visitor
     jie, hebo = visitor("jie"), visitor("hebo")
     event = asked(in_db)
     page = jie.open(event)
-    assert ("换时间或讲师" in page, "不请了" in page, "暂不能发布" in page) == (True, True, False)
+    assert ("换时间或讲师" in page, "不请了" in page, f"{event}/publication" in page) == (True, True, False)
     hebo.fill_in(event, lecture_path(event, "refusal"), reason="有事")
     jie.fill_in(event, f"{event}/removal")
     jie.open(event, status=404)

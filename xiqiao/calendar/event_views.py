@@ -11,7 +11,7 @@ from wtforms.validators import Optional
 from xiqiao.calendar import event_actions as actions
 from xiqiao.calendar.date_format import near_words
 from xiqiao.calendar.day_fields import is_turned, note_day_off, picker_of
-from xiqiao.calendar.event_plan import audience_words, unready
+from xiqiao.calendar.event_plan import audience_words
 from xiqiao.calendar.forms import (
     EventForm,
     EventMoveForm,
@@ -77,7 +77,6 @@ def event_page(event: Event, form: Form) -> Response:
         photographs=photographs_of(event),
         is_fresh=event.id in actions.revocable_ids([event], now()),
         clashes=clashes(event, viewer_of(person_here())) if may("keep_event", event) else [],
-        missing=[lack.sentence for lack in unready(event)],
         guide=published_guide(event.day),
         planner=planner_of(event),
         now=now(),
