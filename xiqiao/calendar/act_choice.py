@@ -1,6 +1,6 @@
-"""The events that an act takes in: a line of the calendar, a filter, or those that were ticked.
+"""Choice of the events of an act: by a line of the calendar, by a filter, or by ticks.
 
-The choice stands in the address, however many they are, so that a page can be loaded again or sent to a colleague.
+The choice is always in the URL, so that a page can be loaded again or sent to a colleague.
 """
 
 from collections import defaultdict
@@ -11,18 +11,17 @@ from typing import Any
 from flask import g
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import aliased
-from wtforms import IntegerField, StringField
-from wtforms.validators import NumberRange, Optional
+from wtforms import StringField
 
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.agenda_view import events_of_line
-from xiqiao.calendar.calendar_query import CalendarQuery, EventFilter
+from xiqiao.calendar.calendar_query import CalendarQuery, EventFilter, id_argument
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import person_here
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import parse_day
-from xiqiao.core.db import LARGEST_ID, db
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import id_of
 from xiqiao.organisation.models import Unit
@@ -47,8 +46,8 @@ class EventChoice(EventFilter):
 
     words = StringField("活动、单位、日期", default="")
     scope = StringField("", default="")
-    series = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
-    place = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    series = id_argument()
+    place = id_argument()
     chosen = StringField("", default="")
 
 

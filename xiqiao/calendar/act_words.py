@@ -103,7 +103,7 @@ def _common_value(values: Iterable[str]) -> str:
 
 
 def _units_text(names: Sequence[str], event_count: int, *, has_only_branches: bool) -> str:
-    """东一；304 个支部；3 个单位的 12 项活动"""
+    """Return the units of an act: 东一；304 个支部；3 个单位的 12 项活动."""
     units = names[0] if len(names) == 1 else f"{len(names)} 个{'支部' if has_only_branches else '单位'}"
     return units if len(names) == event_count else f"{units}的 {event_count} 项活动"
 

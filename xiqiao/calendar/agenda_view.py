@@ -283,8 +283,8 @@ def _events_to_group(criteria: AgendaCriteria) -> Subquery:
     # The ranks of a title from both ends add up to the number of different titles, plus one.
     rank = func.dense_rank().over(partition_by=keys, order_by=events.title)
     rank_from_end = func.dense_rank().over(partition_by=keys, order_by=events.title.desc())
-    are_few = and_(events.common_series_id.is_(None), rank + rank_from_end <= MOST_ALONE + 1)
-    return select(*events, case((are_few, events.title)).label("own_title")).subquery()
+    has_few_titles = and_(events.common_series_id.is_(None), rank + rank_from_end <= MOST_ALONE + 1)
+    return select(*events, case((has_few_titles, events.title)).label("own_title")).subquery()
 
 
 def _names(unit: ColumnElement[Any]) -> ColumnElement[str | None]:
@@ -293,7 +293,7 @@ def _names(unit: ColumnElement[Any]) -> ColumnElement[str | None]:
 
 
 def _units_text(names: str | None, count: int) -> str:
-    """东一、东二；樵东村的 8 个单位；302 个单位"""
+    """Return the units of a line: 东一、东二；樵东村的 8 个单位；302 个单位."""
     units = [unit.split("\t") for unit in sorted(set(names.split("\n")))] if names else []
     if units and len(units) <= MOST_NAMED:
         return "、".join(name for _path, name, _village in units)

@@ -1,6 +1,6 @@
 """作品征集: works that people send for an event, and the choice of some of them.
 
-Until a work is chosen, only its author and whoever holds the event see it. There are no points, places or votes.
+Until a work is chosen, only its author and the holders of the event see it. There are no points, places or votes.
 """
 
 from collections.abc import Sequence

@@ -19,16 +19,21 @@ from xiqiao.core.fields import DayField, choices, of_enum
 from xiqiao.core.forms import QueryForm, page_number
 
 
+def id_argument() -> IntegerField:
+    """Return the field for a query argument with an id."""
+    return IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+
+
 class CalendarQuery(QueryForm):
     """Query of a calendar page. Invalid values are ignored."""
 
     number = page_number()
     scope = SelectField("范围", choices=[*choices([("", "")]), *of_enum(Scope)], default="")
-    theme = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    theme = id_argument()
     day = DayField("", [Optional()])
-    series = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    series = id_argument()
     #: Id of an event with the title of a gathered line.
-    like = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    like = id_argument()
 
     @cached_property
     def chosen_scope(self) -> Scope:
@@ -50,7 +55,7 @@ class EventFilter(QueryForm):
     until = DayField("到哪天", [Optional()])
     theme = SelectField("主题", coerce=int, default=0, choices=lambda: options_of(themes(), (0, "全部")))
     #: The drafts that came with an imported plan, by the id of its batch.
-    batch = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    batch = id_argument()
     number = page_number()
 
 

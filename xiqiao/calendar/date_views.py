@@ -1,16 +1,17 @@
 """Parts of forms that HTMX fetches while somebody types: the words beside a day, and the month to pick from."""
 
 from flask import Blueprint, Response, make_response, render_template, request
-from wtforms import IntegerField, SelectMultipleField, StringField
-from wtforms.validators import NumberRange, Optional
+from wtforms import SelectMultipleField, StringField
+from wtforms.validators import Optional
 
+from xiqiao.calendar.calendar_query import id_argument
 from xiqiao.calendar.day_fields import PickedDayField, picker_of
 from xiqiao.calendar.day_signs import sign_of
 from xiqiao.calendar.queries import kept_event
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import parse_day
-from xiqiao.core.db import LARGEST_ID, db
+from xiqiao.core.db import db
 from xiqiao.core.fields import ClockField
 from xiqiao.core.forms import QueryForm
 from xiqiao.core.ids import id_of
@@ -38,9 +39,9 @@ class PickerQuery(QueryForm):
     day = PickedDayField("日期", [Optional()])
     starts = ClockField("", [Optional()])
     ends = ClockField("", [Optional()], start_field="starts")
-    place_id = IntegerField("", [Optional(), NumberRange(0, LARGEST_ID)])
-    lecturer_id = IntegerField("", [Optional(), NumberRange(0, LARGEST_ID)])
-    unit_id = IntegerField("", [Optional(), NumberRange(0, LARGEST_ID)])
+    place_id = id_argument()
+    lecturer_id = id_argument()
+    unit_id = id_argument()
     topic = StringField("", [Optional()])
     audience = StringField("", [Optional()])
     audience_units = SelectMultipleField("", coerce=int, choices=(), validate_choice=False)

@@ -117,12 +117,12 @@ def apply_plan(
             lacks += refusals(lambda: reason_for_move(reason))
         refuse_all(lacks)
         change = _mark_moved(event, old_hours, reason) if is_moved else Change.EDITED
-        _tell_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
+        _announce_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
     promote(event, at)
     return {LABELS[name]: texts for name, texts in changes.items()}
 
 
-def _tell_edit(
+def _announce_edit(
     event: Event,
     change: Change,
     changes: dict[str, tuple[str, str]],

@@ -242,7 +242,7 @@ def texts_of(event: Event) -> dict[str, str]:
 
 
 def audience_words(event: Event) -> str:
-    """全镇党员；樵东村、樵西村党员；自愿报名（全镇）；受邀人员 12 人"""
+    """Return the audience as text: 全镇党员；樵东村、樵西村党员；自愿报名（全镇）；受邀人员 12 人."""
     if event.audience is Audience.INVITED:
         return f"受邀人员 {len(event.invitees)} 人"
     units = event.units_as(Part.AUDIENCE)

@@ -81,7 +81,7 @@ class DayChoice:
 
     @property
     def words(self) -> str:
-        """上班；放假，春节；周末，元宵节"""
+        """Return the kind of day as text: 上班；放假，春节；周末，元宵节."""
         if self.sign.is_holiday:
             state = "放假"
         elif self.is_worked:

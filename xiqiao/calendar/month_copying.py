@@ -22,9 +22,9 @@ from xiqiao.organisation.models import Unit
 def copy_month(unit: Unit, old_month: date, new_month: date, *, by: Person, at: datetime) -> list[Event]:
     """Copy the unit's single events of one month, as drafts, to the same days of another.
 
-    `old`, `new`: first days of the months. An event on a day off comes later. Not copied are series, cancelled events,
-    events without a day, and those that the new month has already. Raises RuleBroken if there is nothing to copy, or if
-    an event is no longer possible.
+    The months are given by their first days. An event on a day off comes later. Series, cancelled events, events
+    without a day, and those that the new month has already are not copied. Raises RuleBroken if there is nothing to
+    copy, or if an event is no longer possible.
     """
     existing = {(event.title, event.theme_id) for event in _events_of(unit, new_month)}
     to_copy = [event for event in _events_of(unit, old_month) if not event.has_open_day]

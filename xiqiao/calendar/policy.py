@@ -47,10 +47,10 @@ def may_keep_event(person: Person, event: Event) -> Verdict:
 def may_answer_lecture(person: Person, event: Event) -> Verdict:
     """答复约课：被请的讲师本人；党建办；讲师没有账号的，由请他的单位打电话问好后代答。"""
     is_asked = _is_lecturer(person, event) or holds_any(person, OFFICE)
-    return is_asked or (serves(person, event.unit) and not lecturer_signs_in(event)) or No("约课由讲师本人答复。")
+    return is_asked or (serves(person, event.unit) and not _has_lecturer_account(event)) or No("约课由讲师本人答复。")
 
 
-def lecturer_signs_in(event: Event) -> bool:
+def _has_lecturer_account(event: Event) -> bool:
     """Return whether the lecturer has an account, and so reads requests on the desk."""
     member_id = event.lecturer.member_id if event.lecturer else None
     return bool(db.session.scalar(select(can_sign_in(member_id or 0))))

@@ -184,8 +184,8 @@ def changes_for(viewer: Viewer, since: datetime, until: datetime) -> Sequence[Ev
 @built_once
 def _changes(viewer: Viewer) -> Select[EventChange]:
     in_time = and_(EventChange.at > bindparam("since"), EventChange.at <= bindparam("until"))
-    is_told = and_(viewer.is_for, or_(EventChange.what == Change.PUBLISHED, viewer.is_joined()))
-    changes = select(EventChange).join(EventChange.event).where(in_time, is_told)
+    is_relevant = and_(viewer.is_for, or_(EventChange.what == Change.PUBLISHED, viewer.is_joined()))
+    changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant)
     event = contains_eager(EventChange.event)
     loaded = changes.options(event.joinedload(Event.unit), event.joinedload(Event.theme))
     return loaded.order_by(EventChange.id.desc()).limit(MOST_CHANGES)
@@ -295,12 +295,12 @@ def _coming_events(viewer: Viewer) -> Rows:
     )
     asked_to_speak = select(Event.id).where(viewer.is_asked())
     is_soon = and_(or_(Event.day == bindparam("tomorrow"), wants_reply), viewer.is_own())
-    is_told = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
+    is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
     return (
         select(Event, Reply, current, and_(viewer.is_audience(), wants_reply), had_place)
         .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_for_now()))
         .outerjoin(current, and_(current.event_id == Event.id, current.member_id == member, current.is_for_now()))
-        .where(Event.day >= bindparam("today"), Event.starts_at > at, or_(is_told, Event.id.in_(asked_to_speak)))
+        .where(Event.day >= bindparam("today"), Event.starts_at > at, or_(is_relevant, Event.id.in_(asked_to_speak)))
         .options(joinedload(Event.place), joinedload(Event.unit))
         .order_by(Event.starts_at, Event.id)
     )

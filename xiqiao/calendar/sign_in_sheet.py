@@ -6,7 +6,7 @@ from xiqiao.core.paper import Facts, Paper, Table
 
 TITLE = "签　到　表"
 #: Head and width in millimetres. Columns without a value are left free for writing.
-COLUMNS = (("序号", 16), ("姓名", 32), ("身份", 32), ("签名", 46), ("备注", 30))
+COLUMNS = {"序号": 16, "姓名": 32, "身份": 32, "签名": 46, "备注": 30}
 #: Free rows for other people who come.
 SPARE = 5
 #: Rows of the first sheet. If only two to four of them are left, no further free rows begin a second sheet.
@@ -17,10 +17,7 @@ def sign_in_paper(facts: Sequence[tuple[str, str]], people: Sequence[Sequence[st
     """Return the paper for signing in. `people`: name, standing and the further columns of each."""
     room = ON_FIRST_SHEET - len(people)
     spare = room if 2 <= room < SPARE else SPARE
-    rows = [[str(number), *person] for number, person in enumerate([*people, *[()] * spare], 1)]
-    return Paper(TITLE, (Facts([(label, text or "　") for label, text in facts], 24), sign_in_table(rows)))
-
-
-def sign_in_table(rows: Sequence[Sequence[str]]) -> Table:
-    full_rows = [[*row, *[""] * (len(COLUMNS) - len(row))] for row in rows]
-    return Table([head for head, _ in COLUMNS], full_rows, [width for _, width in COLUMNS], height=10)
+    names = enumerate([*people, *[()] * spare], 1)
+    rows = [[str(number), *person, *[""] * (len(COLUMNS) - 1 - len(person))] for number, person in names]
+    table = Table(list(COLUMNS), rows, list(COLUMNS.values()), height=10)
+    return Paper(TITLE, (Facts([(label, text or "　") for label, text in facts], 24), table))

@@ -159,8 +159,8 @@ class Viewer:
         Drafts are for those who plan them and for a lecturer who is asked; meetings of invited people for these, their
         lecturer and their holders; all others for everybody.
         """
-        is_told = or_(Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._holds())
-        return or_(and_(Event.state != EventState.DRAFT, is_told), self.is_asked(), self.keeps())
+        is_reader = or_(Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._holds())
+        return or_(and_(Event.state != EventState.DRAFT, is_reader), self.is_asked(), self.keeps())
 
 
 @built_once
