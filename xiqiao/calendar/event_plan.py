@@ -225,9 +225,10 @@ def unready(event: Event) -> Iterator[RuleBroken]:
     if event.audience is Audience.INVITED and not event.invitees:
         yield RuleBroken("还没有写明邀请谁。", "invitees")
     for resource, field in ((event.place, "place_id"), (event.route, "route_id"), (event.lecturer, "lecturer_id")):
-        if resource is not None and not resource.is_in_use(event.day):
-            until = short_day(resource.closed_on)
-            yield RuleBroken(f"“{resource.name}”只用到{until}，请换一个，或者先恢复使用。", field)
+        if resource and resource.closed_on and not resource.is_in_use(event.day):
+            yield RuleBroken(
+                f"“{resource.name}”只用到{short_day(resource.closed_on)}，请换一个，或者先恢复使用。", field
+            )
 
 
 def texts_of(event: Event) -> dict[str, str]:

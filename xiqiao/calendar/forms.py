@@ -81,8 +81,8 @@ class ReplyForm(SeatForm):
     answer = enum_field("答复", Answer)
 
 
-class DayForm(EditForm):
-    """Base of forms that set the day of an event. Its two checkboxes confirm an unlikely day."""
+class DayQuestionsForm(Form):
+    """Base of forms with two checkboxes that confirm an unlikely day."""
 
     day: PickedDayField
     is_past = BooleanField("日期没有写错")
@@ -94,6 +94,12 @@ class DayForm(EditForm):
             lambda: refuse_unlikely_year(self.day.data, is_meant=self.is_past.data),
             lambda: refuse_day_off(self.day.data, is_meant=self.is_off.data),
         )
+
+
+class DayForm(EditForm):
+    """Base of forms that edit a record with a day."""
+
+    day: PickedDayField
 
     def show_conflict(self, error: Outdated, record: Any) -> None:
         """Take the stored day, unless the person chose another one."""
@@ -153,7 +159,7 @@ class PlannedForm(EditForm):
         return members_named(self.invitees.data or "", "invitees", self.invited)
 
 
-class EventForm(PlannedForm, DayForm):
+class EventForm(PlannedForm, DayForm, DayQuestionsForm):
     """Form of an event. `offer` fills its choices."""
 
     day = PickedDayField("日期", [not_blank("请填写日期。")])
@@ -211,7 +217,7 @@ class EventForm(PlannedForm, DayForm):
         return [*ticked, *(match.unit for match in matches if match.unit)]
 
 
-class EventMoveForm(DayForm):
+class EventMoveForm(DayQuestionsForm):
     """Form for 改期. `hours`: the time that the page showed."""
 
     hours = HiddenField()

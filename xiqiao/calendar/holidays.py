@@ -147,4 +147,5 @@ def _unnamed(year: int, rows: Sequence[Sequence[str]]) -> list[str]:
 
 def missing_festivals(year: int) -> list[str]:
     """Return the festivals that the notice of a year does not name; all of them if it was not entered."""
-    return _unnamed(year, in_force(HOLIDAYS.of(year)))
+    rows = in_force(HOLIDAYS.of(year))
+    return _unnamed(year, rows)

@@ -17,7 +17,7 @@ from xiqiao.calendar.calendar_query import EventFilter
 from xiqiao.calendar.day_fields import PickedDayField, is_turned, note_day_off, picker_of, refuse_day_off
 from xiqiao.calendar.event_plan import Plan, plan_of
 from xiqiao.calendar.event_views import event_page, refuse_answer_to_old_time
-from xiqiao.calendar.forms import DayForm, PlannedForm, form_values, span_of
+from xiqiao.calendar.forms import DayForm, DayQuestionsForm, PlannedForm, form_values, span_of
 from xiqiao.calendar.lectures import (
     accept_lecture,
     ask_lecturer,
@@ -49,6 +49,7 @@ class LectureForm(DayForm):
 
     topic = SelectField("讲师和课题", [not_blank("请选择讲师和课题。")])
     day = PickedDayField("哪天", [not_blank("请填写日期。")])
+    is_off = DayQuestionsForm.is_off
     starts = ClockField("几点开始", [not_blank("请填写开始时间。")], description="例如 14:30")
     place_words = text_field("在哪里讲", 60, "请写明在哪里讲。")
     unit_id = SelectField("哪个单位听课", coerce=int)
