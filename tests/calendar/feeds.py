@@ -1,7 +1,5 @@
 """Feeds made for tests: the four events of `ics/00_good.ics`, told as FeedEvents."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, date, datetime
 from pathlib import Path

@@ -2,8 +2,6 @@
 UTC and days as days.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

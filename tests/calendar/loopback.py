@@ -1,7 +1,5 @@
 """A feed served over loopback to clients that we did not write."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor

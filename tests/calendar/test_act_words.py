@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from xiqiao.calendar.act_models import Act, ActKind, ActState
-from xiqiao.calendar.act_words import MOST_NAMED, Selection, message
+from xiqiao.calendar.act_words import MOST_NAMED, Selection, message, title_of
 from xiqiao.core.clock import start_of_day
 from xiqiao.organisation.models import Unit
 
@@ -47,6 +47,17 @@ def test_few_units_are_named_and_of_many_those_that_are_left_out(state):
 
 def test_nothing_is_sent_where_nothing_came_back_or_may_still_stay():
     assert sent([], ["东一"]) == sent(["东一"], [], ActState.UNDOING) == ""
+
+
+def test_a_title_names_the_reason_the_days_and_the_units():
+    day = date(2027, 1, 11)
+    for last, by_days, text in (
+        (day, 1, " → 12日"),
+        (day, 21, " → 2月1日"),
+        (date(2027, 1, 12), -2, "至1月12日提前 2 天"),
+    ):
+        selection = Selection([], day, last, "", "", "", "东一", wants_reply=False)
+        assert title_of(ActKind.MOVE, selection, "台风", by_days=by_days, new_place="") == f"台风，1月11日{text}，东一"
 
 
 def test_days_of_two_years_are_told_apart():

@@ -9,9 +9,10 @@ from sqlalchemy import select
 from tests.actions import cancel_event, edit_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, states
 from tests.calendar.conftest import events_of, loaded
+from tests.cast import one
 from xiqiao.calendar import acts
 from xiqiao.calendar.act_models import ActEvent, ActEventState, ActKind, ActState
-from xiqiao.calendar.act_queries import counts_of, lacking_rows, units_by_outcome
+from xiqiao.calendar.act_queries import counts_of, lacking_events, lacking_rows, units_by_outcome
 from xiqiao.calendar.acts import begin, take_back
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_plan import plan_of, texts_of
@@ -23,6 +24,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.jobs.worker import run_next_job
+from xiqiao.resources.models import Lecturer
 
 DAY = later(today().replace(day=5), months=3)
 BRANCHES = ("东一", "东二", "西一")
@@ -59,6 +61,7 @@ def test_all_are_moved_and_back_again_as_if_nothing_had_happened(three, person):
     uids, sequences = [event.uid for event in three], [event.sequence for event in three]
     act = act_on(three)
     assert {(event.day, event.state) for event in three} == {(DAY + timedelta(days=1), EventState.MOVED)}
+    assert act.unit.short_name == "西樵镇"
     undo(act, person)
     restored = [loaded(event.id) for event in three]
     assert [texts_of(event) for event in restored] == old_values
@@ -189,10 +192,18 @@ def test_a_hall_that_is_taken_then_is_open_until_the_branch_finds_another(publis
     assert loaded(event.id).place == hall
 
 
+def test_a_lecturer_who_is_taken_then_is_asked_for_on_the_desk_unless_both_events_move(publish):
+    lecturer = one(Lecturer, name="何炳坤")
+    first, second, _ = (publish("东一", DAY + timedelta(days=days), lecturer=lecturer) for days in range(3))
+    act_on([first, second])
+    assert (first.lecturer, second.lecturer) == (lecturer, None)
+    assert db.session.scalars(lacking_events([first.unit_id], DAY)).all() == [second]
+
+
 def test_an_answer_of_the_same_day_counts_as_long_as_the_hours_overlap(publish):
     event = publish("东一", DAY, starts="19:40", ends="21:00", wants_reply=True)
     answer(event, "罗耀祥", Answer.ATTEND)
-    for minutes, counts in ((10, 1), (90, 0), (-100, 1)):
+    for minutes, counts in ((10, 1), (70, 0), (-160, 0), (1, 1)):
         shift = timedelta(minutes=minutes)
         move_event(event, event.starts_at + shift, event.ends_at + shift, "让一让")
         assert len(summary_of(event, expected_people(event)).attending) == counts, minutes

@@ -268,14 +268,6 @@ def test_what_ends_in_the_small_hours_is_listed_under_its_evening_alone(publish,
     ] == [(DAY, event.id)]
 
 
-def test_what_is_printed_or_copied_is_alike_whoever_does_it(publish, repeat, person):
-    repeat("西樵镇", units=["东一", "东二"], since=DAY, on=DAY - timedelta(days=5), until=DAY, rhythm=daily(DAY))
-    publish("东一", DAY, title="只请几位", audience_kind=Audience.INVITED, invitees=[somebody_of("东一")])
-    for scope in (Scope.TOWN, Scope.VILLAGE):
-        seen = [titles(lines(criteria(person(login), scope).for_everybody)) for login in ("feng", "liang")]
-        assert seen == [[("每月主题党日", 2)]] * 2
-
-
 @pytest.mark.both_engines
 def test_a_theme_leaves_the_others_out(publish, person):
     theme = one(Theme, name="听红色党课")

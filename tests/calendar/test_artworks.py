@@ -40,6 +40,7 @@ def test_a_member_sends_a_poem_and_a_picture_which_only_author_and_holder_see_un
     feng.fill_in(EVENT, EVENT + "/artworks/1/choice")
     page = mai.open(EVENT)
     assert ("灯连渔火夜生凉" in page, "入选" in page, "福字" in page) == (True, True, False)
+    assert mai.post(EVENT + "/artworks/1/removal").status == 403
     assert hebo.post(EVENT + "/artworks/1/removal").status == 409, "what was chosen is shown to others already"
     hebo.fill_in(EVENT, EVENT + "/artworks/2/removal")
     assert "福字" not in feng.open(EVENT)

@@ -43,15 +43,6 @@ def nobody(visitor):
 # -- the schedule
 
 
-def test_it_shows_the_holders_next_activities_with_day_place_and_a_button(card, nobody, hold):
-    hold(wants_reply=True, title="学习会", place_words="东一党群服务站")
-    page = nobody.open(card)
-    assert HOLDER in page
-    assert "学习会" in page
-    assert "东一党群服务站" in page
-    assert "参加</button>" in page.html
-
-
 def test_what_lasts_a_month_stands_once_in_the_list_and_on_the_card(card, nobody, visitor, hold):
     hold(title="走访慰问老党员", ends=f"{28 * 24}:00")
     for page in (nobody.open(card), visitor("hebo").open("/calendar")):

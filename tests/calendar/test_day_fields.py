@@ -7,6 +7,7 @@ import pytest
 from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 
+from tests.actions import cancel_event
 from tests.calendar.conftest import coming_day_off, unit_named
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_fields import PickedDayField
@@ -61,6 +62,8 @@ def facts(person):
 def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
     assert facts(DAY, "东一") == {"人": "都有空"}
     publish("西一", DAY, title="别人的")
+    publish("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
+    cancel_event(publish("东一", DAY, title="取消的", theme="三会一课"), "停办")
     publish("西樵镇", DAY, title="自愿的", audience_kind=Audience.OPEN)
     assert facts(DAY, "东一") == {"人": "都有空"}
     own_event = publish("东一", DAY, title="党课")
@@ -83,12 +86,16 @@ def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_m
 
 def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
     hall, lecturer = db.session.scalar(select(Place).limit(1)), db.session.scalar(select(Lecturer).limit(1))
-    publish("西一", DAY, title="读书会", place=hall, lecturer=lecturer)
+    event = publish("西一", DAY, title="读书会", place=hall, lecturer=lecturer)
     both = {"place_id": hall.id, "lecturer_id": lecturer.id}
     assert facts(DAY, **both) == {"地": "!14:30–16:00 读书会", "讲": "!14:30–16:00 读书会"}
     for minutes in ((780, 870), (960, 1080)):  # until it begins, and from its end on
         assert facts(DAY, **both, minutes=minutes) == {"地": "空着", "讲": "有空"}, minutes
     assert facts(DAY, place_id=hall.id + 1) == {"地": "空着"}
+    event.audience = Audience.INVITED
+    assert facts(DAY, place_id=hall.id) == {"地": "!14:30–16:00 已有安排"}
+    cancel_event(event, "停办")
+    assert facts(DAY, place_id=hall.id) == {"地": "空着"}
 
 
 #: When the days of these tests lie ahead.

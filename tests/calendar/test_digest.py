@@ -1,7 +1,5 @@
 """What the office's channels are told of the town's events: once a day, at once what cannot wait, never at night."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 import pytest

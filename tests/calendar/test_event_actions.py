@@ -20,11 +20,10 @@ from tests.calendar.conftest import at, loaded
 from tests.cast import member
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import span_words
-from xiqiao.calendar.event_actions import discard_draft
+from xiqiao.calendar.event_actions import discard_draft, revocable_ids
 from xiqiao.calendar.event_plan import audience_words, layer_of, plan_of, whose_of
 from xiqiao.calendar.models import Audience, Change, EventState, Kind, Layer, Whose
 from xiqiao.calendar.queries import changes_of
-from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 
@@ -48,6 +47,7 @@ def acts_of(event):
         ({"audience": ()}, "请选择参加的单位"),
         ({"capacity": 30}, "只有自愿报名的活动可以限名额"),
         ({"reply_until": at(DAY, "15:00"), "day": DAY}, "回复截止应在活动开始以前"),
+        ({"artworks_until": DAY + timedelta(days=1)}, "收作品最晚到活动最后一天"),
     ],
 )
 def test_what_no_event_can_be_is_refused_with_a_sentence(draw_up, more, sentence):
@@ -63,8 +63,9 @@ def test_a_theme_is_used_in_its_years_only(draw_up):
 
 
 def test_an_end_at_midnight_belongs_to_the_day_before(draw_up):
-    event = plan_event(draw_up(day=DAY, starts="20:00", ends_at=at(DAY + timedelta(days=1), "0:00")))
-    assert (event.day, event.last_day) == (DAY, DAY)
+    last_day = DAY + timedelta(days=1)
+    event = plan_event(draw_up(day=DAY, ends="48:00", artworks_until=last_day))
+    assert (event.day, event.last_day) == (DAY, last_day)
 
 
 @pytest.mark.parametrize(
@@ -104,7 +105,8 @@ def test_publishing_says_when_and_where(publish):
     (change,) = changes_of(event.id)
     assert change.what is Change.PUBLISHED
     assert change.sentence == "2026年12月5日（周六）14:30–16:00，东一党群服务站。"
-    assert event.published_at is not None
+    assert [event.state_at(moment) for moment in (event.starts_at, event.ends_at)] == [event.state, EventState.HELD]
+    assert not revocable_ids([event], event.published_at + timedelta(minutes=30))
 
 
 @pytest.mark.parametrize(
@@ -256,12 +258,6 @@ def test_the_workflow_is_this_table(draw_up, state, verb):
     is_again = verb.startswith("mark_") and state == wanted
     assert len(acts_of(event)) == old_values + (not is_again)
     assert ("gone" if event not in db.session else event.state.value) == wanted
-
-
-def test_time_passing_ends_an_event_by_itself(publish):
-    event = publish(day=today() - timedelta(days=1))
-    assert event.state is EventState.PUBLISHED
-    assert event.state_at(now()) is EventState.HELD
 
 
 # -- words and warnings

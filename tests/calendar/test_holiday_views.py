@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from tests.actions import cancel_event
 from tests.calendar.conftest import coming_day_off, published
 from tests.calendar.test_holidays import NOTICE_2027, enter
 from xiqiao.calendar import holiday_views
@@ -110,6 +111,8 @@ def test_what_lies_on_a_holiday_and_follows_no_series_is_listed_with_the_day_it_
         for name in ("东一", "东二"):
             published(name, off, title="节日慰问")
         published("东一", after, title="上班那天的")
+        published("东一", off, title="七天的", ends="160:00")
+        cancel_event(published("东一", off, title="取消的"), "停办")
         alone = published("西一", off, title="西一走访").id
     zhou, feng = visitor("zhou"), visitor("feng")
     page = zhou.open(page_of_year)

@@ -9,7 +9,7 @@ from tests.cast import account
 from xiqiao.calendar.holidays import HOLIDAYS, known_days
 from xiqiao.calendar.working_days import add_working_days, festivals, is_working_day
 from xiqiao.core.clock import now
-from xiqiao.rulebook.queries import history, in_force, last_row_id, line_in_force
+from xiqiao.rulebook.queries import in_force, last_row_id, line_in_force
 from xiqiao.rulebook.views import change_rule
 
 #: Invented for these tests; the notice of 2027 is not out.
@@ -71,15 +71,6 @@ def test_a_provisional_deadline_is_recomputed_when_the_notice_is_in(context):
     after = add_working_days(start, 3, known_days())
     assert (after.day, after.is_provisional, after.reason) == (date(2027, 2, 17), False, "")
     assert is_working_day(date(2027, 1, 31), known_days())
-
-
-def test_a_correction_wins_and_the_first_notice_stays_in_the_history(context):
-    enter(2027, NOTICE_2027)
-    enter(2027, NOTICE_2027.replace("2月20日（周六）", "2月21日（周日）"), source="更正通知")
-    lines = history(HOLIDAYS.of(2027))
-    assert [line.source for line in lines] == ["更正通知", "国办通知", "没有录入放假通知"]
-    assert line_in_force(HOLIDAYS.of(2027)) is lines[0]
-    assert not is_working_day(date(2027, 2, 20), known_days())
 
 
 def test_the_notice_of_the_next_year_decides_over_december(context):

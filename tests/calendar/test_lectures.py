@@ -84,6 +84,7 @@ def test_accepted_it_stands_in_the_calendar_of_both(visitor, in_db):
     assert "这次由您主讲" in hebo.open(event)
     assert "请您讲课" not in hebo.open("/")
     assert hebo.post(accept).status == 409
+    assert "讲师已经答应了" in jie.fill_in(lecture_path(event, "edit"), status=422)
 
 
 def test_a_lecturer_accepts_the_hour_that_the_page_showed_or_is_asked_again(visitor, in_db):

@@ -1,7 +1,5 @@
 """The bell as a page, the desk's lines, the card's changes."""
 
-from __future__ import annotations
-
 import re
 from contextlib import contextmanager
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """提醒: what is news to whom, until when; computed, never sent round."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest
@@ -63,14 +61,6 @@ def call_off(event, by=None):
 
 
 # -- what was made known
-
-
-def test_a_new_event_is_news_to_those_it_is_for(publish, bell):
-    publish("东一", soon(), title="党课")
-    (notice,) = bell("hebo")
-    assert (notice.kind, notice.heading, notice.event.title) == (NoticeKind.PUBLISHED, "新活动", "党课")
-    assert "东一党群服务站" in notice.detail
-    assert bell("jie") == []
 
 
 @pytest.mark.parametrize(

@@ -19,18 +19,11 @@ def tick(event, when):
     return arrive(event, member(NAME), by=None, at=when)
 
 
-@pytest.mark.parametrize("clock", ["0:00", "14:00", "14:30", "23:59"])
-def test_on_the_day_itself_also_before_the_start(publish, clock):
-    event = publish()
-    tick(event, at(event.day, clock))
-    assert came(event) == {NAME}
-    assert acts_of(event) == ["event.arrived"]
-
-
 def test_not_before_the_day(publish):
     event = publish()
     with pytest.raises(RuleBroken, match="还没到活动当天"):
         tick(event, at(event.day, "0:00") - timedelta(seconds=1))
+    tick(event, at(event.day, "0:00"))
 
 
 def test_not_at_what_was_cancelled_or_is_a_draft(publish, draw_up):
@@ -79,3 +72,4 @@ def test_a_code_that_was_printed_before_the_event_moved_opens_nothing(hold, door
         move_event(loaded(key), at(today(), "20:00"), at(today(), "21:00"), "提前")
     assert visitor("hebo").client.get(printed).status_code == 404
     assert visitor("hebo").client.get(door(key)).status_code == 200
+    assert "只在活动当天有效" in visitor("hebo").post(door(hold(day=today() - timedelta(days=1))))

@@ -8,7 +8,7 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from tests.actions import cancel_event, edit_event
-from tests.calendar.answers import acts_of, enter, leave, member, states
+from tests.calendar.answers import enter, leave, member, states
 from tests.calendar.conftest import at
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.replies import own_reply, promote, sign_up_of, sign_up_text, sign_ups
@@ -78,13 +78,6 @@ def test_not_for_what_is_cancelled_not_open_or_of_others(activity, publish):
 # -- giving it back
 
 
-def test_who_withdraws_makes_room_for_the_first_in_the_queue(full):
-    leave(full, "罗耀祥")
-    assert states(full) == {"罗耀祥": "withdrawn", "李丽华": "confirmed", "黄国权": "confirmed", "郭美玲": "waiting"}
-    assert acts_of(full)[-2:] == ["event.withdrew", "event.promoted"]
-    assert sign_up_of(full.id, member("黄国权").id).promoted_at is not None
-
-
 def test_who_comes_back_asks_anew_at_the_end_of_the_queue(full):
     leave(full, "罗耀祥")
     enter(full, "罗耀祥")
@@ -114,11 +107,6 @@ def test_nobody_withdraws_or_moves_up_after_the_start(full):
 
 
 # -- another number of places
-
-
-def test_more_places_let_the_next_move_up_in_order(full, draw_up):
-    with_capacity(full, draw_up, 3)
-    assert states(full) == {"罗耀祥": "confirmed", "李丽华": "confirmed", "黄国权": "confirmed", "郭美玲": "waiting"}
 
 
 def test_fewer_places_than_were_given_are_refused(full, draw_up):

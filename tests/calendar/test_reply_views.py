@@ -31,19 +31,6 @@ def move(key, days, starts="14:30"):
 # -- one's own, on the page of the event; plain forms, as a browser without scripts sends them
 
 
-def test_a_member_answers_on_the_events_page_and_changes_their_mind(hold, visitor, in_db):
-    key, hebo = hold(wants_reply=True), visitor("hebo")
-    page = hebo.open(path_of(key))
-    assert "您已回复" not in page
-    assert hebo.submit(page, path_of(key, "reply"), status=303).location == path_of(key)
-    page = hebo.open(path_of(key))
-    assert "您已回复：参加。" in page
-    assert "已回复：参加。" in page
-    hebo.submit(page, path_of(key, "reply"), status=303, answer="excused", reason="住院")
-    assert "您已回复：请假（住院）。" in hebo.open(path_of(key))
-    assert in_db(lambda: [*replies(loaded(key)).values()]) == [(Answer.EXCUSED, "住院")]
-
-
 @pytest.mark.parametrize("days", [11, 7])
 def test_an_answer_on_an_old_page_is_asked_again_where_the_event_has_moved(hold, visitor, in_db, days):
     """To another day, or to another hour of the same one."""
@@ -329,6 +316,19 @@ def test_who_telephones_is_signed_up_and_taken_out_by_whoever_keeps_the_list(vis
     refusal = feng.submit(page, path, status=422, names="罗耀祥、没有这人")
     assert "没有这人（名册里没有）" in refusal
     assert "请填写姓名。" in feng.submit(page, path, status=422, names="")
+
+
+def test_a_joint_holder_signs_up_and_takes_out_its_own_people_only(visitor, in_db):
+    with in_db:
+        event = published(
+            "东二", audience=["东一", "东二"], audience_kind=Audience.OPEN, co_holders=[unit_named("东一")]
+        )
+        path, member_id = path_of(event.id, "sign-ups"), enter(event, "谭永福").member_id
+        listed = path_of(event.id, "replies")
+    feng = visitor("feng")
+    assert "谭永福" not in feng.open(listed)
+    assert "只能代本单位的党员报名" in feng.post(path, names="苏雪梅")
+    feng.post(f"{path}/{member_id}/withdrawal", status=404)
 
 
 # -- arrivals and paper

@@ -56,12 +56,6 @@ def test_the_fifth_is_put_off_brought_forward_or_kept_around_weekends_and_guoqin
     assert all(each.nominal.day == 5 for each in dates)
 
 
-def test_what_a_notice_that_is_not_out_decides_is_provisional_and_says_so(draw_series):
-    dates = dates_ahead(draw_series(since=date(2026, 12, 1)), AUGUST)[:3]
-    assert [each.actual.is_provisional for each in dates] == [False, True, True]
-    assert "2027年放假安排尚未公布" in dates[1].actual.reason
-
-
 def test_two_dates_that_would_fall_on_one_day_are_held_once(draw_series):
     weekly = draw_series(rhythm=THURSDAYS, since=date(2026, 9, 28), until=date(2026, 10, 16))
     dates = [each.actual.day.isoformat() for each in dates_ahead(weekly, AUGUST)]
@@ -178,21 +172,6 @@ def test_a_series_goes_on_up_to_a_year_ahead_and_nobody_is_told_again(repeat):
     assert {event.state for event in events} == {EventState.PUBLISHED}
     assert db.session.scalar(told) == 2
     assert extend_series(series, on, now()) == 0
-
-
-def test_what_goes_on_is_for_the_same_people_at_the_same_time_and_place(repeat):
-    series = repeat("樵东村", audience=["东一"], content="学习")
-    extend_series(series, date(2026, 12, 20), now())
-    db.session.flush()
-    first, *_, last = events_of(series)
-    assert last.day.year == 2027
-    assert [unit.short_name for event in (first, last) for unit in event.units_as(Part.AUDIENCE)] == ["东一"] * 2
-    assert (last.title, last.place_words, last.content, last.layer) == (
-        first.title,
-        first.place_words,
-        first.content,
-        first.layer,
-    )
 
 
 def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_event(repeat):

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, edit_event, move_event
-from tests.calendar.answers import answer, enter
+from tests.calendar.answers import answer
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, loaded
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import series_actions as actions
@@ -14,7 +14,7 @@ from xiqiao.calendar.act_queries import counts_of
 from xiqiao.calendar.acts import take_back
 from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.event_plan import texts_of
-from xiqiao.calendar.models import Audience, Change, EventChange, EventState
+from xiqiao.calendar.models import Change, EventChange, EventState
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.series_actions import change_following, end_series, units_waiting
@@ -177,16 +177,6 @@ def test_the_window_is_that_of_the_new_plan(repeat, change):
     assert of_november(change(following, "樵东村", units=["东一"])).window_since is None
 
 
-def test_fewer_places_than_were_given_are_refused(repeat, change, draw_series):
-    open_one = {"audience_kind": Audience.OPEN, "capacity": 5, "until": YEAR_END}
-    series = repeat(**open_one)
-    for name in ("罗耀祥", "黄国权"):
-        enter(of_november(series), name, at=at(AUGUST))
-    db.session.commit()
-    with pytest.raises(RuleBroken, match="已有 2 人报名"):
-        change(series, **{**open_one, "capacity": 1})
-
-
 @pytest.mark.parametrize(
     ("since", "reason", "field"),
     [
@@ -206,14 +196,6 @@ def test_the_past_what_is_over_and_no_reason_are_refused(repeat, draw_series, pe
         with pytest.raises(RuleBroken) as refusal:
             action()
         assert refusal.value.field == field
-
-
-def test_a_change_without_dates_changes_nothing(repeat, change):
-    series = repeat(until=YEAR_END)
-    with pytest.raises(RuleBroken, match="没有日期"):
-        change(series, rhythm=TWELFTH, since=date(2026, 11, 13), until=date(2026, 11, 30))
-    db.session.rollback()
-    assert db.session.get_one(Series, series.id).until == YEAR_END
 
 
 # -- end

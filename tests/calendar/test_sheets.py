@@ -48,6 +48,7 @@ def test_what_lasts_three_weeks_is_one_bar_in_each_of_them():
         True,
         True,
     ]
+    assert not month_sheet(MONTH, [single("从周一起", MONDAY, date(2027, 1, 5))])[1][0].lanes[0].is_begun
     assert [line.title for line in weeks[1][0].lines] == ["清塘"]
     assert (weeks[1][0].count, weeks[1][1].count, weeks[3][1].count) == (2, 1, 0)
 
@@ -89,6 +90,10 @@ def test_a_series_is_one_row_with_its_days_hours_and_place():
     found = [series(date(2027, month, 5 + month % 2)) for month in range(1, 13)]
     facts = ["300 个单位", "14:30–16:30", "各党群服务站"]
     assert rows_of(found) == [("每月主题党日", facts, [(1, str(5 + month % 2)) for month in range(1, 13)])]
+
+
+def test_a_day_to_which_a_few_of_many_units_have_moved_is_left_out():
+    assert rows_of([series(MONDAY), series(date(2027, 1, 9), count=30)])[0][2][0] == (1, "4")
 
 
 def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():

@@ -1,7 +1,5 @@
 """The pages of planning, opened by visitors beside a session that the test itself keeps."""
 
-from __future__ import annotations
-
 from contextvars import Context
 from datetime import timedelta
 

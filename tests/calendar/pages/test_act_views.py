@@ -1,7 +1,5 @@
 """一起办的 from the first press to 撤回, as the office, its members and their phones see it."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

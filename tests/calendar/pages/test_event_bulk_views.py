@@ -1,7 +1,5 @@
 """Many events at once: ticked and cancelled together, copied to another month, told as one text."""
 
-from __future__ import annotations
-
 import re
 from datetime import date, timedelta
 
@@ -30,6 +28,7 @@ def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor
     assert {(loaded(key).state, loaded(key).reason) for key in events} == {(EventState.PUBLISHED, "")}
     assert "【照常举行】" in feng.open(done.location)
     second_answer = feng.post("/calendar/manage", act="cancel", chosen=events).location
+    assert "请写明原因" in feng.fill_in(second_answer, status=422, why="别的")
     feng.fill_in(second_answer, why="暴雨")
     restored = feng.post("/calendar/manage", act="restore", chosen=events).location
     feng.fill_in(restored, reason="雨停了")
@@ -95,6 +94,8 @@ def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor, publish)
     picked = SOON + timedelta(days=2)
     feng.fill_in(act_url, **{"day-picked": picked.isoformat()})
     assert {loaded(key).day for key in events} == {picked}
+    for day, sentence in ((picked, "日子没有变"), (today() - timedelta(days=1), "请选今天到一年以内")):
+        assert sentence in feng.fill_in(act_url, status=422, day=day)
     question = feng.fill_in(act_url, status=422, day=(holiday := coming_day_off()).isoformat())
     assert "放假，还是这一天吗" in question
     feng.submit(question, act_url, status=303, is_off="y")
@@ -156,3 +157,4 @@ def test_a_month_is_copied(visitor, publish):
     assert "应在 1 到 12 之间" in refusal
     done = feng.submit(refusal, path, status=303, year=year + 1, month="1")
     assert "照旧的" in feng.open(done.location)
+    assert "都已经有了" in feng.submit(refusal, path, status=422, year=year + 1, month="1")

@@ -1,7 +1,5 @@
 """One event is planned, published and changed by those who may; bad input is answered in place."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 
@@ -45,6 +43,21 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
     assert "春季党课" in page
     assert page.html.count("主题党日") == 1, "theme and kind are called alike"
     assert "春季党课" in hebo.open("/calendar")
+
+
+def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
+    feng, path = visitor("feng"), NEW.format(ids["east"])
+    page, lecturer_id = feng.open(path), one(Lecturer, name="何炳坤").id
+    assert page.document.all("optgroup")[0]["label"] == "樵东村", "places of the own village come first"
+    texts = {name: name for name in ("online", "content", "teaching", "cost", "contact")}
+    texts |= {"contact_phone": "13800000001", "capacity": 9, "artworks_until": SOON, "lecturer_id": lecturer_id}
+    url = feng.submit(page, path, **event_said(ids, audience="open", reply_until=SOON, **texts)).location
+    feng.fill_in(f"{url}/edit")
+    event = loaded(int(url.rsplit("/")[-1]))
+    assert {name: getattr(event, name) for name in texts} == texts
+    assert (event.version, event.wants_reply, event.reply_until) == (1, True, event.starts_at)
+    feng.fill_in(f"{url}/edit", starts="16:00")
+    assert time_words(loaded(event.id)) == "16:00–17:30"
 
 
 def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
@@ -135,6 +148,7 @@ def test_last_years_number_is_asked_about(visitor, ids):
     meant_day = today() + timedelta(days=20)
     typed_day = f"{meant_day.year - 1}-{meant_day.month}-{min(meant_day.day, 28)}"
     assert f"是不是{meant_day.year}年？" in feng.fill_in(path, status=422, **event_said(ids, day=typed_day))
+    assert "还有2年" in feng.fill_in(path, status=422, **event_said(ids, day=f"{today().year + 2}-3-12"))
 
 
 def test_who_ends_early_stays_over_night_and_the_theme_is_that_of_the_last_such_event(visitor, ids):
@@ -149,6 +163,7 @@ def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, sto
     feng, path = visitor("feng"), f"/calendar/events/{stored}/move"
     refusal = feng.fill_in(path, status=422, day=(SOON + timedelta(days=1)).isoformat())
     assert "请写明原因" in refusal
+    assert "已经过去" in feng.submit(refusal, path, day="2020-3-12", reason="台风")
     done = feng.submit(refusal, path, status=303, reason="台风")
     assert "已改期" in visitor("hebo").open(done.location)
     assert "→" in visitor("hebo").open(done.location)
@@ -291,7 +306,8 @@ def test_a_guest_of_an_invited_meeting_sees_it_and_others_do_not(visitor, publis
         visitor("mai").open(f"/calendar/events/{event.id}{path}", status=404)
         visitor("hebo").open(f"/calendar/events/{event.id}{path}")
     assert "谈心谈话" not in visitor("mai").open(f"/calendar?day={SOON}&scope=town")
-    assert "谈心谈话" not in visitor("hebo").open(f"/calendar/month/{SOON.year}/{SOON.month}/text"), "for a group"
+    for path in (f"month/{SOON.year}/{SOON.month}/text", f"year/{SOON.year}?scope=town"):
+        assert "谈心谈话" not in visitor("hebo").open(f"/calendar/{path}"), "others read it"
 
 
 def test_an_event_on_a_route_shows_its_sketch_and_tells_the_lecturer_who_speaks(visitor, publish, person):

@@ -1,7 +1,5 @@
 """A hall or a lecturer that is taken at the time is a warning, to each as far as they may read."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.actions import plan_event

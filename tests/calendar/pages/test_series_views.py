@@ -1,13 +1,12 @@
 """Series show their dates before they are saved, and go on or end from a day."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 from sqlalchemy import select
 
 from tests.calendar.conftest import events_of, loaded, unit_named
-from xiqiao.calendar.models import Theme
+from tests.cast import one
+from xiqiao.calendar.models import Audience, Theme
 from xiqiao.calendar.series import Series
 from xiqiao.core import clock
 from xiqiao.core.clock import today
@@ -47,6 +46,7 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
     wen.fill_in(path, **values)
     assert loaded(event.id).day == far
     edit = f"/calendar/events/{event.id}/edit"
+    assert "与安排的单位商量" in feng.fill_in(edit, status=422, day=far + timedelta(days=1), is_off="y", reason="出差")
     feng.fill_in(edit, place_words="东一祠堂")
     assert loaded(event.id).place_words == "东一祠堂", "which the branch may choose on any day"
     assert "看整个系列" not in feng.open(f"/calendar/events/{event.id}")
@@ -100,7 +100,7 @@ def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
 
 def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visitor, repeat):
     first = today() + timedelta(days=1)
-    series = repeat("东一", since=first, on=today(), is_published=False)
+    series = repeat("东一", since=first, on=today(), is_published=False, window_days=2, audience_kind=Audience.OPEN)
     feng, path = visitor("feng"), f"/calendar/series/{series.id}/change"
     kinds = [kind.id for kind in db.session.get_one(Series, series.id).kinds]
     values = {"kinds": kinds, "units": [unit_named("东一").id], "on_day": "12", "reason": "场地调整"}
@@ -111,6 +111,8 @@ def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visito
     assert saved.location != f"/calendar/series/{series.id}"
     assert "有人刚刚改过" in feng.submit(page, path, status=409), "an old page would double the events"
     assert "每月12日" in feng.open(saved.location)
+    following = one(Series, continues_id=series.id)
+    assert (following.window_days, following.is_published, following.audience) == (2, False, Audience.OPEN)
     ending, end = feng.open(saved.location + "/end"), saved.location + "/end"
     assert ending.form(end)["fields"]["since"] == (today() + timedelta(days=1)).isoformat(), "mostly from now on"
     second_answer = feng.submit(ending, end, status=422, since="2020-1-1", reason="停办")

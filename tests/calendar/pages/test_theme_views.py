@@ -1,7 +1,5 @@
 """Monthly guides, themes and kinds, written by the office."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from tests.actions import plan_event

@@ -1,7 +1,5 @@
 """The views of the calendar: days, weeks, months and years, in every scope, and how much they weigh."""
 
-from __future__ import annotations
-
 import gzip
 import re
 from datetime import date, timedelta
