@@ -92,7 +92,8 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     assert "国庆节（2027年10月1日）不在放假日里。" in preview
     assert lin.submit(preview, f"{PATH}/change", status=303).location == "/calendar/days/2027"
     assert "2027-02-12 周五 休 春节" in lin.open(PATH)
-    assert "国办发明电〔2026〕1号" in visitor("hebo").open("/calendar/days/2027")
+    page = visitor("hebo").open("/calendar/days/2027")
+    assert ("国办发明电〔2026〕1号" in page, "没有录全" in page) == (True, True)
 
 
 def test_the_preview_warns_of_what_does_not_add_up(visitor):

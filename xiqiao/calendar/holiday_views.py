@@ -37,6 +37,7 @@ def show(year: int | None = None) -> Response:
         years=[neighbour for neighbour in (year - 1, year + 1) if neighbour in YEARS],
         notice_of_year=notice,
         work=sum(kind == WORK for _, kind, _ in notice.value),
+        is_complete=year in known_days().official,
         state_words=state_of_year(year, known_days()),
         months=year_sheet(year),
         today=today(),
