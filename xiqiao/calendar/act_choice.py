@@ -137,6 +137,5 @@ def allowed_events(events: Select[Event], kind: ActKind) -> Select[Event]:
     return not_begun if kind in NOT_BEGUN_ONLY and db.session.scalar(select(not_begun.exists())) else allowed
 
 
-def choice_arguments(event_ids: Iterable[int]) -> dict[str, str]:
-    """Return the query arguments that choose these events."""
-    return {"chosen": ",".join(map(str, event_ids))}
+def ids_of(events: Select[Event]) -> list[int]:
+    return list(db.session.scalars(events.with_only_columns(Event.id)))
