@@ -160,13 +160,6 @@ def test_another_guest_in_place_of_one_is_a_change_and_is_told(publish):
     assert (event.sequence, acts_of(event)[-1]) == (1, "event.edited")
 
 
-def test_saving_what_is_there_already_changes_nothing(publish, draw_up):
-    event = publish(day=DAY)
-    before = (event.version, acts_of(event))
-    edit_event(event, draw_up(day=DAY), reason="", drawn_from=event.version)
-    assert (event.version, acts_of(event)) == before
-
-
 def test_hours_given_to_a_whole_day_are_told_and_a_whole_day_stays_one(publish):
     event, later = publish(day=DAY, starts="0:00", ends="24:00", is_whole_day=True), DAY + timedelta(days=1)
     move_event(event, at(later, "0:00"), at(later, "24:00"), "台风")

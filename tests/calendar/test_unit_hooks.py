@@ -179,9 +179,12 @@ def test_closing_a_place_names_what_is_still_to_take_place_there(app, publish, r
         close(hall, on=today(), reason="维修", drawn_from=hall.version, today=today(), by=person("zhou"))
 
 
-def test_nothing_is_made_known_at_a_place_that_is_closed_by_then(app, draw_up, hall):
+def test_nothing_is_published_at_a_place_that_is_not_open_then(draw_up, hall):
     event = plan_event(draw_up("东一", SOON, place=hall))
-    hall.closed_on, hall.closing_reason = today(), "修缮"
+    hall.opened_on = SOON + timedelta(days=1)
+    with pytest.raises(RuleBroken, match="还没有启用"):
+        publish_event(event)
+    hall.opened_on, hall.closed_on, hall.closing_reason = None, today(), "修缮"
     with pytest.raises(RuleBroken, match="只用到"):
         publish_event(event)
 

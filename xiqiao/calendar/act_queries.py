@@ -1,4 +1,4 @@
-"""Queries about acts on many events: lists of acts, their progress, and what became of their events."""
+"""Queries about acts on many events, and about the state of each event in them."""
 
 from collections.abc import Sequence
 from datetime import date

@@ -1,4 +1,4 @@
-"""Pages with what is passed on to people outside the intranet: texts to copy, 会议通知 in Word, and posters."""
+"""Pages of announcements for people outside the intranet: as a text to copy, in Word, or as a poster."""
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user

@@ -225,7 +225,11 @@ def unready(event: Event) -> Iterator[RuleBroken]:
     if event.audience is Audience.INVITED and not event.invitees:
         yield RuleBroken("还没有写明邀请谁。", "invitees")
     for resource, field in ((event.place, "place_id"), (event.route, "route_id"), (event.lecturer, "lecturer_id")):
-        if resource and resource.closed_on and not resource.is_in_use(event.day):
+        if resource is None or resource.is_in_use(event.day):
+            continue
+        if resource.closed_on is None or resource.closed_on >= event.day:
+            yield RuleBroken(f"“{resource.name}”那天还没有启用，请换一个。", field)
+        else:
             yield RuleBroken(
                 f"“{resource.name}”只用到{short_day(resource.closed_on)}，请换一个，或者先恢复使用。", field
             )
