@@ -36,7 +36,7 @@ class ThemeForm(EditForm):
 class KindForm(EditForm):
     name = field_of(Kind.name)
     whose = enum_field("应当参加的人", Whose, validators=[not_blank("请选择。")])
-    position = ThemeForm.position
+    position = IntegerField("排在第几", [not_blank("请填写。"), NumberRange(1, 999, "应在 1 到 999 之间。")])
     is_active = BooleanField("在用", default=True)
 
 
