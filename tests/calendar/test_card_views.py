@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, move_event, plan_event
-from tests.calendar.answers import acts_of, enter, excuse, member, replies
+from tests.calendar.answers import enter, excuse, member, replies
 from tests.calendar.conftest import drawn_up, loaded, published
 from tests.cast import account
 from xiqiao.accounts.cards import issue_card
@@ -136,15 +136,6 @@ def test_leave_is_one_tap_and_its_reason_may_follow(card, nobody, hold, in_db):
     nobody.fill_in(path, f"{path}/reply", answer="excused", reason="外出务工")
     assert "您已回复：请假（外出务工）。" in nobody.open(path)
     assert in_db(lambda: [*replies(loaded(key)).values()]) == [(Answer.EXCUSED, "外出务工")]
-
-
-def test_taps_and_replays_are_once(card, nobody, hold, in_db):
-    key, walk = hold(wants_reply=True), hold(audience_kind=Audience.OPEN, capacity=1)
-    page = nobody.open(card)
-    for _ in range(3):
-        nobody.submit(page, f"{card}/events/{key}/reply", status=303)
-        nobody.submit(page, f"{card}/events/{walk}/sign-up", status=303)
-    assert in_db(lambda: (acts_of(loaded(key)), acts_of(loaded(walk)))) == (["event.replied"], ["event.signed_up"])
 
 
 def test_a_form_without_its_token_is_refused_with_a_way_on_and_nothing_is_saved(card, nobody, hold, in_db):

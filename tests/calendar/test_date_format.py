@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 from tests.calendar.conftest import at
-from xiqiao.calendar.date_format import near_words, short_day, span_words, time_words
+from xiqiao.calendar.date_format import near_words, short_day, span_words, time_on, time_words
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
@@ -21,6 +21,7 @@ def test_the_last_day_of_an_event_leaves_the_year_to_the_first(publish):
     event = publish("东一", past, ends="40:00")
     assert near_words(event).count("年") == 1
     assert "年" not in time_words(event)
+    assert time_on(event, event.last_day).startswith(f"{short_day(past)}开始，到")
 
 
 def test_an_open_day_is_told_by_the_time_in_which_it_can_be():

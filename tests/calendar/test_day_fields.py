@@ -8,7 +8,7 @@ from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import coming_day_off, unit_named
+from tests.calendar.conftest import coming_day_off, published, unit_named
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_fields import PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
@@ -73,6 +73,13 @@ def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
         publish(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
     assert facts(DAY, "东一") == {"人": "!09:00–10:00 樵东村大会；09:00–10:00 西樵镇大会，另有 1 项"}
     assert facts(DAY, "樵东村") == facts(DAY, "东一"), "a village's people are those of its branches"
+
+
+def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visitor, in_db):
+    place_id = in_db(lambda: published("西一", DAY, place=db.session.scalar(select(Place))).place_id)
+    for starts, is_taken in (("13:00", True), ("12:30", False)):
+        page = visitor("feng").open(f"/calendar/days/pick?day={DAY}&starts={starts}&place_id={place_id}&lecturer_id=0")
+        assert ('class="full"><b>15' in page.html) is is_taken, starts
 
 
 def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_may(publish, facts):

@@ -36,6 +36,8 @@ def test_what_one_plans_is_found_by_day_and_theme(visitor, hold, in_db):
         ("", (True, True)),
         (f"?theme={theme}", (True, False)),
         (f"?day={soon + timedelta(days=9)}", (False, True)),
+        ("?words=东一+清塘", (True, False)),
+        (f"?words={soon}", (True, False)),
         ("?theme=999&day=x", (True, True)),
     ):
         page = feng.open(f"/calendar/manage{asked}")

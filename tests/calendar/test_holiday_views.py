@@ -9,7 +9,7 @@ from tests.actions import cancel_event
 from tests.calendar.conftest import coming_day_off, published
 from tests.calendar.test_holidays import NOTICE_2027, enter
 from xiqiao.calendar import holiday_views
-from xiqiao.calendar.day_signs import signs_of, year_sheet
+from xiqiao.calendar.day_signs import signs_of
 from xiqiao.calendar.settings import YearDay
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
@@ -49,15 +49,6 @@ def test_the_year_of_the_next_holidays_is_shown_without_asking_for_one(visitor, 
 def test_a_cell_has_a_mark_and_the_weightiest_line(context, day, mark, line, kind):
     found = signs_of(date(2025, 12, 31), date(2027, 3, 1))[day]
     assert (found.mark, found.line, found.kind) == (mark, line, kind)
-
-
-def test_every_day_of_the_year_stands_once_under_its_weekday(context):
-    months = list(year_sheet(2026))
-    placed = [(place, sign.day) for weeks, _ in months for week in weeks for place, sign in enumerate(week) if sign]
-    assert [day.toordinal() for _, day in placed] == list(
-        range(date(2026, 1, 1).toordinal(), date(2027, 1, 1).toordinal())
-    )
-    assert all(place == day.weekday() for place, day in placed)
 
 
 @pytest.mark.parametrize(

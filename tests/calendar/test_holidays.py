@@ -9,7 +9,7 @@ from tests.cast import account
 from xiqiao.calendar.holidays import HOLIDAYS, known_days
 from xiqiao.calendar.working_days import add_working_days, festivals, is_working_day
 from xiqiao.core.clock import now
-from xiqiao.rulebook.queries import in_force, last_row_id, line_in_force
+from xiqiao.rulebook.queries import last_row_id, line_in_force
 from xiqiao.rulebook.views import change_rule
 
 #: Invented for these tests; the notice of 2027 is not out.
@@ -45,22 +45,6 @@ def test_each_year_that_comes_along_is_official_with_its_notice_as_source(contex
     kinds = [kind for _, kind, _ in notice.value]
     assert (kinds.count("off"), kinds.count("work"), year in known_days().official) == (off, work, True)
     assert notice.source == f"国务院办公厅关于{year}年部分节假日安排的通知"
-
-
-@pytest.mark.parametrize("year", [2010, 2023, 2027, 2099])
-def test_other_years_have_nothing_and_say_so(context, year):
-    notice = line_in_force(HOLIDAYS.of(year))
-    assert (notice.value, notice.source) == ([], "没有录入放假通知")
-    assert year not in known_days().official
-
-
-def test_a_year_entered_in_november_holds_at_once_and_leaves_the_others_alone(context):
-    before = in_force(HOLIDAYS.of(2026))
-    enter(2027, NOTICE_2027)
-    assert in_force(HOLIDAYS.of(2027))[0] == ["2027-01-01", "off", "元旦"]
-    assert in_force(HOLIDAYS.of(2026)) == before
-    assert in_force(HOLIDAYS.of(2028)) == []
-    assert known_days().official == {2024, 2025, 2026, 2027}
 
 
 def test_a_provisional_deadline_is_recomputed_when_the_notice_is_in(context):

@@ -178,6 +178,7 @@ def test_the_preview_says_when_where_and_for_whom(take_in):
     ("change", "sentence"),
     [
         ({6: "没有这个单位"}, "没有找到承办单位"),
+        ({3: "8:00"}, "结束时间不晚于开始时间"),
         ({0: "很" * 61}, "标题最多 60 个字"),
     ],
 )

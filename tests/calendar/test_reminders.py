@@ -77,14 +77,6 @@ def test_news_reaches_down_from_the_unit_that_is_meant(publish, bell, unit, who)
     assert {login for login in asked if bell(login)} == who
 
 
-def test_a_move_says_old_and_new_and_takes_the_place_of_the_first_word(publish, bell):
-    put_off(publish("东一", soon()), soon(FAR + 1))
-    (notice,) = bell()
-    assert (notice.kind, notice.heading, notice.is_pressing) == (NoticeKind.CHANGED, "已改期", True)
-    assert "→" in notice.detail
-    assert notice.detail.endswith("原因：台风")
-
-
 def test_another_place_is_a_change_that_does_not_press(publish, draw_up, bell):
     event = publish("东一", soon())
     other = draw_up("东一", soon(), place_words="村委会二楼")

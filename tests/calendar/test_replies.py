@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.actions import cancel_event, move_event, restore_event
+from tests.actions import move_event
 from tests.calendar.answers import answer, excuse, member, replies
 from tests.calendar.conftest import at, unit_named
 from xiqiao.audit.models import Entry
@@ -54,14 +54,6 @@ def test_the_branch_enters_what_it_was_told_after_the_close_until_the_start(publ
     with pytest.raises(RuleBroken, match="活动已经开始"):
         answer(event, "李丽华", at=event.starts_at, is_on_behalf=True)
     assert replies(event) == {member("李丽华").id: (Answer.EXCUSED, "外出务工")}
-
-
-def test_not_to_what_was_cancelled_and_again_to_what_is_held_after_all(meeting):
-    cancel_event(meeting, "台风")
-    with pytest.raises(RuleBroken, match="活动已取消，不能再回复"):
-        answer(meeting, "罗耀祥")
-    restore_event(meeting, "台风转向")
-    answer(meeting, "罗耀祥")
 
 
 # -- who

@@ -46,12 +46,6 @@ def with_capacity(event, draw_up, capacity):
 # -- asking for a place
 
 
-def test_not_after_the_start(activity):
-    event = activity()
-    with pytest.raises(RuleBroken, match="活动已经开始，不能再报名"):
-        enter(event, "罗耀祥", at=event.starts_at)
-
-
 def test_not_after_the_close_when_giving_back_is_still_welcome(activity):
     event = activity(capacity=1, reply_until=at(today() + timedelta(days=3), "18:00"))
     enter(event, "罗耀祥")

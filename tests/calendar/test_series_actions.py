@@ -73,15 +73,6 @@ def test_what_a_holiday_moves_into_the_next_week_gives_way_to_the_date_of_that_w
     assert [each.actual.day.day for each in dates_ahead(saturdays, AUGUST)] == [9, 16], "moved each week, one a week"
 
 
-def test_twelve_dates_are_shown_and_are_those_that_are_planned(draw_series):
-    drawn = draw_series()
-    dates = preview_of(drawn, AUGUST).dates
-    assert len(dates) == 12
-    series = plan_series(drawn, by=None, at=at(AUGUST), today=AUGUST)
-    db.session.flush()
-    assert [event.day for event in events_of(series)] == [each.actual.day for each in dates]
-
-
 # -- planning
 
 

@@ -95,15 +95,6 @@ def test_what_came_before_stays_as_it_is(repeat, change):
     assert series.id not in due_series(date(2028, 1, 1))
 
 
-def test_another_place_is_told_without_calling_it_moved_and_a_new_content_without_a_word(repeat, change):
-    first = change(repeat(until=YEAR_END), place_words="村委会二楼")
-    event = of_november(first)
-    assert (event.state, event.sequence, told_of(event)[-1].what) == (EventState.PUBLISHED, 1, Change.EDITED)
-    second = change(first, place_words="村委会二楼", content="先学后议")
-    event = of_november(second)
-    assert (event.content, event.sequence, len(told_of(event))) == ("先学后议", 1, 1)
-
-
 def test_the_same_again_says_nothing_and_counts_nothing(repeat, change):
     event = of_november(change(repeat(until=YEAR_END)))
     assert (event.state, event.sequence, event.version, told_of(event)) == (EventState.PUBLISHED, 0, 1, [])

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.actions import cancel_event
+from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import coming_day_off, events_of, loaded, unit_named
 from tests.calendar.pages.conftest import SOON
 from xiqiao.calendar.models import EventState
@@ -31,8 +31,10 @@ def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor
     assert "请写明原因" in feng.fill_in(second_answer, status=422, why="别的")
     feng.fill_in(second_answer, why="暴雨")
     restored = feng.post("/calendar/manage", act="restore", chosen=events).location
-    feng.fill_in(restored, reason="雨停了")
+    done = feng.fill_in(restored, reason="雨停了")
     assert {loaded(key).state for key in events} == {EventState.PUBLISHED}
+    feng.post(f"{done.location}/taking-back")
+    assert "仍然取消。原因：暴雨" in feng.open(f"/calendar/events/{events[0]}")
 
 
 def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor, publish):
@@ -119,9 +121,12 @@ def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
     act_url = feng.post("/calendar/manage", act="place", chosen=events).location
     page = feng.open(act_url)
     assert "各单位自己的党群服务站" in page
+    assert "请选阵地" in feng.submit(page, act_url, place_id="0")
     done = feng.submit(page, act_url, status=303, place_id="-1").location
     assert "没有登记党群服务站的，仍在原来的地点" in feng.open(done)
     assert {loaded(key).place.unit_id for key in events} == {unit_named("东一").id}
+    feng.post(f"{done}/taking-back")
+    assert "地点改回线上" in feng.open(f"/calendar/events/{events[0]}")
 
 
 def test_a_line_of_the_calendar_takes_its_own_series_and_no_other(visitor, repeat):
@@ -145,6 +150,18 @@ def test_an_act_is_seen_by_whoever_could_have_done_it(visitor, publish):
     moved = feng.fill_in(act_url).location
     for login, status in [("lin", 200), ("liang", 200), ("jie", 403), ("hebo", 403)]:
         assert visitor(login).open(moved, status=status), login
+
+
+def test_the_drafts_of_a_plan_are_published_in_portions(visitor, draw_up, monkeypatch):
+    monkeypatch.setattr("xiqiao.calendar.acts.PORTION", 1)
+    first, second, other = (plan_event(draw_up()) for _ in range(3))
+    first.batch_id = second.batch_id = 7
+    db.session.commit()
+    feng = visitor("feng")
+    act_url = feng.post("/calendar/manage?batch=7", act="publish", everything="2").location
+    (bar,) = feng.open(f"{act_url}/progress", htmx=True).document.all("progress")
+    assert (bar["value"], bar["max"], other.state) == ("1", "2", EventState.DRAFT)
+    assert "【活动通知】" in feng.open(act_url)
 
 
 def test_a_month_is_copied(visitor, publish):

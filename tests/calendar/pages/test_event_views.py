@@ -167,6 +167,10 @@ def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, sto
     done = feng.submit(refusal, path, status=303, reason="台风")
     assert "已改期" in visitor("hebo").open(done.location)
     assert "→" in visitor("hebo").open(done.location)
+    assert "时间没有变" in feng.fill_in(path, status=422, reason="台风")
+    feng.fill_in(path, day=SOON, is_off="y", reason="台风没来")
+    assert "照原来的时间举行" in feng.open(done.location)
+    assert loaded(stored).state is EventState.PUBLISHED
 
 
 def test_who_moves_to_another_hour_need_not_say_the_end(visitor, publish):

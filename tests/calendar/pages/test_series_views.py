@@ -63,6 +63,17 @@ def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(vis
     assert "每月学习" in feng.open(saved.location)
 
 
+def test_a_village_plans_for_all_its_branches_in_each_rhythm(visitor, ids):
+    wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
+    values = series_said(ids, units=[0, ids["village"]], shift="keep", week=2, weekday=3, month=11)
+    for repeat, text in (
+        ("weekly", "2026年9月3日"),
+        ("monthly_weekday", "2026年9月10日"),
+        ("yearly", "2 个单位 × 1 次"),
+    ):
+        assert text in wen.fill_in(path, status=200, repeat=repeat, **values), repeat
+
+
 def test_a_second_party_day_of_a_month_is_told_before_it_is_saved(visitor, ids, repeat):
     repeat("东一", until=date(2026, 12, 31))
     feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"

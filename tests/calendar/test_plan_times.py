@@ -1,0 +1,32 @@
+"""The columns of a plan's row that say when its event takes place."""
+
+from collections import defaultdict
+
+import pytest
+
+from xiqiao.calendar.plan_times import settle_day
+
+MAY = "2027-05-01..2027-05-31"
+
+
+@pytest.mark.parametrize(
+    ("row", "key", "text"),
+    [
+        ({"title": "5日", "theme": "支委会"}, "day", "2027-05-05"),
+        ({"title": "√", "theme": "支委会"}, "title", "支委会"),
+        ({"end": "中旬"}, "day", "2027-05-11..2027-05-20"),
+        ({"end": "6月3日"}, "day", "2027-05-01..2027-06-03"),
+        ({"day": "2027-05-05", "end": "6月3日"}, "last_day", "2027-06-03"),
+        ({"start": "待定"}, "content", "时间：5月待定"),
+    ],
+)
+def test_columns_complete_each_other(row, key, text):
+    texts = defaultdict(str, {"day": MAY} | row)
+    settle_day(texts)
+    assert texts[key] == text
+
+
+@pytest.mark.parametrize("key", ["start", "end"])
+def test_a_day_before_the_month_is_refused(key):
+    with pytest.raises(ValueError, match=r"不一样|早于"):
+        settle_day(defaultdict(str, {"day": MAY, key: "4月30日"}))
