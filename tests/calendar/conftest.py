@@ -15,7 +15,7 @@ from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series, new_series
 from xiqiao.calendar.series_actions import plan_series
-from xiqiao.calendar.working_days import Shift, days_off_by_law
+from xiqiao.calendar.working_days import Shift, days_between, days_off_by_law
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db, with_key
 from xiqiao.resources.models import Route, Stop
@@ -37,11 +37,19 @@ EVENT = with_key(select(Event)).options(
 )
 
 
+DAYS_OFF = {day for year in range(3) for day in days_off_by_law(today().year + year)}
+
+
+def week_without_holiday(days):
+    """Return the first day, at least so many ahead, that begins eight days without a holiday: forms ask about those."""
+    day = today() + timedelta(days=days)
+    return week_without_holiday(days + 1) if DAYS_OFF.intersection(days_between(day, day + timedelta(days=7))) else day
+
+
 def coming_day_off():
     """Return a coming weekday that is off by law, and has a working day after it."""
-    off = {day for year in range(3) for day in days_off_by_law(today().year + year)}
-    found = (day for day in sorted(off) if day > today() + timedelta(days=20) and day.weekday() < 4)
-    return next(day for day in found if day + timedelta(days=1) not in off)
+    found = (day for day in sorted(DAYS_OFF) if day > today() + timedelta(days=20) and day.weekday() < 4)
+    return next(day for day in found if day + timedelta(days=1) not in DAYS_OFF)
 
 
 def minutes(clock):

@@ -169,13 +169,12 @@ def test_planning_on_a_holiday_is_asked_about_once(visitor, plan):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visitor, plan, monkeypatch):
-    monkeypatch.setattr(clock, "now", lambda: IN_2026)
-    feng, (url, said) = visitor("feng"), plan
-    page = feng.fill_in(url, status=200, **said, **{"turn-to": "2027-09"})
-    assert "2027年9月" in page
+def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visitor, plan):
+    feng, (url, said), day = visitor("feng"), plan, date(clock.today().year + 1, 3, 16)
+    page = feng.fill_in(url, status=200, **said, **{"turn-to": f"{day.year}-03"})
+    assert f"{day.year}年3月" in page
     assert 'value="节日慰问"' in page
     assert "请更正" not in page
-    assert 'value="2027-09-16"' in page
-    response = feng.submit(page, url, status=303, **{"day-picked": "2027-09-16"})
-    assert "9月16日 周四" in feng.open(response.location)
+    assert f'value="{day}"' in page
+    response = feng.submit(page, url, status=303, **{"day-picked": day})
+    assert short_day(day) in feng.open(response.location)

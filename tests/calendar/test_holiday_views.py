@@ -9,6 +9,7 @@ from tests.actions import cancel_event
 from tests.calendar.conftest import coming_day_off, published
 from tests.calendar.test_holidays import NOTICE_2027, enter
 from xiqiao.calendar import holiday_views
+from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_signs import signs_of
 from xiqiao.calendar.settings import YearDay
 from xiqiao.core.db import db
@@ -107,7 +108,7 @@ def test_what_lies_on_a_holiday_and_follows_no_series_is_listed_with_the_day_it_
         alone = published("西一", off, title="西一走访").id
     zhou, feng = visitor("zhou"), visitor("feng")
     page = zhou.open(page_of_year)
-    assert re.findall(rf"<b>([^<]+)</b><small>{off.month}月{off.day}日", page.html) == [
+    assert re.findall(rf"<b>([^<]+)</b><small>{short_day(off)}", page.html) == [
         "节日慰问，2 个单位",
         "西一走访，西一",
     ]

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import drawn_up, loaded, published
+from tests.calendar.conftest import drawn_up, loaded, published, week_without_holiday
 from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.lectures import ask_lecturer
@@ -12,7 +12,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.members.models import Standing
 from xiqiao.resources.models import Lecturer
 
-NEW, DAY = "/calendar/lectures/new", today() + timedelta(days=20)
+NEW, DAY = "/calendar/lectures/new", week_without_holiday(20)
 HEBO, CHENG = "何炳坤：一名老党员的入党故事", "程晓岚：读懂党章"
 
 
@@ -91,7 +91,7 @@ def test_a_lecturer_accepts_the_hour_that_the_page_showed_or_is_asked_again(visi
     jie, hebo = visitor("jie"), visitor("hebo")
     event = asked(in_db)
     old = hebo.open(event)
-    jie.fill_in(lecture_path(event, "edit"), day=str(DAY + timedelta(days=1)), is_off="y")
+    jie.fill_in(lecture_path(event, "edit"), day=str(DAY + timedelta(days=1)))
     for answer in ("acceptance", "refusal"):
         assert "活动改到了" in hebo.submit(old, lecture_path(event, answer), reason="有事", status=409)
     hebo.fill_in(event, lecture_path(event, "acceptance"))

@@ -1,18 +1,16 @@
 """The pages of planning, opened by visitors beside a session that the test itself keeps."""
 
 from contextvars import Context
-from datetime import timedelta
 
 import pytest
 
-from tests.calendar.conftest import loaded, unit_named
+from tests.calendar.conftest import loaded, unit_named, week_without_holiday
 from tests.cast import one
 from tests.visitor import Visitor
 from xiqiao.calendar.models import Kind, Theme
-from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
-SOON = today() + timedelta(days=12)
+SOON = week_without_holiday(12)
 NEW = "/calendar/events/new?unit={}"
 
 

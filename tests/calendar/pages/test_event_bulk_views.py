@@ -69,14 +69,17 @@ def test_a_cancelled_event_keeps_no_other_from_moving(visitor, publish, repeat):
 
 def test_all_pages_of_a_list_are_moved_at_once(visitor, publish, monkeypatch):
     """A typhoon: every branch's party day of one day, and no other day's."""
-    day = SOON + timedelta(days=2 * (SOON.day in (4, 5)))  # each branch has its own party day on the 5th
+    day = SOON
     monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 2))
     that_day = [publish("东一", day, title=f"第{number}项").id for number in range(5)]
-    cancelled, later = publish("东一", day, title="取消了的"), publish("东一", day + timedelta(days=1)).id
+    cancelled, later = (
+        publish("东一", day, title="取消的一项"),
+        publish("东一", day + timedelta(days=1), title="另一项").id,
+    )
     cancel_event(cancelled, "停电")
     db.session.commit()
     gone, feng = cancelled.id, visitor("feng")
-    filtered = f"/calendar/manage?day={day}&until={day}"
+    filtered = f"/calendar/manage?day={day}&until={day}&words=项"
     assert "全部 6 项" in feng.open(filtered)
     act_url = feng.post(filtered, act="put_off", everything="6").location
     page = feng.open(act_url)

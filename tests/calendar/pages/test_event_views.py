@@ -168,7 +168,7 @@ def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, sto
     assert "已改期" in visitor("hebo").open(done.location)
     assert "→" in visitor("hebo").open(done.location)
     assert "时间没有变" in feng.fill_in(path, status=422, reason="台风")
-    feng.fill_in(path, day=SOON, is_off="y", reason="台风没来")
+    feng.fill_in(path, day=SOON, reason="台风没来")
     assert "照原来的时间举行" in feng.open(done.location)
     assert loaded(stored).state is EventState.PUBLISHED
 
@@ -193,7 +193,7 @@ def test_who_moves_to_another_hour_need_not_say_the_end(visitor, publish):
 
 def test_an_open_day_that_is_set_keeps_nothing_of_the_month(visitor, publish):
     """Neither its weeks nor 全天, and nobody is asked why."""
-    feng, day = visitor("feng"), SOON + timedelta(days=18)
+    feng, day = visitor("feng"), SOON + timedelta(days=7)
     for page, said in (("move", {"starts": "15:00"}), ("edit", {"starts": "15:00"}), ("move", {}), ("edit", {})):
         event = publish("东一", SOON, starts="0:00", ends=f"{28 * 24}:00", is_whole_day=True)
         event.is_provisional = True
@@ -237,7 +237,7 @@ def test_a_stale_form_shows_both_versions_in_words(visitor, stored, htmx):
 def test_a_stale_form_whose_day_nobody_touched_does_not_move_the_event_back(visitor, stored):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     kinds, late, moved = kinds_of(loaded(stored)), wen.open(path), SOON + timedelta(days=1)
-    feng.fill_in(path, kinds=kinds, day=str(moved), is_off="y", reason="下雨")
+    feng.fill_in(path, kinds=kinds, day=str(moved), reason="下雨")
     conflict = wen.submit(late, path, status=409, title="温家兴改的", kinds=kinds)
     wen.submit(conflict, path, status=303, kinds=kinds)
     event = loaded(stored)
@@ -271,7 +271,7 @@ def test_cancelling_asks_why_and_restoring_brings_it_back(visitor, stored):
 
 def test_who_moves_or_cancels_on_an_old_page_first_sees_what_somebody_else_moved_it_to(visitor, publish):
     feng, wen = visitor("feng"), visitor("wen")
-    for action, said in (("move", {"day": str(SOON + timedelta(days=5)), "is_off": "y"}), ("cancellation", {})):
+    for action, said in (("move", {"day": str(SOON + timedelta(days=5))}), ("cancellation", {})):
         event = f"/calendar/events/{publish('东一', SOON).id}"
         old = wen.open(f"{event}/{action}")
         feng.fill_in(f"{event}/move", starts="20:00", reason="书记出差")
@@ -283,7 +283,7 @@ def test_who_moves_or_cancels_on_an_old_page_first_sees_what_somebody_else_moved
 
 def test_a_cancelled_event_is_put_on_another_day_in_one_step_by_who_knows_of_it(visitor, stored):
     feng, wen = visitor("feng"), visitor("wen")
-    event, later = f"/calendar/events/{stored}", {"day": str(SOON + timedelta(days=5)), "is_off": "y", "reason": "停电"}
+    event, later = f"/calendar/events/{stored}", {"day": str(SOON + timedelta(days=5)), "reason": "停电"}
     old = wen.open(f"{event}/move")
     feng.fill_in(f"{event}/cancellation", reason="停电")
     warning = wen.submit(old, f"{event}/move", status=422, **later)

@@ -1,14 +1,14 @@
 """Series show their dates before they are saved, and go on or end from a day."""
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 
 from sqlalchemy import select
 
 from tests.calendar.conftest import events_of, loaded, unit_named
 from tests.cast import one
+from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Audience, Theme
 from xiqiao.calendar.series import Series
-from xiqiao.core import clock
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
@@ -53,11 +53,10 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
     assert "看整个系列" in wen.open(f"/calendar/events/{event.id}")
 
 
-def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids, monkeypatch):
-    monkeypatch.setattr(clock, "now", lambda: datetime(2026, 8, 25, tzinfo=UTC))
+def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids):
     feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"
     first = feng.fill_in(path, status=200, **series_said(ids))
-    assert "2026年10月8日（周四）（原为 10月5日 周一，遇休息日调整）" in first
+    assert f"2026年10月8日（周四）（原为 {short_day(date(2026, 10, 5))}，遇休息日调整）" in first
     assert db.session.scalar(select(Series.id).where(Series.title == "每月学习")) is None
     saved = feng.submit(first, path, status=303, kinds=ids["kinds"], units=[ids["east"]])
     assert "每月学习" in feng.open(saved.location)
