@@ -108,7 +108,7 @@ def test_what_lies_on_a_holiday_and_follows_no_series_is_listed_with_the_day_it_
         alone = published("西一", off, title="西一走访").id
     zhou, feng = visitor("zhou"), visitor("feng")
     page = zhou.open(page_of_year)
-    assert re.findall(rf"<b>([^<]+)</b><small>{short_day(off)}", page.html) == [
+    assert re.findall(rf"<b>(?!我们的节日)([^<]+)</b><small>{short_day(off)}", page.html) == [
         "节日慰问，2 个单位",
         "西一走访，西一",
     ]
