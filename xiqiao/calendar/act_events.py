@@ -189,4 +189,4 @@ def _notice_of_undo(kind: ActKind, event: Event) -> tuple[Change, str]:
         return Change.CANCELLED, f"{span_words(event)}的活动仍然取消。原因：{event.reason}"
     if kind is ActKind.PLACE:
         return Change.EDITED, f"地点改回{event.place_label or '未定'}。"
-    return Change.RESTORED, f"照原来的安排举行：{span_words(event)}，{event.place_text}。回复过的不用再回复。"
+    return Change.RESTORED, f"照原来的安排举行：{span_words(event)}，{event.place_text}。"

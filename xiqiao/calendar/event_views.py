@@ -219,7 +219,7 @@ def move(event_id: int) -> Response:
     act = "定日子" if event.has_open_day else "改期"
     is_cancelled = event.state is EventState.CANCELLED
     state = f"{near_words(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_words(event)}"
-    intro = f"{event.title}，{state}。"
+    intro = f"{event.title}，{state}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
     if not is_turned() and form.accepts(lambda: _move(form, event)):
         say(f"已{act}。")
