@@ -6,16 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from tests.appraisal.results import announced
-from tests.appraisal.rounds import (
-    JUDGES,
-    filled,
-    indicator,
-    judge_account,
-    loaded,
-    loaded_station,
-    office,
-    scoring,
-)
+from tests.appraisal.rounds import JUDGES, filled, indicator, judge_account, loaded, loaded_station, office, scoring
 from tests.appraisal.short import last_round, short_round
 from tests.appraisal.test_short_list import hand_in
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
@@ -301,8 +292,10 @@ def test_an_answer_that_is_corrected_asks_no_judge_any_more(visitor, there, in_d
     lin = visitor("lin")
     mended = f"/rounds/{round_id}/objections/1/answer"
     assert "异议成立，请重看" in judge.open("/")
-    assert lin.open(mended).form(mended)["fields"]["outcome"] == "upheld"
-    lin.submit(lin.open(mended), mended, outcome="dismissed", reply="照片是旧的", reason="核对有误", status=303)
+    old_page = lin.open(mended)
+    assert old_page.form(mended)["fields"]["outcome"] == "upheld"
+    lin.submit(old_page, mended, outcome="dismissed", reason="核对有误", status=303)
+    assert "有人刚刚改过" in lin.submit(old_page, mended, reason="写错", status=409), "only the outcome differs"
     assert "异议成立，请重看" not in judge.open("/")
     assert in_db(lambda: len(submitted_sheets(1))) == 5, "one judge had decided anew"
 

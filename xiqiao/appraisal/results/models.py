@@ -335,6 +335,11 @@ class Objection(Model, EnteredBy, Versioned):
         return self.state is ObjectionState.OPEN
 
     @property
+    def outcome(self) -> str:
+        """Return the value of the state, or "settled" for an upheld objection that changes no result."""
+        return "settled" if self.state is ObjectionState.UPHELD and self.recount_since is None else self.state.value
+
+    @property
     def masked_name(self) -> str:
         """Return 陈某某, for lists that other people may see on the screen."""
         return f"{self.objector_name[:1]}某某"
