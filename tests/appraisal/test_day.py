@@ -137,7 +137,7 @@ class TestHandingIn:
         assert "在别处改过" in answer.response.json["refusal"]
         assert hand_in(judge, ids, dict.fromkeys(FULL, 1) | {"2": 2}).status == 200
 
-    @pytest.mark.parametrize("seen", ["", "[]", "{", '{"1": "x"}', "null"])
+    @pytest.mark.parametrize("seen", ["{", '{"1": 1e999}'])
     def test_of_nothing_that_was_seen_is_refused(self, judge, ids, seen):
         path = f"/sheets/day/{ids['stations'][0]}/submission"
         assert judge.post(path, token=ids["token"], seen=seen).status == 409

@@ -212,8 +212,7 @@ def hand_in(station_id: int) -> Response:
         refuse_other_sheet(sheet, request.form.get("token", ""))
         if sheet.is_draft:
             refuse_locked(sheet)
-            stored_versions = {indicator_id: mark.number for indicator_id, mark in last_marks(sheet.id).items()}
-            if _versions_in(request.form.get("seen", "")) != stored_versions:
+            if not _is_as_seen(sheet, request.form.get("seen", "")):
                 return refusal_response("这张表在别处改过。请看一看，再提交。", 409)
         submit_sheet(sheet, drawn_from=sheet.version, by=current_user, at=at)
     except RuleBroken as error:
@@ -222,12 +221,13 @@ def hand_in(station_id: int) -> Response:
     return jsonify(sentence=_time_text(handed_in), mends=not why_not_take_back(sheet, at))
 
 
-def _versions_in(text: str) -> dict[int, int]:
-    """Read the version of each mark from JSON, by indicator id. Invalid text has none."""
+def _is_as_seen(sheet: ScoreSheet, seen: str) -> bool:
+    """Return whether the marks have the versions that the phone saw. `seen`: JSON, by indicator id."""
+    versions = {str(indicator_id): mark.number for indicator_id, mark in last_marks(sheet.id).items()}
     try:
-        return {int(key): int(number) for key, number in json.loads(text).items()}
-    except (ValueError, TypeError, AttributeError, RecursionError):
-        return {}
+        return bool(json.loads(seen) == versions)
+    except (ValueError, RecursionError):
+        return False
 
 
 @day.post("/<int:station_id>/withdrawal")
