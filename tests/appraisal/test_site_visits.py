@@ -81,6 +81,8 @@ class TestThePages:
         values = {
             "day": day.isoformat(),
             "meeting_point": "镇政府",
+            "starts": "晚上7点",
+            "ends": "9点",
             f"order_{first}": "2",
             f"order_{second}": "1",
             f"order_{third}": "",
@@ -93,8 +95,10 @@ class TestThePages:
         assert "还有 1 个站点没有排" in page
         assert "日历通知不到" in page
         link = next(a["href"] for a in page.document.all("a") if a.get("href", "").endswith("/putting-off"))
-        assert zhou.submit(zhou.open(link), link, reason="").status == 422
-        zhou.submit(zhou.open(link), link, days="1", reason="暴雨", status=303)
+        page = zhou.open(link)
+        assert "推迟几天：" in zhou.submit(page, link, days="-6", reason="暴雨", status=422), "it would be yesterday"
+        zhou.submit(page, link, reason="暴雨", status=303)
+        zhou.submit(page, link, reason="下雨", status=409)  # a colleague has the same idea
         moved = in_db(lambda: [day.event.day for day in days_of(loaded(key))])
         assert moved == [day + timedelta(days=1)]
         link = link.replace("putting-off", "removal")

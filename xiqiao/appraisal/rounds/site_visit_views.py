@@ -24,7 +24,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import now
 from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
-from xiqiao.core.forms import Form, ReasonForm, ask
+from xiqiao.core.forms import EditForm, Form, ReasonForm, ask
 from xiqiao.core.pages import page
 
 #: Usual beginning and end of a day, in minutes.
@@ -39,7 +39,7 @@ class VisitDayForm(Form):
 
     day = DayField("日期", [not_blank("请填写日期。")], is_planned=True)
     starts = ClockField("开始", [not_blank("请填写开始时间。")], default=MORNING, description="例如 9:00")
-    ends = ClockField("结束", [not_blank("请填写结束时间。")], default=EVENING)
+    ends = ClockField("结束", [not_blank("请填写结束时间。")], default=EVENING, start_field="starts")
     meeting_point = text_field("集合地点", 60, "请填写集合地点。")
 
     def in_order(self, stations: Sequence[Station]) -> list[Station]:
@@ -57,7 +57,9 @@ def visit_day_form(stations: Sequence[Station]) -> VisitDayForm:
     return form
 
 
-class PutOffForm(Form):
+class PutOffForm(EditForm):
+    """Form to postpone a day. `version`: that of its event, so that two people do not both postpone it."""
+
     days = IntegerField(
         "推迟几天",
         [not_blank("请填写天数。"), NumberRange(-60, 60, "应在 -60 到 60 之间。")],
@@ -128,13 +130,19 @@ def plan(round_id: int) -> Response:
 def put_off(round_id: int, day_id: int) -> Response:
     """Postpone this day alone, or together with all later ones."""
     days, day = day_to_change(round_id, day_id)
-    form = PutOffForm()
+    form = PutOffForm(data={"version": day.event.version})
     days_to_move = days[days.index(day) :] if form.with_following.data else [day]
+
+    def postpone() -> None:
+        day.event.check_version(form.version.data)
+        put_off_days(days_to_move, by_days=form.days.data, reason=form.reason.data, by=current_user, at=now())
+
     return ask(
         form,
-        lambda: put_off_days(days_to_move, by_days=form.days.data, reason=form.reason.data, by=current_user, at=now()),
+        postpone,
         "已改期，评委在工作台和“我的评分表”里看得到。",
         back_to(round_id),
+        record=day.event,
         heading="实地评分改期",
         submit="改期",
         intro=f"原定{near_words(day.event)}，{len(day.visits)} 个站点。",

@@ -51,7 +51,7 @@ def plan_visit_day(
         raise RuleBroken("还没有登记镇党委。")
     if not stations:
         raise RuleBroken("请至少选一个站点，填上次序。")
-    _refuse_past(day, at)
+    _refuse_past(day, at, "day")
     midnight = start_of_day(day)
     lines = [f"{number}. {station.name}（{station.unit_name}）" for number, station in enumerate(stations, 1)]
     event = plan_event(
@@ -83,23 +83,23 @@ def _store_visit_day(round_: Round, event: Event, stations: Sequence[Station]) -
     # If a day was cancelled in the calendar, its stations still belong to it.
     station_ids = [station.id for station in stations]
     db.session.execute(delete(SiteVisit).where(SiteVisit.station_id.in_(station_ids)))
-    visit_day = VisitDay(round=round_, event=event, visits=[])
-    visit_day.visits = [SiteVisit(station=station, position=number) for number, station in enumerate(stations, 1)]
+    visits = [SiteVisit(station=station, position=number) for number, station in enumerate(stations, 1)]
+    visit_day = VisitDay(round=round_, event=event, visits=visits)
     db.session.add(visit_day)
     db.session.flush()
     return visit_day
 
 
-def _refuse_past(day: date, at: datetime) -> None:
+def _refuse_past(day: date, at: datetime, field: str) -> None:
     if day < local(at).date():
-        raise RuleBroken(f"{short_day(day)}已经过去了，请换一天。", "day")
+        raise RuleBroken(f"{short_day(day)}已经过去了，请换一天。", field)
 
 
 def put_off_days(days: Sequence[VisitDay], by_days: int, reason: str, *, by: Person, at: datetime) -> None:
     """Postpone these days by the same number of days, for example because of rain."""
     delay = timedelta(days=by_days)
     for day in days:
-        _refuse_past(day.event.day + delay, at)
+        _refuse_past(day.event.day + delay, at, "days")
     for day in days:
         event = day.event
         starts_at = event.starts_at + delay
