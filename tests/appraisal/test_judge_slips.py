@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from tests.appraisal.rounds import loaded, loaded_station, office
+from tests.appraisal.rounds import loaded, loaded_station, office, planned
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal.rounds.judge_slips import code_of, slips_of
 from xiqiao.appraisal.rounds.lifecycle import Guest, stop_round
@@ -66,8 +66,9 @@ def test_another_one_and_a_void_one_open_nothing_with_the_old_code(clerk, in_db,
     assert "作废" in phone.open(address, status=404)
     assert phone.open("/sheets/day", status=303).location.startswith("/sign-in")
     key = re.search(rf"{place}/(\d+)/voiding", clerk.open(place).html)[0]
-    clerk.submit(clerk.open(key), key, status=303, reason="丢了")
-    assert "没有制发" in clerk.open(place) or "制发评委条" in clerk.open(place)
+    clerk.fill_in(key, status=422, reason="丢" * 101)
+    clerk.fill_in(key, reason="丢了")
+    assert "制发评委条" in clerk.open(place)
 
 
 def test_it_ends_with_the_round(clerk, in_db, visitor):
@@ -111,3 +112,10 @@ def test_it_opens_the_sheet_again_that_is_sent_back_after_the_signing(clerk, in_
     assert "异议成立" in another.open("/sheets/day"), "on another phone"
     in_db(hand_in)
     another.open("/sheets/day", status=403)
+
+
+def test_a_guest_is_appointed_with_a_slip_before_scoring_begins(in_db, visitor):
+    in_db(planned)
+    lin = visitor("lin")
+    lin.fill_in("/rounds/1/judge-slips/new", name="何佩珊", unit_id="0")
+    assert "还没有打开过" in lin.open("/rounds/1/judge-slips")

@@ -77,5 +77,5 @@ def test_who_typed_in_the_round_becomes_no_judge_of_it(round_):
     common = {"background": "群众代表", "is_chair": False, "reason": "加人", **office()}
     with pytest.raises(RuleBroken, match="录入过这一轮的纸质评分表") as refused:
         appoint_judge(loaded(round_.id), account("zhou"), **common)
-    assert refused.value.field == "account_id"
+    assert refused.value.field == "accounts"
     appoint_judge(loaded(round_.id), account("wen"), **common)

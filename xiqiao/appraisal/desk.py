@@ -25,11 +25,10 @@ from xiqiao.appraisal.results.objections import (
 from xiqiao.appraisal.results.sign_offs import MEETINGS, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.rounds.lifecycle import planned_end
 from xiqiao.appraisal.rounds.models import Recusal
-from xiqiao.appraisal.rounds.panel import BEFORE_SCORING
 from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_to_settle, running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.site_visits import own_visits
-from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
+from xiqiao.appraisal.rounds.stages import REVIEWING, UNTIL_CLOSE, Stage
 from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sheets.models import ScoreSheet
@@ -122,7 +121,7 @@ def undecided_recusals() -> Rows:
         .join(Judge, Judge.round_id == Round.id)
         .join(Recusal, Recusal.judge_id == Judge.id)
         .join(Recusal.station)
-        .where(Round.stage.in_((*BEFORE_SCORING, Stage.SCORING)), is_to_settle())
+        .where(Round.stage.in_(UNTIL_CLOSE), is_to_settle())
         .order_by(Round.id, Recusal.id)
         .options(selectinload(Round.judges))
     )

@@ -135,7 +135,7 @@ def issue(round_id: int) -> Response:
 def void(round_id: int, judge_id: int) -> Response:
     round_ = round_for(round_id, "keep_slips")
     judge = find_or_404(round_.judges, judge_id)
-    form = reason_form()
+    form = reason_form(longest=100)
     return ask(
         form,
         lambda: void_slip(judge, form.reason.data, by=current_user, at=now()),

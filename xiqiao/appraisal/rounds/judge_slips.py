@@ -17,6 +17,7 @@ from xiqiao.accounts.sessions import end_sessions
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.models import JudgeSlip
 from xiqiao.appraisal.rounds.panel import appoint_judge
+from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -84,7 +85,8 @@ def why_expired(judge: Judge) -> str | None:
     round_ = judge.round
     if not judge.is_active or not judge.account.is_active:
         return "这张评委条已经停用，请问党建办。"
-    if round_.switches.scores or (round_.switches.corrects and (not round_.signed_on or _has_returned_sheet(judge))):
+    may_correct = round_.switches.corrects and (not round_.signed_on or _has_returned_sheet(judge))
+    if round_.stage in UNTIL_CLOSE or may_correct:
         return None
     return f"{round_.title}的评分已经结束，评委条失效了。"
 

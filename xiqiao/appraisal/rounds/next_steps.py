@@ -13,9 +13,8 @@ from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.sign_offs import content_blockers, is_signed_before, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.lifecycle import blockers, warnings
-from xiqiao.appraisal.rounds.panel import BEFORE_SCORING
 from xiqiao.appraisal.rounds.queries import judged_stations, open_objections, own_judge, round_for
-from xiqiao.appraisal.rounds.stages import REVIEWING, Blocker, Stage
+from xiqiao.appraisal.rounds.stages import REVIEWING, UNTIL_CLOSE, Blocker, Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_correct
 from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.appraisal.sheets.progress import progress_of
@@ -189,7 +188,7 @@ def _rare_acts(round_: Round) -> Iterator[tuple[object, str, str]]:
     is_marked = switches.scores or switches.corrects
     may_keep = may("keep_rounds")
     may_read = may("read_results", round_)
-    can_change_panel = round_.stage in (*BEFORE_SCORING, Stage.SCORING)
+    can_change_panel = round_.stage in UNTIL_CLOSE
     may_return_sheets = may("lead_panel", round_) and is_marked
     yield may_keep and switches.sets_up, "修改评定办法", "round.edit"
     yield may_keep and not switches.sets_up and not why_not_correct(round_), "改指标表里的错字", "short.mend"

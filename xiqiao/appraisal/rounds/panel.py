@@ -19,7 +19,7 @@ from xiqiao.appraisal.rounds.models import Assignment, Recusal, RecusalState
 from xiqiao.appraisal.rounds.queries import reasons_aside, teams_of
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.rounds.site_visits import visit_days
-from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.appraisal.sheets.queries import has_typed, is_marked, refuse_typist
 from xiqiao.audit.record import record
 from xiqiao.calendar.event_actions import invite_anew
@@ -69,13 +69,13 @@ def appoint_judge(
 ) -> Judge:
     """Add a judge to the panel. Raises RuleBroken."""
     if any(judge.account_id == account.id for judge in round_.judges):
-        raise RuleBroken(f"{account.name}已经是这一轮的评委。", "account_id")
+        raise RuleBroken(f"{account.name}已经是这一轮的评委。", "accounts")
     if len(round_.judges) >= MOST_JUDGES:
         raise RuleBroken(f"评委最多 {MOST_JUDGES} 人。")
     refuse_late(round_)
     _refuse_without_role(account, at)
     if has_typed(account.id, round_.judges):
-        raise RuleBroken(f"{account.name}录入过这一轮的纸质评分表，看过别人的分数，不能担任评委。", "account_id")
+        raise RuleBroken(f"{account.name}录入过这一轮的纸质评分表，看过别人的分数，不能担任评委。", "accounts")
     judge = Judge(account=account, name=account.name, background=background, is_chair=is_chair)
     round_.judges.append(judge)
     if round_.stage is Stage.SCORING:
@@ -92,7 +92,7 @@ def _refuse_without_role(account: Account, at: datetime) -> None:
     if account.is_guest:
         return
     if Role.JUDGE not in {grant.role for grant in effective_grants(account.id, local(at).date())}:
-        raise RuleBroken(f"{account.name}没有“评委”角色，请安全管理员先授权。", "account_id")
+        raise RuleBroken(f"{account.name}没有“评委”角色，请安全管理员先授权。", "accounts")
 
 
 def dismiss_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
@@ -137,7 +137,7 @@ def name_chair(judge: Judge, reason: str = "", *, by: Person) -> None:
 
 def refuse_late(round_: Round) -> None:
     """Refuse changes of the panel once results are out."""
-    refuse(round_.why_not("评审组不能再变", unless=round_.stage in (*BEFORE_SCORING, Stage.SCORING)))
+    refuse(round_.why_not("评审组不能再变", unless=round_.stage in UNTIL_CLOSE))
 
 
 def draw_letters(judges: Sequence[Judge]) -> None:

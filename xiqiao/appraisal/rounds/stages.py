@@ -73,6 +73,8 @@ SWITCHES = {
 SCORING = tuple(stage for stage, switches in SWITCHES.items() if switches.scores)
 #: Stages in which the input of a computation may still change, and so may the stars.
 REVIEWING = tuple(stage for stage, switches in SWITCHES.items() if switches.corrects)
+#: Stages until scoring closes, in which the panel can change.
+UNTIL_CLOSE = (Stage.PREPARING, Stage.APPLYING, Stage.SCREENING, Stage.SCORING)
 #: Order of the stages. A round can be stopped until it is decided.
 ORDER = (
     Stage.PREPARING, Stage.APPLYING, Stage.SCREENING, Stage.SCORING, Stage.DELIBERATING, Stage.NOTICE, Stage.DECIDED,
