@@ -111,7 +111,9 @@ def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(clerk, place
 
 def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(clerk, place, in_db, visitor):
     station = in_db(lambda: stations_of(last_round())[0])
+    old_page = clerk.open(f"{place}/table")
     in_db(lambda: hand_in("judge-b", "judge-c"))
+    assert "只能改错字" in clerk.submit(old_page, f"{place}/table", status=422, figure_1="1")
     rubric = in_db(lambda: last_round().rubric_id)
     page = clerk.open(f"{place}/table")
     assert "most_1" not in page.form(f"{place}/table")["fields"]

@@ -38,7 +38,7 @@ from xiqiao.appraisal.sheets.queries import reworded
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, one_or_404
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.fields import TicksField, choices, of_enum, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.pages import go, page, say
@@ -343,6 +343,8 @@ def mend_lines(round_id: int) -> Response:
 
     def save_table() -> None:
         if is_marked:
+            if any(name.startswith("kind_") for name in request.form):  # the page was drawn before the first mark
+                refuse(why_not_mend(round_))
             words = {
                 indicator.id: (form[f"title_{indicator.position}"].data, form[f"text_{indicator.position}"].data)
                 for indicator in rubric.indicators
