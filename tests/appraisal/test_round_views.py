@@ -159,9 +159,10 @@ class TestChanging:
         zhou = visitor("zhou")
         place = "/rounds/1/edit"
         page = zhou.open(place)
-        lin.submit(lin.open(place), place, title="先改的名字", status=303)
+        lin.submit(lin.open(place), place, title="先改的名字", threshold_3="", status=303)
         answer = zhou.submit(page, place, title="后改的名字", status=409)
         assert "先改的名字" in answer
+        assert "三星分数线" in answer.html.partition("请对照下表")[2].partition("</table>")[0]
         assert "后改的名字" in answer
 
     def test_to_the_title_of_another_round_is_refused_and_changes_nothing(self, lin, in_db):

@@ -3,9 +3,10 @@
 import re
 from collections.abc import Iterator
 from datetime import date
+from itertools import zip_longest
 from typing import Any
 
-from wtforms import BooleanField, SelectField
+from wtforms import BooleanField, Field, SelectField
 from wtforms.validators import Optional
 
 from xiqiao.appraisal import settings
@@ -44,33 +45,30 @@ class RulesForm(Form):
     )
     vetoes = LinesField("一票否决的情形", longest=100, most_lines=20, description="每行一种情形；由评审会议认定")
 
-    def star_fields(self) -> list[tuple[str, Any, Any]]:
+    def star_fields(self) -> list[tuple[str, Field, Field]]:
         """Return for each level its name and its fields for threshold and quota."""
         return [(STARS[level], self[f"threshold_{level}"], self[f"quota_{level}"]) for level in LEVELS]
 
-    def tie_fields(self) -> list[tuple[Any, Any]]:
+    def tie_fields(self) -> list[tuple[Field, Field]]:
         return [(self[f"tie_{step}"], self[f"numbers_{step}"]) for step in STEPS]
 
-    def length_fields(self) -> list[tuple[Stage, Any]]:
+    def length_fields(self) -> list[tuple[Stage, Field]]:
         return [(stage, self[f"days_{stage.value}"]) for stage in settings.PLANNED]
 
-    def are_rules_wrong(self) -> bool:
+    def has_rule_errors(self) -> bool:
         return any(self[field.short_name].errors for field in RulesForm(formdata=None))
 
-    def attributes(self, year: int) -> dict[str, Any]:
-        """Return the values of the form by attributes of `Round`. `year`: used if the title names none."""
+    def write_into(self, round_: Round) -> None:
+        """Set title, period and rules of the round. Its year stays if the title names none."""
         if match := re.search(r"20\d\d", self.title.data):
-            year = int(match[0])
-        return {
-            "title": self.title.data,
-            "year": year,
-            "is_short": not self.applies.data,
-            "since": self.since.data or date(year, 1, 1),
-            "until": self.until.data or date(year, 12, 31),
-            "rules": self._rules(),
-            "vetoes": "\n".join(self.vetoes.data),
-            "days": {stage: field.data for stage, field in self.length_fields() if field.data is not None},
-        }
+            round_.year = int(match[0])
+        round_.title = self.title.data
+        round_.is_short = not self.applies.data
+        round_.since = self.since.data or date(round_.year, 1, 1)
+        round_.until = self.until.data or date(round_.year, 12, 31)
+        round_.rules = self._rules()
+        round_.vetoes = "\n".join(self.vetoes.data)
+        round_.days = {stage: field.data for stage, field in self.length_fields() if field.data is not None}
 
     def _rules(self) -> RoundRules:
         """Return the rules of the form, without levels that have neither threshold nor quota."""
@@ -112,20 +110,31 @@ for _stage in settings.PLANNED:
 
 
 def as_form(round_: Round) -> dict[str, Any]:
-    """Return the values of the fields for this round. The period stays empty if it is the whole year."""
+    """Return the value of each field for this round. The period stays empty if it is the whole year."""
     is_whole_year = (round_.since, round_.until) == (date(round_.year, 1, 1), date(round_.year, 12, 31))
-    stars = {star.level: star for star in round_.rules.stars}
-    ties = dict(zip(STEPS, round_.rules.ties, strict=False))
-    return {
+    rules = round_.rules
+    values: dict[str, Any] = {
         "title": round_.title,
         "applies": not round_.is_short,
         "since": None if is_whole_year else round_.since,
         "until": None if is_whole_year else round_.until,
+        "basis": rules.basis,
+        "most": rules.most,
+        "flows_down": rules.flows_down,
+        "averaging": rules.averaging,
+        "trim_from": rules.trim_from,
+        "smallest_panel": rules.smallest_panel,
+        "bonus_cap": rules.bonus_cap,
+        "malus_cap": rules.malus_cap,
+        "at_the_edge": rules.at_the_edge,
         "vetoes": tuple(round_.vetoes.splitlines()),
-        **vars(round_.rules),
-        **{f"threshold_{level}": star.threshold for level, star in stars.items()},
-        **{f"quota_{level}": star.quota for level, star in stars.items()},
-        **{f"tie_{step}": tie.step.value for step, tie in ties.items()},
-        **{f"numbers_{step}": "、".join(tie.numbers) for step, tie in ties.items()},
-        **{f"days_{stage.value}": count for stage, count in round_.days.items()},
     }
+    stars = {star.level: star for star in rules.stars}
+    for level in LEVELS:
+        star = stars.get(level, Star(level, threshold=None))
+        values[f"threshold_{level}"] = star.threshold
+        values[f"quota_{level}"] = star.quota
+    for step, tie in zip_longest(STEPS, rules.ties):
+        values[f"tie_{step}"] = tie.step.value if tie else ""
+        values[f"numbers_{step}"] = "、".join(tie.numbers) if tie else ""
+    return values | {f"days_{stage.value}": round_.days.get(stage) for stage in settings.PLANNED}

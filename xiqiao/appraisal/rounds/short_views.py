@@ -240,7 +240,8 @@ class BeginPage:
         """Begin the round of the form. A stored draft is deleted once it has become a rubric."""
         form = self.form
         table = self.table
-        round_ = Round(category=category, **form.attributes(default_year))
+        round_ = Round(category=category, year=default_year)
+        form.write_into(round_)
         if self.lines:
             lines = lines_to_store(changed_lines(form, self.lines), is_scaled=form.is_scaled.data)
             round_.rubric = make_rubric(category, table.name, lines, source=table.source, by=current_user, at=now())
