@@ -41,7 +41,8 @@ class TestAStar:
             (ChangeKind.RECHECK, {"since": DECIDED + timedelta(days=1)}, "今天以后"),
             (ChangeKind.RECHECK, {"since": DECIDED - timedelta(days=1)}, "早于定级"),
             (ChangeKind.RECTIFY, {"deadline": DECIDED}, "整改期限"),
-            (ChangeKind.WITHDRAWAL, {}, "没有可以撤销的"),
+            (ChangeKind.WITHDRAWAL, {}, "现在不能登记"),
+            (ChangeKind.RECTIFIED, {}, "现在不能登记"),
         ):
             with pytest.raises(RuleBroken, match=sentence):
                 change(first, kind, **more)
@@ -94,7 +95,7 @@ class TestAStar:
         _, (first, *_) = concluded()
         settled(first, ChangeKind.DOWNGRADE, star=4, reason="抽查不合格")
         settled(first, ChangeKind.REMOVAL, reason="已停用")
-        with pytest.raises(RuleBroken, match="没有星级"):
+        with pytest.raises(RuleBroken, match="现在不能登记"):
             change(first, ChangeKind.RECHECK)
         made = change(first, ChangeKind.WITHDRAWAL, reason="停用的是另一个站点", minute="")
         assert present_record(first).star == 0
@@ -102,7 +103,7 @@ class TestAStar:
         assert present_record(first).star == 4
         settled(first, ChangeKind.WITHDRAWAL, reason="抽查的也是")
         assert present_record(first).star == 5
-        with pytest.raises(RuleBroken, match="没有可以撤销的"):
+        with pytest.raises(RuleBroken, match="现在不能登记"):
             change(first, ChangeKind.WITHDRAWAL)
 
 
@@ -237,6 +238,8 @@ def test_pages_show_them_by_village_and_the_history_of_a_place(in_db, visitor, m
     office.submit(page, action, reason="抽查不合格", star="4", minute=MINUTE, status=303)
     assert f"{action}?kind=withdrawal" in office.open(f"/stations/{first}/star")
     assert "降级待复核" in office.open("/stars")
+    stale_withdrawal = office.submit(page, action, kind="withdrawal", reason="写错", status=422)
+    assert "上一次登记的是降级：抽查不合格" in stale_withdrawal
     assert "现为五星" in visitor("feng").open(f"/stations/{first}/star")
     verifier = visitor("wu")
     page = verifier.open(f"/stations/{first}/star")

@@ -1,5 +1,6 @@
 """星级管理: pages of present and past stars, and of their changes. Lists are ordered by village, not by merit."""
 
+from types import SimpleNamespace
 from typing import Self
 
 from flask import Blueprint, Response, request, url_for
@@ -9,12 +10,13 @@ from sqlalchemy.orm import joinedload
 from wtforms import HiddenField, IntegerField
 from wtforms.validators import NumberRange, Optional
 
-from xiqiao.appraisal.models import ChangeKind, PastStar
+from xiqiao.appraisal.models import ChangeKind, PastStar, StarChange
 from xiqiao.appraisal.rounds.queries import station_for
 from xiqiao.appraisal.rounds.rules import LEVELS, STARS
 from xiqiao.appraisal.star_list import present_stars
 from xiqiao.appraisal.stars import (
     MINUTED,
+    StarRecord,
     change_star,
     confirm_change,
     past_stars_of,
@@ -24,8 +26,9 @@ from xiqiao.appraisal.stars import (
 )
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
+from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
-from xiqiao.core.forms import Form, QueryForm, ask, page_number
+from xiqiao.core.forms import EditForm, QueryForm, ask, page_number
 from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.paper import Paper, Table
@@ -43,7 +46,7 @@ class YearFilter(QueryForm):
 stars = Blueprint("star", __name__, url_prefix="/stars")
 
 
-class StarChangeForm(Form):
+class StarChangeForm(EditForm):
     """Form for a change of a star, with the fields that its kind needs."""
 
     kind = HiddenField()
@@ -54,9 +57,10 @@ class StarChangeForm(Form):
     minute = text_field("会议纪要编号", 60, "请写明会议纪要编号。", hint="登记以后，由复核人或镇领导确认才生效。")
 
     @classmethod
-    def for_kind(cls, kind: ChangeKind, star: int) -> Self:
-        """Return the form for this kind of change. `star`: the present one."""
-        form = cls(data={"kind": kind.value, "since": today()})
+    def for_kind(cls, kind: ChangeKind, star_record: StarRecord) -> Self:
+        """Return the form for this kind of change."""
+        star = star_record.star
+        form = cls(data={"kind": kind.value, "since": today(), "version": star_record.version})
         levels = [level for level in LEVELS if level < star or (kind is ChangeKind.CORRECTION and level > star)]
         form.star.choices = choices((level, STARS[level]) for level in levels)
         if kind not in (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION):
@@ -118,15 +122,19 @@ def change(station_id: int) -> Response:
     """Register a change of the kind that the address names."""
     station = station_for(station_id, "read_star_history")
     require("keep_rounds")
-    star = present_record(station).star
+    star_record = present_record(station)
     back_url = url_for("star.show", station_id=station_id)
     kind = request.values.get("kind", type=ChangeKind)
     if kind is None:
         return go_to(back_url)
-    form = StarChangeForm.for_kind(kind, star)
-    return ask(
-        form,
-        lambda: change_star(
+    form = StarChangeForm.for_kind(kind, star_record)
+    changes = star_record.remaining_changes
+    last_change = f"上一次登记的是{changes[-1].kind.label}：{changes[-1].reason}" if changes else ""
+
+    def save_change() -> StarChange:
+        if form.version.data != star_record.version:
+            raise Outdated
+        return change_star(
             station,
             kind,
             since=form.since.data,
@@ -136,12 +144,17 @@ def change(station_id: int) -> Response:
             minute=form.data.get("minute", ""),
             by=current_user,
             at=now(),
-        ),
+        )
+
+    return ask(
+        form,
+        save_change,
         lambda made: "已登记。请复核人或镇领导确认后生效。" if made.is_waiting else "已登记。",
         back=(back_url, "现有和往年星级"),
+        record=SimpleNamespace(version=star_record.version),  # a new change has no fields to compare
         heading=f"{kind.label}：{station.name}",
         submit="登记",
-        intro=f"{station.round.title}，现为{STARS[star]}。",
+        intro=f"{station.round.title}，现为{STARS[star_record.star]}。{last_change}",
     )
 
 

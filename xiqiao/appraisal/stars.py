@@ -53,6 +53,11 @@ class StarRecord:
     replaced_on: date | None = None
 
     @property
+    def version(self) -> int:
+        """Return the version for forms, which grows with each change."""
+        return len(self.changes) + 1
+
+    @property
     def remaining_changes(self) -> Sequence[StarChange]:
         """Return the changes that were not withdrawn. Only the last one may still wait for its confirmation."""
         changes: list[StarChange] = []
@@ -239,7 +244,9 @@ def change_star(
     is_withdrawal = kind is ChangeKind.WITHDRAWAL
     unconfirmed = star_record.unconfirmed_change
     if unconfirmed and not is_withdrawal:
-        raise RuleBroken(f"上一次登记的{unconfirmed.kind.label}还没有复核。请先复核，或者撤销。", "kind")
+        raise RuleBroken(f"上一次登记的{unconfirmed.kind.label}还没有复核。请先复核，或者撤销。")
+    if kind not in star_record.possible_kinds:
+        raise RuleBroken(f"这个站点的星级现在不能登记“{kind.label}”。")
     if deadline and deadline <= since:
         raise RuleBroken("整改期限要晚于登记日期。", "deadline")
     star = _star_after(star_record, kind, star)
@@ -310,17 +317,12 @@ def _record_change(station: Station, change: StarChange, by: Person) -> None:
 
 
 def _star_after(star_record: StarRecord, kind: ChangeKind, chosen_star: int | None) -> int:
-    """Return the star after a change. Raises RuleBroken if there is nothing to change."""
-    star = star_record.star
+    """Return the star after a change."""
     if kind is ChangeKind.WITHDRAWAL:
-        if not star_record.remaining_changes:
-            raise RuleBroken("没有可以撤销的登记。", "kind")
         return replace(star_record, changes=star_record.remaining_changes[:-1]).star
-    if not star and kind is not ChangeKind.CORRECTION:
-        raise RuleBroken("这个站点没有星级。登记错了的，可以撤销上一次登记；定级有误的，请登记更正星级。", "kind")
     if kind is ChangeKind.REMOVAL:
         return 0
-    return star if chosen_star is None else chosen_star
+    return star_record.star if chosen_star is None else chosen_star
 
 
 def past_stars_of(place_id: int) -> Sequence[PastStar]:
