@@ -175,6 +175,7 @@ class TestTheUnitOfAStation:
         assert "限期整改：东一服务站</b> <small>标识破损" in page
         assert f"/stars/{station}" in links(page)
         assert "限期整改" not in visitor("jie").open("/")
+        assert "正在整改，期限是" in visitor("feng").open(f"/stations/{station}/star")
         in_db(lambda: settled(loaded_station(station), ChangeKind.DOWNGRADE, star=4, reason="没有改好"))
         page = visitor("feng").open("/")
         assert "降级：东一服务站</b> <small>现在是四星。没有改好" in page

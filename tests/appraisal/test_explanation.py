@@ -9,14 +9,7 @@ import pytest
 from tests.appraisal.test_ledger import found, station
 from xiqiao.appraisal.results.computation import derivation_of
 from xiqiao.appraisal.results.explanation import derivation_steps, next_star_text
-from xiqiao.appraisal.rounds.rules import (
-    AtTheEdge,
-    Basis,
-    RoundRules,
-    Star,
-    Tie,
-    TieStep,
-)
+from xiqiao.appraisal.rounds.rules import AtTheEdge, Basis, RoundRules, Star, Tie, TieStep
 
 LINES = (Decimal(90), Decimal(80), Decimal(70))
 

@@ -32,13 +32,7 @@ from tests.office_suite import counted
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
 from xiqiao.appraisal.results.decisions import decide_star, decided_stars, make_adjustment
 from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
-from xiqiao.appraisal.results.models import (
-    AdjustmentKind,
-    Objection,
-    ObjectionState,
-    Publication,
-    PublicationKind,
-)
+from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, Publication, PublicationKind
 from xiqiao.appraisal.results.objections import correct_answer
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication

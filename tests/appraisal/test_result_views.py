@@ -9,10 +9,7 @@ import pytest
 from openpyxl import load_workbook
 
 from tests.appraisal.results import announced, closed
-from tests.appraisal.rounds import (
-    FIGURES,
-    RULES,
-)
+from tests.appraisal.rounds import FIGURES, RULES
 from xiqiao.appraisal.results.explanation import compared_in
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_papers import signed_list

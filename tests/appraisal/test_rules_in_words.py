@@ -4,15 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from xiqiao.appraisal.rounds.rules import (
-    AtTheEdge,
-    Averaging,
-    Basis,
-    RoundRules,
-    Star,
-    Tie,
-    TieStep,
-)
+from xiqiao.appraisal.rounds.rules import AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, SurveyAnswer
 from xiqiao.appraisal.rules_in_words import entry_words, rule_sections
 

@@ -34,6 +34,10 @@ def settled(station, kind, after=0, **more):
     confirm_change(station, made.id, **office("wu", now() + timedelta(days=21 + after)))
 
 
+def signs(station, day):
+    return [sign.text for sign in present_record(station).signs(day)]
+
+
 class TestAStar:
     def test_is_changed_only_in_the_order_of_time(self, context):
         _, (first, *_) = concluded()
@@ -53,41 +57,41 @@ class TestAStar:
         assert (record.decided_on, record.valid_until) == (decided, later(decided, years=3) - timedelta(days=1))
         assert record.is_held(record.valid_until)
         assert not record.is_held(record.valid_until + timedelta(days=1))
-        assert list(record.signs(later(decided, years=1) - timedelta(days=1))) == []
-        assert list(record.signs(later(decided, years=1))) == [("待年度复核", "warn")]
-        assert list(record.signs(later(decided, years=3))) == [("已过有效期", "warn")]
+        assert signs(first, later(decided, years=1) - timedelta(days=1)) == []
+        assert signs(first, later(decided, years=1)) == ["待年度复核"]
+        assert signs(first, later(decided, years=3)) == ["已过有效期"]
 
     def test_is_checked_a_year_after_the_last_check_whatever_else_happened(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.SPOT_CHECK, after=300, reason="抽查合格")
-        assert list(present_record(first).signs(later(DECIDED, years=1))) == [("待年度复核", "warn")]
+        assert signs(first, later(DECIDED, years=1)) == ["待年度复核"]
         change(first, ChangeKind.RECHECK, after=370)
-        assert list(present_record(first).signs(DECIDED + timedelta(days=400))) == []
+        assert signs(first, DECIDED + timedelta(days=400)) == []
         change(first, ChangeKind.WITHDRAWAL, after=380, reason="复核的是另一个站点")
-        assert list(present_record(first).signs(DECIDED + timedelta(days=400))) == [("待年度复核", "warn")]
+        assert signs(first, DECIDED + timedelta(days=400)) == ["待年度复核"]
 
     def test_has_correction_only_once_somebody_says_so(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30), reason="标识破损")
         change(first, ChangeKind.SPOT_CHECK, after=10, reason="还没有换")
-        assert list(present_record(first).signs(DECIDED + timedelta(days=30))) == [("正在整改", "warn")]
-        assert list(present_record(first).signs(DECIDED + timedelta(days=31))) == [("整改已逾期", "bad")]
+        assert signs(first, DECIDED + timedelta(days=30)) == ["正在整改"]
+        assert signs(first, DECIDED + timedelta(days=31)) == ["整改已逾期"]
         change(first, ChangeKind.RECTIFIED, after=40)
-        assert list(present_record(first).signs(DECIDED + timedelta(days=41))) == []
+        assert signs(first, DECIDED + timedelta(days=41)) == []
 
     @pytest.mark.parametrize(("kind", "more"), [(ChangeKind.DOWNGRADE, {"star": 4}), (ChangeKind.REMOVAL, {})])
     def test_is_lowered_or_taken_away_only_once_a_second_person_confirms_it(self, context, kind, more):
         _, (first, *_) = concluded()
         made = change(first, kind, **more)
         assert present_record(first).star == 5
-        assert list(present_record(first).signs(DECIDED)) == [(f"{kind.label}待复核", "warn")]
+        assert signs(first, DECIDED) == [f"{kind.label}待复核"]
         with pytest.raises(RuleBroken, match="先复核"):
             change(first, ChangeKind.RECHECK)
         with pytest.raises(RuleBroken, match="两个人"):
             confirm_change(first, made.id, **office())
         confirm_change(first, made.id, **office("wu"))
         assert present_record(first).star == more.get("star", 0)
-        assert list(present_record(first).signs(DECIDED)) == []
+        assert signs(first, DECIDED) == []
         with pytest.raises(RuleBroken, match="重新打开"):
             confirm_change(first, made.id, **office("chen"))
 

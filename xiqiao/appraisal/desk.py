@@ -309,14 +309,15 @@ def _signature_line(
     sign_off = waiting_sign_off(round_, step)
     if sign_off:
         detail = f"{short_title(round_.title)}，{sign_off.prepared_by_name}已按{MEETINGS[sign_off.step]}会议纪要准备"
-        subject = f"{document or sign_off.step.label.removeprefix('已')}等您确认"
+        subject = f"{document or sign_off.step.label}等您确认"
         url = url_for(endpoint, round_id=round_.id)
         yield sign_off.prepared_by_id, OfRounds(subject, detail, action="去确认", url=url, due=planned_end(round_))
 
 
 def _check_lines(_account: Account) -> Iterator[TodoItem]:
     for sign, count in due_by_sign(today()).items():
-        yield OfRounds(f"{count} 个站点的星级{sign}", "", action="去登记", url=url_for("star.index"))
+        if count:
+            yield OfRounds(f"{count} 个站点的星级{sign}", "", action="去登记", url=url_for("star.index"))
 
 
 register_lines(

@@ -12,7 +12,7 @@ from xiqiao.appraisal.models import PastStar, Station
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.settings import VALID_YEARS
-from xiqiao.appraisal.stars import StarRecord, star_records
+from xiqiao.appraisal.stars import StarRecord, StarSign, star_records
 from xiqiao.core.authority import may
 from xiqiao.core.db import db
 from xiqiao.organisation.models import first_level_of
@@ -23,7 +23,7 @@ from xiqiao.rulebook.queries import in_force
 
 @dataclass(frozen=True)
 class PresentStar:
-    """Present star of a place. `source`: round or list that it comes from. `signs`: see `StarRecord.signs`."""
+    """Present star of a place. `source`: round or list that it comes from."""
 
     unit_path: str
     name: str
@@ -32,7 +32,7 @@ class PresentStar:
     source: str
     village: str
     valid_until: date | None = None
-    signs: Sequence[tuple[str, str]] = ()
+    signs: Sequence[StarSign] = ()
 
 
 def present_stars(day: date) -> list[PresentStar]:

@@ -3,10 +3,10 @@
 Each change is a new row with day and reason. If it changes the star itself, a second person has to confirm it.
 """
 
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
+from typing import NamedTuple
 
 from sqlalchemy import and_, exists, or_, select
 from sqlalchemy.orm import joinedload
@@ -36,6 +36,14 @@ RECTIFYING = (ChangeKind.RECTIFY, ChangeKind.RECTIFIED, ChangeKind.DOWNGRADE, Ch
 
 #: Changes of the star itself, which need the minute of a meeting and a second person.
 MINUTED = (ChangeKind.DOWNGRADE, ChangeKind.REMOVAL, ChangeKind.CORRECTION)
+
+
+class StarSign(NamedTuple):
+    """Reminder about a star. `kind`: of its badge; `deadline`: of a rectification."""
+
+    text: str
+    kind: str = "warn"
+    deadline: date | None = None
 
 
 @dataclass(frozen=True)
@@ -119,20 +127,25 @@ class StarRecord:
         rechecks = [change.since for change in self.valid_changes if change.kind is ChangeKind.RECHECK]
         return today > last_day(max(rechecks, default=self.decided_on), years=1)
 
-    def signs(self, today: date) -> Iterator[tuple[str, str]]:
-        """Yield what has to be done about the star, as words and kind of a badge."""
+    def is_overdue(self, today: date) -> bool:
+        return self.deadline is not None and self.deadline < today
+
+    def signs(self, today: date) -> Iterator[StarSign]:
+        """Yield the reminders about the star."""
         if self.replaced_on:
             return
         if self.unconfirmed_change:
-            yield f"{self.unconfirmed_change.kind.label}待复核", "warn"
+            yield StarSign(f"{self.unconfirmed_change.kind.label}待复核")
         if not self.star:
             return
         if today > self.valid_until:
-            yield "已过有效期", "warn"
+            yield StarSign("已过有效期")
         if self.is_recheck_due(today):
-            yield TO_RECHECK, "warn"
-        if self.deadline:
-            yield (OVERDUE, "bad") if self.deadline < today else ("正在整改", "warn")
+            yield StarSign(TO_RECHECK)
+        if self.is_overdue(today):
+            yield StarSign(OVERDUE, "bad", self.deadline)
+        elif self.deadline:
+            yield StarSign("正在整改", deadline=self.deadline)
 
 
 def star_records(place_id: int | None = None) -> list[StarRecord]:
@@ -202,14 +215,12 @@ def present_records() -> list[StarRecord]:
 
 @cached(Round, Station, Unit, Place, Decision, ResultSet, Result, StarChange, RuleRow)
 def due_by_sign(today: date) -> Mapping[str, int]:
-    """Return the numbers of stars with the signs `TO_RECHECK` and `OVERDUE`."""
-    signs = Counter(
-        words
-        for star_record in present_records()
-        if star_record.is_held(today)
-        for words, _ in star_record.signs(today)
-    )
-    return {words: count for words, count in signs.items() if words in (TO_RECHECK, OVERDUE)}
+    """Return the numbers of stars that are due for a check or overdue, by the text of their sign."""
+    held = [star_record for star_record in present_records() if star_record.is_held(today)]
+    return {
+        TO_RECHECK: sum(star_record.is_recheck_due(today) for star_record in held),
+        OVERDUE: sum(star_record.is_overdue(today) for star_record in held),
+    }
 
 
 def unconfirmed_changes() -> list[tuple[Station, StarChange]]:

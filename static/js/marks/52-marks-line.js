@@ -8,11 +8,13 @@
   function isRefused(record) { return record.state === 'refused'; }
   function isOnItsWay(record) { return record.state === 'waiting'; }
 
+  function isSaving(unsent, trouble) { return unsent.length > 0 && !unsent.some(isRefused) && !trouble && !queue.isCutOff(); }
+
   function words(unsent, trouble) {
     var refused = unsent.filter(isRefused).length;
     var waiting = unsent.length - refused;
     if (!unsent.length && queue.holding()) return queue.holding();
-    if (waiting === unsent.length && waiting && !trouble && !queue.isCutOff()) return '正在保存';
+    if (isSaving(unsent, trouble)) return '正在保存';
     return [waiting && '待上传 ' + waiting, refused && refused + ' 项没有收', trouble].filter(Boolean).join('，') || '已保存';
   }
 
@@ -83,8 +85,8 @@
       if (!document.body.contains(element)) return;
       var text = words(unsent, trouble);
       if (said.textContent !== text) said.textContent = text;
-      line.classList.toggle('waiting', text !== '正在保存' && (unsent.length > 0 || Boolean(trouble)));
-      line.classList.toggle('saved-state', text === '已保存');
+      line.classList.toggle('waiting', !isSaving(unsent, trouble) && (unsent.length > 0 || Boolean(trouble)));
+      line.classList.toggle('saved-state', !unsent.length && !trouble && !queue.holding());
       showAtStations(unsent);
       if (record && record.state === 'saved' && !unsent.length) countAnew();
       buttons.hidden = !unsent.length || (unsent.every(isOnItsWay) && !trouble && !queue.isCutOff());

@@ -21,7 +21,8 @@ from xiqiao.files.models import File
 
 IS_EFFECTIVE = text("is_effective")
 IS_CURRENT = text("is_current")
-#: `why_again` of a sheet that replaces one which its judge took back.
+#: `why_again` of a sheet that replaces one which its judge took back. It is stored, and tells such sheets from
+#: returned ones: do not reword it.
 TAKEN_BACK = "评委本人撤回"
 LONGEST_ATTEMPT = 32
 

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Select, and_, bindparam, or_, select
 
@@ -28,10 +29,6 @@ from xiqiao.core.db import db, grouped_rows
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
 
-#: Words of the table for a sheet.
-DONE = "✓"
-MISSING = "没交"
-TYPED_ONCE = "第二遍"
 #: Judges who owe sheets, each with the stations.
 Owed = list[tuple[Judge, list[Station]]]
 
@@ -123,16 +120,28 @@ def progress_explained() -> str:
     return f"{label}正在评分的轮次，评委打分、交表的记录在评分结束后显示，所以编号会有间断。"
 
 
+class GridCell(NamedTuple):
+    """State of a judge's sheet for a station. It is empty if another team scores the station."""
+
+    text: str = ""
+    is_owed: bool = False
+    is_handed_in: bool = False
+
+
+class GridRow(NamedTuple):
+    """Station with a cell for each judge, and the number of its missing collected marks."""
+
+    station: Station
+    cells: Sequence[GridCell]
+    uncollected: int
+
+
 @dataclass(frozen=True)
 class ScoreGrid:
-    """Table of sheets by station and judge.
-
-    `rows`: station, a word for each judge ("" if another team scores it), and the number of missing collected marks.
-    `owed`: missing sheets of each judge.
-    """
+    """Table of sheets by station and judge. `owed`: number of missing sheets of each judge."""
 
     judges: Sequence[Judge]
-    rows: Sequence[tuple[Station, Sequence[str], int]]
+    rows: Sequence[GridRow]
     owed: Sequence[int]
 
 
@@ -144,23 +153,17 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
     teams = teams_of(round_)
     judges = round_.active_judges
 
-    def word(judge: Judge, station: Station) -> str:
+    def cell(judge: Judge, station: Station) -> GridCell:
         if (judge.id, station.id) in owed:
-            return TYPED_ONCE if (judge.id, station.id) in papers else MISSING
-        reason = reasons.get(station.id, {}).get(judge.id)
-        if reason:
-            return ASIDE[reason]
-        return DONE if teams is None or judge.id in teams[station.id] else ""
+            return GridCell("第二遍" if (judge.id, station.id) in papers else "没交", is_owed=True)
+        if reason := reasons[station.id].get(judge.id):
+            return GridCell(ASIDE[reason])
+        return GridCell(is_handed_in=teams is None or judge.id in teams[station.id])
 
     rows = [
-        (station, [word(judge, station) for judge in judges], progress.uncollected.get(station, 0))
+        GridRow(station, [cell(judge, station) for judge in judges], progress.uncollected.get(station, 0))
         for station in judged_stations(round_)
     ]
-
-    def is_complete(row: tuple[Station, Sequence[str], int]) -> bool:
-        _, words, uncollected = row
-        return uncollected == 0 and MISSING not in words and TYPED_ONCE not in words
-
-    rows.sort(key=is_complete)
+    rows.sort(key=lambda row: not row.uncollected and not any(cell.is_owed for cell in row.cells))
     owed_by_judge = Counter(judge_id for judge_id, _ in owed)
     return ScoreGrid(judges, rows, owed=[owed_by_judge[judge.id] for judge in judges])

@@ -119,7 +119,7 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
     refuse(why_closed(sheet.station, corrects=True))
     if not (sheet.is_effective and sheet.is_draft and sheet.is_replacement):
         raise RuleBroken("只能撤销退回以后还没有再提交的评分表。")
-    if sheet.why_again == TAKEN_BACK and sheet.judge.is_active and local(sheet.began_at).date() == local(at).date():
+    if not sheet.is_returned and sheet.judge.is_active and local(sheet.began_at).date() == local(at).date():
         raise RuleBroken("这张评分表是评委本人今天撤回的，由本人再提交。过了今天还没有提交的，可以恢复原来的一张。")
     later_results = select(ResultSet.id).where(
         ResultSet.round_id == sheet.station.round_id, ResultSet.made_at > sheet.began_at
