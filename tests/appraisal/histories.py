@@ -8,16 +8,9 @@ from sqlalchemy.orm import joinedload
 
 from tests.appraisal.rounds import JUDGES, account, indicator, judge_of, loaded, loaded_station
 from xiqiao.appraisal.models import Station
+from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.computation import recompute, valid_set
-from xiqiao.appraisal.results.decisions import (
-    decide_star,
-    lines_of,
-    make_adjustment,
-    possible_stars,
-    record_votes,
-    tied_groups,
-    withdraw_adjustment,
-)
+from xiqiao.appraisal.results.decisions import decide_star, lines_of, possible_stars, record_votes, tied_groups
 from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind, Objection, ObjectionState
 from xiqiao.appraisal.results.objections import ObjectionFacts, answer_objection, receive_objection
 from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment

@@ -18,8 +18,9 @@ from tests.appraisal.rounds import (
 from tests.meetings.test_papers import words_of
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import compute_results
-from xiqiao.appraisal.results.decisions import decide_as_computed, make_adjustment
+from xiqiao.appraisal.results.decisions import decide_as_computed
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, step_to_sign

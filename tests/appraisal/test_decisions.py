@@ -6,8 +6,9 @@ import pytest
 
 from tests.appraisal.results import ONE_OF_FIVE, adjustment, announced, closed, decided
 from tests.appraisal.rounds import office
+from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import ResultChange, apply_results, compute_results
-from xiqiao.appraisal.results.decisions import decide_star, decisions_about, make_adjustment
+from xiqiao.appraisal.results.decisions import decide_star, decisions_about
 from xiqiao.appraisal.results.models import AdjustmentKind, Result
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, waiting_sign_off
 from xiqiao.appraisal.rounds.lifecycle import advance, blockers

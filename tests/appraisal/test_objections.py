@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from tests.appraisal.results import adjustment, announced
 from tests.appraisal.rounds import JUDGES, indicator, office
-from xiqiao.appraisal.results.decisions import make_adjustment, withdraw_adjustment
+from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState
 from xiqiao.appraisal.results.objection_views import ObjectionForm
 from xiqiao.appraisal.results.objections import (

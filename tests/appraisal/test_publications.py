@@ -29,8 +29,9 @@ from tests.appraisal.rounds import (
 from tests.calendar.conftest import unit_named
 from tests.meetings.test_papers import words_of
 from tests.office_suite import counted
+from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
-from xiqiao.appraisal.results.decisions import decide_star, decided_stars, make_adjustment
+from xiqiao.appraisal.results.decisions import decide_star, decided_stars
 from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, Publication, PublicationKind
 from xiqiao.appraisal.results.objections import correct_answer

@@ -6,8 +6,8 @@ import pytest
 
 from tests.appraisal.results import adjustment, closed, concluded
 from tests.appraisal.rounds import LINES, indicator, office, rubric_made
+from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
-from xiqiao.appraisal.results.decisions import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import DraftLine

@@ -6,15 +6,9 @@ import pytest
 
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, decided
 from tests.appraisal.rounds import office
+from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import apply_results, changes_between, compute_results
-from xiqiao.appraisal.results.decisions import (
-    decide_as_computed,
-    decide_star,
-    lines_of,
-    make_adjustment,
-    record_votes,
-    tied_groups,
-)
+from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers

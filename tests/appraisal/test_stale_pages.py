@@ -4,8 +4,8 @@ from sqlalchemy import select
 
 from tests.appraisal.results import closed
 from tests.appraisal.rounds import filled, indicator, loaded, loaded_station, office, scoring
+from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import apply_results, compute_results
-from xiqiao.appraisal.results.decisions import make_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind, Decision
 from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.core.db import db

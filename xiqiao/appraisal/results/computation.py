@@ -5,7 +5,8 @@ queries, however many stations there are.
 """
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
@@ -28,7 +29,7 @@ from xiqiao.appraisal.results.ledger import (
     two_places,
 )
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
-from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, results_of, sets_of, valid_set
+from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, results_of, sets_of, valid_set, why_outdated
 from xiqiao.appraisal.results.scoring import rounded_text
 from xiqiao.appraisal.rounds.queries import participating_stations, reasons_aside, teams_of
 from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, RoundRules
@@ -300,3 +301,13 @@ def changes_between(old_set_id: int | None, new_set_id: int) -> list[ResultChang
         for station in new | old
     ]
     return sorted(changes, key=lambda change: (not change.is_star_changed, not change.is_changed, change.name))
+
+
+@contextmanager
+def recomputing(round_: Round, reason: str, *, by: Person, at: datetime) -> Iterator[None]:
+    """Compute the results again after the block, unless the stars are public or the results were outdated before."""
+    results = valid_set(round_)
+    is_current = results is not None and not why_outdated(results)
+    yield
+    if is_current and round_.stage is Stage.DELIBERATING:
+        recompute(round_, reason, by=by, at=at)

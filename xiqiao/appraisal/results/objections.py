@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from flask import url_for
-from sqlalchemy import ColumnElement, Select, and_, select
-from sqlalchemy.orm import aliased, joinedload
+from sqlalchemy import ColumnElement, Select, and_, select, update
+from sqlalchemy.orm import Session, aliased, joinedload
 
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.models import Objection, ObjectionState, ResultSet
@@ -352,3 +352,21 @@ def is_to_correct(objection: Objection) -> bool:
 def objections_to_correct() -> Iterator[Objection]:
     """Return the upheld objections that still need a correction."""
     return filter(is_to_correct, db.session.scalars(upheld_objections()).all())
+
+
+def objections_of(round_: Round) -> Select[Objection]:
+    return whole_objections().where(Objection.round_id == round_.id)
+
+
+def last_day_to_object(station: Station) -> date | None:
+    """Return the last day for objections; None once it is over."""
+    if not is_open_to_objections(station.round):
+        return None
+    periods = objection_periods(station.round, station)
+    return max((until for first, until in periods if first <= clock.today() <= until), default=None)
+
+
+def note_answers_read(session: Session, *, station_id: int, account_id: int, at: datetime) -> None:
+    """Note when the objector read the answers."""
+    answered = update(Objection).where(Objection.station_id == station_id, Objection.objector_id == account_id)
+    session.execute(answered.where(Objection.state != ObjectionState.OPEN).values(read_at=at))

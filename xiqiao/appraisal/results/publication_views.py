@@ -124,8 +124,8 @@ def amendment_form(
 amendment_notices = Blueprint("publication_amendment", __name__, url_prefix="/rounds/<int:round_id>/amendments")
 
 
-@amendment_notices.route("", methods=["GET", "POST"], endpoint="index")
-def list_amendments(round_id: int) -> Response:
+@amendment_notices.route("", methods=["GET", "POST"])
+def index(round_id: int) -> Response:
     """Show published amendments to everybody, and the next one to people who read the results."""
     rules = ("keep_review", "read_results") if request.method == "POST" else ("read_stars",)
     round_ = round_for(round_id, *rules)

@@ -5,9 +5,9 @@ before anybody decides stars or signs. The results of a decided round are final 
 """
 
 from collections.abc import Sequence
-from typing import Any
+from datetime import datetime
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select
+from sqlalchemy import ColumnElement, Select, SQLColumnExpression, and_, or_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Round, Station
@@ -25,6 +25,9 @@ from xiqiao.appraisal.rounds.stages import REVIEWING
 from xiqiao.appraisal.sheets.models import ScoreSheet, SharedMark
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import refuse
+
+#: Moment after which changes are looked for, or the SQL for it.
+Since = datetime | SQLColumnExpression[datetime] | None
 
 
 def valid_set(round_: Round) -> ResultSet | None:
@@ -59,7 +62,7 @@ def ballots_of(round_: Round) -> list[dict[int, int]]:
     return [dict(ballot) for ballot in ballots.values()]
 
 
-def _changes(stations: Select[int], since: Any) -> list[Select[Any]]:
+def _changes(stations: Select[int], since: Since) -> list[Select[int]]:
     """Select the changes at these stations since that moment, with a query for each kind.
 
     A sheet that was begun before and is still open is no change, since the computation left it out.
@@ -73,12 +76,12 @@ def _changes(stations: Select[int], since: Any) -> list[Select[Any]]:
     ]
 
 
-def _to_recount(stations: Select[int], since: Any) -> Select[Any]:
+def _to_recount(stations: Select[int], since: Since) -> Select[int]:
     """Select those of the stations where 回避 or 不适用 changed since."""
     return stations.where(Station.recount_since > since)
 
 
-def has_changes_since(round_id: Any, made_at: Any) -> ColumnElement[bool]:
+def _changed_since(round_id: int | SQLColumnExpression[int], made_at: Since) -> ColumnElement[bool]:
     """Build the SQL condition that the input of a computation changed after this moment."""
     changes = _changes(select(Station.id).where(Station.round_id == round_id), made_at)
     ballots = select(TieBallot.id).where(TieBallot.round_id == round_id, TieBallot.at > made_at)
@@ -101,16 +104,16 @@ def has_correction(objection: Objection) -> bool:
     return bool(db.session.scalar(select(or_(*(change.exists() for change in changes)))))
 
 
-def is_outdated() -> ColumnElement[bool]:
+def outdated_condition() -> ColumnElement[bool]:
     """Build the SQL condition that the valid results of a Round are outdated."""
     made_at = select(ResultSet.made_at).where(ResultSet.round_id == Round.id, ResultSet.state == SetState.VALID)
-    return and_(Round.stage.in_(REVIEWING), has_changes_since(Round.id, made_at.correlate(Round).scalar_subquery()))
+    return and_(Round.stage.in_(REVIEWING), _changed_since(Round.id, made_at.correlate(Round).scalar_subquery()))
 
 
 def why_outdated(results: ResultSet) -> str:
     """Return a sentence if the results are outdated, else ""."""
     reviewed = select(Round.id).where(Round.id == results.round_id, Round.stage.in_(REVIEWING))
-    if not db.session.scalar(reviewed.where(has_changes_since(results.round_id, results.made_at))):
+    if not db.session.scalar(reviewed.where(_changed_since(results.round_id, results.made_at))):
         return ""
     return f"结果不是最新的：第 {results.number} 次计算以后，评分、数据或者评审会的登记又有变动。"
 

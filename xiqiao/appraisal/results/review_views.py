@@ -1,7 +1,6 @@
 """评审会: pages to register adjustments and decide stars."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
@@ -9,19 +8,18 @@ from wtforms import HiddenField, RadioField, SelectField
 
 from xiqiao.appraisal.forms import minute_field, offer_choices, points_field
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.computation import recompute
+from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
+from xiqiao.appraisal.results.computation import recomputing
 from xiqiao.appraisal.results.decisions import (
     SIGNED_LIST,
     decide_star,
     latest_minute,
     lines_of,
-    make_adjustment,
     possible_stars,
     refuse_unreviewable,
-    withdraw_adjustment,
 )
 from xiqiao.appraisal.results.models import AdjustmentKind
-from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outdated
+from xiqiao.appraisal.results.queries import adjustments_of, valid_set
 from xiqiao.appraisal.results.sign_off_forms import SealedForm
 from xiqiao.appraisal.results.sign_offs import form_seal
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
@@ -59,16 +57,6 @@ class StarForm(SealedForm):
 review = Blueprint("review", __name__, url_prefix="/rounds/<int:round_id>/review")
 
 
-@contextmanager
-def _recomputed(round_: Round, reason: str) -> Iterator[None]:
-    """Compute the results again after a change, unless the stars are public or the results were outdated before."""
-    results = valid_set(round_)
-    is_current = results is not None and not why_outdated(results)
-    yield
-    if is_current and round_.stage is Stage.DELIBERATING:
-        recompute(round_, reason, by=current_user, at=now())
-
-
 def adjustment_form(
     round_: Round, kind: AdjustmentKind, stations: Sequence[Station], lines: Mapping[int, Indicator]
 ) -> AdjustmentForm:
@@ -101,7 +89,8 @@ def adjust(round_id: int) -> Response:
 
     def save_adjustment() -> None:
         reason = form.reason.data
-        with _recomputed(round_, reason):
+        at = now()
+        with recomputing(round_, reason, by=current_user, at=at):
             make_adjustment(
                 find_or_404(stations, form.station_id.data),
                 kind,
@@ -110,7 +99,7 @@ def adjust(round_id: int) -> Response:
                 minute=form.minute.data,
                 indicator=lines.get(form.data.get("indicator_id", 0)),
                 by=current_user,
-                at=now(),
+                at=at,
             )
 
     return ask(
@@ -132,8 +121,9 @@ def withdraw(round_id: int, adjustment_id: int) -> Response:
 
     def save_withdrawal() -> None:
         reason = form.reason.data
-        with _recomputed(round_, reason):
-            withdraw_adjustment(adjustment, reason, by=current_user, at=now())
+        at = now()
+        with recomputing(round_, reason, by=current_user, at=at):
+            withdraw_adjustment(adjustment, reason, by=current_user, at=at)
 
     return ask(
         form,

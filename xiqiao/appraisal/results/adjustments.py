@@ -1,0 +1,94 @@
+"""加分, 减分 and 一票否决 of the review meeting. They count from the next computation on."""
+
+from datetime import datetime
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from xiqiao.appraisal.models import Station
+from xiqiao.appraisal.results.decisions import refuse_unreviewable
+from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind
+from xiqiao.appraisal.rubrics.indicators import points_text, refuse_between
+from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+
+
+def make_adjustment(
+    station: Station,
+    kind: AdjustmentKind,
+    points: Decimal | None,
+    reason: str,
+    minute: str,
+    indicator: Indicator | None = None,
+    *,
+    by: Person,
+    at: datetime,
+) -> Adjustment:
+    """Register 加分, 减分 or 一票否决. Raises RuleBroken.
+
+    `points`: before the cap of the round, None for a veto. `indicator`: the line of the table that it follows.
+    """
+    refuse_unreviewable(station.round)
+    if kind is AdjustmentKind.VETO:
+        points = Decimal(0)
+    elif not points:
+        raise RuleBroken("分值要大于 0。", "points")
+    if points and indicator:
+        _refuse_excess(points, kind, station, indicator)
+    adjustment = Adjustment(
+        station=station,
+        indicator=indicator,
+        kind=kind,
+        points=points,
+        reason=reason,
+        minute=minute,
+        by_name=by.name,
+        at=at,
+    )
+    db.session.add(adjustment)
+    db.session.flush()
+    record(
+        "veto.made" if kind is AdjustmentKind.VETO else "adjustment.made",
+        by=by,
+        about=station,
+        kind=kind.label,
+        points=points_text(points),
+        reason=reason,
+        minute=minute,
+    )
+    return adjustment
+
+
+def _refuse_excess(points: Decimal, kind: AdjustmentKind, station: Station, line: Indicator) -> None:
+    """Refuse more points than the line of the table gives, at once or in total for the station."""
+    adjustments = select(Adjustment.points).filter_by(station_id=station.id, indicator_id=line.id, withdrawn_at=None)
+    registered = sum(db.session.scalars(adjustments), Decimal(0))
+    remaining = max(Decimal(0), line.most - registered)
+    if points > remaining:
+        so_far = f"，已经登记 {points_text(registered)} 分" if registered else ""
+        raise RuleBroken(f"“{line.title}”最多 {points_text(line.most)} 分{so_far}。", "points")
+    try:
+        label = kind.label
+        refuse_between(points, line.scale.per, remaining, points_label=label, most_label=f"{label[0]}满")
+    except ValueError as error:
+        raise RuleBroken(str(error), "points") from error
+
+
+def withdraw_adjustment(adjustment: Adjustment, reason: str, *, by: Person, at: datetime) -> None:
+    """Withdraw an adjustment, which stays readable. Raises RuleBroken."""
+    refuse_unreviewable(adjustment.station.round)
+    if adjustment.withdrawn_at is not None:
+        raise RuleBroken("这一项已经撤销。")
+    adjustment.withdrawn_reason = reason
+    adjustment.withdrawn_at = at
+    record(
+        "veto.withdrawn" if adjustment.kind is AdjustmentKind.VETO else "adjustment.withdrawn",
+        by=by,
+        about=adjustment.station,
+        kind=adjustment.kind.label,
+        points=points_text(adjustment.points),
+        reason=adjustment.withdrawn_reason,
+    )
