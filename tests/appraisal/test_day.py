@@ -11,7 +11,7 @@ from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.day_views import KEEPS, KEPT_SECONDS
+from xiqiao.appraisal.sheets.day_views import CACHE_HEADER, CACHE_SECONDS
 from xiqiao.appraisal.sheets.marks import token_for
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet
 from xiqiao.core.db import db
@@ -70,21 +70,21 @@ def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor, ids):
 def test_a_visit_is_not_stored_and_what_a_phone_fetches_to_keep_is(visitor, ids):
     judge = visitor(A)
     assert judge.client.get("/sheets/day").headers["Cache-Control"] == "no-store"
-    kept = judge.client.get("/sheets/day", headers={KEEPS: str(int(time.time() * 1000))})
-    assert kept.headers["Cache-Control"] == f"private, max-age={KEPT_SECONDS}"
+    kept = judge.client.get("/sheets/day", headers={CACHE_HEADER: str(int(time.time() * 1000))})
+    assert kept.headers["Cache-Control"] == f"private, max-age={CACHE_SECONDS}"
     assert "Cookie" not in kept.headers["Vary"], "another sign-in of the same judge would not find it"
 
 
 def test_whoever_reloads_an_own_copy_has_one_again_and_nobody_else(visitor, ids):
-    copy = visitor(A).client.get("/sheets/day", headers={KEEPS: "1"})
+    copy = visitor(A).client.get("/sheets/day", headers={CACHE_HEADER: "1"})
     reloaded = {"If-None-Match": copy.headers["ETag"]}
-    for login, kept in ((A, f"private, max-age={KEPT_SECONDS}"), ("judge-b", "no-store")):
+    for login, kept in ((A, f"private, max-age={CACHE_SECONDS}"), ("judge-b", "no-store")):
         answer = visitor(login).client.get("/sheets/day", headers=reloaded)
         assert (answer.status_code, answer.headers["Cache-Control"]) == (200, kept), login
 
 
 def test_nobody_gets_a_copy_without_signing_in(visitor, ids):
-    answer = visitor().client.get("/sheets/day", headers={KEEPS: "1"})
+    answer = visitor().client.get("/sheets/day", headers={CACHE_HEADER: "1"})
     assert (answer.status_code, answer.headers["Cache-Control"]) == (303, "no-store")
 
 

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from sqlalchemy import select
 
 from tests.appraisal.rounds import indicator, scoring
-from xiqiao.appraisal.sheets.marks_file_views import FORMAT, read_queue
+from xiqiao.appraisal.sheets.marks_file import FORMAT, read_queue
 from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -76,7 +76,7 @@
       return ['wait', xiqiao.queue.isCutOff() ? '✓ 交了。没有网络，先存在手机里，有网络自己发出去。' : '正在提交…'];
     }
 
-    function canMend(link, record) { return Boolean(record ? record.state !== 'saved' || record.mends : toldOf(link).mends); }
+    function canTakeBack(link, record) { return Boolean(record ? record.state !== 'saved' || record.mends : toldOf(link).mends); }
 
     function showHandedIn(link, records, marks, photographs) {
       var record = records.filter(function (each) { return isHere(each, link); })[0];
@@ -84,17 +84,17 @@
       function isOfStation(each) { return String(each.station) === link.getAttribute('data-station'); }
       var following = handedIn.querySelector('[data-following]');
       var next = links().filter(function (each) { return each !== link && !isOver(each, records); })[0];
-      var mend = handedIn.querySelector('[data-mend]');
+      var takeBack = handedIn.querySelector('[data-take-back]');
       if (!record && !toldOf(link).submitted) return window.location.replace('#s' + link.getAttribute('data-station')); /* it came back */
       handedIn.querySelector('[data-outcome]').textContent = said[1];
       handedIn.querySelector('[data-outcome]').className = 'ready ' + said[0];
       following.textContent = '';
       if (next) following.appendChild(make('li', {}, [copyOf(next)]));
-      mend.hidden = !canMend(link, record);
+      takeBack.hidden = !canTakeBack(link, record);
       handedIn.querySelector('[data-look]').href = '/sheets/' + link.getAttribute('data-station');
       handedIn.querySelector('[data-look]').hidden = record ? record.state !== 'saved' : !toldOf(link).submitted;
-      mend.onclick = function () { mendSheet(link, record); };
-      if (toldOf(link).submitted && marks.some(function (each) { return isOfStation(each) && each.state === 'refused'; })) mend.hidden = true; /* it stands with what was refused */
+      takeBack.onclick = function () { takeBackSheet(link, record); };
+      if (toldOf(link).submitted && marks.some(function (each) { return isOfStation(each) && each.state === 'refused'; })) takeBack.hidden = true; /* it stands with what was refused */
       settle(handedIn.querySelector('[data-settle-here]'), marks.filter(isOfStation), [], photographs.filter(isOfStation));
     }
 
@@ -107,7 +107,7 @@
     }
 
     /* What is not sent yet is simply not handed in. Else the server gives the sheet back, with all its marks. */
-    function mendSheet(link, record) {
+    function takeBackSheet(link, record) {
       var station = link.getAttribute('data-station');
       var forgotten = record ? function () { return xiqiao.submissions.remove([record.key]); } : function () { return Promise.resolve(); };
       function open() {
@@ -121,10 +121,10 @@
       xiqiao.queue.post(address + '/' + station + '/withdrawal', new window.URLSearchParams({ token: toldOf(link).token })).then(function (response) {
         return response.json();
       }).then(function (answer) {
-        if (answer.refusal) throw new Error(answer.refusal);
+        if (answer.refusal) return Promise.reject(answer);
         return forgotten().then(function () { return renew(true); }).then(open);
       }).catch(function (error) {
-        var why = /[\u4e00-\u9fff]/.test(error.message) ? error.message : '交上去的要有网络才能改。';
+        var why = error.refusal || '交上去的要有网络才能改。';
         if (handedIn.hidden) return xiqiao.announce('warn', link.getAttribute('data-place'), why);
         handedIn.querySelector('[data-outcome]').textContent = '△ ' + why;
         handedIn.querySelector('[data-outcome]').className = 'ready wait';
@@ -153,7 +153,7 @@
       bar.hidden = over || !done;
       bar.max = told.asked || 1;
       bar.value = done;
-      link.querySelector('[data-go]').textContent = over ? (canMend(link, record) ? '改一改' : '看一看') : record ? '看一看' : done ? '接着评' : '开始';
+      link.querySelector('[data-go]').textContent = over ? (canTakeBack(link, record) ? '改一改' : '看一看') : record ? '看一看' : done ? '接着评' : '开始';
       link.setAttribute('data-rank', over ? 2 : done ? 0 : 1);
     }
 
@@ -165,7 +165,7 @@
     }
 
     function settle(place, marks, records, photographs) {
-      xiqiao.daySettle(place, day, marks, records, photographs, links(), function (link) { mendSheet(link, null); });
+      xiqiao.daySettle(place, day, marks, records, photographs, links(), function (link) { takeBackSheet(link, null); });
     }
 
     function draw() {

@@ -46,9 +46,9 @@
   }
 
   /* The sheet was handed in on another device, without these. */
-  function handedInElsewhere(day, records, photographs, link, mend) {
+  function handedInElsewhere(day, records, photographs, link, takeBack) {
     var told = JSON.parse(link.getAttribute('data-told'));
-    var way = told.mends ? [xiqiao.button('改一改', function () { mend(link); })] : [];
+    var way = told.mends ? [xiqiao.button('改一改', function () { takeBack(link); })] : [];
     var box = xiqiao.notice('warn', link.getAttribute('data-place'), '已经在另一台设备上交了。这台上后来评的没有算进去' + (told.mends ? '，要算就点“改一改”。' : '。'),
       way.concat([xiqiao.button('不用改', function () { forget(records, photographs); })]));
     box.insertBefore(listed(day, records, photographs), box.lastChild);
@@ -82,9 +82,9 @@
     ]);
   }
 
-  /* `marks`, `submissions` and `photographs`: all of this account, or of a station; `links`: the stations of the day; `mend`
+  /* `marks`, `submissions` and `photographs`: all of this account, or of a station; `links`: the stations of the day; `takeBack`
      takes the sheet of one of them back. Drawn anew only when something is different: nobody loses the button under the finger. */
-  xiqiao.daySettle = function (place, day, marks, submissions, photographs, links, mend) {
+  xiqiao.daySettle = function (place, day, marks, submissions, photographs, links, takeBack) {
     function linkOf(station) { return links.filter(function (link) { return link.getAttribute('data-station') === String(station); })[0]; }
     function toldOf(link) { return link ? JSON.parse(link.getAttribute('data-told')) : {}; }
     function isOpen(record) {
@@ -106,7 +106,7 @@
     Object.keys(groups).forEach(function (name) {
       var link = linkOf(name);
       var pictures = photographs.filter(function (each) { return String(each.station) === name && each.state === 'refused'; });
-      place.appendChild(toldOf(link).submitted ? handedInElsewhere(day, groups[name], pictures, link, mend) : notTaken(day, groups[name], pictures));
+      place.appendChild(toldOf(link).submitted ? handedInElsewhere(day, groups[name], pictures, link, takeBack) : notTaken(day, groups[name], pictures));
     });
   };
 })();

@@ -1,73 +1,14 @@
-"""评分文件: import marks that a device could not send. Also the service worker, which stores them."""
-
-import json
-from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
-from typing import Any, NamedTuple
+"""Pages for marks that a device could not send: the import of their file, and the service worker that stores them."""
 
 from flask import Blueprint, Response, current_app, make_response
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
-from xiqiao.appraisal.sheets.mark_forms import save_entries, with_present_ids
-from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_other_sheet
-from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet
+from xiqiao.appraisal.sheets.marks_file import ImportedMark, import_marks
 from xiqiao.core.authority import public, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import LARGEST_ID
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import clean_text
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import page
-
-FORMAT = "xiqiao-marks/1"
-#: More marks than any judge has in a round.
-MOST_LINES = 5000
-#: Longest text of a field. Shorter reasons that are too long for a mark are refused with their own sentence.
-LONGEST = 10_000
-
-
-class QueuedMark(NamedTuple):
-    """Mark in a file. `token`: of its sheet."""
-
-    station_id: int
-    token: str
-    indicator_id: int
-    mark_entry: MarkEntry
-
-
-def read_queue(octets: bytes) -> tuple[str, list[QueuedMark]]:
-    """Return the public id of the judge, and the marks. Raises RuleBroken if it is not a file of marks."""
-    try:
-        content = json.loads(octets.decode("utf-8-sig"))
-    except (ValueError, RecursionError) as error:
-        raise RuleBroken("这不是评分文件，或者文件已经损坏。", "file") from error
-    if not isinstance(content, dict) or content.get("format") != FORMAT or not isinstance(content.get("marks"), list):
-        raise RuleBroken("这不是从评分页面导出的文件。", "file")
-    if len(content["marks"]) > MOST_LINES:
-        raise RuleBroken(f"文件里的分数超过 {MOST_LINES} 项。", "file")
-    return str(content.get("account", "")), [_queued(mark) for mark in content["marks"]]
-
-
-def _queued(line: Any) -> QueuedMark:
-    line = line if isinstance(line, dict) else {}
-    numbers: list[Any] = [line.get(name) for name in ("station", "indicator", "drawn_from")]
-    texts: list[Any] = [line.get(name, "") for name in ("entry", "reason", "token")]
-    are_numbers = all(type(number) is int and 0 <= number <= LARGEST_ID for number in numbers)
-    if not (are_numbers and all(map(_is_text, texts))):
-        raise RuleBroken("文件里有看不懂的分数，没有导入。请重新导出。", "file")
-    station_id, indicator_id, drawn_from = numbers
-    entry, reason, token = texts
-    mark_entry = MarkEntry(entry, str(clean_text(reason)), drawn_from=drawn_from)
-    return QueuedMark(station_id, token=token, indicator_id=indicator_id, mark_entry=mark_entry)
-
-
-def _is_text(value: object) -> bool:
-    """Return whether the value is a text that the database can store."""
-    if not isinstance(value, str) or len(value) > LONGEST:
-        return False
-    return value == value.replace("\0", "").encode("utf-8", "ignore").decode()
 
 
 class QueueForm(Form):
@@ -77,58 +18,14 @@ class QueueForm(Form):
 marks_file = Blueprint("sheet_queue", __name__, url_prefix="/sheets")
 
 
-@dataclass(frozen=True)
-class ImportedMark:
-    """Outcome of a mark in the file, or of a whole sheet that was refused."""
-
-    place: str
-    title: str = ""
-    refusal: str = ""
-
-
-@marks_file.route("/import", methods=["GET", "POST"], endpoint="ask")
-def take() -> Response:
+@marks_file.route("/import", methods=["GET", "POST"])
+def upload() -> Response:
     """Import a file of marks. Each of them is saved or refused by itself."""
     require("list_rounds")
     form = QueueForm()
     reports = list[ImportedMark]()
-    form.accepts(lambda: reports.extend(_save_all(form.file.data.read())))
+    form.accepts(lambda: reports.extend(import_marks(form.file.data.read(), by=current_user, at=now())))
     return page("appraisal/import_marks.html", form.status, form=form, reports=reports)
-
-
-def _save_all(octets: bytes) -> Iterator[ImportedMark]:
-    """Save the marks of the file, sheet by sheet. If a mark occurs several times, the last one counts."""
-    account, queue = read_queue(octets)
-    if account != current_user.public_id:
-        raise RuleBroken("这个文件是用另一个账号导出的，没有导入。请用导出时的账号登录。", "file")
-    if not queue:
-        raise RuleBroken("文件里没有分数。", "file")
-    sheets = defaultdict[tuple[int, str], dict[int, MarkEntry]](dict)
-    for mark in queue:
-        sheets[mark.station_id, mark.token][mark.indicator_id] = mark.mark_entry
-    for (station_id, token), entries in sheets.items():
-        yield from _save_sheet(station_id, token, entries)
-
-
-def _save_sheet(station_id: int, token: str, entries: Mapping[int, MarkEntry]) -> Iterator[ImportedMark]:
-    sheet = own_effective_sheet(current_user.id, station_id)
-    try:
-        if sheet is None:
-            raise RuleBroken("这不是您的评分表，没有保存。")
-        refuse_other_sheet(sheet, token)
-        entries, changed_refusals = with_present_ids(station_id, entries)
-        valid_entries = {key: mark_entry for key, mark_entry in entries.items() if key not in changed_refusals}
-        refusals = save_entries(sheet, valid_entries, is_form=False, by=current_user, at=now()) | changed_refusals
-    except RuleBroken as error:
-        yield ImportedMark(sheet.station.name if sheet else "", refusal=error.sentence)
-        return
-    names = {indicator.id: indicator.name for indicator in indicators_to_mark(station_id)}
-    for key in entries:
-        if key not in names:
-            refusal = "这项指标不由您在这个站点打分，没有保存。"
-        else:
-            refusal = refusals[key].sentence if key in refusals else ""
-        yield ImportedMark(sheet.station.name, names.get(key, ""), refusal)
 
 
 @marks_file.get("/worker.js")

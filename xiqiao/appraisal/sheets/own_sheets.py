@@ -127,3 +127,19 @@ def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark]) -> str:
         if indicator.id in marks
     ]
     return points_text(half_up(sum(points, Fraction(0)))) if points else "—"
+
+
+def may_have_open_sheets(judge: Judge) -> bool:
+    """Return whether this judge may have sheets to fill in. After the close these are returned ones."""
+    switches = judge.round.switches
+    return judge.is_active and (switches.scores or switches.corrects)
+
+
+def marks_on_open_sheets(account_id: int) -> list[tuple[ScoreSheet, Mark]]:
+    """Return the last version of each of this judge's marks with its sheet, also if it was removed (没评)."""
+    own_sheets = select(ScoreSheet).join(Judge).where(Judge.account_id == account_id, ScoreSheet.is_effective)
+    sheets = db.session.scalars(own_sheets.options(joinedload(ScoreSheet.judge).joinedload(Judge.round))).all()
+    open_sheets = {sheet.id: sheet for sheet in sheets if may_have_open_sheets(sheet.judge)}
+    versions = db.session.scalars(select(Mark).where(Mark.sheet_id.in_(open_sheets)).order_by(Mark.number))
+    last_versions = {(mark.sheet_id, mark.indicator_id): mark for mark in versions}
+    return [(open_sheets[mark.sheet_id], mark) for mark in last_versions.values()]

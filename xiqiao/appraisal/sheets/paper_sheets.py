@@ -13,10 +13,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from sqlalchemy import and_, bindparam, exists, func, or_, select
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy.orm import selectinload
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
-from xiqiao.appraisal.rubrics.indicators import figures_in, normal_entry
+from xiqiao.appraisal.rubrics.indicators import Gathering, figures_in, normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.mark_forms import check_entries, save_entries
@@ -26,7 +26,11 @@ from xiqiao.appraisal.sheets.queries import (
     current_marks,
     effective_sheet,
     indicators_to_mark,
+    items_to_mark,
+    judged_indicators,
     last_marks,
+    stations_to_score,
+    stations_with_panel,
     why_not_score,
 )
 from xiqiao.appraisal.sheets.submissions import submit_sheet
@@ -116,8 +120,7 @@ class PaperSheet:
 
 def paper_sheet(judge_id: int, station_id: int) -> PaperSheet:
     """Return the paper sheet of a judge for a station of the same round, with all copies."""
-    panel = joinedload(Station.round).selectinload(Round.judges)
-    station = one_or_404(select(Station).options(panel, joinedload(Station.unit)), station_id)
+    station = one_or_404(stations_with_panel(), station_id)
     judge = find_or_404(station.round.judges, judge_id)
     sheet = effective_sheet(station, judge)
     entries = select(PaperEntry).where(
@@ -267,3 +270,31 @@ def _digest(salt: str, entry: PaperEntry) -> str:
     """Return the digest of a copy for the log."""
     marks = (f"{mark.indicator_id}|{mark.entry}|{mark.reason}" for mark in entry.marks)
     return log_digest(salt, entry.judge_id, entry.station_id, *marks)
+
+
+#: Sheet with its indicators, each with "" or the reason why nothing is written there.
+BlankSheet = tuple[PaperSheet, list[tuple[Indicator, str]]]
+
+
+def blank_sheets(round_: Round, judges: Sequence[Judge], station_id: int | None = None) -> list[BlankSheet]:
+    """Return a blank sheet for each judge and station. `station_id`: only for this station."""
+    indicators = judged_indicators(round_)
+    ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
+    sheets = []
+    for judge in judges:
+        for station in stations_to_score(judge):
+            if station_id in (None, station.id):
+                paper = PaperSheet(station, judge, sheet=None, entries=())
+                reasons = [_why_blank(indicator, station, ids_to_mark[station.id]) for indicator in indicators]
+                sheets.append((paper, list(zip(indicators, reasons, strict=True))))
+    return sheets
+
+
+def _why_blank(indicator: Indicator, station: Station, ids_to_mark: Sequence[int]) -> str:
+    """Return why judges write nothing for the indicator, or "" if its id is among `ids_to_mark`."""
+    if indicator.id in ids_to_mark:
+        return ""
+    declaration = station.inapplicable.get(indicator.id)
+    if declaration:
+        return f"不适用：{declaration.reason}"
+    return "集体采集，不用填" if indicator.gathering is Gathering.COLLECTED else "系统数据，不用填"

@@ -1,19 +1,18 @@
 """纸质评分表: pages to print sheets, type them, and compare two copies."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
-from xiqiao.appraisal.rubrics.indicators import Gathering
-from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import IndicatorCard, MarkRefusal
 from xiqiao.appraisal.sheets.mark_forms import read_entries, with_present_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.paper_sheets import (
     PaperSheet,
+    blank_sheets,
     code_of,
     disputed_marks,
     enter_paper,
@@ -23,41 +22,14 @@ from xiqiao.appraisal.sheets.paper_sheets import (
     refuse_entering,
     sheets_under_way,
 )
-from xiqiao.appraisal.sheets.queries import indicators_to_mark, items_to_mark, judged_indicators, stations_to_score
+from xiqiao.appraisal.sheets.queries import indicators_to_mark
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken, refusal_of, refuse
 from xiqiao.core.pages import draft_saved, go, page, say
 
 #: Most sheets that browsers print well at once.
 MOST_SHEETS = 150
-#: Sheet with its indicators, each with "" or the reason why nothing is written there.
-BlankSheet = tuple[PaperSheet, list[tuple[Indicator, str]]]
-
-
-def blank_sheets(round_: Round, judges: Sequence[Judge], station_id: int | None = None) -> list[BlankSheet]:
-    """Return a blank sheet for each judge and station. `station_id`: only for this station."""
-    indicators = judged_indicators(round_)
-    ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
-    sheets = []
-    for judge in judges:
-        for station in stations_to_score(judge):
-            if station_id in (None, station.id):
-                paper = PaperSheet(station, judge, sheet=None, entries=())
-                reasons = [_why_blank(indicator, station, ids_to_mark[station.id]) for indicator in indicators]
-                sheets.append((paper, list(zip(indicators, reasons, strict=True))))
-    return sheets
-
-
-def _why_blank(indicator: Indicator, station: Station, ids_to_mark: Sequence[int]) -> str:
-    """Return why judges write nothing for the indicator, or "" if its id is among `ids_to_mark`."""
-    if indicator.id in ids_to_mark:
-        return ""
-    declaration = station.inapplicable.get(indicator.id)
-    if declaration:
-        return f"不适用：{declaration.reason}"
-    return "集体采集，不用填" if indicator.gathering is Gathering.COLLECTED else "系统数据，不用填"
 
 
 paper_sheets = Blueprint("paper", __name__, url_prefix="/rounds/<int:round_id>/paper-sheets")

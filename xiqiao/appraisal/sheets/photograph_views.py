@@ -49,8 +49,8 @@ def received_photographs(station_id: int, *, begins: bool = False) -> list[Recei
     )
 
 
-@photographs.get("", endpoint="index")
-def show_photographs(station_id: int, indicator_id: int) -> Response:
+@photographs.get("")
+def index(station_id: int, indicator_id: int) -> Response:
     return photographs_page(own_sheet(station_id), indicator_of(indicator_id), faults=[])
 
 

@@ -5,15 +5,14 @@ from types import SimpleNamespace
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.forms import EntryField, minute_field
-from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.sheets.cards import IndicatorCard, survey_doubt
 from xiqiao.appraisal.sheets.marks import MarkEntry, indicator_of
 from xiqiao.appraisal.sheets.models import SharedMark
+from xiqiao.appraisal.sheets.queries import stations_with_panel
 from xiqiao.appraisal.sheets.shared_marks import (
     SharedItem,
     changed_figures,
@@ -70,18 +69,16 @@ def draw(round_id: int) -> Response:
     return go("shared_mark.index", round_id=round_id)
 
 
-def station_with_panel(station_id: int) -> Station:
+def station_to_collect(station_id: int) -> Station:
     person_here()
-    panel = joinedload(Station.round).selectinload(Round.judges)
-    query = select(Station).options(joinedload(Station.unit), panel, selectinload(Station.inapplicable))
-    station = one_or_404(query, station_id)
+    station = one_or_404(stations_with_panel(), station_id)
     require("collect_marks", station.round)
     return station
 
 
 @collecting.get("/stations/<int:station_id>/collecting", endpoint="show")
 def show_station(station_id: int) -> Response:
-    return collecting_page(station_with_panel(station_id), {})
+    return collecting_page(station_to_collect(station_id), {})
 
 
 def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], status: int = 200) -> Response:
@@ -107,7 +104,7 @@ def card_of(item: SharedItem, form: CollectForm | MarkCorrectionForm) -> Indicat
 
 @collecting.post("/stations/<int:station_id>/collecting/<int:indicator_id>")
 def save(station_id: int, indicator_id: int) -> Response:
-    station = station_with_panel(station_id)
+    station = station_to_collect(station_id)
     indicator = indicator_of(indicator_id)
     form = CollectForm(prefix=f"m{indicator_id}-")
 
@@ -121,12 +118,12 @@ def save(station_id: int, indicator_id: int) -> Response:
         doubt = survey_doubt(indicator, form.made.entry)
         say(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{doubt}")
         return go("shared_mark.show", station_id=station_id)
-    return collecting_page(station_with_panel(station_id), {indicator_id: form}, form.status)
+    return collecting_page(station_to_collect(station_id), {indicator_id: form}, form.status)
 
 
 @collecting.route("/stations/<int:station_id>/collecting/<int:indicator_id>/correction", methods=["GET", "POST"])
 def correct(station_id: int, indicator_id: int) -> Response:
-    station = station_with_panel(station_id)
+    station = station_to_collect(station_id)
     require("correct_marks", station.round)
     item = next((item for item in shared_items(station) if item.indicator.id == indicator_id), None) or abort(404)
     mark = item.mark

@@ -4,6 +4,7 @@ A sheet that is taken back or returned stays as it was, and a new one with the s
 withdraws the return, the former sheet counts again.
 """
 
+import json
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -17,6 +18,7 @@ from xiqiao.appraisal.sheets.queries import (
     current_marks,
     indicators_to_mark,
     judged_indicators,
+    last_marks,
     photographs_on,
     refuse_typist,
     whole_sheets,
@@ -225,3 +227,12 @@ def versions_of(sheet: ScoreSheet) -> list[SheetVersion]:
 
 def _content_of(mark: Mark | None) -> tuple[str, str] | None:
     return (mark.entry, mark.reason) if mark else None
+
+
+def is_as_seen(sheet: ScoreSheet, seen: str) -> bool:
+    """Return whether the marks have the versions that the phone saw. `seen`: JSON, by indicator id."""
+    versions = {str(indicator_id): mark.number for indicator_id, mark in last_marks(sheet.id).items()}
+    try:
+        return bool(json.loads(seen) == versions)
+    except (ValueError, RecursionError):
+        return False
