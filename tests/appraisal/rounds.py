@@ -25,7 +25,7 @@ from xiqiao.appraisal.rubrics.drafts import DraftLine, RubricDraft, make_rubric,
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale, SurveyAnswer, Tier
 from xiqiao.appraisal.rubrics.models import Category, DataSource, Indicator, RubricVersion, register_data_source
-from xiqiao.appraisal.sheets.mark_forms import save_entries
+from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import indicators_to_mark

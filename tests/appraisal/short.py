@@ -14,7 +14,7 @@ from xiqiao.appraisal.rubrics.changes import lines_to_store
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Category, Indicator
-from xiqiao.appraisal.sheets.mark_forms import save_entries
+from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark
 from xiqiao.appraisal.sheets.submissions import submit_sheet

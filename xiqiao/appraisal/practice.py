@@ -17,7 +17,7 @@ from xiqiao.appraisal.rubrics.indicators import normal_entry, points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.appraisal.sheets.cards import MarkRefusal
-from xiqiao.appraisal.sheets.mark_forms import check_entries
+from xiqiao.appraisal.sheets.entries import check_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, points_for
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators
 from xiqiao.audit.record import record

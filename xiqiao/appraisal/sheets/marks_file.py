@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
-from xiqiao.appraisal.sheets.mark_forms import save_entries, with_present_ids
+from xiqiao.appraisal.sheets.entries import save_entries, with_present_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_other_sheet
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet
 from xiqiao.core.db import LARGEST_ID

@@ -19,7 +19,7 @@ from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.rubrics.indicators import Gathering, figures_in, normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import MarkRefusal
-from xiqiao.appraisal.sheets.mark_forms import check_entries, save_entries
+from xiqiao.appraisal.sheets.entries import check_entries, save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, log_digest, why_closed
 from xiqiao.appraisal.sheets.models import Mark, MarkOrigin, PaperEntry, PaperMark, ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import (

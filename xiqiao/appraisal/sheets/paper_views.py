@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.sheets.cards import IndicatorCard, MarkRefusal
-from xiqiao.appraisal.sheets.mark_forms import read_entries, with_present_ids
+from xiqiao.appraisal.sheets.entries import read_entries, with_present_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.paper_sheets import (
     PaperSheet,

@@ -1,6 +1,6 @@
-"""Forms with the marks of a whole sheet: read, check and save them.
+"""Entries of a whole sheet, from a posted page, a paper or a file: read, check and save them.
 
-A file from a device is saved in the same way. Each mark follows the rules of a single one.
+Each mark follows the rules of a single one.
 """
 
 import re
@@ -132,10 +132,10 @@ def map_old_indicators(
     of_other_tables = Indicator.rubric_id != indicators[0].rubric_id
     old_indicators = db.session.scalars(select(Indicator).where(Indicator.id.in_(indicator_ids), of_other_tables))
     pairs = [(old, by_position[old.position]) for old in old_indicators if old.position in by_position]
-    changed_ids = [new.id for old, new in pairs if (old.kind, old.scale) != (new.kind, new.scale)]
-    return {old.id: new.id for old, new in pairs}, {
-        indicator_id: MarkRefusal(CHANGED_TEXT) for indicator_id in changed_ids
+    refusals = {
+        new.id: MarkRefusal(CHANGED_TEXT) for old, new in pairs if (old.kind, old.scale) != (new.kind, new.scale)
     }
+    return {old.id: new.id for old, new in pairs}, refusals
 
 
 def with_present_ids(
