@@ -20,9 +20,10 @@ from tests.appraisal.rounds import (
 )
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
-from xiqiao.appraisal.rounds.panel import add_to_team, appoint_judge, assign_teams, is_connected, make_teams
+from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import Seats, judged_stations, seats_of, teams_of
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.teams import add_to_team, assign_teams, is_connected, make_teams
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.appraisal.sheets.queries import stations_to_score, why_not_score
 from xiqiao.core.db import db

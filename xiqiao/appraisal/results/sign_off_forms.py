@@ -1,4 +1,4 @@
-"""Forms for signatures and stars, which belong to the results that their page showed."""
+"""Forms of the review meeting. Signatures and stars belong to the results that their page showed."""
 
 from collections.abc import Callable
 from typing import Any
@@ -8,9 +8,10 @@ from wtforms.widgets import HiddenInput
 
 from xiqiao.appraisal.forms import minute_field
 from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.results.decisions import TiedGroup
 from xiqiao.appraisal.results.sign_offs import form_seal
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import DayField, not_blank
+from xiqiao.core.fields import DayField, not_blank, number_field, text_field
 from xiqiao.core.forms import Form
 
 
@@ -41,3 +42,27 @@ class SealedForm(Form):
 class SignOffForm(SealedForm):
     minute = minute_field("会议纪要编号")
     met_on = DayField("会议日期", [not_blank("请填写会议日期。")], is_past=True)
+
+
+class SignForm(SignOffForm):
+    """Form to sign the list of stars. The action asks for the minute of a meeting if one is needed."""
+
+    minute = text_field("会议纪要编号", 60)
+    met_on = DayField("日期", [not_blank("请填写日期。")], is_past=True)
+
+
+def votes_form(group: TiedGroup, minute: str = "", *, formdata: Any = None) -> Form:
+    """Return the form for the votes of a tie, filled from its last ballot or the posted values (`formdata`)."""
+    fields = {
+        f"votes-{station.id}": number_field(
+            f"{station.name}的得票", least=0, most=999, if_empty="请填写得票，没有得票填 0。"
+        )
+        for station in group.stations
+    }
+    last_ballot = {"minute": minute, **{f"votes-{station_id}": count for station_id, count in group.votes.items()}}
+    form: Form = type("VotesForm", (Form,), {**fields, "minute": minute_field()})(formdata, data=last_ballot)
+    group_id = "-".join(str(station.id) for station in group.stations)
+    for field in form:  # a station may stand in several forms of the page
+        field.id = f"{field.short_name}-of-{group_id}"
+        field.label.field_id = field.id
+    return form

@@ -4,8 +4,6 @@ from collections.abc import Sequence
 
 from flask import Blueprint, Flask, Response, request, url_for
 from flask_login import current_user
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 from wtforms import SelectField
 
 from xiqiao.accounts.account_views import offered_units
@@ -20,7 +18,7 @@ from xiqiao.appraisal.rounds.judge_slips import (
     slips_of,
     use_slip,
     void_slip,
-    why_expired,
+    why_guest_expired,
     why_not_use,
 )
 from xiqiao.appraisal.rounds.models import JudgeSlip
@@ -42,7 +40,7 @@ def init_slips(app: Flask) -> None:
     """Allow judges with a slip only the sheets of their round."""
 
     @app.before_request
-    def keep_to_the_sheets() -> Response | None:
+    def restrict_guests() -> Response | None:
         if serves_anonymous(app, request.endpoint):
             return None
         if not current_user.is_authenticated or not current_user.is_guest:
@@ -52,10 +50,7 @@ def init_slips(app: Flask) -> None:
         # All pages of the package `appraisal/sheets` are open to judges with a slip.
         blueprint = app.blueprints.get(request.blueprint or "")
         if feature_here() == "appraisal" and blueprint and ".sheets." in blueprint.import_name:
-            seats = select(Judge).where(Judge.account_id == current_user.id)
-            judge = db.session.scalars(seats.options(joinedload(Judge.round), joinedload(Judge.account))).first()
-            why_not = why_expired(judge) if judge else "您不是评委。"
-            if why_not:
+            if why_not := why_guest_expired(current_user.id):
                 raise Refused(why_not)
             return None
         if request.method != "POST":

@@ -122,3 +122,10 @@ def use_slip(slip: JudgeSlip, *, at: datetime) -> Judge:
     slip.used_at = slip.used_at or at
     record("judge.slip_used", by=judge.account, about=judge.reference, round=judge.round.title, device=device_label())
     return judge
+
+
+def why_guest_expired(account_id: int) -> str | None:
+    """Return why the guest with this account can no longer open any sheet; None while they can."""
+    seats = select(Judge).where(Judge.account_id == account_id)
+    judge = db.session.scalars(seats.options(joinedload(Judge.round), joinedload(Judge.account))).first()
+    return why_expired(judge) if judge else "您不是评委。"

@@ -15,7 +15,7 @@ from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.lifecycle import blockers, warnings
 from xiqiao.appraisal.rounds.queries import judged_stations, open_objections, own_judge, round_for
 from xiqiao.appraisal.rounds.stages import REVIEWING, UNTIL_CLOSE, Blocker, Stage
-from xiqiao.appraisal.rounds.table_corrections import why_not_correct
+from xiqiao.appraisal.rounds.table_corrections import why_not_reword
 from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.appraisal.sheets.shared_marks import shared_indicators
@@ -175,7 +175,7 @@ def rare_acts(round_: Round) -> list[RoundAct]:
         label = f"退回“{round_.stage.previous.label}”"
         acts.append(act_on(round_, label, "round.move_back", version=round_.version))
     if round_.is_signed and may("keep_review"):
-        acts.append(act_on(round_, "撤回“签好了”", "signed_list.unsign", version=round_.version))
+        acts.append(act_on(round_, "撤回“签好了”", "signed_list.withdraw_signing", version=round_.version))
     if round_.stage.next and may("stop_round", round_):
         acts.append(act_on(round_, "终止这一轮", "round.stop"))
     return acts
@@ -191,7 +191,7 @@ def _rare_acts(round_: Round) -> Iterator[tuple[object, str, str]]:
     can_change_panel = round_.stage in UNTIL_CLOSE
     may_return_sheets = may("lead_panel", round_) and is_marked
     yield may_keep and switches.sets_up, "修改评定办法", "round.edit"
-    yield may_keep and not switches.sets_up and not why_not_correct(round_), "改指标表里的错字", "short.mend"
+    yield may_keep and not switches.sets_up and not why_not_reword(round_), "改指标表里的错字", "table.edit"
     yield may_keep and round_.takes_stations, "加站点", "station.enter"
     yield may_keep and can_change_panel, "加评委", "panel.appoint"
     yield may("read_panel", round_), "评委、回避、未到站", "panel.show"

@@ -21,9 +21,9 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=分)")
 
 
-def why_not_mend(round_: Round) -> str | None:
+def why_not_change_figures(round_: Round) -> str | None:
     """Return why figures of the table cannot be changed; None while nobody has used it."""
-    if refusal := why_not_correct(round_):
+    if refusal := why_not_reword(round_):
         return refusal
     stations = select(Station.id).where(Station.round_id == round_.id)
     uses = [exists().where(table.station_id.in_(stations)) for table in (SharedMark, SelfMark, Inapplicable)]
@@ -33,7 +33,7 @@ def why_not_mend(round_: Round) -> str | None:
     return None
 
 
-def why_not_correct(round_: Round) -> str | None:
+def why_not_reword(round_: Round) -> str | None:
     """Return why the words of the table cannot be corrected any more; None until scoring ends."""
     return round_.why_not("指标表不能再改", unless=round_.switches.screens or round_.switches.scores)
 
@@ -47,7 +47,7 @@ def last_corrected(rubric_id: int) -> Round | None:
 def correct_words(round_: Round, words: Mapping[int, tuple[str, str]], *, drawn_from: int | None, by: Person) -> None:
     """Replace title and criteria of all indicators, by id, in this round alone. Figures in them stay as they are."""
     round_.check_version(drawn_from)
-    refuse(why_not_correct(round_))
+    refuse(why_not_reword(round_))
     rubric = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
     changes = []
     for indicator in reworded(round_, rubric.indicators):
@@ -63,12 +63,12 @@ def correct_words(round_: Round, words: Mapping[int, tuple[str, str]], *, drawn_
         record("round.table_reworded", by=by, about=round_.reference, what="；".join(changes))
 
 
-def mend_table(
+def correct_table(
     round_: Round, lines: Sequence[DraftLine], *, drawn_from: int | None, by: Person, at: datetime
 ) -> RubricVersion:
     """Give the round a corrected version of its table."""
     round_.check_version(drawn_from)
-    refuse(why_not_mend(round_))
+    refuse(why_not_change_figures(round_))
     old = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
     new = make_rubric(old.category, old.name, lines, source=old.source, by=by, at=at)
     _, _, changes = difference(old.indicators, new.indicators)

@@ -27,8 +27,8 @@ KIND_LABELS = {
     IndicatorKind.TIER: "分档（A、B、C、D）",
     IndicatorKind.COUNT: "按次数给分",
 }
-#: Measure that the field `figure` stands for: points for one fault or one time, or the step of 打分.
-BY_FIGURE = {IndicatorKind.DEDUCT: "per", IndicatorKind.COUNT: "per", IndicatorKind.MANUAL: "step"}
+#: Kinds for which the field `figure` has the points for one fault or one time. For others it has the step.
+BY_TIMES = (IndicatorKind.DEDUCT, IndicatorKind.COUNT)
 SCALED = "就按这些分，折成 100 分"
 
 
@@ -60,7 +60,7 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> 
         kinds = [(kind.value, label) for kind, label in labels_by_kind.items()]
         if line.kind is None:
             kinds.insert(0, ("", "按上面选的"))
-        figure = getattr(line.scale, BY_FIGURE.get(line.kind, "step")) if line.kind else None
+        figure = line.scale.per if line.kind in BY_TIMES else line.kind and line.scale.step
         fields |= {
             f"title_{row}": text_field("名称", 60, "请填写名称。", autocomplete="off"),
             f"text_{row}": text_field("评分标准", 1000, rows=2),
@@ -115,7 +115,7 @@ def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, 
         return replace(scale, tiers=scale.tiers or PROPOSED_TIERS)
     if kind is IndicatorKind.MANUAL:
         scale = replace(scale, step=points_from(figure) if figure else PROPOSED_STEP)
-    elif kind in BY_FIGURE:
+    elif kind in BY_TIMES:
         scale = replace(scale, per=points_from(figure) if figure else None)
     if kind is IndicatorKind.DEDUCT:
         most_off = points_from(cap) if cap else None

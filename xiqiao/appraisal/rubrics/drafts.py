@@ -11,7 +11,7 @@ from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import String, Text
+from sqlalchemy import Select, String, Text, select
 from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.appraisal.rubrics.indicators import (
@@ -291,3 +291,14 @@ def finish_draft(
 def discard_draft(draft: RubricDraft, *, by: Person) -> None:
     record("rubric.discarded", by=by, about=draft.reference)
     db.session.delete(draft)
+
+
+def newest_drafts() -> Select[RubricDraft]:
+    return select(RubricDraft).order_by(RubricDraft.id.desc())
+
+
+def category_of(draft: RubricDraft) -> Category:
+    """Guess the category from the title of the table."""
+    if "园" in draft.name:
+        return Category.PARK
+    return Category.CENTRE if "中心" in draft.name else Category.STATION

@@ -1,22 +1,11 @@
-"""Pages of tables of indicators: versions, their differences, and a new one from a file.
+"""Pages of tables of indicators: versions, their differences, and a new one from a file."""
 
-If the columns of a file are unclear, it is stored until the person has named them.
-"""
-
-import hashlib
-import json
-import re
-from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Any
-
-from flask import Blueprint, Response, abort, request
+from flask import Blueprint, Response, request
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
-from sqlalchemy import select
-from wtforms import HiddenField, RadioField, SelectField
+from wtforms import RadioField, SelectField
 
-from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.rounds.queries import uses_of_rubrics
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_context, table_form, with_points
 from xiqiao.appraisal.rubrics.columns import COLUMNS
 from xiqiao.appraisal.rubrics.comparison import difference, measures_text
@@ -24,28 +13,22 @@ from xiqiao.appraisal.rubrics.drafts import (
     RubricDraft,
     discard_draft,
     finish_draft,
+    newest_drafts,
     receive_rubric,
-    source_labels,
     table_warnings,
     weight_of,
 )
-from xiqiao.appraisal.rubrics.importer import UnknownColumns, read_rubric, read_sheets
 from xiqiao.appraisal.rubrics.indicators import AFTERWARDS, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
+from xiqiao.appraisal.rubrics.uploads import read_upload
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, grouped_rows, one_or_404, reading_aside
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.db import db, one_or_404
 from xiqiao.core.fields import choices, of_enum, text_field
 from xiqiao.core.forms import EditForm, Form, QueryForm
 from xiqiao.core.pages import go, page, say
-from xiqiao.imports.forms import column_answers, column_fields
-from xiqiao.imports.headings import ColumnHeading
-from xiqiao.imports.staging import folder, refuse_duplicates
-from xiqiao.imports.workbook import SUFFIXES, RawSheet
+from xiqiao.imports.workbook import SUFFIXES
 from xiqiao.rulebook.settings import campaign_doubts
-
-UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 
 
 class RubricUploadForm(Form):
@@ -64,98 +47,13 @@ class ComparisonQuery(QueryForm):
     other = SelectField("与哪一版比", coerce=int, default=0, choices=[], validate_choice=False)
 
 
-@dataclass
-class RubricUpload:
-    """Uploaded table as a `draft`, or the form that is shown again. `headings`: columns that the form asks about."""
-
-    form: Any
-    name: str = ""
-    draft: RubricDraft | None = None
-    headings: Sequence[ColumnHeading] = ()
-
-
-def read_upload(form_class: type[Form]) -> RubricUpload:
-    """Read the file of a form of this class, or a stored file with the answers about its columns."""
-    key = request.form.get("table")
-    return _read_again(form_class, key) if key else _read_file(form_class)
-
-
-def _read_file(form_class: type[Form]) -> RubricUpload:
-    """Read an uploaded file. If its columns are unclear, store it, and return a form that asks about them."""
-    form: Any = form_class()
-    if not form.validate_on_submit():
-        return RubricUpload(form)
-    name = form.file.data.filename or ""
-    headings: Sequence[ColumnHeading] = ()
-    try:
-        with reading_aside():  # reading takes a moment, and others may write meanwhile
-            draft = read_rubric(form.file.data.read(), name, source_labels())
-            return RubricUpload(form, name=name, draft=draft)
-    except RuleBroken as error:
-        if isinstance(error, UnknownColumns) and error.has_doubtful_columns:
-            headings = error.headings
-            form = columns_form(form_class, store_upload(error, name), headings)
-        form.refuse(error)
-    return RubricUpload(form, headings=headings)
-
-
-def _read_again(form_class: type[Form], key: str) -> RubricUpload:
-    """Read a stored file with the answers about its columns."""
-    name, sheets, headings = load_upload(key)
-    form = columns_form(form_class, key, headings)
-    if form.validate_on_submit():
-        answers = column_answers(form, headings)
-        try:
-            refuse_duplicates(COLUMNS, answers)
-            draft = read_sheets(sheets, name, source_labels(), answers=answers)
-            return RubricUpload(form, name=name, draft=draft)
-        except RuleBroken as error:
-            form.refuse(error)
-    return RubricUpload(form, headings=headings)
-
-
-def store_upload(error: UnknownColumns, name: str) -> str:
-    """Store an upload and return its key. It is deleted together with lists that wait for answers."""
-    upload = {"name": name, "sheets": [vars(sheet) for sheet in error.sheets], "headings": error.headings}
-    content = json.dumps(upload, ensure_ascii=False)
-    key = hashlib.sha256(content.encode()).hexdigest()
-    folder().mkdir(exist_ok=True)
-    (folder() / f"{key}.json").write_text(content, "utf-8")
-    return key
-
-
-def load_upload(key: str) -> tuple[str, list[RawSheet], list[ColumnHeading]]:
-    """Return name, sheets and headings of a stored upload. Raises RuleBroken if it was deleted."""
-    if not UPLOAD_KEY.fullmatch(key):
-        abort(404)
-    path = folder() / f"{key}.json"
-    if not path.exists():
-        raise RuleBroken("读过的表格已经清理，请重新上传。")
-    upload = json.loads(path.read_text("utf-8"))
-    sheets = [RawSheet(**sheet) for sheet in upload["sheets"]]
-    return upload["name"], sheets, [ColumnHeading(*heading) for heading in upload["headings"]]
-
-
-def columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:
-    """Build the form with a question for each column in place of the file."""
-    fields = column_fields(headings, COLUMNS, {}) | {"file": None, "table": HiddenField(default=key)}
-    return type("RubricColumnsForm", (form_class,), fields)()
-
-
 rubric_versions = Blueprint("rubric", __name__, url_prefix="/rubrics")
-
-
-def uses_of_rubrics() -> dict[int, list[Round]]:
-    """Return the rounds of each rubric id, the newest first."""
-    rounds = db.session.scalars(select(Round).where(Round.rubric_id.is_not(None)).order_by(Round.id.desc()))
-    return grouped_rows((round_.rubric_id, round_) for round_ in rounds)
 
 
 @rubric_versions.get("")
 def index() -> Response:
     require("list_rounds")
-    unfinished = select(RubricDraft).order_by(RubricDraft.id.desc())
-    drafts = db.session.scalars(unfinished).all() if may("keep_rubrics") else []
+    drafts = db.session.scalars(newest_drafts()).all() if may("keep_rubrics") else []
     rubrics = db.session.scalars(whole_rubrics()).all()
     return page("appraisal/rubrics.html", rubrics=rubrics, uses=uses_of_rubrics(), drafts=drafts)
 
@@ -220,7 +118,7 @@ def upload() -> Response:
 
 def draft_or_404(draft_id: int) -> RubricDraft:
     require("keep_rubrics")
-    return one_or_404(select(RubricDraft), draft_id)
+    return one_or_404(newest_drafts(), draft_id)
 
 
 @rubric_drafts.route("/<int:draft_id>", methods=["GET", "POST"], endpoint="show")

@@ -1,0 +1,104 @@
+"""星级名单: pages to vote on its ties, sign it, and confirm the signature."""
+
+from flask import Blueprint, Response, request
+from flask_login import current_user
+
+from xiqiao.appraisal.results.computation import recompute
+from xiqiao.appraisal.results.decisions import record_votes, tied_group
+from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
+from xiqiao.appraisal.results.result_papers import signed_list
+from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
+from xiqiao.appraisal.results.sign_offs import confirm_sign_off, sign_list, take_back_signing
+from xiqiao.appraisal.rounds.lifecycle import advance
+from xiqiao.appraisal.rounds.queries import round_for
+from xiqiao.appraisal.rounds.round_page import round_page
+from xiqiao.core.authority import require
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.ids import ticked_ids
+from xiqiao.core.pages import go, say
+from xiqiao.core.word import word_of
+from xiqiao.imports.exports import as_download
+
+signings = Blueprint("signed_list", __name__, url_prefix="/rounds/<int:round_id>")
+
+
+@signings.get("/signed-list")
+def paper(round_id: int) -> Response:
+    """Send the list as a Word file. While judges score, redirect to the page of the round."""
+    round_ = round_for(round_id)
+    if not round_.switches.shows_results:
+        return go("round.show", round_id=round_id)
+    require("read_results", round_)
+    results = valid_set(round_)
+    if results is None:
+        raise RuleBroken("还没有计算结果。")
+    refuse_outdated(results)
+    star_list = signed_list(round_, results)
+    return as_download(word_of([star_list]), f"{star_list.title}.docx")
+
+
+@signings.get("/review")
+@signings.get("/sign-off")
+def redirect_to_round(round_id: int) -> Response:
+    """Redirect two former addresses to the page of the round."""
+    round_for(round_id)
+    return go("round.show", round_id=round_id)
+
+
+@signings.post("/review/stars")
+def ask_minute(round_id: int) -> Response:
+    """Answer a form of a former page, which decided stars, with the form that signs the whole list."""
+    return round_page(round_for(round_id, "keep_review", "read_results"), signing=SignForm())
+
+
+@signings.post("/signing", endpoint="sign")
+@signings.post("/sign-off")
+def note_signing(round_id: int) -> Response:
+    round_ = round_for(round_id, "keep_review", "read_results")
+    form = SignForm()
+
+    def save_signing() -> None:
+        sign_list(round_, met_on=form.met_on.data, minute=form.minute.data, by=current_user, at=now())
+
+    if form.accepts_unchanged(round_, save_signing):
+        say("已提交，等复核人或镇领导核对。" if form.minute.data else "已签好，星级记入“现有星级”。")
+        return go("round.show", round_id=round_id)
+    return round_page(round_for(round_id), signing=form)
+
+
+@signings.post("/signing/withdrawal")
+def withdraw_signing(round_id: int) -> Response:
+    round_ = round_for(round_id, "keep_review", "read_results")
+    take_back_signing(round_, drawn_from=request.form.get("version", type=int), by=current_user)
+    say("已撤回，星级不再记入“现有星级”。")
+    return go("round.show", round_id=round_id)
+
+
+@signings.post("/sign-off/confirmation")
+def confirm(round_id: int) -> Response:
+    """Give the second signature. If the form has the version of the round, begin the next stage too."""
+    round_ = round_for(round_id, "confirm_results", "read_results")
+    confirm_sign_off(round_, request.form.get("sign_off", type=int), by=current_user, at=now())
+    if "version" in request.form:
+        advance(round_, drawn_from=request.form.get("version", type=int), by=current_user, at=now())
+    say(f"已确认，现在是“{round_.stage.label}”。")
+    return go("round.show", round_id=round_id)
+
+
+@signings.post("/review/votes")
+def vote(round_id: int) -> Response:
+    """Register the votes on a tie, and compute the results again."""
+    round_ = round_for(round_id, "keep_review", "read_results")
+    group = tied_group(round_, set(ticked_ids("station")))
+    form = votes_form(group, formdata=request.form)
+
+    def save_votes() -> None:
+        votes = {station.id: form[f"votes-{station.id}"].data for station in group.stations}
+        record_votes(round_, votes, form["minute"].data, by=current_user, at=now())
+        recompute(round_, "评审会表决", by=current_user, at=now())
+
+    if form.accepts(save_votes):
+        say("已登记表决，重新算过。")
+        return go("round.show", round_id=round_id)
+    return round_page(round_for(round_id), votes={group.keys: form})

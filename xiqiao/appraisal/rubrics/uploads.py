@@ -1,0 +1,102 @@
+"""Upload of a table of indicators. If its columns are unclear, the file is stored until the person has named them."""
+
+import hashlib
+import json
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from flask import abort, request
+from wtforms import HiddenField
+
+from xiqiao.appraisal.rubrics.columns import COLUMNS
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, source_labels
+from xiqiao.appraisal.rubrics.importer import UnknownColumns, read_rubric, read_sheets
+from xiqiao.core.db import reading_aside
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.forms import Form
+from xiqiao.imports.forms import column_answers, column_fields
+from xiqiao.imports.headings import ColumnHeading
+from xiqiao.imports.staging import folder, refuse_duplicates
+from xiqiao.imports.workbook import RawSheet
+
+UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
+
+
+@dataclass
+class RubricUpload:
+    """Uploaded table as a `draft`, or the form that is shown again. `headings`: columns that the form asks about."""
+
+    form: Any
+    name: str = ""
+    draft: RubricDraft | None = None
+    headings: Sequence[ColumnHeading] = ()
+
+
+def read_upload(form_class: type[Form]) -> RubricUpload:
+    """Read the file of a form of this class, or a stored file with the answers about its columns."""
+    key = request.form.get("table")
+    return _read_again(form_class, key) if key else _read_file(form_class)
+
+
+def _read_file(form_class: type[Form]) -> RubricUpload:
+    """Read an uploaded file. If its columns are unclear, store it, and return a form that asks about them."""
+    form: Any = form_class()
+    if not form.validate_on_submit():
+        return RubricUpload(form)
+    name = form.file.data.filename or ""
+    headings: Sequence[ColumnHeading] = ()
+    try:
+        with reading_aside():  # reading takes a moment, and others may write meanwhile
+            draft = read_rubric(form.file.data.read(), name, source_labels())
+            return RubricUpload(form, name=name, draft=draft)
+    except RuleBroken as error:
+        if isinstance(error, UnknownColumns) and error.has_doubtful_columns:
+            headings = error.headings
+            form = columns_form(form_class, store_upload(error, name), headings)
+        form.refuse(error)
+    return RubricUpload(form, headings=headings)
+
+
+def _read_again(form_class: type[Form], key: str) -> RubricUpload:
+    """Read a stored file with the answers about its columns."""
+    name, sheets, headings = load_upload(key)
+    form = columns_form(form_class, key, headings)
+    if form.validate_on_submit():
+        answers = column_answers(form, headings)
+        try:
+            refuse_duplicates(COLUMNS, answers)
+            draft = read_sheets(sheets, name, source_labels(), answers=answers)
+            return RubricUpload(form, name=name, draft=draft)
+        except RuleBroken as error:
+            form.refuse(error)
+    return RubricUpload(form, headings=headings)
+
+
+def store_upload(error: UnknownColumns, name: str) -> str:
+    """Store an upload and return its key. It is deleted together with lists that wait for answers."""
+    upload = {"name": name, "sheets": [vars(sheet) for sheet in error.sheets], "headings": error.headings}
+    content = json.dumps(upload, ensure_ascii=False)
+    key = hashlib.sha256(content.encode()).hexdigest()
+    folder().mkdir(exist_ok=True)
+    (folder() / f"{key}.json").write_text(content, "utf-8")
+    return key
+
+
+def load_upload(key: str) -> tuple[str, list[RawSheet], list[ColumnHeading]]:
+    """Return name, sheets and headings of a stored upload. Raises RuleBroken if it was deleted."""
+    if not UPLOAD_KEY.fullmatch(key):
+        abort(404)
+    path = folder() / f"{key}.json"
+    if not path.exists():
+        raise RuleBroken("读过的表格已经清理，请重新上传。")
+    upload = json.loads(path.read_text("utf-8"))
+    sheets = [RawSheet(**sheet) for sheet in upload["sheets"]]
+    return upload["name"], sheets, [ColumnHeading(*heading) for heading in upload["headings"]]
+
+
+def columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:
+    """Build the form with a question for each column in place of the file."""
+    fields = column_fields(headings, COLUMNS, {}) | {"file": None, "table": HiddenField(default=key)}
+    return type("RubricColumnsForm", (form_class,), fields)()
