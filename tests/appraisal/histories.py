@@ -7,6 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from tests.appraisal.rounds import JUDGES, account, indicator, judge_of, loaded, loaded_station
+from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.computation import recompute, valid_set
@@ -26,7 +27,6 @@ from xiqiao.appraisal.sheets.progress import sheets_of
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, shared_marks
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
-from xiqiao.appraisal.stations import apply_indicator_again, declare_inapplicable
 from xiqiao.core import clock
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -8,6 +8,7 @@ from dataclasses import replace
 from tests.appraisal import histories
 from tests.appraisal.papers import FULL
 from tests.appraisal.rounds import JUDGES, LINES, indicator, judge_of, loaded_station, rubric_made
+from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
@@ -19,7 +20,7 @@ from xiqiao.appraisal.sheets.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.sheets.queries import effective_sheet, inapplicable_ids, shared_marks
 from xiqiao.appraisal.sheets.shared_marks import collect_mark, correct_mark
 from xiqiao.appraisal.sheets.submissions import missing_on, reopen_sheet, submit_sheet, take_back
-from xiqiao.appraisal.stations import apply_indicator_again, declare_inapplicable, move_station
+from xiqiao.appraisal.stations import move_station
 
 
 def rubric_with_much_optional():

@@ -17,12 +17,12 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
+from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState, StationStep
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.lifecycle import blockers, warnings
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations import (
-    declare_inapplicable,
     enter_station,
     headings_of,
     move_many,

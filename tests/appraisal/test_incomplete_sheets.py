@@ -13,6 +13,7 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
+from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
@@ -22,7 +23,6 @@ from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
-from xiqiao.appraisal.stations import apply_indicator_again, declare_inapplicable
 from xiqiao.core.exceptions import RuleBroken
 
 

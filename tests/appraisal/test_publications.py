@@ -29,6 +29,7 @@ from tests.appraisal.rounds import (
 from tests.calendar.conftest import unit_named
 from tests.meetings.test_papers import words_of
 from tests.office_suite import counted
+from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
 from xiqiao.appraisal.results.decisions import decide_star, decided_stars
@@ -46,7 +47,6 @@ from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
-from xiqiao.appraisal.stations import declare_inapplicable
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

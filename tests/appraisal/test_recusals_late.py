@@ -6,12 +6,12 @@ import pytest
 
 from tests.appraisal.results import closed, concluded, decided
 from tests.appraisal.rounds import account, filled, indicator, judge_of, office, scoring, submitted
+from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.sheets.submissions import submit_sheet
-from xiqiao.appraisal.stations import apply_indicator_again, declare_inapplicable
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

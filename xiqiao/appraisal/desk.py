@@ -22,7 +22,7 @@ from xiqiao.appraisal.results.objections import (
     unread_answers,
     upheld_objections,
 )
-from xiqiao.appraisal.results.sign_offs import MEETINGS, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.results.sign_offs import MEETINGS, waiting_sign_off
 from xiqiao.appraisal.rounds.lifecycle import planned_end
 from xiqiao.appraisal.rounds.models import Recusal
 from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_to_settle, running_rounds
@@ -283,35 +283,28 @@ def _round_lines(_account: Account) -> Iterator[TodoItem]:
 
 
 def _signature_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield the lines about second signatures, except to the person who gave the first."""
-    return (line for first_id, line in _lines_to_confirm() if first_id != account.id)
-
-
-def _lines_to_confirm() -> Iterator[tuple[int | None, TodoItem]]:
-    """Yield the first signer and a desk line for each signature or change of a star that has to be confirmed."""
+    """Yield the signatures and changes of stars to confirm, except those that this person prepared."""
     prepared = select(SignOff.round_id).where(SignOff.confirmed_at.is_(None))
     rounds = select(Round).where(Round.stage.in_(REVIEWING), Round.id.in_(prepared)).order_by(Round.id)
     for round_ in db.session.scalars(rounds):
-        yield from _signature_line(round_, step_to_sign(round_), endpoint="round.show")
-        if round_.stage is Stage.NOTICE:
-            endpoint = "publication_amendment.index"
-            yield from _signature_line(round_, round_.stage, endpoint=endpoint, document="更正公告")
+        for step in MEETINGS:
+            sign_off = waiting_sign_off(round_, step)
+            if sign_off and sign_off.prepared_by_id != account.id:
+                yield _signature_line(round_, sign_off)
     for station, change in unconfirmed_changes():
-        detail = f"{change.by_name}已登记：{change.reason}"
-        url = url_for("star.show", station_id=station.id)
-        yield change.by_id, OfRounds(f"{station.name}的{change.kind.label}等您确认", detail, action="去确认", url=url)
+        if change.by_id != account.id:
+            detail = f"{change.by_name}已登记：{change.reason}"
+            url = url_for("star.show", station_id=station.id)
+            yield OfRounds(f"{station.name}的{change.kind.label}等您确认", detail, action="去确认", url=url)
 
 
-def _signature_line(
-    round_: Round, step: Stage | None, *, endpoint: str, document: str = ""
-) -> Iterator[tuple[int | None, TodoItem]]:
-    """Yield the line for a prepared signature of this step, if there is one. `document`: by default the result."""
-    sign_off = waiting_sign_off(round_, step)
-    if sign_off:
-        detail = f"{short_title(round_.title)}，{sign_off.prepared_by_name}已按{MEETINGS[sign_off.step]}会议纪要准备"
-        subject = f"{document or sign_off.step.label}等您确认"
-        url = url_for(endpoint, round_id=round_.id)
-        yield sign_off.prepared_by_id, OfRounds(subject, detail, action="去确认", url=url, due=planned_end(round_))
+def _signature_line(round_: Round, sign_off: SignOff) -> TodoItem:
+    """Return the line for a prepared signature. One for the present stage belongs to an amendment."""
+    is_amendment = sign_off.step is round_.stage
+    subject = "更正公告" if is_amendment else sign_off.step.label
+    detail = f"{short_title(round_.title)}，{sign_off.prepared_by_name}已按{MEETINGS[sign_off.step]}会议纪要准备"
+    url = url_for("publication_amendment.index" if is_amendment else "round.show", round_id=round_.id)
+    return OfRounds(f"{subject}等您确认", detail, action="去确认", url=url, due=planned_end(round_))
 
 
 def _check_lines(_account: Account) -> Iterator[TodoItem]:

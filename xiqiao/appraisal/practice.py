@@ -85,10 +85,11 @@ def edit_sample(sample: Sample, texts: Mapping[str, str], *, drawn_from: int | N
 
 def texts_of(sample: Sample) -> dict[str, str]:
     """Return the texts of a sample by field of its form: `entry_7` is the reference for indicator 7."""
-    evidence = {
-        f"{part}_{piece.indicator_id}": getattr(piece, part) for piece in sample.evidence for part in EVIDENCE_FIELDS
-    }
-    return {"name": sample.name, "text": sample.text, **evidence}
+    texts = {"name": sample.name, "text": sample.text}
+    for piece in sample.evidence:
+        key = piece.indicator_id
+        texts |= {f"text_{key}": piece.text, f"entry_{key}": piece.entry, f"reason_{key}": piece.reason}
+    return texts
 
 
 def _write(sample: Sample, texts: Mapping[str, str], at: datetime) -> None:
@@ -166,14 +167,15 @@ def read_marks(
     """Return marks and errors of these entries, both by indicator id."""
     indicators = [piece.indicator for piece in sample.evidence]
     points, refusals = check_entries(indicators, entries, unmarked="这一项还没评。", unexplained="扣分要写明原因。")
-    normal_entries = {
-        indicator.id: normal_entry(entries[indicator.id].entry, indicator.kind)
+    marks = {
+        indicator.id: PracticeMark(
+            indicator_id=indicator.id,
+            entry=normal_entry(entries[indicator.id].entry, indicator.kind),
+            points=points[indicator.id],
+            reason=entries[indicator.id].reason,
+        )
         for indicator in indicators
         if indicator.id in points
-    }
-    marks = {
-        key: PracticeMark(indicator_id=key, entry=normal_entries[key], points=mark_points, reason=entries[key].reason)
-        for key, mark_points in points.items()
     }
     return marks, refusals
 

@@ -5,12 +5,10 @@ from typing import Self
 
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 from wtforms import HiddenField, IntegerField
 from wtforms.validators import NumberRange, Optional
 
-from xiqiao.appraisal.models import ChangeKind, PastStar, StarChange
+from xiqiao.appraisal.models import ChangeKind, StarChange
 from xiqiao.appraisal.rounds.queries import station_for
 from xiqiao.appraisal.rounds.rules import LEVELS, STARS
 from xiqiao.appraisal.star_list import present_stars
@@ -19,6 +17,7 @@ from xiqiao.appraisal.stars import (
     StarRecord,
     change_star,
     confirm_change,
+    past_stars_in,
     past_stars_of,
     past_years,
     present_record,
@@ -33,7 +32,6 @@ from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.paper import Paper, Table
 from xiqiao.imports.exports import Sheet, papers_at, papers_page, write_workbook
-from xiqiao.resources.models import Place
 
 
 class YearFilter(QueryForm):
@@ -178,7 +176,5 @@ def show_history() -> Response:
     form = YearFilter.read()
     if form.year.data not in years:
         form.year.data = years[0] if years else 0
-    query = select(PastStar).join(PastStar.place).options(joinedload(PastStar.place).joinedload(Place.unit))
-    stars_of_year = query.where(PastStar.year == form.year.data)
-    rows = first_rows(stars_of_year.order_by(PastStar.star.desc(), Place.unit_id, Place.name), form.number.data)
+    rows = first_rows(past_stars_in(form.year.data), form.number.data)
     return page("appraisal/history.html", form=form, past_stars=rows, years=years)

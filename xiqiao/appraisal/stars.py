@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from sqlalchemy import and_, exists, or_, select
+from sqlalchemy import Select, and_, exists, or_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import ChangeKind, PastStar, Round, StarChange, Station
@@ -343,3 +343,9 @@ def past_stars_of(place_id: int) -> Sequence[PastStar]:
 
 def past_years() -> Sequence[int]:
     return db.session.scalars(select(PastStar.year).distinct().order_by(PastStar.year.desc())).all()
+
+
+def past_stars_in(year: int) -> Select[PastStar]:
+    """Return the query for the imported stars of a year, the highest first."""
+    query = select(PastStar).join(PastStar.place).options(joinedload(PastStar.place).joinedload(Place.unit))
+    return query.where(PastStar.year == year).order_by(PastStar.star.desc(), Place.unit_id, Place.name)

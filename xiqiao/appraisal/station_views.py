@@ -10,21 +10,24 @@ from wtforms import BooleanField, SelectField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.appraisal.forms import PointsField, minute_field, offer_choices
+from xiqiao.appraisal.inapplicable import (
+    apply_indicator_again,
+    declare_inapplicable,
+    optional_indicators,
+    why_not_change_inapplicable,
+)
 from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import MOST_FILES
 from xiqiao.appraisal.sheets.marks import indicator_of
-from xiqiao.appraisal.sheets.queries import inapplicable_ids, judged_indicators
 from xiqiao.appraisal.stations import (
     LONGEST_OPINION,
     OPEN,
     PASSES,
     REJECTED,
     admit_places,
-    apply_indicator_again,
-    declare_inapplicable,
     enter_station,
     headings_of,
     is_waiting_for_me,
@@ -38,7 +41,6 @@ from xiqiao.appraisal.stations import (
     subject_of,
     visible_stations,
     whole_stations,
-    why_not_change_inapplicable,
     write_note,
 )
 from xiqiao.core.authority import may, person_here, require
@@ -232,13 +234,6 @@ def move(station_id: int) -> Response:
         say(f"{station.name}：{station_move.to.label}。")
         return go("station.show", station_id=station.id)
     return station_page(station_or_404(station_id), form)
-
-
-def optional_indicators(station: Station) -> list[Indicator]:
-    """Return the indicators that can still be declared 不适用."""
-    indicators = judged_indicators(station.round)
-    declared = inapplicable_ids(station.id)
-    return [indicator for indicator in indicators if indicator.is_optional and indicator.id not in declared]
 
 
 @stations.route("/stations/<int:station_id>/inapplicable", methods=["GET", "POST"])

@@ -1,4 +1,4 @@
-"""Stations of a round: enter places, review their applications (申报), and declare 不适用."""
+"""Stations of a round: enter places, and fill in and review their applications (申报)."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -13,9 +13,7 @@ from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.appraisal.models import Inapplicable, Judge, Round, SelfMark, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.rules_in_words import with_minute
-from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.appraisal.sheets.queries import has_mark_of, is_counted, is_for_judges, judged_indicators, shared_marks
+from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.sheets.shared_marks import draw_figures
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, holds_any, may, verdict
@@ -295,53 +293,6 @@ def move_many(stations: Sequence[Station], *, is_pass: bool, opinion: str, by: P
         _prepare_admitted(stations[0].round, by=by, at=at)
     label = next(move.label for move in MOVES if move.to is stations[0].state)
     return f"{len(stations)} 个站点已{label}。"
-
-
-def why_not_change_inapplicable(round_: Round) -> str | None:
-    """Return why 不适用 cannot be declared or withdrawn; None from the first application until the final stars."""
-    switches = round_.switches
-    return round_.why_not("不适用不能再改", unless=switches.screens or switches.scores or switches.corrects)
-
-
-def declare_inapplicable(
-    station: Station, indicator: Indicator, reason: str, *, minute: str = "", by: Person, at: datetime
-) -> None:
-    """Declare an indicator 不适用 for the station, so that judges do not mark it. Raises RuleBroken.
-
-    `minute`: number of the review meeting's minutes, needed once scoring has closed. The declaration then counts in the
-    next computation.
-    """
-    refuse(why_not_change_inapplicable(station.round))
-    station.recount_since = at
-    station.inapplicable[indicator.id] = Inapplicable(
-        indicator_id=indicator.id, reason=reason, minute=minute, by_name=by.name, at=at
-    )
-    station.bump()
-    record("station.inapplicable", by=by, about=station, indicator=indicator.name, reason=with_minute(reason, minute))
-
-
-def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person, at: datetime) -> None:
-    """Withdraw a declaration of 不适用. Raises RuleBroken, also if marks are missing for it."""
-    refuse(why_not_change_inapplicable(station.round))
-    if indicator.id not in station.inapplicable:
-        raise RuleBroken(f"“{indicator.title}”没有登记为不适用。")
-    refuse(why_not_apply_again(station, indicator))
-    del station.inapplicable[indicator.id]
-    station.recount_since = at
-    station.bump()
-    record("station.applicable", by=by, about=station, indicator=indicator.name)
-
-
-def why_not_apply_again(station: Station, indicator: Indicator) -> str | None:
-    """Return why a declaration of 不适用 cannot be withdrawn: a mark would be missing. None if it can."""
-    marks_for_all = shared_marks(station.id)
-    if not is_for_judges(indicator, marks_for_all):
-        is_late = station.round.switches.corrects and indicator.id not in marks_for_all
-        return f"“{indicator.title}”没有采集过，评分结束以后不能撤销不适用。" if is_late else None
-    sheets = select(ScoreSheet.id).where(ScoreSheet.station_id == station.id, is_counted(), ~has_mark_of(indicator.id))
-    if db.session.scalars(sheets.limit(1)).first() is None:
-        return None
-    return f"已经提交的评分表里有没评“{indicator.title}”的，请组长先退回这些表，再撤销不适用。"
 
 
 def subject_of(move: Move, station: Station) -> object:
