@@ -12,7 +12,6 @@ from sqlalchemy.orm import joinedload
 from wtforms import RadioField, SelectField
 from wtforms.validators import Optional
 
-from xiqiao.accounts.account_views import offered_units
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.lifecycle import Guest, begin_round
@@ -31,6 +30,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, of_enum, text_field
 from xiqiao.core.pages import page
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import all_units
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import bare_name
@@ -94,7 +94,7 @@ class BeginPage:
 
     def offer_choices(self, team_size: int) -> None:
         form = self.form
-        units = [(str(unit_id), name) for unit_id, name in offered_units()]
+        units = [(key, unit.name) for key, unit in _units().items()]
         form.places.choices = choices(short_names(self.places).items())
         form.judges.choices = choices((key, account.display_name) for key, account in self.accounts.items())
         form.judges_each.choices = choices([(team_size, f"{team_size} 名评委评"), (0, "全部评委都评")])
@@ -180,8 +180,7 @@ def enter_place(form: Any, category: Category) -> None:
     """Register a new place, and tick it."""
     require("add_place")
     name = form.place_name.data
-    unit_ids = {str(key): key for key, _ in offered_units()}
-    unit = db.session.get(Unit, unit_ids.get(form.place_unit.data, 0))
+    unit = _units().get(form.place_unit.data)
     if not name or unit is None:
         form.refuse(RuleBroken("请写站点名称，并选所属单位。", "place_name"))
         return
@@ -195,6 +194,11 @@ def enter_place(form: Any, category: Category) -> None:
     for field in (form.place_name, form.place_unit):
         field.data = ""
         field.raw_data = None
+
+
+def _units() -> dict[str, Unit]:
+    """Return the present units by their value in the form."""
+    return {str(unit.id): unit for unit in db.session.scalars(all_units())}
 
 
 def offered_places(category: Category) -> dict[int, Place]:
