@@ -4,6 +4,7 @@ from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
+import pytest
 from sqlalchemy import bindparam, select
 from sqlalchemy.orm import joinedload, selectinload
 
@@ -15,7 +16,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import Judge, PastStar, Round, Station, StationState
 from xiqiao.appraisal.rounds.lifecycle import advance, plan_round
-from xiqiao.appraisal.rounds.models import RecusalState
+from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import recusals_of
 from xiqiao.appraisal.rounds.recusals import settle_recusal
@@ -35,6 +36,7 @@ from xiqiao.appraisal.stations import enter_station, move_station
 from xiqiao.config import ROOT
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind
 
@@ -265,3 +267,15 @@ def application_given(unit: str, **more) -> None:
     round_ = moved_to(planned(vetoes="发生安全生产责任事故", **more), Stage.APPLYING)
     enter_station(round_, place_of(unit), by=account("lin"), at=now())
     db.session.commit()
+
+
+def recused(round_: Round, station: Station, login: str, state=RecusalState.UPHELD, **more) -> Recusal:
+    """Let the office settle a recusal of this judge."""
+    return settle_recusal(
+        judge_of(round_, login), station, RecusalKind.RELATIVE, "近亲属", state=state, **more, **office()
+    )
+
+
+def refused(words: str):
+    """Expect an action to be refused with these words."""
+    return pytest.raises(RuleBroken, match=words)

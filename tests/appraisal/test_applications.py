@@ -14,6 +14,7 @@ from tests.appraisal.rounds import (
     office,
     place_of,
     planned,
+    refused,
     scoring,
     submitted,
 )
@@ -33,7 +34,6 @@ from xiqiao.appraisal.stations import (
 )
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 
 class TestSelfScores:
@@ -47,9 +47,9 @@ class TestSelfScores:
     def test_are_not_changed_once_handed_in_but_when_sent_back(self, context):
         round_, (station,) = applying("东一")
         move_station(station, StationState.APPLIED, **office("feng"))
-        with pytest.raises(RuleBroken, match="待村审核"):
+        with refused("待村审核"):
             fill(station, round_, {"1": "18"})
-        with pytest.raises(RuleBroken, match="待村审核"):
+        with refused("待村审核"):
             write_note(station, "补充", drawn_from=station.version, by=account("feng"))
         move_station(station, StationState.RETURNED, opinion="请补", **office("liang"))
         fill(station, round_, {"1": "18"})
@@ -98,7 +98,7 @@ class TestADraftThatWasNotHandedIn:
 class TestAWrongDecisionOfTheTown:
     def test_stands_once_judges_score(self, context):
         _, (station,) = scoring("东一")
-        with pytest.raises(RuleBroken, match="“评分”阶段，不能改为“待镇初审”"):
+        with refused("“评分”阶段，不能改为“待镇初审”"):
             move_station(station, StationState.REVIEWED, opinion="勾错站点", **office())
 
 
@@ -109,13 +109,13 @@ class TestAStationThatLeavesWhileJudgesScore:
         round_, (first, second) = scoring("东一", "东二")
         all_submitted(round_, [first])
         sheet = submitted(round_, second, "judge-a")
-        with pytest.raises(RuleBroken, match="请写明理由"):
+        with refused("请写明理由"):
             move_station(second, StationState.LEFT, **office())
         move_station(second, StationState.LEFT, opinion="站点关停", **office())
         assert blockers(round_) == []
         assert [station.name for station in case_of(round_).stations] == ["东一服务站"]
         assert sheet.is_effective
-        with pytest.raises(RuleBroken, match="没有参评"):
+        with refused("没有参评"):
             submitted(round_, second, "judge-b")
 
 

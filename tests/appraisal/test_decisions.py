@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests.appraisal.results import ONE_OF_FIVE, adjustment, announced, closed, decided
-from tests.appraisal.rounds import office
+from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import ResultChange, apply_results, compute_results
 from xiqiao.appraisal.results.decisions import decide_star, decisions_about
@@ -14,7 +14,6 @@ from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, 
 from xiqiao.appraisal.rounds.lifecycle import advance, blockers
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import today
-from xiqiao.core.exceptions import RuleBroken
 
 
 class TestADecidedStar:
@@ -24,7 +23,7 @@ class TestADecidedStar:
         assert "请重新计算" in "".join(blockers(round_))
         apply_results(compute_results(round_, "一票否决", **office()), **office())
         assert "还有 1 个站点没有确定星级" in "".join(blockers(round_))
-        with pytest.raises(RuleBroken, match="一票否决，本年不评星级"):
+        with refused("一票否决，本年不评星级"):
             decide_star(first, 5, reason="同意", minute="纪要3号", **office())
         assert decide_star(first, 0, minute="纪要3号", **office()).decided_star == 0
 
@@ -41,18 +40,18 @@ class TestTheNotice:
         assert blockers(round_) == ["还没有登记评审会会议纪要。"]
         prepare_sign_off(round_, "纪要3号", today(), **office())
         last = last_sign_off(round_, Stage.NOTICE)
-        with pytest.raises(RuleBroken, match="两个人"):
+        with refused("两个人"):
             confirm_sign_off(round_, last.id, **office())
         assert "还要由复核人或镇领导确认" in blockers(round_)[0]
-        with pytest.raises(RuleBroken, match="请重新打开"):
+        with refused("请重新打开"):
             confirm_sign_off(round_, None, **office("wu"))
         confirm_sign_off(round_, last.id, **office("wu"))
-        with pytest.raises(RuleBroken, match="已经确认"):
+        with refused("已经确认"):
             confirm_sign_off(round_, last.id, **office("chen"))
         assert blockers(round_) == []
         decide_star(first, 4, reason="整改没有完成", minute="纪要4号", **office())
         assert "又有变动" in blockers(round_)[0]
-        with pytest.raises(RuleBroken, match="又有变动"):
+        with refused("又有变动"):
             advance(round_, drawn_from=round_.version, **office())
         prepare_sign_off(round_, "纪要4号", today(), **office())
         decide_star(first, 5, minute="纪要5号", **office())
@@ -68,7 +67,7 @@ def test_once_stars_are_public_another_computation_needs_a_reason_and_the_star_i
     page = clerk.open(f"{veto}?kind=veto")
     clerk.submit(page, veto, station_id="1", reason="安全事故", minute="纪要5号", status=303)
     assert action in clerk.open(place).html
-    page = clerk.submit(clerk.open(action), action, reason="", status=422)
+    page = clerk.fill_in(action, reason="", status=422)
     clerk.submit(page, action, reason="一票否决", status=303)
     assert "东一服务站要由评审会定星级" in clerk.open(place)
     page = clerk.open(f"{place}/results/1")

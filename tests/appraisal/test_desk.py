@@ -14,6 +14,7 @@ from tests.appraisal.rounds import (
     office,
     place_of,
     planned,
+    recused,
     scoring,
     submitted,
 )
@@ -78,14 +79,7 @@ class TestAJudge:
     def test_who_may_settle_a_recusal_is_led_to_it(self, in_db, visitor):
         def make():
             round_, (first, *_) = scoring()
-            settle_recusal(
-                judge_of(round_, "judge-b"),
-                first,
-                RecusalKind.OWN_VILLAGE,
-                "所在单位是东一",
-                state=RecusalState.PROPOSED,
-                **office(),
-            )
+            recused(round_, first, "judge-b", state=RecusalState.PROPOSED)
             return round_.id
 
         round_ = in_db(make)

@@ -4,6 +4,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.appraisal.rounds import refused
 from tests.imports.books import book
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale, SurveyAnswer, Tier, points_text
@@ -35,7 +36,7 @@ def test_a_sum_above_the_lines_names_no_section():
 
 
 def test_a_plan_of_activities_is_no_table_of_indicators():
-    with pytest.raises(RuleBroken, match="没有分值，也没有评分标准"):
+    with refused("没有分值，也没有评分标准"):
         read(
             ["序号", "项目", "内容", "时间"],
             [1, "七一活动", "表彰先进", "6月下旬"],
@@ -103,14 +104,14 @@ class TestAWorkbook:
         ],
     )
     def test_that_is_no_table_of_indicators_is_refused_with_the_place(self, rows, words):
-        with pytest.raises(RuleBroken) as refused:
+        with pytest.raises(RuleBroken) as refusal:
             read(*rows)
-        assert all(word in refused.value.sentence for word in words), refused.value.sentence
-        assert refused.value.field == "file"
+        assert all(word in refusal.value.sentence for word in words), refusal.value.sentence
+        assert refusal.value.field == "file"
 
     def test_with_two_tables_is_refused_with_their_names(self):
         row = [1, "甲", "乙", "", "manual", "", 5]
-        with pytest.raises(RuleBroken, match="指标、旧的"):
+        with refused("指标、旧的"):
             read(HEAD, row, 旧的=[HEAD, row])
 
     def test_of_another_kind_is_refused_with_what_to_do(self):
@@ -120,11 +121,11 @@ class TestAWorkbook:
             (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "表.doc", "另存为 .docx"),
             (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + "Book Title".encode("utf-16-le"), "表.doc", "另存为 .docx"),
         ):
-            with pytest.raises(RuleBroken, match=words):
+            with refused(words):
                 read_rubric(content, name, {})
-        with pytest.raises(RuleBroken, match="请传 Excel 或 Word 原件"):
+        with refused("请传 Excel 或 Word 原件"):
             read_rubric(b"\x00\x01\x02 rubbish", "指标.xlsx", {})
-        with pytest.raises(RuleBroken, match="文件是空的"):
+        with refused("文件是空的"):
             read_rubric(b"", "指标.csv", {})
 
 
@@ -197,5 +198,5 @@ class TestATableAsOfficesWriteIt:
         ]
 
     def test_is_refused_with_the_headers_that_nobody_knows(self):
-        with pytest.raises(RuleBroken, match="表头“看什么”不认识。请把写指标名称的那一列的表头改成“二级指标”再传"):
+        with refused("表头“看什么”不认识。请把写指标名称的那一列的表头改成“二级指标”再传"):
             read(["序号", "考核项目", "看什么", "分值"], [1, "组织建设", "班子健全", 100])

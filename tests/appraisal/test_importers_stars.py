@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal.rounds import add_past_star, office, place_of, scoring
+from tests.appraisal.rounds import add_past_star, office, place_of, refused, scoring
 from tests.batches import actions, confirmed
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
@@ -14,7 +14,6 @@ from xiqiao.appraisal.models import PastStar
 from xiqiao.appraisal.rounds.lifecycle import stop_round
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches import roll_back, traces_of
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.models import StagedRow
@@ -74,7 +73,7 @@ def test_a_correction_and_then_the_list_are_taken_back(take_in, person):
     confirmed(second)
     west = place_of("西一").id
     assert stars()[west] == (2025, 0)
-    with pytest.raises(RuleBroken, match="不能整批撤回"):
+    with refused("不能整批撤回"):
         roll_back(first, by=person("lin"), at=now())
     (corrected,) = staged_rows(second)
     corrected.trace = corrected.trace | {"old": [*corrected.trace["old"].values()]}  # as earlier versions stored it

@@ -6,14 +6,13 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.applications import applying, whole
-from tests.appraisal.rounds import office, place_of
+from tests.appraisal.rounds import office, place_of, refused
 from tests.batches import actions
 from tests.imports.books import book
 from tests.imports.staged import staged_rows, taken_in
 from xiqiao.appraisal.models import Station, StationState, StationStep
 from xiqiao.appraisal.stations import move_station
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches import confirm, roll_back
 from xiqiao.imports.importers import Action
 
@@ -72,7 +71,7 @@ class TestImporting:
         station = db.session.scalars(select(Station).where(Station.name == "东一服务站")).one()
         move_station(whole(station.id), StationState.REVIEWED, **office("liang"))
         db.session.commit()
-        with pytest.raises(RuleBroken, match="1 处"):
+        with refused("1 处"):
             roll_back(batch, **office())
 
     @pytest.mark.parametrize(

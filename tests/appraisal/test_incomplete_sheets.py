@@ -10,6 +10,7 @@ from tests.appraisal.rounds import (
     loaded_station,
     moved_to,
     office,
+    refused,
     scoring,
     submitted,
 )
@@ -23,7 +24,6 @@ from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
-from xiqiao.core.exceptions import RuleBroken
 
 
 @pytest.fixture
@@ -59,7 +59,7 @@ def test_an_incomplete_sheet_is_not_restored_in_place_of_the_returned_one(statio
     applies_again(station, JUDGES)
     for login in others:
         complete(station, login)
-    with pytest.raises(RuleBroken, match=r"没有评“无障碍”，不能恢复.*退出评审组"):
+    with refused(r"没有评“无障碍”，不能恢复.*退出评审组"):
         withdraw_reopening(sheet_of(station, first), "住院", **office())
     dismiss_judge(judge_of(loaded(station.round_id), first), "住院", **office())
     assert moved_to(loaded(station.round_id), Stage.DELIBERATING)

@@ -22,7 +22,7 @@ def clerk(visitor, in_db):
 def issued(clerk, in_db) -> str:
     """The address on the slip."""
     place = f"/rounds/{in_db(lambda: last_round().id)}"
-    clerk.submit(clerk.open(place), f"{place}/judge-slips", status=303)
+    clerk.fill_in(place, f"{place}/judge-slips")
     return in_db(lambda: "/judge-slips/" + code_of(next(iter(slips_of(loaded(last_round().id)).values()))))
 
 
@@ -45,7 +45,7 @@ def test_who_handed_in_on_paper_needs_no_slip_for_the_close(clerk, in_db):
     place = f"/rounds/{in_db(lambda: last_round().id)}"
     assert "1 名评委没有账号" in clerk.open(place)
     in_db(hand_in)
-    clerk.submit(clerk.open(place), f"{place}/advance", status=303)
+    clerk.fill_in(place, f"{place}/advance")
 
 
 def test_it_works_on_one_phone_and_there_again(clerk, in_db, visitor):
@@ -62,7 +62,7 @@ def test_another_one_and_a_void_one_open_nothing_with_the_old_code(clerk, in_db,
     phone = visitor()
     opened(phone, address)
     place = f"/rounds/{in_db(lambda: last_round().id)}/judge-slips"
-    clerk.submit(clerk.open(place), place, status=303)
+    clerk.fill_in(place)
     assert "作废" in phone.open(address, status=404)
     assert phone.open("/sheets/day", status=303).location.startswith("/sign-in")
     key = re.search(rf"{place}/(\d+)/voiding", clerk.open(place).html)[0]
@@ -93,7 +93,7 @@ def test_it_opens_the_sheet_again_that_is_sent_back_after_the_signing(clerk, in_
     in_db(hand_in)
     place = f"/rounds/{in_db(lambda: last_round().id)}"
     for step in ("advance", "signing"):
-        clerk.submit(clerk.open(place), f"{place}/{step}", status=303)
+        clerk.fill_in(place, f"{place}/{step}")
     phone.open("/sheets/day", status=403)
 
     def sent_back():
@@ -106,7 +106,7 @@ def test_it_opens_the_sheet_again_that_is_sent_back_after_the_signing(clerk, in_
     assert "异议成立" in phone.open("/sheets/day")
     slips = f"{place}/judge-slips"
     assert slips in clerk.open(place).html
-    clerk.submit(clerk.open(slips), slips, status=303)
+    clerk.fill_in(slips)
     another = visitor()
     opened(another, in_db(lambda: "/judge-slips/" + code_of(next(iter(slips_of(loaded(last_round().id)).values())))))
     assert "异议成立" in another.open("/sheets/day"), "on another phone"

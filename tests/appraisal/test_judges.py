@@ -13,6 +13,7 @@ from tests.appraisal.rounds import (
     moved_to,
     office,
     planned,
+    refused,
     scoring,
     submitted,
 )
@@ -23,13 +24,12 @@ from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import RuleBroken
 
 
 class TestAppointing:
     def test_takes_the_role_of_a_judge(self, context):
         round_ = planned()
-        with pytest.raises(RuleBroken, match="没有“评委”角色"):
+        with refused("没有“评委”角色"):
             appoint_judge(round_, account("hebo"), background="", is_chair=False, **office())
 
     def test_offers_those_who_hold_it_and_sit_not_yet(self, context):
@@ -48,10 +48,10 @@ class TestAbsence:
         round_, (station,) = scoring("东一")
         sheet = submitted(round_, station, "judge-b")
         judge = judge_of(round_, "judge-b")
-        with pytest.raises(RuleBroken, match="请组长退回以后"):
+        with refused("请组长退回以后"):
             note_absence(judge, station, "大雨", **office())
         take_back(sheet, by=account("judge-b"), at=now())
-        with pytest.raises(RuleBroken, match="请组长退回以后"):
+        with refused("请组长退回以后"):
             note_absence(judge, station, "大雨", **office())
 
 
@@ -74,7 +74,7 @@ class TestAJudgeWhoWasDismissedByMistake:
         submit_sheet(draft, drawn_from=draft.version, by=account("judge-b"), at=now())
         seats = seats_of(round_, [first, second])
         assert [seats[station.id].judges for station in (first, second)] == [5, 5]
-        with pytest.raises(RuleBroken, match="还在评审组里"):
+        with refused("还在评审组里"):
             reinstate_judge(judge, "再来", **office())
 
     def test_gets_a_letter_once_judges_score(self, context):
@@ -129,12 +129,12 @@ class TestThePage:
         page = lin.open(f"/rounds/{key}/panel")
         (link,) = [a["href"] for a in page.document.all("a") if "leaving" in a.get("href", "")][-1:]
         assert lin.submit(lin.open(link), link, reason="").status == 422
-        lin.submit(lin.open(link), link, reason="出差", status=303)
+        lin.fill_in(link, reason="出差")
         page = lin.open(f"/rounds/{key}/panel")
         assert "已退出" in page
         (link,) = [a["href"] for a in page.document.all("a") if a.get("href", "").endswith("/return")]
         assert lin.submit(lin.open(link), link, reason="").status == 422
-        lin.submit(lin.open(link), link, reason="点错了人", status=303)
+        lin.fill_in(link, reason="点错了人")
         assert "已退出" not in lin.open(f"/rounds/{key}/panel")
 
 
@@ -160,13 +160,13 @@ class TestDeclaring:
         lin = visitor("lin")
         path = f"/rounds/{key}/panel/own"
         form_values = {"stations": str(first), "kind": "relative"}
-        gu.submit(gu.open(path), path, reason="站长是表兄", **form_values, status=303)
+        gu.fill_in(path, reason="站长是表兄", **form_values)
         page = lin.open(f"/rounds/{key}/panel")
         link = next(
             a["href"] for a in page.document.all("a") if "/recusals/" in a.get("href", "") and "new" not in a["href"]
         )
         assert "6 名评委，回避 1，未到站 0，计 5 名" in page
-        lin.submit(lin.open(link), link, state="dismissed", reason="查无此关系", status=303)
+        lin.fill_in(link, state="dismissed", reason="查无此关系")
         answer = gu.submit(gu.open(path), path, reason="还是要回避", **form_values)
         assert answer.status == 422
         assert "组长已经认定" in answer

@@ -14,12 +14,13 @@ from tests.appraisal.rounds import (
     at_hand,
     entered,
     indicator,
-    judge_of,
     loaded,
     moved_to,
     office,
     place_of,
     planned,
+    recused,
+    refused,
     rubric_made,
     scoring,
 )
@@ -37,9 +38,7 @@ from xiqiao.appraisal.rounds.lifecycle import (
     warnings,
     year_to_judge,
 )
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
-from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric, table_warnings
 from xiqiao.appraisal.rubrics.indicators import Scale
@@ -49,7 +48,7 @@ from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.stations import admit_places, enter_station, move_station
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import Outdated
 
 
 def changed(line, **changes):
@@ -81,7 +80,7 @@ class TestARubric:
         ],
     )
     def test_that_cannot_be_judged_by_is_refused_in_words(self, context, lines, word):
-        with pytest.raises(RuleBroken, match=word):
+        with refused(word):
             make_rubric(Category.STATION, "有毛病", lines, source="文件", **office())
 
     def test_is_doubted_by_what_data_weigh_and_not_by_their_points(self):
@@ -98,7 +97,7 @@ def back(round_):
 class TestClosingTheApplications:
     def test_needs_somebody_who_applied(self, context):
         round_ = moved_to(planned(), Stage.APPLYING)
-        with pytest.raises(RuleBroken, match="还没有站点申报"):
+        with refused("还没有站点申报"):
             on(round_)
         (station,) = entered(round_, "东一", state=StationState.APPLIED)
         move_station(station, StationState.WITHDRAWN, **office("feng"))
@@ -109,14 +108,14 @@ class TestClosingTheApplications:
         assert back(round_) is Stage.PREPARING
         on(round_)
         entered(round_, "东一")
-        with pytest.raises(RuleBroken, match="已经有站点申报"):
+        with refused("已经有站点申报"):
             back(round_)
         on(round_)
         with pytest.raises(Outdated):
             go_back(round_, drawn_from=round_.version - 1, **office())
         assert back(round_) is Stage.APPLYING
         moved_to(round_, Stage.SCORING)
-        with pytest.raises(RuleBroken, match="不能退回"):
+        with refused("不能退回"):
             back(round_)
 
 
@@ -163,23 +162,16 @@ class TestBeginningToScore:
 
 class TestAStationWithTooFewJudges:
     @staticmethod
-    def recused(round_, station, *logins):
+    def recuse_all(round_, station, *logins):
         for login in logins:
-            settle_recusal(
-                judge_of(round_, login),
-                station,
-                RecusalKind.RELATIVE,
-                "近亲属",
-                state=RecusalState.UPHELD,
-                **office(),
-            )
+            recused(round_, station, login)
 
     def test_is_named_before_scoring_begins_and_bars_nothing(self, context):
         round_ = moved_to(planned(), Stage.APPLYING)
         _, second = entered(round_, "东一", "东二")
-        self.recused(round_, second, "judge-b", "judge-c")
+        self.recuse_all(round_, second, "judge-b", "judge-c")
         assert warnings(moved_to(round_, Stage.SCREENING)) == []
-        self.recused(round_, second, "judge-d")
+        self.recuse_all(round_, second, "judge-d")
         assert warnings(round_) == ["东二服务站的评委不足 3 名，不出分。可以聘请或者加派评委。"]
         assert blockers(round_) == []
 
@@ -187,21 +179,14 @@ class TestAStationWithTooFewJudges:
 class TestWhatIsCollected:
     def test_names_another_of_the_panel_or_the_office_who_does_not_stand_aside(self, context):
         round_, (station,) = scoring("东一")
-        settle_recusal(
-            judge_of(round_, "judge-b"),
-            station,
-            RecusalKind.OTHER,
-            "近亲属",
-            state=RecusalState.UPHELD,
-            **office(),
-        )
+        recused(round_, station, "judge-b")
         item = indicator(round_, "4")
         common = {"by": account("lin"), "at": now()}
         for second in ("", "林素芬", "x", "冯月好", "评委b"):
-            with pytest.raises(RuleBroken, match="另一位采集人"):
+            with refused("另一位采集人"):
                 collect_mark(station, item, "8,1", second_name=second, **common)
         assert collect_mark(station, item, "8,1", second_name="周小敏", **common).points == Decimal("8.5")
-        with pytest.raises(RuleBroken, match="已由林素芬、周小敏录入。录错了的，请点“更正”"):
+        with refused("已由林素芬、周小敏录入。录错了的，请点“更正”"):
             collect_mark(station, item, "9,1", second_name="评委c", **common)
 
     def test_nothing_due_is_no_data_and_not_a_zero(self, context):
@@ -214,7 +199,7 @@ class TestResults:
     def test_come_with_the_close_of_scoring(self, context):
         round_, stations = scoring()
         all_submitted(round_, stations, {"东一": ["30", "29", "28", "30", "10"], "东二": ["20"] * 5, "西一": ["5"] * 5})
-        with pytest.raises(RuleBroken, match="还没有结束"):
+        with refused("还没有结束"):
             compute_results(round_, "心急", **office())
         on(round_)
         results_by_name = {station.unit.short_name: results_by_station(round_)[station.id] for station in stations}
@@ -240,9 +225,7 @@ class TestStopping:
         round_ = in_db(lambda: announced()[0].id)
         visitor("zhou").open(f"/rounds/{round_}/stop", status=403)
         leader = visitor("chen")
-        leader.submit(
-            leader.open(f"/rounds/{round_}/stop"), f"/rounds/{round_}/stop", reason="上级统一安排", status=303
-        )
+        leader.fill_in(f"/rounds/{round_}/stop", reason="上级统一安排")
         assert "公示的结果没有生效" in visitor("hebo").open(f"/rounds/{round_}/notice")
         assert (
             leader.post(f"/rounds/{round_}/resumption", version=str(in_db(lambda: loaded(round_).version))).status

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal.rounds import filled, indicator, judge_of, office, scoring, submitted
+from tests.appraisal.rounds import filled, indicator, judge_of, office, refused, scoring, submitted
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
@@ -14,7 +14,6 @@ from xiqiao.appraisal.sheets.queries import current_marks, stations_to_score
 from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back, why_not_take_back
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 A = "judge-a"
 
@@ -40,7 +39,7 @@ class TestASheet:
         settle_recusal(judge, first, RecusalKind.RELATIVE, "近亲属在站里", state=RecusalState.UPHELD, **office())
         note_absence(judge, second, "大雨", **office())
         for station, word in ((first, "回避"), (second, "没有到")):
-            with pytest.raises(RuleBroken, match=word):
+            with refused(word):
                 begin_sheet(station, judge, at=now())
         assert [each.id for each in stations_to_score(judge)] == [third.id]
 
@@ -59,7 +58,7 @@ class TestHandingIn:
     def test_is_over_once_scoring_is(self, round_, stage):
         sheet = filled(round_[0], round_[1][0], A, {})
         round_[0].stage = stage
-        with pytest.raises(RuleBroken, match="现在不能打分"):
+        with refused("现在不能打分"):
             submit_sheet(sheet, drawn_from=sheet.version, **office(A))
         assert sheet.state is SheetState.DRAFT
 
@@ -69,7 +68,7 @@ class TestAgain:
         from datetime import timedelta
 
         sheet = submitted(round_[0], round_[1][0], A)
-        with pytest.raises(RuleBroken, match="提交当天"):
+        with refused("提交当天"):
             take_back(sheet, **office(A, now() + timedelta(days=1)))
 
     def test_not_by_who_could_not_hand_it_in_again(self, round_):
@@ -78,5 +77,5 @@ class TestAgain:
         assert why_not_take_back(sheet, now()) is None
         dismiss_judge(judge_of(round_[0], A), "调离", **office())
         assert why_not_take_back(sheet, now()) == "您已不在这一轮的评审组里。"
-        with pytest.raises(RuleBroken, match="已不在这一轮的评审组"):
+        with refused("已不在这一轮的评审组"):
             take_back(sheet, **office(A))

@@ -2,10 +2,8 @@
 
 from datetime import timedelta
 
-import pytest
-
 from tests.appraisal.results import announced, signed
-from tests.appraisal.rounds import account, loaded, loaded_station, office
+from tests.appraisal.rounds import account, loaded, loaded_station, office, refused
 from xiqiao.appraisal.results.decisions import decide_star
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment, read_stored
@@ -16,7 +14,6 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days, next_working_day
 from xiqiao.core.clock import at_hour, today
-from xiqiao.core.exceptions import RuleBroken
 
 UNSIGNED = ["还没有登记镇党委会议纪要。"]
 
@@ -53,7 +50,7 @@ class TestTheLastDay:
         assert "起才能定级" in blockers(round_, until + timedelta(days=1))[0]
         assert blockers(round_, monday) == UNSIGNED
         assert against(first, until, registered=monday).received_on == until
-        with pytest.raises(RuleBroken, match="公示期已过"):
+        with refused("公示期已过"):
             against(first, monday, registered=monday)
 
     def test_is_over_when_the_party_committee_meets(self, context):
@@ -65,9 +62,9 @@ class TestTheLastDay:
             (later_day + timedelta(days=1), "在今天以后"),
             (today() - timedelta(days=1), "早于进入“公示”"),
         ):
-            with pytest.raises(RuleBroken, match=sentence) as refused:
+            with refused(sentence) as refusal:
                 prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=noon(later_day)))
-            assert refused.value.field == "met_on"
+            assert refusal.value.field == "met_on"
         prepare_sign_off(round_, "党委纪要1号", until + timedelta(days=1), **office(at=noon(later_day)))
 
 
@@ -81,8 +78,8 @@ class TestAnAmendment:
         (amendment,) = published_amendments(round_.id)
         assert f"至{until.year}年{until.month}月{until.day}日（5 个工作日）" in read_stored(amendment.page)
         assert f"更正的站点，公示还没有结束，到{until.year}年" in blockers(loaded(round_.id), until)[0]
-        with pytest.raises(RuleBroken, match="公示还没有结束"):
+        with refused("公示还没有结束"):
             signed(loaded(round_.id), noon(day))
         against(third, until, registered=until)
-        with pytest.raises(RuleBroken, match="公示期已过"):
+        with refused("公示期已过"):
             against(first, until, registered=until)

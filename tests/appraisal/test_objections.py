@@ -8,7 +8,7 @@ from flask import current_app
 from sqlalchemy import select
 
 from tests.appraisal.results import adjustment, announced
-from tests.appraisal.rounds import JUDGES, indicator, office
+from tests.appraisal.rounds import JUDGES, indicator, office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState
 from xiqiao.appraisal.results.objection_views import ObjectionForm
@@ -29,7 +29,7 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import working_days_between
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import Outdated
 from xiqiao.core.text import day
 
 STAR = "/stations/1/star"
@@ -45,7 +45,7 @@ class TestAnObjection:
         with pytest.raises(Outdated):
             answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=99, **office())
         answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=made.version, **office())
-        with pytest.raises(RuleBroken, match="已经答复"):
+        with refused("已经答复"):
             answer_objection(
                 made, ObjectionState.UPHELD, "再答", changes_results=True, drawn_from=made.version, **office()
             )
@@ -72,7 +72,7 @@ class TestAnObjection:
             (today() + timedelta(days=1), "今天以后"),
             (today() - timedelta(days=1), "早于公示"),
         ):
-            with pytest.raises(RuleBroken, match=sentence):
+            with refused(sentence):
                 receive_objection(round_, _facts(first, day=received_on), **office())
 
     def test_holds_up_the_decision(self, context):
@@ -132,7 +132,7 @@ class TestAnObjection:
         assert "何秀芳" not in str(log_entry)
         assert "13800009999" not in str(log_entry)
         answer_objection(objection, ObjectionState.DISMISSED, "不属实", drawn_from=objection.version, **office())
-        with pytest.raises(RuleBroken, match="已经办结"):
+        with refused("已经办结"):
             correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
 
     def test_shows_who_it_is_to_the_office_alone_and_masked_in_the_list(self, in_db, visitor):

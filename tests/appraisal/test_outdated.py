@@ -5,11 +5,10 @@ import pytest
 from tests.appraisal import histories, rounds
 from tests.appraisal.histories import History
 from tests.appraisal.results import EQUAL, announced, closed, decided
-from tests.appraisal.rounds import loaded, loaded_station, office
+from tests.appraisal.rounds import loaded, loaded_station, office, refused
 from xiqiao.appraisal.results.computation import valid_set
 from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star
 from xiqiao.appraisal.results.queries import why_outdated
-from xiqiao.core.exceptions import RuleBroken
 
 TOLD = "结果不是最新的"
 #: What a computation reads, each changed after it.
@@ -49,7 +48,7 @@ def test_no_star_is_decided_after(context, figures, acts):
         lambda: decide_star(loaded_station(first.id), 5, minute="纪要3号", **office()),
         lambda: decide_as_computed(loaded(round_.id), [first], minute="纪要3号", **office()),
     ):
-        with pytest.raises(RuleBroken, match=TOLD):
+        with refused(TOLD):
             action()
 
 

@@ -4,13 +4,12 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.papers import copied, mended
-from tests.appraisal.rounds import filled, office, scoring, submitted
+from tests.appraisal.rounds import filled, office, refused, scoring, submitted
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.models import Mark, PaperEntry, PaperMark
 from xiqiao.appraisal.sheets.paper_sheets import code_of, enter_paper, read_code
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 A, B = "judge-a", "judge-b"
 
@@ -55,12 +54,12 @@ class TestAnEntry:
         filled(round_, station, A, {"3": "12"})
         submitted(round_, station, B)
         for judge, words in ((A, "已经在手机或电脑上"), (B, "已经提交")):
-            with pytest.raises(RuleBroken, match=words):
+            with refused(words):
                 copied(round_, station, judge, "zhou")
 
     def test_after_the_close_is_refused(self, round_, station):
         round_.stage = Stage.DELIBERATING
-        with pytest.raises(RuleBroken, match="现在不能打分"):
+        with refused("现在不能打分"):
             copied(round_, station, A, "zhou")
 
     def test_leaves_digests_in_the_log_and_no_value(self, round_, station):

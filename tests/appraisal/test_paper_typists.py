@@ -3,7 +3,7 @@
 import pytest
 
 from tests.appraisal.papers import another_clerk, copied
-from tests.appraisal.rounds import account, judge_of, loaded, office, scoring
+from tests.appraisal.rounds import account, judge_of, loaded, office, refused, scoring
 from tests.calendar.conftest import unit_named
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
@@ -13,7 +13,6 @@ from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import RuleBroken
 
 A, B = "judge-a", "judge-b"
 
@@ -52,13 +51,13 @@ def test_each_action_about_that_judge_is_for_another_person(round_, stations):
         lambda: recuse(judge, first, RecusalState.DISMISSED),
         lambda: dismiss_judge(judge, "调离", **office("zhou")),
     ):
-        with pytest.raises(RuleBroken, match="您录入过评委b的纸质评分表，这件事要由另一个人办理"):
+        with refused("您录入过评委b的纸质评分表，这件事要由另一个人办理"):
             action()
     again = reopen_sheet(sheet, "看不清", **office(A))
-    with pytest.raises(RuleBroken, match="另一个人"):
+    with refused("另一个人"):
         withdraw_reopening(again, "评委住院", **office())
     dismiss_judge(judge, "调离", **office(A))
-    with pytest.raises(RuleBroken, match="另一个人"):
+    with refused("另一个人"):
         reinstate_judge(judge, "点错了人", **office())
 
 
@@ -75,7 +74,7 @@ def test_who_typed_in_the_round_becomes_no_judge_of_it(round_):
             at=now(),
         )
     common = {"background": "群众代表", "is_chair": False, "reason": "加人", **office()}
-    with pytest.raises(RuleBroken, match="录入过这一轮的纸质评分表") as refused:
+    with refused("录入过这一轮的纸质评分表") as refusal:
         appoint_judge(loaded(round_.id), account("zhou"), **common)
-    assert refused.value.field == "accounts"
+    assert refusal.value.field == "accounts"
     appoint_judge(loaded(round_.id), account("wen"), **common)

@@ -43,7 +43,7 @@ def fields(ids, entries=None):
 
 
 def enter(person, path, ids, entries=None, status=303, **more):
-    return person.submit(person.open(path), path, status=status, **fields(ids, entries), **more)
+    return person.fill_in(path, status=status, **fields(ids, entries), **more)
 
 
 class TestPrinting:

@@ -16,6 +16,7 @@ from tests.appraisal.rounds import (
     loaded_station,
     moved_to,
     office,
+    refused,
     scoring,
     submitted,
 )
@@ -29,7 +30,6 @@ from xiqiao.appraisal.sheets.submissions import take_back
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.models import File
 from xiqiao.files.uploads import inspect
 
@@ -60,7 +60,7 @@ class TestAPhotograph:
         sheet = submitted(round_[0], round_[1][0], A)
         assert added(round_[0], sheet) is first
         assert count() == count(File) == 1
-        with pytest.raises(RuleBroken, match="已经提交"):
+        with refused("已经提交"):
             added(round_[0], sheet, KEYS[1])
 
     def test_leaves_neither_size_nor_digest_in_the_log(self, round_, sheet):
@@ -73,7 +73,7 @@ class TestAPhotograph:
     def test_is_one_of_a_few(self, round_, sheet):
         for key in KEYS[:5]:
             added(round_[0], sheet, key)
-        with pytest.raises(RuleBroken, match="已有 5 张照片"):
+        with refused("已有 5 张照片"):
             added(round_[0], sheet, KEYS[5])
         assert added(round_[0], sheet, KEYS[5], number="3")
 
@@ -111,7 +111,7 @@ class TestThePage:
     def test_takes_several_by_a_plain_form_and_shows_them_on_the_sheet(self, visitor, ids, here):
         judge = visitor(A)
         pictures = uploads(photograph("red"), photograph("blue"), photograph("red"))
-        page = judge.submit(judge.open(here), here, photograph=pictures, status=303)
+        page = judge.fill_in(here, photograph=pictures)
         page = judge.open(here)
         assert "收到 3 张照片" in page
         assert len(page.document.all("img")) == 2  # the same bytes are one picture
@@ -122,7 +122,7 @@ class TestThePage:
 
     def test_refuses_what_is_no_photograph_in_words_either_way(self, app, visitor, here):
         judge, sentence = visitor(A), "这里只收照片"
-        assert sentence in judge.submit(judge.open(here), here, photograph=uploads(b"text"), status=422)
+        assert sentence in judge.fill_in(here, photograph=uploads(b"text"), status=422)
         answer = judge.post(f"{here}/{KEYS[0]}", htmx=True, photograph=uploads(b"text")).response
         assert (answer.status_code, sentence in answer.json["refusal"]) == (422, True)
         with app.app_context():
@@ -130,7 +130,7 @@ class TestThePage:
 
     def test_names_the_spoilt_one_and_takes_the_others(self, visitor, here):
         judge = visitor(A)
-        judge.submit(judge.open(here), here, photograph=uploads(b"no picture", photograph()), status=303)
+        judge.fill_in(here, photograph=uploads(b"no picture", photograph()))
         page = judge.open(here)
         assert "IMG_0.jpg：这里只收照片" in page
         assert len(page.document.all("img")) == 1
@@ -139,7 +139,7 @@ class TestThePage:
         judge = visitor(A)
         assert judge.post(f"{here}/{KEYS[0]}", photograph=uploads(photograph())).response.json == {"count": 1}
         assert judge.post(f"{here}/{KEYS[0]}", photograph=uploads(photograph())).response.json == {"count": 1}
-        judge.submit(judge.open(here), f"{here}/{KEYS[0]}/removal", status=303)
+        judge.fill_in(here, f"{here}/{KEYS[0]}/removal")
         assert "还没有照片" in judge.open(here)
 
     def test_of_another_judge_is_not_found(self, visitor, here):

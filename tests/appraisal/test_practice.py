@@ -6,14 +6,13 @@ import pytest
 from sqlalchemy import func, select
 
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, all_submitted, judge_of, loaded, moved_to, planned, scoring
+from tests.appraisal.rounds import account, all_submitted, judge_of, loaded, moved_to, planned, refused, scoring
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.practice import disagreements_of, own_tries, remove_sample
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -32,10 +31,10 @@ class TestASample:
     def test_is_one_of_three_with_names_of_their_own(self, round_):
         for name in ("甲", "乙"):
             written(round_, name)
-        with pytest.raises(RuleBroken, match="已经有叫这个名字"):
+        with refused("已经有叫这个名字"):
             written(round_, "甲")
         written(round_, "丙")
-        with pytest.raises(RuleBroken, match="最多准备 3 个"):
+        with refused("最多准备 3 个"):
             written(round_, "丁")
 
     def test_removed_takes_the_tries_along_and_nothing_else(self, round_):

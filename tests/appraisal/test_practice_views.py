@@ -120,9 +120,9 @@ class TestTheOffice:
             moved_to(planned(title="2027年星级评定", year=2027), Stage.APPLYING)
             db.session.commit()
         clerk = visitor("zhou")
-        clerk.submit(clerk.open("/rounds/2/drill"), "/rounds/2/samples/copies", status=303)
+        clerk.fill_in("/rounds/2/drill", "/rounds/2/samples/copies")
         assert clerk.post("/rounds/2/samples/copies", sample="2").status == 409
-        clerk.submit(clerk.open("/samples/3/removal"), "/samples/3/removal", status=303)
+        clerk.fill_in("/samples/3/removal")
         with app.app_context():
             assert db.session.scalar(select(func.count()).select_from(Sample)) == 2
 

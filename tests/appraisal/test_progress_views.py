@@ -5,7 +5,17 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal.rounds import account, indicator, judge_of, loaded, loaded_station, office, scoring, submitted
+from tests.appraisal.rounds import (
+    account,
+    indicator,
+    judge_of,
+    loaded,
+    loaded_station,
+    office,
+    refused,
+    scoring,
+    submitted,
+)
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
@@ -16,7 +26,6 @@ from xiqiao.appraisal.sheets.submissions import take_back, withdraw_reopening
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 
 @pytest.fixture
@@ -93,8 +102,8 @@ class TestCollectedMarks:
         page, old_page = office.open(path), judge.open(path)
         assert {"周小敏", "评委a"} <= {each.get("value") for each in page.document.all("option")}
         given = {f"m{ids['4']}-entry": ["8", "1"], f"m{ids['4']}-note": "在村口访问"}
-        refused = office.submit(page, action, **given, status=422)
-        assert "请写明另一位采集人" in refused
+        refusal = office.submit(page, action, **given, status=422)
+        assert "请写明另一位采集人" in refusal
         office.submit(page, action, **given, **{f"m{ids['4']}-second_name": "周小敏"}, status=303)
         with app.app_context():
             assert shared_marks(ids["station"])[ids["4"]].entry == "8,1"
@@ -117,7 +126,7 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
         judge = judge_of(round_, "judge-b")
         sheet = submitted(round_, station, "judge-b")
         again = take_back(sheet, by=account("judge-b"), at=now())
-        with pytest.raises(RuleBroken, match="由本人再提交"):
+        with refused("由本人再提交"):
             withdraw_reopening(again, "评委住院", **office())
         if went == "left":
             dismiss_judge(judge, "住院", **office())

@@ -23,6 +23,7 @@ from tests.appraisal.rounds import (
     loaded_station,
     moved_to,
     office,
+    refused,
     scoring,
     submitted,
 )
@@ -49,7 +50,6 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 
 
@@ -119,12 +119,12 @@ class TestTheDecision:
         round_, (first, *_) = concluded()
         assert round_.stage is Stage.DECIDED
         assert "镇党委会议审定" in read_stored(latest_publication(round_.id, PublicationKind.NOTICE).file)
-        with pytest.raises(RuleBroken, match="定级"):
+        with refused("定级"):
             compute_results(round_, "迟了", **office())
-        with pytest.raises(RuleBroken, match="不能办理评审"):
+        with refused("不能办理评审"):
             decide_star(first, 4, reason="迟了", minute="纪要9号", **office())
         objection = Objection(round=round_, station=first, state=ObjectionState.DISMISSED, reply="不属实", version=1)
-        with pytest.raises(RuleBroken, match="答复不能再改"):
+        with refused("答复不能再改"):
             correct_answer(objection, ObjectionState.UPHELD, "属实", "迟了", drawn_from=1, **office())
 
 
@@ -252,13 +252,13 @@ def test_the_whole_way_on_pages(in_db, visitor):
     for old in ("review", "sign-off"):
         assert clerk.open(f"{place}/{old}", status=303).location == place
     assert 'value="纪要3号"' in clerk.post(f"{place}/review/stars", chosen="1", minute="纪要3号", version="1").html
-    page = clerk.submit(clerk.open(place), f"{place}/signing", minute="", status=422)
+    page = clerk.fill_in(place, f"{place}/signing", minute="", status=422)
     assert "请写明评审会会议纪要编号" in page
     clerk.submit(page, f"{place}/signing", minute="纪要3号", status=303)
     page = clerk.open(place)
     assert "等复核人或镇领导核对" in page
     assert "核对无误" not in page
-    verifier.submit(verifier.open(place), f"{place}/sign-off/confirmation", status=303)
+    verifier.fill_in(place, f"{place}/sign-off/confirmation")
     assert "五星（1 个）" in visitor("hebo").open(f"{place}/notice")
     page = visitor("feng").open(place)
     assert ("五星" in page, "参评" in page) == (True, False), "the clerk of the station"

@@ -2,10 +2,8 @@
 
 from datetime import timedelta
 
-import pytest
-
 from tests.appraisal.results import announced, signed, text_of, together
-from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, office
+from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, office, refused
 from tests.once import told_once
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
 from xiqiao.appraisal.results.decisions import decide_star
@@ -18,7 +16,6 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -56,18 +53,18 @@ class TestAnAmendment:
     def test_is_signed_by_two_on_what_holds_then(self, context):
         round_, (first,) = lowered()
         amendment = prepared(round_, first)
-        with pytest.raises(RuleBroken, match="两个人"):
+        with refused("两个人"):
             confirm_amendment(amendment, **office())
         decide_star(first, 3, reason="另有整改", minute=MINUTE, **office())
-        with pytest.raises(RuleBroken, match="又有变动"):
+        with refused("又有变动"):
             confirm_amendment(amendment, **office("wu"))
         second_amendment = prepared(round_, first)
-        with pytest.raises(RuleBroken, match="重新准备过"):
+        with refused("重新准备过"):
             confirm_amendment(amendment, **office("wu"))
         confirm_amendment(second_amendment, **office("wu"))
         assert waiting_amendment(round_.id) is None
         assert [star.new_star for star in second_amendment.stars] == [3]
-        with pytest.raises(RuleBroken, match="没有要更正的"):
+        with refused("没有要更正的"):
             prepared(round_, first)
 
     def test_leaves_the_notice_as_it_was_and_tells_no_scores_ranks_or_judges(self, context):

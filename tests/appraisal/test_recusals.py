@@ -16,6 +16,7 @@ from tests.appraisal.rounds import (
     moved_to,
     office,
     planned,
+    recused,
     scoring,
     submitted,
 )
@@ -27,7 +28,7 @@ from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import Seats, seats_of
-from xiqiao.appraisal.rounds.recusals import Relation, propose_recusals, relation_to, settle_recusal
+from xiqiao.appraisal.rounds.recusals import Relation, propose_recusals, relation_to
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -107,30 +108,14 @@ class TestRecusals:
         db.session.commit()
         station = loaded_station(station.id)
         round_ = loaded(round_.id)
-        settle_recusal(
-            judge_of(round_, "judge-b"),
-            station,
-            RecusalKind.OTHER,
-            "没有关系",
-            state=RecusalState.DISMISSED,
-            is_pinned=True,
-            **office(),
-        )
+        recused(round_, station, "judge-b", state=RecusalState.DISMISSED, is_pinned=True)
         assert proposed(round_) == 0
 
     def test_make_a_sheet_that_was_handed_in_before_count_no_more(self, context):
         round_, (station,) = scoring("东一")
         for login in JUDGES:
             submitted(round_, station, login)
-        settle_recusal(
-            judge_of(round_, "judge-b"),
-            station,
-            RecusalKind.RELATIVE,
-            "站长是其兄",
-            is_pinned=True,
-            state=RecusalState.UPHELD,
-            **office(),
-        )
+        recused(round_, station, "judge-b", is_pinned=True)
         db.session.flush()
         (case,) = case_of(round_).stations
         letter = judge_of(round_, "judge-b").letter

@@ -2,10 +2,8 @@
 
 from decimal import Decimal
 
-import pytest
-
 from tests.appraisal.results import closed, concluded, decided
-from tests.appraisal.rounds import account, filled, indicator, judge_of, office, scoring, submitted
+from tests.appraisal.rounds import account, filled, indicator, judge_of, office, refused, scoring, submitted
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers
@@ -14,7 +12,6 @@ from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -73,7 +70,7 @@ class TestAnIndicatorThatDoesNotApply:
             lambda: declare_inapplicable(first, indicator(round_, "2"), "x", minute=MINUTE, **office()),
             lambda: recuse(judge_of(round_, "judge-e"), first),
         ):
-            with pytest.raises(RuleBroken, match="“定级”阶段"):
+            with refused("“定级”阶段"):
                 action()
 
 
@@ -92,6 +89,6 @@ def test_the_office_and_the_chair_register_both_on_pages_after_the_close(in_db, 
     panel, path = f"/rounds/{round_}/panel", f"/rounds/{round_}/panel/recusals/new"
     assert path in lin.open(panel)
     form_values = {"judge_id": str(judge), "stations": str(first), "kind": "relative", "reason": "站长是其兄"}
-    lin.submit(lin.open(path), path, minute=MINUTE, **form_values, status=303)
+    lin.fill_in(path, minute=MINUTE, **form_values)
     assert f"站长是其兄（纪要 {MINUTE}）" in lin.open(panel)
     assert "申报回避" not in visitor("judge-b").open(panel)

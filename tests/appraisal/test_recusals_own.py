@@ -1,9 +1,7 @@
 """Who chairs the panel decides nothing about themselves; and a recusal that a judge took back is settled by another."""
 
-import pytest
-
 from tests.appraisal.results import announced
-from tests.appraisal.rounds import account, all_submitted, at_hand, judge_of, loaded, scoring
+from tests.appraisal.rounds import account, all_submitted, at_hand, judge_of, loaded, refused, scoring
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
@@ -11,7 +9,6 @@ from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 CHAIR = "judge-a"
 
@@ -24,10 +21,10 @@ def test_the_chair_gives_back_no_sheet_of_their_own(context):
     """By then they have read the stars, perhaps the scores."""
     round_, (first, *_) = announced()
     sheet = effective_sheet(first, judge_of(round_, CHAIR))
-    with pytest.raises(RuleBroken, match="另一位负责人"):
+    with refused("另一位负责人"):
         reopen_sheet(sheet, "再想想", **by(CHAIR))
     again = reopen_sheet(sheet, "看错了一项", **by("lin"))
-    with pytest.raises(RuleBroken, match="另一位负责人"):
+    with refused("另一位负责人"):
         withdraw_reopening(again, "还是原来的好", **by(CHAIR))
     reopen_sheet(effective_sheet(first, judge_of(round_, "judge-b")), "漏写原因", **by(CHAIR))
 
@@ -37,7 +34,7 @@ def test_the_chair_does_not_dismiss_their_own_recusal(context):
     chair = judge_of(round_, CHAIR)
     settle_recusal(chair, first, RecusalKind.OWN_VILLAGE, "本村", state=RecusalState.PROPOSED, **by("lin"))
     said = chair, first, RecusalKind.OWN_VILLAGE, "不要紧"
-    with pytest.raises(RuleBroken, match="另一位负责人"):
+    with refused("另一位负责人"):
         settle_recusal(*said, state=RecusalState.DISMISSED, is_pinned=True, **by(CHAIR))
     settle_recusal(*said, state=RecusalState.DISMISSED, is_pinned=True, **by("lin"))
 

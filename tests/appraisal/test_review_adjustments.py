@@ -5,14 +5,13 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.results import adjustment, closed, concluded
-from tests.appraisal.rounds import LINES, indicator, office, rubric_made
+from tests.appraisal.rounds import LINES, indicator, office, refused, rubric_made
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
-from xiqiao.core.exceptions import RuleBroken
 
 AFTERWARDS = (
     DraftLine("6", "加分", "创新做法", IndicatorKind.BONUS, Scale(Decimal("2.5"), per=Decimal(1))),
@@ -38,14 +37,14 @@ class TestBonusAndMalus:
         withdraw_adjustment(made, "查无此事", **office())
         results = compute_results(round_, "复核", **office())
         assert results.digest == valid_set(round_).digest
-        with pytest.raises(RuleBroken, match="已经撤销"):
+        with refused("已经撤销"):
             withdraw_adjustment(made, "再撤", **office())
 
     def test_stand_once_the_stars_are_decided(self, context):
         _, (station, *_) = closed()
         made = make_adjustment(station, *adjustment(), **office())
         station.round.stage = Stage.DECIDED
-        with pytest.raises(RuleBroken, match="不能办理评审"):
+        with refused("不能办理评审"):
             withdraw_adjustment(made, "查无此事", **office())
 
 
@@ -69,7 +68,7 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
     clerk.submit(page, action, status=303, **form_values)
     assert "创新做法" in clerk.open(f"/rounds/{round_}")
     withdrawal = f"/rounds/{round_}/review/adjustments/1/withdrawal"
-    clerk.submit(clerk.open(withdrawal), withdrawal, reason="重复登记", status=303)
+    clerk.fill_in(withdrawal, reason="重复登记")
     assert "已撤销：重复登记" in clerk.open(f"/rounds/{round_}")
 
 
@@ -95,14 +94,14 @@ class TestALineOfTheTable:
         return make_adjustment(station or self.station, *facts, **office())
 
     def test_gives_so_much_each_time(self, line):
-        with pytest.raises(RuleBroken, match=r"加分按 1 分一档，加满填 2.5。"):
+        with refused(r"加分按 1 分一档，加满填 2.5。"):
             self.give(line, "0.7")
 
     def test_gives_no_more_than_its_points_in_all(self, line):
-        with pytest.raises(RuleBroken, match=r"“创新做法”最多 2.5 分。"):
+        with refused(r"“创新做法”最多 2.5 分。"):
             self.give(line, "4.37")
         self.give(line, "2")
-        with pytest.raises(RuleBroken, match=r"“创新做法”最多 2.5 分，已经登记 2 分。"):
+        with refused(r"“创新做法”最多 2.5 分，已经登记 2 分。"):
             self.give(line, "1")
 
     def test_has_its_points_for_each_station_and_has_them_again_once_withdrawn(self, line):

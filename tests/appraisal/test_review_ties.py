@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, decided
-from tests.appraisal.rounds import office
+from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import apply_results, changes_between, compute_results
 from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
@@ -13,7 +13,6 @@ from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.rules import Tie, TieStep
-from xiqiao.core.exceptions import RuleBroken
 
 ALL_EQUAL = dict.fromkeys(("东一", "东二", "西一"), ["20"] * 5)
 
@@ -36,11 +35,11 @@ class TestEqualStations:
         round_, (first, second, _) = closed(EQUAL, rules=ONE_OF_FIVE)
         assert offered(round_) == [(["东一服务站", "东二服务站"], True)]
         assert "并列，要由评审会表决" in "".join(blockers(round_))
-        with pytest.raises(RuleBroken, match="先由评审会表决"):
+        with refused("先由评审会表决"):
             decide_as_computed(round_, [first], minute="纪要3号", **office())
         record_votes(round_, {first.id: 3, second.id: 6}, "纪要3号", **office())
         assert "请重新计算" in "".join(blockers(round_))
-        with pytest.raises(RuleBroken, match="不是最新"):
+        with refused("不是最新"):
             record_votes(round_, {first.id: 4, second.id: 6}, "纪要3号", **office())
         apply_results(compute_results(round_, "表决", **office()), **office())
         changes = {each.station_id: each.new for each in changes_between(None, valid_set(round_).id)}
@@ -65,7 +64,7 @@ class TestEqualStations:
         round_, stations = closed(EQUAL, rules=replace(ONE_OF_FIVE, ties=ties))
         first, second, third = stations
         decide_star(third, 3, minute="纪要3号", **office())
-        with pytest.raises(RuleBroken, match="写明评审会怎样决定"):
+        with refused("写明评审会怎样决定"):
             decide_star(second, 4, minute="纪要3号", **office())
         decide_star(first, 5, reason="党员服务更经常", minute="纪要3号", **office())
         assert "东二服务站在名额边缘并列" in "".join(blockers(round_))

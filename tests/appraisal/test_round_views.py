@@ -159,7 +159,7 @@ class TestChanging:
         zhou = visitor("zhou")
         place = "/rounds/1/edit"
         page = zhou.open(place)
-        lin.submit(lin.open(place), place, title="先改的名字", threshold_3="", status=303)
+        lin.fill_in(place, title="先改的名字", threshold_3="")
         answer = zhou.submit(page, place, title="后改的名字", status=409)
         assert "先改的名字" in answer
         assert "三星分数线" in answer.html.partition("请对照下表")[2].partition("</table>")[0]
@@ -167,7 +167,7 @@ class TestChanging:
 
     def test_to_the_title_of_another_round_is_refused_and_changes_nothing(self, lin, in_db):
         in_db(lambda: [planned(title=title).id for title in ("一轮", "另一轮")])
-        answer = lin.submit(lin.open("/rounds/2/edit"), "/rounds/2/edit", title="一轮", status=422)
+        answer = lin.fill_in("/rounds/2/edit", title="一轮", status=422)
         assert "名称：已经有叫这个名字的一轮评定" in answer
         assert (stored(in_db, 2).title, stored(in_db, 2).year) == ("另一轮", 2026)
 

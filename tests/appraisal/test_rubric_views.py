@@ -106,7 +106,7 @@ def test_a_draft_is_thrown_away(visitor, in_db):
     key = in_db(lambda: draft_received().id)
     lin = visitor("lin")
     place = f"/rubrics/drafts/{key}"
-    lin.submit(lin.open(place), f"{place}/removal", status=303)
+    lin.fill_in(place, f"{place}/removal")
     lin.open(place, 404)
     assert "放弃了导入的指标表" in visitor("ashen").open("/log")
 

@@ -5,16 +5,13 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.results import closed, concluded
-from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, scoring
+from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, recused, refused, scoring
 from xiqiao.appraisal.results.computation import apply_results, changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
-from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -67,7 +64,7 @@ class TestAFigure:
         assert told.html.count("系统提取") == 2, "twice is once"
         correction = f"/stations/{station}/collecting/{item}/correction"
         given = {f"m{item}-entry": "20", f"m{item}-reason": "纸质记录齐全"}
-        lin.submit(lin.open(correction), correction, **given, status=303)
+        lin.fill_in(correction, **given)
         FIGURES["东一"] = (12, 12, ())
         assert "重新提取" not in lin.open(path), "what was corrected stands"
 
@@ -84,7 +81,7 @@ class TestAFigure:
         path = f"/stations/{station}/collecting/{item}/correction"
         one, other = visitor("judge-b"), visitor("lin")
         drawn = other.open(path)
-        one.submit(one.open(path), path, **{f"m{item}-entry": "18", f"m{item}-reason": "漏录两次"}, status=303)
+        one.fill_in(path, **{f"m{item}-entry": "18", f"m{item}-reason": "漏录两次"})
         given = {f"m{item}-entry": "20", f"m{item}-reason": "记录齐全"}
         answer = other.submit(drawn, path, **given, status=409)
         assert "漏录两次" in answer
@@ -93,15 +90,8 @@ class TestAFigure:
 
     def test_is_not_corrected_by_a_judge_who_stands_aside_there(self, context):
         round_, (station, *_) = scoring()
-        settle_recusal(
-            judge_of(round_, "judge-b"),
-            station,
-            RecusalKind.RELATIVE,
-            "近亲属在站里",
-            state=RecusalState.UPHELD,
-            **office(),
-        )
-        with pytest.raises(RuleBroken, match="回避"):
+        recused(round_, station, "judge-b")
+        with refused("回避"):
             correct(station, indicator(round_, "5"), "20", "记录齐全", login="judge-b")
 
 
@@ -117,7 +107,7 @@ class TestACollectedMark:
 
     def test_is_settled_with_the_decision(self, context):
         round_, (first, *_) = concluded()
-        with pytest.raises(RuleBroken, match="现在不能打分"):
+        with refused("现在不能打分"):
             correct(first, indicator(round_, "4"), "9,1", "漏计一人", MINUTE, "周小敏")
 
 

@@ -25,7 +25,7 @@ def sheet_page(ids, visitor):
     """评委a with the sheet of 东一 before them."""
     judge = visitor(A)
     path = f"/sheets/{ids['stations'][0]}"
-    judge.submit(judge.open(path), f"{path}/beginning", status=303)
+    judge.fill_in(path, f"{path}/beginning")
     return judge, path, judge.open(path)
 
 
@@ -104,7 +104,7 @@ class TestTheSheet:
 
     def test_drawn_before_another_save_shows_both_and_saves_nothing(self, app, ids, sheet_page):
         judge, path, page = sheet_page
-        judge.submit(judge.open(path), path, **fields(ids, {"3": "20"}), status=303)
+        judge.fill_in(path, **fields(ids, {"3": "20"}))
         answer = judge.submit(page, path, **fields(ids, {"3": "25", "2": "A"}), status=409)
         assert "您填的：25" in answer
         assert "已保存的：20" in answer
@@ -114,7 +114,7 @@ class TestTheSheet:
 
     def test_what_was_left_as_it_was_drawn_overwrites_nothing(self, app, ids, sheet_page):
         judge, path, page = sheet_page
-        judge.submit(judge.open(path), path, **fields(ids, {"3": "20"}), status=303)
+        judge.fill_in(path, **fields(ids, {"3": "20"}))
         judge.submit(page, path, **fields(ids, {"2": "A"}), status=303)
         assert entries(app, ids) == {"3": "20", "2": "A"}
 
@@ -199,7 +199,7 @@ class TestHandingIn:
         judge, path, page = sheet_page
         answer = judge.submit(page, path, **fields(ids, FULL), act="submit", status=303)
         assert answer.location == f"{path}/submission"
-        judge.submit(judge.open(answer.location), f"{path}/submission", status=303)
+        judge.fill_in(answer.location, f"{path}/submission")
         locked = judge.open(path)
         assert "不能再改" not in locked, "until tomorrow it can be taken back"
         assert "撤回重评" in locked

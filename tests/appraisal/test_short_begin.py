@@ -66,7 +66,7 @@ def test_an_own_table_three_stations_and_three_judges_are_a_round_that_is_scored
 def test_what_is_missing_is_said_where_it_stands_and_nothing_is_lost(clerk, in_db):
     place = read(clerk)
     all_ = in_db(chosen)
-    page = clerk.submit(clerk.open(place), place, status=422, **{**all_, "places": None, "title_4": "门牌和党徽"})
+    page = clerk.fill_in(place, status=422, **{**all_, "places": None, "title_4": "门牌和党徽"})
     assert "还没有勾选站点" in page
     assert page.form(place)["fields"]["title_4"] == "门牌和党徽"
     assert "judges" in page.form(place)["fields"]
@@ -116,7 +116,7 @@ def test_points_that_do_not_add_up_are_mended_there_or_made_a_hundred(clerk, in_
 def test_a_judge_without_an_account_is_written_there_with_the_unit(clerk, in_db):
     place = read(clerk)
     all_ = in_db(chosen)
-    page = clerk.submit(clerk.open(place), place, act="add", guest_0="何佩珊", status=200, **all_)
+    page = clerk.fill_in(place, act="add", guest_0="何佩珊", status=200, **all_)
     assert "guest_1" in page.form(place)["fields"]
     twin = clerk.submit(page, place, status=422, guest_1="何佩珊", **all_)
     assert "何佩珊已经在评委里了" in twin
@@ -136,11 +136,11 @@ def test_the_same_table_is_used_again(clerk, in_db):
     for title in (TITLE, f"{TITLE}（第二轮）"):
         place = read(clerk)
         assert clerk.open(place).form(place)["fields"]["title"] == title
-        clerk.submit(clerk.open(place), place, status=303, **in_db(chosen))
+        clerk.fill_in(place, **in_db(chosen))
     rubric = in_db(lambda: last_round().rubric_id)
     path = f"/rounds/short/rubrics/{rubric}"
     assert path in clerk.open(f"/rubrics/{rubric}"), "from the table itself"
-    clerk.submit(clerk.open(path), path, status=303, title="补评", **in_db(chosen))
+    clerk.fill_in(path, title="补评", **in_db(chosen))
 
 
 def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monkeypatch):
@@ -148,7 +148,7 @@ def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monke
     monkeypatch.setattr(begin_page, "MOST_STATIONS", 2)
     in_db(lambda: [judge_account(f"judge-{letter}") for letter in "defg"] and db.session.commit())
     place = read(clerk)
-    page = clerk.submit(clerk.open(place), place, status=200, act="all")
+    page = clerk.fill_in(place, status=200, act="all")
     page = clerk.submit(page, place, status=200, act="all_judges", places=in_db(chosen)["places"])
     judges = in_db(lambda: [str(account(f"judge-{letter}").id) for letter in "abcdefg"])
     response = clerk.submit(page, place, status=303, places=in_db(chosen)["places"], judges=judges)
@@ -164,13 +164,13 @@ def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in
     place = read(clerk)
     all_ = in_db(chosen)
     few = {"places": all_["places"][:2], "judges": all_["judges"][:2]}
-    round_ = clerk.submit(clerk.open(place), place, status=303, act="prepare", **few).location
+    round_ = clerk.fill_in(place, act="prepare", **few).location
     assert "评委有 2 人，至少要 3 人" in clerk.open(round_)
     for path, fields in (
         ("panel/judges/new", {"accounts": all_["judges"][2]}),
         ("stations/new", {"places": all_["places"][2]}),
     ):
-        clerk.submit(clerk.open(f"{round_}/{path}"), f"{round_}/{path}", status=303, **fields)
+        clerk.fill_in(f"{round_}/{path}", **fields)
     page = clerk.open(round_)
     assert "先给评委分组" in page
     assert "开始评分" in page
@@ -180,7 +180,7 @@ def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in
 
 def test_a_round_with_applications_begins_without_stations(clerk, in_db):
     place = read(clerk)
-    clerk.submit(clerk.open(place), place, status=303, applies="y", judges=in_db(chosen)["judges"])
+    clerk.fill_in(place, applies="y", judges=in_db(chosen)["judges"])
     assert in_db(lambda: (last_round().stage, last_round().is_short)) == (Stage.APPLYING, False)
 
 
@@ -192,7 +192,7 @@ def test_a_station_that_nobody_registered_is_registered_there_and_ticked(clerk, 
     place = read(clerk)
     all_ = in_db(chosen)
     assert place in clerk.open("/rounds/short"), "whoever left the page finds the table again"
-    response = clerk.submit(clerk.open(place), place, status=422, act="place", place_name="青石驿站", **all_)
+    response = clerk.fill_in(place, status=422, act="place", place_name="青石驿站", **all_)
     assert "选所属单位" in response
     unit = str(in_db(lambda: place_of("西一").unit_id))
     page = clerk.submit(response, place, status=200, act="place", place_unit=unit, **all_)
@@ -214,7 +214,7 @@ def test_lines_that_no_judge_marks_are_named_before_the_list_is_signed(clerk, in
     assert "评委不打，签字前登记" in page
     round_ = clerk.submit(page, place, status=303, category="station", **in_db(chosen)).location
     in_db(hand_in)
-    clerk.submit(clerk.open(round_), f"{round_}/advance", status=303)
+    clerk.fill_in(round_, f"{round_}/advance")
     page = clerk.open(round_)
     assert "还没有登记" in page
     (action,) = [form["action"] for form in page.document.forms if "adjustments/new" in form["action"]]

@@ -32,7 +32,7 @@ def place(clerk, in_db):
 def closed(clerk, place, in_db):
     """All have handed in and scoring is closed: the address of the round whose list is to be signed."""
     in_db(hand_in)
-    clerk.submit(clerk.open(place), f"{place}/advance", status=303)
+    clerk.fill_in(place, f"{place}/advance")
     return place
 
 
@@ -66,7 +66,7 @@ def test_from_the_last_mark_to_the_signed_list_with_its_stars(clerk, place, in_d
 
 
 def test_the_list_of_the_town_has_each_station_once_in_the_order_of_units_without_points(clerk, closed):
-    clerk.submit(clerk.open(closed), f"{closed}/signing", status=303)
+    clerk.fill_in(closed, f"{closed}/signing")
     assert "/stars/list" in clerk.open("/stars").html
     printed = clerk.open("/stars/list")
     workbook = load_workbook(io.BytesIO(clerk.client.get("/stars/list.xlsx").data))
@@ -86,16 +86,16 @@ def test_it_was_signed_too_early(clerk, closed, in_db):
     assert "签字日期要在评分结束以后" in response, "beside the day, on the list"
     clerk.submit(old, f"{closed}/signing", status=303)
     assert "又有变动" in clerk.submit(old, f"{closed}/signing", status=422), "an old page"
-    clerk.submit(clerk.open(closed), f"{closed}/signing/withdrawal", status=303)
+    clerk.fill_in(closed, f"{closed}/signing/withdrawal")
     assert in_db(present_records) == []
     assert "请评委签字" in clerk.open(closed)
 
 
 def test_what_a_full_round_has_can_be_added_and_nothing_is_entered_again(clerk, closed, in_db, visitor):
-    clerk.submit(clerk.open(closed), f"{closed}/signing", status=303)
-    clerk.submit(clerk.open(closed), f"{closed}/signing", status=303, minute="评审〔2026〕4号")
+    clerk.fill_in(closed, f"{closed}/signing")
+    clerk.fill_in(closed, f"{closed}/signing", minute="评审〔2026〕4号")
     second = visitor("wu")
-    second.submit(second.open(closed), f"{closed}/sign-off/confirmation", status=303)
+    second.fill_in(closed, f"{closed}/sign-off/confirmation")
     assert in_db(lambda: last_round().stage) is Stage.NOTICE
     notice = clerk.open(f"{closed}/notice")
     assert "经实地评分和评审会评议" in notice, "nobody applied"
@@ -127,15 +127,15 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
     assert "“标识标牌”改为“门牌标识”" in visitor("ashen").open("/log")
     in_db(lambda: hand_in())
     late = clerk.open(f"{place}/table")
-    clerk.submit(clerk.open(place), f"{place}/advance", status=303)
+    clerk.fill_in(place, f"{place}/advance")
     assert "门牌标识" in clerk.open(f"/stations/{station}/star")
     assert "指标表不能再改" in clerk.submit(late, f"{place}/table", title_1="标识")
     again = f"/rounds/short/rubrics/{rubric}"
-    next_ = clerk.submit(clerk.open(again), again, status=303, title="第二轮", **in_db(chosen)).location
+    next_ = clerk.fill_in(again, title="第二轮", **in_db(chosen)).location
     assert "门牌标识" in clerk.open(f"{next_}/table"), "the next round begins with the corrected words"
-    response = clerk.submit(clerk.open(again), again, status=303, title="第三轮", applies="y", act="prepare").location
-    clerk.submit(clerk.open(f"{response}/edit"), f"{response}/edit", status=303, rubric_id=str(rubric))
-    clerk.submit(clerk.open(response), f"{response}/advance", status=303)
+    response = clerk.fill_in(again, title="第三轮", applies="y", act="prepare").location
+    clerk.fill_in(f"{response}/edit", rubric_id=str(rubric))
+    clerk.fill_in(response, f"{response}/advance")
     assert "门牌标识" in clerk.open(f"{response}/table"), "also where its table is chosen later"
 
 
@@ -144,10 +144,10 @@ def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked
     station = in_db(lambda: stations_of(last_round())[0])
     judge = visitor("judge-a")
     sheet = f"/sheets/{station}"
-    judge.submit(judge.open(sheet), f"{sheet}/beginning", status=303)
+    judge.fill_in(sheet, f"{sheet}/beginning")
     old = judge.open(sheet)
     first, second, _ = in_db(lambda: [item.id for item in indicators_to_mark(station)])
-    clerk.submit(clerk.open(f"{place}/table"), f"{place}/table", status=303, title_1="门牌", figure_2="2")
+    clerk.fill_in(f"{place}/table", title_1="门牌", figure_2="2")
     judge.submit(old, sheet, status=303, **{f"m{first}-entry": "1", f"m{first}-reason": "门牌旧"})
 
     def entries():
@@ -170,19 +170,13 @@ def test_a_village_does_not_add_a_station_while_judges_score(place, visitor):
 
 def test_a_station_and_a_judge_are_added_while_others_score(clerk, place, in_db):
     more = in_db(lambda: (str(place_of("樵西村").id), str(judge_account("judge-d").id)))
-    clerk.submit(clerk.open(f"{place}/stations/new"), f"{place}/stations/new", places=more[0], status=303)
-    clerk.submit(
-        clerk.open(f"{place}/panel/judges/new"),
-        f"{place}/panel/judges/new",
-        accounts=more[1],
-        reason="补一名",
-        status=303,
-    )
+    clerk.fill_in(f"{place}/stations/new", places=more[0])
+    clerk.fill_in(f"{place}/panel/judges/new", accounts=more[1], reason="补一名")
     assert "还差 16 张" in clerk.open(place)
 
 
 def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_anew(clerk, closed, in_db):
-    clerk.submit(clerk.open(closed), f"{closed}/signing", status=303)
+    clerk.fill_in(closed, f"{closed}/signing")
 
     def sent_back(points):
         round_ = loaded(last_round().id)
@@ -210,7 +204,7 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
     assert in_db(lambda: [record.star for record in present_records()]) == [5, 5, 5], (
         "until then those that were signed"
     )
-    clerk.submit(clerk.open(closed), f"{closed}/signing", status=303)
+    clerk.fill_in(closed, f"{closed}/signing")
     assert sorted(in_db(lambda: [record.star for record in present_records()])) == [4, 5, 5]
 
 

@@ -12,7 +12,7 @@ def test_who_signs_reads_what_is_to_be_published_and_that_it_has_no_telephone_nu
     path = f"/rounds/{in_db(lambda: decided()[0].id)}"
     clerk = visitor("lin")
     verifier = visitor("wu")
-    clerk.submit(clerk.open(path), f"{path}/signing", status=303)
+    clerk.fill_in(path, f"{path}/signing")
     page = verifier.open(path)
     for words in ("拟评定 3 个站点的星级", "五星（1 个）", "东一服务站（", "没有电话", "核对无误，进入“公示”"):
         assert words in page

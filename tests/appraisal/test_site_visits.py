@@ -102,7 +102,7 @@ class TestThePages:
         moved = in_db(lambda: [day.event.day for day in days_of(loaded(key))])
         assert moved == [day + timedelta(days=1)]
         link = link.replace("putting-off", "removal")
-        zhou.submit(zhou.open(link), link, reason="改为线上", status=303)
+        zhou.fill_in(link, reason="改为线上")
         assert "还没有排" in zhou.open(f"/rounds/{key}/tour")
 
     def test_stations_do_not_see_the_site_visits(self, visitor, planned_round):

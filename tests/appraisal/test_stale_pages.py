@@ -21,7 +21,7 @@ def test_a_sheet_that_changed_since_is_not_handed_in(in_db, visitor):
     page = judge.open(path)
     judge.post(f"/sheets/{first}/marks/{item}", entry="0", drawn_from="1", token=token, status=200)
     judge.submit(page, path, status=422)
-    judge.submit(judge.open(path), path, status=303)
+    judge.fill_in(path)
 
 
 def test_stars_are_decided_in_sight_of_the_results_that_hold(in_db, visitor):

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from tests.appraisal.results import concluded
-from tests.appraisal.rounds import add_past_star, loaded, loaded_station, office
+from tests.appraisal.rounds import add_past_star, loaded, loaded_station, office, refused
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal import star_views as star_management
 from xiqiao.appraisal.models import ChangeKind
@@ -15,7 +15,6 @@ from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.stars import change_star, confirm_change, last_day, present_record
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
-from xiqiao.core.exceptions import RuleBroken
 
 #: The 定级 that is told here.
 DECIDED = today() + timedelta(days=21)
@@ -48,7 +47,7 @@ class TestAStar:
             (ChangeKind.WITHDRAWAL, {}, "现在不能登记"),
             (ChangeKind.RECTIFIED, {}, "现在不能登记"),
         ):
-            with pytest.raises(RuleBroken, match=sentence):
+            with refused(sentence):
                 change(first, kind, **more)
 
     def test_is_valid_for_years_and_checked_every_year(self, context):
@@ -85,21 +84,21 @@ class TestAStar:
         made = change(first, kind, **more)
         assert present_record(first).star == 5
         assert signs(first, DECIDED) == [f"{kind.label}待复核"]
-        with pytest.raises(RuleBroken, match="先复核"):
+        with refused("先复核"):
             change(first, ChangeKind.RECHECK)
-        with pytest.raises(RuleBroken, match="两个人"):
+        with refused("两个人"):
             confirm_change(first, made.id, **office())
         confirm_change(first, made.id, **office("wu"))
         assert present_record(first).star == more.get("star", 0)
         assert signs(first, DECIDED) == []
-        with pytest.raises(RuleBroken, match="重新打开"):
+        with refused("重新打开"):
             confirm_change(first, made.id, **office("chen"))
 
     def test_comes_back_by_two_persons_when_a_change_was_entered_by_mistake(self, context):
         _, (first, *_) = concluded()
         settled(first, ChangeKind.DOWNGRADE, star=4, reason="抽查不合格")
         settled(first, ChangeKind.REMOVAL, reason="已停用")
-        with pytest.raises(RuleBroken, match="现在不能登记"):
+        with refused("现在不能登记"):
             change(first, ChangeKind.RECHECK)
         made = change(first, ChangeKind.WITHDRAWAL, reason="停用的是另一个站点", minute="")
         assert present_record(first).star == 0
@@ -107,7 +106,7 @@ class TestAStar:
         assert present_record(first).star == 4
         settled(first, ChangeKind.WITHDRAWAL, reason="抽查的也是")
         assert present_record(first).star == 5
-        with pytest.raises(RuleBroken, match="现在不能登记"):
+        with refused("现在不能登记"):
             change(first, ChangeKind.WITHDRAWAL)
 
 
@@ -172,11 +171,11 @@ class TestAPlaceOfTwoRounds:
             assert "重新定级为止" in page
             assert f"/stars/{old}/changes/new" not in page
 
-        def refused():
-            with pytest.raises(RuleBroken, match="重新定级"):
+        def check_refusal():
+            with refused("重新定级"):
                 change(loaded_station(old), ChangeKind.REMOVAL)
 
-        in_db(refused)
+        in_db(check_refusal)
         listed = visitor("lin").open("/stars")
         assert "东一服务站" in listed
         assert "东二服务站" not in listed
@@ -234,11 +233,11 @@ def test_pages_show_them_by_village_and_the_history_of_a_place(in_db, visitor, m
     page = office.open(f"/stations/{first}/star")
     offered = [link["href"].partition("kind=")[2] for link in page.document.all("a") if action in link["href"]]
     assert offered == ["recheck", "spot_check", "rectify", "downgrade", "removal", "correction"]
-    assert "请写明整改期限" in office.submit(office.open(f"{action}?kind=rectify"), action, reason="旧", status=422)
+    assert "请写明整改期限" in office.fill_in(f"{action}?kind=rectify", action, reason="旧", status=422)
     page = office.open(f"{action}?kind=downgrade")
-    refused = office.submit(page, action, status=422)
+    refusal = office.submit(page, action, status=422)
     for sentence in ("请写明事由", "请写明会议纪要编号", "请选择"):
-        assert sentence in refused
+        assert sentence in refusal
     office.submit(page, action, reason="抽查不合格", star="4", minute=MINUTE, status=303)
     assert f"{action}?kind=withdrawal" in office.open(f"/stations/{first}/star")
     assert "降级待复核" in office.open("/stars")

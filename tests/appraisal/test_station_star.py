@@ -6,7 +6,17 @@ from types import SimpleNamespace
 import pytest
 
 from tests.appraisal.results import announced
-from tests.appraisal.rounds import JUDGES, filled, indicator, judge_account, loaded, loaded_station, office, scoring
+from tests.appraisal.rounds import (
+    JUDGES,
+    filled,
+    indicator,
+    judge_account,
+    loaded,
+    loaded_station,
+    office,
+    refused,
+    scoring,
+)
 from tests.appraisal.short import last_round, short_round
 from tests.appraisal.test_short_list import hand_in
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
@@ -21,7 +31,6 @@ from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 
 PLACE = "/stations/1/star"
 
@@ -83,13 +92,13 @@ class TestTheTalk:
         assert f'data-behaviour="draft-done" data-draft-key="{draft}"' in page.html, "it is no draft any more"
         assert "异议等答复" in lin.open("/")
         answer = f"/rounds/{round_id}/objections/1"
-        lin.submit(lin.open(PLACE), answer, outcome="dismissed", reply="查过签到表，没有活动", status=303)
+        lin.fill_in(PLACE, answer, outcome="dismissed", reply="查过签到表，没有活动")
         assert "第 3 项的异议有答复了" in feng.open("/")
         assert "查过签到表，没有活动" in feng.open(PLACE)
         assert "有答复了" not in feng.open("/"), "it was read"
         mended = f"{answer}/answer"
         form_values = {"outcome": "dismissed", "reply": "查过照片，没有活动", "reason": "依据写错了"}
-        lin.submit(lin.open(mended), mended, status=303, **form_values)
+        lin.fill_in(mended, **form_values)
         assert "第 3 项的异议有答复了" in feng.open("/"), "a corrected answer is to be read again"
 
     def test_twice_is_once_and_nothing_is_kept_as_it_was_typed(self, visitor, there):
@@ -109,7 +118,7 @@ class TestTheTalk:
         answer = f"/rounds/{round_id}/objections"
         object_(feng, third)
         old = zhou.open(PLACE)
-        lin.submit(lin.open(PLACE), f"{answer}/1", outcome="dismissed", reply="没有活动", status=303)
+        lin.fill_in(PLACE, f"{answer}/1", outcome="dismissed", reply="没有活动")
         response = zhou.submit(old, f"{answer}/1", outcome="settled", reply="有活动，照片为证", status=409)
         assert "没有活动" in response
         assert "有活动，照片为证" in response
@@ -138,7 +147,7 @@ class TestTheTalk:
         lin = visitor("lin")
         new = f"/rounds/{round_id}/objections/new"
         form_values = {"station_id": "1", "indicator_id": "0", "objector_name": "陈大文", "text": "站里常关门"}
-        lin.submit(lin.open(new), new, received_on=today().isoformat(), status=303, **form_values)
+        lin.fill_in(new, received_on=today().isoformat(), **form_values)
         page = visitor("feng").open(PLACE)
         assert "陈大文" not in page
         assert "站里常关门" not in page
@@ -177,7 +186,7 @@ def test_an_upheld_objection_brings_the_sheets_back_but_nobody_their_own(visitor
     assert "异议成立，还没有更正" in lin.open("/")
     assert "由另一个人退回：评委a" in lin.open(PLACE)
     path = f"/rounds/{round_id}/second-looks/1"
-    assert lin.submit(lin.open(PLACE), path, status=303).location == lin.open(path, status=303).location
+    assert lin.fill_in(PLACE, path).location == lin.open(path, status=303).location
     assert "已退回，只打开这一项" in lin.open("/")
     assert "评分表被退回：东一服务站" in visitor(JUDGES[0]).open("/")
     assert "异议成立，还没有更正" not in lin.open("/")
@@ -245,7 +254,7 @@ def test_a_second_look_opens_one_indicator_and_its_outcome_is_told_in_the_talk(v
             sheet = effective_sheet(station, judge)
             first = indicator(round_, "1")
             contested = indicator(round_, "3")
-            with pytest.raises(RuleBroken, match="只重看"):
+            with refused("只重看"):
                 enter_mark(sheet, first, MarkEntry("1", drawn_from=1), by=judge.account, at=now())
             enter_mark(sheet, contested, MarkEntry("30", "签到表补来了", drawn_from=1), by=judge.account, at=now())
             submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
@@ -280,7 +289,7 @@ def test_a_sheet_that_is_out_comes_back_for_the_next_objection_once_it_is_handed
     judge = visitor(JUDGES[1])
     lin = visitor("lin")
     assert "评分表被退回" not in judge.open("/")
-    lin.submit(lin.open(PLACE), f"/rounds/{round_id}/second-looks/2", status=303)
+    lin.fill_in(PLACE, f"/rounds/{round_id}/second-looks/2")
     assert "请重看“" in judge.open("/")
 
 
@@ -306,14 +315,14 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     lin = visitor("lin")
     feng = visitor("feng")
     place = f"/rounds/{in_db(lambda: last_round().id)}"
-    lin.submit(lin.open(place), f"{place}/advance", status=303)
+    lin.fill_in(place, f"{place}/advance")
     feng.open(PLACE, status=403)
-    lin.submit(lin.open(place), f"{place}/signing", status=303)
+    lin.fill_in(place, f"{place}/signing")
     assert "星级评好了" in feng.open("/")
     page = feng.open(PLACE)
     assert "前可以提异议" in page
     assert "怎么算出来的" not in page, "that is told with the notice"
     assert object_(feng, 0).status == 303
     answer = f"{place}/objections/1"
-    lin.submit(lin.open(PLACE), answer, outcome="settled", reply="说得对，结果不变", status=303)
+    lin.fill_in(PLACE, answer, outcome="settled", reply="说得对，结果不变")
     assert "整个结果的异议有答复了" in feng.open("/")

@@ -54,11 +54,8 @@ class TestTheApplication:
     def test_a_wrong_value_is_answered_in_place_and_the_rest_is_kept(self, app, visitor, draft, wrong):
         _, (key,) = draft()
         ids, feng, path = indicator_ids(app), visitor("feng"), f"/stations/{key}/self-marks"
-        answer = feng.submit(
-            feng.open(path),
-            path,
-            status=422,
-            **{f"points_{ids['1']}": wrong, f"points_{ids['2']}": "12", f"note_{ids['2']}": "有坡道"},
+        answer = feng.fill_in(
+            path, status=422, **{f"points_{ids['1']}": wrong, f"points_{ids['2']}": "12", f"note_{ids['2']}": "有坡道"}
         )
         assert f'value="{wrong}"' in answer
         assert 'value="有坡道"' in answer
@@ -78,7 +75,7 @@ class TestTheApplication:
         _, (key,) = draft()
         feng = visitor("feng")
         upload = (io.BytesIO(b"%PDF-1.4 nothing"), "制度.pdf")
-        feng.submit(feng.open(f"/stations/{key}"), f"/stations/{key}/files", status=303, file=upload)
+        feng.fill_in(f"/stations/{key}", f"/stations/{key}/files", file=upload)
         page = visitor("liang").open(f"/stations/{key}")
         (link,) = [a["href"] for a in page.document.all("a") if "/files/" in a.get("href", "")]
         answer = visitor("liang").client.get(link)
@@ -91,7 +88,7 @@ class TestTheApplication:
     def test_the_note_for_the_whole_is_shown_to_those_who_review(self, visitor, draft):
         _, (key,) = draft()
         feng = visitor("feng")
-        feng.submit(feng.open(f"/stations/{key}/note"), f"/stations/{key}/note", note="今年新建", status=303)
+        feng.fill_in(f"/stations/{key}/note", note="今年新建")
         assert "今年新建" in visitor("liang").open(f"/stations/{key}")
 
 
@@ -139,7 +136,7 @@ class TestTheVillageAndTheTown:
         lin, liang, path = visitor("lin"), visitor("liang"), f"/rounds/{key}"
         assert "等您审核" not in lin.open(path)
         assert "通过，报镇初审" in lin.open(f"/stations/{first}"), "it may, one by one"
-        liang.submit(liang.open(path), f"{path}/stations/moves", chosen=str(first), everything=None, status=303)
+        liang.fill_in(path, f"{path}/stations/moves", chosen=str(first), everything=None)
         assert "1 个站点的申报等您审核" in lin.open(path)
 
     def test_answer_for_each_station_that_is_ticked(self, visitor, draft):
@@ -201,9 +198,9 @@ class TestAWrongDecisionOnThePage:
 
         key = in_db(make)
         lin, judge, path = visitor("lin"), visitor("judge-b"), f"/stations/{key}"
-        lin.submit(lin.open(path), f"{path}/moves", act="leave", opinion="站点关停", status=303)
+        lin.fill_in(path, f"{path}/moves", act="leave", opinion="站点关停")
         assert "退出参评：站点关停" in lin.open(path)
         assert "东一服务站" not in judge.open("/sheets")
         assert "没有参评" in judge.open(f"/sheets/{key}")
-        lin.submit(lin.open(path), f"{path}/moves", act="return_to", opinion="照常开放", status=303)
+        lin.fill_in(path, f"{path}/moves", act="return_to", opinion="照常开放")
         assert "东一服务站" in judge.open("/sheets")

@@ -46,7 +46,7 @@ def test_numbers_beyond_all_numbers_are_refused(round_, visitor):
 def test_signs_that_nobody_sees_are_no_minute_and_no_opinion(round_, in_db, visitor, nothing):
     (key, _), lin = round_, visitor("lin")
     place = f"/rounds/{key}"
-    assert "请写明评审会会议纪要编号" in lin.submit(lin.open(place), f"{place}/signing", minute=nothing, status=422)
+    assert "请写明评审会会议纪要编号" in lin.fill_in(place, f"{place}/signing", minute=nothing, status=422)
 
     def make():
         applied, (station,) = applying("东二", title="又一轮", state=StationState.APPLIED)

@@ -2,17 +2,14 @@
 
 from decimal import Decimal
 
-import pytest
-
 from tests.appraisal.results import closed, concluded
-from tests.appraisal.rounds import account, indicator, judge_of, office
+from tests.appraisal.rounds import account, indicator, judge_of, office, refused
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken
 
 
 class TestASheetThatIsGivenBackAfterTheClose:
@@ -20,7 +17,7 @@ class TestASheetThatIsGivenBackAfterTheClose:
         round_, (first, *_) = closed()
         sheet = effective_sheet(first, judge_of(round_, "judge-a"))
         again = reopen_sheet(sheet, "第 3 项看错了", **office())
-        with pytest.raises(RuleBroken, match="还有评分表没有提交：评委a"):
+        with refused("还有评分表没有提交：评委a"):
             compute_results(round_, "异议成立", **office())
         item = indicator(round_, "3")
         enter_mark(again, item, MarkEntry("26", "", 1), by=account("judge-a"), at=now())
@@ -39,10 +36,10 @@ class TestASheetThatIsGivenBackAfterTheClose:
         assert effective_sheet(first, judge_of(round_, "judge-a")) is sheet
         assert "请重新计算" not in "".join(blockers(round_))
         assert compute_results(round_, "核对", **office()).digest == valid_set(round_).digest
-        with pytest.raises(RuleBroken, match="还没有再提交"):
+        with refused("还没有再提交"):
             withdraw_reopening(again, "再撤", **office())
 
     def test_is_not_given_back_once_stars_are_decided(self, context):
         round_, (first, *_) = concluded()
-        with pytest.raises(RuleBroken, match="现在不能打分"):
+        with refused("现在不能打分"):
             reopen_sheet(effective_sheet(first, judge_of(round_, "judge-a")), "迟了", **office())

@@ -16,6 +16,7 @@ from tests.appraisal.rounds import (
     moved_to,
     office,
     planned,
+    refused,
     submitted,
 )
 from xiqiao.appraisal.models import Judge, Station
@@ -89,7 +90,7 @@ def test_without_conflicts_every_wish_for_two_or_more_is_met():
     ],
 )
 def test_what_is_hopeless_is_said_by_name(aside, each, sentence):
-    with pytest.raises(RuleBroken, match=sentence):
+    with refused(sentence):
         make_teams(judges_of(2), stations_in(0, 0), recused=aside, judges_each=each)
 
 
@@ -142,7 +143,7 @@ class TestInARound:
         judge = next(judge for judge in round_.judges if judge.id not in team)
         add_to_team(judge, stations[0], "一人生病", **office())
         assert why_not_score(stations[0], judge) is None
-        with pytest.raises(RuleBroken, match="本来就评"):
+        with refused("本来就评"):
             add_to_team(judge, stations[0], "一人生病", **office())
 
 
