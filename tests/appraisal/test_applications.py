@@ -1,37 +1,16 @@
 """申报: self-scores a screen at a time, the village's word, the town's, and what does not apply."""
 
-from datetime import UTC, date, datetime
-
 import pytest
 from sqlalchemy import select
 
 from tests.appraisal.applications import applying, fill
-from tests.appraisal.rounds import (
-    account,
-    all_submitted,
-    indicator,
-    moved_to,
-    office,
-    place_of,
-    planned,
-    refused,
-    scoring,
-    submitted,
-)
+from tests.appraisal.rounds import account, all_submitted, indicator, moved_to, office, refused, scoring, submitted
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState, StationStep
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.lifecycle import blockers, warnings
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.stations import (
-    enter_station,
-    headings_of,
-    move_many,
-    move_station,
-    self_totals,
-    visible_stations,
-    write_note,
-)
+from xiqiao.appraisal.stations import headings_of, move_many, move_station, self_totals, visible_stations, write_note
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
@@ -74,14 +53,6 @@ def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
     assert list(steps) == ["材料齐全", "同意", "同意", "同意"]
 
 
-def test_a_place_that_opens_today_may_apply_before_eight_in_the_morning(context):
-    round_ = moved_to(planned(), Stage.APPLYING)
-    place = place_of("东一")
-    place.opened_on = date(2026, 12, 19)
-    half_past_seven = datetime(2026, 12, 18, 23, 30, tzinfo=UTC)
-    assert enter_station(round_, place, by=account("lin"), at=half_past_seven).name == "东一服务站"
-
-
 class TestADraftThatWasNotHandedIn:
     def test_is_named_to_who_ends_the_applications_and_to_who_begins_scoring(self, context):
         round_, _ = applying("东一", "东二")
@@ -115,6 +86,7 @@ class TestAStationThatLeavesWhileJudgesScore:
         assert blockers(round_) == []
         assert [station.name for station in case_of(round_).stations] == ["东一服务站"]
         assert sheet.is_effective
+        assert db.session.scalars(visible_stations(account("judge-b"))).all() == [first]
         with refused("没有参评"):
             submitted(round_, second, "judge-b")
 

@@ -107,6 +107,7 @@ def test_a_mark_goes_back_to_none_and_others_hear_of_it(visitor, ids, app):
     assert send(judge, ids, "2", "B", drawn=1).status == 409, "another phone has not heard of it"
     marks = judge.client.get("/sheets/day/marks").json["marks"]
     assert [(mark["entry"], mark["number"]) for mark in marks] == [("", 2)]
+    assert visitor("judge-b").client.get("/sheets/day/marks").json["marks"] == []
     with app.app_context():
         assert current_marks(sheet_of(ids).id) == {}
     assert send(judge, ids, "2", "B", drawn=2).response.json["number"] == 3
@@ -128,6 +129,9 @@ class TestHandingIn:
         assert re.fullmatch(r"\d+月\d+日 \d\d:\d\d", said)
         page = judge.open("/sheets/day")
         assert f"✓ 已交 {said}" in page
+        assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
+        assert told(page, 1)["mends"]
+        assert "东一服务站 40 30 20 90" in judge.open("/sheets/rounds/1/comparison").words
         assert told(page, ids["stations"][0])["submitted"] == said, "the page and the phone say it alike"
 
     def test_waits_for_a_look_where_another_phone_has_marked_since(self, judge, ids):
@@ -145,6 +149,7 @@ class TestHandingIn:
     def test_is_mended_on_the_same_day_with_another_token(self, judge, ids):
         hand_in(judge, ids, dict.fromkeys(FULL, 1))
         path = f"/sheets/day/{ids['stations'][0]}/withdrawal"
+        judge.post(path, token="0", status=422)
         assert judge.post(path, token=ids["token"]).status == 200
         assert judge.post(path, token=ids["token"]).status == 200, "a second tap finds it taken back"
         assert told(judge.open("/sheets/day"), ids["stations"][0])["token"] != ids["token"]

@@ -100,4 +100,5 @@ def test_a_star_that_departs_is_decided_on_a_page(in_db, visitor):
     assert ("又有变动" in response, "林素芬已确定为四星" in response) == (True, True), "that page is outdated"
     assert "计算为五星：整改没有完成" in clerk.open(f"/rounds/{round_}")
     assert "评定星级：<strong>四星" in clerk.open(f"/stations/{first}/star")
+    assert "评审会评为四星：整改没有完成" in clerk.open(f"/stations/{first}/star")
     assert clerk.open(action).form(action)["fields"]["star"] == "4", "it opens with what was decided"

@@ -56,6 +56,8 @@ def complete(station, login):
 
 def test_an_incomplete_sheet_is_not_restored_in_place_of_the_returned_one(station):
     first, *others = JUDGES
+    with refused("先退回这些表"):
+        applies_again(station, [])
     applies_again(station, JUDGES)
     for login in others:
         complete(station, login)

@@ -71,6 +71,13 @@ def test_another_one_and_a_void_one_open_nothing_with_the_old_code(clerk, in_db,
     assert "制发评委条" in clerk.open(place)
 
 
+def test_it_ends_when_the_judge_leaves(clerk, in_db, visitor):
+    address = issued(clerk, in_db)
+    assert "不用评委条" in clerk.post("/rounds/1/judge-slips", judge="1")
+    clerk.fill_in("/rounds/1/panel/judges/4/leaving", reason="调离")
+    assert "已经停用" in visitor().open(address, status=404)
+
+
 def test_it_ends_with_the_round(clerk, in_db, visitor):
     address = issued(clerk, in_db)
     phone = visitor()

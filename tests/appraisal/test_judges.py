@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from tests.appraisal.results import closed
 from tests.appraisal.rounds import (
     account,
     entered,
@@ -13,6 +14,7 @@ from tests.appraisal.rounds import (
     moved_to,
     office,
     planned,
+    recused,
     refused,
     scoring,
     submitted,
@@ -20,7 +22,7 @@ from tests.appraisal.rounds import (
 from tests.once import told_once
 from xiqiao.appraisal.rounds.panel import appoint_judge, dismiss_judge, name_chair, reinstate_judge
 from xiqiao.appraisal.rounds.queries import appointable, seats_of
-from xiqiao.appraisal.rounds.recusals import note_absence
+from xiqiao.appraisal.rounds.recusals import note_absence, take_back_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back
 from xiqiao.core.clock import now, today
@@ -31,6 +33,22 @@ class TestAppointing:
         round_ = planned()
         with refused("没有“评委”角色"):
             appoint_judge(round_, account("hebo"), background="", is_chair=False, **office())
+        with refused("已经是这一轮的评委"):
+            appoint_judge(round_, account("judge-b"), background="", is_chair=False, **office())
+
+    def test_and_all_other_changes_end_with_the_scoring(self, context):
+        round_, (station, *_) = closed()
+        judge = judge_of(round_, "judge-b")
+        for action, words in (
+            (lambda: appoint_judge(round_, account("gu"), background="", is_chair=False, **office()), "不能再变"),
+            (lambda: dismiss_judge(judge, "调离", **office()), "不能再变"),
+            (lambda: name_chair(judge, by=account("lin")), "不能再变"),
+            (lambda: note_absence(judge, station, "大雨", **office()), "只在评分阶段"),
+            (lambda: take_back_absence(judge, station, by=account("lin")), "不能再改"),
+            (lambda: recused(round_, station, "judge-b"), "由组长按"),
+        ):
+            with refused(words):
+                action()
 
     def test_offers_those_who_hold_it_and_sit_not_yet(self, context):
         round_ = planned()

@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from tests.appraisal.results import announced
+from tests.appraisal.results import announced, concluded
 from tests.appraisal.rounds import (
     FIGURES,
     LINES,
@@ -14,6 +14,7 @@ from tests.appraisal.rounds import (
     at_hand,
     entered,
     indicator,
+    judge_of,
     loaded,
     moved_to,
     office,
@@ -44,10 +45,9 @@ from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric, table_warnin
 from xiqiao.appraisal.rubrics.indicators import Scale
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.sheets.queries import shared_marks
-from xiqiao.appraisal.sheets.shared_marks import collect_mark
+from xiqiao.appraisal.sheets.shared_marks import collect_mark, correct_mark
 from xiqiao.appraisal.stations import admit_places, enter_station, move_station
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated
 
 
@@ -100,6 +100,8 @@ class TestClosingTheApplications:
         with refused("还没有站点申报"):
             on(round_)
         (station,) = entered(round_, "东一", state=StationState.APPLIED)
+        with refused("已经在这一轮里"):
+            entered(round_, "东一")
         move_station(station, StationState.WITHDRAWN, **office("feng"))
         assert blockers(round_) == ["还没有站点申报。"]
 
@@ -120,13 +122,6 @@ class TestClosingTheApplications:
 
 
 class TestStations:
-    def test_keep_the_name_they_were_entered_with(self, context):
-        round_ = moved_to(planned(), Stage.APPLYING)
-        (station,) = entered(round_, "东一")
-        place_of("东一").name = "新名字"
-        db.session.flush()
-        assert station.name == "东一服务站"
-
     def test_that_were_forgotten_are_added_by_the_office_while_judges_score(self, context):
         FIGURES["东二"] = (6, 12, ())
         round_, (station,) = scoring("东一")
@@ -155,10 +150,6 @@ class TestBeginningToScore:
         moved_to(round_, Stage.SCREENING)
         assert "还有 1 个站点的申报在“待村审核”" in "".join(blockers(round_))
 
-    def test_gives_each_judge_a_letter_of_their_own(self, context):
-        round_, _ = scoring("东一")
-        assert sorted(judge.letter for judge in round_.judges) == list("ABCDE")
-
 
 class TestAStationWithTooFewJudges:
     @staticmethod
@@ -182,10 +173,17 @@ class TestWhatIsCollected:
         recused(round_, station, "judge-b")
         item = indicator(round_, "4")
         common = {"by": account("lin"), "at": now()}
-        for second in ("", "林素芬", "x", "冯月好", "评委b"):
+        dismiss_judge(judge_of(round_, "judge-d"), "调离", **office())
+        for second in ("林素芬", "冯月好", "评委b", "评委d"):
             with refused("另一位采集人"):
                 collect_mark(station, item, "8,1", second_name=second, **common)
+        assert "还差 1 项集体采集：东一服务站 1。" in blockers(round_)
+        for wrong, by, words in ((item, "judge-b", "回避"), (indicator(round_, "3"), "lin", "不是集体采集")):
+            with refused(words):
+                collect_mark(station, wrong, "8,1", second_name="周小敏", **office(by))
         assert collect_mark(station, item, "8,1", second_name="周小敏", **common).points == Decimal("8.5")
+        with refused("另一位采集人"):
+            correct_mark(station, item, "9,1", "漏计", second_name="林素芬", drawn_from=1, **common)
         with refused("已由林素芬、周小敏录入。录错了的，请点“更正”"):
             collect_mark(station, item, "9,1", second_name="评委c", **common)
 
@@ -220,6 +218,12 @@ class TestResults:
 
 
 class TestStopping:
+    def test_is_refused_from_a_stale_page_and_after_the_decision(self, context):
+        round_, _ = concluded()
+        for version, words in ((0, "改过"), (round_.version, "不能终止")):
+            with refused(words):
+                stop_round(round_, "改期", drawn_from=version, **office())
+
     def test_during_the_notice_leaves_all_that_was_published_to_be_read(self, in_db, visitor):
         """And is the leaders' to do: one clerk would make a running 公示 vanish."""
         round_ = in_db(lambda: announced()[0].id)

@@ -1,19 +1,18 @@
 """打分: one mark at a time, each a version; a sheet is handed in whole, once."""
 
 import pytest
-from sqlalchemy import select
 
 from tests.appraisal.rounds import filled, indicator, judge_of, office, refused, scoring, submitted
+from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
-from xiqiao.appraisal.sheets.models import Mark, SheetState
+from xiqiao.appraisal.sheets.models import SheetState
 from xiqiao.appraisal.sheets.queries import current_marks, stations_to_score
-from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back, why_not_take_back
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, take_back, why_not_take_back
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 
 A = "judge-a"
 
@@ -45,15 +44,24 @@ class TestASheet:
 
 
 class TestAMark:
-    def test_is_a_version_on_top_of_the_last(self, round_, sheet):
+    def test_is_a_new_version_also_if_its_reason_alone_changes(self, round_, sheet):
         enter(round_[0], sheet, "3", "20")
-        mark = enter(round_[0], sheet, "3", "25.5", drawn_from=1)
+        mark = enter(round_[0], sheet, "3", "20", drawn_from=1, reason="资料不全")
         assert (mark.number, current_marks(sheet.id)[mark.indicator_id]) == (2, mark)
-        kept = select(Mark.entry).where(Mark.sheet_id == sheet.id).order_by(Mark.number)
-        assert list(db.session.scalars(kept)) == ["20", "25.5"]
+
+    def test_is_refused_where_the_indicator_does_not_apply(self, round_, sheet):
+        declare_inapplicable(sheet.station, indicator(round_[0], "2"), "没有台阶", **office())
+        with refused("不适用，不用打分"):
+            enter(round_[0], sheet, "2", "A")
 
 
 class TestHandingIn:
+    def test_needs_the_reason_of_a_deduction(self, round_):
+        sheet = filled(round_[0], round_[1][0], A, {})
+        enter(round_[0], sheet, "1", "1", drawn_from=1)
+        with refused("扣分要写明原因"):
+            submit_sheet(sheet, drawn_from=sheet.version, **office(A))
+
     @pytest.mark.parametrize("stage", [Stage.DELIBERATING, Stage.STOPPED])
     def test_is_over_once_scoring_is(self, round_, stage):
         sheet = filled(round_[0], round_[1][0], A, {})
@@ -79,3 +87,5 @@ class TestAgain:
         assert why_not_take_back(sheet, now()) == "您已不在这一轮的评审组里。"
         with refused("已不在这一轮的评审组"):
             take_back(sheet, **office(A))
+        with refused("退回以后没有人能改"):
+            reopen_sheet(sheet, "看错", **office())

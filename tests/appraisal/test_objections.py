@@ -15,6 +15,7 @@ from xiqiao.appraisal.results.objection_views import ObjectionForm
 from xiqiao.appraisal.results.objections import (
     ObjectionFacts,
     answer_objection,
+    correct_answer,
     correct_objection,
     receive_objection,
     recompute_deadlines,
@@ -42,6 +43,8 @@ class TestAnObjection:
         made.due_on = today()  # until days off were announced
         recompute_deadlines()
         assert working_days_between(today(), made.due_on, known_days()) == 5
+        with refused("还没有答复"):
+            correct_answer(made, ObjectionState.DISMISSED, "不属实", "写错", drawn_from=1, **office())
         with pytest.raises(Outdated):
             answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=99, **office())
         answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=made.version, **office())

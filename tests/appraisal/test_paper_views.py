@@ -101,7 +101,9 @@ class TestEntering:
     def test_by_two_alike_hands_the_sheet_in(self, app, ids, path, visitor, htmx):
         zhou, lin = visitor("zhou"), visitor("lin")
         done = 204 if htmx else 303
+        enter(zhou, path, ids, status=409, number="2")
         enter(zhou, path, ids, {"3": "12.5"}, status=done, htmx=htmx)
+        assert ">第二遍<" in zhou.open(f"/rounds/{ids['round']}")
         assert "第二遍要由另一个人录" in zhou.open(path)
         page = lin.open(path)
         assert "12.5" not in page

@@ -25,7 +25,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import Photograph
 from xiqiao.appraisal.sheets.photographs import add_photograph, remove_photograph
-from xiqiao.appraisal.sheets.queries import photographs_on
+from xiqiao.appraisal.sheets.queries import photographs_at, photographs_on
 from xiqiao.appraisal.sheets.submissions import take_back
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
@@ -57,6 +57,7 @@ class TestAPhotograph:
 
     def test_sent_twice_is_one_even_after_the_sheet_was_handed_in(self, round_, sheet):
         first = added(round_[0], sheet)
+        assert photographs_at(sheet.station_id) == [], "only those of handed-in sheets"
         sheet = submitted(round_[0], round_[1][0], A)
         assert added(round_[0], sheet) is first
         assert count() == count(File) == 1

@@ -6,12 +6,10 @@ import pytest
 from sqlalchemy import func, select
 
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, all_submitted, judge_of, loaded, moved_to, planned, refused, scoring
+from tests.appraisal.rounds import account, judge_of, moved_to, planned, refused
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.practice import disagreements_of, own_tries, remove_sample
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
-from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -52,22 +50,15 @@ class TestATry:
         latest = own_tries(judge_of(round_, "judge-a"))[sample.id]
         assert (latest.number, count(PracticeSheet)) == (2, 2)
 
-    def test_leaves_no_trace_in_the_log_the_sheets_or_the_results(self):
-        round_, stations = scoring()
-        sample = written(round_)
-        entries = count(Entry)
-        tried(sample, "judge-a", {"3": "0"})
-        assert (count(Entry), count(ScoreSheet), count(Mark)) == (entries, 0, 0)
-        all_submitted(round_, stations)
-        marks = count(Mark)
-        moved_to(loaded(round_.id), Stage.DELIBERATING)
-        assert count(Mark) == marks
-
 
 class TestWhatThePanelReadsDifferently:
     def test_is_told_by_indicator_the_widest_first_from_first_tries(self, round_):
         sample = written(round_)
-        for login, entries in (("judge-a", {"2": "D"}), ("judge-b", {"3": "14"}), ("judge-c", {"3": "15", "2": "A"})):
+        for login, entries in (
+            ("judge-a", {"2": "D"}),
+            ("judge-b", {"1": "5", "3": "14"}),
+            ("judge-c", {"3": "15", "2": "A"}),
+        ):
             tried(sample, login, entries)
         tried(sample, "judge-a")  # knows the reference by now
         found = disagreements_of(sample)

@@ -39,7 +39,7 @@ from xiqiao.appraisal.results.models import AdjustmentKind, Objection, Objection
 from xiqiao.appraisal.results.objections import correct_answer
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication
-from xiqiao.appraisal.results.result_papers import summary_workbook
+from xiqiao.appraisal.results.result_papers import certificates, summary_workbook
 from xiqiao.appraisal.results.sign_offs import published_notice_end
 from xiqiao.appraisal.results.station_star import explained_star
 from xiqiao.appraisal.rounds.lifecycle import advance
@@ -83,6 +83,8 @@ class TestTheNotice:
         assert blocks == ["五星（1 个）", second, "三星（2 个）", f"{first}\n{third}"]
         decide_star(stations[0], 0, reason="整改没有完成", minute="纪要4号", **office())
         assert [star for star, *_ in decided_stars(round_)] == [5, 3]
+        book = load_workbook(io.BytesIO(certificates(round_, valid_set(round_))))
+        assert ("东二服务站", stations[1].unit_name, "五星", 2026) in book.active.values
 
     def test_does_not_change_whatever_happens_afterwards(self, context):
         round_, (first, *_) = announced()
@@ -232,7 +234,8 @@ class TestSheetsToSign:
         printed = words_of(answer.data)
         assert [name for name in names if f"评委：{name}" not in printed] == []
         assert printed.count("评委（签字）：") == len(names)
-        assert "集体采集" in printed
+        assert "3 党员作用 30 29 29 4 满意度 10 集体采集 8.5 满意 8、基本满意 1" in " ".join(printed.split())
+        assert "合计：97.50 分" in printed
 
 
 @pytest.mark.parametrize(

@@ -105,10 +105,12 @@ def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
     assert "满意度有误" not in member.open(path)
     assert "满意度有误" not in member.open(f"/rounds/{round_}/notice")
     member.open(f"{path}/1", status=404)
+    assert "<b>五星</b>　92.50 分" in visitor("feng").open(f"/stations/{first}/star"), "as published"
     clerk.post(f"{path}/1/confirmation", status=403)
     waits = "还要由复核人或镇领导确认"
     assert waits in clerk.open(path)
     page = verifier.open(path)
+    assert "更正公告等您确认" in verifier.open("/")
     assert waits not in page
     old_papers = papers(clerk, round_)
     verifier.submit(page, f"{path}/1/confirmation", status=303)

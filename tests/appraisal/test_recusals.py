@@ -139,3 +139,11 @@ class TestRecusals:
             ("评委b", "东一服务站", RecusalState.UPHELD),
             ("评委f", "西一服务站", RecusalState.UPHELD),
         ]
+
+
+def test_a_relation_of_a_judge_who_has_begun_a_sheet_waits_for_the_chair(context):
+    round_, (station,) = scoring("东一")
+    submitted(round_, station, "judge-b")
+    account("judge-b").unit = unit_named("东一")
+    proposed(round_)
+    assert recusals() == [("评委b", "东一服务站", RecusalState.PROPOSED)]

@@ -3,15 +3,12 @@
 from decimal import Decimal
 
 from tests.appraisal.results import closed, concluded, decided
-from tests.appraisal.rounds import account, filled, indicator, judge_of, office, refused, scoring, submitted
+from tests.appraisal.rounds import indicator, judge_of, office, refused
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
-from xiqiao.appraisal.sheets.submissions import submit_sheet
-from xiqiao.core.clock import now
-from xiqiao.core.db import db
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -44,14 +41,6 @@ class TestARecusalAfterTheClose:
 
 
 class TestAnIndicatorThatDoesNotApply:
-    def test_is_owed_no_more_while_judges_score(self, context):
-        round_, (station,) = scoring("东一")
-        sheet = filled(round_, station, "judge-b", {})
-        declare_inapplicable(station, indicator(round_, "2"), "站点在二楼", **office())
-        db.session.flush()
-        submit_sheet(sheet, drawn_from=sheet.version, by=account("judge-b"), at=now())
-        assert submitted(round_, station, "judge-c").submitted_at
-
     def test_after_the_close_counts_by_the_minute_once_results_are_computed_anew(self, context):
         round_, (first, *_) = decided()
         item = indicator(round_, "2")

@@ -7,7 +7,7 @@ import pytest
 from tests.appraisal.results import adjustment, closed, concluded
 from tests.appraisal.rounds import LINES, indicator, office, refused, rubric_made
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
-from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
+from xiqiao.appraisal.results.computation import compute_results, valid_set
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import DraftLine
@@ -20,17 +20,6 @@ AFTERWARDS = (
 
 
 class TestBonusAndMalus:
-    def test_count_from_the_next_computation_on(self, context):
-        round_, (first, *_) = closed()
-        make_adjustment(first, *adjustment(), **office())
-        results = compute_results(round_, "减分", **office())
-        change = changes_between(valid_set(round_).id, results.id)[0]
-        assert (change.name, change.old.published, change.new.published) == (
-            "东一服务站",
-            Decimal("97.50"),
-            Decimal("95.50"),
-        )
-
     def test_count_no_more_once_withdrawn(self, context):
         round_, (first, *_) = closed()
         made = make_adjustment(first, *adjustment(AdjustmentKind.VETO, None), **office())

@@ -24,6 +24,7 @@ from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.rules import Basis, Tie, TieStep
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
+from xiqiao.appraisal.stars import star_records
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
@@ -75,11 +76,13 @@ class TestPlanning:
         )
 
     def test_begins_with_the_rules_of_the_office(self, lin, in_db):
-        assert new_round(lin).status == 303
+        assert new_round(lin, until="2026-6-30").status == 303
+        lin.fill_in("/rounds/1/edit")
         round_ = stored(in_db)
         assert [(star.level, str(star.threshold)) for star in round_.rules.stars] == [(5, "90"), (4, "80"), (3, "70")]
         assert (round_.rules.most, round_.rules.trim_from, round_.rules.smallest_panel) == (100, 5, 3)
         assert round_.days[Stage.NOTICE] == 5
+        assert (str(round_.since), str(round_.until)) == ("2026-01-01", "2026-06-30")
         assert "安全责任事故" in round_.vetoes
         assert round_.title == f"{year_to_judge(today())}年经济社党群服务站星级评定"
 
@@ -101,9 +104,18 @@ class TestPlanning:
             tie_3="",
             most="",
             at_the_edge="all_out",
+            bonus_cap="3",
+            title="2031年评定",
         )
         assert answer.status == 303
+        lin.fill_in("/rounds/1/edit")  # keeps everything
         rules = stored(in_db).rules
+        assert (stored(in_db).year, rules.bonus_cap, rules.malus_cap, rules.at_the_edge.value) == (
+            2031,
+            3,
+            5,
+            "all_out",
+        )
         assert [(star.level, str(star.threshold), star.quota) for star in rules.stars] == [
             (5, "92.5", 3),
             (4, "80", 10),
@@ -206,8 +218,9 @@ class TestMovingOn:
     def test_is_one_press_on_the_page_of_the_round(self, lin, in_db):
         in_db(lambda: planned().id)
         page = lin.open("/rounds/1")
-        assert "开始以后不再改" in page
+        rules = lin.open("/rounds/1/edit")
         lin.submit(page, "/rounds/1/advance", status=303)
+        assert "不能再改" in lin.submit(rules, "/rounds/1/edit", version=str(stored(in_db).version))
         lin.submit(page, "/rounds/1/advance", status=409)
         assert stored(in_db).stage is Stage.APPLYING, "a page of yesterday moves nothing"
         assert lin.open("/rounds/1/advance", 303).location == "/rounds/1", "an old address"
@@ -236,7 +249,9 @@ class TestMovingOn:
         response = lin.post("/rounds/1/closing", version=str(stored(in_db).version))
         assert (response.status, "评委不足 3 名" in response) == (409, True)
         lin.submit(page, "/rounds/1/advance", status=303)
-        assert stored(in_db).stage is Stage.DELIBERATING
+        lin.fill_in("/rounds/1", "/rounds/1/signing", minute="纪要3号")
+        in_db(lambda: setattr(loaded(1), "stage", Stage.DECIDED))
+        assert in_db(star_records) == [], "a station without a score keeps its former star"
 
     def test_stops_with_a_reason_and_goes_on_where_it_was_stopped(self, lin, in_db):
         in_db(lambda: scoring("东一")[0].id)

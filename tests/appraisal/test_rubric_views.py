@@ -124,3 +124,4 @@ class TestTwoVersions:
         assert "结构不同" in page
         assert "新增 1 项，删除 1 项，修改 2 项，没有变化 2 项" in page
         assert "新的一项" in page
+        assert "二级指标 站点标识 门牌" in page.words

@@ -57,10 +57,6 @@ def test_each_policy_has_its_sentence(rules, words, not_words):
         assert word not in text
 
 
-def test_what_is_missing_is_said_to_be_no_nought():
-    assert "没有打分不等于 0 分" in said()
-
-
 def test_a_survey_is_read_by_its_answers():
     survey = Scale(
         Decimal(10), answers=(SurveyAnswer("满意", Decimal(1)), SurveyAnswer("基本满意", Decimal("0.5"))), people=10

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from decimal import Decimal
-from importlib import import_module
 from itertools import pairwise, product
 
 import pytest
@@ -25,12 +24,6 @@ def ordered(*scores, joint=False):
     values = [Decimal(str(score)) for score in scores]
     places = [values.index(value) + 1 for value in values] if joint else range(1, len(values) + 1)
     return [StationPlace(f"S{n}", place, value) for n, (place, value) in enumerate(zip(places, values, strict=True), 1)]
-
-
-def test_are_found_where_they_were_promised():
-    stars, places = (import_module(f"xiqiao.appraisal.results.{name}") for name in ("stars", "places"))
-    assert stars.stars_of is stars_of
-    assert places.Place is StationPlace
 
 
 def levels(places, rules):

@@ -1,13 +1,10 @@
 """What stands on every sheet is corrected with a reason; after the close by the meeting's minute, to be computed anew."""
 
-from decimal import Decimal
-
 import pytest
 
 from tests.appraisal.results import closed, concluded
 from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, recused, refused, scoring
-from xiqiao.appraisal.results.computation import apply_results, changes_between, compute_results, valid_set
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.results.computation import apply_results, compute_results
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
@@ -96,15 +93,6 @@ class TestAFigure:
 
 
 class TestACollectedMark:
-    def test_counts_once_results_are_computed_anew(self, context):
-        round_, (first, *_) = closed()
-        mark = correct(first, indicator(round_, "4"), "9,1", "漏计一人", MINUTE, "周小敏")
-        assert (mark.number, mark.minute, mark.points) == (2, MINUTE, Decimal("9.5"))
-        assert "请重新计算" in "".join(blockers(round_))
-        made = compute_results(round_, "更正满意度", **office())
-        change = changes_between(valid_set(round_).id, made.id)[0]
-        assert (change.old.published, change.new.published) == (Decimal("97.50"), Decimal("98.50"))
-
     def test_is_settled_with_the_decision(self, context):
         round_, (first, *_) = concluded()
         with refused("现在不能打分"):

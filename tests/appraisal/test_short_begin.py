@@ -120,6 +120,8 @@ def test_a_judge_without_an_account_is_written_there_with_the_unit(clerk, in_db)
     assert "guest_1" in page.form(place)["fields"]
     twin = clerk.submit(page, place, status=422, guest_1="何佩珊", **all_)
     assert "何佩珊已经在评委里了" in twin
+    local_guest = {"judges": all_["judges"][:2], "unit_0": str(in_db(lambda: place_of("西一").unit_id))}
+    assert "西一服务站除去本村" in clerk.submit(page, place, status=422, **all_ | local_guest)
     response = clerk.submit(page, place, status=303, **all_)
     assert "何佩珊" in clerk.open(response.location)
 

@@ -41,11 +41,14 @@ def test_nobody_sees_a_figure_before_all_have_handed_in(clerk, place, in_db):
     page = clerk.open(place)
     assert "还差 3 张评分表" in page
     assert "结束评分" not in page
+    assert "东一服务站 ✓ 交了 ✓ 交了 没交" in page.words.replace("东一站", "东一服务站")
+    assert page.html.count('class="owed"') == 3
     assert "95.00" not in page
 
 
 def test_from_the_last_mark_to_the_signed_list_with_its_stars(clerk, place, in_db, visitor):
     in_db(hand_in)
+    clerk.fill_in(f"{place}/panel/judges/1/leaving", reason="调离")  # still signs what they scored
     page = clerk.open(place)
     assert "评分表都交了" in page
     clerk.submit(page, f"{place}/advance", status=303)
@@ -86,6 +89,8 @@ def test_it_was_signed_too_early(clerk, closed, in_db):
     assert "签字日期要在评分结束以后" in response, "beside the day, on the list"
     clerk.submit(old, f"{closed}/signing", status=303)
     assert "又有变动" in clerk.submit(old, f"{closed}/signing", status=422), "an old page"
+    assert "已经签好" in clerk.fill_in(closed, f"{closed}/signing", status=422)
+    clerk.post(f"{closed}/signing/withdrawal", version="1", status=409)
     clerk.fill_in(closed, f"{closed}/signing/withdrawal")
     assert in_db(present_records) == []
     assert "请评委签字" in clerk.open(closed)
@@ -103,8 +108,9 @@ def test_what_a_full_round_has_can_be_added_and_nothing_is_entered_again(clerk, 
 
 def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(clerk, place, in_db):
     page = clerk.open(f"{place}/table")
-    clerk.submit(page, f"{place}/table", status=303, title_1="门牌标识", most_1="20", most_2="30")
-    assert in_db(lambda: loaded(last_round().id).rubric.indicators[0].title) == "门牌标识"
+    clerk.submit(page, f"{place}/table", status=303, title_1="门牌标识", most_1="20", most_2="30", cap_1="5")
+    scales = in_db(lambda: [(item.scale.most, item.scale.per, item.scale.cap) for item in loaded(1).rubric.indicators])
+    assert scales == [(20, 0.5, 5), (30, 1, 4), (50, None, None)]
     late = clerk.submit(page, f"{place}/table", title_1="牌子")
     assert (late.status, "门牌标识" in late, "牌子" in late) == (409, True, True), "somebody mended it meanwhile"
 
@@ -117,6 +123,7 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
     rubric = in_db(lambda: last_round().rubric_id)
     page = clerk.open(f"{place}/table")
     assert "most_1" not in page.form(f"{place}/table")["fields"]
+    clerk.submit(page, f"{place}/table", status=409, title_1="门牌", version="1")
     for words in ("不规范的每处扣3分", "不规范的每处扣半分"):
         assert "数字不能再改" in clerk.submit(page, f"{place}/table", status=422, text_1=words)
     clerk.submit(page, f"{place}/table", status=303, title_1="门牌标识", text_2="缺一项扣1分，最多扣4分", most_1="20")
@@ -187,6 +194,8 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
         db.session.commit()
         hand_in(points=points)
 
+    clerk.fill_in(f"{closed}/results/recalculation", reason="核对")
+    assert "已签字，星级已生效" in clerk.open(closed), "no star changed"
     in_db(lambda: sent_back("10"))
     page = clerk.open(closed)
     assert "结果不是最新的" in page

@@ -5,12 +5,12 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal.rounds import entered, judge_of, loaded, moved_to, office, planned, scoring
+from tests.appraisal.rounds import account, entered, judge_of, loaded, moved_to, office, planned, recused, scoring
 from tests.appraisal.test_teams import divided
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.rounds.panel import judges_for, members_for
 from xiqiao.appraisal.rounds.queries import teams_of
-from xiqiao.appraisal.rounds.site_visits import days_of, plan_visit_day, unplanned_stations
+from xiqiao.appraisal.rounds.site_visits import days_of, own_visits, plan_visit_day, unplanned_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import today
@@ -41,6 +41,14 @@ class TestADay:
         assert [visit.station.unit.short_name for visit in day.visits] == ["东二", "东一"]
         assert "1. 东二服务站" in day.event.content
         assert unplanned_stations(round_) == []
+
+    def test_is_shown_to_a_judge_until_it_is_over_with_the_stations_that_they_score(self, context):
+        round_, (first, second) = scoring("东一", "东二")
+        day = day_planned(round_, [second, first], today())
+        recused(round_, first, "judge-b")
+        assert list(own_visits(account("judge-b").id).values()) == [[second]]
+        day.event.day -= timedelta(days=1)
+        assert not own_visits(account("judge-b").id)
 
     def test_invites_the_judges_who_are_members(self, context):
         round_, _ = scoring("东一")
@@ -87,7 +95,7 @@ class TestThePages:
             f"order_{second}": "1",
             f"order_{third}": "",
         }
-        assert zhou.submit(page, path, **{**values, "day": ""}).status == 422
+        zhou.submit(page, path, status=422, **values | {"day": str(today() - timedelta(days=1))})
         assert zhou.submit(page, path, **{**values, f"order_{first}": "x"}).status == 422
         zhou.submit(page, path, status=303, **values)
         page = zhou.open(f"/rounds/{key}/tour")

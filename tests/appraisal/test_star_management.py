@@ -63,6 +63,8 @@ class TestAStar:
     def test_is_checked_a_year_after_the_last_check_whatever_else_happened(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.SPOT_CHECK, after=300, reason="抽查合格")
+        with refused("早于上一次登记"):
+            change(first, ChangeKind.RECHECK, after=299)
         assert signs(first, later(DECIDED, years=1)) == ["待年度复核"]
         change(first, ChangeKind.RECHECK, after=370)
         assert signs(first, DECIDED + timedelta(days=400)) == []
@@ -194,6 +196,7 @@ class TestTheStarsOfAnImportedList:
                 ("东一", DECIDED.year - 1, 4),
                 ("东二", DECIDED.year - 4, 3),
                 ("西一", DECIDED.year - 1, 0),
+                ("樵西村", DECIDED.year - 3, 3),
             ):
                 add_past_star(unit, year, star)
 
@@ -206,6 +209,7 @@ class TestTheStarsOfAnImportedList:
         assert f"{DECIDED.year - 1}年评定，往年名单导入" in page
         assert f"{DECIDED.year - 2}年评定" not in page
         assert "东二服务站" not in page, "valid no longer"
+        assert "樵西村服务站" in page, "in its last year"
         assert "西一服务站" not in page
 
     def test_give_way_to_the_star_of_a_round(self, imported, in_db, visitor):

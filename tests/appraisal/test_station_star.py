@@ -137,6 +137,7 @@ class TestTheTalk:
         assert other_visitor.post(f"{PLACE}/objections/1/withdrawal").status == 404, "only who made it takes it back"
         assert feng.post(f"{PLACE}/objections/1/withdrawal").status == 303
         assert in_db(lambda: db.session.get(Objection, 1).state) is ObjectionState.WITHDRAWN
+        assert "有答复了" not in feng.open("/")
         page = feng.open(PLACE)
         assert "撤回</p>" in page.html
         assert "党建办　" not in page, "the office said nothing"

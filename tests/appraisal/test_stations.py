@@ -88,7 +88,10 @@ class TestTheApplication:
     def test_the_note_for_the_whole_is_shown_to_those_who_review(self, visitor, draft):
         _, (key,) = draft()
         feng = visitor("feng")
-        feng.fill_in(f"/stations/{key}/note", note="今年新建")
+        path = f"/stations/{key}/note"
+        page = feng.open(path)
+        feng.submit(page, path, note="今年新建", status=303)
+        feng.submit(page, path, note="去年新建", status=409)
         assert "今年新建" in visitor("liang").open(f"/stations/{key}")
 
 
@@ -126,6 +129,7 @@ class TestTheVillageAndTheTown:
         key, (first, second) = draft("东一", "东二", state=StationState.APPLIED)
         liang, path = visitor("liang"), f"/rounds/{key}"
         moves, both = f"{path}/stations/moves", {"chosen": [str(first), str(second)], "everything": None}
+        assert "有变动" in liang.post(moves, act="pass", everything="1")
         assert "请写明理由" in liang.submit(liang.open(path), moves, htmx, **both, act="return", status=422)
         assert liang.submit(liang.open(path), moves, htmx, **both, opinion="齐").location.endswith(path)
         assert "等您审核" not in liang.open(path)

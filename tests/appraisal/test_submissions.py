@@ -8,7 +8,7 @@ from xiqiao.appraisal.results.computation import changes_between, compute_result
 from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
-from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, versions_of, withdraw_reopening
 from xiqiao.core.clock import now
 
 
@@ -22,6 +22,8 @@ class TestASheetThatIsGivenBackAfterTheClose:
         item = indicator(round_, "3")
         enter_mark(again, item, MarkEntry("26", "", 1), by=account("judge-a"), at=now())
         submit_sheet(again, drawn_from=again.version, by=account("judge-a"), at=now())
+        changes = [(old.entry, new.entry) for version in versions_of(again) for _, old, new in version.changes]
+        assert changes == [("30", "26")]
         assert "请重新计算" in "".join(blockers(round_))
         made = compute_results(round_, "异议成立", **office())
         change = changes_between(valid_set(round_).id, made.id)[0]

@@ -16,11 +16,13 @@ from tests.appraisal.rounds import (
     moved_to,
     office,
     planned,
+    recused,
     refused,
     submitted,
 )
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
+from xiqiao.appraisal.rounds.lifecycle import blockers
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import Seats, judged_stations, seats_of, teams_of
 from xiqiao.appraisal.rounds.stages import Stage
@@ -133,6 +135,8 @@ class TestInARound:
             if judge_of(round_, login).id in team:
                 submitted(round_, stations[0], login)
         assert seats_of(round_, stations)[stations[0].id] == Seats(3)
+        with refused("分组不能再改"):
+            assign_teams(round_, stations, 4, **office())
         case = next(station for station in case_of(round_).stations if station.key == str(stations[0].id))
         assert len(case.sheets) == 3
         assert list(case.aside.values()) == ["elsewhere", "elsewhere"]
@@ -140,7 +144,10 @@ class TestInARound:
     def test_one_more_is_sent_to_a_station_for_a_reason(self, context):
         round_, stations = divided(Stage.SCORING)
         team = teams_of(round_)[stations[0].id]
-        judge = next(judge for judge in round_.judges if judge.id not in team)
+        judge, related = (judge for judge in round_.judges if judge.id not in team)
+        recused(round_, stations[0], related.account.login)
+        with refused("回避，不能加派"):
+            add_to_team(related, stations[0], "一人生病", **office())
         add_to_team(judge, stations[0], "一人生病", **office())
         assert why_not_score(stations[0], judge) is None
         with refused("本来就评"):
@@ -157,7 +164,8 @@ def test_the_office_divides_the_panel_on_its_page(visitor, in_db):
     path = f"/rounds/{in_db(act)}/panel/assignment"
     lin = visitor("lin")
     page = lin.open(path)
-    assert lin.submit(page, path, each="9").status == 422
+    for impossible in ("2", "9"):
+        lin.submit(page, path, each=impossible, status=422)
     lin.submit(page, path, each="3", status=303)
     page = lin.open(path)
     assert page.html.count("：1 个") + page.html.count("：2 个") == 6
@@ -165,3 +173,12 @@ def test_the_office_divides_the_panel_on_its_page(visitor, in_db):
     assert lin.submit(page, f"{path}/dissolution").status == 303
     assert "没有分组" in lin.open(path)
     visitor("gu").open(path, status=403)
+
+
+def test_teams_are_made_again_without_a_judge_who_was_recused_since(context):
+    round_, (first, *_) = divided(Stage.SCREENING)
+    judge = next(judge for judge in round_.judges if judge.id in teams_of(round_)[first.id])
+    recused(round_, first, judge.account.login)
+    assert "请重新分组" in "".join(blockers(round_))
+    assign_teams(round_, judged_stations(round_), 3, **office())
+    assert blockers(round_) == []
