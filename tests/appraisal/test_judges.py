@@ -184,7 +184,9 @@ class TestDeclaring:
             a["href"] for a in page.document.all("a") if "/recusals/" in a.get("href", "") and "new" not in a["href"]
         )
         assert "6 名评委，回避 1，未到站 0，计 5 名" in page
-        lin.fill_in(link, state="dismissed", reason="查无此关系")
+        page = lin.open(link)
+        lin.submit(page, link, state="dismissed", reason="查无此关系", status=303)
+        assert "查无此关系" in lin.submit(page, link, status=409), "a stale page overwrites no decision"
         answer = gu.submit(gu.open(path), path, reason="还是要回避", **form_values)
         assert answer.status == 422
         assert "组长已经认定" in answer
