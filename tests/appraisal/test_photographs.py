@@ -26,7 +26,7 @@ from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import Photograph
 from xiqiao.appraisal.sheets.photographs import add_photograph, remove_photograph
 from xiqiao.appraisal.sheets.queries import photographs_at, photographs_on
-from xiqiao.appraisal.sheets.submissions import take_back
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -77,6 +77,12 @@ class TestAPhotograph:
         with refused("已有 5 张照片"):
             added(round_[0], sheet, KEYS[5])
         assert added(round_[0], sheet, KEYS[5], number="3")
+
+    def test_stays_when_another_indicator_is_looked_at_again(self, round_, sheet):
+        picture = added(round_[0], sheet)
+        again = reopen_sheet(submitted(round_[0], sheet.station, A), "异议", only=indicator(round_[0], "3"), **office())
+        with refused("只重看"):
+            remove_photograph(again, indicator(round_[0], "1"), picture, by=account(A))
 
     def test_is_on_the_next_sheet_too_and_taken_off_there_stays_on_the_first(self, round_, sheet):
         added(round_[0], sheet)

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import MOST_PHOTOGRAPHS
-from xiqiao.appraisal.sheets.marks import log_digest, refuse_locked, refuse_unmarkable
+from xiqiao.appraisal.sheets.marks import log_digest, refuse_unmarkable
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet
 from xiqiao.appraisal.sheets.queries import photographs_on
 from xiqiao.audit.record import record
@@ -44,7 +44,7 @@ def add_photograph(
 
 def remove_photograph(sheet: ScoreSheet, indicator: Indicator, photograph: Photograph, *, by: Person) -> None:
     """Remove a photograph from this sheet. The file stays, since an earlier sheet may have it too."""
-    refuse_locked(sheet)
+    refuse_unmarkable(sheet, indicator)
     record("photograph.removed", by=by, about=sheet, indicator=indicator.name, digest=_log_digest_of(sheet, photograph))
     db.session.delete(photograph)
 
