@@ -282,9 +282,7 @@ def moves_from(station: Station) -> list[Move]:
 
 
 def move_many(stations: Sequence[Station], *, is_pass: bool, opinion: str, by: Person, at: datetime) -> str:
-    """Pass the applications as far as this person may, or send them back. Return a message. Raises RuleBroken."""
-    if any(station.state not in PASSES for station in stations):
-        raise RuleBroken("勾选的申报有些刚刚有人办理过，请刷新页面。")
+    """Pass applications under review as far as this person may, or send them back. Return a message."""
     for station in stations:
         _move(station, PASSES[station.state] if is_pass else RETURNED, opinion, by=by, at=at)
         if station.state is REVIEWED and verdict("screen_station", by, station):

@@ -258,8 +258,6 @@ def tied_group(round_: Round, station_ids: Set[int]) -> TiedGroup:
 def record_votes(round_: Round, votes: Mapping[int, int], minute: str, *, by: Person, at: datetime) -> None:
     """Record the votes on a tie, by station id, in place of earlier ones. Raises RuleBroken."""
     refuse_unreviewable(round_)
-    if not round_.rules.asks_votes:
-        raise RuleBroken("这一轮的并列处理没有“评审会表决”这一步。")
     refuse_outdated(valid_set(round_))
     group = tied_group(round_, votes.keys())
     ballot = TieBallot(round_id=round_.id, minute=minute, by_name=by.name, at=at)

@@ -22,7 +22,7 @@ from xiqiao.appraisal.results.decisions import decided_stars, decisions_of
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Publication, PublicationKind, ResultSet
 from xiqiao.appraisal.results.published import amendments_of, notice_in, unpublished_stars
-from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.results.queries import required_set
 from xiqiao.appraisal.results.result_papers import certificates, result_document, summary_document
 from xiqiao.appraisal.results.sign_offs import notice_blockers, sign_first, sign_second
 from xiqiao.appraisal.rounds.rules import STARS
@@ -107,9 +107,7 @@ def end_of_notice(round_: Round, day: date) -> Deadline:
 
 def publish(round_: Round, *, by: Person, at: datetime) -> None:
     """Publish all documents of the stage that the round has just entered."""
-    results = valid_set(round_)
-    if results is None:
-        raise RuleBroken("还没有有效的计算结果，不能发布。")
+    results = required_set(round_)
     day = clock.local(at).date()
     documents = [
         *notice_documents(notice_paper(round_, day, round_.stage), results),
@@ -235,9 +233,7 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
     if waiting_amendment(round_.id) is not amendment:
         raise RuleBroken("这份更正公告已经发布，或者又重新准备过。请重新打开页面。")
     sign_second(round_, amendment.sign_off, amendment_blockers(round_), by=by, at=at)
-    results = valid_set(round_)
-    if results is None:
-        raise RuleBroken("还没有有效的计算结果，不能发布。")
+    results = required_set(round_)
     day = clock.local(at).date()
     amendment.until = end_of_notice(round_, day).day
     documents = notice_documents(amendment_paper(amendment, day), results)

@@ -24,7 +24,7 @@ from xiqiao.appraisal.results.models import (
 from xiqiao.appraisal.rounds.stages import REVIEWING
 from xiqiao.appraisal.sheets.models import ScoreSheet, SharedMark
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.exceptions import refuse
+from xiqiao.core.exceptions import RuleBroken, refuse
 
 #: Moment after which changes are looked for, or the SQL for it.
 Since = datetime | SQLColumnExpression[datetime] | None
@@ -33,6 +33,14 @@ Since = datetime | SQLColumnExpression[datetime] | None
 def valid_set(round_: Round) -> ResultSet | None:
     query = select(ResultSet).where(ResultSet.round_id == round_.id, ResultSet.state == SetState.VALID)
     return db.session.scalars(query).first()
+
+
+def required_set(round_: Round) -> ResultSet:
+    """Return the valid results. Raises RuleBroken if there are none."""
+    results = valid_set(round_)
+    if results is None:
+        raise RuleBroken("还没有有效的计算结果。")
+    return results
 
 
 def sets_of(round_id: int) -> Sequence[ResultSet]:

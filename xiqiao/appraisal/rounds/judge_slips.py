@@ -115,13 +115,11 @@ def why_not_use(slip: JudgeSlip | None) -> str | None:
     return why_expired(slip.judge)
 
 
-def use_slip(slip: JudgeSlip, *, at: datetime) -> Judge:
-    """Note the first use of a slip, and return its judge."""
-    refuse(why_not_use(slip))
+def use_slip(slip: JudgeSlip, *, at: datetime) -> None:
+    """Log the use of a slip that `why_not_use` accepts."""
     judge = slip.judge
     slip.used_at = slip.used_at or at
     record("judge.slip_used", by=judge.account, about=judge.reference, round=judge.round.title, device=device_label())
-    return judge
 
 
 def why_guest_expired(account_id: int) -> str | None:

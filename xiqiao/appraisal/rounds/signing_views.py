@@ -5,7 +5,7 @@ from flask_login import current_user
 
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.decisions import record_votes, tied_group
-from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
+from xiqiao.appraisal.results.queries import refuse_outdated, required_set
 from xiqiao.appraisal.results.result_papers import signed_list
 from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, sign_list, take_back_signing
@@ -14,7 +14,6 @@ from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.round_page import round_page
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, say
 from xiqiao.core.word import word_of
@@ -30,9 +29,7 @@ def paper(round_id: int) -> Response:
     if not round_.switches.shows_results:
         return go("round.show", round_id=round_id)
     require("read_results", round_)
-    results = valid_set(round_)
-    if results is None:
-        raise RuleBroken("还没有计算结果。")
+    results = required_set(round_)
     refuse_outdated(results)
     star_list = signed_list(round_, results)
     return as_download(word_of([star_list]), f"{star_list.title}.docx")

@@ -12,7 +12,7 @@ from sqlalchemy import Select, select
 
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.marks import is_reason_missing, why_closed
+from xiqiao.appraisal.sheets.marks import is_reason_missing, refuse_locked, why_closed
 from xiqiao.appraisal.sheets.models import TAKEN_BACK, Mark, Photograph, ScoreSheet, SecondLook, SheetState
 from xiqiao.appraisal.sheets.queries import (
     current_marks,
@@ -52,10 +52,7 @@ def submit_sheet(sheet: ScoreSheet, *, drawn_from: int | None, by: Person, at: d
     """
     if sheet.state is SheetState.SUBMITTED and sheet.is_effective:
         return
-    refuse(why_closed(sheet.station, corrects=sheet.is_replacement))
-    if not sheet.is_effective:
-        raise RuleBroken("这张评分表已被新的一张代替。")
-    refuse(why_not_score(sheet.station, sheet.judge))
+    refuse_locked(sheet)
     unmarked, unexplained = missing_on(sheet)
     if unmarked:
         raise RuleBroken(f"还有 {len(unmarked)} 项没评：{first_names(indicator.name for indicator in unmarked)}。")
