@@ -8,7 +8,7 @@ from tests.appraisal.rounds import account, all_submitted, indicator, moved_to, 
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState, StationStep
 from xiqiao.appraisal.results.computation import case_of
-from xiqiao.appraisal.rounds.lifecycle import blockers, warnings
+from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations import headings_of, move_many, move_station, self_totals, visible_stations, write_note
 from xiqiao.core.clock import now

@@ -11,7 +11,8 @@ from xiqiao.appraisal.results.computation import ResultChange, apply_results, co
 from xiqiao.appraisal.results.decisions import decide_star, decisions_about
 from xiqiao.appraisal.results.models import AdjustmentKind, Result
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, waiting_sign_off
-from xiqiao.appraisal.rounds.lifecycle import advance, blockers
+from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import today
 

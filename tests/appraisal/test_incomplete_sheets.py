@@ -15,7 +15,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import settle_recusal

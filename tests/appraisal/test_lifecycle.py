@@ -28,15 +28,14 @@ from tests.appraisal.rounds import (
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.computation import compute_results
 from xiqiao.appraisal.results.decisions import results_by_station
+from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.lifecycle import (
     advance,
-    blockers,
     go_back,
     new_round,
     plan_round,
     resume_round,
     stop_round,
-    warnings,
     year_to_judge,
 )
 from xiqiao.appraisal.rounds.panel import dismiss_judge

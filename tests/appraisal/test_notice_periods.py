@@ -9,7 +9,7 @@ from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objectio
 from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment, read_stored
 from xiqiao.appraisal.results.published import last_objection_day, published_amendments
 from xiqiao.appraisal.results.sign_offs import prepare_sign_off, published_notice_end
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days, next_working_day

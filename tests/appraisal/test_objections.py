@@ -21,7 +21,7 @@ from xiqiao.appraisal.results.objections import (
     recompute_deadlines,
 )
 from xiqiao.appraisal.results.queries import has_correction
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rubrics.drafts import DraftLine, indicator_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.sheets.queries import submitted_sheets

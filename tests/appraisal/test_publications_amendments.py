@@ -11,7 +11,8 @@ from xiqiao.appraisal.results.models import PublicationKind
 from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment, waiting_amendment
 from xiqiao.appraisal.results.published import latest_publication, published_amendments
 from xiqiao.appraisal.results.sign_offs import published_notice_end
-from xiqiao.appraisal.rounds.lifecycle import advance, blockers
+from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.core.clock import now, today

@@ -24,7 +24,7 @@ from tests.calendar.conftest import unit_named
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import Seats, seats_of

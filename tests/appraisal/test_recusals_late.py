@@ -6,7 +6,7 @@ from tests.appraisal.results import closed, concluded, decided
 from tests.appraisal.rounds import indicator, judge_of, office, refused
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 

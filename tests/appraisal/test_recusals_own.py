@@ -2,7 +2,7 @@
 
 from tests.appraisal.results import announced
 from tests.appraisal.rounds import account, all_submitted, at_hand, judge_of, loaded, refused, scoring
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.sheets.queries import effective_sheet

@@ -11,7 +11,7 @@ from xiqiao.appraisal.results.computation import apply_results, changes_between,
 from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.rules import Tie, TieStep
 
 ALL_EQUAL = dict.fromkeys(("东一", "东二", "西一"), ["20"] * 5)

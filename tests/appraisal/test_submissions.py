@@ -5,7 +5,7 @@ from decimal import Decimal
 from tests.appraisal.results import closed, concluded
 from tests.appraisal.rounds import account, indicator, judge_of, office, refused
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, versions_of, withdraw_reopening

@@ -22,7 +22,7 @@ from tests.appraisal.rounds import (
 )
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
-from xiqiao.appraisal.rounds.lifecycle import blockers
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import Seats, judged_stations, seats_of, teams_of
 from xiqiao.appraisal.rounds.stages import Stage

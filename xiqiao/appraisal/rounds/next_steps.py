@@ -11,8 +11,8 @@ from xiqiao.appraisal.results.decisions import lines_of
 from xiqiao.appraisal.results.models import AdjustmentKind, ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.sign_offs import content_blockers, is_signed_before, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of
-from xiqiao.appraisal.rounds.lifecycle import blockers, warnings
 from xiqiao.appraisal.rounds.queries import judged_stations, open_objections, own_judge, round_for
 from xiqiao.appraisal.rounds.stages import REVIEWING, UNTIL_CLOSE, Blocker, Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_reword

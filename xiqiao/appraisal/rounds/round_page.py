@@ -22,7 +22,8 @@ from xiqiao.appraisal.results.sign_offs import (
     waiting_sign_off,
 )
 from xiqiao.appraisal.results.station_star import public_stars
-from xiqiao.appraisal.rounds.lifecycle import steps_of, warnings
+from xiqiao.appraisal.rounds.blockers import warnings
+from xiqiao.appraisal.rounds.lifecycle import steps_of
 from xiqiao.appraisal.rounds.next_steps import next_step, rare_acts
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import AFTERWARDS
