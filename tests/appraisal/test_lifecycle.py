@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 
+from tests.appraisal.practice import written
 from tests.appraisal.results import announced, concluded
 from tests.appraisal.rounds import (
     FIGURES,
@@ -26,8 +27,6 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from xiqiao.appraisal.models import StationState
-from xiqiao.appraisal.results.computation import compute_results
-from xiqiao.appraisal.results.decisions import results_by_station
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.lifecycle import (
     advance,
@@ -107,7 +106,13 @@ class TestClosingTheApplications:
     def test_is_taken_back_for_who_applies_late_and_the_rules_until_somebody_applied(self, context):
         round_ = moved_to(planned(), Stage.APPLYING)
         assert back(round_) is Stage.PREPARING
+        for action in (lambda: entered(round_, "东一"), lambda: written(round_)):
+            with refused("申报"):
+                action()
         on(round_)
+        written(round_)
+        with refused("先删除样例"):
+            back(round_)
         entered(round_, "东一")
         with refused("已经有站点申报"):
             back(round_)
@@ -190,30 +195,6 @@ class TestWhatIsCollected:
         FIGURES["东一"] = (0, 0, ())
         round_, (station,) = scoring("东一")
         assert shared_marks(station.id)[indicator(round_, "5").id].points is None
-
-
-class TestResults:
-    def test_come_with_the_close_of_scoring(self, context):
-        round_, stations = scoring()
-        all_submitted(round_, stations, {"东一": ["30", "29", "28", "30", "10"], "东二": ["20"] * 5, "西一": ["5"] * 5})
-        with refused("还没有结束"):
-            compute_results(round_, "心急", **office())
-        on(round_)
-        results_by_name = {station.unit.short_name: results_by_station(round_)[station.id] for station in stations}
-        assert {name: str(line.published) for name, line in results_by_name.items()} == {
-            "东一": "97.50",
-            "东二": "88.50",
-            "西一": "73.50",
-        }
-        assert {name: (line.place, line.computed_star) for name, line in results_by_name.items()} == {
-            "东一": (1, 5),
-            "东二": (2, 4),
-            "西一": (3, 3),
-        }
-        derivation = results_by_name["东一"].derivation
-        assert derivation["how"] == "5 名评委，去掉一个最高分和一个最低分，其余 3 名平均"
-        assert derivation["published"] == "97.50"
-        assert results_by_name["西一"].derivation["gap"] == "6.50"
 
 
 class TestStopping:

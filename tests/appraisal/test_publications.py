@@ -36,7 +36,7 @@ from xiqiao.appraisal.results.computation import apply_results, compute_results,
 from xiqiao.appraisal.results.decisions import decide_star, decided_stars
 from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, Publication, PublicationKind
-from xiqiao.appraisal.results.objections import correct_answer
+from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication
 from xiqiao.appraisal.results.result_papers import certificates, summary_workbook
@@ -126,6 +126,8 @@ class TestTheDecision:
         with refused("不能办理评审"):
             decide_star(first, 4, reason="迟了", minute="纪要9号", **office())
         objection = Objection(round=round_, station=first, state=ObjectionState.DISMISSED, reply="不属实", version=1)
+        with refused("不受理异议"):
+            receive_objection(round_, ObjectionFacts(first, "何秀芳", "偏低", today()), **office())
         with refused("答复不能再改"):
             correct_answer(objection, ObjectionState.UPHELD, "属实", "迟了", drawn_from=1, **office())
 

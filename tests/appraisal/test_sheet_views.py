@@ -188,6 +188,7 @@ class TestHandingIn:
         judge, path, page = sheet_page
         judge.submit(page, path, **fields(ids, {"3": "25", "1": "0.5"}), status=303)
         asked = judge.open(f"{path}/submission")
+        judge.open(f"{path}/document", status=409)
         assert "2 无障碍" in asked
         assert "扣分没有写原因" in asked
         assert 'aria-disabled="true"' in asked

@@ -7,8 +7,7 @@ from sqlalchemy import select
 
 from tests.appraisal.rounds import account, entered, judge_of, loaded, moved_to, office, planned, recused, scoring
 from tests.appraisal.test_teams import divided
-from xiqiao.accounts.models import Account
-from xiqiao.appraisal.rounds.panel import judges_for, members_for
+from xiqiao.appraisal.rounds.panel import dismiss_judge, judges_for, members_for
 from xiqiao.appraisal.rounds.queries import teams_of
 from xiqiao.appraisal.rounds.site_visits import days_of, own_visits, plan_visit_day, unplanned_stations
 from xiqiao.appraisal.rounds.stages import Stage
@@ -50,14 +49,19 @@ class TestADay:
         day.event.day -= timedelta(days=1)
         assert not own_visits(account("judge-b").id)
 
-    def test_invites_the_judges_who_are_members(self, context):
-        round_, _ = scoring("东一")
-        hebo = db.session.scalars(select(Account).where(Account.login == "hebo")).one()
+    def test_invites_the_judges_who_are_members_while_they_are_on_the_panel(self, context):
+        round_, stations = scoring("东一")
+        hebo = account("hebo")
         key = hebo.member_id
         hebo.member_id = None
         db.session.flush()
-        judge_of(round_, "judge-b").account.member_id = key
+        judge = judge_of(round_, "judge-b")
+        judge.account.member_id = key
         assert [member.id for member in members_for(round_, [])] == [key]
+        guest = db.session.get(Member, account("feng").member_id)
+        day = day_planned(round_, stations, invitees=[guest, *members_for(round_, [])])
+        dismiss_judge(judge, "调离", **office())
+        assert day.event.invitees == [guest]
 
     def test_concerns_the_teams_of_its_stations_alone(self, context):
         round_, stations = divided()
@@ -103,15 +107,16 @@ class TestThePages:
         assert "还有 1 个站点没有排" in page
         assert "日历通知不到" in page
         link = next(a["href"] for a in page.document.all("a") if a.get("href", "").endswith("/putting-off"))
+        zhou.fill_in(path, day=str(day + timedelta(days=1)), meeting_point="镇政府")
         page = zhou.open(link)
         assert "推迟几天：" in zhou.submit(page, link, days="-6", reason="暴雨", status=422), "it would be yesterday"
         zhou.submit(page, link, reason="暴雨", status=303)
         zhou.submit(page, link, reason="下雨", status=409)  # a colleague has the same idea
         moved = in_db(lambda: [day.event.day for day in days_of(loaded(key))])
-        assert moved == [day + timedelta(days=1)]
+        assert moved == [day + timedelta(days=1), day + timedelta(days=2)]
         link = link.replace("putting-off", "removal")
         zhou.fill_in(link, reason="改为线上")
-        assert "还没有排" in zhou.open(f"/rounds/{key}/tour")
+        assert "还有 2 个站点没有排" in zhou.open(f"/rounds/{key}/tour")
 
     def test_stations_do_not_see_the_site_visits(self, visitor, planned_round):
         visitor("feng").open(f"/rounds/{planned_round[0]}/tour", status=403)

@@ -2,10 +2,12 @@
 
 from decimal import Decimal
 
-from tests.appraisal.results import closed, concluded
-from tests.appraisal.rounds import account, indicator, judge_of, office, refused
+from tests.appraisal.results import POINTS, closed, concluded, scored
+from tests.appraisal.rounds import account, indicator, judge_of, moved_to, office, recused, refused
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.rounds.recusals import note_absence
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, versions_of, withdraw_reopening
@@ -19,6 +21,8 @@ class TestASheetThatIsGivenBackAfterTheClose:
         again = reopen_sheet(sheet, "第 3 项看错了", **office())
         with refused("还有评分表没有提交：评委a"):
             compute_results(round_, "异议成立", **office())
+        with refused("请先撤销退回"):
+            recused(round_, first, "judge-a", is_pinned=True)
         item = indicator(round_, "3")
         enter_mark(again, item, MarkEntry("26", "", 1), by=account("judge-a"), at=now())
         submit_sheet(again, drawn_from=again.version, by=account("judge-a"), at=now())
@@ -45,3 +49,13 @@ class TestASheetThatIsGivenBackAfterTheClose:
         round_, (first, *_) = concluded()
         with refused("现在不能打分"):
             reopen_sheet(effective_sheet(first, judge_of(round_, "judge-a")), "迟了", **office())
+
+
+def test_a_sheet_that_the_results_left_out_is_not_restored(context):
+    round_, (first, *_) = scored(POINTS)
+    judge = judge_of(round_, "judge-b")
+    again = reopen_sheet(effective_sheet(first, judge), "交错了站点", **office())
+    note_absence(judge, first, "没有去", **office())
+    moved_to(round_, Stage.DELIBERATING)
+    with refused("已经计算过结果"):
+        withdraw_reopening(again, "还是算上", **office())
