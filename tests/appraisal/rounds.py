@@ -5,7 +5,7 @@ from decimal import Decimal
 from typing import Any
 
 import pytest
-from sqlalchemy import bindparam, select
+from sqlalchemy import bindparam, func, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from tests.calendar.conftest import unit_named
@@ -279,3 +279,7 @@ def recused(round_: Round, station: Station, login: str, state=RecusalState.UPHE
 def refused(words: str):
     """Expect an action to be refused with these words."""
     return pytest.raises(RuleBroken, match=words)
+
+
+def count_of(model) -> int:
+    return db.session.scalar(select(func.count()).select_from(model))

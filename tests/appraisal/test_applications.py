@@ -11,7 +11,6 @@ from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations import headings_of, move_many, move_station, self_totals, visible_stations, write_note
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
@@ -44,9 +43,9 @@ class TestSelfScores:
 
 def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
     _, (first, second) = applying("东一", "东二", state=StationState.APPLIED)
-    said = move_many([first], is_pass=True, opinion="材料齐全", by=account("liang"), at=now())
+    said = move_many([first], is_pass=True, opinion="材料齐全", **office("liang"))
     assert (said, first.state) == ("1 个站点已通过，报镇初审。", StationState.REVIEWED)
-    said = move_many([first, second], is_pass=True, opinion="同意", by=account("lin"), at=now())
+    said = move_many([first, second], is_pass=True, opinion="同意", **office())
     assert (said, first.state, second.state) == ("2 个站点已通过，参评。", *[StationState.QUALIFIED] * 2)
     db.session.flush()
     steps = db.session.scalars(select(StationStep.opinion).where(StationStep.opinion != ""))

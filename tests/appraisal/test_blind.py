@@ -111,7 +111,7 @@ def told():
         add_photograph(sheet, indicator(round_, "1"), inspect(photograph(colour), ""), PICTURE, **office(login))
     submitted(round_, stations[0], "judge-d", {"3": "23", "1": "2"})
     submitted(round_, stations[1], "judge-e", {"3": "24"})
-    take_back(submitted(round_, stations[1], "judge-d", {"3": "28"}), by=account("judge-d"), at=now())
+    take_back(submitted(round_, stations[1], "judge-d", {"3": "28"}), **office("judge-d"))
     collect_mark(
         stations[0], indicator(round_, "4"), "8,1", second_name="周小敏", by=round_.judges[0].account, at=now()
     )

@@ -7,7 +7,7 @@ import pytest
 from tests.appraisal.results import ONE_OF_FIVE, adjustment, announced, closed, decided
 from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import ResultChange, apply_results, compute_results
+from xiqiao.appraisal.results.computation import ResultChange, changes_between, recompute
 from xiqiao.appraisal.results.decisions import decide_star, decisions_about
 from xiqiao.appraisal.results.models import AdjustmentKind, Result
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, waiting_sign_off
@@ -22,7 +22,8 @@ class TestADecidedStar:
         round_, (first, *_) = decided()
         make_adjustment(first, *adjustment(AdjustmentKind.VETO, None), **office())
         assert "请重新计算" in "".join(blockers(round_))
-        apply_results(compute_results(round_, "一票否决", **office()), **office())
+        recompute(round_, "一票否决", **office())
+        assert changes_between(1, 2)[0].name == first.name, "changed stars come first"
         assert "还有 1 个站点没有确定星级" in "".join(blockers(round_))
         with refused("一票否决，本年不评星级"):
             decide_star(first, 5, reason="同意", minute="纪要3号", **office())
@@ -82,7 +83,7 @@ def test_no_more_stars_are_announced_than_the_cap_of_the_round_and_none_beside_a
     decide_star(third, 3, reason="进步明显", minute="纪要3号", **office())
     assert "评定了星级的有 3 个站点，超过上限 2 个。" in blockers(round_)
     make_adjustment(third, *adjustment(AdjustmentKind.VETO, None), **office())
-    apply_results(compute_results(round_, "一票否决", **office()), **office())
+    recompute(round_, "一票否决", **office())
     assert "还有 1 个站点没有确定星级" in "".join(blockers(round_)), "though the computed star is none, as before"
 
 

@@ -1,5 +1,6 @@
 """The desk leads each person to what 星级评定 waits for from them, and tells nobody of what waits for others."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -174,6 +175,9 @@ class TestTheUnitOfAStation:
         page = visitor("feng").open("/")
         assert "降级：东一服务站</b> <small>现在是四星。没有改好" in page
         assert "限期整改" not in page
+        assert "星级评好了" in page
+        monkeypatch.setattr(desk, "today", lambda: DECIDED + timedelta(days=16))
+        assert not re.search("星级评好了|降级：", visitor("feng").open("/").html), "it is no news any more"
 
 
 class TestTheOffice:

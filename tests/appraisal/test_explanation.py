@@ -8,7 +8,7 @@ import pytest
 
 from tests.appraisal.test_ledger import found, station
 from xiqiao.appraisal.results.computation import derivation_of
-from xiqiao.appraisal.results.explanation import derivation_steps, next_star_text
+from xiqiao.appraisal.results.explanation import derivation_steps
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Basis, RoundRules, Star, Tie, TieStep
 
 LINES = (Decimal(90), Decimal(80), Decimal(70))
@@ -67,18 +67,9 @@ def test_of_an_older_result_no_cause_is_made_up():
     assert [line.outcome for line in page.stars] == ["分数达到，但没有入围", "评上", "达到"]
 
 
-@pytest.mark.parametrize(
-    ("scores", "rules", "gap"),
-    [
-        ([95, 85], rules(1, 2, 2), "距五星差 5.00 分"),
-        ([95, 65], rules(basis=Basis.THRESHOLD, most=1), "距三星差 5.00 分"),
-        ([95, 92], rules(1, 1, 1), f"五星{FULL}"),
-    ],
-)
-def test_the_way_to_the_next_star_says_what_is_lacking(scores, rules, gap):
-    stations = [station(str(n), *[score - 40] * 3) for n, score in enumerate(scores)]
-    derivation = json.loads(json.dumps(derivation_of(found(*stations, rules=rules)[stations[-1].key], rules)))
-    assert next_star_text(derivation, rules) == gap
+def test_the_way_to_the_next_star_says_what_is_lacking():
+    assert told([95, 65], rules(basis=Basis.THRESHOLD, most=1)).next_star == "距三星差 5.00 分"
+    assert told([95, 90], rules(1, 1, 1)).next_star == f"五星{FULL}"
 
 
 def test_totals_of_too_few_judges_are_not_told_as_counted():

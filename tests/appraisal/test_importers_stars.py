@@ -63,6 +63,7 @@ def test_a_title_or_a_file_decides_on_the_year(take_in):
         batch = take_in(EAST, year=today().year - 1, **more)
         assert (batch.day.year, doubts(batch)) == (2023, "表里写的是2023年，按2023年的读入。")
     assert doubts(take_in(EAST, above=titled, year=2023)) == ""
+    assert actions(take_in(EAST, year=today().year)) == [Action.NEW]
 
 
 @both_engines

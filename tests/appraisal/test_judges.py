@@ -54,6 +54,9 @@ class TestAppointing:
         round_ = planned()
         assert [account.login for account in appointable(round_, today())] == ["gu"]
         assert appointable(round_, today() - timedelta(days=4000)) == []
+        gu = account("gu")
+        gu.disabled_at, gu.disabled_reason = now(), "调离"
+        assert appointable(round_, today()) == []
 
     def test_a_new_chair_follows_the_old_one(self, context):
         round_ = planned()
@@ -68,7 +71,7 @@ class TestAbsence:
         judge = judge_of(round_, "judge-b")
         with refused("请组长退回以后"):
             note_absence(judge, station, "大雨", **office())
-        take_back(sheet, by=account("judge-b"), at=now())
+        take_back(sheet, **office("judge-b"))
         with refused("请组长退回以后"):
             note_absence(judge, station, "大雨", **office())
 
@@ -89,7 +92,7 @@ class TestAJudgeWhoWasDismissedByMistake:
         draft = filled(round_, second, "judge-b", {"3": "21"})
         dismiss_judge(judge, "调离", **office())
         reinstate_judge(judge, "点错了人", **office())
-        submit_sheet(draft, drawn_from=draft.version, by=account("judge-b"), at=now())
+        submit_sheet(draft, drawn_from=draft.version, **office("judge-b"))
         seats = seats_of(round_, [first, second])
         assert [seats[station.id].judges for station in (first, second)] == [5, 5]
         with refused("还在评审组里"):
@@ -103,8 +106,9 @@ class TestAJudgeWhoWasDismissedByMistake:
         moved_to(round_, Stage.SCORING)
         judge = judge_of(round_, "judge-b")
         assert judge.letter is None
+        judge.is_chair = True  # as if another had taken the chair since
         reinstate_judge(judge, "点错了人", **office())
-        assert judge.letter == "E"
+        assert (judge.letter, judge.is_chair) == ("E", False)
 
 
 # -- pages
@@ -168,6 +172,7 @@ class TestDeclaring:
         assert answer.location.endswith(path)
         page = gu.open(path)
         assert "近亲属：站长是表兄" in page
+        assert "表兄" not in visitor("judge-b").open(path)
         (form,) = [form for form in page.document.forms if form["action"].endswith("/withdrawal")]
         gu.submit(page, form["action"], htmx)
         assert "待确认" in gu.open(path)

@@ -72,6 +72,7 @@ class TestARubric:
         ("lines", "word"),
         [
             ((), "是空的"),
+            ((changed(LINES[0], scale=Scale(Decimal(100), per=Decimal(101))),), "每次不能多于"),
             (LINES[:4], "加起来是 80"),
             ((*LINES[:4], changed(LINES[4], number="1")), "序号“1”出现了 2 次"),
             ((*LINES[:2], changed(LINES[2], scale=Scale(Decimal(30))), *LINES[3:]), "还没有定怎么给分"),

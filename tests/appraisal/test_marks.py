@@ -8,6 +8,7 @@ from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.cards import cards_of, stretch_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import SheetState
 from xiqiao.appraisal.sheets.queries import current_marks, stations_to_score
@@ -51,6 +52,7 @@ class TestAMark:
 
     def test_is_refused_where_the_indicator_does_not_apply(self, round_, sheet):
         declare_inapplicable(sheet.station, indicator(round_[0], "2"), "没有台阶", **office())
+        assert stretch_of(cards_of(sheet)) == 1.25
         with refused("不适用，不用打分"):
             enter(round_[0], sheet, "2", "A")
 

@@ -66,7 +66,8 @@ class TestAnObjection:
         assert ("逾期未答复" in lin.open(listed)) is is_late
         page = lin.open(STAR)
         assert ("逾期未答复" in page) is is_late
-        lin.submit(page, f"{listed}/{key}", outcome="dismissed", reply="经查不属实", status=303)
+        lin.submit(page, f"{listed}/{key}", outcome="upheld" if is_late else "settled", reply="属实", status=303)
+        assert ("还没有更正" in lin.open(STAR)) is is_late, "only what changes results"
         assert "逾期未答复" not in lin.open(listed)
 
     def test_is_of_a_day_since_the_notice_began(self, context):
@@ -156,21 +157,6 @@ class TestAnObjection:
             assert ("党员作用分数偏低" in read, "何秀芳" in read, "13800009999" in read) == (True, False, False), checks
         visitor("feng").open(f"/rounds/{round_}/objections", status=403)
         assert "查看异议人" in visitor("ashen").open("/log")
-
-    def test_is_received_and_answered_on_pages(self, in_db, visitor):
-        round_ = in_db(lambda: announced()[0].id)
-        clerk = visitor("zhou")
-        page = clerk.open(f"/rounds/{round_}/objections/new?station_id=1")
-        clerk.submit(page, f"/rounds/{round_}/objections/new", status=422)
-        form_values = {"objector_name": "何秀芳"}
-        clerk.submit(page, f"/rounds/{round_}/objections/new", text="分数偏低", status=303, **form_values)
-        one = clerk.open(STAR)
-        clerk.submit(one, f"/rounds/{round_}/objections/1", outcome="upheld", reply="同意改正", status=303)
-        assert "还没有更正" in clerk.open(STAR)
-        clerk.submit(page, f"/rounds/{round_}/objections/new", text="站名写错", status=303, **form_values)
-        one = clerk.open(STAR)
-        clerk.submit(one, f"/rounds/{round_}/objections/2", outcome="settled", reply="站名已更正", status=303)
-        assert clerk.open(STAR).html.count("还没有更正") == 1
 
     def test_against_one_indicator_is_stored_and_shown_so_and_put_right_on_pages(self, in_db, visitor):
         def make():

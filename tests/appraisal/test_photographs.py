@@ -4,12 +4,13 @@ import io
 import re
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.appraisal.results import POINTS
 from tests.appraisal.rounds import (
     account,
     all_submitted,
+    count_of,
     indicator,
     judge_of,
     loaded,
@@ -42,10 +43,6 @@ def added(round_, sheet, key=KEYS[0], colour="red", number="1", login=A):
     return add_photograph(sheet, indicator(round_, number), found, key, **office(login))
 
 
-def count(model=Photograph):
-    return db.session.scalar(select(func.count()).select_from(model))
-
-
 class TestAPhotograph:
     @pytest.fixture
     def round_(self, context):
@@ -60,7 +57,7 @@ class TestAPhotograph:
         assert photographs_at(sheet.station_id) == [], "only those of handed-in sheets"
         sheet = submitted(round_[0], round_[1][0], A)
         assert added(round_[0], sheet) is first
-        assert count() == count(File) == 1
+        assert count_of(Photograph) == count_of(File) == 1
         with refused("已经提交"):
             added(round_[0], sheet, KEYS[1])
 
@@ -133,7 +130,7 @@ class TestThePage:
         answer = judge.post(f"{here}/{KEYS[0]}", htmx=True, photograph=uploads(b"text")).response
         assert (answer.status_code, sentence in answer.json["refusal"]) == (422, True)
         with app.app_context():
-            assert count() == 0
+            assert count_of(Photograph) == 0
 
     def test_names_the_spoilt_one_and_takes_the_others(self, visitor, here):
         judge = visitor(A)

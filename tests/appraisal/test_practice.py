@@ -3,20 +3,14 @@
 from decimal import Decimal
 
 import pytest
-from sqlalchemy import func, select
 
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, judge_of, moved_to, planned, refused
+from tests.appraisal.rounds import account, count_of, judge_of, moved_to, planned, refused
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
-from xiqiao.appraisal.practice import disagreements_of, own_tries, remove_sample
+from xiqiao.appraisal.practice import compare_marks, disagreements_of, own_tries, remove_sample
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.core.db import db
 
 pytestmark = pytest.mark.usefixtures("context")
-
-
-def count(model) -> int:
-    return db.session.scalar(select(func.count()).select_from(model))
 
 
 @pytest.fixture
@@ -39,16 +33,17 @@ class TestASample:
         sample = written(round_)
         tried(sample, "judge-a")
         remove_sample(sample, by=account("lin"))
-        assert (count(Sample), count(PracticeSheet), count(PracticeMark)) == (0, 0, 0)
+        assert (count_of(Sample), count_of(PracticeSheet), count_of(PracticeMark)) == (0, 0, 0)
 
 
 class TestATry:
     def test_may_be_made_again(self, round_):
         sample = written(round_)
-        for entry in ("20", "24"):
+        for entry in ("20", "25"):
             tried(sample, "judge-a", {"3": entry})
         latest = own_tries(judge_of(round_, "judge-a"))[sample.id]
-        assert (latest.number, count(PracticeSheet)) == (2, 2)
+        assert [line.deviation for line in compare_marks(sample, latest)] == [1, 0, 0]
+        assert (latest.number, count_of(PracticeSheet)) == (2, 2)
 
 
 class TestWhatThePanelReadsDifferently:

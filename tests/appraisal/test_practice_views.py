@@ -1,10 +1,9 @@
 """试评 as pages: the office writes a sample, a judge tries it on a phone, chair and office see where to talk."""
 
 import pytest
-from sqlalchemy import func, select
 
 from tests.appraisal.practice import REFERENCE, tried, written
-from tests.appraisal.rounds import indicator, loaded, moved_to, planned
+from tests.appraisal.rounds import count_of, indicator, loaded, moved_to, planned
 from xiqiao.appraisal.models import PracticeSheet, Sample
 from xiqiao.appraisal.practice import whole_samples
 from xiqiao.appraisal.rounds.stages import Stage
@@ -68,7 +67,7 @@ class TestTheJudge:
             assert words in answer
         assert answer.form("/samples/1/drill")["fields"][f"m{ids['3']}-entry"] == "30.5"
         with app.app_context():
-            assert db.session.scalar(select(func.count()).select_from(PracticeSheet)) == 0
+            assert count_of(PracticeSheet) == 0
 
     def test_of_another_round_finds_no_sample(self, ids, visitor):
         for login in ("gu", "lin", "feng"):
@@ -124,7 +123,7 @@ class TestTheOffice:
         assert clerk.post("/rounds/2/samples/copies", sample="2").status == 409
         clerk.fill_in("/samples/3/removal")
         with app.app_context():
-            assert db.session.scalar(select(func.count()).select_from(Sample)) == 2
+            assert count_of(Sample) == 2
 
 
 class TestTheReadings:

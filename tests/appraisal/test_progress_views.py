@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.rounds import (
-    account,
+    all_submitted,
     indicator,
     judge_of,
     loaded,
@@ -19,12 +19,11 @@ from tests.appraisal.rounds import (
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.progress import progress_of
+from xiqiao.appraisal.sheets.progress import grid_of, progress_of
 from xiqiao.appraisal.sheets.queries import effective_sheet, shared_marks
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import take_back, withdraw_reopening
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
@@ -125,7 +124,7 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
         round_, (station,) = scoring("东一")
         judge = judge_of(round_, "judge-b")
         sheet = submitted(round_, station, "judge-b")
-        again = take_back(sheet, by=account("judge-b"), at=now())
+        again = take_back(sheet, **office("judge-b"))
         with refused("由本人再提交"):
             withdraw_reopening(again, "评委住院", **office())
         if went == "left":
@@ -137,3 +136,9 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
         db.session.flush()
         assert list(case_of(round_).stations[0].sheets) == [judge.letter]
         assert effective_sheet(station, judge) is sheet
+
+
+def test_the_grid_has_complete_stations_last(context):
+    round_, (first, second) = scoring("东一", "东二")
+    all_submitted(round_, [first])
+    assert [row.station for row in grid_of(round_, progress_of(round_)).rows] == [second, first]

@@ -32,7 +32,7 @@ from tests.meetings.test_papers import words_of
 from tests.office_suite import counted
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
+from xiqiao.appraisal.results.computation import compute_results, recompute, valid_set
 from xiqiao.appraisal.results.decisions import decide_star, decided_stars
 from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, Publication, PublicationKind
@@ -99,6 +99,7 @@ class TestTheNotice:
     def test_shows_its_papers_to_the_office_alone(self, in_db, visitor):
         path = f"/rounds/{in_db(lambda: announced()[0].id)}/notice"
         assert "内部文件" not in visitor("hebo").open(path)
+        assert re.findall(r"/stations/(\d)/star", visitor("feng").open(path).html) == ["1"]
         office = visitor("ji")
         page = office.open(path)
         assert ("内部文件" in page, "/star" in page.html, "step=decided" in page.html) == (True, False, False)
@@ -175,7 +176,7 @@ class TestTheWorkbook:
         for station, kind, points in ((first, AdjustmentKind.MALUS, "9"), (second, AdjustmentKind.BONUS, "0.37")):
             make_adjustment(loaded_station(station.id), kind, Decimal(points), "评审会", "纪要3号", **office())
         round_, _ = together(round_, stations)
-        apply_results(compute_results(round_, "加减分", **office()), **office())
+        recompute(round_, "加减分", **office())
         results = valid_set(round_)
         content = summary_workbook(results.ledger, {}, {})
         book = load_workbook(io.BytesIO(content))
@@ -190,6 +191,7 @@ class TestTheWorkbook:
         assert rows == [["东二服务站", 93.87, "一致"], ["西一服务站", 91.88, "一致"], ["东一服务站", 88.5, "一致"]]
         steps = steps_of_stations(round_, results.id, first.id)[first.id]
         assert {"回避", "中途退出"} < {line.use for line in steps.judges}
+        assert "加减分：93.50 + 0.00 − 5.00 = 88.50" in steps.arithmetic
         lines = explained_star(loaded_station(third.id), [], may_read_all=False).lines
         assert [line.indicator.number for line in lines] == ["1", "3", "4", "5"], "what applies there"
 

@@ -31,13 +31,8 @@ class TestARecusalAfterTheClose:
             Decimal("97.50"),
             Decimal("97.75"),
         )
-
-    def test_is_taken_back_where_there_is_a_sheet_to_count(self, context):
-        round_, (first, *_) = closed()
-        judge = judge_of(round_, "judge-e")
-        recuse(judge, first)
-        recuse(judge, first, state=RecusalState.DISMISSED)
-        assert compute_results(round_, "查无此事", **office()).digest == valid_set(round_).digest
+        recuse(judge_of(round_, "judge-e"), first, state=RecusalState.DISMISSED)
+        assert compute_results(round_, "查无此事", **office()).digest == results.digest
 
 
 class TestAnIndicatorThatDoesNotApply:

@@ -42,6 +42,7 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
     clerk = visitor("zhou")
     action = f"/rounds/{round_}/review/adjustments/new"
     page = clerk.open(action)
+    assert "站点标识" not in page, "only lines of the table for a bonus"
     form_values = {
         "station_id": page.first_choice("station_id"),
         "points": "1",

@@ -7,7 +7,7 @@ import pytest
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, decided
 from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import apply_results, changes_between, compute_results
+from xiqiao.appraisal.results.computation import changes_between, recompute
 from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
@@ -25,7 +25,7 @@ def offered(round_):
 def voted(round_, votes):
     """Place and star of each station, in the order of their ids, once these votes are counted."""
     record_votes(round_, votes, "纪要3号", **office())
-    apply_results(compute_results(round_, "表决", **office()), **office())
+    recompute(round_, "表决", **office())
     changes = sorted(changes_between(None, valid_set(round_).id), key=lambda change: change.station_id)
     return [(change.new.place, change.new.computed_star) for change in changes]
 
@@ -41,7 +41,7 @@ class TestEqualStations:
         assert "请重新计算" in "".join(blockers(round_))
         with refused("不是最新"):
             record_votes(round_, {first.id: 4, second.id: 6}, "纪要3号", **office())
-        apply_results(compute_results(round_, "表决", **office()), **office())
+        recompute(round_, "表决", **office())
         changes = {each.station_id: each.new for each in changes_between(None, valid_set(round_).id)}
         assert (changes[second.id].computed_star, changes[first.id].computed_star) == (5, 4)
 
@@ -75,7 +75,7 @@ class TestEqualStations:
         almost = {**EQUAL, "东二": ["19"] * 5}
         round_, (_, second, _) = decided(almost, rules=replace(ONE_OF_FIVE, ties=()))
         make_adjustment(second, *adjustment(AdjustmentKind.BONUS, "1"), **office())
-        apply_results(compute_results(round_, "加分", **office()), **office())
+        recompute(round_, "加分", **office())
         assert "东一服务站、东二服务站在名额边缘并列" in "".join(blockers(round_))
 
 

@@ -4,11 +4,12 @@ import re
 from dataclasses import replace
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.appraisal.rounds import (
     LINES,
     all_submitted,
+    count_of,
     indicator,
     loaded,
     loaded_station,
@@ -148,7 +149,7 @@ class TestPlanning:
         assert answer.status == 422
         assert sentence in answer
         with app.app_context():
-            assert db.session.scalar(select(func.count()).select_from(Round)) == 0
+            assert count_of(Round) == 0
 
     @pytest.mark.parametrize("word", ["创建", "示范", "授牌"])
     def test_warns_of_a_campaign_that_a_township_must_not_run_and_goes_on(self, lin, word):

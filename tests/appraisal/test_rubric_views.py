@@ -5,9 +5,9 @@ import re
 from collections import Counter
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
-from tests.appraisal.rounds import LINES, draft_received, rubric_made
+from tests.appraisal.rounds import LINES, count_of, draft_received, rubric_made
 from tests.appraisal.test_lifecycle import changed
 from tests.visitor import Answer
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
@@ -45,8 +45,8 @@ def test_each_table_that_comes_along_goes_from_file_to_version(visitor, app, nam
     answer = uploaded(lin, (TABLES / f"{name}.csv").read_bytes(), f"{name}.csv", name)
     assert f"共 {count} 项，分值合计 100" in lin.open(finished(lin, answer.location).location)
     with app.app_context():
-        assert db.session.scalar(select(func.count()).select_from(Indicator)) == count
-        assert db.session.scalar(select(func.count()).select_from(RubricDraft)) == 0
+        assert count_of(Indicator) == count
+        assert count_of(RubricDraft) == 0
         acts = list(db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(2)))
         assert set(acts) == {"rubric.made", "rubric.received"}
 
@@ -82,7 +82,7 @@ def test_what_the_words_leave_open_is_asked_before_a_version_is_made(visitor, in
     assert "还没有定怎么给分" in response
     assert response.form(place)["fields"]["title_2"] == "门牌标识"
     assert "应当正好 100" in lin.submit(page, place, status=422, kind_3="manual")
-    assert in_db(lambda: db.session.scalar(select(func.count()).select_from(RubricVersion))) == 0
+    assert in_db(lambda: count_of(RubricVersion)) == 0
     made = lin.open(lin.submit(page, place, status=303, kind_3="manual", most_3="60").location)
     assert "评分，逐人打分；评分间隔 0.5" in made
     assert "一票否决，由评审会认定" in made

@@ -66,6 +66,8 @@ def test_from_the_last_mark_to_the_signed_list_with_its_stars(clerk, place, in_d
     page = other_visitor.open(place)
     assert "已签字，星级已生效" in page
     assert "逾期" not in page, "it is over, and no day is missed"
+    visitor("chen").fill_in(f"{place}/stop", reason="评错了")
+    assert in_db(present_records) == []
 
 
 def test_the_list_of_the_town_has_each_station_once_in_the_order_of_units_without_points(clerk, closed):

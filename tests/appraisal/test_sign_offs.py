@@ -1,8 +1,9 @@
 """What both signers read before they sign, and what stays to be read of it for good."""
 
-from tests.appraisal.results import concluded, decided, signed
-from tests.appraisal.rounds import account, office
-from xiqiao.appraisal.results.decisions import decide_star
+from tests.appraisal.results import announced, concluded, decided, signed
+from tests.appraisal.rounds import account, loaded, office
+from xiqiao.appraisal.results.decisions import decide_star, latest_minute
+from xiqiao.appraisal.results.sign_offs import prepare_sign_off
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.core.clock import today
 from xiqiao.rulebook.actions import change_rule
@@ -24,6 +25,8 @@ def test_who_signs_reads_what_is_to_be_published_and_that_it_has_no_telephone_nu
         )
     )
     assert "没有电话" not in verifier.open(path)
+    in_db(lambda: prepare_sign_off(loaded(1), "纪要4号", today(), **office("wu")))
+    assert "核对无误" not in verifier.open(path), "nobody confirms their own signature"
 
 
 def test_the_minute_of_the_meeting_that_decided_stands_there_already(in_db, visitor):
@@ -67,3 +70,7 @@ def test_the_office_and_those_who_check_read_for_good_who_signed_by_which_minute
 
 def account_names(in_db):
     return in_db(lambda: [account(login).name for login in ("lin", "wu")])
+
+
+def test_a_minute_of_an_earlier_stage_is_not_proposed(context):
+    assert latest_minute(announced()[0]) == ""

@@ -43,7 +43,9 @@ class TestADay:
 
     def test_is_shown_to_a_judge_until_it_is_over_with_the_stations_that_they_score(self, context):
         round_, (first, second) = scoring("东一", "东二")
-        day = day_planned(round_, [second, first], today())
+        day_planned(round_, [second, first])
+        (day,) = days_of(round_)
+        day.event.day = today()
         recused(round_, first, "judge-b")
         assert list(own_visits(account("judge-b").id).values()) == [[second]]
         day.event.day -= timedelta(days=1)

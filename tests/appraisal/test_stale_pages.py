@@ -5,7 +5,7 @@ from sqlalchemy import select
 from tests.appraisal.results import closed
 from tests.appraisal.rounds import filled, indicator, loaded, loaded_station, office, scoring
 from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import apply_results, compute_results
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import AdjustmentKind, Decision
 from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.core.db import db
@@ -33,7 +33,7 @@ def test_stars_are_decided_in_sight_of_the_results_that_hold(in_db, visitor):
         facts = (AdjustmentKind.VETO, None, "弄虚作假", "纪要4号")
         make_adjustment(loaded_station(first), *facts, **office())
         again = loaded(round_)
-        apply_results(compute_results(again, "否决", **office()), **office())
+        recompute(again, "否决", **office())
 
     round_, first = in_db(make)
     clerk, place, one = visitor("zhou"), f"/rounds/{round_}", f"/rounds/{round_}/review/stars/{first}"

@@ -1,5 +1,6 @@
 """What becomes of a star after the round: dated rows, each with its reason."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -8,13 +9,14 @@ from tests.appraisal.results import concluded
 from tests.appraisal.rounds import add_past_star, loaded, loaded_station, office, refused
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal import star_views as star_management
-from xiqiao.appraisal.models import ChangeKind
+from xiqiao.appraisal.models import ChangeKind, Station
 from xiqiao.appraisal.results.sign_offs import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.stars import change_star, confirm_change, last_day, present_record
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
+from xiqiao.resources.models import Place
 
 #: The 定级 that is told here.
 DECIDED = today() + timedelta(days=21)
@@ -56,6 +58,7 @@ class TestAStar:
         assert (record.decided_on, record.valid_until) == (decided, later(decided, years=3) - timedelta(days=1))
         assert record.is_held(record.valid_until)
         assert not record.is_held(record.valid_until + timedelta(days=1))
+        assert not replace(record, station=Station(place=Place(closed_on=decided))).is_held(record.valid_until)
         assert signs(first, later(decided, years=1) - timedelta(days=1)) == []
         assert signs(first, later(decided, years=1)) == ["待年度复核"]
         assert signs(first, later(decided, years=3)) == ["已过有效期"]

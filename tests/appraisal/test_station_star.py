@@ -19,7 +19,7 @@ from tests.appraisal.rounds import (
 )
 from tests.appraisal.short import last_round, short_round
 from tests.appraisal.test_short_list import hand_in
-from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
+from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.decisions import decide_star
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objections import answer_objection, sheets_to_return
@@ -69,6 +69,7 @@ def test_a_remark_beside_full_marks_is_no_reason_of_a_deduction(context):
         submit_sheet(sheet, drawn_from=sheet.version, by=sheet.judge.account, at=now())
     letters = [judge.letter for judge in round_.judges]
     assert reasons_of(SimpleNamespace(made_at=now()), station.id, letters) == {first.id: ["现场看到"]}
+    assert not reasons_of(SimpleNamespace(made_at=round_.made_at), station.id, letters), "of earlier results"
 
 
 def test_a_mean_of_two_judges_would_tell_what_each_of_them_gave():
@@ -217,7 +218,7 @@ def test_an_upheld_objection_to_what_judges_do_not_mark_is_for_the_office_until_
 
 def computed_anew(round_id):
     round_ = loaded(round_id)
-    apply_results(compute_results(round_, "异议成立", **office()), **office())
+    recompute(round_, "异议成立", **office())
 
 
 def test_a_computation_alone_settles_no_upheld_objection(visitor, there, in_db):
@@ -260,7 +261,7 @@ def test_a_second_look_opens_one_indicator_and_its_outcome_is_told_in_the_talk(v
             enter_mark(sheet, contested, MarkEntry("30", "签到表补来了", drawn_from=1), by=judge.account, at=now())
             submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
         assert len(submitted_sheets(station.id)) == 5
-        apply_results(compute_results(round_, "异议成立", **office()), **office())
+        recompute(round_, "异议成立", **office())
         results = valid_set(round_)
         assert marks_of(results, 1).means([])["3"] == 30
         assert [len(reasons_of(results, 1, letters)) for letters in (["A", "B", "C"], ["A", "B"])] == [1, 0]
@@ -302,6 +303,8 @@ def test_an_answer_that_is_corrected_asks_no_judge_any_more(visitor, there, in_d
     lin = visitor("lin")
     mended = f"/rounds/{round_id}/objections/1/answer"
     assert "异议成立，请重看" in judge.open("/")
+    assert "其余 4 项不变" in judge.open("/sheets/1")
+    assert f"&#34;only&#34;: [{there[2]}]" in judge.open("/sheets/day").html
     old_page = lin.open(mended)
     assert old_page.form(mended)["fields"]["outcome"] == "upheld"
     lin.submit(old_page, mended, outcome="dismissed", reason="核对有误", status=303)

@@ -162,6 +162,7 @@ class TestTheVillageAndTheTown:
         lin.submit(page, f"/stations/{key}/moves", act="reject", vetoes="班子成员受党纪处分", status=303)
         page = visitor("feng").open(f"/stations/{key}")
         assert "不予参评：班子成员受党纪处分" in page
+        lin.post(f"/stations/{key}/moves", act="recall", vetoes="班子成员受党纪处分", status=422)  # no opinion
 
     def test_the_office_declares_what_does_not_apply_and_the_station_sees_it(self, app, visitor, draft):
         _, (key,) = draft("东一", state=StationState.APPLIED)

@@ -3,7 +3,7 @@
 from decimal import Decimal
 
 from tests.appraisal.results import POINTS, closed, concluded, scored
-from tests.appraisal.rounds import account, indicator, judge_of, moved_to, office, recused, refused
+from tests.appraisal.rounds import indicator, judge_of, moved_to, office, recused, refused
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.recusals import note_absence
@@ -11,7 +11,6 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, versions_of, withdraw_reopening
-from xiqiao.core.clock import now
 
 
 class TestASheetThatIsGivenBackAfterTheClose:
@@ -24,8 +23,8 @@ class TestASheetThatIsGivenBackAfterTheClose:
         with refused("请先撤销退回"):
             recused(round_, first, "judge-a", is_pinned=True)
         item = indicator(round_, "3")
-        enter_mark(again, item, MarkEntry("26", "", 1), by=account("judge-a"), at=now())
-        submit_sheet(again, drawn_from=again.version, by=account("judge-a"), at=now())
+        enter_mark(again, item, MarkEntry("26", "", 1), **office("judge-a"))
+        submit_sheet(again, drawn_from=again.version, **office("judge-a"))
         changes = [(old.entry, new.entry) for version in versions_of(again) for _, old, new in version.changes]
         assert changes == [("30", "26")]
         assert "请重新计算" in "".join(blockers(round_))
@@ -37,7 +36,7 @@ class TestASheetThatIsGivenBackAfterTheClose:
         round_, (first, *_) = closed()
         sheet = effective_sheet(first, judge_of(round_, "judge-a"))
         again = reopen_sheet(sheet, "第 3 项看错了", **office())
-        enter_mark(again, indicator(round_, "3"), MarkEntry("26", "", 1), by=account("judge-a"), at=now())
+        enter_mark(again, indicator(round_, "3"), MarkEntry("26", "", 1), **office("judge-a"))
         withdraw_reopening(again, "评委住院", **office())
         assert effective_sheet(first, judge_of(round_, "judge-a")) is sheet
         assert "请重新计算" not in "".join(blockers(round_))
