@@ -4,12 +4,24 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.applications import applying, fill
-from tests.appraisal.rounds import account, all_submitted, indicator, moved_to, office, refused, scoring, submitted
+from tests.appraisal.rounds import (
+    account,
+    all_submitted,
+    indicator,
+    judge_of,
+    moved_to,
+    office,
+    refused,
+    scoring,
+    submitted,
+)
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState, StationStep
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
+from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
 from xiqiao.appraisal.stations import headings_of, move_many, move_station, self_totals, visible_stations, write_note
 from xiqiao.core.db import db
 
@@ -21,6 +33,7 @@ class TestSelfScores:
         db.session.flush()
         assert self_totals([station])[station.id].filled == 1
         assert headings_of(station)[0].missing == 1
+        assert "只能改错字" in why_not_change_figures(round_)
 
     def test_are_not_changed_once_handed_in_but_when_sent_back(self, context):
         round_, (station,) = applying("东一")
@@ -54,15 +67,9 @@ def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
 
 class TestADraftThatWasNotHandedIn:
     def test_is_named_to_who_ends_the_applications_and_to_who_begins_scoring(self, context):
-        round_, _ = applying("东一", "东二")
+        round_, (first, _) = applying("东一", "东二")
         assert "东一服务站、东二服务站的申报还是草稿" in "".join(warnings(moved_to(round_, Stage.SCREENING)))
-
-    def test_is_filled_in_and_handed_in_while_the_town_screens(self, context):
-        round_, (station,) = applying("东一")
-        moved_to(round_, Stage.SCREENING)
-        fill(station, round_, {"1": "18"})
-        move_station(station, StationState.APPLIED, **office("feng"))
-        assert station.state is StationState.APPLIED
+        move_station(first, StationState.APPLIED, **office("feng"))  # still possible
 
 
 class TestAWrongDecisionOfTheTown:
@@ -88,6 +95,8 @@ class TestAStationThatLeavesWhileJudgesScore:
         assert db.session.scalars(visible_stations(account("judge-b"))).all() == [first]
         with refused("没有参评"):
             submitted(round_, second, "judge-b")
+        dismiss_judge(judge_of(round_, "judge-b"), "调离", **office())
+        assert not db.session.scalars(visible_stations(account("judge-b"))).all()
 
 
 class TestWhoSeesWhichStations:

@@ -17,7 +17,7 @@ from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet
 from xiqiao.core.db import db
 
 A = "judge-a"
-FULL = {"1": "0", "2": "A", "3": "30", "5": "20"}
+FULL = {"1": "0", "2": "A", "3": "25", "5": "20"}
 
 
 @pytest.fixture
@@ -131,7 +131,7 @@ class TestHandingIn:
         assert f"✓ 已交 {said}" in page
         assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
         assert told(page, 1)["mends"]
-        assert "东一服务站 40 30 20 90" in judge.open("/sheets/rounds/1/comparison").words
+        assert "东一服务站 40 25 20 85" in judge.open("/sheets/rounds/1/comparison").words
         assert told(page, ids["stations"][0])["submitted"] == said, "the page and the phone say it alike"
 
     def test_waits_for_a_look_where_another_phone_has_marked_since(self, judge, ids):

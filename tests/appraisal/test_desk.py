@@ -88,6 +88,7 @@ class TestAJudge:
             page = visitor(login).open("/")
             assert "1 项回避等您认定" in page
             assert f"/rounds/{round_}/panel" in links(page)
+        in_db(lambda: setattr(judge_of(loaded(round_), "judge-b"), "is_chair", True))  # not for their own
         for login in ("judge-b", "zhou"):
             assert "回避" not in visitor(login).open("/")
 

@@ -43,3 +43,8 @@ def test_as_many_people_are_asked_as_the_table_says():
     head = "一级指标,二级指标,评分标准,类型,分值\n"
     (line,) = read_text(f"{head}评价,满意度,随机访20人,问卷,10\n").lines
     assert (line.scale.people, line.scale.answers[0].points) == (20, Decimal("0.5"))
+
+
+def test_criteria_without_a_name_are_called_by_their_first_clause():
+    (line,) = read_text(f"一级指标,二级指标,分值\n阵地,标识醒目；{'规范' * 30},100\n").lines
+    assert (line.title, len(line.text)) == ("标识醒目", 65)

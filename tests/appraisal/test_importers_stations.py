@@ -32,8 +32,8 @@ class TestImporting:
         applying("东二")
         place_of("东一")
         db.session.commit()
-        batch = take_in(["东一服务站", "东一", "92.5分"], ["东二服务站", "东二", ""])
-        assert actions(batch) == [Action.NEW, Action.CONFLICT]
+        batch = take_in(["东一服务站", "东一", "92.5分"], ["东二服务站", "东二", ""], ["东一服务站"])
+        assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.CONFLICT]
         confirm(batch, **office())
         db.session.commit()
         station = db.session.scalars(select(Station).where(Station.name == "东一服务站")).one()

@@ -98,6 +98,7 @@ class TestAnObjection:
         assert not has_correction(objection)
         withdraw_adjustment(taken_off, "查无此事", **office())
         assert has_correction(objection)
+        assert "有 1 件异议成立，还没有改正、重新计算。" in blockers(round_)
 
     def test_to_a_bonus_is_settled_by_the_meeting_and_asks_no_judge(self, context):
         round_, (first, *_) = announced()

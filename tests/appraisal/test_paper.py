@@ -46,7 +46,7 @@ class TestEnteredTwiceWithADifference:
 
     def test_a_reason_in_other_words_is_no_difference(self, round_, station):
         copied(round_, station, B, "zhou", {"1": "1"}, {"1": "门牌缺失，灯不亮"})
-        assert copied(round_, station, B, "lin", {"1": "1"}, {"1": "门牌缺失"}).is_submitted
+        assert copied(round_, station, B, "lin", {"1": "1.0"}, {"1": "门牌缺失"}).is_submitted
 
 
 class TestAnEntry:

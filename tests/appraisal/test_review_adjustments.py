@@ -4,7 +4,7 @@ from decimal import Decimal
 
 import pytest
 
-from tests.appraisal.results import adjustment, closed, concluded
+from tests.appraisal.results import adjustment, closed
 from tests.appraisal.rounds import LINES, indicator, office, refused, rubric_made
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.computation import compute_results, valid_set
@@ -60,13 +60,6 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
     withdrawal = f"/rounds/{round_}/review/adjustments/1/withdrawal"
     clerk.fill_in(withdrawal, reason="重复登记")
     assert "已撤销：重复登记" in clerk.open(f"/rounds/{round_}")
-
-
-def test_once_the_round_is_decided_the_review_is_only_read(in_db, visitor):
-    path = f"/rounds/{in_db(lambda: concluded()[0].id)}"
-    page = visitor("zhou").open(path)
-    assert "五星" in page
-    assert f"{path}/review" not in page.html
 
 
 def reviewed():

@@ -1,14 +1,17 @@
 """What stands on every sheet is corrected with a reason; after the close by the meeting's minute, to be computed anew."""
 
+from datetime import timedelta
+
 import pytest
 
 from tests.appraisal.results import closed, concluded
 from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, recused, refused, scoring
 from xiqiao.appraisal.results.computation import apply_results, compute_results
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.models import DataSource
 from xiqiao.appraisal.sheets.marks import begin_sheet
-from xiqiao.appraisal.sheets.shared_marks import correct_mark
-from xiqiao.core.clock import now
+from xiqiao.appraisal.sheets.shared_marks import changed_figures, correct_mark
+from xiqiao.core.clock import now, today
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -122,3 +125,12 @@ def test_the_office_corrects_after_the_close_and_is_led_to_the_recalculation(in_
 def applied_anew(round_):
     made = compute_results(round_, "更正", **office())
     apply_results(made, **office())
+
+
+def test_figures_are_counted_until_today(context, monkeypatch):
+    round_, _ = scoring(until=today() + timedelta(days=9))
+    days = []
+    source = DataSource("test.rate", "", lambda units, since, until: days.append(until) or {})
+    monkeypatch.setattr("xiqiao.appraisal.sheets.shared_marks.sources", lambda: {source.key: source})
+    changed_figures(round_, now())
+    assert days == [today()]

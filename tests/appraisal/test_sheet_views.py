@@ -198,7 +198,7 @@ class TestHandingIn:
 
     def test_locks_the_sheet_until_it_is_taken_back(self, app, ids, sheet_page):
         judge, path, page = sheet_page
-        answer = judge.submit(page, path, **fields(ids, FULL), act="submit", status=303)
+        answer = judge.submit(page, path, **fields(ids, FULL, {"3": "资料齐全"}), act="submit", status=303)
         assert answer.location == f"{path}/submission"
         judge.fill_in(answer.location, f"{path}/submission")
         locked = judge.open(path)
@@ -208,8 +208,10 @@ class TestHandingIn:
         assert "已交" in judge.open("/sheets")
         old = page.form(path)["fields"]["token"]
         assert judge.post(path, token=old, **fields(ids, {"3": "1"})).status in (409, 422)
+        judge.post(f"{path}/withdrawal", token="0", status=409)
         for _ in range(2):  # a finger that taps twice
             assert judge.submit(locked, f"{path}/withdrawal", status=303).location == path
         assert entries(app, ids) == FULL
+        assert "资料齐全" in judge.open(path)
         late = judge.post(f"{path}/marks/{ids['3']}", entry="1", drawn_from="1", token=old).response
         assert "不是从您现在的这张评分表" in late.json["refusal"]

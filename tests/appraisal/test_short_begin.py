@@ -15,7 +15,7 @@ from xiqiao.appraisal.rounds.lifecycle import year_to_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
-from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.models import Category, Indicator
 from xiqiao.config import ROOT
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -159,6 +159,7 @@ def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monke
     again = clerk.open(f"/rounds/short/rubrics/{in_db(lambda: last_round().rubric_id)}").html
     ticked = re.findall(r'<input[^>]*checked[^>]*name="(places|judges)"', again)
     assert (ticked.count("places"), ticked.count("judges")) == (3, 7)
+    assert in_db(lambda: begin_page.last_choice(Category.PARK)) == {}
 
 
 def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in_db, monkeypatch):

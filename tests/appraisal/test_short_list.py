@@ -60,6 +60,7 @@ def test_from_the_last_mark_to_the_signed_list_with_its_stars(clerk, place, in_d
     assert "已签字" in clerk.open(place)
     assert in_db(lambda: [record.star for record in present_records()]) == [5, 5, 5]
     assert "东一服务站" in clerk.open("/stars")
+    assert "五星" not in visitor("judge-b").open(place).html.partition("评定办法")[0], "without a 公示"
     other_visitor = visitor("jie")
     assert "东一服务站" not in other_visitor.open("/stars"), "of another unit, without a 公示"
     assert "已签字" in other_visitor.open("/rounds")

@@ -59,17 +59,14 @@ def test_the_office_and_those_who_check_read_for_good_who_signed_by_which_minute
         for words in (
             "会签记录",
             "纪要〔2026〕3号",
-            account_names(in_db)[0],
-            account_names(in_db)[1],
+            "林素芬",
+            in_db(lambda: account("wu").name),
             "公示",
             "定级",
         ):
             assert words in page
+        assert f"{path}/review" not in page.html
     assert "会签记录" not in visitor("feng").open(path)
-
-
-def account_names(in_db):
-    return in_db(lambda: [account(login).name for login in ("lin", "wu")])
 
 
 def test_a_minute_of_an_earlier_stage_is_not_proposed(context):

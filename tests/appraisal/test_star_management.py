@@ -247,7 +247,7 @@ def test_pages_show_them_by_village_and_the_history_of_a_place(in_db, visitor, m
         assert sentence in refusal
     office.submit(page, action, reason="抽查不合格", star="4", minute=MINUTE, status=303)
     assert f"{action}?kind=withdrawal" in office.open(f"/stations/{first}/star")
-    assert "降级待复核" in office.open("/stars")
+    assert ["降级待复核" in reader.open("/stars") for reader in (office, visitor("hebo"))] == [True, False]
     stale_withdrawal = office.submit(page, action, kind="withdrawal", reason="写错", status=422)
     assert "上一次登记的是降级：抽查不合格" in stale_withdrawal
     assert "现为五星" in visitor("feng").open(f"/stations/{first}/star")

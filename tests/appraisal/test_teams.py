@@ -26,7 +26,7 @@ from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import Seats, judged_stations, seats_of, teams_of
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rounds.teams import add_to_team, assign_teams, is_connected, make_teams
+from xiqiao.appraisal.rounds.teams import add_to_team, assign_teams, dissolve_teams, is_connected, make_teams
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.appraisal.sheets.queries import stations_to_score, why_not_score
 from xiqiao.core.db import db
@@ -137,6 +137,8 @@ class TestInARound:
         assert seats_of(round_, stations)[stations[0].id] == Seats(3)
         with refused("分组不能再改"):
             assign_teams(round_, stations, 4, **office())
+        with refused("分组不能再改"):
+            dissolve_teams(round_, **office())
         case = next(station for station in case_of(round_).stations if station.key == str(stations[0].id))
         assert len(case.sheets) == 3
         assert list(case.aside.values()) == ["elsewhere", "elsewhere"]
