@@ -1,33 +1,27 @@
-"""Settings from `instance/config.toml`, then from the environment; and who owns the data folder.
+"""Settings from `instance/config.toml`, then from the environment.
 
-Unknown or malformed settings stop the start. Errors name the command that helps, for this folder and user.
+Unknown or malformed settings stop the start.
 """
 
 import os
 import shlex
-import shutil
-import sys
 import tomllib
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, get_type_hints
 
 import click
 
+from xiqiao.file_owners import owner_fault
+
 PACKAGE = Path(__file__).resolve().parent
 INSTALLED = PACKAGE / "root"
 #: Holds `templates`, `static`, `wsgi.py` …: the top level of the checkout, or its copy in an installed package.
 ROOT = INSTALLED if INSTALLED.exists() else PACKAGE.parent
 
-#: Folder of the office's data after `xiqiao install`, and command for root.
-DATA = Path("/var/lib/xiqiao")
-COMMAND = Path("/usr/local/bin/xiqiao")
 #: Settings that also have a short name in the environment.
 SHORT_NAMES = {"database_url": "DATABASE_URL", "public": "PUBLIC"}
-#: Environment variables for the start, beside the settings.
-START_VARIABLES = ("HOST", "PORT", "DEMO", "SIZE", "PUBLIC", "SERVER", "NEW_KEY")
 #: Hint how to write a setting in the file, by its type.
 VALUE_HINTS = {"bool": "只能是 true 或 false，不加引号", "int": "只能是整数，不加引号", "str": "要写在英文双引号里"}
 SYNTAX_HINT = '文字写在英文双引号里，例如 backup_folder = "/mnt/backup"；开关只写 true 或 false。'
@@ -99,89 +93,6 @@ def instance_folder(environment: Mapping[str, str] = os.environ) -> Path:
     """Return the folder of the office's data. It is never inside an installed package, which upgrades replace."""
     default = Path.home() / "xiqiao-instance" if ROOT == INSTALLED else ROOT / "instance"
     return Path(environment.get("XIQIAO_INSTANCE") or default).resolve()
-
-
-def command_line(words: str, instance: Path) -> str:
-    """Return a command line for this instance that works in any folder."""
-    if instance == DATA and COMMAND.exists():
-        return f"{as_root()}xiqiao {words}"
-    command = Path(sys.prefix) / "bin/xiqiao"
-    if os.name == "nt" or not command.exists():
-        return f"xiqiao {words}"
-    return f"{_instance_variable(instance)}{shlex.quote(str(command))} {words}"
-
-
-def upgrade_command(instance: Path) -> str:
-    """Return the command that upgrades packages and database of this instance."""
-    if Path(sys.prefix) != ROOT / ".venv" or os.name == "nt":
-        return command_line("upgrade", instance)
-    if instance == DATA and COMMAND.exists():
-        return f"{as_root()}make -C {shlex.quote(str(ROOT))} upgrade XIQIAO_INSTANCE={DATA}"
-    return f"{_instance_variable(instance)}make -C {shlex.quote(str(ROOT))} upgrade"
-
-
-def as_root() -> str:
-    """Return the prefix of a command for root."""
-    return "sudo " if shutil.which("sudo") else ""
-
-
-def _instance_variable(instance: Path) -> str:
-    return "" if instance == instance_folder({}) else f"XIQIAO_INSTANCE={shlex.quote(str(instance))} "
-
-
-def owner_to_keep(instance: Path) -> os.stat_result | None:
-    """Return the owner of the instance, if this process runs as root and the instance belongs to somebody else."""
-    if os.name == "nt" or os.geteuid() or not instance.exists():
-        return None
-    return instance.stat() if instance.stat().st_uid else None
-
-
-def refuse_to_serve_as_root(instance: Path, command: str = "run") -> None:
-    """Raise BadSettings with the command that does the same as the owner of the instance."""
-    if owner := owner_to_keep(instance):
-        options = [f"{name}={shlex.quote(os.environ[name])}" for name in START_VARIABLES if os.environ.get(name)]
-        user = user_name(owner.st_uid)
-        as_owner = " ".join(["runuser -u", user, "-- env", *options, command_line(command, instance)])
-        raise BadSettings(f"{instance} 属于用户 {user}，请用这个用户启动：\n{as_owner}")
-
-
-def return_to_owner(folder: Path, owner: os.stat_result) -> None:
-    """Give the files that root made in the folder to its owner."""
-    for path in (folder, *folder.rglob("*")) if folder.exists() else ():
-        if not path.lstat().st_uid:
-            os.lchown(path, owner.st_uid, owner.st_gid)
-
-
-def user_name(number: int) -> str:
-    """Return the name of a system user, or the number if the user no longer exists."""
-    import pwd  # not on Windows
-
-    try:
-        return pwd.getpwuid(number).pw_name
-    except KeyError:
-        return str(number)
-
-
-def mkdir_command(folder: Path) -> str:
-    """Return the command with which root makes a folder for this user."""
-    if os.name == "nt":
-        return f'mkdir "{folder}"'
-    return f"install -d -o {user_name(os.geteuid())} -m 700 {shlex.quote(str(folder))}"
-
-
-def owner_fault(instance: Path) -> str:
-    """Return a sentence about a file of the instance that another user owns, with the remedy; "" if there is none."""
-    if os.name == "nt":
-        return ""
-    with suppress(OSError):  # the folder itself cannot be read
-        expected_owner = os.geteuid() or instance.stat().st_uid
-        for path in (instance, *sorted(instance.glob("*")), *sorted(instance.glob("*/*"))):
-            if (owner := path.lstat().st_uid) != expected_owner:
-                return (
-                    f"{path} 属于用户 {user_name(owner)}，本系统以用户 {user_name(expected_owner)} 运行，打不开它。"
-                    f"请用 root 执行：chown -R {user_name(expected_owner)}: {shlex.quote(str(instance))}"
-                )
-    return ""
 
 
 def load_settings(environment: Mapping[str, str] = os.environ) -> Settings:

@@ -27,22 +27,14 @@ from sqlalchemy.orm import configure_mappers
 
 from xiqiao import create_app
 from xiqiao.calendar.digest import ensure_digest
-from xiqiao.config import (
-    LOST_KEY,
-    PACKAGE,
-    BadSettings,
-    has_data,
-    instance_folder,
-    is_public,
-    mkdir_command,
-    owner_fault,
-    refuse_to_serve_as_root,
-)
+from xiqiao.config import LOST_KEY, PACKAGE, BadSettings, has_data, instance_folder, is_public
 from xiqiao.core.app import Intranet
 from xiqiao.core.authority import outward_paths
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.file_owners import mkdir_command, owner_fault
 from xiqiao.jobs import worker
+from xiqiao.operations.command_lines import refuse_to_serve_as_root
 from xiqiao.operations.databases import open_sqlite
 from xiqiao.operations.installation import Installation, first_slips, is_demo, is_other_key, note_key
 from xiqiao.operations.nightly import ensure_nightly

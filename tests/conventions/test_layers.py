@@ -60,7 +60,7 @@ def test_a_package_imports_only_what_stands_to_its_left():
     for path in MODULES:
         name, own = name_of(path), feature(name_of(path))
         if own is None:
-            if name not in ABOVE | {"xiqiao.config", "xiqiao.migrations"}:
+            if name not in ABOVE | {"xiqiao.config", "xiqiao.file_owners", "xiqiao.migrations"}:
                 wrong.append(f"{name} belongs to no package")
             continue
         beside = {other for group in BESIDE if own in group for other in group - {own}}

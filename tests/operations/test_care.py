@@ -17,11 +17,12 @@ from sqlalchemy.exc import OperationalError
 
 from tests import engines
 from xiqiao import cli, create_app, launch
-from xiqiao.config import DATA, ROOT, BadSettings, command_line, load_settings
+from xiqiao.config import ROOT, BadSettings, load_settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.operations import backup, doctor, opening, schema, systemd
 from xiqiao.operations.backup import create_backup, find_backup, list_backups
+from xiqiao.operations.command_lines import DATA, command_line
 from xiqiao.operations.databases import BackupFault
 from xiqiao.operations.doctor import examine
 from xiqiao.operations.opening import wait_for_database

@@ -18,10 +18,10 @@ from pathlib import Path
 from typing import Any
 
 from xiqiao.audit.record import record
-from xiqiao.config import mkdir_command, owner_fault
 from xiqiao.core.clock import local, now
 from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import db
+from xiqiao.file_owners import mkdir_command, owner_fault
 from xiqiao.files.store import PART, gone_afterwards, sync_folder
 from xiqiao.operations.copy_lock import copying, delete_unfinished
 from xiqiao.operations.databases import (

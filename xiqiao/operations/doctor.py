@@ -19,10 +19,10 @@ from xiqiao.accounts.essential_roles import own_grants, use_of, vacancies
 from xiqiao.accounts.roles import ADMINISTRATORS
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault, head
-from xiqiao.config import command_line, owner_fault
 from xiqiao.core.clock import local, now
 from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import db
+from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File
 from xiqiao.jobs.channels import lacks_apprise
 from xiqiao.jobs.worker import failed_jobs, is_working, overdue
@@ -38,6 +38,7 @@ from xiqiao.operations.backup import (
     is_on_our_disk,
     list_backups,
 )
+from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.databases import settings
 from xiqiao.operations.installation import FIRST_ADMINISTRATORS, Installation, is_other_key, key_changed_at
 from xiqiao.operations.job_status import dead_letters

@@ -7,9 +7,10 @@ from contextlib import contextmanager
 from sqlalchemy.engine import make_url
 from sqlalchemy.exc import DatabaseError, OperationalError
 
-from xiqiao.config import BadSettings, Settings, owner_fault
+from xiqiao.config import BadSettings, Settings
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
+from xiqiao.file_owners import owner_fault
 from xiqiao.operations.databases import is_full
 
 #: Seconds. PostgreSQL reads its log first after a power cut.

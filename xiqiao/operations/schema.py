@@ -9,9 +9,10 @@ from flask import current_app
 from flask_migrate import upgrade
 from sqlalchemy import Connection
 
-from xiqiao.config import PACKAGE, upgrade_command
+from xiqiao.config import PACKAGE
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
+from xiqiao.operations.command_lines import upgrade_command
 
 MIGRATIONS = PACKAGE / "migrations"
 

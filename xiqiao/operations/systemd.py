@@ -10,7 +10,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-from xiqiao.config import COMMAND, DATA, ROOT, BadSettings, Settings, as_root, load_settings
+from xiqiao.config import ROOT, BadSettings, Settings, load_settings
+from xiqiao.operations.command_lines import COMMAND, DATA, as_root
 
 USER = "xiqiao"
 UNIT = Path("/etc/systemd/system/xiqiao.service")

@@ -1,0 +1,53 @@
+"""Command lines for error messages, which the administrator can copy: they fit this installation and user."""
+
+import os
+import shlex
+import shutil
+import sys
+from pathlib import Path
+
+from xiqiao.config import ROOT, BadSettings, instance_folder
+from xiqiao.file_owners import owner_to_keep, user_name
+
+#: Folder of the office's data after `xiqiao install`, and command for root.
+DATA = Path("/var/lib/xiqiao")
+COMMAND = Path("/usr/local/bin/xiqiao")
+#: Environment variables for the start, beside the settings.
+START_VARIABLES = ("HOST", "PORT", "DEMO", "SIZE", "PUBLIC", "SERVER", "NEW_KEY")
+
+
+def command_line(arguments: str, instance: Path) -> str:
+    """Return a command line for this instance that works in any folder."""
+    if instance == DATA and COMMAND.exists():
+        return f"{as_root()}xiqiao {arguments}"
+    command = Path(sys.prefix) / "bin/xiqiao"
+    if os.name == "nt" or not command.exists():
+        return f"xiqiao {arguments}"
+    return f"{_instance_variable(instance)}{shlex.quote(str(command))} {arguments}"
+
+
+def upgrade_command(instance: Path) -> str:
+    """Return the command that upgrades packages and database of this instance."""
+    if Path(sys.prefix) != ROOT / ".venv" or os.name == "nt":
+        return command_line("upgrade", instance)
+    if instance == DATA and COMMAND.exists():
+        return f"{as_root()}make -C {shlex.quote(str(ROOT))} upgrade XIQIAO_INSTANCE={DATA}"
+    return f"{_instance_variable(instance)}make -C {shlex.quote(str(ROOT))} upgrade"
+
+
+def as_root() -> str:
+    """Return the prefix of a command for root."""
+    return "sudo " if shutil.which("sudo") else ""
+
+
+def _instance_variable(instance: Path) -> str:
+    return "" if instance == instance_folder({}) else f"XIQIAO_INSTANCE={shlex.quote(str(instance))} "
+
+
+def refuse_to_serve_as_root(instance: Path, command: str = "run") -> None:
+    """Raise BadSettings with the command that does the same as the owner of the instance."""
+    if owner := owner_to_keep(instance):
+        options = [f"{name}={shlex.quote(os.environ[name])}" for name in START_VARIABLES if os.environ.get(name)]
+        user = user_name(owner.st_uid)
+        as_owner = " ".join(["runuser -u", user, "-- env", *options, command_line(command, instance)])
+        raise BadSettings(f"{instance} 属于用户 {user}，请用这个用户启动：\n{as_owner}")
