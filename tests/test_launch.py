@@ -23,7 +23,7 @@ from tests import engines
 from tests.accounts.test_account_admin import activate
 from tests.forked import forked
 from tests.visitor import Visitor
-from xiqiao import create_app, launch, serving
+from xiqiao import create_app, launch, processes, serving
 from xiqiao.config import ROOT, BadSettings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
@@ -134,7 +134,7 @@ def test_a_schema_that_the_code_does_not_know_is_not_served(app, monkeypatch):
     assert "長" * 50 in answer.get_data(as_text=True), "what was typed is lost"
     monkeypatch.setattr(worker, "work", lambda *_: None)
     with pytest.raises(SystemExit, match="比程序新"):
-        launch.work(app)
+        processes.work(app)
 
 
 def test_a_taken_port_is_said_so(monkeypatch):
@@ -262,7 +262,7 @@ def test_in_development_a_changed_python_file_begins_everything_anew(
 ):
     module = tmp_path / "module.py"
     module.touch()
-    monkeypatch.setattr(launch, "PACKAGE", tmp_path)
+    monkeypatch.setattr(processes, "PACKAGE", tmp_path)
     monkeypatch.setattr(os, "execv", lambda program, _: print(f"begins anew: {program}", flush=True))
     started, port, said = launched_here(DEMO="0", XIQIAO_DEVELOPMENT="1")
     until(lambda: answers(port) and worker_of(new_instance))

@@ -17,7 +17,7 @@ BESIDE = [{"meetings", "appraisal"}, {"appraisal", "matters"}]
 #: Roles and their groups are words that every policy uses; they know no account.
 WORDS = "xiqiao.accounts.roles"
 #: These stand above all and may import everything.
-ABOVE = {"xiqiao", "xiqiao.cli", "xiqiao.launch", "xiqiao.serving", "xiqiao.migrations.env"}
+ABOVE = {"xiqiao", "xiqiao.cli", "xiqiao.launch", "xiqiao.processes", "xiqiao.serving", "xiqiao.migrations.env"}
 PACKAGE = ROOT / "xiqiao"
 MODULES = sorted(path for path in PACKAGE.rglob("*.py") if "versions" not in path.parts)
 
@@ -67,7 +67,7 @@ def test_a_package_imports_only_what_stands_to_its_left():
         for module in sorted(each for each in imports(path) if not each.startswith(WORDS)):
             other = feature(module)
             if (
-                module in ("xiqiao.cli", "xiqiao.launch")
+                module in ("xiqiao.cli", "xiqiao.launch", "xiqiao.processes")
                 or other in beside
                 or (other and ORDER.index(other) > ORDER.index(own))
             ):

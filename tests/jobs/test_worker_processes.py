@@ -11,7 +11,7 @@ import pytest
 from tests.forked import forked
 from tests.jobs.conftest import KIND
 from tests.jobs.test_worker import ask, entries, hold_lock_row, state_of, until
-from xiqiao import launch
+from xiqiao import processes
 from xiqiao.audit.record import record
 from xiqiao.jobs import worker
 from xiqiao.jobs.models import JobState
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.both_engines
 
 def test_the_worker_stops_at_sigterm_and_gives_up_its_lock(app, context, tmp_path: Path):
     output_file = tmp_path / "said"
-    process = forked(lambda: launch.work(app), output_file)
+    process = forked(lambda: processes.work(app), output_file)
     try:
         until(lambda: hold_lock_row() is not None)
         process.terminate()

@@ -1,0 +1,156 @@
+"""Web server and worker as forks of one process, so that they share the memory of the imported program."""
+
+import ctypes
+import gc
+import multiprocessing
+import os
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, nullcontext, suppress
+from functools import cache
+from multiprocessing.connection import Connection
+
+from sqlalchemy.orm import configure_mappers
+
+from xiqiao import create_app
+from xiqiao.calendar.digest import ensure_digest
+from xiqiao.config import PACKAGE, BadSettings
+from xiqiao.core.app import Intranet
+from xiqiao.jobs import worker
+from xiqiao.operations.databases import open_sqlite
+from xiqiao.operations.nightly import ensure_nightly
+from xiqiao.operations.schema import known_revision, why_not_started
+from xiqiao.serving import end_with_launcher, on_stop_signal, open_listener, serve_forks
+
+
+@cache
+def shared_app() -> Intranet:
+    """Return the application that server and worker share by forks: it has no open connections and no threads."""
+    app = create_app()
+    configure_mappers()
+    known_revision()
+    return app
+
+
+def serve_forked(
+    host: str, port: int, *, prepare: Callable[[], None], finish: Callable[[], None], has_worker: bool
+) -> None:
+    """Import the program once, then fork server and worker, which share its memory.
+
+    `prepare` runs before the server starts, and `finish` beside it, before the worker starts. Both run in another fork,
+    whose memory is free again when it ends.
+    """
+    return_freed_memory()
+    gc.disable()  # imports make hardly any garbage
+    settings = shared_app().config["SETTINGS"]
+    gc.freeze()  # the collector writes to the objects, which would copy their memory
+    gc.enable()
+    receiver, sender = multiprocessing.Pipe(duplex=False)
+    fork = multiprocessing.get_context("fork")
+    preparing = fork.Process(target=prepare_in_fork, args=(prepare, finish, sender), daemon=True)
+    preparing.start()
+    sender.close()
+    try:
+        receiver.recv()  # waits for the database
+    except EOFError:  # the preparation has failed, and printed why
+        sys.exit(1)
+    threading.Thread(target=preparing.join, daemon=True).start()  # no zombie stays
+    stop = threading.Event()
+    restart = threading.Event()
+    on_stop_signal(stop.set)
+    if settings.development:
+        threading.Thread(target=await_change, args=(restart, stop), daemon=True).start()
+    with running_worker(stop.set, receiver) if has_worker else nullcontext():
+        serve_forks(shared_app, open_listener(host, port), stop)
+    if has_worker and settings.is_sqlite:
+        # People copy the database without its -wal file.
+        with open_sqlite(settings.sqlite_path).connect() as connection:
+            connection.exec_driver_sql("PRAGMA wal_checkpoint(TRUNCATE)")
+    if restart.is_set():
+        os.execv(sys.executable, sys.orig_argv)  # noqa: S606  # the same command once more
+
+
+def await_change(restart: threading.Event, stop: threading.Event) -> None:
+    """Set both events once a Python file has changed."""
+
+    def newest() -> float:
+        return max(path.stat().st_mtime for path in PACKAGE.rglob("[!.]*.py"))
+
+    began = newest()
+    while newest() == began:
+        time.sleep(1)
+    print("Python 文件有改动，正在重新启动……", flush=True)
+    restart.set()
+    stop.set()
+
+
+def return_freed_memory() -> None:
+    """Let glibc return the 19 MB that hashing a password takes. By default it keeps them for each thread."""
+    if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):
+        mallopt(-3, 1_000_000)  # M_MMAP_THRESHOLD, in bytes
+        mallopt(-8, 2)  # M_ARENA_MAX: each arena keeps the memory of the largest page
+
+
+@contextmanager
+def running_worker(stop: Callable[[], None], preparing: Connection) -> Iterator[None]:
+    """Run the worker within this context, in a process of its own. If it ends by itself, `stop` is called.
+
+    It begins when `preparing` is closed, since it would compete with the preparation for the database.
+    """
+    # macOS forbids forked processes to read the settings of its proxies.
+    is_macos = sys.platform == "darwin"
+    context = multiprocessing.get_context("spawn") if is_macos else multiprocessing.get_context("fork")
+    process = context.Process(target=work_in_process, args=(preparing,))
+    process.start()
+
+    def watch() -> None:
+        process.join()
+        stop()
+
+    watching = threading.Thread(target=watch, daemon=True)
+    watching.start()
+    try:
+        yield
+    finally:
+        process.terminate()
+        watching.join(15)
+        if watching.is_alive():
+            process.kill()
+            watching.join()
+    if process.exitcode:
+        sys.exit(1)
+
+
+def prepare_in_fork(prepare: Callable[[], None], finish: Callable[[], None], sender: Connection) -> None:
+    """Call `prepare`, tell the launcher, and call `finish`. The end of the process closes `sender`."""
+    end_with_launcher()
+    gc.set_threshold(50_000, 20)  # the demonstration makes many objects and little garbage
+    try:
+        prepare()
+    except BadSettings as error:
+        sys.exit(str(error))
+    sender.send(True)
+    finish()
+
+
+def work_in_process(preparing: Connection) -> None:
+    """Run the worker once `preparing` is closed."""
+    end_with_launcher()
+    on_stop_signal(sys.exit)
+    with suppress(EOFError):
+        preparing.recv()
+    work(shared_app())
+
+
+def work(app: Intranet) -> None:
+    """Run the worker until a signal arrives."""
+    with app.app_context():
+        if why_not := why_not_started():
+            sys.exit(why_not)
+        stop = threading.Event()
+        on_stop_signal(stop.set)
+        ensure_nightly()
+        ensure_digest()
+        worker.work(app, stop)
