@@ -88,7 +88,7 @@ class PartialDate:
         if match is None:
             raise UnreadableDate("请写成 1986-7-1；只知道年月的写成 1986-7。")
         year, month, day = match.groups()
-        return cls(int(year), int(month), int(day) if day else None)
+        return cls(int(year), int(month), int(day or 0) or None)  # rosters write an unknown day as 00
 
     @classmethod
     def of(cls, day: date) -> "PartialDate":
