@@ -93,7 +93,7 @@ def test_without_scripts_an_expired_session_shows_the_long_text_back(app, visito
 
 
 def test_passwords_are_never_shown_back(visitor):
-    answer = visitor().client.post("/sign-in", data={"login": "feng", "password": "p" * 60})
+    answer = visitor().client.post("/sign-in", data=dict.fromkeys(("password", "current", "repeated"), "p" * 60))
     assert answer.status_code == 401
     assert "p" * 60 not in answer.get_data(as_text=True)
 

@@ -24,7 +24,8 @@ from xiqiao.core.pages import is_htmx, trigger, wants_part
 DISK_FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 #: Least length of a text of one line that is shown again after a refusal.
 KEPT_LENGTH = 40
-NEVER_SHOWN_BACK = ("csrf_token", "password", "code", "drawn_for", "version", "form_key")
+#: Parts of the names of fields that are secret, or that nobody typed. `current` and `repeated` are passwords.
+NEVER_SHOWN_BACK = ("csrf_token", "password", "current", "repeated", "code", "drawn_for", "version", "form_key")
 
 
 @dataclass(frozen=True)
