@@ -13,6 +13,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from PIL import Image, ImageOps
+from werkzeug.datastructures import FileStorage
 
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
@@ -146,11 +147,21 @@ def test_large_pictures_are_made_small_one_at_a_time_and_before_anything_copies_
     assert turned == [uploads.LONGEST_SIDE] * 5
 
 
-@pytest.mark.parametrize("image_format", ["PNG", "WEBP"])
-def test_transparency_and_palettes_survive(image_format):
+@pytest.mark.parametrize(("image_format", "mode"), [("PNG", "RGBA"), ("WEBP", "RGBA"), ("PNG", "P")])
+def test_transparency_and_palettes_survive(image_format, mode):
     target = io.BytesIO()
-    Image.new("RGBA", (8, 8), (1, 2, 3, 0)).save(target, image_format)
-    assert Image.open(io.BytesIO(inspect(target.getvalue(), "x").content)).mode == "RGBA"
+    Image.new("RGBA", (8, 8), (1, 2, 3, 0)).convert(mode).save(target, image_format)
+    assert Image.open(io.BytesIO(inspect(target.getvalue(), "x").content)).has_transparency_data
+
+
+def test_no_file_beyond_the_limit_is_dropped_without_a_word(context):
+    files = [FileStorage(io.BytesIO(picture()), name) for name in ("", "1.jpg", "2.jpg", "3.jpg", "4.jpg")]
+    received = uploads.inspect_uploads(files, limit=2)
+    assert [(file.name, "太多" in file.fault) for file in received] == [
+        ("1.jpg", False),
+        ("2.jpg", False),
+        ("3.jpg", True),
+    ]
 
 
 @pytest.mark.parametrize(

@@ -42,7 +42,7 @@ def store_upload(received: list[Received]) -> File | None:
     """Store the file from `inspect_upload`, if there is one. Raises RuleBroken if it was refused."""
     if not received:
         return None
-    (upload,) = received
+    upload = received[-1]  # a second file is refused
     if upload.inspected is None:
         raise RuleBroken(f"{upload.fault}其他内容都还在；文件请重新选，或不选直接提交。", "upload")
     if upload.inspected.warning:

@@ -136,7 +136,7 @@ def _encode(image: Image.Image, image_format: str) -> bytes:
         copy.putpalette(image.getpalette() or [])
     copy.paste(image, (0, 0))
     target = io.BytesIO()
-    copy.save(target, image_format, quality=QUALITY)
+    copy.save(target, image_format, quality=QUALITY, transparency=image.info.get("transparency"))
     return target.getvalue()
 
 
@@ -178,9 +178,17 @@ class Received:
 def inspect_uploads(
     uploads: Iterable[FileStorage], *, limit: int, only_images: bool = False, largest: int = LARGEST
 ) -> list[Received]:
-    """Check uploads outside the writers' queue: cleaning a photograph takes as long as a hundred saves."""
+    """Check uploads outside the writers' queue: cleaning a photograph takes as long as a hundred saves.
+
+    The first file beyond `limit` is returned as refused, and the others are not read.
+    """
+    chosen = [upload for upload in uploads if upload.filename]
     with reading_aside():
-        return [_inspect_upload(upload, only_images, largest) for upload in list(uploads)[:limit] if upload.filename]
+        received = [_inspect_upload(upload, only_images, largest) for upload in chosen[:limit]]
+    if len(chosen) > limit:
+        name = clean_file_name(chosen[limit].filename or "")
+        received.append(Received(name, inspected=None, fault="一次选得太多，从这个文件起没有收。"))
+    return received
 
 
 def _inspect_upload(upload: FileStorage, only_images: bool, largest: int) -> Received:
