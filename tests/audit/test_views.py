@@ -5,6 +5,8 @@ import re
 import pytest
 
 from xiqiao.audit.queries import head
+from xiqiao.audit.record import record
+from xiqiao.core.db import Reference
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
@@ -30,6 +32,13 @@ def test_each_condition_of_the_filter_holds(visitor, in_db):
         (f"before={number + 1}", True),
     ):
         assert ("<strong>冯月好</strong>　提了意见建议" in auditor.open(f"/log?{query}").html) is is_found, query
+
+
+def test_a_thing_is_found_as_the_log_names_it_and_every_page_that_is_read_is_recorded(visitor, in_db):
+    in_db(lambda: record("suggestion.made", by=None, about=Reference("score_sheet", 7, "评分表")))
+    auditor = visitor("ashen")
+    assert "（score_sheet 7）" in auditor.open("/log?thing=score_sheet+7&before=999999")
+    assert "=score_sheet 7）" in auditor.open("/log?act=access.log_read")
 
 
 def test_who_was_refused_stands_in_the_log_with_the_reason_and_the_address(visitor):

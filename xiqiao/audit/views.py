@@ -43,7 +43,7 @@ class LogFilter(QueryForm):
             yield Entry.actor_id == int(number[1]) if number else Entry.actor_name == actor
         if self.act.data:
             yield Entry.act == self.act.data
-        if reference := re.fullmatch(r"([a-z-]+)(?:\s+(\d{1,15}))?", self.thing.data):
+        if reference := re.fullmatch(r"([a-z_-]+)(?:\s+(\d{1,15}))?", self.thing.data):
             yield Entry.ref_kind == reference[1]
             if reference[2]:
                 yield Entry.ref_id == int(reference[2])
@@ -62,8 +62,9 @@ bp = Blueprint("audit", __name__, url_prefix="/log")
 def index() -> Response:
     require("read_log")
     form = LogFilter.read()
-    if not form.before.data:  # turning pages is one visit
-        filters = "、".join(f"{form[name].label.text}={value}" for name, value in form.filter_arguments().items())
-        record_access("access.log_read", by=current_user, filters=filters or "全部")
+    filters = [
+        f"{form[name].label.text}={value}" for name, value in form.filter_arguments().items() if name != "before"
+    ]
+    record_access("access.log_read", by=current_user, filters="、".join(filters) or "全部")
     entries = first_rows(newest_entries(*form.conditions(), before_number=form.before.data))
     return page("audit/index.html", form=form, found=entries, head=head(), withheld=why_withheld())
