@@ -1,13 +1,14 @@
 """The demonstration township can be told on any day: whatever chance decides, it obeys the rules."""
 
 import random
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from xiqiao.accounts.models import Account
+from xiqiao.accounts.models import Account, Grant
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.computation import valid_set
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result
@@ -20,7 +21,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.demo import add_work
 from xiqiao.demo.appraisal import make_rounds
-from xiqiao.demo.township import Builder
+from xiqiao.demo.township import CAST, Builder, bring_in
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import contradictions
@@ -63,6 +64,14 @@ def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(
     member = builder.enrol(life, branches[1], None)
     builder.live([member])
     assert next(contradictions(facts_of(member.id), member.birth), None) is None
+
+
+def test_roles_of_the_cast_begin_with_the_year_of_the_township(context):
+    character = replace(CAST[-1], login="another", phone=None)
+    new_year = date(today().year + 1, 1, 1)
+    units = {name: unit(name) for name in (character.unit, character.role_at)}
+    account = bring_in(character, units, start_of_day(new_year))
+    assert db.session.scalar(select(Grant.since).where(Grant.account_id == account.id)) == new_year
 
 
 @pytest.mark.own_app

@@ -89,7 +89,7 @@ def bring_in(character: Character, units: dict[str, Unit], at: datetime) -> Acco
         account,
         character.role,
         units[character.role_at],
-        since=date(at.year, 1, 1),
+        since=date(local(at).year, 1, 1),
         until=None,
         reason="演示授权",
         by=None,
