@@ -1,13 +1,17 @@
 """Read, verify and export the log. `tools/verify_ledger.py` verifies an export without the program."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from typing import Any
 
 from sqlalchemy import ColumnElement, Connection, Select, select, tuple_
 
 from xiqiao.audit.models import GENESIS, Entry, canonical, hash_of
-from xiqiao.audit.record import LAST, is_withheld
+from xiqiao.audit.record import LAST
 from xiqiao.core.db import db
+
+#: `condition` and `explanation` of `register_redaction`.
+_redaction: dict[str, Callable[[], Any]] = {}
 
 
 @dataclass(frozen=True)
@@ -58,12 +62,21 @@ def exported_lines() -> Iterator[str]:
         db.session.expunge(entry)
 
 
+def register_redaction(condition: Callable[[], ColumnElement[bool]], explanation: Callable[[], str]) -> None:
+    """Hide entries from readers while they meet the condition, and show the explanation. They stay in the chain."""
+    _redaction.update(condition=condition, explanation=explanation)
+
+
+def why_withheld() -> str:
+    return str(_redaction["explanation"]())
+
+
 def newest_entries(*conditions: ColumnElement[bool], before_number: int | None = None) -> Select[Entry]:
     """Select the entries that match, newest first. `before_number`: number of the last entry of the page before.
 
     The order (time, number) is the end of each index, so that the cost does not grow with the log.
     """
-    statement = select(Entry).where(~is_withheld(), *conditions)
+    statement = select(Entry).where(~_redaction["condition"](), *conditions)
     at = None if before_number is None else db.session.scalar(select(Entry.at).where(Entry.seq == before_number))
     if at is not None:
         statement = statement.where(tuple_(Entry.at, Entry.seq) < (at, before_number))

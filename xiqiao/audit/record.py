@@ -1,10 +1,9 @@
 """Write entries of the log: in the action's transaction, or after the request if nothing was changed.
 
-Refused people leave an entry too: who tried what, and why not. Entries that nobody may read yet are in the chain from
-the first moment, and shown once they may be known (`register_redaction`).
+Refused people leave an entry too: who tried what, and why not.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -12,7 +11,7 @@ from typing import Any, cast
 
 from flask import Flask, Response, request
 from flask_login import current_user
-from sqlalchemy import ColumnElement, Table, insert, select
+from sqlalchemy import Table, insert, select
 from sqlalchemy.orm import Session, SessionTransaction
 
 from xiqiao.audit.catalogue import CATALOGUE
@@ -69,23 +68,6 @@ def log_text(value: Any) -> str:
     if isinstance(value, Decimal):
         return f"{value.normalize():f}"
     return str(getattr(value, "label", getattr(value, "name", value)))
-
-
-#: `condition` and `explanation` of `register_redaction`.
-_redaction: dict[str, Callable[[], Any]] = {}
-
-
-def register_redaction(condition: Callable[[], ColumnElement[bool]], explanation: Callable[[], str]) -> None:
-    """Withhold the entries with this condition from readers of the log, who read the explanation instead."""
-    _redaction.update(condition=condition, explanation=explanation)
-
-
-def is_withheld() -> ColumnElement[bool]:
-    return cast(ColumnElement[bool], _redaction["condition"]())
-
-
-def why_withheld() -> str:
-    return str(_redaction["explanation"]())
 
 
 def actor_name(by: Person | None) -> str:

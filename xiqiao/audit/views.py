@@ -12,8 +12,8 @@ from wtforms.validators import NumberRange, Optional
 
 from xiqiao.audit.catalogue import CATALOGUE
 from xiqiao.audit.models import Entry
-from xiqiao.audit.queries import head, newest_entries
-from xiqiao.audit.record import record_access, why_withheld
+from xiqiao.audit.queries import head, newest_entries, why_withheld
+from xiqiao.audit.record import record_access
 from xiqiao.core.authority import by_roles, require
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.fields import DayField, choices
