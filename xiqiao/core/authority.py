@@ -170,7 +170,7 @@ def is_outward_endpoint(app: Flask, endpoint: str | None) -> bool:
 
 def outward_paths(app: Flask) -> list[str]:
     """Return the paths that the public server answers."""
-    return sorted(rule.rule for rule in app.url_map.iter_rules() if is_outward_endpoint(app, rule.endpoint))
+    return sorted(route.rule for route in app.url_map.iter_rules() if is_outward_endpoint(app, route.endpoint))
 
 
 def init_outward(app: Flask) -> None:

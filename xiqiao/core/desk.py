@@ -1,4 +1,4 @@
-"""Lines of 我的工作台. Each package registers a row for each kind of thing that waits, as it does for the search.
+"""Lines of 我的工作台. Each package registers a `DeskLine` for each kind of thing that waits.
 
 Most kinds have no line on most desks. So one statement first asks which queries have rows.
 """
@@ -58,7 +58,7 @@ OfAdministration = partial(TodoItem, WorkArea.ADMINISTRATION)
 
 @dataclass(frozen=True)
 class DeskLine:
-    """A row of the table: one kind of thing that waits.
+    """One kind of thing that waits.
 
     `lines`: makes the lines for an account. `roles`: only their holders have such things; without roles, everybody.
     `query`: finds the things for a person until a day; without a row in it, `lines` is not called. `until`: that day.
@@ -70,25 +70,25 @@ class DeskLine:
     until: Callable[[date], date] = lambda on: on
 
 
-_table: list[DeskLine] = []
+_kinds: list[DeskLine] = []
 
 
-def register_lines(*rows: DeskLine) -> None:
-    _table.extend(rows)
+def register_lines(*kinds: DeskLine) -> None:
+    _kinds.extend(kinds)
 
 
 def lines_of(account: Any) -> Iterator[TodoItem]:
-    """Make the lines of all rows that have something for this account."""
-    rows = [row for row in _table if not row.roles or holds_any(account, row.roles)]
-    queries = tuple((row, row.until(today())) for row in rows if row.query)
+    """Yield all lines of the desk of this account."""
+    kinds = [kind for kind in _kinds if not kind.roles or holds_any(account, kind.roles)]
+    queries = tuple((kind, kind.until(today())) for kind in kinds if kind.query)
     results = db.session.execute(_have_rows(account, queries)).one()
-    empty = {row for (row, _), has_rows in zip(queries, results, strict=True) if not has_rows}
-    for row in rows:
-        if row not in empty:
-            yield from row.lines(account)
+    empty = {kind for (kind, _), has_rows in zip(queries, results, strict=True) if not has_rows}
+    for kind in kinds:
+        if kind not in empty:
+            yield from kind.lines(account)
 
 
 @built_once
 def _have_rows(person: Person, queries: Sequence[tuple[DeskLine, date]]) -> Rows:
     """Select for each query whether it has a row."""
-    return select(*(row.query(person, until).exists() for row, until in queries if row.query))
+    return select(*(kind.query(person, until).exists() for kind, until in queries if kind.query))

@@ -237,13 +237,13 @@ def sit_together(maker: RecordMaker, other: Unit, day: date) -> None:
         maker.finish(meeting)
 
 
-def take_back(maker: RecordMaker, day: date) -> None:
+def void_duplicate(maker: RecordMaker, day: date) -> None:
     """Declare a record void, because the meeting was entered twice."""
     (meeting,) = maker.begin("主题党日（重复录入）", "party_day", day, AFTERNOON, ["志愿服务"])
     void(meeting, "同一次活动录了两遍，以另一份为准。", by=maker.recorder, at=maker.day_after(day))
 
 
-def correct(maker: RecordMaker, meeting: Meeting) -> None:
+def correct_record(maker: RecordMaker, meeting: Meeting) -> None:
     """Reopen a record to add a missing item, and confirm it again."""
     meeting = load_meeting(meeting.id)
     at = maker.at
@@ -357,9 +357,9 @@ def make_meetings(people: dict[str, Account], at: datetime, size: int | None = N
             review_members(maker, day)
         if election < first:
             hold_election(maker, election)
-        correct(maker, years_of(maker, first, election)[-1])
+        correct_record(maker, years_of(maker, first, election)[-1])
         sit_together(maker, short["东二"], today - timedelta(days=25))
-        take_back(maker, today - timedelta(days=10))
+        void_duplicate(maker, today - timedelta(days=10))
         township = branches().where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.short_name.not_in(OWN))
         others = db.session.scalars(township).all()
         for unit in others[:: max(len(others) // OTHERS, 1)][:OTHERS]:

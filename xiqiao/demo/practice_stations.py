@@ -5,7 +5,7 @@ One is handsome and hardly used, one is plain and busy, and one lies in between:
 
 from datetime import datetime
 
-from xiqiao.appraisal.models import Round, Sample
+from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.practice import EVIDENCE_FIELDS, hand_in_practice, indicators_for_judges, prepare_sample
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.core.authority import Person
@@ -25,7 +25,7 @@ TRIES: tuple[dict[str, str], ...] = (
 )
 
 
-def make_samples(round_: Round, by: Person, at: datetime) -> list[Sample]:
+def make_samples(round_: Round, by: Person, at: datetime) -> None:
     """Make the samples of a round with the table for stations. Its panel has to be loaded."""
     numbers = {indicator.number: indicator.id for indicator in indicators_for_judges(round_)}
     evidence = grouped_rows((row["sample"], row) for row in rows_of("samples") if row["number"] in numbers)
@@ -38,4 +38,3 @@ def make_samples(round_: Round, by: Person, at: datetime) -> list[Sample]:
         entries = reference | {number: entry for number, entry in differences.items() if number in reference}
         marks = {numbers[number]: MarkEntry(entry, "现场看到") for number, entry in entries.items()}
         hand_in_practice(samples[0], judge, marks, at=at)
-    return samples

@@ -253,6 +253,8 @@ def settle_township(number: int, at: datetime) -> None:
 
 
 class Builder:
+    """Maker of the units and members of one township."""
+
     def __init__(self, chance: random.Random, prefix: str, at: datetime) -> None:
         self.chance = chance
         self.prefix = prefix

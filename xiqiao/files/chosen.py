@@ -1,6 +1,6 @@
 """Photographs that the browser sends before their form, one by one, so that a weak network loses one at most.
 
-They wait in a folder until the form arrives and names them, and are deleted after a day.
+They wait in a folder for a day. The form refers to each by a receipt: a random code and the name of the file.
 """
 
 import re
@@ -17,7 +17,7 @@ from xiqiao.files.uploads import MARKED, SECRECY, Inspected, Received, clean_fil
 RETENTION = timedelta(days=1)
 #: Most photographs in the folder, from all people together. Each has two files, the photograph and its thumbnail.
 MOST_KEPT = 500
-NAME = re.compile(r"[\w-]{22}")
+CODE = re.compile(r"[\w-]{22}")
 
 
 def folder() -> Path:
@@ -27,7 +27,7 @@ def folder() -> Path:
 
 
 def keep_chosen(field: str) -> Response:
-    """Keep a photograph. Return the words by which the form will name it, or a refusal."""
+    """Store a photograph in the folder. Return its receipt, or a refusal."""
     received = inspect_uploads(request.files.getlist(field), limit=1, only_images=True)
     if not received or received[0].inspected is None:
         return make_response(jsonify(refusal=received[0].fault if received else "请先选照片。"), 422)
@@ -43,20 +43,20 @@ def keep_chosen(field: str) -> Response:
 
 def inspect_chosen(field: str, *, limit: int) -> list[Received]:
     """Check all photographs of a form: those that were sent before it, and those that it contains."""
-    sent_before = [_sent_before(words) for words in named_in(field)[:limit]]
+    sent_before = [_sent_before(receipt) for receipt in named_in(field)[:limit]]
     return sent_before + inspect_uploads(request.files.getlist(field), limit=limit - len(sent_before), only_images=True)
 
 
 def named_in(field: str) -> list[str]:
-    """Return the words for the photographs that were sent before the form."""
+    """Return the receipts of the photographs that were sent before the form."""
     return request.form.getlist(f"{field}-sent")
 
 
-def _sent_before(words: str) -> Received:
-    code, _, file_name = words.partition(" ")
+def _sent_before(receipt: str) -> Received:
+    code, _, file_name = receipt.partition(" ")
     name = clean_file_name(file_name)
     path = folder() / code
-    if not NAME.fullmatch(code) or not path.exists():
+    if not CODE.fullmatch(code) or not path.exists():
         return Received(name, inspected=None, fault="时间太久，没有留住。")
     content = path.read_bytes()
     inspected = Inspected(

@@ -97,14 +97,16 @@ def index() -> Response:
     form = WordsForm.read()
     rules = definitions((today().year, today().year + 1))
     if form.words.data:
-        rules = [
-            rule for rule in rules if form.fits(f"{rule.group} {rule.label} {rule.explanation} {_present_value(rule)}")
-        ]
-    groups = grouped_rows((rule.group, rule) for rule in rules)
+        rules = [definition for definition in rules if form.fits(_search_text(definition))]
+    groups = grouped_rows((definition.group, definition) for definition in rules)
     names = sorted(groups, key=lambda name: (name not in FIRST_GROUPS, name))
     return page(
         "rulebook/index.html", form=form, groups=[(name, groups[name]) for name in names], present_value=_present_value
     )
+
+
+def _search_text(definition: Definition[Any]) -> str:
+    return f"{definition.group} {definition.label} {definition.explanation} {_present_value(definition)}"
 
 
 def _present_value(definition: Definition[Any]) -> str:
