@@ -72,7 +72,9 @@ def test_a_text_that_is_missing_in_what_was_posted_is_the_same_as_an_empty_one(a
             without = kind(*needs, formdata=MultiDict({"another": "field"}))
             texts = {field.name: "" for field in without if isinstance(field, StringField)}
             empty = kind(*needs, formdata=MultiDict(texts | {"another": "field"}))
-            assert {name: without[name].data for name in texts} == {name: empty[name].data for name in texts}, kind
+            assert [field.data for field in without if field.name in texts] == [
+                field.data for field in empty if field.name in texts
+            ], kind
     assert len(forms) > 100
 
 
