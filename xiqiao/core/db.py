@@ -43,7 +43,7 @@ class Description:
     """Label and limits of a column, for forms, the log, pages and imports.
 
     `if_empty`: message for an empty field. `least` and `most` limit a number; `most` also limits a text whose column
-    has no length. `measure`: unit behind a number. `is_past`: a date that cannot be in the future.
+    has no length. `is_past`: a date that cannot be in the future.
     """
 
     label: str
@@ -51,7 +51,6 @@ class Description:
     if_empty: str = ""
     least: int = 0
     most: int = 0
-    measure: str = ""
     is_past: bool = False
 
 

@@ -94,7 +94,7 @@ class Place(Model, Closable):
         "开放时间", String(200), hint="例如：工作日 8:30–12:00、14:30–17:30", default=""
     )
     access: Mapped[PlaceAccess | None] = described("使用方式")
-    capacity: Mapped[int | None] = described("容纳人数", least=1, most=100_000, measure="人")
+    capacity: Mapped[int | None] = described("容纳人数", least=1, most=100_000)
     accessibility: Mapped[str] = described("无障碍", String(200), hint="例如：有坡道和扶手，活动室在一楼", default="")
     contact: Mapped[str] = described("联系人", String(40), default="")
     phone: Mapped[str | None] = described("联系电话", String(20), hint="工作电话，登录的人都看得到")
