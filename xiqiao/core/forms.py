@@ -250,7 +250,7 @@ def page_number() -> IntegerField:
     return IntegerField("", [Optional(), NumberRange(min=1, max=10_000)], default=1)
 
 
-def display_text(value: Any, field: Field | None = None) -> str:
+def display_text(value: Any, field: Field) -> str:
     """Return a value as text for the comparison of two versions; a choice by its label."""
     if value is None:
         return ""

@@ -155,21 +155,15 @@ def page(template: str, status: int = 200, **context: Any) -> Response:
     return response
 
 
-def part(template: str, fallback: Response, event: str = "", status: int = 200, **context: Any) -> Response:
-    """Return a part of a page, with the messages of `say`; without HTMX, return `fallback`.
-
-    `event`: name of an event for which other parts listen (`hx-trigger="<event> from:body"`).
-    """
+def part(template: str, fallback: Response, status: int = 200, **context: Any) -> Response:
+    """Return a part of a page, with the messages of `say`; without HTMX, return `fallback`."""
     if not wants_part():
         return fallback
     g.part_of = destination_of(fallback).partition("#")[0]
     html = render_template(template, **context)
     if "_flashes" in session:
         html += render_template("errors/_notices_oob.html")
-    response = make_response(html, status)
-    if event:
-        response.headers["HX-Trigger"] = event
-    return response
+    return make_response(html, status)
 
 
 def go(endpoint: str, **values: Any) -> Response:

@@ -34,7 +34,7 @@ def first_rows(statement: Select[Any], page_number: int = 1, size: int = PAGE_SI
     return Page(rows[:size], len(rows) > size)
 
 
-def count_all(statement: Select[Any], shown_page: Page[Any], page_number: int = 1) -> int | None:
+def count_all(statement: Select[Any], shown_page: Page[Any], page_number: int) -> int | None:
     """Count the rows of all pages; None if one page holds them all, and nobody needs the number."""
     if not shown_page.has_more and page_number == 1:
         return None
@@ -56,7 +56,7 @@ def ticked_rows(statement: Select[Any], key: Any, limit: int) -> list[Any]:
     return rows
 
 
-def slice_of(rows: Sequence[T], page_number: int = 1, size: int = PAGE_SIZE) -> Page[T]:
+def slice_of(rows: Sequence[T], page_number: int, size: int = PAGE_SIZE) -> Page[T]:
     """Return one page of rows that are already in memory."""
     start = (page_number - 1) * size
     return Page(list(rows[start : start + size]), len(rows) > start + size)

@@ -339,7 +339,7 @@ def years_of(maker: RecordMaker, since: date, election: date | None = None) -> l
     return records
 
 
-def make_meetings(people: dict[str, Account], at: datetime, size: int | None = None) -> None:
+def make_meetings(people: dict[str, Account], at: datetime, size: int | None) -> None:
     """Make half a year of 东一 with its yearly meetings, and a quarter of the cast's other branches on paper.
 
     With a township (`size`) it makes three years of 东一 and of some branches. With 0 it makes only enough records for
