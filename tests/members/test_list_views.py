@@ -1,13 +1,12 @@
 """Pages of the lists, their links to the next step, and their lines on the desk."""
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
 from tests.cast import account
 from tests.members.people import enrol, enter, probationer
-from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Sex
@@ -16,17 +15,13 @@ from xiqiao.rulebook.settings import NAME_ORDER
 
 
 @pytest.fixture
-def crowd(in_db, monkeypatch):
-    """In 2026, while those who joined before the count of party age was changed reach fifty years.
-
-    Someone for every list, in 西一, whose recorder nobody is, below the secretary jie."""
-
-    monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 23, tzinfo=UTC))
+def crowd(in_db):
+    """Someone for every list, in 西一, whose recorder nobody is, below the secretary jie."""
 
     def enrol_all():
         on = today()
         probationer("莫预备", str(on - timedelta(days=360)))
-        enrol("莫光荣", sex=Sex.MALE, birth="1940-02", joined=f"{on.year - 50}-03", confirmed="")
+        enrol("莫光荣", sex=Sex.MALE, birth="1940-02", joined=f"{on.year - 50}-02", confirmed=f"{on.year - 50}-03")
         enrol("莫生日", birth="1970-01", joined=f"1999-{on.month:02}-15", confirmed="2001-01-01")
 
     in_db(enrol_all)
