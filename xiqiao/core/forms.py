@@ -143,11 +143,6 @@ class Form(FlaskForm):
         draft_saved(request.form.get("draft_key", ""))
         return True
 
-    @property
-    def answers(self) -> dict[str, Any]:
-        """Return the values of all fields but the version, by name."""
-        return {name: value for name, value in self.data.items() if name != "version"}
-
     def show_conflict(self, error: Outdated, record: Any) -> None:
         """Show the error; `EditForm` shows both versions too."""
         self.refuse(error)
