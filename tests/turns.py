@@ -53,7 +53,7 @@ SHARES = {
     "tests/appraisal/test_review_histories.py": 2,
     "tests/appraisal/test_scoring_histories.py": 2,
     "tests/appraisal/test_sheet_races.py": 2,
-    "tests/calendar/test_agenda_view_kept.py": 2,
+    "tests/calendar/test_agenda_queries_cached.py": 2,
     "tests/conventions/test_outward.py": 4,
     "tests/files/test_word_templates.py": 2,
     "tests/imports/test_killed.py": 2,

@@ -20,9 +20,9 @@ from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import compute_results
-from xiqiao.appraisal.results.decisions import decide_as_computed
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
+from xiqiao.appraisal.results.review import decide_as_computed
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, step_to_sign
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.rules import RoundRules, Star

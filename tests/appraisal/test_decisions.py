@@ -8,8 +8,8 @@ from tests.appraisal.results import ONE_OF_FIVE, adjustment, announced, closed, 
 from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import ResultChange, changes_between, recompute
-from xiqiao.appraisal.results.decisions import decide_star, decisions_about
 from xiqiao.appraisal.results.models import AdjustmentKind, Result
+from xiqiao.appraisal.results.review import decide_star, decisions_about
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, waiting_sign_off
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.lifecycle import advance

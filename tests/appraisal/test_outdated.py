@@ -7,8 +7,8 @@ from tests.appraisal.histories import History
 from tests.appraisal.results import EQUAL, announced, closed, decided
 from tests.appraisal.rounds import loaded, loaded_station, office, refused
 from xiqiao.appraisal.results.computation import valid_set
-from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star
 from xiqiao.appraisal.results.queries import why_outdated
+from xiqiao.appraisal.results.review import decide_as_computed, decide_star
 
 TOLD = "结果不是最新的"
 #: What a computation reads, each changed after it.

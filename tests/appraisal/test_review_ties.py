@@ -8,9 +8,9 @@ from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, deci
 from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import changes_between, recompute
-from xiqiao.appraisal.results.decisions import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.results.review import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.rules import Tie, TieStep
 

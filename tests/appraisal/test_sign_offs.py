@@ -2,7 +2,7 @@
 
 from tests.appraisal.results import announced, concluded, decided, signed
 from tests.appraisal.rounds import account, loaded, office
-from xiqiao.appraisal.results.decisions import decide_star, latest_minute
+from xiqiao.appraisal.results.review import decide_star, latest_minute
 from xiqiao.appraisal.results.sign_offs import prepare_sign_off
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.core.clock import today

@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import event
 
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.reminders import notices_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today

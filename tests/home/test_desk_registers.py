@@ -172,7 +172,7 @@ def test_desks_say_all_that_accounts_and_roles_need(app, person):
         for number, (happens, desks) in enumerate(DESKS):
             happens()
             for login, told in desks.items():
-                found = [line for line in waiting_for(person(login), []) if line.part is WorkArea.ADMINISTRATION]
+                found = [line for line in waiting_for(person(login), []) if line.area is WorkArea.ADMINISTRATION]
                 days = [f"{(line.due - today()).days} " if line.due else "" for line in found]
                 assert [
                     f"{day}{line.title}；{line.detail} {line.url}" for day, line in zip(days, found, strict=True)

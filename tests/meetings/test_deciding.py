@@ -15,7 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.paper import text_of
 from xiqiao.meetings.attendance import Presence
-from xiqiao.meetings.documents.papers import record_papers
+from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.vote_papers import vote_paper
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.votes.deciding import (

@@ -12,7 +12,7 @@ from tests.meetings.ready import a_vote, criticised, finalised, ready
 from xiqiao.core.clock import today
 from xiqiao.core.paper import Signatures, text_of
 from xiqiao.core.word import word_of
-from xiqiao.meetings.documents.papers import record_papers
+from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.records import record_of
 
 

@@ -9,8 +9,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.paper import Facts, Table, text_of
 from xiqiao.core.word import WordFile, word_of
-from xiqiao.meetings.documents.minutes_paper import minutes_paper
-from xiqiao.meetings.documents.papers import ADMISSION_LAYOUT, LAYOUTS, STANDARD, record_papers
+from xiqiao.meetings.documents.record_papers import ADMISSION_LAYOUT, LAYOUTS, STANDARD, record_papers
+from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.documents.topic_blocks import meeting_blocks
 from xiqiao.meetings.models import MINUTES, AgendaItem

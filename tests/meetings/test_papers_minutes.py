@@ -11,7 +11,7 @@ from docx.shared import Mm
 from tests.meetings.ready import finalised
 from xiqiao.core.paper import Signed
 from xiqiao.core.word import CENTER, WordFile, word_of
-from xiqiao.meetings.documents.minutes_paper import minutes_paper
+from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.records import record_of
 
 #: A character of 三号 as it stands in a line of 28: 156 mm / 28, but for what no reader sees.

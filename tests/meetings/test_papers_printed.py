@@ -11,8 +11,8 @@ from xiqiao.core.paper import Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.word import WordFile, word_of
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, summary_paper
 from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, filed_paper
-from xiqiao.meetings.documents.minutes_paper import minutes_paper
-from xiqiao.meetings.documents.papers import record_papers, sign_in_sheet
+from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
+from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.documents.vote_papers import SHORT_BALLOT, ballot, ballot_papers, vote_paper
 from xiqiao.meetings.records import Record
 

@@ -15,7 +15,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts import leave_post, take_post
-from xiqiao.network.progress import NAMED, steps
+from xiqiao.network.first_week import NAMED, steps
 from xiqiao.network.units import name_within
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Term, Unit, UnitKind

@@ -3,7 +3,7 @@
 from sqlalchemy import select
 
 from xiqiao.core.db import db
-from xiqiao.organisation.import_units import (
+from xiqiao.organisation.derived_facts import (
     form_by_names,
     kind_by_name,
     likely_kind,

@@ -39,7 +39,7 @@ from xiqiao.calendar.date_format import short_day, time_words
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.desk import DeskLine, OfRounds, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo, register_todo_sources
 from xiqiao.core.statements import Rows
 from xiqiao.core.text import first_names, one_or_many
 from xiqiao.organisation.models import Unit
@@ -69,18 +69,18 @@ def _sheet_lines(account: Account) -> Iterator[TodoItem]:
         due = event.day if event.day == today() else None
         title = f"{short_day(event.day)}实地评分"
         detail = f"{time_words(event)}{meeting_point}"
-        yield OfRounds(title, detail, action="看日程", url=url_for("day.show"), due=due)
+        yield appraisal_todo(title, detail, action="看日程", url=url_for("day.show"), due=due)
     owed_sheets = db.session.execute(_sheets_owed(account.id)).all()
     returned_sheets = [line for line in owed_sheets if line.ScoreSheet and line.ScoreSheet.is_returned]
     for line in returned_sheets:
         detail = f"{line.ScoreSheet.again_by_name}：{line.ScoreSheet.why_again}"
-        yield OfRounds(
+        yield appraisal_todo(
             f"评分表被退回：{line.name}", detail, action="去修改", url=url_for("day.show", _anchor=f"s{line.id}")
         )
     missing_sheets = [(line.Round, line.name) for line in owed_sheets if line not in returned_sheets]
     for round_, names in grouped_rows(missing_sheets).items():
         title = one_or_many(names, "请提交评分表：{}", "{} 张评分表等您提交")
-        yield OfRounds(
+        yield appraisal_todo(
             title, _round_text(round_, names), action="去评分", url=url_for("day.show"), due=planned_end(round_)
         )
 
@@ -109,7 +109,7 @@ def _recusal_lines(account: Account) -> Iterator[TodoItem]:
         count = sum(judge.account_id != account.id for judge in judges)
         if count and verdict("lead_panel", account, round_):
             url = url_for("panel.show", round_id=round_.id)
-            yield OfRounds(
+            yield appraisal_todo(
                 f"{count} 项回避等您认定", short_title(round_.title), action="去认定", url=url, due=planned_end(round_)
             )
 
@@ -131,7 +131,9 @@ def _answer_lines(account: Account) -> Iterator[TodoItem]:
     """Yield unread answers to objections of this person."""
     for objection in unread_answers(account.id):
         subject = f"第 {objection.indicator.number} 项" if objection.indicator else "整个结果"
-        yield OfRounds(f"{subject}的异议有答复了", objection.station.name, action="去查看", url=address_of(objection))
+        yield appraisal_todo(
+            f"{subject}的异议有答复了", objection.station.name, action="去查看", url=address_of(objection)
+        )
 
 
 def _application_lines(account: Account) -> Iterator[TodoItem]:
@@ -140,12 +142,12 @@ def _application_lines(account: Account) -> Iterator[TodoItem]:
     for line in applications:
         url = url_for("station.show", station_id=line.station_id)
         if line.state is StationState.RETURNED:
-            yield OfRounds(
+            yield appraisal_todo(
                 f"申报退回补正：{line.name}", line.opinion, action="去补正", url=url, due=planned_end(line.Round)
             )
         if line.state is StationState.DRAFT:
             detail = short_title(line.Round.title)
-            yield OfRounds(
+            yield appraisal_todo(
                 f"申报还没有提交：{line.name}", detail, action="去填写", url=url, due=planned_end(line.Round)
             )
     applied = ((line.Round, line) for line in applications if line.state is StationState.APPLIED)
@@ -153,7 +155,7 @@ def _application_lines(account: Account) -> Iterator[TodoItem]:
         url = url_for("round.show", round_id=round_.id)
         names = [line.name for line in lines]
         title = one_or_many(names, "请审核{}的申报", "{} 个站点的申报等您审核")
-        yield OfRounds(title, _round_text(round_, names), action="去审核", url=url, due=planned_end(round_))
+        yield appraisal_todo(title, _round_text(round_, names), action="去审核", url=url, due=planned_end(round_))
 
 
 def open_applications(account: Person) -> Rows:
@@ -193,13 +195,13 @@ def _station_lines(account: Account) -> Iterator[TodoItem]:
             if names:
                 subject = one_or_many(names, "{}可以申报", "{} 个站点可以申报")
                 url = url_for("station.enter", round_id=round_.id)
-                yield OfRounds(subject, _round_text(round_, names), action="去申报", url=url, due=until)
+                yield appraisal_todo(subject, _round_text(round_, names), action="去申报", url=url, due=until)
         elif round_.stage is not Stage.NOTICE:
-            yield OfRounds("星级评好了", title, action="看星级", url=url_for("round.show", round_id=round_.id))
+            yield appraisal_todo("星级评好了", title, action="看星级", url=url_for("round.show", round_id=round_.id))
         elif until and until >= today():
             detail = f"{title}。有异议的在{short_day(until)}前提出"
             url = url_for("publication.show", round_id=round_.id)
-            yield OfRounds("星级正在公示", detail, action="去查看", url=url, due=until)
+            yield appraisal_todo("星级正在公示", detail, action="去查看", url=url, due=until)
 
 
 def _star_lines(account: Account) -> Iterator[TodoItem]:
@@ -214,12 +216,12 @@ def _star_lines(account: Account) -> Iterator[TodoItem]:
         if record.deadline and record.is_held(today()):
             changes = reversed(record.valid_changes)
             rectification = next(change for change in changes if change.deadline == record.deadline)
-            yield OfRounds(
+            yield appraisal_todo(
                 f"限期整改：{station.name}", rectification.reason, action="去查看", url=url, due=record.deadline
             )
         if last.confirmed_at and last.confirmed_at >= start_of_day(today() - STATION_NEWS):
             detail = f"现在是{STARS[record.star]}。{last.reason}"
-            yield OfRounds(f"{last.kind.label}：{station.name}", detail, action="去查看", url=url)
+            yield appraisal_todo(f"{last.kind.label}：{station.name}", detail, action="去查看", url=url)
 
 
 def rounds_with_news(account: Person, on: date) -> Select[Round]:
@@ -255,7 +257,7 @@ def _correction_lines(_account: Account) -> Iterator[TodoItem]:
     for objection in objections_to_correct():
         subject = objection.indicator.name if objection.indicator else "整个结果"
         detail = f"{objection.station.name}，{subject}"
-        yield OfRounds("异议成立，还没有更正", detail, action="去更正", url=address_of(objection))
+        yield appraisal_todo("异议成立，还没有更正", detail, action="去更正", url=address_of(objection))
 
 
 def _round_lines(_account: Account) -> Iterator[TodoItem]:
@@ -269,17 +271,17 @@ def _round_lines(_account: Account) -> Iterator[TodoItem]:
         is_under_way = round_.stage is Stage.APPLYING or is_notice_open
         if line.objections:
             objections_url = url_for("objection.index", round_id=round_.id)
-            yield OfRounds(
+            yield appraisal_todo(
                 f"{line.objections} 件异议等答复", name, action="去答复", url=objections_url, due=line.first_due
             )
         elif line.to_screen:
-            yield OfRounds(f"{line.to_screen} 个站点的申报等镇初审", name, action="去初审", url=url, due=due)
+            yield appraisal_todo(f"{line.to_screen} 个站点的申报等镇初审", name, action="去初审", url=url, due=due)
         elif line.sheets:
-            yield OfRounds(f"{line.sheets} 张评分表没有交", name, action="看谁还没交", url=url, due=due)
+            yield appraisal_todo(f"{line.sheets} 张评分表没有交", name, action="看谁还没交", url=url, due=due)
         elif line.is_outdated:
-            yield OfRounds("结果不是最新的，要重新计算", name, action="去计算", url=url, due=due)
+            yield appraisal_todo("结果不是最新的，要重新计算", name, action="去计算", url=url, due=due)
         elif not (is_under_way or line.is_signed):
-            yield OfRounds(NEXT_ACTIONS[round_.stage], name, action="去办理", url=url, due=due)
+            yield appraisal_todo(NEXT_ACTIONS[round_.stage], name, action="去办理", url=url, due=due)
 
 
 def _signature_lines(account: Account) -> Iterator[TodoItem]:
@@ -295,7 +297,7 @@ def _signature_lines(account: Account) -> Iterator[TodoItem]:
         if change.by_id != account.id:
             detail = f"{change.by_name}已登记：{change.reason}"
             url = url_for("star.show", station_id=station.id)
-            yield OfRounds(f"{station.name}的{change.kind.label}等您确认", detail, action="去确认", url=url)
+            yield appraisal_todo(f"{station.name}的{change.kind.label}等您确认", detail, action="去确认", url=url)
 
 
 def _signature_line(round_: Round, sign_off: SignOff) -> TodoItem:
@@ -304,24 +306,24 @@ def _signature_line(round_: Round, sign_off: SignOff) -> TodoItem:
     subject = "更正公告" if is_amendment else sign_off.step.label
     detail = f"{short_title(round_.title)}，{sign_off.prepared_by_name}已按{MEETINGS[sign_off.step]}会议纪要准备"
     url = url_for("publication_amendment.index" if is_amendment else "round.show", round_id=round_.id)
-    return OfRounds(f"{subject}等您确认", detail, action="去确认", url=url, due=planned_end(round_))
+    return appraisal_todo(f"{subject}等您确认", detail, action="去确认", url=url, due=planned_end(round_))
 
 
 def _check_lines(_account: Account) -> Iterator[TodoItem]:
     for sign, count in due_by_sign(today()).items():
         if count:
-            yield OfRounds(f"{count} 个站点的星级{sign}", "", action="去登记", url=url_for("star.index"))
+            yield appraisal_todo(f"{count} 个站点的星级{sign}", "", action="去登记", url=url_for("star.index"))
 
 
-register_lines(
-    DeskLine(_sheet_lines, ("judge",)),
-    DeskLine(_recusal_lines, ("judge", *OFFICE), lambda *_: undecided_recusals()),
-    DeskLine(_application_lines, LOCAL, lambda account, _: open_applications(account)),
-    DeskLine(_answer_lines, LOCAL, lambda account, _: answered_objections(account.id)),
-    DeskLine(_station_lines, LOCAL, rounds_with_news),
-    DeskLine(_star_lines, LOCAL, changed_stars),
-    DeskLine(_correction_lines, OFFICE, lambda *_: upheld_objections()),
-    DeskLine(_round_lines, OFFICE),
-    DeskLine(_check_lines, OFFICE),
-    DeskLine(_signature_lines, CONFIRMERS),
+register_todo_sources(
+    TodoSource(_sheet_lines, ("judge",)),
+    TodoSource(_recusal_lines, ("judge", *OFFICE), lambda *_: undecided_recusals()),
+    TodoSource(_application_lines, LOCAL, lambda account, _: open_applications(account)),
+    TodoSource(_answer_lines, LOCAL, lambda account, _: answered_objections(account.id)),
+    TodoSource(_station_lines, LOCAL, rounds_with_news),
+    TodoSource(_star_lines, LOCAL, changed_stars),
+    TodoSource(_correction_lines, OFFICE, lambda *_: upheld_objections()),
+    TodoSource(_round_lines, OFFICE),
+    TodoSource(_check_lines, OFFICE),
+    TodoSource(_signature_lines, CONFIRMERS),
 )

@@ -47,7 +47,7 @@ from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import TicksField, choices, not_blank, text_field
+from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import ticked_rows
@@ -68,7 +68,7 @@ class EnterForm(Form):
 class StationMoveForm(Form):
     """Form for a step of an application. `vetoes`: reasons for a veto; only for the town."""
 
-    opinion = text_field("意见", LONGEST_OPINION, hint="站点会看到；退回、不予参评时必填", rows=3)
+    opinion = text_field("意见", LONGEST_OPINION, hint=SometimesNeeded("站点会看到；退回、不予参评时必填"), rows=3)
     vetoes = TicksField("一票否决情形")
 
     def offer(self, station: Station) -> None:

@@ -14,7 +14,7 @@ from sqlalchemy.orm import aliased
 from wtforms import StringField
 
 from xiqiao.calendar.act_models import ActKind
-from xiqiao.calendar.agenda_view import events_of_line
+from xiqiao.calendar.agenda_queries import events_of_line
 from xiqiao.calendar.calendar_query import CalendarQuery, EventFilter, id_argument
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import viewer_of

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
 from xiqiao.calendar.agenda_lines import Circle
-from xiqiao.calendar.agenda_view import lines
+from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.announcements import change_text, event_text, month_text, notice_paper
 from xiqiao.calendar.calendar_query import CalendarQuery
 from xiqiao.calendar.event_plan import audience_words

@@ -9,7 +9,7 @@ from wtforms import IntegerField, SelectField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.accounts.roles import OFFICE
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope
+from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
 from xiqiao.calendar.forms import options_of
 from xiqiao.calendar.queries import themes
 from xiqiao.calendar.viewers import Viewer

@@ -11,7 +11,7 @@ from flask import Blueprint, Response, abort, request
 
 from xiqiao.accounts.cards import Card, card_of
 from xiqiao.calendar.agenda_lines import by_first_day
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.event_plan import audience_words
 from xiqiao.calendar.forms import SeatForm
 from xiqiao.calendar.models import Event, NoticeKind, card_signature

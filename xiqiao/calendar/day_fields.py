@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField
 from xiqiao.core.ids import id_of
 from xiqiao.core.text import day as long_day
-from xiqiao.core.times_of_day import MINUTES
+from xiqiao.core.times_of_day import MINUTES_PER_DAY
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.definitions import YEARS
@@ -146,9 +146,9 @@ def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
     """Return time, place, lecturer and audience of the form. Fields that it lacks are taken from the event."""
     values = form.data
     starts = form.starts.data
-    minutes = (0, MINUTES)
+    minutes = (0, MINUTES_PER_DAY)
     if starts is not None:
-        minutes = (starts, values.get("ends") or min(starts + USUAL_MINUTES, MINUTES))
+        minutes = (starts, values.get("ends") or min(starts + USUAL_MINUTES, MINUTES_PER_DAY))
     lecturer_id = values.get("lecturer_id", event and event.lecturer_id)
     if "topic" in form:
         lecturer_id = id_of((form.topic.data or "").partition(":")[0])

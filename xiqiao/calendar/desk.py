@@ -21,7 +21,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import DeskLine, OfCalendar, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, calendar_todo, register_todo_sources
 from xiqiao.core.text import first_names, one_or_many
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
@@ -81,7 +81,7 @@ def _artworks(account: Person, on: date) -> Select[Event]:
 def _guide(_account: Account) -> Iterator[TodoItem]:
     if month := month_without_guide(today()):
         url = url_for("guide.edit", year=month.year, month=month.month)
-        yield OfCalendar(f"{month.month}月指引还没有发布", "各支部照它安排主题党日", "去编写", url, month)
+        yield calendar_todo(f"{month.month}月指引还没有发布", "各支部照它安排主题党日", "去编写", url, month)
 
 
 def _holidays(_account: Account) -> Iterator[TodoItem]:
@@ -95,7 +95,7 @@ def _holidays(_account: Account) -> Iterator[TodoItem]:
         is_begun = bool(in_force(HOLIDAYS.of(incomplete[0])))
         detail = f"还缺{missing}，把国办通知整篇粘贴进来" if is_begun else "把国办通知粘贴进来"
         url = url_for("calendar_days.show", year=incomplete[0])
-        yield OfCalendar(f"{names}放假安排没有录{'全' if is_begun else ''}", detail, "去录入", url)
+        yield calendar_todo(f"{names}放假安排没有录{'全' if is_begun else ''}", detail, "去录入", url)
 
 
 def _event_line(
@@ -107,7 +107,7 @@ def _event_line(
     *,
     due: Callable[[Event], date | None] = lambda event: event.day,
     anchor: str | None = None,
-) -> DeskLine:
+) -> TodoSource:
     """Return one line of the desk for all activities of a query. It names a single one, and counts several."""
 
     def lines(account: Account) -> Iterator[TodoItem]:
@@ -116,12 +116,12 @@ def _event_line(
         titles = [event.title for event in events]
         detail = near_words(first) if len(events) == 1 else first_names(dict.fromkeys(titles))
         url = url_for("event.show", event_id=first.id, _anchor=anchor)
-        yield OfCalendar(one_or_many(titles, single, several), detail, action, url, due(first))
+        yield calendar_todo(one_or_many(titles, single, several), detail, action, url, due(first))
 
-    return DeskLine(lines, roles, query)
+    return TodoSource(lines, roles, query)
 
 
-register_lines(
+register_todo_sources(
     _event_line(LOCAL, _without_place, "改期后还缺地点或讲师：{}", "{} 项活动改期后还缺地点或讲师", "去补"),
     _event_line(
         LOCAL, _drafts, "请定时间地点：{}", "{} 项活动等支部定时间地点", "去安排", due=lambda event: event.window_until
@@ -132,6 +132,6 @@ register_lines(
     ),
     _event_line(OFFICE, _unanswered_requests, "等讲师答复：{}", "{} 次讲课等讲师答复", "看活动"),
     _event_line(PLANNERS, _artworks, "作品征集已截止：{}", "{} 次作品征集已截止", "去选用", anchor="artworks"),
-    DeskLine(_guide, OFFICE),
-    DeskLine(_holidays, ("manager",)),
+    TodoSource(_guide, OFFICE),
+    TodoSource(_holidays, ("manager",)),
 )

@@ -34,7 +34,7 @@ from xiqiao.core.fields import (
 )
 from xiqiao.core.forms import EditForm, Form, ReasonForm
 from xiqiao.core.text import shortened
-from xiqiao.core.times_of_day import MINUTES
+from xiqiao.core.times_of_day import MINUTES_PER_DAY
 from xiqiao.members.models import Member
 from xiqiao.members.typed_names import members_named, names_of
 from xiqiao.organisation.models import Unit, first_level_of
@@ -369,7 +369,7 @@ def span_from(form: EventForm) -> tuple[datetime, datetime]:
     ends = form.ends.data
     if form.event is not None and last_day == day:
         old_starts = minute_of(form.event.starts_at)
-        old_ends = minute_of(form.event.ends_at) or MINUTES
+        old_ends = minute_of(form.event.ends_at) or MINUTES_PER_DAY
         ends = adjusted_end(starts, ends, old_starts=old_starts, old_ends=old_ends)
     starts_at, ends_at = span_of(day, last_day, starts=starts, ends=ends)
     if last_day == day and ends_at <= starts_at:
@@ -428,7 +428,7 @@ def form_values(event: Event) -> dict[str, Any]:
         "day": event.day,
         "is_whole_day": event.is_whole_day,
         "starts": None if event.is_whole_day else minute_of(event.starts_at),
-        "ends": None if event.is_whole_day else minute_of(event.ends_at) or MINUTES,
+        "ends": None if event.is_whole_day else minute_of(event.ends_at) or MINUTES_PER_DAY,
         "last_day": event.last_day if event.last_day != event.day else None,
         "audience": event.audience,
         "audience_units": [unit.id for unit in own_audience(event)],

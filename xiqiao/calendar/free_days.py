@@ -13,7 +13,7 @@ from sqlalchemy import bindparam, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.agenda_lines import Circle
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, is_outreach, lines
+from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, is_outreach, lines
 from xiqiao.calendar.date_format import last_evening, time_on
 from xiqiao.calendar.day_signs import DaySign, signs_of
 from xiqiao.calendar.holidays import known_days
@@ -25,7 +25,7 @@ from xiqiao.calendar.working_days import days_between, is_working_day
 from xiqiao.core.clock import minute_of, today
 from xiqiao.core.db import db
 from xiqiao.core.statements import Rows, built_once
-from xiqiao.core.times_of_day import MINUTES
+from xiqiao.core.times_of_day import MINUTES_PER_DAY
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
@@ -50,7 +50,7 @@ class DaySearch:
     audience_units: Sequence[Unit] = ()
     place_id: int | None = None
     lecturer_id: int | None = None
-    minutes: tuple[int, int] = (0, MINUTES)
+    minutes: tuple[int, int] = (0, MINUTES_PER_DAY)
     except_id: int = 0
 
 
@@ -218,4 +218,4 @@ def _is_within(event: Event, minutes: tuple[int, int]) -> bool:
     if event.day != event.last_day:
         return True
     starts, ends = minutes
-    return minute_of(event.starts_at) < ends and (minute_of(event.ends_at) or MINUTES) > starts
+    return minute_of(event.starts_at) < ends and (minute_of(event.ends_at) or MINUTES_PER_DAY) > starts

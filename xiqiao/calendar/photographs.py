@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, ForeignKey, Index, Select, String, func, s
 from sqlalchemy.orm import Mapped, contains_eager, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import apply_changes, record
-from xiqiao.calendar.agenda_view import AgendaCriteria, matches
+from xiqiao.calendar.agenda_queries import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, person_here

@@ -46,7 +46,7 @@ from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_bl
 from xiqiao.core.forms import Form, PageNumber
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
-from xiqiao.core.times_of_day import MINUTES
+from xiqiao.core.times_of_day import MINUTES_PER_DAY
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
 
@@ -107,7 +107,7 @@ class SeriesForm(PlannedForm):
             ends = adjusted_end(
                 starts, ends, old_starts=self.old_series.starts_minute, old_ends=self.old_series.ends_minute
             )
-        return min(starts + USUAL_MINUTES if ends is None else ends, MINUTES)
+        return min(starts + USUAL_MINUTES if ends is None else ends, MINUTES_PER_DAY)
 
     def rhythm(self) -> RepeatRule:
         """Return the rule of repetition. Raises RuleBroken for a missing part."""

@@ -9,7 +9,7 @@ from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
 from xiqiao.calendar.agenda_lines import Circle, by_day, by_first_day, week_of
-from xiqiao.calendar.agenda_view import (
+from xiqiao.calendar.agenda_queries import (
     Scope,
     events_of_line,
     home_paths,
@@ -21,12 +21,12 @@ from xiqiao.calendar.calendar_query import CalendarQuery, usual_scope
 from xiqiao.calendar.day_signs import WHOLE_WEEKS, signs_of
 from xiqiao.calendar.guides import guide_of
 from xiqiao.calendar.photographs import photographs_in
+from xiqiao.calendar.print_layouts import month_sheet, month_size, plan_rows
 from xiqiao.calendar.queries import themes, units_at
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for
 from xiqiao.calendar.replies import queued_event_ids
-from xiqiao.calendar.sheets import month_sheet, month_size, plan_rows
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today

@@ -1,6 +1,6 @@
-"""Lines of 我的工作台. Each package registers a `DeskLine` for each kind of thing that waits.
+"""Lines of 我的工作台. Each package registers a `TodoSource` for each kind of thing that waits.
 
-Most kinds have no line on most desks. So one statement first asks which queries have rows.
+Most sources have no line on most desks. So one statement first asks which queries have rows.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -37,7 +37,7 @@ class TodoItem:
     `is_first`: it stands above all others. `sub_items`: lines that unfold below this one, which then leads to no page.
     """
 
-    part: WorkArea
+    area: WorkArea
     title: str
     detail: str
     action: str
@@ -48,47 +48,47 @@ class TodoItem:
 
 
 #: Constructors of the items of one area.
-OfRounds = partial(TodoItem, WorkArea.APPRAISAL)
-OfMeetings = partial(TodoItem, WorkArea.MEETINGS)
-OfCalendar = partial(TodoItem, WorkArea.CALENDAR)
-OfMatters = partial(TodoItem, WorkArea.MATTERS)
-OfOrganisation = partial(TodoItem, WorkArea.ORGANISATION)
-OfAdministration = partial(TodoItem, WorkArea.ADMINISTRATION)
+appraisal_todo = partial(TodoItem, WorkArea.APPRAISAL)
+meeting_todo = partial(TodoItem, WorkArea.MEETINGS)
+calendar_todo = partial(TodoItem, WorkArea.CALENDAR)
+matter_todo = partial(TodoItem, WorkArea.MATTERS)
+organisation_todo = partial(TodoItem, WorkArea.ORGANISATION)
+administration_todo = partial(TodoItem, WorkArea.ADMINISTRATION)
 
 
 @dataclass(frozen=True)
-class DeskLine:
-    """One kind of thing that waits.
+class TodoSource:
+    """Source of one kind of items.
 
-    `lines`: makes the lines for an account. `roles`: only their holders have such things; without roles, everybody.
-    `query`: finds the things for a person until a day; without a row in it, `lines` is not called. `until`: that day.
+    `items` yields the items of an account. `roles` limits the source to their holders; empty means everybody.
+    `query(person, last_day)` is a cheap check: without a row, `items` is skipped. `until(today)` is that last day.
     """
 
-    lines: Callable[[Any], Iterator[TodoItem]]
+    items: Callable[[Any], Iterator[TodoItem]]
     roles: Sequence[str] = ()
     query: Callable[[Any, date], Rows] | None = None
     until: Callable[[date], date] = lambda on: on
 
 
-_kinds: list[DeskLine] = []
+_sources: list[TodoSource] = []
 
 
-def register_lines(*kinds: DeskLine) -> None:
-    _kinds.extend(kinds)
+def register_todo_sources(*sources: TodoSource) -> None:
+    _sources.extend(sources)
 
 
 def lines_of(account: Any) -> Iterator[TodoItem]:
     """Yield all lines of the desk of this account."""
-    kinds = [kind for kind in _kinds if not kind.roles or holds_any(account, kind.roles)]
-    queries = tuple((kind, kind.until(today())) for kind in kinds if kind.query)
+    sources = [source for source in _sources if not source.roles or holds_any(account, source.roles)]
+    queries = tuple((source, source.until(today())) for source in sources if source.query)
     results = db.session.execute(_have_rows(account, queries)).one()
-    empty = {kind for (kind, _), has_rows in zip(queries, results, strict=True) if not has_rows}
-    for kind in kinds:
-        if kind not in empty:
-            yield from kind.lines(account)
+    empty = {source for (source, _), has_rows in zip(queries, results, strict=True) if not has_rows}
+    for source in sources:
+        if source not in empty:
+            yield from source.items(account)
 
 
 @built_once
-def _have_rows(person: Person, queries: Sequence[tuple[DeskLine, date]]) -> Rows:
+def _have_rows(person: Person, queries: Sequence[tuple[TodoSource, date]]) -> Rows:
     """Select for each query whether it has a row."""
-    return select(*(kind.query(person, until).exists() for kind, until in queries if kind.query))
+    return select(*(source.query(person, until).exists() for source, until in queries if source.query))

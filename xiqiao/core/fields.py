@@ -88,6 +88,12 @@ class ReadByFew(ReadBy):
     is_few = True
 
 
+class SometimesNeeded(str):
+    """Hint of a field that says when it is needed. The label then lacks 选填."""
+
+    is_sometimes_needed = True
+
+
 def stop_if_unread(_form: PlainForm, field: Field) -> None:
     """Validator: skip all others if the text could not be read, since the field has an error already."""
     if field.process_errors and any(str(text).strip() for text in field.raw_data or ()):

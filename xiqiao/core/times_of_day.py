@@ -5,7 +5,7 @@ import re
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.dates import figures_of
 
-MINUTES = 24 * 60
+MINUTES_PER_DAY = 24 * 60
 #: Words for parts of the day, with the hours that they can mean. The longer of two similar words comes first.
 HOURS_BY_HALF = {
     **dict.fromkeys(("凌晨", "am"), range(0, 12)),
@@ -38,10 +38,10 @@ def parse_minutes(text: str, start: str = "") -> int:
     time_text = re.sub(r"\s", "", plain_signs(text)).lower()
     start_text = re.sub(r"\s", "", plain_signs(start)).lower()
     if re.fullmatch("24([:.;]?00|[时点])", time_text):
-        return MINUTES
+        return MINUTES_PER_DAY
     minutes = minutes_of(re.sub(r"^(\d{1,2})(\d\d)$", r"\1:\2", time_text), start=start_text)
     if minutes // 60 in (6, 7) and "点" in time_text and not re.search(f"{HALVES}|am", time_text + start_text):
-        raise ValueError(f"是早上还是晚上？请写成 {clock_of(minutes)} 或 {clock_of(minutes + MINUTES // 2)}。")
+        raise ValueError(f"是早上还是晚上？请写成 {clock_of(minutes)} 或 {clock_of(minutes + MINUTES_PER_DAY // 2)}。")
     return minutes
 
 

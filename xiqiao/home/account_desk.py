@@ -19,7 +19,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.cache import cached
 from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
-from xiqiao.core.desk import DeskLine, OfAdministration, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
 from xiqiao.core.text import day, first_names, one_or_many
 from xiqiao.home.handovers import Handover, open_handovers
 from xiqiao.home.settings import ROLE_ENDS_WITHIN, WITHDRAWN_WITHIN
@@ -37,7 +37,7 @@ def _vacancies(_account: Account) -> Iterator[TodoItem]:
             detail += "请在服务器上执行 xiqiao admin-slip，加上 --role security_admin"
         else:
             detail += "请安全管理员为全镇长期授权一位"
-        yield OfAdministration(
+        yield administration_todo(
             f"没有在职的{role.label}能登录", detail=detail, action="看账号", url=url_for("account.index"), due=today()
         )
 
@@ -45,7 +45,7 @@ def _vacancies(_account: Account) -> Iterator[TodoItem]:
 def _without_role(_account: Account) -> Iterator[TodoItem]:
     if count := db.session.scalar(select(func.count(Account.id)).where(awaits_role())):
         detail = "请安全管理员授权，只看只回复的给“党员”"
-        yield OfAdministration(
+        yield administration_todo(
             f"{count} 个账号等待授权", detail=detail, action="看名单", url=url_for("account.index", state="bare")
         )
 
@@ -55,19 +55,19 @@ def _accounts(_account: Account) -> Iterator[TodoItem]:
     if not db.session.scalar(select(exists(Account.id).where(Account.id.not_in(administrators)))):
         detail = "开通后请安全管理员授权"
         url = url_for("account.new")
-        yield OfAdministration("还没有给党建办开通账号", detail=detail, action="去开通", url=url)
+        yield administration_todo("还没有给党建办开通账号", detail=detail, action="去开通", url=url)
     if count := db.session.scalar(select(func.count(Account.id)).where(STATES["waiting"].condition)):
         url = url_for("account.index", state="waiting")
-        yield OfAdministration(f"{count} 个账号还没有激活", detail="勾选后一起打印激活条", action="去打印", url=url)
+        yield administration_todo(f"{count} 个账号还没有激活", detail="勾选后一起打印激活条", action="去打印", url=url)
 
 
 def _jobs(_account: Account) -> Iterator[TodoItem]:
     url = url_for("system.show")
     if not is_working():
         detail = "导入、通知和夜间备份都在等，请在服务器上重新启动本系统"
-        yield OfAdministration("后台任务没有运行", detail=detail, action="系统状态", url=url, due=today())
+        yield administration_todo("后台任务没有运行", detail=detail, action="系统状态", url=url, due=today())
     if count := len(db.session.scalars(failed_jobs()).all()):
-        yield OfAdministration(
+        yield administration_todo(
             f"{count} 个后台任务失败", detail="例如夜间备份没有完成", action="系统状态", url=url, due=today()
         )
 
@@ -75,11 +75,11 @@ def _jobs(_account: Account) -> Iterator[TodoItem]:
 def _grants(_account: Account) -> Iterator[TodoItem]:
     if not db.session.scalar(select(exists(Grant.id).where(Grant.role.in_(OFFICE)))):
         detail = "账号由系统管理员开通，再按任命文件授权"
-        yield OfAdministration("还没有给党建办授权", detail=detail, action="去授权", url=url_for("account.index"))
+        yield administration_todo("还没有给党建办授权", detail=detail, action="去授权", url=url_for("account.index"))
     url = url_for("grants.review")
     if ending := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
         first = min(grant.until for grant in ending if grant.until)
-        yield OfAdministration(
+        yield administration_todo(
             f"{len(ending)} 项授权两周内到期", detail="请确认是否续期", action="去复核", url=url, due=first
         )
 
@@ -87,7 +87,7 @@ def _grants(_account: Account) -> Iterator[TodoItem]:
 def _log(_account: Account) -> Iterator[TodoItem]:
     newest = head()
     detail = f"共 {newest.seq} 条，链头 {newest.hash[:16]}，请抄录或与离线留存的核对"
-    yield OfAdministration(
+    yield administration_todo(
         "核对今天的日志链头", detail=detail, action="查看日志", url=url_for("audit.index"), due=today()
     )
 
@@ -96,7 +96,7 @@ def _own_roles(account: Account) -> Iterator[TodoItem]:
     for grant in account.effective:
         if grant.until is not None and grant.until <= today() + ROLE_ENDS_WITHIN:
             title = f"您的“{grant.role.label}”权限即将到期"
-            yield OfAdministration(
+            yield administration_todo(
                 title, detail="需要继续的，请联系安全管理员", action="我的权限", url=url_for("me.show"), due=grant.until
             )
 
@@ -111,10 +111,10 @@ def _taken_over(account: Account) -> Iterator[TodoItem]:
         count = sum(number for number, _ in handover.taken)
         if handover.account_id == account.id and handover.gives_authority:
             title = f"您的工作已交接给{handover.successor.name}" if handover.successor else "您的授权已终止"
-            yield OfAdministration(title, detail=f"依据：{handover.basis}", action="看是哪些", url=url)
+            yield administration_todo(title, detail=f"依据：{handover.basis}", action="看是哪些", url=url)
         elif handover.heir_id == account.id and count:
             detail = f"{handover.name}交接：{'、'.join(label for number, label in handover.taken if number)}"
-            yield OfAdministration(
+            yield administration_todo(
                 f"您接手了 {count} 件事", detail=detail, action="看是哪些", url=url, due=today(), is_first=True
             )
 
@@ -137,12 +137,12 @@ def _to_confirm(account: Account) -> Iterator[TodoItem]:
     for handover in db.session.scalars(_open_handovers(account, today())):
         url = url_for("handover.show", handover_id=handover.id)
         if handover.trouble:
-            yield OfAdministration(
+            yield administration_todo(
                 f"{handover.name}的交接没有办成", detail=handover.trouble, action="去查看", url=url, due=today()
             )
         elif handover.confirmed_at is None:
             detail = f"{handover.sent_by_name}送出，从{day(handover.since)}起"
-            yield OfAdministration(
+            yield administration_todo(
                 f"请确认{handover.name}的交接", detail=detail, action="去确认", url=url, due=handover.since
             )
 
@@ -186,7 +186,7 @@ def _differences(account: Account) -> Iterator[TodoItem]:
         names = [line.name for line in lines]
         detail = first_names(dict.fromkeys(names)) if len(names) > 1 else lines[0].why
         title = one_or_many(names, f"{{}}的{trouble}", f"{{}} 处{trouble}")
-        yield OfAdministration(title, detail=detail, action=action, url=url, due=today())
+        yield administration_todo(title, detail=detail, action=action, url=url, due=today())
 
 
 def _without_account(account: Account) -> Iterator[TodoItem]:
@@ -195,7 +195,7 @@ def _without_account(account: Account) -> Iterator[TodoItem]:
         title = one_or_many([post.member.name for post in heads], "书记{}还不能登录", "{} 名书记还不能登录")
         detail = first_names(f"{post.unit.short_name}{post.member.name}" for post in heads)
         url = url_for("account.new_for" if may_open else "grants.review")
-        yield OfAdministration(title, detail=detail, action="去开通" if may_open else "去查看", url=url)
+        yield administration_todo(title, detail=detail, action="去开通" if may_open else "去查看", url=url)
 
 
 def posts_without_authority(account: Person, on: date) -> Select[Post]:
@@ -210,20 +210,20 @@ def _without_authority(account: Account) -> Iterator[TodoItem]:
     for post in db.session.scalars(posts_without_authority(account, today())):
         title = f"您任{post.unit.short_name}书记，还没有授权"
         detail = "安全管理员授权以后，这里会列出要办的事"
-        yield OfAdministration(title, detail=detail, action="看权限", url=url_for("me.show"))
+        yield administration_todo(title, detail=detail, action="看权限", url=url_for("me.show"))
 
 
-register_lines(
-    DeskLine(_vacancies, roles=("system_admin", "security_admin")),
-    DeskLine(_without_role, roles=("system_admin", "security_admin")),
-    DeskLine(_accounts, roles=("system_admin",)),
-    DeskLine(_jobs, roles=("system_admin",)),
-    DeskLine(_grants, roles=("security_admin",)),
-    DeskLine(_log, roles=("audit_admin",)),
-    DeskLine(_own_roles),
-    DeskLine(_taken_over, query=undoable_handovers),
-    DeskLine(_to_confirm, roles=(*LOCAL, *OFFICE, "security_admin"), query=_open_handovers),
-    DeskLine(_differences, roles=(*OFFICE, "security_admin")),
-    DeskLine(_without_account, roles=("system_admin", "security_admin")),
-    DeskLine(_without_authority, query=posts_without_authority),
+register_todo_sources(
+    TodoSource(_vacancies, roles=("system_admin", "security_admin")),
+    TodoSource(_without_role, roles=("system_admin", "security_admin")),
+    TodoSource(_accounts, roles=("system_admin",)),
+    TodoSource(_jobs, roles=("system_admin",)),
+    TodoSource(_grants, roles=("security_admin",)),
+    TodoSource(_log, roles=("audit_admin",)),
+    TodoSource(_own_roles),
+    TodoSource(_taken_over, query=undoable_handovers),
+    TodoSource(_to_confirm, roles=(*LOCAL, *OFFICE, "security_admin"), query=_open_handovers),
+    TodoSource(_differences, roles=(*OFFICE, "security_admin")),
+    TodoSource(_without_account, roles=("system_admin", "security_admin")),
+    TodoSource(_without_authority, query=posts_without_authority),
 )

@@ -18,12 +18,12 @@ from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.calendar.agenda_lines import AgendaLine
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day, today
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.desk import OfMeetings, OfRounds, TodoItem
+from xiqiao.core.desk import TodoItem, appraisal_todo, meeting_todo
 from xiqiao.core.text import first_names
 from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.matters.figures import answered_in_time
@@ -55,7 +55,7 @@ def open_rounds(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
         name = short_title(round_.title)
         arguments = {"round_id": round_.id}
         if line.objections:
-            yield OfRounds(
+            yield appraisal_todo(
                 f"{line.objections} 件异议待答复",
                 detail=name,
                 action="看异议",
@@ -63,7 +63,7 @@ def open_rounds(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
                 due=line.first_due,
             )
         elif until and until < day and not line.is_signed:
-            yield OfRounds(
+            yield appraisal_todo(
                 f"{round_.stage.label}还没有结束",
                 detail=name,
                 action="看进度",
@@ -83,9 +83,9 @@ def open_meeting_tasks(day: date) -> Iterator[TodoItem]:
         texts = first_names(dict.fromkeys(text for _, text in sorted(dated_texts)))
         first_due = min(dated_texts)[0]
         if len(dated_texts) == 1:
-            yield OfMeetings(f"{state}：{texts}", detail="", action="看任务", url=url, due=first_due)
+            yield meeting_todo(f"{state}：{texts}", detail="", action="看任务", url=url, due=first_due)
         else:
-            yield OfMeetings(f"{len(dated_texts)} 项{state}", detail=texts, action="看任务", url=url, due=first_due)
+            yield meeting_todo(f"{len(dated_texts)} 项{state}", detail=texts, action="看任务", url=url, due=first_due)
 
 
 def stars_decided(month: Period) -> Iterator[TodoItem]:
@@ -102,7 +102,7 @@ def stars_decided(month: Period) -> Iterator[TodoItem]:
         detail = "，".join(f"{STARS[star]} {stars[star]} 个" for star in sorted(stars, reverse=True))
         url = url_for("publication.show", round_id=paper.round_id)
         title = f"{sum(stars.values())} 个{short_title(round_.category.label)}{result}"
-        yield OfRounds(title, detail=detail, action="看结果", url=url, due=local(paper.at).date())
+        yield appraisal_todo(title, detail=detail, action="看结果", url=url, due=local(paper.at).date())
 
 
 def matters_passed(month: Period) -> Iterator[TodoItem]:
@@ -123,7 +123,7 @@ def matters_passed(month: Period) -> Iterator[TodoItem]:
         else:
             units_text = units[0]
             url = url_for("meeting.show", meeting_id=votes_passed[0].id)
-        yield OfMeetings(
+        yield meeting_todo(
             f"{units_text}通过{subject}", detail="表决通过", action="看表决", url=url, due=votes_passed[0].day
         )
 

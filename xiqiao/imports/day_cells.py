@@ -6,7 +6,7 @@ from typing import Any
 
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.dates import WEEKDAYS, PartialDate
-from xiqiao.core.times_of_day import MINUTES, clock_of, minutes_of
+from xiqiao.core.times_of_day import MINUTES_PER_DAY, clock_of, minutes_of
 from xiqiao.imports.cells import Mended, Value, text_of, whole_date
 
 #: Hours are written 9:00, 9：30, 上午9时, 下午2点半, 14:30-16:00; a day may carry its weekday and its hours.
@@ -50,7 +50,7 @@ def hours(cell: Any) -> Value:
     if isinstance(cell, dict) and "t" in cell:
         return str(cell["t"])
     if isinstance(cell, float) and 0 < cell < 1:
-        return _clock_text(round(cell * MINUTES))
+        return _clock_text(round(cell * MINUTES_PER_DAY))
     text = re.sub(r"\s", "", plain_signs(text_of(cell))).lower()
     if not text or text in ("全天", "无"):
         return None
@@ -69,7 +69,7 @@ def hours(cell: Any) -> Value:
 
 
 def _clock_text(minutes: int) -> str:
-    if minutes >= MINUTES:
+    if minutes >= MINUTES_PER_DAY:
         raise ValueError(HOW_HOURS)
     return clock_of(minutes)
 

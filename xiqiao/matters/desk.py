@@ -13,7 +13,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import DeskLine, OfMatters, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, matter_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
 from xiqiao.matters.deadlines import Lamp
@@ -49,7 +49,7 @@ def _lines_in_hand(account: Account) -> Iterator[TodoItem]:
         title = f"请打电话：{first.title}" if len(to_call) == 1 else f"请打电话：{len(to_call)} 件事有结果了"
         detail = "反映人还不知道结果" if len(to_call) == 1 else f"先打这一件：{first.title}"
         url = url_for("matter_step.show", matter_id=first.id)
-        yield OfMatters(title, detail, action="去打", url=url, due=_due_day(first))
+        yield matter_todo(title, detail, action="去打", url=url, due=_due_day(first))
 
 
 def _to_do_line(matters: Sequence[Any]) -> TodoItem:
@@ -62,12 +62,12 @@ def _to_do_line(matters: Sequence[Any]) -> TodoItem:
         }
         detail = "，".join(f"{label} {count} 件" for label, count in counts.items() if count)
         title = f"办事：{len(matters)} 件在您手上"
-        return OfMatters(title, detail, action="去办", url=url_for("matter.index", mine="y"), due=_due_day(first))
+        return matter_todo(title, detail, action="去办", url=url_for("matter.index", mine="y"), due=_due_day(first))
     detail = "" if _due_day(first) else "没有期限"
     if first.is_complaint:
         detail = "反映人不满意"
     url = url_for("matter_step.show", matter_id=first.id)
-    return OfMatters(f"待{first.stage}：{first.title}", detail, action="去办", url=url, due=_due_day(first))
+    return matter_todo(f"待{first.stage}：{first.title}", detail, action="去办", url=url, due=_due_day(first))
 
 
 def _due_day(matter: Any) -> date | None:
@@ -110,7 +110,7 @@ def _report_lines(account: Account) -> Iterator[TodoItem]:
         news = "没有办理"
         request = "请看原因，不同意的可以提。"
     url = url_for("report_receipt.show", code=own_matter.report.receipt if own_matter.report else "")
-    yield OfMatters(f"{news}：{title_of(own_matter.text)}", request, action="去看看", url=url)
+    yield matter_todo(f"{news}：{title_of(own_matter.text)}", request, action="去看看", url=url)
 
 
 def _is_dropped(matter: Matter) -> bool:
@@ -163,13 +163,13 @@ def _line_with_number(query: Rows, *, unit: str, state: str, action: str, url: s
     titles = ["直接交镇的事项" if is_direct else title for _, title, is_direct, _ in matters]
     names = first_names(dict.fromkeys(titles))
     if count == 1:
-        yield OfMatters(f"{state}：{names}", "", action=action, url=url, due=first_day)
+        yield matter_todo(f"{state}：{names}", "", action=action, url=url, due=first_day)
     else:
-        yield OfMatters(f"{count} {unit}{state}", names, action=action, url=url, due=first_day)
+        yield matter_todo(f"{count} {unit}{state}", names, action=action, url=url, due=first_day)
 
 
-register_lines(
-    DeskLine(_lines_in_hand, (*LOCAL, *OFFICE)),
-    DeskLine(_late_lines, OFFICE),
-    DeskLine(_report_lines, (), lambda person, on: reports_to_check(person, on - REMINDER_TIME)),
+register_todo_sources(
+    TodoSource(_lines_in_hand, (*LOCAL, *OFFICE)),
+    TodoSource(_late_lines, OFFICE),
+    TodoSource(_report_lines, (), lambda person, on: reports_to_check(person, on - REMINDER_TIME)),
 )

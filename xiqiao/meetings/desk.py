@@ -18,7 +18,7 @@ from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.desk import DeskLine, OfMeetings, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
 from xiqiao.meetings.documents.yearbook import without_yearbook
@@ -56,7 +56,7 @@ def _duties(account: Account) -> Iterator[TodoItem]:
     late = [duty for duty in board.duties if duty.state(on) is DutyState.LATE] if board else []
     if urgent := {duty.key: duty for duty in late} | {duty.key: duty for _, duty in reminders}:
         branch = only_branch(account)
-        yield OfMeetings(
+        yield meeting_todo(
             title=f"{len(urgent)} 项应开会议没有记录",
             detail=f"{reminders[-1][0].by_name}已提醒" if reminders else "",
             action="看是哪些",
@@ -79,7 +79,7 @@ def _to_confirm(account: Account) -> Iterator[TodoItem]:
     for meeting in records_to_confirm(account):
         url = url_for("transition.confirm", meeting_id=meeting.id)
         detail = f"{meeting.sitting.title}，{_unit_and_day(meeting)}"
-        yield OfMeetings(title="请确认会议记录", detail=detail, action="去确认", url=url, due=_last_day(meeting.day))
+        yield meeting_todo(title="请确认会议记录", detail=detail, action="去确认", url=url, due=_last_day(meeting.day))
 
 
 @built_once
@@ -115,7 +115,7 @@ def _unrecorded_events(account: Account, board: DutyBoard | None) -> list[Event]
 def _ask_for_records(events: Sequence[Event]) -> Iterator[TodoItem]:
     """Make a line for each missing record; many are folded into one line."""
     lines = [
-        OfMeetings(
+        meeting_todo(
             title=f"请记录：{event.title}",
             detail=near_words(event),
             action="去记录",
@@ -129,7 +129,7 @@ def _ask_for_records(events: Sequence[Event]) -> Iterator[TodoItem]:
     else:
         title = f"{len(lines)} 次会议还没有记录"
         detail = first_names(dict.fromkeys(event.title for event in events))
-        yield OfMeetings(
+        yield meeting_todo(
             title=title, detail=detail, action="看是哪些", url=lines[0].url, due=lines[0].due, sub_items=lines
         )
 
@@ -141,7 +141,7 @@ def _to_write(account: Account) -> Iterator[TodoItem]:
         reason = f"{meeting.returned_by_name}：{meeting.return_note}" if meeting.returned_at else reopening_reason
         if reason:
             title = f"{'退回修改' if meeting.returned_at else '重新打开'}：{meeting.sitting.title}"
-            yield OfMeetings(
+            yield meeting_todo(
                 title=title,
                 detail=reason,
                 action="去修改",
@@ -154,7 +154,7 @@ def _to_write(account: Account) -> Iterator[TodoItem]:
         first = drafts[0]
         title = f"{len(drafts)} 份会议记录没有写完" if len(drafts) > 1 else f"没有写完：{first.sitting.title}"
         url = url_for("minutes.edit" if first.source is Source.HERE else "external_entry.edit", meeting_id=first.id)
-        yield OfMeetings(title=title, detail=_unit_and_day(first), action="接着写", url=url, due=_last_day(first.day))
+        yield meeting_todo(title=title, detail=_unit_and_day(first), action="接着写", url=url, due=_last_day(first.day))
 
 
 @built_once
@@ -200,13 +200,13 @@ def _yearbooks(account: Account) -> Iterator[TodoItem]:
         is_one = len(units) == 1
         url = url_for("yearbook.show", unit_id=units[0].id, year=year) if is_one else url_for("yearbook.index")
         names = first_names(unit.short_name for unit in units)
-        yield OfMeetings(title=f"请报送{year}年支部工作手册", detail=names, action="去报送", url=url, due=due)
+        yield meeting_todo(title=f"请报送{year}年支部工作手册", detail=names, action="去报送", url=url, due=due)
 
 
 def _tasks(account: Account) -> Iterator[TodoItem]:
     """List the tasks of the person that are late or due within a week."""
     for task in db.session.execute(tasks_due(account, today())):
-        yield OfMeetings(
+        yield meeting_todo(
             title=task.text,
             detail="会议任务",
             action="查看任务",
@@ -234,14 +234,14 @@ def _orphaned_tasks(account: Account) -> Iterator[TodoItem]:
     for task in db.session.scalars(orphaned_tasks(account)):
         title = f"会议任务的责任人{task.owner_name}已不在"
         url = url_for("task.hand_on", task_id=task.id)
-        yield OfMeetings(title=title, detail="请改由别人办理", action="去办理", url=url, due=task.due_on)
+        yield meeting_todo(title=title, detail="请改由别人办理", action="去办理", url=url, due=task.due_on)
 
 
-register_lines(
-    DeskLine(_to_confirm, query=to_confirm),
-    DeskLine(_duties, roles=LOCAL),
-    DeskLine(_to_write, roles=(*LOCAL, *OFFICE), query=written_by),
-    DeskLine(_yearbooks, roles=(*LOCAL, *OFFICE)),
-    DeskLine(_tasks, query=tasks_due),
-    DeskLine(_orphaned_tasks, roles=LOCAL, query=lambda account, _: orphaned_tasks(account)),
+register_todo_sources(
+    TodoSource(_to_confirm, query=to_confirm),
+    TodoSource(_duties, roles=LOCAL),
+    TodoSource(_to_write, roles=(*LOCAL, *OFFICE), query=written_by),
+    TodoSource(_yearbooks, roles=(*LOCAL, *OFFICE)),
+    TodoSource(_tasks, query=tasks_due),
+    TodoSource(_orphaned_tasks, roles=LOCAL, query=lambda account, _: orphaned_tasks(account)),
 )

@@ -11,7 +11,7 @@ from xiqiao.accounts.roles import BRANCH, LOCAL, OFFICE
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.desk import DeskLine, OfOrganisation, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo, register_todo_sources
 from xiqiao.core.statements import built_once
 from xiqiao.core.text import first_names
 from xiqiao.members.lists import on_probation, probations_ending
@@ -35,7 +35,7 @@ def _visits(account: Person) -> Iterator[TodoItem]:
     visits = db.session.scalars(_visits_due(account, _notice_until(today()))).all()
     names = first_names(visit.member.name for visit in visits if visit.member)
     url = url_for("visit.index", open_only="y")
-    yield OfOrganisation(
+    yield organisation_todo(
         f"{len(visits)} 次走访该去了", detail=names, action="去登记", url=url, due=visits[0].planned_for
     )
 
@@ -54,7 +54,7 @@ def _probations(account: Person) -> Iterator[TodoItem]:
         title = f"{len(probations)} 名预备党员预备期将满或已满"
         names = first_names(probation.member.name for probation in probations)
         detail = f"{names}：由支部党员大会讨论转正"
-        yield OfOrganisation(
+        yield organisation_todo(
             title, detail=detail, action="查看名单", url=url_for("lists.probation"), due=probations[0].ends
         )
 
@@ -68,13 +68,13 @@ def _posts_of_former(account: Person, on: date) -> Select[Post]:
 def _posts(account: Person) -> Iterator[TodoItem]:
     for post in db.session.scalars(_posts_of_former(account, today()).options(joinedload(Post.unit))):
         title = f"{post.member.name}{post.member.standing.label}，还登记着{post.kind.label}"
-        yield OfOrganisation(
+        yield organisation_todo(
             title, detail=post.unit.short_name, action="登记免职", url=url_for("post.leave", post_id=post.id)
         )
 
 
-register_lines(
-    DeskLine(_visits, roles=(*LOCAL, *OFFICE), query=_visits_due, until=_notice_until),
-    DeskLine(_probations, roles=BRANCH, query=_probationers),
-    DeskLine(_posts, roles=BRANCH, query=_posts_of_former),
+register_todo_sources(
+    TodoSource(_visits, roles=(*LOCAL, *OFFICE), query=_visits_due, until=_notice_until),
+    TodoSource(_probations, roles=BRANCH, query=_probationers),
+    TodoSource(_posts, roles=BRANCH, query=_posts_of_former),
 )

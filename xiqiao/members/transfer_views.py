@@ -10,7 +10,7 @@ from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.fields import ChosenField, DayField, TicksField, choices, not_blank, text_field
+from xiqiao.core.fields import ChosenField, DayField, SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.members.affiliations import assign_group, transfer_member
 from xiqiao.members.fact_views import bp, refuse_unless_office
@@ -26,7 +26,7 @@ from xiqiao.organisation.views import UnitSearch, back_to, offer_units, unit_or_
 
 class TransferForm(FormAboutPeople):
     to_id = ChosenField("转到", coerce=int)
-    destination = text_field("转出镇外的，转到哪里", 60, hint="转出本镇的必填，例如：顺德区乐从镇")
+    destination = text_field("转出镇外的，转到哪里", 60, hint=SometimesNeeded("转出本镇的必填，例如：顺德区乐从镇"))
     since = DayField("从哪天起", [not_blank("请填写日期。")], is_past=True, description="组织关系从这天起在新支部")
     basis = text_field("依据", 200, "请写明依据。", hint="例如：组织关系介绍信〔2026〕第12号")
 

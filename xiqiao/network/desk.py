@@ -9,11 +9,11 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.desk import DeskLine, OfOrganisation, TodoItem, register_lines
+from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo, register_todo_sources
 from xiqiao.core.text import one_or_many
 from xiqiao.members.models import Member, Post
 from xiqiao.network.dues import terms_to_watch
-from xiqiao.network.progress import steps
+from xiqiao.network.first_week import steps
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.terms import announced_until
 
@@ -22,7 +22,7 @@ def _terms(account: Account) -> Iterator[TodoItem]:
     terms = db.session.execute(terms_to_watch(account, announced_until(today()))).all()
     due = min(term.due_on for term, _ in terms)
     title = one_or_many([unit.short_name for _, unit in terms], "{}该换届了", "{} 个单位该换届了")
-    yield OfOrganisation(title, "请筹备换届", action="查看名单", url=url_for("network.terms"), due=due)
+    yield organisation_todo(title, "请筹备换届", action="查看名单", url=url_for("network.terms"), due=due)
 
 
 def _first_week(_account: Account) -> Iterator[TodoItem]:
@@ -37,10 +37,10 @@ def _first_week(_account: Account) -> Iterator[TodoItem]:
     if open_steps:
         step = open_steps[0]
         detail = f"{step.title}：{step.done} / {step.total}"
-        yield OfOrganisation(f"建档下一步：{step.action}", detail, action="去办", url=step.url)
+        yield organisation_todo(f"建档下一步：{step.action}", detail, action="去办", url=step.url)
 
 
-register_lines(
-    DeskLine(_terms, roles=(*LOCAL, *OFFICE), query=terms_to_watch, until=announced_until),
-    DeskLine(_first_week, roles=OFFICE),
+register_todo_sources(
+    TodoSource(_terms, roles=(*LOCAL, *OFFICE), query=terms_to_watch, until=announced_until),
+    TodoSource(_first_week, roles=OFFICE),
 )

@@ -17,7 +17,7 @@ from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.members.post_queries import posts_held, posts_to_come
 from xiqiao.network.dues import dues_of, terms_to_watch
-from xiqiao.network.progress import inactive_accounts, proposed_first_day, steps, units_to_enable
+from xiqiao.network.first_week import inactive_accounts, proposed_first_day, steps, units_to_enable
 from xiqiao.network.units import standing_counts, tiles_below
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import (

@@ -15,7 +15,7 @@ from xiqiao.imports.described import attributes_of, changes_between, values_of
 from xiqiao.imports.importers import DOUBT, Action, RowOutcome, conflict
 from xiqiao.imports.names import is_within
 from xiqiao.imports.rows import Row
-from xiqiao.organisation.import_units import (
+from xiqiao.organisation.derived_facts import (
     GENERIC,
     form_by_names,
     is_higher,

@@ -6,8 +6,8 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Station
-from xiqiao.appraisal.results.decisions import refuse_unreviewable
 from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind
+from xiqiao.appraisal.results.review import refuse_unreviewable
 from xiqiao.appraisal.rubrics.indicators import points_text, refuse_between
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.audit.record import record

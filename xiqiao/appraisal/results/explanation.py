@@ -15,10 +15,10 @@ from typing import Any
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.decisions import decisions_of
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.results.models import AdjustmentKind, Decision
 from xiqiao.appraisal.results.queries import results_of
+from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.results.scoring import Missed, rounded_text
 from xiqiao.appraisal.rounds.rules import STARS, RoundRules, Star, TieStep
 from xiqiao.appraisal.rubrics.indicators import points_text

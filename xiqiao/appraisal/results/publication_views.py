@@ -9,7 +9,6 @@ from xiqiao.accounts.roles import LOCAL
 from xiqiao.appraisal.forms import minute_field
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.policy import PUBLISHED
-from xiqiao.appraisal.results.decisions import latest_minute
 from xiqiao.appraisal.results.models import Amendment, Publication, PublicationKind
 from xiqiao.appraisal.results.publications import (
     amendment_blockers,
@@ -28,6 +27,7 @@ from xiqiao.appraisal.results.published import (
     unpublished_stars,
 )
 from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.results.review import latest_minute
 from xiqiao.appraisal.results.sign_off_forms import SignOffForm
 from xiqiao.appraisal.results.sign_offs import phone_warnings, signing_blockers, waiting_sign_off
 from xiqiao.appraisal.rounds.queries import round_for

@@ -18,12 +18,12 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.decisions import decided_stars, decisions_of
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Publication, PublicationKind, ResultSet
 from xiqiao.appraisal.results.published import amendments_of, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import required_set
 from xiqiao.appraisal.results.result_papers import certificates, result_document, summary_document
+from xiqiao.appraisal.results.review import decided_stars, decisions_of
 from xiqiao.appraisal.results.sign_offs import notice_blockers, sign_first, sign_second
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Blocker, Stage

@@ -11,8 +11,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.decisions import decisions_of
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Decision, Publication, PublicationKind
+from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core import clock
 from xiqiao.core.db import db

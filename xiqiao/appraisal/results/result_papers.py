@@ -12,10 +12,10 @@ from typing import Any
 from openpyxl.utils import get_column_letter
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.decisions import ResultLine, decided_stars, decisions_of, lines_of
 from xiqiao.appraisal.results.explanation import computed_star_text
 from xiqiao.appraisal.results.ledger import ASIDE, lines_of_ledger
 from xiqiao.appraisal.results.models import ResultSet
+from xiqiao.appraisal.results.review import ResultLine, decided_stars, decisions_of, lines_of
 from xiqiao.appraisal.rounds.rules import STARS, RoundRules, rules_from
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rules_in_words import entry_words, shared_words, star_words

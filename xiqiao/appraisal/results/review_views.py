@@ -10,7 +10,9 @@ from xiqiao.appraisal.forms import minute_field, offer_choices, points_field
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.computation import recomputing
-from xiqiao.appraisal.results.decisions import (
+from xiqiao.appraisal.results.models import AdjustmentKind
+from xiqiao.appraisal.results.queries import adjustments_of, valid_set
+from xiqiao.appraisal.results.review import (
     SIGNED_LIST,
     decide_star,
     latest_minute,
@@ -18,8 +20,6 @@ from xiqiao.appraisal.results.decisions import (
     possible_stars,
     refuse_unreviewable,
 )
-from xiqiao.appraisal.results.models import AdjustmentKind
-from xiqiao.appraisal.results.queries import adjustments_of, valid_set
 from xiqiao.appraisal.results.sign_off_forms import SealedForm
 from xiqiao.appraisal.results.sign_offs import form_seal
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for

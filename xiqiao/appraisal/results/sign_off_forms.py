@@ -8,7 +8,7 @@ from wtforms.widgets import HiddenInput
 
 from xiqiao.appraisal.forms import minute_field
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.decisions import TiedGroup
+from xiqiao.appraisal.results.review import TiedGroup
 from xiqiao.appraisal.results.sign_offs import form_seal
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, not_blank, number_field, text_field

@@ -16,7 +16,6 @@ from markupsafe import Markup
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Judge, Round, Station
-from xiqiao.appraisal.results.decisions import decisions_about, decisions_of
 from xiqiao.appraisal.results.explanation import next_star_text, steps_of_stations
 from xiqiao.appraisal.results.ledger import lines_of_ledger
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result, ResultSet
@@ -24,6 +23,7 @@ from xiqiao.appraisal.results.objections import was_looked_at_again
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import latest_publication, unpublished_stars
 from xiqiao.appraisal.results.queries import results_of, valid_set
+from xiqiao.appraisal.results.review import decisions_about, decisions_of
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rubrics.models import Indicator

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 from flask import url_for
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.decisions import lines_of
 from xiqiao.appraisal.results.models import AdjustmentKind, ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
+from xiqiao.appraisal.results.review import lines_of
 from xiqiao.appraisal.results.sign_offs import content_blockers, is_signed_before, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of

@@ -6,11 +6,11 @@ from typing import Any
 from flask import Response
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.decisions import SIGNED_LIST, latest_minute, tied_groups
 from xiqiao.appraisal.results.explanation import next_star_text
 from xiqiao.appraisal.results.publications import notice_paper
 from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outdated
 from xiqiao.appraisal.results.result_papers import lines_by_station, signed_list
+from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute, tied_groups
 from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
 from xiqiao.appraisal.results.sign_offs import (
     content_blockers,
@@ -35,14 +35,14 @@ from xiqiao.appraisal.stations import LONGEST_OPINION, is_waiting_for_me, self_t
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.fields import text_field
+from xiqiao.core.fields import SometimesNeeded, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import page
 from xiqiao.rulebook.settings import campaign_doubts
 
 
 class OpinionForm(Form):
-    opinion = text_field("意见", LONGEST_OPINION, hint="对勾选的站点是同一条意见；退回时必填", rows=2)
+    opinion = text_field("意见", LONGEST_OPINION, hint=SometimesNeeded("对勾选的站点是同一条意见；退回时必填"), rows=2)
 
 
 def round_page(

@@ -15,7 +15,7 @@ from xiqiao.core.word import word_of
 from xiqiao.files.models import File
 from xiqiao.files.store import path_of
 from xiqiao.jobs.worker import job
-from xiqiao.meetings.documents.papers import record_papers
+from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_at
 from xiqiao.meetings.models import MeetingVersion

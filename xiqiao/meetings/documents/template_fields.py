@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 
 from xiqiao.core.text import day
 from xiqiao.files.word_templates import Fields, fill, refuse_template, refuse_without_fields
-from xiqiao.meetings.documents.minutes_paper import attendance_names
-from xiqiao.meetings.documents.papers import sheet_title
+from xiqiao.meetings.documents.record_papers import sheet_title
+from xiqiao.meetings.documents.summary_paper import attendance_names
 from xiqiao.meetings.documents.templates import Template, bytes_of
 from xiqiao.meetings.documents.topic_blocks import candidate_result, opinions_on
 from xiqiao.meetings.formatted_text import form_texts, without_marks

@@ -27,8 +27,8 @@ from xiqiao.core.text import moment
 from xiqiao.imports.exports import as_download, papers_at, papers_page
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, summary_paper
 from xiqiao.meetings.documents.final_documents import final_document, template_of
-from xiqiao.meetings.documents.minutes_paper import minutes_paper
-from xiqiao.meetings.documents.papers import first_sheet_blocks, record_papers, sign_in_sheet
+from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers, sign_in_sheet
+from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_for
 from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks

@@ -10,7 +10,7 @@ from tests.calendar.answers import enter, member
 from tests.calendar.conftest import at, loaded, unit_named
 from tests.cast import one
 from xiqiao.calendar.agenda_lines import by_day, year_plan
-from xiqiao.calendar.agenda_view import AgendaCriteria, Scope, events_of_line, lines, lines_up_to, scopes_for
+from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, events_of_line, lines, lines_up_to, scopes_for
 from xiqiao.calendar.models import Audience, Event, Theme
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
 from xiqiao.core.db import db
