@@ -1,4 +1,5 @@
-/* window.xiqiao: small behaviours bound to data-behaviour="name", on the page and on every part htmx brings. */
+/* Defines window.xiqiao, the helpers that all scripts share. A behaviour is a function that runs once for each element
+   with data-behaviour="name", when the page loads and when htmx inserts a fragment. */
 (function () {
   'use strict';
 
@@ -38,7 +39,7 @@
     return element;
   }
 
-  /* A box as ui/badges.html draws it. kind: info, good, warn, bad */
+  /* Build the same notice box as ui/badges.html. `kind` is info, good, warn or bad. */
   function notice(kind, word, text, buttons) {
     var box = make('div', { 'class': 'notice ' + kind }, [make('p', {}, [make('strong', {}, [word]), text])]);
     if (buttons && buttons.length) box.appendChild(make('div', { 'class': 'buttons' }, buttons));
@@ -49,7 +50,7 @@
     if (element && element.parentNode) element.parentNode.removeChild(element);
   }
 
-  /* What went well is said for a while, what did not until somebody does something. */
+  /* Show a message in #notices. A success message disappears after a while; others stay until the user acts. */
   function announce(kind, word, text) {
     var place = document.getElementById('notices');
     var box = notice(kind, word, text);

@@ -1,13 +1,13 @@
-/* A page that *back* brings as it was left (Safari keeps pages of plain http, no-store or not) holds forms that were sent,
-   buttons that wait for their answer, and maybe what belongs to somebody who has signed out: it is fetched anew, and not
-   shown before. */
+/* Reloads a page that is restored from the back/forward cache, and hides it until then. Safari caches plain-HTTP pages
+   even with no-store. Such a page may hold submitted forms, buttons that still wait for a response, or the data of a
+   user who has signed out. */
 (function () {
   'use strict';
 
   window.addEventListener('pagehide', function (event) { if (event.persisted) document.documentElement.hidden = true; });
   window.addEventListener('pageshow', function (event) {
     if (!event.persisted) return;
-    /* What a phone keeps opens from its address without a network, and is not reloaded there. */
+    /* Offline, the cached day page opens by navigation to its URL, but a reload fails. */
     if (document.getElementById('day')) window.location.replace(window.location.pathname);
     else window.location.reload();
   });

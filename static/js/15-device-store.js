@@ -1,18 +1,19 @@
-/* What a page keeps on this device, in IndexedDB; each record has a `key` that begins with its account. */
+/* Wrapper around IndexedDB for data kept on this device. The `key` of each record begins with the account id. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
   var running = [];
 
-  /* A page that is kept for *back* is stopped in the middle, and would keep the store locked to all others. It is never
-     shown again (11-back-cache.js), and need not hear of it. */
+  /* A page in the back/forward cache is frozen mid-transaction and would lock the database for other pages, so abort
+     its transactions. The page is never shown again (11-back-cache.js), so its abort handlers need not run. */
   window.addEventListener('pagehide', function (event) {
     if (!event.persisted) return;
     running.forEach(function (transaction) {
       transaction.onabort = null;
       try { transaction.abort(); } catch (error) {
-        /* Committed already, it ends by itself; but a store that was just made waits until its page has heard of it. */
+        /* The transaction is committed and ends by itself. But a new database stays blocked until its page has handled
+           the result, so close it. */
         if (transaction.mode === 'versionchange') transaction.db.close();
       }
     });
@@ -25,8 +26,8 @@
     transaction.addEventListener('abort', end);
   }
 
-  /* Where localStorage is full or forbidden, nothing is noted. */
-  function withNotes(act) { try { act(window.localStorage); } catch (error) { /* the store has it, unless the page is left at once */ } }
+  /* Run `act` on localStorage. If localStorage is full or forbidden, no backup note is written. */
+  function withNotes(act) { try { act(window.localStorage); } catch (error) { /* IndexedDB still gets the record, unless the page is left at once. */ } }
 
   function drop(place, note) {
     withNotes(function (notes) { if (notes.getItem(place) === note) notes.removeItem(place); });
@@ -56,7 +57,8 @@
       return opening;
     }
 
-    /* Resolves with what was given after the transaction is on the disk, not merely after the requests. */
+    /* Resolve with the value that `act` passed to its callback, once the whole transaction is on disk. Success of the
+       single requests is not enough. */
     function transact(mode, act) {
       return new Promise(function (resolve, reject) {
         var result;
@@ -68,7 +70,7 @@
       });
     }
 
-    /* Once open, the write begins at once: a page that is being left gets no later turn. */
+    /* If the database is open, start synchronously: a page that is unloading gets no further turn of the event loop. */
     function run(mode, act) {
       if (database) return transact(mode, act);
       return open().then(function () { return transact(mode, act); });
@@ -80,8 +82,9 @@
       else store.delete(key);
     }
 
-    /* One record of the first store, or nothing in its place: what people do last before they leave the page. Safari's engine
-       begins a transaction a turn later, which such a page does not get: so a note lies in localStorage until it is done. */
+    /* Write one record to the first store, or delete it if `record` is missing. This is often the last action before
+       the user leaves the page. WebKit starts a transaction one turn later, which an unloading page does not get, so a
+       backup note stays in localStorage until the write has finished. */
     function write(key, record) {
       var note = JSON.stringify({ record: record, at: Date.now() });
       function end() { drop(noted + key, note); }
@@ -95,7 +98,7 @@
       });
     }
 
-    /* What a page that was left did not come to. The next one does it before it reads anything. */
+    /* Replay the writes that an earlier page could not finish. This runs before the first read. */
     function takeNotes() {
       withNotes(function (notes) {
         Object.keys(notes).filter(function (place) { return place.indexOf(noted) === 0; }).forEach(function (place) {
@@ -116,7 +119,7 @@
       run: run,
       write: write,
       key: function (rest) { return xiqiao.account() + '/' + rest; },
-      /* Records of other accounts lie in the same store and are never read out. */
+      /* Return the records of the current account. Those of other accounts share the store and are never returned. */
       mine: function (store) {
         var start = xiqiao.account() + '/';
         return run('readonly', function (transaction, give) {

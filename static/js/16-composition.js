@@ -1,5 +1,6 @@
-/* While pinyin is being composed a field holds letters that are not yet the text. Whoever listens for `input` hears once,
-   when the word stands; what would redraw the page, or lay a dialog over it, waits as long. */
+/* Support for input methods (IME). While pinyin is being composed, a field holds letters that are not yet its text.
+   Listeners therefore get a single `input` event when the composition ends. Code that would redraw the page or open a
+   dialog can wait for that moment too. */
 (function () {
   'use strict';
 
@@ -28,7 +29,7 @@
     if ((field && event.target === field) || (event.isTrusted && event.target === told)) event.stopImmediatePropagation();
   }, true);
 
-  /* Chromium's last `input` of a word comes before this event, and Firefox's right after it. */
+  /* Chromium fires the last `input` event of a composition before `compositionend`; Firefox fires it right after. */
   window.addEventListener('compositionend', function (event) {
     field = null;
     event.target.dispatchEvent(new Event('input', { bubbles: true }));
@@ -43,7 +44,7 @@
     if (event.key !== 'Enter' && event.target.matches && event.target.matches('input, textarea')) lastKey = Date.now();
   }, true);
 
-  /* The pause that was counted from the word before is over: the form is heard after this one. */
+  /* Cancel a delayed htmx request that falls due during the next composition. The end of that one triggers it again. */
   document.addEventListener('htmx:confirm', function (event) {
     var cause = event.detail.triggeringEvent;
     if (cause && cause.type === 'input' && field && isComposing(event.target.closest('form'))) event.preventDefault();
@@ -51,7 +52,7 @@
 
   xiqiao.isComposing = isComposing;
 
-  /* What stands in a field, without the letters of a word that is being composed. */
+  /* Return the value of a field without the letters that are being composed. */
   xiqiao.standing = function (control) { return control === field ? before : control.value; };
 
   xiqiao.whenWordStands = function (act) {
@@ -59,7 +60,7 @@
     else act();
   };
 
-  /* For what takes the keyboard away. */
+  /* Run `act` once the user has paused typing. Use it for anything that takes the focus away. */
   xiqiao.whenHandsRest = function (act) {
     var left = lastKey + REST - Date.now();
     if (isComposing()) waiting.push(function () { xiqiao.whenHandsRest(act); });

@@ -1,26 +1,28 @@
-/* Only an answer of this house is one: a proxy's error or the page of a Wi-Fi gate says nothing of what was sent, and
-   counts as no answer. None changes the page in the middle of a word, and the sign-in opens when the hands rest. */
+/* Checks responses, computes retry delays and uploads files. Only a response with the X-Xiqiao header comes from this
+   application. A proxy error or a Wi-Fi login page says nothing about the request and counts as a network failure. htmx
+   handles a response only after an IME composition has ended, and a 401 (the sign-in dialog) only after the user has
+   paused typing. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
   var SILENCE = 60000;
 
-  /* `answer`: an XMLHttpRequest or what fetch gave. */
+  /* `answer` is an XMLHttpRequest or a fetch Response. */
   xiqiao.headerOf = function (answer, name) { return answer.headers ? answer.headers.get(name) : answer.getResponseHeader(name); };
   xiqiao.isOurs = function (answer) { return xiqiao.headerOf(answer, 'X-Xiqiao') !== null; };
 
-  /* Who got no answer asks again after 2, 4, 8 … seconds, at most a minute. */
+  /* Return the next retry delay: 2, 4, 8 … seconds, at most a minute. */
   xiqiao.longer = function (wait) { return Math.min(wait ? 2 * wait : 2000, 60000); };
 
-  /* It is given up when nothing has moved for so long, however large it is. */
+  /* Time out only after SILENCE milliseconds without upload progress, so that a large upload may take longer. */
   xiqiao.endsInSilence = function (xhr) {
     var begun = Date.now();
     xhr.timeout = SILENCE;
     xhr.upload.addEventListener('progress', function () { xhr.timeout = Date.now() - begun + SILENCE; });
   };
 
-  /* One file; `told` hears how far it is. */
+  /* Upload one file. `told` is called with the progress in percent. */
   xiqiao.upload = function (url, body, told) {
     return xiqiao.asSignedIn(function () {
       return new Promise(function (done, failed) {

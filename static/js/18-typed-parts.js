@@ -1,7 +1,7 @@
-/* An answer may draw parts of the page anew beside its own (hx-swap-oob). What was typed there and not stored stays: a form
-   that waits for its button as it is, one that saves itself with the new state around it. And where a button was pressed,
-   its own answer is waited for. A part that asks by itself leaves fields alone in which somebody went on meanwhile: it asks
-   again after that. */
+/* Protects unsaved input from htmx swaps. When a response replaces other parts of the page (hx-swap-oob), a form with a
+   submit button is preserved as it is, and an autosaving form has its values copied into the new markup. A part whose
+   own submission is still pending is not replaced. The response to a GET is dropped if the user has changed its fields
+   meanwhile, since that change triggers another request. */
 (function () {
   'use strict';
 
@@ -49,7 +49,7 @@
     });
   });
 
-  /* Browsers before 2025 take the focus from what is moved. */
+  /* Browsers from before 2025 remove the focus from an element that is moved. */
   document.addEventListener('htmx:oobAfterSwap', function () {
     if (document.activeElement === document.body && document.body.contains(active)) active.focus({ preventScroll: true });
   });

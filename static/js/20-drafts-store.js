@@ -1,4 +1,5 @@
-/* Drafts on this device, one record per account and form: {key, account, name, title, url, at, values, labels, earlier}. */
+/* IndexedDB store of drafts, with one record per account and form: {key, account, name, title, url, at, values, labels,
+   earlier}. */
 (function () {
   'use strict';
 

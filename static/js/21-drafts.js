@@ -1,5 +1,5 @@
-/* A long form keeps what is typed on this computer until the server has confirmed it: the whole form is done
-   (draft-done), or saved itself and goes on (draft-saved). */
+/* Keeps the input of a long form as a draft on this device until the server confirms it. The server sends draft-done
+   when the form is finished, and draft-saved when an autosave succeeded and editing goes on. */
 (function () {
   'use strict';
 
@@ -7,7 +7,7 @@
   var drafts = xiqiao.drafts;
   var keepers = [];
   var hasComplained = false;
-  var sent = {}; /* what was sent last, by the name of its form: a refused one comes back as the server reads it */
+  var sent = {}; /* Last values sent, by form name. A rejected form comes back with normalised values. */
 
   function fields(form) {
     return Array.prototype.filter.call(form.elements, function (field) {
@@ -18,7 +18,7 @@
 
   function isTick(field) { return field.type === 'checkbox' || field.type === 'radio'; }
 
-  /* A list per name: the values in order, or the values ticked. */
+  /* Return a list for each field name: the values in order, or the checked values. */
   function snapshot(form) {
     var values = {};
     fields(form).forEach(function (field) {
@@ -37,7 +37,7 @@
     return values;
   }
 
-  /* The words a person knows the fields by, for the text taken along at sign-out. */
+  /* Return the labels of the fields, for the text export at sign-out. */
   function labels(form) {
     var words = {};
     fields(form).forEach(function (field) {
@@ -70,7 +70,8 @@
     });
   }
 
-  /* Line ends differ between the page and the field, and a refused form may ask for more; that is no difference. */
+  /* Serialise values for comparison. Line endings differ between the page and the field, and a rejected form may come
+     back with extra empty fields; neither counts as a change. */
   function said(values) {
     var names = Object.keys(values).filter(function (name) { return values[name].some(Boolean); }).sort();
     return JSON.stringify(names.map(function (name) { return [name, values[name]]; })).replace(/\\r\\n/g, '\\n');
@@ -97,13 +98,13 @@
       say('本机不能保存草稿');
     }
 
-    /* The server has what stands here. */
+    /* Delete the draft, because the server has the current values. */
     function forget() {
       say('');
       drafts.remove(name).catch(fail);
     }
 
-    /* While an older draft is still on offer it stays inside the new record. */
+    /* While an older draft is still offered for restoring, it is kept in `earlier` of the new record. */
     function save() {
       window.clearTimeout(waiting);
       if (!isDirty || isDone) return;
@@ -164,7 +165,7 @@
     });
     form.addEventListener('submit', save);
 
-    /* A form that saves itself goes on: only what was sent is safe, what was typed meanwhile is still a draft. */
+    /* An autosave confirms only the values that were sent. Anything typed during the request is still a draft. */
     form.addEventListener('htmx:beforeRequest', function (event) { if (event.target === form) sent[name] = snapshot(form); });
 
     function confirmed() {
@@ -201,7 +202,7 @@
 
   function saveAll() { keepers.forEach(function (keeper) { keeper.save(); }); }
 
-  /* The form htmx has replaced must not write once more after its successor. */
+  /* Save and drop the forms that htmx has replaced, so that they cannot overwrite the draft of the new form later. */
   function forgetReplaced() {
     keepers = keepers.filter(function (keeper) {
       if (document.body.contains(keeper.form)) return true;

@@ -1,4 +1,5 @@
-/* This account's unsent drafts: on the desk, for their forms may be gone; and at signing out, before they go. */
+/* Lists the unsent drafts of this account: on 我的工作台, because their forms may no longer exist, and at sign-out,
+   before they are deleted. */
 (function () {
   'use strict';
 
@@ -56,7 +57,7 @@
     tick.addEventListener('change', function () { submit.disabled = !tick.checked; });
 
     var isCleared = false;
-    document.addEventListener('submit', function (event) { /* on the way down, before htmx sends it */
+    document.addEventListener('submit', function (event) { /* Capture phase, so that this runs before htmx. */
       if (event.target !== form || isCleared) return;
       event.preventDefault();
       event.stopImmediatePropagation();
@@ -72,7 +73,8 @@
     });
   }
 
-  /* All, or those whose names begin with `data-of`: what was typed for this thing and left on another page. */
+  /* List all drafts, or those whose names begin with `data-of`: drafts for the same object that were left on another
+     page. */
   xiqiao.behaviour('own-drafts', function (element) {
     xiqiao.drafts.mine().then(function (all) {
       var records = all.filter(function (record) { return record.name.indexOf(element.getAttribute('data-of') || '') === 0; });

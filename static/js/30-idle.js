@@ -1,9 +1,11 @@
-/* Two minutes before the sign-in runs out, say so. The server is asked, so other windows count too. */
+/* Warns two minutes before the session expires. The remaining time comes from the server, so activity in other windows
+   counts too. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
-  /* Seconds. Browsers end a wait of more than 24 days at once, and a phone stays signed in for 90. */
+  /* Longest timer, in seconds. Browsers fire a timer of more than 24 days at once, and a phone stays signed in for
+     90. */
   var LONGEST = 24 * 3600;
 
   xiqiao.behaviour('idle', function (element) {
@@ -13,7 +15,7 @@
 
     function wait(seconds) {
       window.clearTimeout(timer);
-      if (!document.body.contains(element)) return; /* a part of the page was replaced, and its successor watches */
+      if (!document.body.contains(element)) return; /* The element was replaced; the new one has its own timer. */
       timer = window.setTimeout(ask, Math.min(Math.max(seconds, 5), LONGEST) * 1000);
     }
 
@@ -41,7 +43,7 @@
       show('warn', '登录已过期', '已填内容还在页面上。按保存后会请您重新登录。');
     }
 
-    /* A closed sign-in answers with 401, or sends to the door: both mean that it is over. */
+    /* A 401 and a redirect to the sign-in page both mean that the session has ended. */
     function read(response) {
       if (!xiqiao.isOurs(response)) throw new Error('foreign');
       if (response.status === 401 || response.redirected) return { seconds: 0 };
@@ -71,7 +73,7 @@
       wait(limit - 120);
     }
 
-    /* What the page asks by itself is no activity of the person; the server sees it the same way. */
+    /* Polling does not count as user activity, here or on the server. */
     document.addEventListener('htmx:afterRequest', function (event) {
       if (event.detail.successful && !event.detail.requestConfig.headers['X-Polling']) begin();
     });

@@ -1,4 +1,5 @@
-/* Signed in again above an open page: the page learns the new token, and what came too late can be done again. */
+/* Handles a new sign-in on an open page: updates the CSRF token and retries requests that failed with the old
+   session. */
 (function () {
   'use strict';
 
@@ -10,11 +11,11 @@
     });
   }
 
-  /* How often somebody signed in above this page. */
+  /* Number of sign-ins since this page was loaded. */
   var signIns = 0;
   xiqiao.signIns = function () { return signIns; };
 
-  /* Opens the dialog that an answer brought, for what asks without htmx. */
+  /* Open the sign-in dialog from the body of a 401, for requests made without htmx. */
   function signIn(html) {
     var before = signIns;
     if (html.indexOf('sign-in-title') < 0) return;
@@ -27,7 +28,8 @@
     });
   }
 
-  /* Whether the answer brought this page a new token. Nobody has to press anything again. */
+  /* Apply a new CSRF token from the response and return whether there was one. The user is not asked to repeat
+     anything. */
   function renews(answer) {
     var before = signIns;
     var named = xiqiao.headerOf(answer, 'HX-Trigger') || '';
@@ -38,9 +40,9 @@
     return before !== signIns;
   }
 
-  /* What a page asks by itself: `send` promises the answer, of fetch or an XMLHttpRequest. A 401 to what was sent before the
-     last sign-in says nothing, nor does a 400 that brings a newer token: it is sent again. Any other 401 opens the dialog,
-     unless people are to be left alone, and whoever asked goes on at `xiqiao:signed-in-again`. */
+  /* Run a background request. `send` returns a promise of a fetch Response or an XMLHttpRequest. The request is retried
+     after a 400 that brings a newer token, and after a 401 if the user has signed in since it was sent. Any other 401
+     opens the sign-in dialog, unless `isLeftAlone` is set; the caller then resumes on `xiqiao:signed-in-again`. */
   xiqiao.asSignedIn = function (send, isLeftAlone) {
     var before = signIns;
     function again() { return xiqiao.asSignedIn(send, isLeftAlone); }
@@ -58,7 +60,7 @@
   document.addEventListener('token-renewed', function (event) {
     var token = event.detail.token;
     var account = xiqiao.account();
-    /* The page belongs to the account it was drawn for, and to no other. */
+    /* Accept a token only for the account that the page was rendered for. */
     if (!token || (event.detail.drawnFor && event.detail.drawnFor !== account)) return;
     document.querySelector('meta[name="csrf-token"]').setAttribute('content', token);
     document.body.setAttribute('hx-headers', JSON.stringify({ 'X-CSRFToken': token, 'X-Drawn-For': account }));

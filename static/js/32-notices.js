@@ -1,15 +1,15 @@
-/* What went wrong with a request is said in #notices; nothing in the page is lost. */
+/* Shows request failures in #notices and leaves the rest of the page as it is. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
 
-  /* The last thing on each page, after all that can be filled in. */
+  /* #dialog comes after all forms of a page, so the page was truncated if it is missing. */
   document.addEventListener('DOMContentLoaded', function () {
     if (!document.getElementById('dialog') && document.getElementById('notices')) xiqiao.announce('bad', '这一页没有收全', '网络中断了。请刷新页面，再填写。');
   });
 
-  /* What was said holds until somebody presses something. */
+  /* Notices stay until the user submits something. GET requests and autosaves do not clear them. */
   document.addEventListener('htmx:beforeRequest', function (event) {
     var cause = event.detail.requestConfig.triggeringEvent;
     if (event.detail.requestConfig.verb === 'get' || (cause && cause.type === 'store')) return;
@@ -20,7 +20,7 @@
     if (event.target.id === 'notices') event.target.scrollIntoView({ block: 'nearest' });
   });
 
-  /* A result that stays the same is not read aloud once more. */
+  /* Skip the swap if a status text is unchanged, so that screen readers do not announce it again. */
   document.addEventListener('htmx:beforeSwap', function (event) {
     var target = event.detail.target;
     var answer = event.detail.serverResponse;
@@ -29,12 +29,12 @@
     if (words.trim() === target.textContent.trim()) event.detail.shouldSwap = false;
   });
 
-  /* The house is busy: said in the form's own line, for it tries again. */
+  /* An autosaving form reports a 503 in its own status line and retries, so no notice is shown. */
   document.addEventListener('htmx:beforeSwap', function (event) {
     if (event.detail.xhr.status === 503 && event.detail.elt.matches('[data-behaviour~="saves-itself"]')) event.detail.shouldSwap = false;
   });
 
-  /* Nobody waits for what a page asks by itself now and then, and a form that saves itself says so in its own line. */
+  /* Report network failures. Polling fails silently, and an autosaving form has its own status line. */
   var unread = null;
   function offline(event) {
     if (event.detail.requestConfig.headers['X-Polling'] || event.target.matches('[data-behaviour~="saves-itself"]')) return;
@@ -44,7 +44,7 @@
   document.addEventListener('htmx:sendError', offline);
   document.addEventListener('htmx:timeout', offline);
 
-  /* Once what was only to be read is there, nothing has to be pressed again. */
+  /* Remove the notice once the failed GET has succeeded. */
   document.addEventListener('htmx:afterOnLoad', function (event) {
     if (event.detail.elt !== unread) return;
     unread = null;

@@ -1,6 +1,6 @@
-/* A page that came in place of #main begins as any page does: at its top, the keyboard at its heading.
-   What was asked for with hx-swap="… show:none" turns a leaf of the same page, which stays where it was.
-   From another page that a form led to, *back* returns to that of the form; and it brings the style of its feature. */
+/* Makes a swap of #main behave like a page load: scrolls to the top, focuses the heading and loads missing stylesheets.
+   A request with hx-swap="… show:none" only pages within the same view and keeps the scroll position. If a form led to
+   a different page, the Back button returns to the page of the form. */
 (function () {
   'use strict';
 
@@ -26,7 +26,7 @@
 
   function isPage(main) { return main.id === 'main' && !main.querySelector('[data-behaviour~="error-summary"]'); }
 
-  /* At once: whoever sees the new page can go back from it. */
+  /* Add the history entry before htmx settles, so that Back works as soon as the new page is visible. */
   document.addEventListener('htmx:afterSwap', function (event) {
     if (!isPage(event.target) || event.detail.requestConfig.verb !== 'post' || title() === before) return;
     left = window.location.href;

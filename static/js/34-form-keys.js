@@ -1,12 +1,12 @@
-/* A form that stays on its page after it was answered is another one from then on, and so is one that was saved before
-   and changed since (core/idempotency.py). Without an answer it stays the same, and may be sent again; and so does one
-   that saves itself, which is the same all along. */
+/* Renews the idempotency key of a form (core/idempotency.py). A form gets a new key when it stays on the page after a
+   successful response, or when the server reports that it was saved before with other values. Without a response the
+   key stays, so that a retry is safe. An autosaving form keeps its key after a successful save. */
 (function () {
   'use strict';
 
   var attempt = 0;
 
-  /* Of two attempts that arrive in another order the later one counts. */
+  /* Number the attempts, so that the later one wins if two arrive out of order. */
   document.addEventListener('htmx:configRequest', function (event) {
     attempt = Math.max(attempt + 1, Date.now());
     event.detail.headers['X-Attempt'] = String(attempt);
@@ -17,7 +17,7 @@
     if (field) field.value = field.value.split('-')[0] + '-' + Date.now();
   }
 
-  /* An answer that leads elsewhere is not `successful`: whoever comes back to this page still has the same form. */
+  /* htmx does not count a redirect as `successful`, so a user who comes back to this page still has the same key. */
   document.addEventListener('htmx:afterRequest', function (event) {
     var form = event.detail.requestConfig.elt;
     if (event.detail.successful && !form.matches('[data-behaviour~="saves-itself"]')) renew(form);

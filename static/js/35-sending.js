@@ -1,6 +1,6 @@
-/* Every press is felt: after a moment the page says at its upper edge, which is always in sight, that it is on its way, and
-   how far files are. A second press starts nothing anew. It ends with an answer, the next page, or a file to save, which
-   leaves the page as it is; and as the browser tells nobody when it gives up, it ends after a while all the same. */
+/* Shows a loading indicator with upload progress at the top of the viewport shortly after a click, and ignores a second
+   click meanwhile. The indicator ends with a response, the next page or a download (which leaves the page in place).
+   Browsers fire no event when they give up a navigation, so it also ends after a timeout. */
 (function () {
   'use strict';
 
@@ -39,23 +39,25 @@
 
   function endLater(each) { window.setTimeout(function () { end(each); }, PATIENCE); }
 
-  /* The browser goes there itself. The cookie is taken back with the answer that is a file (core/pages.py). */
+  /* Show the indicator for an ordinary navigation. The server deletes the cookie when it responds with a download
+     (core/pages.py). */
   function leave(pressed) {
-    endAll(); /* it goes one way only */
+    endAll(); /* A new navigation cancels the previous one. */
     var each = begin(pressed);
     document.cookie = AWAITED + '; path=/; max-age=60; samesite=lax';
     if (isAwaited()) each.watch = window.setInterval(function () { if (!isAwaited()) end(each); }, MOMENT);
     endLater(each);
   }
 
-  /* Another page is on its way: until it is there, nothing has ended. To a place on this one the browser only scrolls. */
+  /* Return whether the response redirects to another page, in which case the indicator stays. A redirect to an anchor
+     on this page only scrolls. */
   function leadsAway(xhr) {
     var path = xhr.getResponseHeader('HX-Redirect');
     return Boolean(path) && (path.indexOf('#') < 0 || xhr.getResponseHeader('HX-Refresh') === 'true' ||
       new URL(path, window.location.href).pathname !== window.location.pathname);
   }
 
-  /* Whether a click on the link takes this window to another page of the house. */
+  /* Return whether a click on the link opens another page of this site in this window. */
   function isWay(link, event) {
     return !event.button && !event.ctrlKey && !event.metaKey && !event.shiftKey && !event.altKey && !link.target && !link.hasAttribute('download') &&
       link.host === window.location.host && (!link.hash || link.pathname + link.search !== window.location.pathname + window.location.search);
@@ -75,7 +77,7 @@
 
   window.addEventListener('submit', function (event) { if (find(event.target)) again(event); }, true);
 
-  /* What no script has taken over. */
+  /* Handle the links and forms that no script has intercepted. */
   window.addEventListener('click', function (event) {
     var pressed = pressedIn(event);
     if (!event.defaultPrevented && pressed && pressed.tagName === 'A' && isWay(pressed, event)) leave(pressed);
@@ -83,7 +85,7 @@
 
   window.addEventListener('submit', function (event) { if (!event.defaultPrevented) leave(event.target); });
 
-  /* What a person pressed, or files that go as soon as they are chosen; not what the page asks or saves by itself. */
+  /* Handle htmx requests from clicks, submissions and file uploads, but not polling or autosaves. */
   document.addEventListener('htmx:beforeRequest', function (event) {
     var pressed = event.detail.requestConfig.elt;
     var cause = event.detail.requestConfig.triggeringEvent;
@@ -104,7 +106,7 @@
     else end(each);
   });
 
-  /* Shown again; or somebody was asked whether to leave, and stays. */
+  /* Remove the indicator when the page is shown again, or when the user was asked whether to leave and stayed. */
   window.addEventListener('pageshow', endAll);
   window.addEventListener('popstate', endAll);
   window.addEventListener('beforeunload', function (event) {

@@ -1,5 +1,5 @@
-/* What a page comes with is said first: a refusal, or what was just done. The eye and the keyboard go there, and the title
-   says so too. */
+/* Moves the focus to the error summary or the flash message of a new page, and prefixes the document title accordingly,
+   so that users and screen readers notice it first. */
 (function () {
   'use strict';
 
@@ -22,13 +22,14 @@
       var field = link && document.getElementById(link.getAttribute('href').slice(1));
       if (!field) return;
       event.preventDefault();
-      /* The label is shown as well as the field. */
+      /* Scroll to the wrapper, so that the label is visible too. */
       (field.closest('.field') || field).scrollIntoView();
       field.focus({ preventScroll: true });
     });
   });
 
-  /* Of the same page loaded anew, the browser would show where one pressed. */
+  /* Scroll to the anchor. When the same page loads again, the browser would otherwise restore the old scroll
+     position. */
   function showPlace(place) {
     if (!place) return;
     window.history.scrollRestoration = 'manual';
@@ -36,7 +37,8 @@
     place.scrollIntoView();
   }
 
-  /* Who is led to a place of the page, or to a field, begins there, and hears it from the title alone. */
+  /* If the URL has an anchor or a field has the focus, the focus stays there and only the title announces the
+     message. */
   document.addEventListener('DOMContentLoaded', function () {
     var notice = document.querySelector('#notices .notice');
     if (!notice || document.querySelector('[data-behaviour~="error-summary"]')) return;

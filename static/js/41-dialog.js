@@ -1,11 +1,12 @@
-/* A dialog holds the keyboard, closes with Escape, and gives the focus back. So does an answer that took it. */
+/* Modal dialogs: they trap the focus, close on Escape and then restore the focus. The focus is also restored when an
+   htmx request has caused it to be lost. */
 (function () {
   'use strict';
 
   var returnTo = null;
   var asking = null;
-  var isPressed = false; /* by somebody who was there: some forms save themselves */
-  var part = null; /* what htmx brought last */
+  var isPressed = false; /* True if the focus was in the requesting element; an autosave may run without it. */
+  var part = null; /* The fragment that htmx loaded last. */
 
   document.addEventListener('htmx:load', function (event) { part = event.target; });
 
@@ -15,7 +16,7 @@
     return element && element.querySelector('h1, h2, h3');
   }
 
-  /* Where the button went with its part of the page, the heading of what came in its place. */
+  /* Restore the focus. If the button was swapped out, focus the heading of the fragment that replaced it. */
   function giveBack() {
     var target = returnTo;
     if (target && !document.body.contains(target)) {
@@ -28,16 +29,17 @@
 
   document.addEventListener('xiqiao:dialog-closed', giveBack);
 
-  /* The button that was pressed is disabled during its request and would have lost the focus. */
+  /* Remember the pressed button: it is disabled during its request and so loses the focus. */
   document.addEventListener('htmx:beforeRequest', function (event) {
     var element = event.detail.elt;
-    if (element.closest('.overlay') || !element.matches('form, a, button')) return; /* other things ask by themselves */
+    if (element.closest('.overlay') || !element.matches('form, a, button')) return; /* Other elements send background requests. */
     asking = element;
     isPressed = element.contains(document.activeElement);
     returnTo = element.matches('form') ? element.querySelector('button[type=submit]') : element;
   });
 
-  /* Another form that is refused while somebody types the password, or once they have signed in, does not ask for it anew. */
+  /* Ignore a 401 that arrives while a dialog is open or after the user has signed in again. It must not ask for the
+     password a second time. */
   document.addEventListener('htmx:beforeSwap', function (event) {
     var xhr = event.detail.xhr;
     var isSignedIn = xhr.signIns !== window.xiqiao.signIns();
@@ -47,7 +49,7 @@
     if (isSignedIn && told) window.xiqiao.announce('good', '已重新登录', told[1]);
   });
 
-  /* An answer that left the page as it was gives the keyboard its place again. */
+  /* Restore the focus if the request left it on the body. */
   document.addEventListener('htmx:afterRequest', function (event) {
     if (event.detail.requestConfig.elt !== asking) return;
     window.setTimeout(function () {

@@ -1,4 +1,4 @@
-/* A list to tick: 全选, and how many are ticked. Without scripts it is a plain form. */
+/* A list with checkboxes: adds 全选 and a count of the checked rows. Without scripts it is a plain form. */
 (function () {
   'use strict';
 
@@ -6,9 +6,9 @@
     var all = form.querySelector('[data-tick-all]');
     var allBox = all.querySelector('input');
     var tally = form.querySelector('[data-tally]');
-    var everything = form.querySelector('input[name=everything]'); /* the rows of all pages */
+    var everything = form.querySelector('input[name=everything]'); /* Selects the rows of all pages. */
 
-    /* By keyboard a long list lies between what was ticked last and the buttons. */
+    /* A skip link saves keyboard users from tabbing through the rest of the list to the buttons. */
     var way = window.xiqiao.make('a', { 'class': 'skip', href: '#main' }, ['到已选的操作']);
     way.addEventListener('click', function (event) {
       event.preventDefault();
@@ -50,7 +50,7 @@
       }
       count();
     });
-    /* Caught on the way down, so that htmx does not send a request about nothing. */
+    /* Stop an empty submission in the capture phase, before htmx sends it. */
     document.addEventListener('submit', function (event) {
       if (event.target !== form || ticked()) return;
       event.preventDefault();

@@ -1,10 +1,11 @@
-/* 返回, 打印 and 复制: hidden or plain links without scripts. And 更多操作, which closes as menus do. */
+/* The buttons 返回, 打印 and 复制, which are plain links or hidden without scripts, and the closing of the 更多操作
+   menu. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
 
-  /* Only back to a page of this site; otherwise the link's own address is right. */
+  /* Go back in the history only if the previous page belongs to this site. Otherwise follow the link. */
   xiqiao.behaviour('back', function (link) {
     link.addEventListener('click', function (event) {
       var came = document.referrer;
@@ -39,12 +40,12 @@
     button.addEventListener('click', function () { window.print(); });
   });
 
-  /* Paper cannot be unfolded. */
+  /* Expand collapsed sections before printing. */
   window.addEventListener('beforeprint', function () {
     Array.prototype.forEach.call(document.querySelectorAll('[data-printed-open] details'), function (fold) { fold.open = true; });
   });
 
-  /* The clipboard needs HTTPS; on a plain intranet address the text is selected and copied the old way. */
+  /* The Clipboard API needs HTTPS. On a plain-HTTP intranet address, select the text and use execCommand. */
   function copyOldWay(target) {
     if (target.select) {
       target.focus();

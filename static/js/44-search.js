@@ -1,5 +1,5 @@
-/* The field for everything. / goes there, or to its page where the head has no room for it; Enter opens the first line
-   that was found, arrows the others, Esc closes. */
+/* The global search field. The / key focuses it, or opens the search page if the header has no room for the field.
+   Enter opens the first result, the arrow keys move between results, and Escape closes them. */
 (function () {
   'use strict';
 
@@ -34,7 +34,7 @@
       form.querySelector('[role=status]').textContent = spoken();
     });
 
-    /* For screen readers: how many were found, and what Enter opens. */
+    /* Return the text for screen readers: the number of results and the one that Enter opens. */
     function spoken() {
       var first = found.querySelector('.hit');
       if (!first) return found.textContent;
@@ -65,7 +65,7 @@
     form.addEventListener('keydown', pressed);
     if (!isPanel) found.addEventListener('keydown', pressed);
 
-    /* Before an answer to these very words is there, the page of all that is found opens. */
+    /* Enter opens the first result only if the results match the current query. Otherwise it opens the results page. */
     form.addEventListener('submit', function (event) {
       var first = found.querySelector('.hit');
       if (!first || found.hidden || answered !== field.value || document.activeElement !== field) return;
@@ -73,8 +73,8 @@
       first.click();
     });
 
-    /* *Back* from a hit finds the words again, for whoever typed them: browsers leave the field of a page that is fetched
-       anew empty. */
+    /* Restore the query when the same account comes back from a result. Browsers leave the field empty on a page that
+       is fetched again. */
     if (isPanel) {
       var whose = document.body.getAttribute('data-account');
       var left = (window.history.state || {}).search;

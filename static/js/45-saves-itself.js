@@ -1,5 +1,5 @@
-/* A form that saves itself: two seconds after the last key, one request after the other, and again until it is stored.
-   Its line says one of three things: saved, on its way, or not saved and kept here. */
+/* Autosave. A form is sent two seconds after the last keystroke, one request at a time, and retried until it is saved.
+   Its status line shows one of three states: saved, saving, or not saved and kept on the page. */
 (function () {
   'use strict';
 
@@ -20,17 +20,18 @@
   function saverOf(form) { return savers.filter(function (each) { return each.form === form; })[0]; }
 
   xiqiao.behaviour('saves-itself', function (form) {
-    var answer = 'saved'; /* to the last request: saved, unsent (none came, it is tried again), refused (the person decides) */
-    var isChanged = false; /* since that request */
+    var answer = 'saved'; /* Result of the last request: saved, unsent (will be retried) or refused (the user decides). */
+    var isChanged = false; /* True if the form has changed since that request. */
     var running = null;
     var end = null;
     var timer = null;
     var wait = 0;
-    var pressed = {}; /* the button that has had no answer yet, by its name: it is pressed again with the next attempt */
+    var pressed = {}; /* The pressed button, by name. It is sent with each retry until a response arrives. */
 
     function place() { return document.querySelector(form.getAttribute('hx-target')); }
 
-    /* The answer itself says 已保存 with the time, or why not. */
+    /* Update the status line. After a completed request, the response itself shows 已保存 with the time, or the
+       error. */
     function say() {
       var isDone = !isChanged && !running;
       if (!place() || (isDone && (answer === 'saved' || place().querySelector('.summary, [data-waits]')))) return;
@@ -45,13 +46,13 @@
       timer = window.setTimeout(send, milliseconds);
     }
 
-    /* In the middle of a word it waits: the word is heard of, and brings it here again. */
+    /* Do not send during an IME composition. Its final `input` event schedules the save again. */
     function send() {
       window.clearTimeout(timer);
       if (!running && document.body.contains(form) && !xiqiao.isComposing(form)) form.dispatchEvent(new CustomEvent('store'));
     }
 
-    /* Resolves with whether what stands here now is stored. */
+    /* Save now, and resolve with whether the current values are saved. */
     function store() {
       if (running) return running.then(function () { return isChanged ? store() : answer === 'saved'; });
       if (!isChanged && answer !== 'unsent') return Promise.resolve(answer === 'saved');
@@ -59,7 +60,8 @@
       return running ? store() : Promise.resolve(false);
     }
 
-    /* A new token comes with the very answer that refused the old one. */
+    /* Retry an unsent save. Wait for a running request first: the new token arrives in the response that rejects the
+       old one. */
     function again() {
       if (running) running.then(again);
       else if (answer === 'unsent') after(0);
@@ -71,18 +73,20 @@
       after(PAUSE);
     });
 
-    /* In a line of text it presses no button: the first one may decide something about other people. */
+    /* Enter in a text field only saves. It must not press the first button, which may decide something about other
+       people. */
     form.addEventListener('keydown', function (event) {
       if (event.key !== 'Enter' || event.isComposing || !event.target.matches('input:not([type=submit])')) return;
       event.preventDefault();
       store();
     });
 
-    /* Whoever has to sign in first is not told to press again. htmx remembers the last button longer than it counts. */
+    /* X-Saves-Itself stops the sign-in dialog from telling the user to press the button again. htmx remembers the last
+       clicked button for too long, so the button values are set here. */
     form.addEventListener('htmx:configRequest', function (event) {
       if (event.target !== form) return;
       event.detail.headers['X-Saves-Itself'] = '1';
-      event.detail.timeout = PATIENCE + lengthOf(form); /* a millisecond more for each character: nine bytes */
+      event.detail.timeout = PATIENCE + lengthOf(form); /* One more millisecond per character (nine bytes when encoded). */
       var sent = event.detail.parameters;
       var isPress = event.detail.triggeringEvent.type === 'submit';
       if (isPress) pressed = {};
@@ -110,7 +114,7 @@
       } else if (status === 0 || status === 400 || status === 401 || status === 429 || status >= 500) {
         answer = 'unsent';
         wait = xiqiao.longer(wait);
-        if (status !== 400 && status !== 401) after(wait); /* for a new sign-in it waits */
+        if (status !== 400 && status !== 401) after(wait); /* A 400 or 401 waits for a new sign-in. */
       } else {
         answer = 'refused';
       }
@@ -120,7 +124,7 @@
       end();
     }
 
-    /* The browser would put an older text over what is stored now when the page is loaded again. */
+    /* On reload, the browser would otherwise restore older text over the saved values. */
     form.setAttribute('autocomplete', 'off');
 
     savers = savers.filter(isThere);
@@ -129,7 +133,7 @@
       isStored: function () { return !running && !isChanged && answer === 'saved'; }
     });
 
-    /* On a slow line people type before the scripts are there. */
+    /* On a slow connection the user may have typed before the scripts loaded. */
     if (Array.prototype.some.call(form.elements, xiqiao.isTyped)) form.dispatchEvent(new Event('input', { bubbles: true }));
   });
 
@@ -147,11 +151,11 @@
     return !saver || saver.isStored();
   };
 
-  /* What saves itself in a way of its own: `store` resolves with a form that is not stored, or null. */
+  /* Register a custom autosaver. `store` resolves with a form that is not saved, or with null. */
   xiqiao.storesToo = function (store) { others.push(store); };
 
-  /* Stores at once whatever on the page saves itself. Resolves with the forms that are not stored: no network, refused,
-     or in conflict with what somebody else saved. */
+  /* Flush every autosaver on the page. Resolve with the forms that are not saved because of a network failure, a
+     validation error or an edit conflict. */
   xiqiao.storeAll = function () {
     return new Promise(xiqiao.whenWordStands).then(function () {
       savers = savers.filter(isThere);

@@ -1,4 +1,4 @@
-/* A field for long text is as high as what stands in it, up to half a screen. */
+/* Grows a textarea with its content, up to about half a screen. */
 (function () {
   'use strict';
 

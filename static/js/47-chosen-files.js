@@ -1,5 +1,5 @@
-/* A chosen file goes with its own form alone: a button elsewhere on the page would drop it without a word. Said once;
-   whoever presses again means it. */
+/* Warns before chosen files are lost. A file is uploaded only with its own form, so submitting another form would
+   silently drop it. The warning appears once; a second press goes through. */
 (function () {
   'use strict';
 
@@ -7,7 +7,7 @@
   var warned = null;
   var isLeaving = false;
 
-  /* What is put into a part of the page leaves all else where it is. */
+  /* Return whether the form swaps only a fragment and leaves the rest of the page in place. */
   xiqiao.staysHere = function (form) { return /^#(?!main$)/.test(form.getAttribute('hx-target')); };
 
   function chosen() {
@@ -32,7 +32,8 @@
     button.focus();
   }, true);
 
-  /* What the press itself leads to is no touch beside: the browser's own way with a plain form, or a good answer. */
+  /* Do not warn about a navigation that the submission itself causes: a plain form post, or a redirect in the
+     response. */
   window.addEventListener('submit', function (event) { 
     if (!event.defaultPrevented && event.target.getAttribute('method') === 'post') isLeaving = true;
   });
@@ -40,7 +41,7 @@
     if (event.detail.xhr.getResponseHeader('HX-Redirect') && !xiqiao.staysHere(event.detail.requestConfig.elt)) isLeaving = true;
   });
 
-  /* 返回 and the tab bar drop it as well, also while it is being sent. */
+  /* 返回 and the tab bar would also drop the file, even during its upload. */
   window.addEventListener('beforeunload', function (event) {
     if (isLeaving || !chosen().length) {
       isLeaving = false;

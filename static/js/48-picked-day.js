@@ -1,4 +1,4 @@
-/* A day that is picked from a month stands in the field above it, too. */
+/* Copies the day that is picked in the month grid into the text field above it. */
 document.addEventListener('change', function (event) {
   'use strict';
 

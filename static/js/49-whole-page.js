@@ -1,6 +1,7 @@
-/* What acts on a whole page takes the whole page. A button or link within `data-whole-page` (提交, 打印送签, 定稿) first
-   stores whatever saves itself; then it names each part that is not stored: a vote without 保存, a task not handed out, a
-   conflict without an answer; and stops there. Whoever leaves a page that is being saved waits for that alone. */
+/* Saves pending input before an action on the whole page. A button or link inside `data-whole-page` (提交, 打印送签,
+   定稿) first flushes all autosavers. If any part is still unsaved, such as a vote without 保存, an unassigned task or
+   an unresolved conflict, the action stops and those parts are listed. Leaving a page during an autosave only waits for
+   that save. */
 (function () {
   'use strict';
 
@@ -10,7 +11,7 @@
   var MOMENT = 150;
   var passing = null;
   var isBusy = false;
-  var stopped = null; /* the press that was stopped, and the forms that were named */
+  var stopped = null; /* The blocked button and the forms that were listed as unsaved. */
 
   function list(selector, root) { return Array.prototype.slice.call((root || document).querySelectorAll(selector)); }
 
@@ -24,7 +25,7 @@
 
   xiqiao.isTyped = isTyped;
 
-  /* A form within its `data-part`, which has a name and holds the messages beside the form. */
+  /* Return the `data-part` wrapper of a form. It carries a name and contains the messages about the form. */
   function partOf(form) { return form.closest('[data-part]') || form; }
 
   function isOpen(form) {
@@ -32,7 +33,7 @@
     return Boolean(partOf(form).querySelector('.summary')) || (!form.matches(SAVER) && Array.prototype.some.call(form.elements, isTyped));
   }
 
-  /* 表决“修缮党群服务站”, or what stands above it. */
+  /* Return a name for the form, such as 表决“修缮党群服务站”, or else the heading above it. */
   function nameOf(form) {
     var part = form.closest('[data-part]');
     var typed = list('input[type=text], textarea', form).filter(function (field) { return field.value.trim(); })[0];
@@ -74,7 +75,7 @@
     return box;
   }
 
-  /* What was named may be stored meanwhile, and the buttons drawn anew without the list. */
+  /* Update the list after each request: a listed form may be saved by now, or a swap may have removed the list. */
   document.addEventListener('htmx:afterRequest', function () {
     window.setTimeout(function () {
       var pressed = stopped && present(stopped.pressed);
@@ -84,7 +85,7 @@
     }, 50);
   });
 
-  /* What was stored just now may have shown what is still missing, and taken the button away. */
+  /* Focus the list of missing items. The save may have produced that list and removed the button. */
   function lacks() {
     var link = document.querySelector('#missing a');
     if (!link) return;
@@ -94,13 +95,13 @@
 
   function aim(pressed) { return pressed.href || pressed.form.action; }
 
-  /* What was saved may have drawn the buttons anew, or taken one away. */
+  /* Find the pressed button again, since a save may have replaced or removed it. */
   function present(pressed) {
     if (document.body.contains(pressed)) return pressed;
     return list(PRESSED).filter(function (each) { return each.textContent === pressed.textContent && aim(each) === aim(pressed); })[0];
   }
 
-  /* A form that was drawn a moment ago is not in htmx's hands yet. */
+  /* Repeat the click. htmx may not yet have processed a form that was just swapped in. */
   function goOn(pressed, event) {
     if (pressed.form) window.htmx.process(pressed.form);
     passing = pressed;
@@ -108,7 +109,7 @@
     passing = null;
   }
 
-  /* Whose answer was lost is asked once more at once: it is mostly there. */
+  /* Retry once immediately: if only the response was lost, the second attempt usually succeeds. */
   function storeAll() {
     return xiqiao.storeAll().then(function (unsaved) { return unsaved.length ? xiqiao.storeAll() : unsaved; });
   }

@@ -1,5 +1,5 @@
-/* Sheets once reopened without a network from copies that this worker gave out. Today the browser's own cache keeps one page
-   with all of them (static/js/day): what is left of the copies goes, and then the worker itself. */
+/* A service worker that only removes its predecessor, which served cached score sheets offline. It deletes the old
+   caches and unregisters itself. Today the HTTP cache holds one page with all sheets (static/js/day). */
 (function () {
   'use strict';
 

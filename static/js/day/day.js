@@ -1,5 +1,5 @@
-/* 今天的评分: the stations of a judge, and each sheet over the list, without a request. Marks are those of the phone's store;
-   the server's are put there first. */
+/* The page 今天的评分: the list of a judge's stations, with score sheets that open over it without a request. Marks are
+   always read from the store on the device; those from the server are copied there first. */
 (function () {
   'use strict';
 
@@ -27,11 +27,11 @@
     function links() { return all(list, '[data-station]'); }
     function linkOf(station) { return list.querySelector('[data-station="' + station + '"]'); }
     function toldOf(link) { return JSON.parse(link.getAttribute('data-told')); }
-    /* To its sheet on this page, also before the phone's store has answered. */
+    /* Point the link at its sheet on this page. This must work before IndexedDB has responded. */
     function lead(link) { link.setAttribute('href', '#s' + link.getAttribute('data-station') + (toldOf(link).submitted ? '-done' : '')); }
     function isHere(record, link) { return String(record.station) === link.getAttribute('data-station') && record.token === toldOf(link).token; }
 
-    /* --- one sheet --- */
+    /* --- One sheet --- */
 
     function build(link) {
       var section = xiqiao.daySheet(day, link);
@@ -49,7 +49,7 @@
     function sheetOf(link) {
       var there = sheets.querySelector('[data-sheet-of="' + link.getAttribute('data-station') + '"]');
       if (there && isOf(there, link)) return there;
-      xiqiao.remove(there); /* it was taken back or returned, or one more indicator was opened */
+      xiqiao.remove(there); /* Outdated: it was withdrawn or returned, or another indicator was opened. */
       return build(link);
     }
 
@@ -59,12 +59,12 @@
         key: xiqiao.submissions.key(station), station: station, place: link.getAttribute('data-place'), token: toldOf(link).token,
         url: address + '/' + station + '/submission', at: Date.now(), state: 'waiting'
       }).then(function () {
-        window.location.replace('#s' + station + '-done'); /* 后退 leads to the list, not to the sheet */
+        window.location.replace('#s' + station + '-done'); /* Back must lead to the list, not to the sheet. */
         return xiqiao.queue.send();
       });
     }
 
-    /* --- after it --- */
+    /* --- After submission --- */
 
     function outcome(link, record, marks) {
       var told = toldOf(link);
@@ -85,7 +85,7 @@
       var following = handedIn.querySelector('[data-following]');
       var next = links().filter(function (each) { return each !== link && !isOver(each, records); })[0];
       var takeBack = handedIn.querySelector('[data-take-back]');
-      if (!record && !toldOf(link).submitted) return window.location.replace('#s' + link.getAttribute('data-station')); /* it came back */
+      if (!record && !toldOf(link).submitted) return window.location.replace('#s' + link.getAttribute('data-station')); /* The sheet is open again. */
       handedIn.querySelector('[data-outcome]').textContent = said[1];
       handedIn.querySelector('[data-outcome]').className = 'ready ' + said[0];
       following.textContent = '';
@@ -94,7 +94,7 @@
       handedIn.querySelector('[data-look]').href = '/sheets/' + link.getAttribute('data-station');
       handedIn.querySelector('[data-look]').hidden = record ? record.state !== 'saved' : !toldOf(link).submitted;
       takeBack.onclick = function () { takeBackSheet(link, record); };
-      if (toldOf(link).submitted && marks.some(function (each) { return isOfStation(each) && each.state === 'refused'; })) takeBack.hidden = true; /* it stands with what was refused */
+      if (toldOf(link).submitted && marks.some(function (each) { return isOfStation(each) && each.state === 'refused'; })) takeBack.hidden = true; /* The button is then shown beside the rejected marks. */
       settle(handedIn.querySelector('[data-settle-here]'), marks.filter(isOfStation), [], photographs.filter(isOfStation));
     }
 
@@ -106,7 +106,8 @@
       return copy;
     }
 
-    /* What is not sent yet is simply not handed in. Else the server gives the sheet back, with all its marks. */
+    /* Withdraw a submission. One that is still queued is deleted; otherwise the server reopens the sheet with all its
+       marks. */
     function takeBackSheet(link, record) {
       var station = link.getAttribute('data-station');
       var forgotten = record ? function () { return xiqiao.submissions.remove([record.key]); } : function () { return Promise.resolve(); };
@@ -131,7 +132,7 @@
       });
     }
 
-    /* --- the list --- */
+    /* --- The list of stations --- */
 
     function isOver(link, records) {
       return records.some(function (each) { return isHere(each, link) && each.state !== 'refused'; }) || Boolean(toldOf(link).submitted);
@@ -191,12 +192,13 @@
       });
     }
 
-    /* Without a network nothing on the page leads to where there is only the browser's own error. */
+    /* Show the network state. Offline, the class cut-off hides links that would only lead to the browser's error
+       page. */
     function sayNetwork() {
       var isCutOff = xiqiao.queue.isCutOff();
       document.body.classList.toggle('cut-off', isCutOff);
       if (isCutOff) say('wait', '△ 没有网络，照样评。评过的存在手机里，有网络自己发出去。');
-      else say.apply(null, say.known || ['', '']); /* signed out: the dialog says it */
+      else say.apply(null, say.known || ['', '']); /* An expired session is reported by the dialog. */
     }
 
     function say(kind, text, button) {
@@ -212,7 +214,7 @@
       sayNetwork();
     }
 
-    /* --- with the server --- */
+    /* --- Synchronisation with the server --- */
 
     function takeMarks() {
       var asked = Date.now();
@@ -221,7 +223,7 @@
         return response.json();
       }).then(function (answer) {
         if (answer.account !== xiqiao.account()) {
-          window.location.reload(); /* the copy of who was here before */
+          window.location.reload(); /* This is the cached page of the previous user. */
           throw new Error('another account');
         }
         return xiqiao.marks.take(answer.marks.map(function (mark) {
@@ -237,13 +239,14 @@
       });
     }
 
-    /* The list and the indicators as they are now; sheets that are open stay as they are until they are opened anew. */
+    /* Update the list and the indicators from a fresh copy of the page. Open sheets do not change until they are
+       reopened. */
     function put(page) {
       var fresh = page.getElementById('day');
       var text = fresh.querySelector('[data-list]').outerHTML;
       document.querySelector('meta[name="csrf-token"]').setAttribute('content', page.querySelector('meta[name="csrf-token"]').getAttribute('content'));
       if (dayPage.filesOf(page).join() !== dayPage.filesOf(document).join() || page.documentElement.className !== look) {
-        if (!window.location.hash) window.location.reload(); /* the program is a newer one, or 大字 was pressed */
+        if (!window.location.hash) window.location.reload(); /* A new release, or 大字 was switched. */
         return;
       }
       all(day, '[data-rubric]').forEach(xiqiao.remove);
@@ -255,19 +258,20 @@
       xiqiao.start(list);
     }
 
-    /* A record of a sheet that was handed in is needed until the page itself says so. */
+    /* Delete a local submission record once the page from the server reflects the submission. */
     function forgetSettled() {
       return xiqiao.submissions.mine().then(function (records) {
         return xiqiao.submissions.remove(records.filter(function (each) {
           var link = linkOf(each.station);
-          if (each.state !== 'saved') return link && toldOf(link).submitted; /* on another device */
+          if (each.state !== 'saved') return link && toldOf(link).submitted; /* It was submitted on another device. */
           return link && (toldOf(link).submitted || toldOf(link).token !== each.token);
         }).map(function (each) { return each.key; }));
       }).catch(function () {});
     }
 
-    /* A 回避 was undone, or the station takes part again: what was refused for that alone goes on its way. Marks of a sheet
-       that was taken back on another device go to the one that followed it: where that says otherwise, the judge is asked. */
+    /* Requeue records that were rejected only because the sheet was closed, after a 回避 was undone or the station
+       takes part again. Marks of a sheet that was withdrawn on another device move to its successor; if they conflict
+       with the marks there, the judge is asked. */
     function sendAgain() {
       return Promise.all([xiqiao.marks.mine(), xiqiao.photographs.unsent(), xiqiao.submissions.mine()]).then(function (all) {
         all[0].concat(all[1], all[2]).forEach(function (each) {
@@ -285,7 +289,8 @@
       });
     }
 
-    /* The sheet is another one than this page knows: handed in or taken back on another device. Each is asked about once. */
+    /* A rejection may mean that the sheet was submitted or withdrawn on another device. Refresh once per rejected
+       record. */
     var heard = {};
     function hear(record) {
       var sign = record && record.state === 'refused' && !record.stored && record.key + record.at + record.token;
@@ -294,12 +299,12 @@
       renew(true);
     }
 
-    /* What the address names came, was handed in or is another sheet since. */
+    /* Route again if the sheet in the URL has since appeared, been submitted or been replaced. */
     function follow() {
       var link = linkOf((/^#s(\d+)/.exec(window.location.hash) || [])[1]);
       var sheet = link && sheets.querySelector('[data-sheet-of="' + link.getAttribute('data-station') + '"]:not([hidden])');
       if (!link || (list.hidden && !(sheet && (toldOf(link).submitted || !isOf(sheet, link))))) return;
-      hasRouted = false; /* the list was not where it was opened from */
+      hasRouted = false; /* The sheet was not opened from the list. */
       route();
     }
 
@@ -339,12 +344,13 @@
       return renewing;
     }
 
-    /* --- which of them is shown --- */
+    /* --- Routing --- */
 
-    /* The way back is the phone's own: it leads to the list, not to where a sheet was left. */
+    /* If a sheet was opened from the list, its back link uses the browser history. Back always leads to the list, never
+       to an earlier sheet. */
     var isFromList = false;
     var hasRouted = false;
-    var goal = null; /* the indicator that a sheet is opened for */
+    var goal = null; /* The indicator to scroll to when the sheet opens. */
     day.addEventListener('click', function (event) {
       var link = event.target.closest('a.back, [data-following] a');
       var mended = event.target.closest('[data-to]');
@@ -358,7 +364,7 @@
     function route() {
       var found = /^#s(\d+)(-done)?$/.exec(window.location.hash);
       var link = found && linkOf(found[1]);
-      var isOver = link && Boolean(found[2] || toldOf(link).submitted); /* from another device, too */
+      var isOver = link && Boolean(found[2] || toldOf(link).submitted); /* It may have been submitted on another device. */
       var sheet = link && !isOver ? sheetOf(link) : null;
       isFromList = isFromList || (Boolean(link) && !list.hidden && hasRouted);
       isFromList = isFromList && Boolean(link);
@@ -367,7 +373,7 @@
       list.hidden = Boolean(link);
       handedIn.hidden = !isOver;
       if (isOver) {
-        handedIn.innerHTML = ofNone; /* nothing of the station before, until the phone's store has answered */
+        handedIn.innerHTML = ofNone; /* Clear the previous station while IndexedDB is being read. */
         handedIn.querySelector('[data-title]').textContent = link.getAttribute('data-place');
       }
       all(sheets, '[data-sheet-of]').forEach(function (each) { each.hidden = each !== sheet; });
@@ -375,10 +381,10 @@
       var card = sheet && goal && sheet.querySelector('[data-card][data-indicator="' + goal + '"]');
       if (card) card.scrollIntoView();
       goal = null;
-      xiqiao.queue.tell(); /* what is said elsewhere than at its card, too */
+      xiqiao.queue.tell(); /* Also update the messages outside the cards. */
     }
 
-    /* Each view is a page of its own for those who listen: it begins at its heading, and has its title. */
+    /* For screen readers each view acts as a page: its heading gets the focus and becomes the document title. */
     function nameView() {
       var heading = all(day, 'h1, [data-title]').filter(function (each) { return each.offsetParent; })[0];
       heading.setAttribute('tabindex', '-1');
@@ -392,13 +398,13 @@
     });
     window.addEventListener('offline', sayNetwork);
     window.addEventListener('hashchange', function () {
-      document.getElementById('notices').textContent = ''; /* said of what was open before */
+      document.getElementById('notices').textContent = ''; /* They were about the previous view. */
       route();
       nameView();
-      if (!/-done$/.test(window.location.hash)) renew(); /* another phone may have handed in since */
+      if (!/-done$/.test(window.location.hash)) renew(); /* Another phone may have submitted meanwhile. */
     });
     document.addEventListener('visibilitychange', function () { if (!document.hidden) renew(); });
-    var behind = null; /* the list behind a sheet is drawn once nothing more is heard */
+    var behind = null; /* Debounce timer for redrawing the list while a sheet covers it. */
     xiqiao.queue.listen(function (unsent, record) {
       hear(record);
       window.clearTimeout(behind);

@@ -1,5 +1,5 @@
-/* What was refused, above the stations: two phones with two marks, one tap for either; and what a station or a round does not
-   take any more, once for all its marks. */
+/* Shows rejected marks and submissions above the stations, with buttons to resolve them. If two phones gave different
+   marks, one tap chooses either. If a station or round accepts no more marks, one notice covers all of them. */
 (function () {
   'use strict';
 
@@ -45,7 +45,7 @@
     return Promise.all([xiqiao.marks.remove(keys(records)), xiqiao.photographs.remove(keys(photographs))]).then(xiqiao.queue.tell);
   }
 
-  /* The sheet was handed in on another device, without these. */
+  /* Build the notice for a sheet that another device submitted without these marks. */
   function handedInElsewhere(day, records, photographs, link, takeBack) {
     var told = JSON.parse(link.getAttribute('data-told'));
     var way = told.mends ? [xiqiao.button('改一改', function () { takeBack(link); })] : [];
@@ -68,22 +68,23 @@
     return box;
   }
 
-  /* Of a sheet that can be filled in: at its card. */
+  /* Build the notice for a rejected mark on an open sheet, with a link to its card. */
   function toMend(record) {
     return xiqiao.notice('warn', record.place + '　' + record.title, record.refusal, [
       make('a', { 'class': 'button', href: '#s' + record.station, 'data-to': record.indicator }, ['去改'])
     ]);
   }
 
-  /* A sheet that was handed in on the phone and came too late. */
+  /* Build the notice for a submission that reached the server too late. */
   function notHandedIn(record) {
     return xiqiao.notice('warn', record.place + '没交上', record.refusal || '这一站现在不用您评了。', [
       xiqiao.button('知道了', function () { xiqiao.submissions.remove([record.key]).then(xiqiao.queue.tell); })
     ]);
   }
 
-  /* `marks`, `submissions` and `photographs`: all of this account, or of a station; `links`: the stations of the day; `takeBack`
-     takes the sheet of one of them back. Drawn anew only when something is different: nobody loses the button under the finger. */
+  /* Render the notices into `place`. `marks`, `submissions` and `photographs` are the records of this account or of one
+     station. `links` are the stations of the day, and `takeBack` withdraws the sheet of one of them. The notices are
+     redrawn only on a change, so that no button disappears while it is being tapped. */
   xiqiao.daySettle = function (place, day, marks, submissions, photographs, links, takeBack) {
     function linkOf(station) { return links.filter(function (link) { return link.getAttribute('data-station') === String(station); })[0]; }
     function toldOf(link) { return link ? JSON.parse(link.getAttribute('data-told')) : {}; }

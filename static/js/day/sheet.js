@@ -1,4 +1,4 @@
-/* The sheet of one station of 今天的评分, made of the indicators that the page has once for all stations. */
+/* Builds the sheet of one station on 今天的评分 from the indicator templates that all stations share. */
 (function () {
   'use strict';
 
@@ -10,9 +10,9 @@
     var box = make('div', {});
     box.innerHTML = day.querySelector('[data-rubric="' + told.rubric + '"]').innerHTML
       .replace(/ (id|for|aria-describedby)="m(\d)/g, ' $1="s' + station + 'm$2').replace(/\/sheets\/0\//g, '/sheets/' + station + '/');
-    /* After an objection only what it was about is looked at again. */
+    /* After an objection, only the disputed indicators are scored again. */
     all(box, '[data-card]').forEach(function (each) { if (told.only.length && told.only.indexOf(Number(each.getAttribute('data-indicator'))) < 0) xiqiao.remove(each); });
-    /* What is not asked of the judge folds at the end. */
+    /* Indicators that this judge does not score go into a collapsed section at the end. */
     var others = all(day.querySelector('[data-list] [data-apart="' + station + '"]').content, '.shared-mark').map(function (each) {
       xiqiao.remove(box.querySelector('[id="' + each.id + '"]'));
       return document.importNode(each, true);
@@ -31,7 +31,7 @@
     return box;
   }
 
-  /* `link`: the station's line on the list. */
+  /* `link` is the station's entry in the list. */
   xiqiao.daySheet = function (day, link) {
     var told = JSON.parse(link.getAttribute('data-told'));
     var station = link.getAttribute('data-station');

@@ -1,4 +1,4 @@
-/* A list is sent as soon as its file is chosen. */
+/* Submits the import form as soon as a file is chosen. */
 (function () {
   'use strict';
 

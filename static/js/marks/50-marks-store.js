@@ -1,22 +1,24 @@
-/* Marks that are on their way, in IndexedDB: one record per account, station and indicator, the latest change alone.
-   {key, account, station, place, indicator, title, url, token, entry, words, reason, drawn_from, at, page, attempt, state, tried, refusal}
-   words: how its button says the entry, for when the table of indicators is gone.
-   state: begun (no whole mark yet), emptied (of a mark that stands), waiting (to be sent), refused (the person decides), saved (drawn_from is what the server stores).
-   closed: it was refused as everything for that sheet is; goes again once the sheet is open (day.js).
-   drawn_from: the version that was last seen; attempt: what this change is called;
-   tried: those that were sent without an answer. */
+/* IndexedDB store of marks. There is one record per account, station and indicator, with only the latest change:
+   {key, account, station, place, indicator, title, url, token, entry, words, reason, drawn_from, at, page, attempt,
+   state, tried, refusal}
+   words: the button label of the entry, for use when the indicators are no longer on the page.
+   state: begun (incomplete), emptied (an existing mark is now incomplete), waiting (queued), refused (the user decides)
+   or saved (drawn_from is the version on the server).
+   closed: rejected because the whole sheet is closed; it is retried once the sheet reopens (day.js).
+   drawn_from: the version last seen. attempt: the id of this change. tried: ids that were sent without a response. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
   var device = xiqiao.deviceStore('xiqiao-marks', ['marks']);
 
-  /* What the disk did not take (it is full, or there is none): here as long as the page is, and sent all the same. */
+  /* Records that IndexedDB could not store (it is full or unavailable). They last as long as the page and are still
+     sent. */
   var loose = {};
 
   function key(station, indicator) { return device.key(station + '/' + indicator); }
 
-  /* What is being typed lies beside the mark until the hand rests, under a key of its own. */
+  /* Input in progress is stored under a separate key until the user pauses typing. */
   var TYPED = '/typed';
   function isTyped(record) { return record.key.slice(-TYPED.length) === TYPED; }
 
@@ -29,8 +31,8 @@
   function isUnsent(record) { return record.state === 'waiting' || record.state === 'refused'; }
   function isLoose() { return Object.keys(loose).some(function (name) { return isUnsent(loose[name]); }); }
 
-  /* `make` gets the record as it is, and answers what it shall be; nothing: as it is. Resolves with that when it is on the
-     disk, or kept in this page. */
+  /* Update a record. `make` gets the current record and returns the new one, or nothing to leave it unchanged. Resolve
+     with that result once it is on disk or in `loose`. */
   function replace(name, make) {
     var made;
     return device.run('readwrite', function (transaction) {
@@ -43,12 +45,12 @@
     }).then(function () { delete loose[name]; }, function () {
       made = made || make(loose[name]);
       if (made) loose[name] = made;
-      if (made && made.state === 'saved') return forget([name]); /* or the older one there would be sent again */
+      if (made && made.state === 'saved') return forget([name]); /* Otherwise the older record on disk would be sent again. */
     }).then(function () { return made; });
   }
 
-  /* A change on top of one that was not sent yet keeps the version that that one was drawn from. One that this very page
-     sent may be saved before the page hears of it: what is tapped in between goes on from what was saved. */
+  /* Store a change. If it replaces an unsent change, it keeps that one's base version. A change from this page may also
+     be saved before the page learns of it; a tap in that interval builds on the saved version. */
   function put(record) {
     return replace(record.key, function (before) {
       if (before && before.token === record.token && (before.state !== 'saved' || before.page === record.page)) {
@@ -59,7 +61,7 @@
     });
   }
 
-  /* Change a record only if it is still the one that was sent: who went on tapping meanwhile keeps the later entry. */
+  /* Apply `same` if the record is still the one that was sent, and otherwise `other`, so that a later entry is kept. */
   function settle(sent, same, other) {
     return replace(sent.key, function (now) {
       if (!now) return;
@@ -70,10 +72,11 @@
     });
   }
 
-  /* What the server has, as records that are saved. What waits here is settled by sending it. */
+  /* Store the marks from the server as saved records. Queued records are left alone: sending them resolves any
+     difference. */
   function take(records) {
     function isNews(record, before) {
-      if (before && before.state === 'refused' && before.entry === record.entry && before.reason === record.reason) return true; /* it is there */
+      if (before && before.state === 'refused' && before.entry === record.entry && before.reason === record.reason) return true; /* The server has the same mark. */
       return !before || (before.state === 'saved' && (before.token !== record.token || before.drawn_from < record.drawn_from));
     }
     return device.run('readwrite', function (transaction) {
@@ -101,7 +104,7 @@
     return device.write(record.key, record).catch(function () {});
   }
 
-  /* The next page makes marks of what was typed last, unless the page that was left could still do it. */
+  /* Turn the input that the previous page left in progress into marks, unless that page managed to do so itself. */
   function takeTyped() {
     return device.mine('marks').then(function (all) {
       return Promise.all(all.filter(isTyped).map(function (record) {
@@ -118,7 +121,7 @@
     return forget(keys);
   }
 
-  /* What is in this page alone goes with it. */
+  /* Warn before leaving if unsent marks exist only in memory. */
   window.addEventListener('beforeunload', function (event) {
     if (!isLoose()) return;
     event.preventDefault();

@@ -1,6 +1,7 @@
-/* Photographs for the sheets that are on their way. What they are and their bytes lie apart, so that a list loads none:
-   {key, isPhotograph, station, place, indicator, title, entry, url, type, small, at, state, refusal}, as marks are.
-   `isWhole`: as it was taken, and to be made smaller; so it is kept at once, whatever becomes of the page. */
+/* IndexedDB store of score sheet photographs that await upload. Metadata and bytes are in separate stores, so that
+   listing loads no image. Records resemble those of marks: {key, isPhotograph, station, place, indicator, title, entry,
+   url, type, small, at, state, refusal}. `isWhole` marks an original that still has to be scaled down. The original is
+   stored first, so that it survives if the page is closed. */
 (function () {
   'use strict';
 
@@ -31,7 +32,7 @@
     });
   }
 
-  /* As a buffer: older Safari keeps no Blob. */
+  /* Read the picture as an ArrayBuffer, because older Safari cannot store a Blob in IndexedDB. */
   function octetsOf(picture) {
     return new Promise(function (done, failed) {
       var reader = new FileReader();
@@ -46,12 +47,12 @@
       return device.run('readwrite', function (transaction) {
         transaction.objectStore('photographs').put(record);
         transaction.objectStore('octets').put({ key: record.key, octets: octets });
-        if (transaction.commit) transaction.commit(); /* or it ends with a page that is left meanwhile */
+        if (transaction.commit) transaction.commit(); /* Otherwise leaving the page would abort it. */
       });
     });
   }
 
-  /* In its place, unless it was taken away meanwhile. */
+  /* Replace the original with the smaller picture, unless the user has removed it meanwhile. */
   function replace(record, made) {
     return octetsOf(made.picture).then(function (octets) {
       return device.run('readwrite', function (transaction, give) {
@@ -84,15 +85,15 @@
     blob: blob,
     change: change,
     remove: remove,
-    /* As it was taken; smaller where the device has no room for that. */
+    /* Store the original, or a smaller version if the device has no room for it. */
     put: function (record, picture) {
       record.isWhole = true;
       return put(record, picture).catch(function () {
         return shrunk(picture).then(function (made) { return put(described(record, made), made.picture); });
       });
     },
-    /* Made smaller, once; resolves with the record as it is then, with nothing if it was taken away meanwhile. What cannot
-       be made smaller goes as it is. */
+    /* Scale the picture down, once. Resolve with the updated record, or with nothing if it was removed meanwhile. A
+       picture that cannot be scaled is sent as it is. */
     lighten: function (record) {
       function end() { delete lightening[record.key]; }
       if (!record.isWhole || !xiqiao.pictures) return Promise.resolve(record);
@@ -102,13 +103,14 @@
       }
       return lightening[record.key];
     },
-    /* The first one first. A device that cannot keep photographs has none, and marks go their way. */
+    /* Return the photographs, oldest first. If the store fails, return none, so that marks are still sent. */
     unsent: function () {
       return device.mine('photographs').then(function (all) {
         return all.sort(function (one, other) { return one.at - other.at; });
       }, function () { return []; });
     },
-    /* The record as the answer leaves it, with how many there are now if it arrived; null if nothing is said of it. */
+    /* Apply an upload response. Resolve with the record (after a success it has `count`, the new number of
+       photographs), or with null if the response decides nothing about it. */
     settle: function (record, response) {
       if (response.ok) {
         return response.json().then(function (answer) {

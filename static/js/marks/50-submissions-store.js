@@ -1,5 +1,6 @@
-/* 提交 that is on its way, in IndexedDB: one record per account and station, until a page of the server's knows of it.
-   {key, station, place, url, token, at, state, refusal, sentence, mends}; state: waiting, refused, saved. */
+/* IndexedDB store of sheet submissions (提交). There is one record per account and station, kept until a page from the
+   server reflects it: {key, station, place, url, token, at, state, refusal, sentence, mends}. `state` is waiting,
+   refused or saved. */
 (function () {
   'use strict';
 
@@ -12,7 +13,7 @@
     return device.write(record.key, record).then(function () { return record; });
   }
 
-  /* Changed only if it is still there: who pressed 改一改 meanwhile has taken it back. */
+  /* Update the record only if it still exists. The judge may have withdrawn it with 改一改 meanwhile. */
   function change(record, changes) {
     return device.run('readwrite', function (transaction, give) {
       var store = transaction.objectStore('submissions');
@@ -26,7 +27,8 @@
     });
   }
 
-  /* A sheet is handed in when all of its marks have arrived: with the versions that the judge saw. */
+  /* Return whether all marks of the sheet are saved, so that it can be submitted. Note in `seen` the versions that the
+     judge saw. */
   function isComplete(record, marks) {
     var here = marks.filter(function (mark) { return String(mark.station) === String(record.station) && mark.token === record.token; });
     record.isSubmission = true;

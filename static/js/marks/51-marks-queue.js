@@ -1,6 +1,6 @@
-/* Sends the marks of this account one after the other, then its photographs, and then the sheets that were handed in, which
-   take nothing more: when a page is loaded, when the network or the page comes back, after a sign-in, and at the press of
-   a button. The server takes the same one twice as one. */
+/* Upload queue of this account. It sends marks one at a time, then photographs, and submissions last, because a
+   submitted sheet accepts nothing more. It runs on page load, when the network returns or the page becomes visible,
+   after a sign-in, and on a button press. The server ignores duplicates, so retries are safe. */
 (function () {
   'use strict';
 
@@ -17,12 +17,12 @@
   var lastUnsent = [];
   var isPersistent = false;
 
-  /* So often a photograph that does not arrive holds up what comes after it, where the server is there. */
+  /* How often a photograph may fail while the server is reachable before it stops blocking the queue. */
   var MOST_MISSES = 3;
   var misses = {};
 
   var PATIENCE = 20000;
-  var PATIENCE_FOR_PICTURES = 60000; /* and one second more for each 2 kB, which the weakest network still carries */
+  var PATIENCE_FOR_PICTURES = 60000; /* Plus one second per 2 kB, which even the weakest network manages. */
 
   function unsent() {
     return Promise.all([marks.unsent(), photographs.unsent()]).then(function (both) { return both[0].concat(both[1]); });
@@ -36,7 +36,8 @@
     });
   }
 
-  /* Where marks are given the sign-in opens above them; any other page leaves people alone. */
+  /* Fetch with a timeout. A 401 opens the sign-in dialog only on pages that listen to the queue, that is, scoring
+     pages. */
   function ask(url, request, patience) {
     var control = window.AbortController ? new window.AbortController() : {};
     request.credentials = 'same-origin';
@@ -47,7 +48,8 @@
         if (control.abort) control.abort();
       }, patience);
       xiqiao.asSignedIn(function () {
-        /* It goes by itself after a sign-in: whoever pressed again, as others are told to, would change the mark. */
+        /* The queue retries after a sign-in. X-Saves-Itself stops the dialog from asking for another press, which would
+           change the mark. */
         request.headers = { 'HX-Request': 'true', 'X-CSRFToken': xiqiao.token(), 'X-Drawn-For': xiqiao.account(), 'X-Saves-Itself': '1' };
         return window.fetch(url, request).then(function (response) {
           if (!xiqiao.isOurs(response)) throw new Error('foreign');
@@ -68,14 +70,14 @@
   }
 
   function conflicting(record, answer) {
-    /* What the server stores instead may be what this very device sent before, without hearing of it. */
+    /* The conflicting version may be an earlier attempt of this device whose response was lost. */
     if (record.tried.indexOf(answer.stored.attempt) >= 0) {
       return marks.settle(record, { drawn_from: answer.stored.number, tried: [] }, { drawn_from: answer.stored.number, tried: [] });
     }
     return marks.settle(record, { state: 'refused', refusal: answer.refusal, stored: answer.stored }, {});
   }
 
-  /* Whether to go on with the next one. */
+  /* Handle the response to a mark, and return whether to continue with the next one. */
   function read(record, response) {
     if (response.ok && isJson(response)) return response.json().then(function (answer) { return saved(record, answer); }).then(goOn);
     if (response.status === 409 && isJson(response)) return response.json().then(function (answer) { return conflicting(record, answer); }).then(goOn);
@@ -88,7 +90,8 @@
     return stopped(response);
   }
 
-  /* An answer that says nothing of what was sent: whoever should hear it is not there. */
+  /* Stop the queue after a response that decides nothing about the record: no session, another account or a server
+     error. */
   function stopped(response) {
     if (response.status === 401) trouble = '登录已过期，分数都在这台设备上';
     else if (response.status === 409) trouble = '现在登录的是另一个账号，没有上传';
@@ -143,7 +146,8 @@
     return photographs.lighten(record).then(function (made) { return made ? sendPhotograph(made) : true; });
   }
 
-  /* Too large for a server in between, or for this network: the sheet is not to wait for it for ever. */
+  /* Count a failed upload if the server is reachable. The photograph may be too large for a proxy or for this network,
+     and must not block the submission for ever. */
   function missed(record) {
     return ask('/sheets/worker.js', { method: 'HEAD', cache: 'no-store' }, PATIENCE).then(function () {
       misses[record.key] = (misses[record.key] || 0) + 1;
@@ -167,7 +171,7 @@
     }, unheard);
   }
 
-  /* `what`: marks, photographs or submissions. Whether all of them went. */
+  /* Send all queued records of `what` (marks, photographs or submissions), and resolve with whether all were sent. */
   function next(what) {
     return xiqiao[what].unsent().then(function (left) {
       var record = left.filter(function (each) { return each.state === 'waiting'; })[0];
@@ -184,7 +188,8 @@
     asked[what] = false;
     running[what] = next(what).catch(stop).then(function (isThrough) {
       running[what] = null;
-      /* Each that went was told of. With the marks, what changed otherwise is: in another tab, or by a button. */
+      /* Listeners already know of each record that was sent. After the marks, notify them anyway, since another tab or
+         a button may have changed something. */
       return (isThrough && what !== 'marks' ? Promise.resolve() : tell()).then(function () { return asked[what] && !trouble ? run(what) : isThrough; });
     });
     return running[what];
@@ -198,13 +203,14 @@
       .then(function (isThrough) { return isThrough && run('submissions'); });
   }
 
-  /* What was refused, once more: the reason may be gone. */
+  /* Retry a rejected record, since the cause may be gone. */
   function again(record) {
     var change = { state: 'waiting', closed: false };
     return (record.isPhotograph ? photographs.change(record, change) : record.indicator ? marks.settle(record, change) : xiqiao.submissions.change(record, change)).then(send);
   }
 
-  /* So that a device which runs out of room clears other things away first. Asked of the browser, not of the person. */
+  /* Ask the browser for persistent storage, so that a device that runs out of space evicts other data first. The user
+     is not asked. */
   function askToPersist() {
     if (isPersistent || !navigator.storage || !navigator.storage.persist) return;
     isPersistent = true;
@@ -213,7 +219,7 @@
 
   xiqiao.queue = {
     send: send,
-    /* The browser knows when there is no network at all, not when nothing comes through. */
+    /* navigator.onLine detects only a missing network, so a pending retry also counts as offline. */
     isCutOff: function () { return !navigator.onLine || wait > 0; },
     again: again,
     get: function (url) { return ask(url, { cache: 'no-store' }, PATIENCE); },
@@ -225,7 +231,7 @@
       askToPersist();
       return marks.put(record);
     },
-    /* What is being entered is not saved yet, and no line may say so. */
+    /* Register input in progress, so that no status line claims that everything is saved. */
     hold: function (name, words) {
       held[name] = words || '正在保存';
       listeners.forEach(function (listener) { listener(lastUnsent, null, trouble); });
@@ -234,11 +240,11 @@
       delete held[name];
       tell();
     },
-    /* What the line says of what is held; nothing: "". */
+    /* Return the status text for input in progress, or "" if there is none. */
     holding: function () { return Object.keys(held).map(function (name) { return held[name]; })[0] || ''; }
   };
 
-  /* The score sheet of this page, if not all of it is stored. */
+  /* Take part in xiqiao.storeAll: resolve with the score sheet of this page if part of it is unsent. */
   xiqiao.storesToo(function () {
     var sheet = document.querySelector('[data-behaviour~="score-sheet"]:not([data-practice])');
     if (!sheet) return Promise.resolve(null);

@@ -1,4 +1,4 @@
-/* What is saved and what is still to be sent, always in sight where marks are given: "已保存", "待上传 3". */
+/* The status line of the upload queue, always visible on scoring pages: "已保存", "待上传 3". */
 (function () {
   'use strict';
 
@@ -18,13 +18,13 @@
     return [waiting && '待上传 ' + waiting, refused && refused + ' 项没有收', trouble].filter(Boolean).join('，') || '已保存';
   }
 
-  /* A refused mark is settled at its card; where that is not on this page (another station, a sheet that was replaced,
-     an indicator that does not apply any more), here. */
+  /* Return whether the card of a rejected record is on this page, where the user can resolve it. If not (another
+     station, a replaced sheet, an indicator that no longer applies), the record is listed at the status line. */
   function isOnPage(record) {
     var form = document.querySelector('[data-behaviour~="score-sheet"][data-token="' + record.token + '"]');
     if (record.isPhotograph) {
       var place = document.querySelector('[data-photographs] a[href="' + record.url.replace(/\/\w+$/, '') + '"]');
-      return Boolean(place && !place.closest('[data-sheet-of][hidden]')); /* of 今天的评分 one sheet is shown, or the list */
+      return Boolean(place && !place.closest('[data-sheet-of][hidden]')); /* 今天的评分 shows one sheet at a time, or the list. */
     }
     return Boolean(form && form.querySelector('[data-card][data-indicator="' + record.indicator + '"]'));
   }
@@ -44,7 +44,7 @@
     ]);
   }
 
-  /* In the list of stations, what the server does not know of yet. */
+  /* Show the number of unsent records beside each station in the list. */
   function showAtStations(unsent) {
     Array.prototype.forEach.call(document.querySelectorAll('[data-unsent]'), function (place) {
       var here = unsent.filter(function (each) { return String(each.station) === place.getAttribute('data-unsent'); });
@@ -53,7 +53,7 @@
     });
   }
 
-  /* Whoever taps and goes back at once sees the list from before that tap arrived. */
+  /* Refresh the list. A judge who taps and goes back at once gets a list that was rendered before the mark arrived. */
   function countAnew() {
     Array.prototype.forEach.call(document.querySelectorAll('[hx-trigger="counted"]'), function (list) { window.htmx.trigger(list, 'counted'); });
   }
@@ -66,7 +66,7 @@
 
   queue.isOnPage = isOnPage;
 
-  /* Where the line is short, what can be done about it stands in a place of its own. */
+  /* Where the status line has little room, its buttons and the rejected records go into [data-queue-help]. */
   xiqiao.behaviour('mark-queue', function (element) {
     var line = element.querySelector('[data-queue-line]') || element.appendChild(xiqiao.make('p', { 'class': 'queue-line', role: 'status', 'data-queue-line': '' }));
     var apart = element.querySelector('[data-queue-help]');

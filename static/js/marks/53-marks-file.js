@@ -1,4 +1,5 @@
-/* The way round a missing network: marks taken along in a file, and read at a desk (xiqiao/appraisal/sheets/views.py). */
+/* Exports unsent marks to a file when there is no network. The file is imported later on a computer
+   (appraisal/sheets/marks_file.py). */
 (function () {
   'use strict';
 
@@ -22,7 +23,7 @@
         })
       }, null, 1);
     },
-    /* WeChat's browser blocks downloads; the page for signing out shows the text as well. */
+    /* WeChat's browser blocks downloads, so the sign-out page shows the text as well. */
     download: function (text) { save('data:application/json;charset=utf-8,' + encodeURIComponent(text), '评分.json'); }
   };
 })();

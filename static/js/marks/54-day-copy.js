@@ -1,5 +1,6 @@
-/* The copy of 今天的评分 that this browser keeps for places without a network (54-day-page.js) belongs to one account: it goes
-   at signing out, and before anybody else signs in. An answer that may not be stored takes its place. */
+/* Tracks and removes the offline copy of 今天的评分 in the browser cache (54-day-page.js). The copy belongs to one
+   account, so it is removed at sign-out and before anybody else signs in. It is evicted by fetching a response that may
+   not be cached from the same URL. */
 (function () {
   'use strict';
 
@@ -12,7 +13,7 @@
     try { return JSON.parse(window.localStorage.getItem(NAME)); } catch (error) { return null; }
   }
 
-  /* Copies of single sheets, which a worker gave out: it removes itself when it is next asked for. */
+  /* Delete the sheets that the former service worker cached. The worker unregisters itself at its next update. */
   function clearSheets() {
     if (!window.caches) return Promise.resolve();
     return window.caches.keys().then(function (names) {
@@ -28,25 +29,27 @@
   }
 
   xiqiao.dayCopy = {
-    /* `since`: in the last so many milliseconds. A clock that was put right since says nothing. */
+    /* Return whether there is a copy, optionally one from the last `since` milliseconds. The clock may have been
+       corrected since, so the difference counts in both directions. */
     isKept: function (since) {
       var copy = kept();
       return Boolean(copy && (!since || Math.abs(Date.now() - copy.at) < since));
     },
     note: function (address) {
-      try { window.localStorage.setItem(NAME, JSON.stringify({ account: xiqiao.account(), address: address, at: Date.now() })); } catch (error) { /* without it the copy goes with its time */ }
+      try { window.localStorage.setItem(NAME, JSON.stringify({ account: xiqiao.account(), address: address, at: Date.now() })); } catch (error) { /* Without the note, the copy is removed only when it expires. */ }
     },
-    /* Nobody is kept from leaving: the door looks once more. */
+    /* Remove the copy, but never delay a sign-out for long: the sign-in page checks again. */
     forget: function () {
       var late = new Promise(function (resolve) { window.setTimeout(resolve, LONGEST); });
       forgetting = Promise.all([replace(kept()), clearSheets()]).catch(function () {});
       return Promise.race([forgetting, late]);
     },
-    /* Resolves once nothing takes the place of a copy any more that is kept from now on. */
+    /* Resolve when a running removal has finished, so that it cannot evict a new copy. */
     whenForgotten: function () { return forgetting; }
   };
 
-  /* Without a network no link leads to where there is only the browser's own error; to the copy it does. */
+  /* While offline, block links that would only lead to the browser's error page. The link to the offline copy still
+     works. */
   xiqiao.stayWithoutNetwork = function () {
     document.addEventListener('click', function (event) {
       var link = event.target.closest('a[href]');

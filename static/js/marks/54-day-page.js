@@ -1,12 +1,12 @@
-/* 今天的评分 taken along: the browser keeps the page in its ordinary cache, over https and plain http alike, and gives it out
-   from its address without a network. From then on it shows the copy with a network too: so the page renews itself.
-   A phone does so from 我的工作台 already, where there is something to score. */
+/* Keeps an offline copy of 今天的评分. The page goes into the ordinary HTTP cache, which works over both HTTPS and
+   plain HTTP, and then opens from its URL without a network. The browser also shows that copy when online, so the page
+   has to refresh itself. A phone already caches it from 我的工作台 if there is something to score. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
 
-  /* Only there it was tried that an address opens from the cache without a network. */
+  /* Opening a cached URL offline has been tested only in Chromium. */
   var isPromised = /Chrom(e|ium)\//.test(navigator.userAgent);
 
   function read(address, cache, headers) {
@@ -27,16 +27,17 @@
   document.addEventListener('DOMContentLoaded', function () {
     var link = document.querySelector('#main .jobs a[href^="/sheets/day"]');
     if (!link || !isPromised || !window.matchMedia('(pointer: coarse)').matches || xiqiao.dayCopy.isKept(LONGEST_UNRENEWED)) return;
-    xiqiao.dayPage.keep(link.pathname).catch(function () {}); /* the page itself says what does not work */
+    xiqiao.dayPage.keep(link.pathname).catch(function () {}); /* The day page reports failures itself. */
   });
 
   xiqiao.dayPage = {
     isPromised: isPromised,
     filesOf: filesOf,
-    /* The page as the server has it now. */
+    /* Fetch the current page, bypassing the cache. */
     fetch: function (address) { return read(address, 'no-store', { 'X-Polling': '1' }); },
-    /* The same, kept by the browser. Answers the page, and whether a visit would find it: the phone reads its own copy back.
-       Asked with `reload`, a browser drops the older copy before the network has answered. */
+    /* Fetch the current page into the cache, then read it back to check. Resolve with the page and whether it is
+       cached. The cache mode is not `reload`, because browsers then drop the old copy before the network has
+       responded. */
     keep: function (address) {
       return xiqiao.dayCopy.whenForgotten().then(function () {
         return read(address, 'no-cache', { 'X-Polling': '1', 'X-Keeps-At': String(Date.now()) });

@@ -1,11 +1,12 @@
-/* Signing out: marks and photographs that were not sent are sent first, taken along in files, or given up by a tick. */
+/* Handles unsent marks and photographs at sign-out. The user uploads them, exports them to files, or ticks a box to
+   discard them. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
   var make = xiqiao.make;
 
-  /* A store or a network that does not answer keeps nobody signed in. */
+  /* Limit a wait, so that a hanging store or network cannot prevent the sign-out. */
   function atMost(milliseconds, promise) {
     return Promise.race([promise, new Promise(function (resolve) { window.setTimeout(resolve, milliseconds); })]);
   }
@@ -14,7 +15,7 @@
     return xiqiao.button('立即上传', function () { xiqiao.queue.send().then(function () { look(element); }); });
   }
 
-  /* Each by a press of its own: browsers let a page save one file at a time. */
+  /* Each photograph has its own button, because browsers let a page save only one file at a time. */
   function savers(photographs) {
     return photographs.map(function (each, index) {
       var name = each.place + ' ' + each.title + ' ' + (index + 1);
@@ -67,7 +68,8 @@
     ]));
   }
 
-  /* What is ticked or copied there stays while the same ones wait. */
+  /* Show the unsent records and resolve with their number. Redraw only if they have changed, so that the checkbox and
+     the exported text are kept. */
   function look(element) {
     return Promise.all([xiqiao.marks.mine(), xiqiao.photographs.unsent(), xiqiao.submissions.mine()]).then(function (found) {
       var unsent = found[0].filter(function (each) { return each.state === 'waiting' || (each.state !== 'saved' && (each.entry || each.reason)); })
@@ -100,7 +102,7 @@
       });
     }
 
-    document.addEventListener('submit', function (event) { /* on the way down, before htmx sends it */
+    document.addEventListener('submit', function (event) { /* Capture phase, so that this runs before htmx. */
       var tick = document.getElementById('discard-marks');
       var button = form.querySelector('button[type=submit]');
       if (event.target !== form || isCleared) return;

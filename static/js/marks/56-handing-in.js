@@ -1,4 +1,5 @@
-/* Nobody hands in a sheet while this device has newer marks for it, nor before they are seen on the page. */
+/* Disables the submit button while this device has unsent marks for the sheet. When they are saved, the page reloads,
+   so that the judge sees them before submitting. */
 (function () {
   'use strict';
 

@@ -1,5 +1,5 @@
-/* 现场照片 on a judge's sheet: chosen in the card, kept on this device, made smaller, and sent when it can be. Without
-   scripts, or where the device keeps none, the link leads to a page that takes them. */
+/* 现场照片 on a score sheet. Photographs are chosen in a card, stored on this device, scaled down and queued for
+   upload. Without scripts, or if the device cannot store them, the link leads to an upload page. */
 (function () {
   'use strict';
 
@@ -65,7 +65,7 @@
         .concat(record.state === 'refused' ? [' ' + record.refusal + ' ', again, ' '] : [' 待上传 ']).concat([drop]));
     }
 
-    /* Drawn anew only when something is different, so that nobody loses the button under the finger. */
+    /* Redraw only on a change, so that no button disappears while it is being tapped. */
     function draw(place, records) {
       var sign = records.map(function (each) { return each.key + each.state + each.small.length; }).join();
       if (place.sign === sign) return;
@@ -90,12 +90,12 @@
         waiting: make('div', { 'class': 'taps' }), said: make('p', { 'class': 'soft', role: 'status' })
       };
       places[place.url] = place;
-      link.removeAttribute('target'); /* nothing is lost by leaving this page */
+      link.removeAttribute('target'); /* With scripts, leaving this page loses nothing. */
       link.hidden = !Number(link.getAttribute('data-count'));
       element.insertBefore(make('span', { 'class': 'one-tap' }, [input, label]), link);
       element.parentNode.appendChild(place.waiting);
       element.parentNode.appendChild(place.said);
-      input.addEventListener('input', function (event) { event.stopPropagation(); }); /* it is no mark */
+      input.addEventListener('input', function (event) { event.stopPropagation(); }); /* The card must not treat this as a changed mark. */
       input.addEventListener('change', function (event) {
         event.stopPropagation();
         choose(place, all(input.files));
@@ -110,6 +110,6 @@
         if (record && record.count && record.url.indexOf(url + '/') === 0) arrived(places[url], record.count);
       });
     });
-    lightenAll(); /* what a page that was closed left as it was taken */
+    lightenAll(); /* Scale down the originals that an earlier page left behind. */
   });
 })();

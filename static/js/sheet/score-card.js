@@ -1,11 +1,12 @@
-/* What is entered in a card of a sheet, and what it comes to for the eye; what counts is what the server makes of it. */
+/* Reads and writes the entry of one card on a score sheet, and computes its points. These points are only for display;
+   the server computes those that count. */
 (function () {
   'use strict';
 
   function all(root, selector) { return Array.prototype.slice.call(root.querySelectorAll(selector)); }
   function number(element, name) { return Number(element.getAttribute(name)); }
 
-  /* One spelling per entry, as normal_entry has it. */
+  /* Normalise an entry in the same way as `normal_entry` in appraisal/rubrics/indicators.py. */
   function normal(text, kind) {
     var found = text.normalize('NFKC').replace(/\s+/g, '').replace(/[。·]/g, '.').replace(/、/g, ',');
     if (/deduct|manual|auto/.test(kind)) found = found.replace(/分$/, '');
@@ -18,7 +19,7 @@
     return fields.map(function (field) { return normal(field.value, card.getAttribute('data-kind')); });
   }
 
-  /* Fields of one mark are joined as the server joins them. */
+  /* Join the fields of one mark in the same way as the server. */
   function entryOf(card) {
     var parts = partsOf(card);
     return parts.some(Boolean) ? parts.join(',') : '';
@@ -33,13 +34,13 @@
     });
   }
 
-  /* As its button says it: −1, 不扣. */
+  /* Return the button label of an entry, such as −1 or 不扣. */
   function wordsOf(card, entry) {
     var input = all(card, '[data-entry][type=radio]').filter(function (each) { return each.value === entry; })[0];
     return input ? input.nextElementSibling.textContent : entry || '没评';
   }
 
-  /* null: no mark, or none yet. */
+  /* Return the points, or null if the entry is missing, incomplete or invalid. */
   function pointsOf(card) {
     var most = number(card, 'data-most');
     var kind = card.getAttribute('data-kind');

@@ -1,4 +1,5 @@
-/* A judge's sheet: taps that add up, the total as it grows, and each mark saved by itself, with the network or without. */
+/* A judge's score sheet. It shows the running total and saves each mark separately through the queue, online or
+   offline. */
 (function () {
   'use strict';
 
@@ -22,9 +23,9 @@
     var byIndicator = {};
     var timers = {};
     var given = {};
-    var entered = {}; /* when something was entered here last; Infinity as long as that is no record yet */
+    var entered = {}; /* Time of the last input per card; Infinity until that input is in a record. */
     var refused = {};
-    var saved = {}; /* what the server has, as far as this page knows */
+    var saved = {}; /* The marks on the server, as far as this page knows. */
     var page = Date.now() + '-' + Math.random();
     var isPractice = form.hasAttribute('data-practice');
     var isOfDay = form.hasAttribute('data-day');
@@ -62,12 +63,12 @@
       return /deduct|yesno/.test(card.getAttribute('data-kind')) && points !== null && points < number(card, 'data-most') && !reasonOf(card);
     }
 
-    /* What keeps the sheet from being handed in. */
+    /* Return the cards that prevent submission. */
     function unscored() {
       return cards.filter(function (card) { return pointsOf(card) === null || refused[card.id] || (isOfDay && lacksReason(card)); });
     }
 
-    /* The first one after the card at the head of the page; after the last, the first one of all. */
+    /* Go to the next unscored card below the top of the viewport, or wrap around to the first one. */
     function goOn(event) {
       var line = 6 * parseFloat(window.getComputedStyle(document.documentElement).fontSize);
       var left = unscored();
@@ -77,12 +78,13 @@
       target.focus({ preventScroll: true });
     }
 
-    /* Points taken off are explained; elsewhere a word is welcome, not asked for. */
+    /* A deduction needs a reason, so open its field. For other marks a reason is optional. */
     function openReason(card) {
       if (lacksReason(card)) card.querySelector('[data-why]').open = true;
     }
 
-    /* The line at the head of the page is read aloud; of a card only why a mark was refused. */
+    /* Set the status of a card. Screen readers announce it only for a rejection, since they already announce the status
+       line at the top. */
     function say(card, text, kind) {
       var state = stateOf(card);
       state.setAttribute('role', kind === 'bad-state' ? 'alert' : 'none');
@@ -90,7 +92,8 @@
       if (state.textContent !== text) state.textContent = text;
     }
 
-    /* Something is entered, and it is no mark yet. A mark whose field is empty now goes back to 没评. */
+    /* Return whether the card has input that is not yet a complete mark. Clearing an existing mark resets it to
+       没评. */
     function isHalf(card) { return !isWhole(card) && Boolean(entryOf(card) || (reasonOf(card) && !given[card.id])); }
     function isTakenBack(card) { return Boolean(given[card.id]) && !entryOf(card); }
     function isToSend(card) { return isWhole(card) || isTakenBack(card); }
@@ -131,7 +134,7 @@
       });
     }
 
-    /* A practice sheet is handed in as a whole; until then the draft keeps it. */
+    /* Handle a change in a card. A practice sheet is submitted as a whole and is kept as a draft until then. */
     function changed(card, isTyping) {
       if (isPractice) {
         add();
@@ -159,8 +162,8 @@
       return Promise.all(cardsTyped.filter(function (card) { return !xiqiao.isComposing(card); }).map(keep));
     }
 
-    /* What the device knows better than the page: not sent yet, or saved after the page was drawn, maybe from another tab.
-       What was entered here since stays; and no version is taken over without its entry. */
+    /* Show a local record that is newer than the page: one that is unsent, or was saved after the page was rendered,
+       perhaps in another tab. Later input on this page wins. A version number is never adopted without its entry. */
     function apply(record) {
       var card = record && String(record.station) === form.getAttribute('data-station') && byIndicator[record.indicator];
       if (!card || record.token !== form.getAttribute('data-token') || record.at < entered[card.id]) return;
@@ -189,7 +192,7 @@
       }
     }
 
-    /* Refused: the person's own entry and the stored one, and which it shall be. */
+    /* Show a rejected entry beside the saved one and let the judge choose. */
     function choose(card, record) {
       var stored = record.stored;
       var text = '您填的：' + cardOf.words(card, record.entry) + (record.reason ? '（' + record.reason + '）' : '') +
@@ -235,21 +238,21 @@
     if (isPractice) return;
     if (!isOfDay) xiqiao.stayWithoutNetwork();
 
-    /* It stays what the key Enter presses. */
+    /* Hide the save button visually only, so that it remains the default button for Enter. */
     var save = form.querySelector('[data-save]');
     save.className = 'visually-hidden';
     save.tabIndex = -1;
     save.setAttribute('aria-hidden', 'true');
 
-    /* Handing in waits for what is on its way, and says so. */
+    /* This message is shown while a submission waits for the queue. */
     var underWay = xiqiao.make('p', { 'class': 'soft', role: 'status' }, ['正在保存，存好就到提交页…']);
     window.addEventListener('pageshow', function () { xiqiao.remove(underWay); });
 
     var isSubmitPressed = false;
-    var isWaitedFor = false; /* the page says that marks are still to be sent */
+    var isWaitedFor = false; /* True while the notice about unsent marks is shown. */
     submit.addEventListener('click', function () { isSubmitPressed = true; });
 
-    /* Enter saves; handing in waits until all of it has arrived. */
+    /* Enter only saves. Submitting waits until all marks have reached the server. */
     form.addEventListener('submit', function (event) {
       var isSubmit = isSubmitPressed;
       isSubmitPressed = false;
@@ -270,7 +273,8 @@
       }).then(xiqiao.queue.unsent).then(function (unsent) {
         var here = unsent.filter(function (each) { return String(each.station) === form.getAttribute('data-station'); });
         var waiting = here.filter(function (each) { return each.state === 'waiting'; });
-        /* A photograph that was refused, or a mark of what is not on this sheet any more, holds nothing up. */
+        /* A rejected photograph, or a mark whose indicator is no longer on this sheet, does not block the
+           submission. */
         var wrong = here.filter(function (each) { return each.state === 'refused' && !each.isPhotograph && xiqiao.queue.isOnPage(each); })[0];
         if (waiting.length || wrong) xiqiao.remove(underWay);
         isWaitedFor = waiting.length > 0;
@@ -283,8 +287,8 @@
       });
     });
 
-    /* What a page that is kept for *back* began to read and write ends with it: the next page takes what was typed from
-       the device, and this one has nothing more to say. */
+    /* A page that enters the back/forward cache has its transactions aborted, so it only cancels its timers. The next
+       page recovers the typed input from the device. */
     window.addEventListener('pagehide', function (event) {
       if (!event.persisted) return keepTyped();
       Object.keys(timers).forEach(function (id) { window.clearTimeout(timers[id]); });

@@ -1,19 +1,20 @@
-/* The quick ways into a card: taps that add up, and phrases for the reason. */
+/* Shortcut buttons on a score card: steps that raise or lower the value, and stock phrases for the reason. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
   var cardOf = xiqiao.scoreCard;
 
-  /* To the next step, up or down: 5 points by 2 are no number of steps, and − leads from there to 4. In hundredths, so
-     that three times 0.1 are 0.3. */
+  /* Move to the next multiple of the step, up or down: with a step of 2, − leads from 5 to 4. The calculation is in
+     hundredths, so that three times 0.1 gives 0.3. */
   function stepped(value, add) {
     var step = Math.round(Math.abs(add) * 100);
     var steps = Math.round(value * 100) / step;
     return (add > 0 ? Math.floor(steps) + 1 : Math.ceil(steps) - 1) * step / 100;
   }
 
-  /* Where nothing is entered, points are taken off the full ones; all else is counted from nothing. */
+  /* Return the value that a step starts from. In an empty field, subtracting points starts from full marks; everything
+     else starts from zero. */
   function before(card, add) {
     var value = parseFloat(cardOf.entry(card));
     if (!isNaN(value)) return value;
@@ -27,7 +28,7 @@
     card.querySelector('[data-entry]').value = cardOf.shown(Math.min(Math.max(value, 0), most));
   }
 
-  /* Pressed again, it goes. */
+  /* Add the phrase to the reason, or remove it if it is already there. */
   function phrase(card, text) {
     var field = card.querySelector('[data-reason]');
     var parts = field.value ? field.value.split('、') : [];
@@ -36,7 +37,7 @@
     field.value = parts.join('、');
   }
 
-  /* `changed` is told after each. */
+  /* Set up the buttons of a card. `changed` is called after each tap. */
   cardOf.startTaps = function (card, phrases, changed) {
     var place = card.querySelector('[data-phrases]');
     phrases.forEach(function (text) {

@@ -1,4 +1,5 @@
-/* The page that begins a round: a table that was chosen is read at once, and the bar says what is still missing. */
+/* The page that starts a 简易评定 round. A chosen table is uploaded at once, and the action bar shows what is still
+   missing. */
 (function () {
   'use strict';
 
@@ -47,7 +48,8 @@
       button.className = missing.length ? 'button' : 'button primary';
     }
 
-    /* Search a long list by a part of the names. Ticked ones are hidden too: after 全选 one looks for the few to leave out. */
+    /* Add a name filter to a long list. It hides checked entries too, because after 全选 the user looks for the few to
+       uncheck. */
     function find(list) {
       var labels = Array.prototype.slice.call(list.querySelectorAll('input + label'));
       if (labels.length <= MANY) return;

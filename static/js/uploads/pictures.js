@@ -1,4 +1,4 @@
-/* Photographs are made smaller before they are sent. */
+/* Checks the format of photographs and scales them down before upload. */
 (function () {
   'use strict';
 
@@ -6,14 +6,16 @@
   var LONGEST = 2400;
   var QUALITY = 0.85;
   var SMALL_ENOUGH = 600 * 1024;
-  /* What the server takes. A telephone that is asked for these makes them of its own kinds (HEIC), but not always. */
+  /* The types that the server accepts. A phone that is asked for these usually converts its own format (HEIC), but not
+     always. */
   var TAKEN = /^image\/(jpeg|png|webp)$/;
 
-  /* How these begin. */
+  /* The magic bytes of these types. */
   var BEGINNING = /^(?:\xff\xd8\xff|\x89PNG|RIFF[^]{4}WEBP)/;
   var ONLY_PHOTOGRAPHS = '这里只收照片（jpg、png、webp）。苹果手机请在“设置-相机-格式”里选“兼容性最佳”再拍。';
 
-  /* A kernel that does not turn pictures by itself would lie them on their side: there the server does all of it. */
+  /* A browser that ignores EXIF orientation would draw pictures sideways. In that case scaling is left to the
+     server. */
   function canShrink() {
     return !!(window.CSS && CSS.supports && CSS.supports('image-orientation', 'from-image') &&
       window.HTMLCanvasElement && HTMLCanvasElement.prototype.toBlob);
@@ -25,13 +27,13 @@
       var image = new Image();
       reader.onerror = image.onerror = failed;
       image.onload = function () { done(image); };
-      reader.onload = function () { image.src = reader.result; }; /* data: is what the content policy allows */
+      reader.onload = function () { image.src = reader.result; }; /* The Content Security Policy allows data: URLs. */
       reader.readAsDataURL(file);
     });
   }
 
-  /* Why the server would not take it, as soon as it is chosen and also without a network; '' if it may. What this browser
-     can show, it sends as a kind that is taken. */
+  /* Resolve with the reason why the server would reject the file, or with ''. This works offline, as soon as the file
+     is chosen. Any image that the browser can decode passes, because it is converted before upload. */
   function refusal(file) {
     return new Promise(function (done, failed) {
       var reader = new FileReader();
@@ -50,7 +52,8 @@
     return canvas;
   }
 
-  /* The smaller of both, if the server takes both; what this browser cannot read goes as it is, and the server says what it thinks of it. */
+  /* Resolve with a scaled JPEG, or with the original if that is smaller and of an accepted type. A file that the
+     browser cannot decode is sent unchanged, for the server to judge. */
   function shrunk(file, longest, quality) {
     if (!canShrink()) return Promise.resolve(file);
     return picture(file).then(function (image) {
@@ -64,7 +67,7 @@
     refusal: refusal,
     shrunk: shrunk,
     lighter: lighter,
-    /* So small that it can stand in a line; none of what this browser cannot read. */
+    /* Resolve with a thumbnail as a data: URL, or with '' if the browser cannot decode the file. */
     small: function (file) {
       return picture(file).then(function (image) { return drawn(image, 96).toDataURL('image/jpeg', 0.6); }, function () { return ''; });
     }
@@ -74,7 +77,7 @@
     return file.size <= SMALL_ENOUGH && TAKEN.test(file.type) ? Promise.resolve(file) : shrunk(file, LONGEST, QUALITY);
   }
 
-  /* Where photographs go along with words: they are made smaller in their place, as soon as they are chosen. */
+  /* For forms that send photographs together with text: replace the chosen files with smaller ones inside the input. */
   xiqiao.behaviour('smaller-photographs', function (input) {
     var button = input.form.querySelector('button[type=submit]');
     var latest = 0;
@@ -101,7 +104,7 @@
       button.disabled = true;
       Promise.all(files.map(taken)).then(function (made) {
         if (turn === latest) put(files, made);
-      }).catch(function () { /* an old browser: they go as they are */ }).then(function () {
+      }).catch(function () { /* An old browser sends the originals. */ }).then(function () {
         if (turn === latest) button.disabled = false;
       });
     });

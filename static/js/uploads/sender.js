@@ -1,9 +1,9 @@
-/* Files go one by one, so that a weak network loses one at most; after a break, and after a new sign-in, they go on by
-   themselves. The server knows one that comes twice.
-
-   `input`: where they are chosen; its name is theirs, and one that accepts pictures alone has them made smaller.
-   tell.going(file, how_far), tell.broken(file, how_many_are_left); tell.answered(file, xhr) before the next one goes;
-   tell.refused(file, words) of what is no picture, before anything is sent. */
+/* Uploads files one at a time, so that a weak network interrupts at most one. It resumes by itself after a network
+   failure or a new sign-in; the server recognises duplicates. `input` is the file input: its name is the name of the
+   upload field, and if it accepts only pictures, they are scaled down. `tell` holds the callbacks:
+   going(file, progress) and broken(file, number_left) report on the upload;
+   answered(file, xhr) is called before the next upload starts;
+   refused(file, message) is called before any upload for a file that is not a picture. */
 (function () {
   'use strict';
 
@@ -44,7 +44,7 @@
         if (xhr.status === 401) return;
         if (xhr.status >= 500 || xhr.status === 429) throw new Error(xhr.status);
         wait = 0;
-        if (waiting.indexOf(file) >= 0) { /* nobody took it away meanwhile */
+        if (waiting.indexOf(file) >= 0) { /* The user has not removed it meanwhile. */
           drop(file);
           tell.answered(file, xhr);
         }

@@ -1,6 +1,6 @@
-/* Photographs beside words are sent one by one as soon as they are chosen, while the words are still being written; after
-   a break the next attempt comes by itself. The form waits for them, and names them in their place. Without scripts it
-   carries them itself, all at once. */
+/* Uploads the photographs of a text form one at a time as soon as they are chosen, while the user is still writing, and
+   retries after a network failure. Submitting waits for the uploads, and the form then sends references to them.
+   Without scripts the form sends all files itself. */
 (function () {
   'use strict';
 
@@ -47,7 +47,7 @@
       return { element: item, say: function (words) { said.textContent = words; } };
     }
 
-    /* The form names it from now on. */
+    /* Add a hidden field that refers to the uploaded file. */
     function arrived(item, words) {
       item.element.appendChild(xiqiao.make('input', { type: 'hidden', name: input.name + '-sent', value: words }));
       item.say('已上传');
@@ -75,7 +75,7 @@
       pressed = null;
     }
 
-    /* What was sent before the form was refused. */
+    /* List the files that were uploaded before the form came back with errors. */
     Array.prototype.forEach.call(input.parentNode.querySelectorAll('input[name="' + input.name + '-sent"]'), function (hidden) {
       var item = line(hidden.value.replace(/^\S+ /, ''), function () { xiqiao.remove(item.element); });
       item.element.appendChild(hidden);

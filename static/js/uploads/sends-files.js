@@ -1,6 +1,6 @@
-/* A form for files alone: what is chosen is sent, for people who press the next button believe that it was. Without
-   scripts the form sends all at once. The answer's status says what became of a file: 201 it is new, 200 it was there
-   already, 422 it was refused. */
+/* A form that only uploads files. They are sent as soon as they are chosen, because users assume so and move on to the
+   next button. Without scripts the form sends all files at once. The response status gives the result for each file:
+   201 added, 200 already there, 422 rejected. */
 (function () {
   'use strict';
 
@@ -12,11 +12,11 @@
     var progress = form.querySelector('[data-progress]');
     var sent = document.getElementById(form.getAttribute('data-sent'));
     var word = input.accept ? '张' : '个';
-    button.hidden = form.matches('.add-photo'); /* there the choice looks like a button */
+    button.hidden = form.matches('.add-photo'); /* In that form the file input itself looks like a button. */
     var total = 0;
     var taken = 0;
     var doubles = 0;
-    var refusals = {}; /* what was said of several files is said once */
+    var refusals = {}; /* Files with the same error share one notice. */
     var notices = [];
     var sender = xiqiao.sender(form.action, input, {
       going: function (file, how_far) {
@@ -43,12 +43,12 @@
       progress.textContent = [taken && '已添加 ' + taken + ' ' + word, doubles && doubles + ' ' + word + '原来就有'].filter(Boolean).join('，');
     }
 
-    /* What a notice says below its heading (templates/errors/_notice.html). */
+    /* Return the text below the heading of an error notice (templates/errors/_notice.html). */
     function reason(html) {
       return new DOMParser().parseFromString(html, 'text/html').querySelectorAll('.notice p')[1].textContent;
     }
 
-    /* What was said of one file stays there while the others go on. */
+    /* Show the error of a file. It stays visible while the other files are uploaded. */
     function say(file, words) {
       var said = refusals[words] = refusals[words] || { first: file.name, count: 0 };
       said.count += 1;
@@ -67,7 +67,7 @@
         else notices.push(notice);
       });
       notices.forEach(function (notice) { sent.appendChild(notice); });
-      window.scrollBy(0, form.getBoundingClientRect().top - before); /* what grew above leaves the form where it was */
+      window.scrollBy(0, form.getBoundingClientRect().top - before); /* Keep the form in place when the content above grows. */
     }
 
     input.addEventListener('change', function () {

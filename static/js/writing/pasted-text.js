@@ -1,5 +1,5 @@
-/* Minutes pasted from Word, WPS or a page keep their lists, their tables and what is bold, written with the signs of
-   meetings/formatted_text.py. Nothing else of the clipboard's HTML gets into the text; the parsed copy is never shown. */
+/* Converts minutes pasted from Word, WPS or a web page into the markup of meetings/formatted_text.py, keeping lists,
+   tables and bold text. All other HTML from the clipboard is dropped, and the parsed document is never displayed. */
 (function () {
   'use strict';
 
@@ -7,7 +7,8 @@
   var LEFT_OUT = /^(DEL|HEAD|IFRAME|META|NOSCRIPT|SCRIPT|STYLE|TEMPLATE|TITLE|XML)$/;
   var FIRST = '\u0001', LAST = '\u0002', BREAK = '\u0003';
 
-  /* Word wraps its HTML anywhere, also between two Chinese characters, where people would see a space. */
+  /* Normalise white space. Word wraps its HTML anywhere, even between two Chinese characters, where the break would
+     show as a space. */
   function tidy(text) {
     return text
       .replace(/\u0002([\s\u00a0]*)\u0001/g, '$1')
@@ -19,7 +20,8 @@
       .replace(/\u0001/g, '[粗]').replace(/\u0002/g, '[/粗]');
   }
 
-  /* Styles are only read, and nothing is run: by other names the browser has not even to refuse them. */
+  /* Rename style and event attributes before parsing. Styles are only read and nothing runs, and this way the browser
+     does not even have to block them. */
   function parsed(html) {
     var quiet = html.replace(/<style[\s\S]*?<\/style>/gi, '').replace(/\s(style|on[a-z]+)\s*=/gi, ' data-$1=');
     return new DOMParser().parseFromString(quiet, 'text/html').body;
@@ -33,7 +35,8 @@
     return isInside || /^(B|STRONG|TH|H[1-6])$/.test(element.tagName);
   }
 
-  /* Bullets are letters of fonts that draw them: l, Ø, §. Numbers of headings stand close to their words. */
+  /* Return the marker of a list item. Word's bullets are letters in symbol fonts (l, Ø, §). Chinese heading numbers get
+     no space after them. */
   function markOf(text, depth) {
     var mark = text.replace(/[\s\u00a0]+/g, '');
     if (/^[（(]?[一二三四五六七八九十]+/.test(mark)) return mark;
@@ -54,7 +57,7 @@
     return markOf((list.start || 1) + items.indexOf(item) + '.', depthOf(item));
   }
 
-  /* The lines of what stands in an element. */
+  /* Return the content of an element as lines of text. */
   function linesOf(root) {
     var lines = [], line = '', mark = '';
 
@@ -99,18 +102,18 @@
     return lines;
   }
 
-  /* A table within a table is text there. */
+  /* A nested table becomes plain text. */
   function rowsOf(table) {
     return Array.prototype.map.call(table.rows, function (row) { return tidy(row.textContent); }).filter(Boolean);
   }
 
-  /* One column is a frame around text, and no table. */
+  /* Convert a table. One with a single column is only a frame around text and becomes plain lines. */
   function tableOf(table) {
     var rows = Array.prototype.map.call(table.rows, function () { return []; });
     Array.prototype.forEach.call(table.rows, function (row, at) {
       var column = 0;
       Array.prototype.forEach.call(row.cells, function (cell) {
-        if (cell.getAttribute('width') === '0') return; /* Word fills up rows of which it lost count */
+        if (cell.getAttribute('width') === '0') return; /* Word pads uneven rows with such cells. */
         while (rows[at][column] !== undefined) column++;
         for (var down = 0; down < Math.max(cell.rowSpan, 1) && at + down < rows.length; down++) {
           for (var across = 0; across < cell.colSpan; across++) {
@@ -130,12 +133,12 @@
   }
 
   function insert(field, text) {
-    if (document.execCommand('insertText', false, text)) return; /* can be undone like any other */
+    if (document.execCommand('insertText', false, text)) return; /* This keeps the paste in the undo history. */
     field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
     field.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
-  /* Whoever meets the signs for the first time would delete them. */
+  /* Show a hint about the markup, because users who see it for the first time would delete it. */
   function explain(field) {
     if (!field.matches || !field.matches('textarea[data-formatted]') || !/\[粗\]|\[表格\]/.test(field.value)) return;
     var next = field.nextElementSibling;
@@ -154,7 +157,7 @@
     if (!html || !field.matches || !field.matches('textarea[data-formatted]')) return;
     var lines = linesOf(parsed(html));
     var text = lines.join('\n');
-    if (!/\[粗\]|\[表格\]|^　*(•|[0-9（(①-⑳][^ ]{0,4}) /m.test(text)) return; /* plain text is the browser's */
+    if (!/\[粗\]|\[表格\]|^　*(•|[0-9（(①-⑳][^ ]{0,4}) /m.test(text)) return; /* The browser pastes plain text itself. */
     event.preventDefault();
     var before = field.value.charAt(field.selectionStart - 1);
     if (lines[0] === '[表格]' && before && before !== '\n') text = '\n' + text;

@@ -1,6 +1,6 @@
-/* The sheet of a roll by keyboard: 1, 2, 3 mark a person and go on to the next; up and down change the person.
-   Nobody is final as absent without a reason: after 3 the next digit chooses it, and then it goes on.
-   Who has just opened the page need not click first: the keys begin with whoever has no mark yet. */
+/* Keyboard entry for the attendance sheet. 1, 2 and 3 mark a person and move to the next; the up and down arrows change
+   the person. An absence needs a reason before the record is final, so after 3 the next digit chooses the reason. No
+   click is needed after the page opens: the keys start at the first unmarked person. */
 (function () {
   'use strict';
 
@@ -37,7 +37,7 @@
       ask(reason);
     }
 
-    /* The digits of the reasons stand at the field that they are meant for, as long as it is asked. */
+    /* Show the digit of each reason above the select, and focus it. */
     function ask(reason) {
       keys.textContent = Array.prototype.slice.call(reason.options, 1).map(function (option, place) {
         return place + 1 + ' ' + option.text;

@@ -1,5 +1,5 @@
-/* 其余的都到会, pressed by the recorder: whoever counts and has no mark yet gets one, to be seen and taken back.
-   Without scripts the button saves the sheet so, and leaves the page. */
+/* The recorder's button 其余的都到会. It marks as present everyone who counts and is still unmarked, visibly and with
+   an undo button. Without scripts the button saves the sheet that way and leaves the page. */
 (function () {
   'use strict';
 
@@ -15,7 +15,7 @@
 
     function isMarked(person) { return radios(person).some(function (radio) { return radio.checked; }); }
 
-    /* One change for the form, however many people: it saves itself once. */
+    /* Fire one `input` event for all people, so that the form autosaves once. */
     function tell(words, more) {
       line.textContent = words;
       if (more) line.appendChild(more);
