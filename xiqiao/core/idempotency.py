@@ -138,7 +138,7 @@ def missed_hidden_value(name: str) -> Any:
 
 
 def _attempt() -> int:
-    """Return the number of the page's attempt; 0 without scripts (34-form-keys.js)."""
+    """Return the number of the page's attempt; 0 without scripts (34-idempotency-keys.js)."""
     return request.headers.get("X-Attempt", 0, type=int)
 
 
