@@ -10,9 +10,9 @@ from xiqiao.core.clock import today
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.closing import reopen
 from xiqiao.matters.models import MatterState, Satisfaction
-from xiqiao.matters.project_changes import plan_project
+from xiqiao.matters.project_changes import plan_project, report_progress
 from xiqiao.matters.project_papers import bulletin
-from xiqiao.matters.projects import ProjectState, project_snapshot
+from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot
 from xiqiao.matters.steps import next_step, steps_to_do
 from xiqiao.matters.taking_back import take_back
 from xiqiao.meetings.duties import period_of
@@ -67,6 +67,14 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
     ]
     assert there.open_milestones == there.milestones
     assert (project.stage, project.holder.short_name) == ("完成设计", "樵东村")
+
+
+def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day():
+    project = planned()
+    for on in (today(), soon(-3)):
+        report_progress(project, text="", spent=Decimal(200_000), problem="", on=on, edit=edit(project))
+    sums = [ProjectSnapshot(project, on=on, late_before=on).sheet.spent for on in (soon(-4), soon(-3), today())]
+    assert sums == [None, 200_000, 200_000]
 
 
 def test_a_plan_that_cannot_be_is_refused():

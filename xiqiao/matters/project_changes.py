@@ -23,7 +23,7 @@ from xiqiao.matters.actions import (
     write_step,
 )
 from xiqiao.matters.models import MILESTONES, TEXT, Level, Matter, Skipping, Step, Track
-from xiqiao.matters.projects import LABELS, money, sheet_now
+from xiqiao.matters.projects import LABELS, ProjectSheet, money, sheet_now, sheet_on
 from xiqiao.matters.queries import visible_matters, working_unit_name
 from xiqiao.matters.steps import MatterEvent, is_milestone, next_step
 from xiqiao.organisation.models import Unit
@@ -85,27 +85,27 @@ def plan_project(
 ) -> None:
     """Do 定责: store the plan of a project. Later changes need a `reason`, and replace the open milestones.
 
-    Without milestones, the last day is the only one. `facts`: values of `ProjectSheet`, whose `unit` may name a
-    department of the town; else it follows the responsible unit. Raises Outdated, RuleBroken.
+    A plan without milestones gets one, 完成, on its last day. `facts` are values of `ProjectSheet`. The sheet's `unit`
+    is the name of the responsible unit, unless `facts` name a department of the town. Raises Outdated, RuleBroken.
     """
-    last = facts["ends_on"]
-    _refuse_wrong_days(milestones, first=facts["starts_on"], last=last)
+    ends_on = facts["ends_on"]
+    _refuse_wrong_days(milestones, starts_on=facts["starts_on"], ends_on=ends_on)
     refuse_stale_edit(project, edit)
     step = next_step(project.steps)
     on = on or local(edit.at).date()
-    is_first = step is not None and step.entry == MILESTONES
-    if not reason and not is_first:
+    is_first_plan = step is not None and step.entry == MILESTONES
+    if not reason and not is_first_plan:
         raise RuleBroken("请写明为什么调整。", "reason")
     if unit != project.responsible and facts.get("unit") in (None, sheet_now(project).unit):
         facts = {**facts, "unit": unit.short_name}
-    new_facts, changes = _changed_facts(project, facts)
-    if not milestones and not any(is_milestone(done) and done.done_on for done in project.steps):
-        milestones = [(last, COMPLETION)]
+    new_facts, changes = _changed_facts(sheet_now(project), facts)
+    if not milestones and not any(is_milestone(other) and other.done_on for other in project.steps):
+        milestones = [(ends_on, COMPLETION)]
     _move_milestones(project, milestones, reason=reason, on=on, edit=edit)
     project.responsible = unit
     if theme is not None:
         project.theme = theme
-    if step is not None and is_first:
+    if step is not None and is_first_plan:
         text = "\n".join(f"{day(until)}　{name}" for until, name in sorted(milestones))
         finish_step(project, step, text=text, on=on, sentence=reason, facts=facts_as_json(new_facts), edit=edit)
     else:
@@ -113,16 +113,16 @@ def plan_project(
         update_state(project, on, edit.at)
         store_change(project)
     reason = reason or "定责"
-    record("matter.planned", by=edit.by, about=project, unit=unit.short_name, until=day(last), reason=reason)
+    record("matter.planned", by=edit.by, about=project, unit=unit.short_name, until=day(ends_on), reason=reason)
 
 
-def _refuse_wrong_days(milestones: Milestones, first: date | None, last: date) -> None:
+def _refuse_wrong_days(milestones: Milestones, starts_on: date | None, ends_on: date) -> None:
     """Refuse a plan that ends before its first day or before one of its milestones."""
-    if first and first > last:
-        raise RuleBroken(f"完成时限早于开始日期{day(first)}。", "ends_on")
+    if starts_on and starts_on > ends_on:
+        raise RuleBroken(f"完成时限早于开始日期{day(starts_on)}。", "ends_on")
     for until, name in milestones:
-        if until > last:
-            raise RuleBroken(f"“{name}”（{day(until)}）在完成时限{day(last)}以后，请改其中一个日期。", "lines")
+        if until > ends_on:
+            raise RuleBroken(f"“{name}”（{day(until)}）在完成时限{day(ends_on)}以后，请改其中一个日期。", "lines")
 
 
 def _move_milestones(project: Matter, milestones: Milestones, reason: str, on: date, edit: Edit) -> None:
@@ -151,9 +151,9 @@ def _move_milestones(project: Matter, milestones: Milestones, reason: str, on: d
     db.session.flush()
 
 
-def _changed_facts(project: Matter, facts: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+def _changed_facts(sheet: ProjectSheet, facts: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
     """Return the changed facts, and the changes in words: 计划资金：25万元 → 30万元."""
-    old = vars(sheet_now(project))
+    old = vars(sheet)
     new = {name: value for name, value in facts.items() if _fact_text(value) != _fact_text(old[name])}
     return new, "；".join(
         f"{LABELS[name]}：{_fact_text(old[name])} → {_fact_text(value)}" for name, value in new.items()
@@ -176,7 +176,7 @@ def report_progress(
     refuse_stale_edit(project, edit)
     if on > local(edit.at).date():
         raise RuleBroken("日期不能在今天以后。", "on")
-    new_facts, changes = _changed_facts(project, {"spent": spent, "problem": problem})
+    new_facts, changes = _changed_facts(sheet_on(project, on), {"spent": spent, "problem": problem})
     add_event(project, MatterEvent.PROGRESS, text=text, edit=edit, on=on, sentence=changes, facts=new_facts)
     store_change(project)
     record("matter.noted", by=edit.by, about=project)

@@ -167,8 +167,12 @@ def urgency(snapshot: ProjectSnapshot) -> tuple[int, date]:
     return list(ProjectState).index(snapshot.state), min(deadlines, default=date.max)
 
 
+def sheet_on(project: Matter, on: date) -> ProjectSheet:
+    return ProjectSnapshot(project, on=on, late_before=on).sheet
+
+
 def sheet_now(project: Matter) -> ProjectSheet:
-    return ProjectSnapshot(project, on=date.max, late_before=date.max).sheet
+    return sheet_on(project, date.max)
 
 
 def projects_on(person: Person, on: date) -> tuple[list[ProjectSnapshot], list[Matter]]:
