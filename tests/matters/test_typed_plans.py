@@ -51,10 +51,18 @@ def test_sums_are_written_short_and_whole():
         ("12月5日：完成设计", date(2026, 12, 5)),
         ("2026—6—30 完成设计", date(2026, 6, 30)),
         ("6。30 完成设计", date(2026, 6, 30)),
+        ("6月 15 完成设计", date(2026, 6, 15)),
+        ("6 月 15 日完成设计", date(2026, 6, 15)),
     ],
 )
 def test_days_of_milestones(line, day):
     assert milestone(line, TODAY) == (day, "完成设计")
+
+
+@pytest.mark.parametrize("day", ["2026-06-30 ", "6月 ", "6月30日", "6月30日前 "])
+@pytest.mark.parametrize("name", ["前期设计", "日间照料中心开工", "3个村通水", "100盏路灯亮灯"])
+def test_the_day_takes_nothing_of_the_name(day, name):
+    assert milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
 
 
 def test_a_list_that_names_no_year_is_of_its_own():

@@ -18,10 +18,14 @@ AMOUNT_ADVICE = "请写成 12.5万元 或 1000元。"
 #: Most characters in the name of a milestone.
 LONGEST_NAME = 20
 #: Day and name of a milestone: 2026-6-30, 6月30日, 6月底, 6月; 2026.6.
+#: A space ends the day, since a name may begin with 前, 日 or a figure: 前期设计, 日间照料中心, 3个村通水.
 MILESTONE = re.compile(
-    r"(?:(\d{4})\s*[-—–−./。年]\s*)?(\d{1,2})\s*[-—–−./。月]\s*(?:(\d{1,2}|底)\s*[日号]?)?(?:以?前)?[\s,，、:：]*(.*)"
+    r"(?:(\d{4})\s*[-—–−./。年]\s*)?(\d{1,2})\s*(?:[-—–−./。]\s*|月)"
+    r"(?:(\d{1,2}(?!\d)|底)[日号]?)?(?:以?前(?!期))?[\s,，、:：]*(.*)"
     r"|(\d{4})\s*[-—–−./。年]\s*(\d{1,2})(?!\d)[\s,，、:：]*(.*)"
 )
+#: Day that is written with spaces: 6 月 30 日, 6月 30.
+SPACED_DAY = re.compile(r"月\s*(\d{1,2})\s*(?=[日号\s])")
 
 
 def amount_of(text: str, measure: int = 0) -> Decimal:
@@ -40,7 +44,7 @@ def amount_of(text: str, measure: int = 0) -> Decimal:
 
 def milestone(line: str, today: date, year: int | None = None) -> tuple[date, str]:
     """Read 6月30日 完成设计. A month alone means its last day. `year`: for a list that names none."""
-    match = MILESTONE.match(line)
+    match = MILESTONE.match(SPACED_DAY.sub(r"月\1", line))
     name = (match[4] or match[7] or "").strip() if match else ""
     if match is None or not 0 < len(name) <= LONGEST_NAME or name[0] in "-—–−./。年月":  # 30/11/2025
         raise ValueError(f"“{line[:20]}”请写成：2026-6-30 完成设计（名称最多 {LONGEST_NAME} 个字）。")
