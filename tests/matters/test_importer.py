@@ -155,17 +155,19 @@ def test_our_own_list_can_be_read_again():
 
 
 def test_what_is_finished_is_said_in_many_ways_and_what_goes_on_too():
-    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 已验收 √"
-    running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 已完成设计 待验收"
+    finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √"
+    running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 10.0% 已完成设计 待验收"
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
 
 
 def test_periods_without_days_and_the_year_of_a_list():
     rows = [["路灯", "樵东村", "第三季度", "10月 完工"], ["水沟", "樵东村", "看天气", ""]]
-    quarter, unread = staged_rows(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], *rows])))
+    rows.append(["饭堂", "樵东村", f"{YEAR}年3月至{YEAR + 2}年底", ""])
+    quarter, unread, long = staged_rows(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], *rows])))
     assert quarter.changed["完成时限"][1] == f"{YEAR}年9月30日"
     assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
     assert "请核对" in unread.changed
+    assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]
 
 

@@ -51,6 +51,7 @@ FINISHED = re.compile(
 )
 RANGE = re.compile(r"至|到|—+|–|~|～|(?<=\d)-(?=\d{4})|(?<=[月日])-")
 WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
+YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
 SPENT = re.compile(r"[,;(]?\s*已(?:用|支出|投入)")
 #: Role of one of several responsible units.
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
@@ -292,7 +293,7 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
 
 
 def is_finished(progress: str) -> bool:
-    return FINISHED.fullmatch(re.sub(r"[\s(),.;:]", "", plain_signs(progress))) is not None
+    return FINISHED.fullmatch(re.sub(r"\.0+(?=%)|[\s(),.;:]", "", plain_signs(progress))) is not None
 
 
 def _period(text: str, year: int, today: date) -> tuple[date, date] | None:
@@ -306,7 +307,9 @@ def _period(text: str, year: int, today: date) -> tuple[date, date] | None:
     since = first
     until = last
     try:
-        if parts and "年底" not in parts[-1]:
+        if parts and (year_end := YEAR_END.search(parts[-1])):
+            until = date(int(year_end[1] or year), 12, 31)
+        elif parts:
             until, _ = milestone(f"{parts[-1]} {COMPLETION}", today, year)
         if len(parts) > 1:
             since = PartialDate.parse(missing_year + parts[0].strip()).first
