@@ -61,6 +61,7 @@ def test_what_can_be_done_now_and_until_when(count, now, due):
         (date(2026, 3, 5), "逾期", "逾期 1 个工作日"),
         (date(2026, 3, 2), "逾期", "逾期 4 个工作日"),
         (FRIDAY, "快到期", "今天到期"),
+        (date(2026, 3, 7), "快到期", "3月7日到期"),
         (MONDAY, "快到期", "还有 1 个工作日"),
         (date(2026, 3, 10), "按期", "还有 2 个工作日"),
         (NO_LIMIT, None, None),

@@ -26,10 +26,9 @@ def next_deadline_start(matter: Matter, step: Step, on: date) -> date:
     """
     if step.skipping is Skipping.FREELY and step is not steps_now(matter.steps)[-1]:
         return matter.since
-    done_steps = [done_step for done_step in steps_of_track(matter) if first_day(done_step)]
-    days = [done_step.done_on for done_step in done_steps if done_step.done_on]
-    is_between = any(done_step.position > step.position for done_step in done_steps if done_step.done_on)
-    return max(days if is_between else [on, *days])
+    done_days = {other: other.done_on for other in steps_of_track(matter) if other.done_on and first_day(other)}
+    is_between = any(done_step.position > step.position for done_step in done_days)
+    return max(done_days.values() if is_between else [on, *done_days.values()])
 
 
 def days_given(steps: Sequence[Step]) -> int:
@@ -37,11 +36,11 @@ def days_given(steps: Sequence[Step]) -> int:
 
     Steps that were entered again share a position, and count once.
     """
-    last = steps_now(steps)[-1]
-    steps_before = [step for step in steps if step.entry not in EVENTS and step.position < last.position]
-    necessary = max((step.position for step in steps_before if step.skipping is not Skipping.FREELY), default=0)
-    days_by_position = {step.position: step.days for step in steps_before if step.position > necessary}
-    return last.days + sum(days_by_position.values())
+    due_step = steps_now(steps)[-1]
+    steps_before = [step for step in steps if step.entry not in EVENTS and step.position < due_step.position]
+    last_required = max((step.position for step in steps_before if step.skipping is not Skipping.FREELY), default=0)
+    days_by_position = {step.position: step.days for step in steps_before if step.position > last_required}
+    return due_step.days + sum(days_by_position.values())
 
 
 def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | None:
@@ -94,8 +93,10 @@ class Clock:
         return Lamp.SOON if matter.due_on <= self.soon else Lamp.ON_TIME
 
     def time_left_text(self, matter: Matter) -> str:
-        """Return the time left in words: 逾期 3 个工作日, 今天到期, 还有 4 个工作日."""
+        """Return the time left in words: 逾期 3 个工作日, 今天到期, 还有 4 个工作日, or 3月7日到期 on a day off."""
         if matter.due_on == self.today:
             return "今天到期"
         days_left = working_days_between(self.today, matter.due_on, self.days)
-        return f"逾期 {max(-days_left, 1)} 个工作日" if matter.due_on < self.today else f"还有 {days_left} 个工作日"
+        if matter.due_on < self.today:
+            return f"逾期 {max(-days_left, 1)} 个工作日"
+        return f"还有 {days_left} 个工作日" if days_left else f"{matter.due_on.month}月{matter.due_on.day}日到期"
