@@ -193,6 +193,9 @@ def test_it_can_be_taken_back_to_the_end_of_its_seventh_day(context):
         handover.done_at = now() - days
         assert handover.until == last
         assert bool(db.session.scalar(undoable_handovers(account("mai"), today()))) is bool(last)
+    last_evening = clock.start_of_day(today() + WITHDRAWN_WITHIN + timedelta(days=1)) - timedelta(microseconds=1)
+    withdraw_handover(handover, by=account("aan"), at=last_evening)
+    assert handover.withdrawn_at == last_evening
 
 
 @pytest.mark.parametrize("is_own", [True, False])
