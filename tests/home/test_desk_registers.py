@@ -126,7 +126,7 @@ NO_AUDIT = (
 )
 NO_SECURITY = (
     "0 没有在职的安全管理员能登录；有激活条的，请先用它设置密码；没有人的，"
-    "请在服务器上执行 xiqiao admin-slip，加上 --role security_admin /accounts"
+    "请在服务器上执行 xiqiao admin-slip 账号 --role security_admin --reason 原因 /accounts"
 )
 #: What happened, and all that two or three desks say of accounts, roles and the program, with the days until it is due.
 DESKS = (

@@ -34,7 +34,7 @@ def _vacancies(_account: Account) -> Iterator[TodoItem]:
     for role in vacancies():
         detail = "有激活条的，请先用它设置密码；没有人的，"
         if role is Role.SECURITY_ADMIN:
-            detail += "请在服务器上执行 xiqiao admin-slip，加上 --role security_admin"
+            detail += "请在服务器上执行 xiqiao admin-slip 账号 --role security_admin --reason 原因"
         else:
             detail += "请安全管理员为全镇长期授权一位"
         yield administration_todo(
