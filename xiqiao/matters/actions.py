@@ -107,13 +107,13 @@ def begin_matter(
 ) -> Matter:
     """Begin a matter with the steps that its track has that day.
 
-    `decision`: its line of 重要事项清单. `on`: day of the proposal, if it is not today.
+    `decision` is the matter's line of 重要事项清单. `on` is the day of the proposal, by default today.
     """
-    today = on or local(at).date()
-    last_serial = select(func.max(Matter.serial)).where(Matter.track == track, Matter.year == today.year)
+    begun_on = on or local(at).date()
+    last_serial = select(func.max(Matter.serial)).where(Matter.track == track, Matter.year == begun_on.year)
     matter = Matter(
         track=track,
-        year=today.year,
+        year=begun_on.year,
         serial=(db.session.scalar(last_serial) or 0) + 1,
         unit=unit,
         title=title,
@@ -121,17 +121,17 @@ def begin_matter(
         place=place,
         theme=decision.theme if decision else theme,
         listed_as=decision.code if decision else "",
-        notice_days=decision.notice_days if decision else in_force(NOTICE_DAYS, today),
+        notice_days=decision.notice_days if decision else in_force(NOTICE_DAYS, begun_on),
         origin=origin,
         origin_id=origin_id,
         is_direct=is_direct,
         state=MatterState.OPEN,
         holder=unit,
         responsible=None,
-        since=today,
+        since=begun_on,
         due_on=NO_LIMIT,
-        begun_on=today,
-        steps=steps_of(track, decision, today),
+        begun_on=begun_on,
+        steps=steps_of(track, decision, begun_on),
         files=[],
         joined=[],
         report=None,
@@ -139,8 +139,8 @@ def begin_matter(
     )
     db.session.add(matter)
     db.session.flush()
-    update_state(matter, today, at)
-    matter.since = local(at).date()  # nobody could do the first step before
+    update_state(matter, begun_on, at)
+    matter.since = local(at).date()  # the first deadline counts from the entry, not from an earlier proposal
     update_deadline(matter)
     index_matter(matter)
     record("matter.begun", by=by, about=matter, origin=origin.label)
@@ -259,7 +259,7 @@ def finish_step(
     refuse_stale_edit(matter, edit)
     on = on or local(edit.at).date()
     if result.get("is_skipped") or (step.entry == NOTICE and step.since):
-        refuse_turn(matter, step)  # a skipped step has no day, and that of a notice was checked when it was posted
+        refuse_turn(matter, step)  # a skipped step has no day; a notice's day was checked when it was posted
     else:
         refuse_day(matter, step, on=on, today=local(edit.at).date())
     since = next_deadline_start(matter, step, counted_day(step, on))

@@ -20,10 +20,11 @@ from xiqiao.matters.steps import is_milestone, next_step
 
 @dataclass(frozen=True)
 class MatterAct:
-    """Action on a matter besides its steps. `intro`: its effect, in a sentence. `do`: the action, with the sent form.
+    """Action on a matter besides its steps.
 
-    `is_possible`: whether it can be done now. `rule`: name of a second rule, beside the one for handling the matter.
-    `is_own`: the person who did the last step may do it too, even if other people handle the matter by now.
+    `intro` explains the act above its form. `do` runs it with the sent form, and `is_possible` says whether the state
+    of the matter allows it. `rule` names a rule that is required besides `handle_matter`. An act `is_for_authors` if
+    the person who did a step may use it even after the matter has gone to another unit.
     """
 
     label: str
@@ -32,7 +33,7 @@ class MatterAct:
     do: Callable[[Matter, Any], object]
     is_possible: Callable[[Matter], bool]
     rule: str = ""
-    is_own: bool = False
+    is_for_authors: bool = False
 
 
 def _can_go_back(matter: Matter) -> bool:
@@ -111,7 +112,7 @@ ACTS = {
             matter, text=form.text.data, step_id=form.step.data, edit=form.edit
         ),
         is_possible=lambda matter: bool(taking_back.steps_to_take_back(matter, current_user)),
-        is_own=True,
+        is_for_authors=True,
     ),
     "reopening": MatterAct(
         label="重新办理",
@@ -203,5 +204,5 @@ def acts_for(matter: Matter) -> list[tuple[str, str]]:
     return [
         (key, act.label)
         for key, act in ACTS.items()
-        if (may_handle or act.is_own) and act.is_possible(matter) and (not act.rule or may(act.rule))
+        if (may_handle or act.is_for_authors) and act.is_possible(matter) and (not act.rule or may(act.rule))
     ]

@@ -64,16 +64,16 @@ class BeginForm(Form):
 def new() -> Response:
     """Report something, or join an open report (算我一个) to get its answer too."""
     require("list_matters")
-    received = inspect_photographs()
+    photographs = inspect_photographs()
     home = home_unit()
-    recorded = recorded_units(current_user) if may("handle_matters") else []
-    units = {unit.id: unit for unit in (home, *recorded)}
-    is_at_home = all(home.contains(unit) for unit in recorded)  # others have to choose a unit
+    staff_units = recorded_units(current_user) if may("handle_matters") else []
+    units = {unit.id: unit for unit in (home, *staff_units)}
+    is_at_home = all(home.contains(unit) for unit in staff_units)  # staff of other units get no default unit
     form = SignedInReportForm(unit_id=home.id if is_at_home else None)
     form.offer(units.values())
     unit = units.get(form.unit_id.data if "unit_id" in form else 0, home)
     same_reports = open_reports_near(unit, only_id=request.values.get("same_as", 0, type=int))
-    if form.accepts(lambda: add_photographs(_create_report(form, unit, same_reports), received)):
+    if form.accepts(lambda: add_photographs(_create_report(form, unit, same_reports), photographs)):
         say("已收到。办到哪一步，在这里看得到。")
         if may("read_matter", form.made) and may("handle_matters"):
             return go("matter_step.show", matter_id=form.made.id)
@@ -89,7 +89,7 @@ def new() -> Response:
         is_at_home=is_at_home,
         elsewhere=in_force(ELSEWHERE),
         tracks_to_begin=tracks_to_begin(),
-        **photograph_values(received, url_for("matter.send_photograph")),
+        **photograph_values(photographs, url_for("matter.send_photograph")),
     )
 
 

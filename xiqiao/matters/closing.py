@@ -73,7 +73,7 @@ def can_object(matter: Matter) -> bool:
 def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit: Edit) -> None:
     """Continue a dropped matter because its reporter insists. Then only the office may drop it again.
 
-    `own_matter`: the reporter's matter, which is this one or was joined to it. Raises Outdated, RuleBroken.
+    `own_matter` is the reporter's report: `matter` itself, or one joined to `matter`. Raises Outdated, RuleBroken.
     """
     matter.check_version(edit.drawn_from)
     if not can_object(matter):
@@ -98,18 +98,18 @@ def start_after_pause(matter: Matter, stopped_on: date, today: date) -> date:
 
 def add_round(matter: Matter) -> None:
     """Add the steps after 受理 or 筛选 once more, behind all others."""
-    # Steps of all rounds, by their place in the track, since no round has to have every step.
+    # A round may lack some steps of the track, so the steps of all rounds are collected by their place.
     steps_by_place = {
         step.position % ROUND: step
         for step in matter.steps
         if step.position and step.entry not in EVENTS and not is_milestone(step)
     }
     accepting_places = [place for place, step in steps_by_place.items() if step.entry in (ACCEPT, SELECTION)]
-    accepted = max(accepting_places, default=0)
-    last_number = max(step.position for step in matter.steps) // ROUND
+    accepting_place = max(accepting_places, default=0)
+    last_round_number = max(step.position for step in matter.steps) // ROUND
     for place, step in sorted(steps_by_place.items()):
-        if place > accepted:
-            matter.steps.append(open_copy(step, position=(last_number + 1) * ROUND + place))
+        if place > accepting_place:
+            matter.steps.append(open_copy(step, position=(last_round_number + 1) * ROUND + place))
     db.session.flush()
 
 
@@ -124,7 +124,7 @@ def repeat_round(matter: Matter, except_for: Step | None = None) -> None:
 def is_rateable(own_matter: Matter, matter: Matter) -> bool:
     """Return whether the reporter may rate the answer. `own_matter`: their report, which may be joined to `matter`.
 
-    Each of several reporters may rate it, whatever the others said.
+    Each of several reporters may rate the answer, whatever the others said.
     """
     if own_matter is matter:
         return rating_step(matter.steps) is not None

@@ -33,6 +33,9 @@ from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties import Period
 from xiqiao.rulebook.queries import in_force
 
+#: Most titles in a line of 全镇一页.
+MOST_TITLES = 4
+
 
 def _lines_in_hand(account: Account) -> Iterator[TodoItem]:
     """Yield a line for the open matters of the person's units, and one for calls to reporters without an account.
@@ -146,9 +149,9 @@ def _matters_closed(track: Track, month: Period) -> Rows:
     return _first_matters(Matter.ended_on, *closed, Matter.track == track).order_by(Matter.ended_on.desc(), Matter.id)
 
 
-def _first_matters(day: Any, *conditions: ColumnElement[bool]) -> Rows:
-    """Select the matters whose titles fit in a line, each with the number of all."""
-    return select(day, Matter.title, Matter.is_direct, func.count().over()).where(*conditions).limit(4)
+def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
+    """Select the matters whose titles fit in a line, each with the total number of matching matters."""
+    return select(day_column, Matter.title, Matter.is_direct, func.count().over()).where(*conditions).limit(MOST_TITLES)
 
 
 def _line_with_number(query: Rows, *, unit: str, state: str, action: str, url: str) -> Iterator[TodoItem]:

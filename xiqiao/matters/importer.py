@@ -75,11 +75,11 @@ def money_below(header: str) -> Reader:
 
     It returns the planned sum, its source and the spent sum, with tabs between them.
     """
-    measure = 0
+    bare_unit = None
     if "万" in header:
-        measure = TEN_THOUSAND
+        bare_unit = TEN_THOUSAND
     elif "元" in header:
-        measure = 1
+        bare_unit = 1
 
     def read(cell: Any) -> cells.Value:
         text = plain_signs(cells.text_of(cell))
@@ -88,9 +88,9 @@ def money_below(header: str) -> Reader:
         text = re.sub(r"^(总?投资额?|预算|概算)", "", text)
         planned, _, spent = SPENT.sub("\t", text, count=1).partition("\t")
         first = FIRST_AMOUNT.match(planned)
-        amount = amount_of(first[0] if first else planned, measure)
+        amount = amount_of(first[0] if first else planned, bare_unit)
         source = planned[first.end() :].strip(" ,、().") if first else ""
-        return f"{amount}\t{source}\t{amount_of(spent.strip(' ,).'), measure) if spent else ''}"
+        return f"{amount}\t{source}\t{amount_of(spent.strip(' ,).'), bare_unit) if spent else ''}"
 
     return lenient(read)
 
@@ -233,7 +233,7 @@ def is_on_list_of(year: int) -> ColumnElement[bool]:
 def _responsible(row: Row, units: ListedUnits, cell: str) -> FoundUnits:
     """Find the unit that the whole cell names, or else one of its parts. A leading unit goes first.
 
-    If there is none, return the result for the first part, which has a question for the person.
+    If no unit is found, return the result for the first part, which holds the question for the preview.
     """
     parts = [part.strip() for part in BETWEEN_UNITS.split(cell) if part.strip()] or [cell]
     parts.sort(key=lambda part: "牵头" not in part)

@@ -23,7 +23,7 @@ from xiqiao.meetings.search_index import tokens
 from xiqiao.organisation.models import first_level_of
 from xiqiao.organisation.queries import ids_inside
 
-#: Most reports that are compared with one, shown beside it, and offered in the form.
+#: Limits for similar reports: how many are compared, shown on the page of a report, and offered in the form.
 MOST_COMPARED = 200
 MOST_SHOWN = 3
 MOST_OFFERED = 20
@@ -32,15 +32,15 @@ LEAST_LIKENESS = 0.4
 
 
 def likeness(first_text: str, second_text: str) -> float:
-    """Return the share of the shorter text's pairs of characters that the longer one has too, from 0 to 1."""
+    """Return the share of the shorter text's character pairs that also occur in the longer text, from 0 to 1."""
     first_pairs = {token for token in tokens(first_text) if len(token) > 1}
     second_pairs = {token for token in tokens(second_text) if len(token) > 1}
     fewer = min(len(first_pairs), len(second_pairs))
     return len(first_pairs & second_pairs) / fewer if fewer > 1 else 0.0
 
 
-def _words(matter: Matter, person: Person) -> str:
-    """Return the words of a report that this person may read. Others must not affect what the person is shown."""
+def _readable_text(matter: Matter, person: Person) -> str:
+    """Return the text of a report that this person may read. Hidden text must not affect which reports are shown."""
     if verdict("read_reporter", person, matter):
         return f"{matter.text}\n{matter.place}"
     return matter.title if matter.has_title else ""
@@ -58,17 +58,19 @@ def joinable_to(matter: Matter, person: Person) -> list[Matter]:
         is_near,
     )
     newest = db.session.scalars(reports.options(*ROW).order_by(Matter.id.desc()).limit(MOST_COMPARED))
-    words = _words(matter, person)
-    return sorted(newest, key=lambda other: likeness(words, _words(other, person)), reverse=True)[:MOST_OFFERED]
+    own_text = _readable_text(matter, person)
+    return sorted(newest, key=lambda other: likeness(own_text, _readable_text(other, person)), reverse=True)[
+        :MOST_OFFERED
+    ]
 
 
 def similar_reports(matter: Matter, person: Person) -> list[Matter]:
     """Return the joinable reports that are probably about the same thing."""
     if not is_open_report(matter):
         return []
-    words = _words(matter, person)
+    own_text = _readable_text(matter, person)
     nearest = joinable_to(matter, person)[:MOST_SHOWN]
-    return [other for other in nearest if likeness(words, _words(other, person)) >= LEAST_LIKENESS]
+    return [other for other in nearest if likeness(own_text, _readable_text(other, person)) >= LEAST_LIKENESS]
 
 
 def join(matter: Matter, into: Matter, edit: Edit) -> None:

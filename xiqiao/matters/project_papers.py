@@ -58,7 +58,7 @@ def list_line(number: int, snapshot: ProjectSnapshot) -> dict[str, str]:
         "群众评价": rating.label if rating else "",
         "是否公示": "是" if sheet.is_public else "",
     }
-    return {head: without_phones(word) for head, word in line.items()}
+    return {head: without_phones(text) for head, text in line.items()}
 
 
 def sheet_facts(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:

@@ -51,7 +51,7 @@ def station_or_404(code: str) -> Place:
 @outward
 def report(code: str) -> Response:
     station_or_404(code)
-    received = inspect_photographs()
+    photographs = inspect_photographs()
     station = station_or_404(code)  # the check of photographs ended the transaction
     form = PublicReportForm()
 
@@ -68,10 +68,10 @@ def report(code: str) -> Response:
             by=None,
             at=now(),
         )
-        return add_photographs(matter, received)
+        return add_photographs(matter, photographs)
 
     if form.accepts(create_report):
-        say(f"已收到，谢谢您。{f'照片 {len(received)} 张。' if received else ''}")
+        say(f"已收到，谢谢您。{f'照片 {len(photographs)} 张。' if photographs else ''}")
         return go("report_receipt.show", code=form.made.report.receipt)
     return page(
         "matters/station_report.html",
@@ -82,7 +82,7 @@ def report(code: str) -> Response:
         elsewhere=in_force(ELSEWHERE),
         in_hand=open_reports_at(station),
         may_join=False,
-        **photograph_values(received, url_for("station_report.send_photograph", code=code)),
+        **photograph_values(photographs, url_for("station_report.send_photograph", code=code)),
     )
 
 

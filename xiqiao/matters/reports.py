@@ -46,7 +46,9 @@ from xiqiao.organisation.queries import ids_inside
 from xiqiao.resources.models import Place
 
 #: Most reports of one person that are looked at for news.
-MOST_ASKED = 20
+MOST_CHECKED = 20
+#: Most open reports that are listed above the form for a new one.
+MOST_LISTED = 3
 #: Longest title made of a report's first sentence.
 LONGEST_TITLE = 24
 #: Number before the first of several things: 1、 or 一.
@@ -72,7 +74,7 @@ def reports_to_check(person: Person, since: date) -> Select[Matter]:
     was_dropped = and_(Matter.state == MatterState.DROPPED, Matter.ended_on >= since)
     is_to_rate = and_(Matter.state == MatterState.OPEN, is_answered())
     may_have_news = or_(is_to_rate, Matter.state == MatterState.JOINED, was_dropped)
-    return reported_by(person).where(may_have_news).limit(MOST_ASKED)
+    return reported_by(person).where(may_have_news).limit(MOST_CHECKED)
 
 
 def title_of(text: str) -> str:
@@ -154,10 +156,10 @@ def open_reports_near(unit: Unit, only_id: int | None = None) -> Sequence[Matter
 
 
 def _newest_open_reports(*conditions: ColumnElement[bool]) -> Sequence[Matter]:
-    """Return the last three open reports with these conditions. Everybody may read their titles."""
+    """Return the newest open reports with these conditions. Everybody may read their titles."""
     is_public = and_(Matter.track == Track.SMALL, Matter.is_direct.is_(False), was_accepted())
     reports = select(Matter).where(*conditions, is_public, is_to_do())
-    return db.session.scalars(reports.order_by(Matter.id.desc()).limit(3)).all()
+    return db.session.scalars(reports.order_by(Matter.id.desc()).limit(MOST_LISTED)).all()
 
 
 def readable_reports(matter: Matter) -> list[Report]:

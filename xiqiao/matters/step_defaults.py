@@ -45,7 +45,7 @@ FORMS: dict[str, type[StepForm]] = {
 }
 
 
-def form_kind(matter: Matter, step: Step) -> type[StepForm]:
+def form_class(matter: Matter, step: Step) -> type[StepForm]:
     if step.entry == NOTICE:
         return NoticeForm if step.until is None else NoticeEndForm
     if is_vote(step):
@@ -55,17 +55,17 @@ def form_kind(matter: Matter, step: Step) -> type[StepForm]:
 
 def form_for(matter: Matter, step: Step) -> StepForm:
     """Return the form of this step: the posted one, or one with known values."""
-    form = form_kind(matter, step).for_step(matter, step)
+    form = form_class(matter, step).for_step(matter, step)
     if step.entry == RATING:
         calls = sum(bool(report.phone) and report.account_id is None for report in readable_reports(matter))
         if calls > 1:
             form.satisfaction.description = f"有{calls}位反映人要打电话，都打过再登记；有一位不满意就选“不满意”"
     if not form.is_submitted():
-        fill_in(form, matter, step)
+        fill_defaults(form, matter, step)
     return form
 
 
-def fill_in(form: StepForm, matter: Matter, step: Step) -> None:
+def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
     """Fill in the day and the empty fields."""
     if "on" in form:
         form.on.data = proposed_day(matter, step, today())
@@ -84,11 +84,11 @@ def fill_in(form: StepForm, matter: Matter, step: Step) -> None:
             form.text.description = "照上一次表决写好的，有变的请改"
 
 
-def fill_empty_fields(form: StepForm, **answers: Any) -> None:
-    """Fill these fields, if the form has them and they are empty."""
-    for name, answer in answers.items():
+def fill_empty_fields(form: StepForm, **defaults: Any) -> None:
+    """Put each default into the field of its name, if the form has that field and it is empty."""
+    for name, default in defaults.items():
         if name in form and not form[name].data:
-            form[name].data = answer
+            form[name].data = default
 
 
 def last_similar_step(matter: Matter, step: Step) -> Step | None:

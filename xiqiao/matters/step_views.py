@@ -56,7 +56,7 @@ def go_after_change(matter: Matter) -> Response:
 def do_act(matter_id: int, act: str) -> Response:
     """Show the form of an act, and do it."""
     matter_act = ACTS.get("taking-back" if act == "record" else act) or abort(404)  # `record` is an old address
-    matter = visible_matter(matter_id) if matter_act.is_own else handled_matter(matter_id)
+    matter = visible_matter(matter_id) if matter_act.is_for_authors else handled_matter(matter_id)
     if matter_act.rule:
         require(matter_act.rule)
     if not matter_act.is_possible(matter):

@@ -22,7 +22,7 @@ from xiqiao.matters.models import (
 from xiqiao.matters.settings import DECISION_LIST, TRACK_STEPS, VOTES
 from xiqiao.rulebook.queries import in_force
 
-#: Distance between the positions of a step in two rounds. No track has so many steps.
+#: A reopened matter repeats its steps in a new round. A position is the round times this, plus the place in the track.
 ROUND = 1000
 #: Meetings that a decision needs, whatever steps the office has set, and the votes that count as each.
 MEETINGS = {

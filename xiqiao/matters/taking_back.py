@@ -53,13 +53,15 @@ def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
     """Return the steps that this person may take back, the latest first."""
     if matter.state not in (MatterState.OPEN, MatterState.DONE):
         return []
-    entered_steps = sorted((step for step in matter.steps if _is_entered(step)), key=_moment, reverse=True)
+    entered_steps = sorted((step for step in matter.steps if _is_entered(step)), key=_entry_order, reverse=True)
     if matter.track in LAST_STEP_ONLY or (entered_steps and is_reopening(entered_steps[0])):
         candidates = entered_steps[:1]
     else:
         present_round = last_round(matter.steps)
         candidates = [step for step in entered_steps if step in present_round or step.entry == MatterEvent.FAILED.value]
-    return _own_steps([step for step in candidates if step.entry not in FIXED_EVENTS or is_reopening(step)], person)
+    return _steps_owned_by(
+        [step for step in candidates if step.entry not in FIXED_EVENTS or is_reopening(step)], person
+    )
 
 
 def is_reopening(step: Step) -> bool:
@@ -74,12 +76,12 @@ def _is_entered(step: Step) -> bool:
     return step.entry != NOTHING and not step.is_passed_over and (step.done_on or first_day(step)) is not None
 
 
-def _moment(step: Step) -> tuple[bool, datetime | None, int]:
+def _entry_order(step: Step) -> tuple[bool, datetime | None, int]:
     """Return the key that sorts steps by the time of their entry. An open notice counts as the latest."""
     return step.entered_at is None, step.entered_at, step.id
 
 
-def _own_steps(steps: Iterable[Step], person: Person | None) -> list[Step]:
+def _steps_owned_by(steps: Iterable[Step], person: Person | None) -> list[Step]:
     """Return the steps of the person and their units; for the office all. Ratings belong to the person alone."""
     if person is None:
         return []
@@ -102,7 +104,7 @@ def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
     staff_notes = (
         step for step in steps_with_text if not step.is_of_reporter and step.entry != MatterEvent.FAILED.value
     )
-    return _own_steps(sorted(staff_notes, key=_moment, reverse=True), person)
+    return _steps_owned_by(sorted(staff_notes, key=_entry_order, reverse=True), person)
 
 
 def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
@@ -119,7 +121,7 @@ def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
 def take_back(matter: Matter, text: str, step_id: int | None = None, *, edit: Edit) -> None:
     """Take back the last step, or the one with this id: it is open again, at the same unit, with the same deadline.
 
-    `text`: the reason. Raises Outdated; RuleBroken for a step of other people, or one that others have continued.
+    `text` is the reason. Raises Outdated, and RuleBroken if other people did the step or have continued after it.
     """
     matter.check_version(edit.drawn_from)
     step = next((step for step in steps_to_take_back(matter, edit.by) if step_id in (None, step.id)), None)

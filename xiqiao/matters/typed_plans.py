@@ -28,17 +28,17 @@ MILESTONE = re.compile(
 SPACED_DAY = re.compile(r"月\s*(\d{1,2})\s*(?=[日号\s])")
 
 
-def amount_of(text: str, measure: int = 0) -> Decimal:
-    """Return the sum in yuan. `measure`: the unit of bare numbers, if a heading names one: 资金（万元）."""
+def amount_of(text: str, bare_unit: int | None = None) -> Decimal:
+    """Return the sum in yuan. `bare_unit` is the unit of a bare number, if a heading names one: 资金（万元）."""
     match = AMOUNT.fullmatch(re.sub(r"\s", "", plain_signs(text)))
     if match is None:
         raise ValueError(f"“{text[:20]}”读不出金额，{AMOUNT_ADVICE}")
     number = Decimal(match[1].replace(",", ""))
     unit = AMOUNT_UNITS.get(match[2], 1)
     if not match[2] and not match[3]:
-        if not measure and 0 < number < TEN_THOUSAND:
+        if not bare_unit and 0 < number < TEN_THOUSAND:
             raise ValueError(f"“{text[:20]}”是多少元，还是多少万元？{AMOUNT_ADVICE}")
-        unit = measure or 1
+        unit = bare_unit or 1
     return (number * unit).quantize(Decimal("0.01"))
 
 

@@ -26,6 +26,9 @@ from xiqiao.rulebook.queries import in_force
 
 #: Space for handwriting.
 WRITING_SPACE = "\n" * 4
+SIGNATURES_IN_A_ROW = 6
+#: More rows would not fit on the sheet.
+MOST_SIGNATURE_ROWS = 4
 #: Body that signs the notices of a unit of this kind: by law the villagers' own, not the Party.
 PUBLISHERS = {
     UnitKind.VILLAGE: "村民委员会",
@@ -91,8 +94,8 @@ def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
         yield "表决结果", without_spaces(step.sentence)
     if step.remark:
         yield "不同意见", step.remark
-    lines = 2 * ceil((step.present or 30) / 6)  # six signatures in a row
-    yield "参会人员签字", "\n" * min(max(lines, 4), 8)  # more would not fit on the sheet
+    signature_rows = ceil(step.present / SIGNATURES_IN_A_ROW) if step.present else MOST_SIGNATURE_ROWS
+    yield "参会人员签字", "\n\n" * min(max(signature_rows, 2), MOST_SIGNATURE_ROWS)
     if step.entry in VOTES and step.position % ROUND > 2:  # the town attends from the third step on
         yield "乡镇参会人员签字（含职务）", "\n" * 2
 

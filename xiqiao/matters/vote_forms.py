@@ -14,7 +14,7 @@ from xiqiao.core.forms import Form
 from xiqiao.matters.models import Matter, Step
 from xiqiao.matters.step_forms import StepForm
 from xiqiao.matters.vote_records import record_of
-from xiqiao.matters.votes import enter_votes, is_members_vote, letters, recorded_votes, take_over_vote
+from xiqiao.matters.votes import comparable_name, enter_votes, is_members_vote, recorded_votes, take_over_vote
 from xiqiao.meetings.votes import voting
 from xiqiao.meetings.votes.fields import figure
 from xiqiao.meetings.votes.models import Outcome, Vote
@@ -106,7 +106,7 @@ class RecordForm(StepForm):
         vote_choices = [(vote.id, _vote_text(vote)) for vote in votes]
         form.vote.choices = choices([(0, "请选择"), *vote_choices]) if vote_choices else []
         if "vote" not in request.form:
-            same_name = [vote.id for vote in votes if letters(vote.subject) == letters(matter.title)]
+            same_name = [vote.id for vote in votes if comparable_name(vote.subject) == comparable_name(matter.title)]
             form.vote.data = same_name[0] if same_name else 0
         return form
 

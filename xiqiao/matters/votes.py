@@ -105,8 +105,8 @@ def recorded_votes(matter: Matter, step: Step) -> list[Vote]:
 class MatterAtMeeting:
     """Matter on the page of the meeting that votes on it.
 
-    `is_waiting`: its step has not taken over the vote yet. `is_asked`: the vote is not recorded yet either.
-    `invalid_reason`: why a vote that was taken over no longer counts.
+    `is_waiting` is true until the step takes over the vote, and `is_asked` until the vote is recorded.
+    `invalid_reason` says why a vote that was taken over no longer counts; it is empty while the vote counts.
     """
 
     matter: Matter
@@ -119,11 +119,11 @@ class MatterAtMeeting:
 def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
     """Return the matters for the page of a record, as far as the person may read them."""
     steps = db.session.execute(_steps_at_meeting(person_here()), {"meeting": meeting.id})
-    recorded = {(vote.decision_key, letters(vote.subject)) for vote in meeting.votes}
+    recorded = {(vote.decision_key, comparable_name(vote.subject)) for vote in meeting.votes}
     matters = []
     for matter, step in steps:
         is_waiting = step.done_on is None
-        is_asked = is_waiting and (step.entry, letters(matter.title)) not in recorded
+        is_asked = is_waiting and (step.entry, comparable_name(matter.title)) not in recorded
         invalid = [] if is_waiting or meeting.is_open else invalid_votes(matter.steps)
         invalid_reason = next((vote.reason for vote in invalid if vote.step is step), "")
         matters.append(
@@ -139,7 +139,7 @@ def _steps_at_meeting(person: Person) -> Rows:
     return query.where(Step.meeting_id == bindparam("meeting"), Step.entry.in_(VOTES)).order_by(Step.id)
 
 
-def letters(text: str) -> str:
+def comparable_name(text: str) -> str:
     """Return the text without spaces and signs, to compare names."""
     return re.sub(r"\W", "", text)
 
