@@ -30,7 +30,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.models import RuleRow
 
 
-def _vacancies(_account: Account) -> Iterator[TodoItem]:
+def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
     for role in vacancies():
         detail = "有激活条的，请先用它设置密码；没有人的，"
         if role is Role.SECURITY_ADMIN:
@@ -42,7 +42,7 @@ def _vacancies(_account: Account) -> Iterator[TodoItem]:
         )
 
 
-def _without_role(_account: Account) -> Iterator[TodoItem]:
+def _awaited_role_lines(_account: Account) -> Iterator[TodoItem]:
     if count := db.session.scalar(select(func.count(Account.id)).where(awaits_role())):
         detail = "请安全管理员授权，只看只回复的给“党员”"
         yield administration_todo(
@@ -50,7 +50,7 @@ def _without_role(_account: Account) -> Iterator[TodoItem]:
         )
 
 
-def _accounts(_account: Account) -> Iterator[TodoItem]:
+def _account_lines(_account: Account) -> Iterator[TodoItem]:
     administrators = select(Grant.account_id).where(Grant.role.in_(ADMINISTRATORS))
     if not db.session.scalar(select(exists(Account.id).where(Account.id.not_in(administrators)))):
         detail = "开通后请安全管理员授权"
@@ -61,7 +61,7 @@ def _accounts(_account: Account) -> Iterator[TodoItem]:
         yield administration_todo(f"{count} 个账号还没有激活", detail="勾选后一起打印激活条", action="去打印", url=url)
 
 
-def _jobs(_account: Account) -> Iterator[TodoItem]:
+def _job_lines(_account: Account) -> Iterator[TodoItem]:
     url = url_for("system.show")
     if not is_working():
         detail = "导入、通知和夜间备份都在等，请在服务器上重新启动本系统"
@@ -72,19 +72,19 @@ def _jobs(_account: Account) -> Iterator[TodoItem]:
         )
 
 
-def _grants(_account: Account) -> Iterator[TodoItem]:
+def _grant_lines(_account: Account) -> Iterator[TodoItem]:
     if not db.session.scalar(select(exists(Grant.id).where(Grant.role.in_(OFFICE)))):
         detail = "账号由系统管理员开通，再按任命文件授权"
         yield administration_todo("还没有给党建办授权", detail=detail, action="去授权", url=url_for("account.index"))
     url = url_for("grants.review")
-    if ending := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
-        first = min(grant.until for grant in ending if grant.until)
+    if expiring := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
+        first = min(grant.until for grant in expiring if grant.until)
         yield administration_todo(
-            f"{len(ending)} 项授权两周内到期", detail="请确认是否续期", action="去复核", url=url, due=first
+            f"{len(expiring)} 项授权两周内到期", detail="请确认是否续期", action="去复核", url=url, due=first
         )
 
 
-def _log(_account: Account) -> Iterator[TodoItem]:
+def _log_lines(_account: Account) -> Iterator[TodoItem]:
     newest = head()
     detail = f"共 {newest.seq} 条，链头 {newest.hash[:16]}，请抄录或与离线留存的核对"
     yield administration_todo(
@@ -92,7 +92,7 @@ def _log(_account: Account) -> Iterator[TodoItem]:
     )
 
 
-def _own_roles(account: Account) -> Iterator[TodoItem]:
+def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
     for grant in account.effective:
         if grant.until is not None and grant.until <= today() + ROLE_ENDS_WITHIN:
             title = f"您的“{grant.role.label}”权限即将到期"
@@ -101,7 +101,7 @@ def _own_roles(account: Account) -> Iterator[TodoItem]:
             )
 
 
-def _taken_over(account: Account) -> Iterator[TodoItem]:
+def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
     """Yield the latest handovers. After work went there and back, only the last direction counts."""
     handovers = db.session.scalars(undoable_handovers(account, today()).order_by(Handover.done_at.desc())).all()
     for handover in handovers:
@@ -133,7 +133,7 @@ def _open_handovers(account: Person, _on: date) -> Select[Handover]:
     return open_handovers().where(Handover.sent_by_id == account.id, Handover.trouble != "")
 
 
-def _to_confirm(account: Account) -> Iterator[TodoItem]:
+def _open_handover_lines(account: Account) -> Iterator[TodoItem]:
     for handover in db.session.scalars(_open_handovers(account, today())):
         url = url_for("handover.show", handover_id=handover.id)
         if handover.trouble:
@@ -165,7 +165,7 @@ def _differences_on(_day: date) -> tuple[DifferenceLine, ...]:
     )
 
 
-def _differences(account: Account) -> Iterator[TodoItem]:
+def _difference_lines(account: Account) -> Iterator[TodoItem]:
     """Yield a line for the differences that no open handover settles.
 
     The office hands the work over; the security administrator changes roles.
@@ -189,11 +189,11 @@ def _differences(account: Account) -> Iterator[TodoItem]:
         yield administration_todo(title, detail=detail, action=action, url=url, due=today())
 
 
-def _without_account(account: Account) -> Iterator[TodoItem]:
+def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
     may_open = account.holds("system_admin")
-    if heads := [post for post in heads_without_account() if not post.accepted]:
-        title = one_or_many([post.member.name for post in heads], "书记{}还不能登录", "{} 名书记还不能登录")
-        detail = first_names(f"{post.unit.short_name}{post.member.name}" for post in heads)
+    if secretary_posts := [post for post in heads_without_account() if not post.accepted]:
+        title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
+        detail = first_names(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
         url = url_for("account.new_for" if may_open else "grants.review")
         yield administration_todo(title, detail=detail, action="去开通" if may_open else "去查看", url=url)
 
@@ -205,7 +205,7 @@ def posts_without_authority(account: Person, on: date) -> Select[Post]:
     return posts_on(on).where(is_own, has_no_role).options(joinedload(Post.unit))
 
 
-def _without_authority(account: Account) -> Iterator[TodoItem]:
+def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
     """Explain to a 书记 without a role why the desk is empty."""
     for post in db.session.scalars(posts_without_authority(account, today())):
         title = f"您任{post.unit.short_name}书记，还没有授权"
@@ -214,16 +214,16 @@ def _without_authority(account: Account) -> Iterator[TodoItem]:
 
 
 register_todo_sources(
-    TodoSource(_vacancies, roles=("system_admin", "security_admin")),
-    TodoSource(_without_role, roles=("system_admin", "security_admin")),
-    TodoSource(_accounts, roles=("system_admin",)),
-    TodoSource(_jobs, roles=("system_admin",)),
-    TodoSource(_grants, roles=("security_admin",)),
-    TodoSource(_log, roles=("audit_admin",)),
-    TodoSource(_own_roles),
-    TodoSource(_taken_over, query=undoable_handovers),
-    TodoSource(_to_confirm, roles=(*LOCAL, *OFFICE, "security_admin"), query=_open_handovers),
-    TodoSource(_differences, roles=(*OFFICE, "security_admin")),
-    TodoSource(_without_account, roles=("system_admin", "security_admin")),
-    TodoSource(_without_authority, query=posts_without_authority),
+    TodoSource(_vacancy_lines, roles=("system_admin", "security_admin")),
+    TodoSource(_awaited_role_lines, roles=("system_admin", "security_admin")),
+    TodoSource(_account_lines, roles=("system_admin",)),
+    TodoSource(_job_lines, roles=("system_admin",)),
+    TodoSource(_grant_lines, roles=("security_admin",)),
+    TodoSource(_log_lines, roles=("audit_admin",)),
+    TodoSource(_expiring_role_lines),
+    TodoSource(_done_handover_lines, query=undoable_handovers),
+    TodoSource(_open_handover_lines, roles=(*LOCAL, *OFFICE, "security_admin"), query=_open_handovers),
+    TodoSource(_difference_lines, roles=(*OFFICE, "security_admin")),
+    TodoSource(_missing_account_lines, roles=("system_admin", "security_admin")),
+    TodoSource(_missing_role_lines, query=posts_without_authority),
 )

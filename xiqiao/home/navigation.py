@@ -15,10 +15,10 @@ from xiqiao.core.search import Hit, finds
 
 @dataclass(frozen=True)
 class PageLink:
-    """Link to a page, for people whom `rule` allows it. `arguments`: for its address.
+    """Link to a page, for people whom `rule` allows it.
 
-    `pages`: those that belong to an entry of the bar, by feature, blueprint or endpoint. `also`: other words by which
-    the search finds it.
+    `arguments` go into the address. `pages` names the features, blueprints or endpoints on which an entry of the bar is
+    marked as current. `synonyms` are further words by which the search finds the page.
     """
 
     label: str
@@ -26,7 +26,7 @@ class PageLink:
     rule: str
     arguments: dict[str, Any] = field(default_factory=dict)
     pages: tuple[str, ...] = ()
-    also: str = ""
+    synonyms: str = ""
 
     @property
     def url(self) -> str:
@@ -41,7 +41,7 @@ class PageLink:
 #: Main entries in the order of use. A phone shows the first four that a person may open; for judges the fourth is 评分.
 BAR = (
     PageLink("工作台", "home.desk", "open_desk", pages=("home.desk",)),
-    PageLink("日程", "calendar.index", "read_calendar", pages=("calendar",), also="请假 报名"),
+    PageLink("日程", "calendar.index", "read_calendar", pages=("calendar",), synonyms="请假 报名"),
     PageLink("会议", "meeting.index", "list_meetings", pages=("meetings",)),
     PageLink("评分", "day.show", "open_sheets", pages=("day", "sheet", "submission", "sheet_queue")),
     PageLink("评定", "round.index", "list_rounds", pages=("appraisal",)),
@@ -50,15 +50,15 @@ BAR = (
 )
 BESIDE_MEETINGS = (
     PageLink("会议记录", "meeting.index", "list_meetings"),
-    PageLink("应开会议", "duty.index", "list_duties", also="三会一课"),
+    PageLink("应开会议", "duty.index", "list_duties", synonyms="三会一课"),
     PageLink("会议任务", "task.index", "list_meetings"),
     PageLink("整改清单", "task.index", "list_meetings", arguments={"rectify": "y"}),
     PageLink("工作手册", "yearbook.index", "list_yearbooks"),
     PageLink("文书模板", "template.index", "keep_templates"),
 )
 BESIDE_ROUNDS = (
-    PageLink("各轮评定", "round.index", "list_rounds", also="评委 评审组 公示"),
-    PageLink("现有星级", "star.index", "list_rounds", also="评定结果 几星 五星 四星 三星"),
+    PageLink("各轮评定", "round.index", "list_rounds", synonyms="评委 评审组 公示"),
+    PageLink("现有星级", "star.index", "list_rounds", synonyms="评定结果 几星 五星 四星 三星"),
     PageLink("导入的往年星级", "star_history.index", "list_rounds"),
     PageLink("指标表", "rubric.index", "list_rounds"),
 )
@@ -72,10 +72,10 @@ GROUPS = {
         PageLink("重要事项清单", "matter_document.decision_list_page", "read_matters"),
     ),
     "组织": (
-        PageLink("三级网络", "network.index", "read_network", also="通讯录 联系人"),
-        PageLink("党员名单", "member.index", "list_members", also="花名册 名册 通讯录 电话 入党 预备党员"),
+        PageLink("三级网络", "network.index", "read_network", synonyms="通讯录 联系人"),
+        PageLink("党员名单", "member.index", "list_members", synonyms="花名册 名册 通讯录 电话 入党 预备党员"),
         PageLink("各类名单", "lists.index", "list_members"),
-        PageLink("走访慰问", "visit.index", "list_visits", also="困难党员"),
+        PageLink("走访慰问", "visit.index", "list_visits", synonyms="困难党员"),
         PageLink("换届", "network.terms", "list_members"),
         PageLink("一村一品", "display.brands", "read_network"),
         PageLink("党员三亮", "display.pledges", "read_network"),
@@ -95,34 +95,34 @@ GROUPS = {
         PageLink("全镇一页", "town.show", "read_town"),
         PageLink("评定", "round.index", "open_sheets"),  # a judge's phone has no room for it in the bar
         PageLink("规则", "rules.index", "read_rules"),
-        PageLink("节假日", "calendar_days.show", "read_days", also="放假 调休 元旦 春节 清明 五一 端午 中秋 国庆"),
+        PageLink("节假日", "calendar_days.show", "read_days", synonyms="放假 调休 元旦 春节 清明 五一 端午 中秋 国庆"),
         PageLink("权限一览", "grants.permissions", "read_permissions"),
         PageLink("导入名单", "imports.index", "open_imports"),
         PageLink("建档进度", "network.first_week", "read_first_week"),
         PageLink("账号管理", "account.index", "list_accounts"),
         PageLink("授权复核", "grants.review", "give_grant"),
         PageLink("审计日志", "audit.index", "read_log"),
-        PageLink("系统状态", "system.show", "read_system", also="备份 升级"),
+        PageLink("系统状态", "system.show", "read_system", synonyms="备份 升级"),
     ),
     "我的": (
-        PageLink("我的账号", "me.show", "keep_own_account", also="改密码 修改密码 手机号 大字 深色"),
-        PageLink("意见建议", "suggestions.index", "make_suggestion", also="帮助"),
+        PageLink("我的账号", "me.show", "keep_own_account", synonyms="改密码 修改密码 手机号 大字 深色"),
+        PageLink("意见建议", "suggestions.index", "make_suggestion", synonyms="帮助"),
         PageLink("个人信息说明", "home.privacy", "open_desk"),
         PageLink("退出登录", "sign_in.leave", "open_desk"),
     ),
 }
 #: Actions that the search finds, beside all of the above.
 ACTIONS = (
-    PageLink("记录会议", "meeting.new", "record_meetings", also="会议纪要 写记录"),
-    PageLink("安排活动", "event.new", "plan_events", also="发通知 新活动"),
+    PageLink("记录会议", "meeting.new", "record_meetings", synonyms="会议纪要 写记录"),
+    PageLink("安排活动", "event.new", "plan_events", synonyms="发通知 新活动"),
     PageLink("管理活动", "bulk.index", "plan_events"),
     PageLink("年度计划", "calendar.year", "read_calendar"),
-    PageLink("反映一件事", "matter.new", "list_matters", also="微实事 报修 投诉"),
+    PageLink("反映一件事", "matter.new", "list_matters", synonyms="微实事 报修 投诉"),
     PageLink("提醒", "reminder.index", "read_calendar"),
-    PageLink("放进手机日历", "feed.index", "read_calendar", also="订阅日历 日历订阅"),
+    PageLink("放进手机日历", "feed.index", "read_calendar", synonyms="订阅日历 日历订阅"),
     PageLink("月度指引", "guide.index", "read_calendar"),
     PageLink("系列活动", "series.index", "plan_events"),
-    PageLink("请讲师", "lecture.ask", "plan_events", also="约课 讲课"),
+    PageLink("请讲师", "lecture.ask", "plan_events", synonyms="约课 讲课"),
 )
 
 
@@ -133,7 +133,7 @@ def open_links(links: tuple[PageLink, ...]) -> list[PageLink]:
 def navigation() -> list[PageLink]:
     """Return the entries of this person's bar; anonymous users and guests get none.
 
-    All of them need a second row on an office's screen: judges have 评分, and find 评定 in 更多.
+    A bar with every entry would need a second row. So people who may open all, such as judges, find 评定 in 更多.
     """
     links = open_links(BAR) if current_user.is_authenticated and not current_user.is_guest else []
     return [link for link in links if link.endpoint != "round.index"] if len(links) == len(BAR) else links
@@ -171,7 +171,7 @@ def pages_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     """Find pages by their names, each page once."""
     labels = {}
     for link in ALL_LINKS:
-        names = f"{link.label} {link.also}"
+        names = f"{link.label} {link.synonyms}"
         if all(word in names for word in words) and verdict(link.rule, person):
             labels[link.url] = link.label
     for url, label in labels.items():

@@ -19,7 +19,7 @@ def index() -> Response:
     """Show the search page; to HTMX only the hits."""
     require("search")
     form = WordsForm.read()
-    hits = search(current_user, form.words.data)
+    groups = search(current_user, form.words.data)
     if wants_part():
-        return make_response(render_template("home/_found.html", form=form, found=hits))
-    return page("home/search.html", form=form, found=hits)
+        return make_response(render_template("home/_found.html", form=form, groups=groups))
+    return page("home/search.html", form=form, groups=groups)

@@ -30,7 +30,7 @@ bp = Blueprint("home", __name__)
 
 @bp.get("/")
 def desk() -> Response:
-    """Show the desk. What the page shows at length is not repeated among the lines."""
+    """Show the desk. Events that have a panel of their own are not repeated among the lines."""
     require("open_desk")
     account = person_here()
     at = now()
@@ -42,9 +42,9 @@ def desk() -> Response:
     takes_part = account.member_id is not None and account.roles <= {Role.MEMBER}  # a member without other work
     next_event = next_event_of(account, next_lines, news, at) if takes_part else NextEvent()
     changes = next_event.changed[:MOST_CHANGED]
-    shown_ids = {next_event.line.event_id} if next_event.line else set()
-    shown_ids |= {notice.event.id for notice in changes}
-    other_news = [notice for notice in news if notice.event.id not in shown_ids]
+    featured_event_ids = {next_event.line.event_id} if next_event.line else set()
+    featured_event_ids |= {notice.event.id for notice in changes}
+    other_news = [notice for notice in news if notice.event.id not in featured_event_ids]
     if takes_part:
         other_news = [notice for notice in other_news if not notice.is_pressing]
     return page(
@@ -52,13 +52,13 @@ def desk() -> Response:
         unseen=count_unseen(news),
         waiting=waiting_for(account, other_news),
         takes_part=takes_part,
-        next=next_event.line,
-        own=next_event.reply,
-        moved=next_event.moved,
+        next_line=next_event.line,
+        own_reply=next_event.reply,
+        move_notice=next_event.moved,
         changed=changes,
         changed_besides=len(next_event.changed[MOST_CHANGED:]),
-        coming=[line for line in next_lines if line.event_id not in shown_ids],
-        of_town=is_town_staff(account),
+        coming=[line for line in next_lines if line.event_id not in featured_event_ids],
+        is_town_staff=is_town_staff(account),
         today=today(),
         **duty_values(account, today()),
     )
