@@ -27,8 +27,8 @@ from xiqiao.outreach.queries import arrangements, matters_of, theme_on
 #: Usual time and place since the first teams of 2014: Tuesdays from 15:00 to 18:30.
 USUAL_ARRANGEMENT: dict[str, Any] = {
     "weekday": 1,
-    "starts_minute": 900,
-    "ends_minute": 1110,
+    "starts_minute": 15 * 60,
+    "ends_minute": 18 * 60 + 30,
     "place_words": "村（居）委会办公室",
 }
 #: Theme of the calendar for visits, until the office chooses another.
@@ -56,10 +56,10 @@ def arrangement_of(series: Series | None) -> SimpleNamespace:
 
 
 def _plan(
-    key: str, unit: Unit, team: list[Member], *, since: date, until: date, title: str = "", **details: Any
+    kind_key: str, unit: Unit, team: list[Member], *, since: date, until: date, title: str = "", **details: Any
 ) -> Plan:
     """Return the plan of a team's visit. `details`: its other values. Raises RuleBroken for a year without themes."""
-    kind = calendar.kind_of(key)
+    kind = calendar.kind_of(kind_key)
     active_themes = calendar.themes(since.year)
     if not active_themes:
         raise RuleBroken(f"{since.year}年没有启用的主题，请先在日程的“主题和类别”里加一个。")
@@ -100,7 +100,7 @@ def arrange(
         raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
     former_series = arrangements(unit)
     since = max(today + ONE_DAY, former_series[-1].since) if former_series else today
-    sample = _plan(
+    event_plan = _plan(
         OUTREACH,
         unit,
         team,
@@ -113,7 +113,7 @@ def arrange(
     )
     repeat_rule = RepeatRule(Repeat.WEEKLY, weekday=weekday)
     series = new_series(
-        sample,
+        event_plan,
         repeat_rule,
         shift=Shift.LATER,
         since=since,
@@ -164,13 +164,13 @@ def write_visit(
 ) -> Visit:
     """Save a note of the village's team. `visit`: the note to correct; None for a new one.
 
-    It belongs to the 主题直联 of that day, unless `is_apart`. Raises Outdated, and RuleBroken for a day to come.
+    The note belongs to the 主题直联 of its day, unless `is_apart`. Raises Outdated; RuleBroken for a day to come.
     """
     if visit is None:
         visit = Visit(unit=unit, member=None, planned_for=made_on, planned_by_name=by.name, version=1)
         drawn_from = visit.version
-    has_theme = visit.event_id is not None
-    if visit.made_on != made_on or has_theme is is_apart:
+    was_apart = visit.event_id is None
+    if visit.made_on != made_on or was_apart != is_apart:
         theme = None if is_apart else theme_on(made_on)
         visit.event_id = theme.id if theme else None
         visit.purpose = theme.title if theme else calendar.kind_of(OUTREACH).name

@@ -1,4 +1,4 @@
-"""Teams of 直联 with their villages and days, their notes, and what came of these."""
+"""Teams of 直联 with their villages and days, their notes, and the matters that came of the notes."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -43,6 +43,14 @@ def visible_notes(person: Person) -> Select[Visit]:
         local = Visit.unit_id.in_(ids_inside(person.reach(*LOCAL)))
         visits = visits.where(or_(Visit.unit_id.in_(villages_of(person)), local))
     return visits.order_by(Visit.made_on.desc(), Visit.id.desc())
+
+
+def visible_notes_at(unit: Unit, person: Person) -> Select[Visit]:
+    return visible_notes(person).where(Visit.unit_id == unit.id)
+
+
+def find_visible_note(visit_id: int, person: Person) -> Visit | None:
+    return db.session.scalar(visible_notes(person).where(Visit.id == visit_id))
 
 
 def matters_of(visits: Iterable[Visit]) -> dict[int | None, Matter]:

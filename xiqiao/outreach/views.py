@@ -31,6 +31,7 @@ from xiqiao.organisation.queries import town
 from xiqiao.outreach.actions import arrange, arrangement_of, begin_theme, withdraw_note, write_visit
 from xiqiao.outreach.queries import (
     arrangements,
+    find_visible_note,
     matters_of,
     next_team_day,
     notes_of_theme,
@@ -40,6 +41,7 @@ from xiqiao.outreach.queries import (
     themed_events,
     villages_of,
     visible_notes,
+    visible_notes_at,
 )
 
 
@@ -85,7 +87,7 @@ class TeamVisitForm(EditForm):
 
     @classmethod
     def drawn_for(cls, visit: Visit | None, made_on: date, theme: Event | None) -> Self:
-        """Draw the form below the running theme, of which a note is a part unless its writer says otherwise."""
+        """Draw the form. If a theme is running, offer a box by which the writer keeps the note out of the theme."""
         form = cls(obj=visit, data={"made_on": made_on, "is_apart": visit is not None and visit.event_id is None})
         form.is_apart.label.text = f"和“{theme.title}”无关" if theme else ""
         if theme is None:
@@ -119,7 +121,7 @@ def show(unit_id: int) -> Response:
     require("read_network")
     unit = one_or_404(villages(), unit_id)
     form = PageNumber.read()
-    visits = first_rows(visible_notes(current_user).where(Visit.unit_id == unit.id), form.number.data)
+    visits = first_rows(visible_notes_at(unit, current_user), form.number.data)
     teams = arrangements(unit)  # a former one may still have its day today
     return page(
         "outreach/show.html",
@@ -269,7 +271,7 @@ def plan_theme() -> Response:
 @origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
 def from_visit(visit_id: int) -> Response:
     """Turn a note of a home visit or of a village's team into one matter, however often it is pressed."""
-    team_visit = db.session.scalar(visible_notes(person_here()).where(Visit.id == visit_id))
+    team_visit = find_visible_note(visit_id, person_here())
     visit = team_visit or visit_or_404(visit_id)
     unit = visit.visited_unit or home_unit()
     require("keep_outreach" if team_visit else "begin_matter_at", unit)
