@@ -15,7 +15,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts import leave_post, take_post
-from xiqiao.network.first_week import NAMED, steps
+from xiqiao.network.first_week import MOST_NAMED, steps
 from xiqiao.network.units import name_within
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Term, Unit, UnitKind
@@ -323,7 +323,7 @@ def test_all_units_without_a_day_get_theirs_at_once(visitor, change):
 def test_no_more_than_a_few_are_named_and_the_rest_is_a_number(visitor, change):
     change(lambda: db.session.execute(update(Member).where(Member.branch_id == BRANCH).values(group_id=None)))
     page = visitor("lin").open("/first-week")
-    assert page.html.count("/members/") == NAMED
+    assert page.html.count("/members/") == MOST_NAMED
     change(lambda: db.session.execute(update(Member).where(Member.id == 3).values(branch_id=5)))
     assert visitor("lin").open("/first-week").html.count("/members/") == 9
 

@@ -84,7 +84,7 @@ def _term_dues(unit: Unit, term: Term | None, on: date) -> Iterator[Due]:
 
 def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_own_committee: bool) -> Iterator[Due]:
     """Yield the rules about size that the unit breaks."""
-    full = counts[Standing.FULL]
+    full_members = counts[Standing.FULL]
     total = sum(counts.values())
     if total == 0:
         return
@@ -94,19 +94,23 @@ def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_own_committee
         yield Due(f"基层党委一般应有党员 {COMMITTEE_LEAST} 名以上，现有 {total} 名。", SIZE_RULES)
     if form not in BRANCH_FORMS:
         return
-    least = in_force(BRANCH_LEAST)
+    fewest_members = in_force(BRANCH_LEAST)
     committee_from = in_force(COMMITTEE_FROM)
-    most = in_force(BRANCH_MOST)
-    if full < least and form is UnitForm.BRANCH:
-        yield Due(f"正式党员 {full} 名，不足 {least} 名，应与邻近单位成立联合党支部。", f"{REGULATION}第二章")
-    if full >= committee_from and not has_own_committee:
-        sentence = f"正式党员 {full} 名，达到 {committee_from} 名，应设立支部委员会（3至5人，一般不超过7人）。"
+    most_members = in_force(BRANCH_MOST)
+    if full_members < fewest_members and form is UnitForm.BRANCH:
+        yield Due(
+            f"正式党员 {full_members} 名，不足 {fewest_members} 名，应与邻近单位成立联合党支部。", f"{REGULATION}第二章"
+        )
+    if full_members >= committee_from and not has_own_committee:
+        sentence = f"正式党员 {full_members} 名，达到 {committee_from} 名，应设立支部委员会（3至5人，一般不超过7人）。"
         yield Due(sentence, f"{REGULATION}第六章")
-    if full < committee_from and has_own_committee:
-        sentence = f"正式党员 {full} 名，不足 {committee_from} 名，设1名书记，必要时设1名副书记，不设支部委员会。"
+    if full_members < committee_from and has_own_committee:
+        sentence = (
+            f"正式党员 {full_members} 名，不足 {committee_from} 名，设1名书记，必要时设1名副书记，不设支部委员会。"
+        )
         yield Due(sentence, f"{REGULATION}第六章")
-    if total > most:
-        yield Due(f"党员 {total} 名，一般不超过 {most} 名，可以考虑分设。", f"{REGULATION}第二章")
+    if total > most_members:
+        yield Due(f"党员 {total} 名，一般不超过 {most_members} 名，可以考虑分设。", f"{REGULATION}第二章")
 
 
 def _group_dues(unit: Unit) -> Iterator[Due]:

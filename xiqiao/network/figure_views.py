@@ -45,14 +45,14 @@ class FigureQuery(PageNumber):
         if self.flow.data == "hosted":
             return "流入党员"
         party_ages = {key: f"党龄{label}" for key, label in party_age_bands().items()}
-        words = [
+        conditions = [
             Standing(self.standing.data).label if self.standing.data else "党员",
             Sex(self.sex.data).label if self.sex.data else "",
             (age_bands() | {UNKNOWN: "出生年月未登记"}).get(self.age.data, ""),
             (party_ages | {UNKNOWN: "无党龄"}).get(self.party_age.data, ""),
             AWAY[0] if self.flow.data else "",
         ]
-        return "、".join(word for word in words if word)
+        return "、".join(filter(None, conditions))
 
 
 bp = Blueprint("figures", __name__, url_prefix="/units/<int:unit_id>/figures")

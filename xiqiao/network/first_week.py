@@ -20,7 +20,7 @@ from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
 
 #: Most names of missing things; the rest is a number.
-NAMED = 10
+MOST_NAMED = 10
 
 
 @dataclass(frozen=True)
@@ -147,7 +147,9 @@ def _step(
     total = _count(model, condition)
     open_count = _count(model, condition, ~is_done)
     order = Unit.path if model is Unit else Member.id
-    missing = db.session.execute(select(model.id, model.name).where(condition, ~is_done).order_by(order).limit(NAMED))
+    missing = db.session.execute(
+        select(model.id, model.name).where(condition, ~is_done).order_by(order).limit(MOST_NAMED)
+    )
     links = (
         (name, url_for("network.show", unit_id=key) if model is Unit else url_for("member.show", member_id=key))
         for key, name in missing
