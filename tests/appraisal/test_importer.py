@@ -72,6 +72,7 @@ class TestAWorkbook:
             ("阵地", "外观", "门牌"),
             ("阵地", "外观", "党徽"),
         ]
+        assert len(read(head, [1, "阵地", "长" * 61, "门牌", 100]).lines[0].subheading) == 60
 
     def test_may_say_everything_itself(self):
         head = [*HEAD, "权重", "评分间隔", "每次分值", "档次", "答案分值", "访问人数", "来源", "采集方式", "可不适用"]
@@ -172,6 +173,10 @@ class TestATableAsOfficesWriteIt:
         for line in last:
             assert self.said(PLAIN, [1, "甲", "门牌", "", 100], line) == [("1", "甲", "门牌", "100")], line
 
+    def test_may_deduct_points_for_a_missing_signature(self):
+        (line,) = read(PLAIN, [1, "甲", "记录", "每缺一项扣1分", 100], [None, None, None, "没有签字的扣2分"]).lines
+        assert line.text == "每缺一项扣1分\n没有签字的扣2分"
+
     def test_may_name_what_is_given_or_taken_afterwards(self):
         lines = read(
             PLAIN,
@@ -181,10 +186,11 @@ class TestATableAsOfficesWriteIt:
             [3, "否决项", "安全事故", "", "—"],
             [4, "其他", "弄虚作假", "", -5],
             [5, "其他", "创新", "", "+3"],
+            [6, "六、加分项", "获奖", "每次加1分", 2],
         ).lines
-        kinds = [None, IndicatorKind.BONUS, IndicatorKind.VETO, IndicatorKind.MALUS, IndicatorKind.BONUS]
+        kinds = [None, IndicatorKind.BONUS, IndicatorKind.VETO, IndicatorKind.MALUS, *[IndicatorKind.BONUS] * 2]
         assert [line.kind for line in lines] == kinds
-        assert [points_text(line.scale.most) for line in lines] == ["100", "5", "0", "5", "3"]
+        assert [points_text(line.scale.most) for line in lines] == ["100", "5", "0", "5", "3", "2"]
 
     @pytest.mark.parametrize("weights", [(0.125, 0.875), ("12.5%", "87.5％"), (12.5, 87.5)])
     def test_may_have_weights_in_percent(self, weights):

@@ -6,7 +6,7 @@ import pytest
 
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
 from xiqiao.appraisal.rubrics.indicators import Scale, Tier, points_text
-from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wording
+from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wording, without_points
 
 
 @pytest.mark.parametrize(
@@ -102,6 +102,7 @@ def test_the_table_itself_says_the_kind():
         ("功能齐全（满分 6 分）", 6),
         ("分值：3分，缺一项扣1分", 3),
         ("每处扣1分", None),
+        ("配合工作十五分", None),
         ("①书记在岗。（10分）②委员有分工。（10分）", 20),
         ("①书记在岗（20分）②委员有分工（10分）③按月开会（10分）", 40),
         ("1.门牌醒目（0.5分）；2.卫生整洁（1.5分）", 2),
@@ -121,3 +122,16 @@ def test_the_table_itself_says_the_kind():
 )
 def test_points_may_stand_in_the_words_alone(text, points):
     assert points_in(text) == points
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        ("1.标识醒目。(2分)", "标识醒目"),
+        ("1.2025年计划上墙（2分）", "2025年计划上墙"),
+        ("12.4国家宪法日活动（2分）", "12.4国家宪法日活动"),
+        ("台账齐全（每缺一项扣1分）（5分）", "台账齐全（每缺一项扣1分）"),
+    ],
+)
+def test_a_title_loses_only_its_number_and_its_points(text, title):
+    assert without_points(text) == title

@@ -21,7 +21,7 @@ from xiqiao.appraisal.rubrics.columns import (
 )
 from xiqiao.appraisal.rubrics.drafts import DraftLine, RubricDraft
 from xiqiao.appraisal.rubrics.indicators import AFTERWARDS, Gathering, IndicatorKind, points_text, scale_as_written
-from xiqiao.appraisal.rubrics.wording import points_in, without_points
+from xiqiao.appraisal.rubrics.wording import has_deduction, points_in, without_points
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import shortened
 from xiqiao.imports.cells import shown_text
@@ -220,6 +220,8 @@ class TableReading:
 
     def _is_remark(self, row: Row) -> bool:
         """Return whether the row is a total, a signature line, or a remark."""
+        if not row.values.get("most") and has_deduction(str(row.values.get("text") or "")):  # 没有签字的扣2分
+            return False
         first = spaceless(next((str(value) for value in row.values.values() if value), ""))
         if not first or (not row.values.get("most") and SIGNATURE.search(first)):
             return True
@@ -260,7 +262,7 @@ class TableReading:
         if heading := row.values.get("heading") or section:
             self.heading = str(heading)
             self.subheading = ""
-        self.subheading = str(row.values.get("second") or self.subheading)
+        self.subheading = shortened(str(row.values.get("second") or self.subheading), LONGEST_TITLE)
 
     def _section_beside(self, row: Row) -> str:
         """Return the text of the column of numbers if it is 加分项 or 一票否决; "" for other rows."""
@@ -329,13 +331,13 @@ class TableReading:
         numbers = {line.number for line in self.lines}
         if len(numbers) < len(self.lines) or any(len(number) > LONGEST_NUMBER for number in numbers):
             self.lines = [replace(line, number=str(number)) for number, line in enumerate(self.lines, 1)]
-            self.notes.insert(0, "表里的序号有重复，已从 1 起重新编号。")
+            self.notes.insert(0, "表里的序号有重复或者太长，已从 1 起重新编号。")
 
 
 def _adjustment_kind(name: str) -> IndicatorKind | None:
-    """Return bonus, malus or veto for a name such as 加分项 or 一票否决; None for other names."""
-    word = KIND_WORDS.get(plain_header(name))
-    kind = IndicatorKind(word) if word else None
+    """Return bonus, malus or veto for a name such as 六、加分项 or 一票否决; None for other names."""
+    key = KIND_WORDS.get(plain_header(re.sub(r"^[一二三四五六七八九十]+[、.．]", "", name)))
+    kind = IndicatorKind(key) if key else None
     return kind if kind in AFTERWARDS else None
 
 

@@ -34,7 +34,7 @@ STEP_OF_RATES = Decimal("0.01")
 
 #: Parts of the patterns: a number (N), the dash of a range, the end of a clause. "\0" stands for words that were cut.
 CHINESE = dict(zip("半一二两三四五六七八九", ("0.5", *"1223456789"), strict=True))
-N = rf"(?<![\d.])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE)}](?=分))"
+N = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE)}](?=分))"
 TO = r"[-~—–至到]"
 END = r"(?=[\0,;、]|$)"
 #: 最多扣4分, of the whole line and not of 每项.
@@ -77,6 +77,12 @@ PARTS_FOLLOW = re.compile(r":|[,;]?\(?1\D")
 SPOKEN = re.compile(rf"{N}分(?!钟|以|及)")
 #: 卫生好得14分，一般得8分: one of these is given, not their sum.
 LOWER_GRADE = re.compile(rf"(?:^|[^\u4e00-\u9fff])(?:良好?|中|一般|较?差|不?合格|否)[的可得计给(,]*{N}")
+#: Text that does not belong to a title.
+AROUND_TITLE = re.compile(
+    r"^\s*[(（]?\d{1,2}(?:[)）、]|[.．](?!\d{1,2}(?!\d)))\s*"  # the number in a list, but not 12. of 12.4国家宪法日
+    r"|\s*[(（][^()（）扣减每]*\d+(\.\d+)?\s*分[)）]"  # points in brackets, but not criteria
+    r"|[。；;.]\s*(?=[(（]|$)"
+)
 
 
 @dataclass(frozen=True)
@@ -180,13 +186,17 @@ def _parts(words: str) -> list[Decimal]:
     return figures
 
 
+def has_deduction(text: str) -> bool:
+    """Return whether the text takes points off: 扣2分, 不得分."""
+    words = normal_words(text)
+    return bool(TAKEN.search(words) or LOST.search(words))
+
+
 def without_points(title: str) -> str:
     """Return 标识醒目 for 1.标识醒目。(2分). If each part of a title has points, it stays whole: judges need them."""
     if len(PART_POINTS.findall(normal_words(title))) > 1:
         return title
-    return re.sub(
-        r"^\s*[(（]?\d{1,2}[)）.、．]\s*|\s*[(（][^()（）]*\d+(\.\d+)?\s*分[)）]|[。；;.]\s*(?=[(（]|$)", "", title
-    )
+    return AROUND_TITLE.sub("", title)
 
 
 def marking_text(kind: IndicatorKind | None, scale: Scale) -> str:
