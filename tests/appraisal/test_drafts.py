@@ -5,9 +5,10 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.rounds import table_read
-from xiqiao.appraisal.rubrics.drafts import line_as_plain, line_from
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, line_as_plain, line_from
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
+from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.config import ROOT
 
 SOURCES = {"test.rate": "三会一课完成率"}
@@ -48,3 +49,16 @@ def test_as_many_people_are_asked_as_the_table_says():
 def test_criteria_without_a_name_are_called_by_their_first_clause():
     (line,) = read_text(f"一级指标,二级指标,分值\n阵地,标识醒目；{'规范' * 30},100\n").lines
     assert (line.title, len(line.text)) == ("标识醒目", 65)
+
+
+@pytest.mark.parametrize(
+    ("name", "category"),
+    [
+        ("工业园区党群服务站考评表", Category.STATION),
+        ("“幸福家园”党群服务中心考评表", Category.CENTRE),
+        ("党建主题园区考评表", Category.PARK),
+        ("考评表", Category.STATION),
+    ],
+)
+def test_the_category_is_guessed_from_the_title(name, category):
+    assert category_of(RubricDraft(name=name)) is category

@@ -298,7 +298,6 @@ def newest_drafts() -> Select[RubricDraft]:
 
 
 def category_of(draft: RubricDraft) -> Category:
-    """Guess the category from the title of the table."""
-    if "园" in draft.name:
-        return Category.PARK
-    return Category.CENTRE if "中心" in draft.name else Category.STATION
+    """Guess the category from the title of the table. The last kind of place in it counts: 工业园区党群服务站."""
+    nouns = {Category.STATION: "站", Category.CENTRE: "中心", Category.PARK: "园"}
+    return max(nouns, key=lambda category: draft.name.rfind(nouns[category]))
