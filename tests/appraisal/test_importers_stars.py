@@ -138,7 +138,7 @@ def test_a_star_is_read_in_any_spelling(word, level):
     assert read_star(word) == level
 
 
-@pytest.mark.parametrize("word", ["六星", "优秀", "4.5星", "星", "★★★★★★"])
+@pytest.mark.parametrize("word", ["六星", "优秀", "4.5星", "星", "★★★★★★", "☆☆☆☆"])
 def test_what_is_no_star_is_refused_in_words(word):
     with pytest.raises(ValueError, match="一星到五星"):
         read_star(word)

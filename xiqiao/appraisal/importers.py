@@ -206,8 +206,8 @@ def read_star(cell: Any) -> cells.Value:
     text = re.sub(rf"\s|\(.*\)$|{STATIONS_SUFFIX}$", "", plain_signs(cells.text_of(cell)))
     if not text:
         return None
-    if re.fullmatch(rf"[★☆⭐]{{1,{LEVELS[0]}}}", text):
-        return text.count("★") + text.count("⭐")
+    if re.fullmatch(rf"[★☆⭐]{{1,{LEVELS[0]}}}", text) and text.strip("☆"):  # ☆☆☆ may mean three or none
+        return len(text.replace("☆", ""))
     if text in NO_STAR:
         return 0
     match = re.fullmatch(rf"([0-{LEVELS[0]}{''.join(NUMERALS)}])(?:颗?星级?)?", text)
