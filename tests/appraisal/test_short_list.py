@@ -109,7 +109,9 @@ def test_what_a_full_round_has_can_be_added_and_nothing_is_entered_again(clerk, 
     assert "经实地评分和评审会评议" in notice, "nobody applied"
 
 
-def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(clerk, place, in_db):
+def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(clerk, place, in_db, visitor):
+    clerk.fill_in(f"{place}/table")
+    assert "还没有人评分" not in visitor("ashen").open("/log"), "nothing was changed"
     page = clerk.open(f"{place}/table")
     clerk.submit(page, f"{place}/table", status=303, title_1="门牌标识", most_1="20", most_2="30", cap_1="5")
     scales = in_db(lambda: [(item.scale.most, item.scale.per, item.scale.cap) for item in loaded(1).rubric.indicators])

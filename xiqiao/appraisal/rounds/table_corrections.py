@@ -65,15 +65,15 @@ def correct_words(round_: Round, words: Mapping[int, tuple[str, str]], *, drawn_
 
 def correct_table(
     round_: Round, lines: Sequence[DraftLine], *, drawn_from: int | None, by: Person, at: datetime
-) -> RubricVersion:
-    """Give the round a corrected version of its table."""
+) -> None:
+    """Give the round a corrected version of its table, if any line differs."""
     round_.check_version(drawn_from)
     refuse(why_not_change_figures(round_))
     old = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
     new = make_rubric(old.category, old.name, lines, source=old.source, by=by, at=at)
     _, _, changes = difference(old.indicators, new.indicators)
-    round_.rubric = new
-    round_.bump()
-    names = "、".join(indicator.name for indicator in changes) or "项目有增减"
-    record("round.table_mended", by=by, about=round_.reference, what=names)
-    return new
+    if changes:
+        round_.rubric = new
+        round_.bump()
+        names = "、".join(indicator.name for indicator in changes)
+        record("round.table_mended", by=by, about=round_.reference, what=names)
