@@ -200,6 +200,15 @@ class TestTheOffice:
         assert f"/rounds/{round_}" in links(page)
 
     @both_engines
+    def test_is_not_told_that_all_is_reviewed_while_a_village_has_an_application(self, in_db, visitor):
+        def make():
+            round_ = moved_to(planned(), Stage.APPLYING)
+            entered(round_, "东一", state=StationState.APPLIED)
+            moved_to(round_, Stage.SCREENING)
+
+        in_db(make)
+        assert "没有等镇初审的申报" in visitor("lin").open("/")
+
     def test_is_led_to_each_round_that_can_go_on(self, in_db, visitor, monkeypatch):
         in_db(lambda: (planned(title="筹备的一轮"), announced()))
         page = visitor("lin").open("/")

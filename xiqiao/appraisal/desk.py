@@ -49,7 +49,7 @@ from xiqiao.resources.models import Place
 #: Next action of the office in a round, by stage, if nothing is missing.
 NEXT_ACTIONS = {
     Stage.PREPARING: "评定还在筹备",
-    Stage.SCREENING: "申报都审核了，可以开始评分",
+    Stage.SCREENING: "没有等镇初审的申报，请准备开始评分",
     Stage.SCORING: "评分表都交了，可以结束评分",
     Stage.DELIBERATING: "星级名单等签字",
     Stage.NOTICE: "公示期满，等镇党委审定",

@@ -38,7 +38,7 @@ REMEDIES = {
 #: Sentence and button if nothing prevents the next stage, by present stage.
 READY = {
     Stage.PREPARING: ("评定办法和指标表齐了，开始以后不再改", "开始申报"),
-    Stage.APPLYING: ("没有等审核的申报", "结束申报"),
+    Stage.APPLYING: ("没有等镇初审的申报", "结束申报"),
     Stage.SCREENING: ("参评站点和评委齐了", "开始评分"),
     Stage.SCORING: ("评分表都交了", "结束评分，看星级"),
 }
