@@ -22,10 +22,11 @@ from xiqiao.appraisal.rounds.queries import recusals_of
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
+from xiqiao.appraisal.rubrics.data_sources import DataSource, register_data_source
 from xiqiao.appraisal.rubrics.drafts import DraftLine, RubricDraft, make_rubric, receive_rubric
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale, SurveyAnswer, Tier
-from xiqiao.appraisal.rubrics.models import Category, DataSource, Indicator, RubricVersion, register_data_source
+from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.models import ScoreSheet

@@ -8,7 +8,7 @@ from tests.appraisal.results import closed, concluded
 from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, recused, refused, scoring
 from xiqiao.appraisal.results.computation import apply_results, compute_results
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.models import DataSource
+from xiqiao.appraisal.rubrics.data_sources import DataSource
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.shared_marks import changed_figures, correct_mark
 from xiqiao.core.clock import now, today

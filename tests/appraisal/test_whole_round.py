@@ -30,10 +30,11 @@ from xiqiao.appraisal.results.review import decide_as_computed, decisions_of
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.data_sources import sources
 from xiqiao.appraisal.rubrics.drafts import finish_draft, receive_rubric
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
-from xiqiao.appraisal.rubrics.models import Category, RubricVersion, sources
+from xiqiao.appraisal.rubrics.models import Category, RubricVersion
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators
 from xiqiao.appraisal.sheets.shared_marks import collect_mark

@@ -6,7 +6,7 @@ import pytest
 
 from tests.meetings.conftest import unit_named
 from tests.meetings.ready import finalised
-from xiqiao.appraisal.rubrics.models import sources
+from xiqiao.appraisal.rubrics.data_sources import sources
 from xiqiao.core.db import db
 from xiqiao.meetings.duty_queries import PARTY_DAY, THREE_AND_ONE, completed
 

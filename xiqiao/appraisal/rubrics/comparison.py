@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from operator import attrgetter
 
 from xiqiao.appraisal.rubrics.columns import COLUMN_LABELS
+from xiqiao.appraisal.rubrics.data_sources import source_label
 from xiqiao.appraisal.rubrics.indicators import Scale, points_text, scale_texts
-from xiqiao.appraisal.rubrics.models import Indicator, source_label
+from xiqiao.appraisal.rubrics.models import Indicator
 
 #: Label, old and new text of each field that changed.
 ChangedFields = list[tuple[str, str, str]]

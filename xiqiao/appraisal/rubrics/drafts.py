@@ -32,7 +32,6 @@ from xiqiao.appraisal.rubrics.models import (
     Indicator,
     RubricVersion,
     digests_of,
-    sources,
     whole_rubrics,
 )
 from xiqiao.appraisal.rubrics.wording import WordingReading, marking_text, read_wording
@@ -234,11 +233,6 @@ class RubricDraft(Model, Versioned):
     @lines.setter
     def lines(self, lines: Sequence[DraftLine]) -> None:
         self.lines_json = json.dumps([line_as_plain(line) for line in lines], ensure_ascii=False)
-
-
-def source_labels() -> dict[str, str]:
-    """Return the labels of the program's data sources by key."""
-    return {key: source.label for key, source in sources().items()}
 
 
 def receive_rubric(

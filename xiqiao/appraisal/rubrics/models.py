@@ -1,4 +1,4 @@
-"""指标表: versions of the table of indicators, which never change, and the data sources of 系统数据.
+"""指标表: versions of the table of indicators, which never change.
 
 `digest` identifies a version by its whole content, `structure` without the wording. Years whose tables differ only in
 wording can be compared.
@@ -6,9 +6,8 @@ wording can be compared.
 
 import hashlib
 import json
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from datetime import date, datetime
+from collections.abc import Iterable
+from datetime import datetime
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property
@@ -21,7 +20,6 @@ from sqlalchemy.types import TypeDecorator
 from xiqiao.appraisal.results.scoring import Item
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale, points_text, scale_from
 from xiqiao.core.db import Labelled, Model, Reference
-from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import PlaceKind
 
 #: Sum of the weights of a table.
@@ -149,36 +147,6 @@ def _sha256(content: object) -> str:
 
 def item_of(indicator: Indicator) -> Item:
     return Item(indicator.number, Fraction(indicator.weight), Fraction(indicator.most))
-
-
-#: Function that counts the records of units between two days. It returns by unit id the number of those that were done,
-#: the number of those that were due, and their titles. Units without data are left out.
-CountForUnits = Callable[[Sequence[Unit], date, date], Mapping[int, tuple[int, int, tuple[str, ...]]]]
-
-
-@dataclass(frozen=True)
-class DataSource:
-    """Source of data for indicators. `key`: its name in the database; `label`: its name for people."""
-
-    key: str
-    label: str
-    count: CountForUnits
-
-
-_sources: dict[str, DataSource] = {}
-
-
-def register_data_source(source: DataSource) -> None:
-    _sources[source.key] = source
-
-
-def sources() -> dict[str, DataSource]:
-    return dict(_sources)
-
-
-def source_label(key: str) -> str:
-    """Return the label of a data source, or its key if the program no longer has it."""
-    return _sources[key].label if key in _sources else key
 
 
 def whole_rubrics() -> Select[RubricVersion]:

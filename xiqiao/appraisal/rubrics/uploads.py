@@ -11,7 +11,8 @@ from flask import abort, request
 from wtforms import HiddenField
 
 from xiqiao.appraisal.rubrics.columns import COLUMNS
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, source_labels
+from xiqiao.appraisal.rubrics.data_sources import source_labels
+from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.importer import UnknownColumns, read_rubric, read_sheets
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
