@@ -11,7 +11,7 @@ from tests.appraisal.short import TABLE, chosen, file_of, hand_in, last_round, p
 from tests.visitor import Answer
 from xiqiao.appraisal.models import Judge, Station, StationState
 from xiqiao.appraisal.rounds import begin_page, next_steps
-from xiqiao.appraisal.rounds.lifecycle import year_to_judge
+from xiqiao.appraisal.rounds.lifecycle import last_choice, year_to_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
@@ -159,7 +159,7 @@ def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monke
     again = clerk.open(f"/rounds/short/rubrics/{in_db(lambda: last_round().rubric_id)}").html
     ticked = re.findall(r'<input[^>]*checked[^>]*name="(places|judges)"', again)
     assert (ticked.count("places"), ticked.count("judges")) == (3, 7)
-    assert in_db(lambda: begin_page.last_choice(Category.PARK)) == {}
+    assert in_db(lambda: last_choice(Category.PARK)) == {}
 
 
 def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in_db, monkeypatch):

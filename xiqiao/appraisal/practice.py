@@ -45,11 +45,16 @@ def whole_samples() -> Select[Sample]:
     return query.options(evidence, selectinload(Sample.files)).order_by(Sample.id)
 
 
+def ready_samples() -> Select[Sample]:
+    """Return the query for complete samples, which judges may try."""
+    return whole_samples().where(Sample.lacking == 0)
+
+
 def samples_to_copy(round_: Round) -> Sequence[Sample]:
     """Return complete samples of other rounds with the same table, without those that have been copied."""
     present_names = select(Sample.name).where(Sample.round_id == round_.id)
-    query = whole_samples().join(Sample.round).where(Round.rubric_id == round_.rubric_id, Round.id != round_.id)
-    return db.session.scalars(query.where(Sample.lacking == 0, Sample.name.not_in(present_names))).all()
+    query = ready_samples().join(Sample.round).where(Round.rubric_id == round_.rubric_id, Round.id != round_.id)
+    return db.session.scalars(query.where(Sample.name.not_in(present_names))).all()
 
 
 def refuse_after_practice(round_: Round) -> None:

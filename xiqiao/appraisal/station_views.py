@@ -24,13 +24,12 @@ from xiqiao.appraisal.settings import MOST_FILES
 from xiqiao.appraisal.sheets.marks import indicator_of
 from xiqiao.appraisal.stations import (
     LONGEST_OPINION,
-    OPEN,
-    PASSES,
     REJECTED,
     admit_places,
     enter_station,
     headings_of,
     is_waiting_for_me,
+    may_fill_in,
     move_station,
     moves_from,
     moves_now,
@@ -38,8 +37,8 @@ from xiqiao.appraisal.stations import (
     refuse_settled_application,
     save_self_marks,
     self_score,
+    stations_under_review,
     subject_of,
-    visible_stations,
     whole_stations,
     write_note,
 )
@@ -95,11 +94,6 @@ def own_station(station_id: int) -> Station:
     return station
 
 
-def may_fill_in(station: Station) -> bool:
-    """Return whether this person may change the application now."""
-    return station.state in OPEN and station.round.switches.screens and bool(may("apply_for_unit", station.unit))
-
-
 def self_marks_form(indicators: Sequence[Indicator], stored_values: SimpleNamespace) -> EditForm:
     """Return the form with a self-score and a note for each indicator."""
     fields: dict[str, Any] = {}
@@ -147,8 +141,7 @@ def ticked_stations(round_: Round) -> list[Station]:
 
     If the form has `everything`, return all that wait for this person. Its value is their number on the page.
     """
-    query = visible_stations(person_here()).where(Station.round_id == round_.id, Station.state.in_(PASSES))
-    ticked = ticked_rows(query, Station.id, MOST_TICKED)
+    ticked = ticked_rows(stations_under_review(round_), Station.id, MOST_TICKED)
     count = request.form.get("everything", type=int)
     if count:
         ticked = [station for station in ticked if is_waiting_for_me(station)]

@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.sheets.shared_marks import draw_figures
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person, holds_any, may, verdict
+from xiqiao.core.authority import Person, holds_any, may, person_here, verdict
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.fields import too_long
@@ -157,6 +157,11 @@ def write_note(station: Station, note: str, *, drawn_from: int | None, by: Perso
     record("station.note_written", by=by, about=station)
 
 
+def may_fill_in(station: Station) -> bool:
+    """Return whether this person may change the application now."""
+    return station.state in OPEN and station.round.switches.screens and bool(may("apply_for_unit", station.unit))
+
+
 def refuse_settled_application(station: Station) -> None:
     """Refuse changes of an application that was handed in, since somebody may be reviewing it."""
     if station.state not in OPEN:
@@ -178,6 +183,14 @@ def visible_stations(person: Person) -> Select[Station]:
         rounds = select(Judge.round_id).where(Judge.account_id == person.id, Judge.left_at.is_(None))
         conditions.append(Station.round_id.in_(rounds) & (Station.state == StationState.QUALIFIED))
     return query.where(or_(false(), *conditions))
+
+
+def visible_stations_in(round_: Round) -> Select[Station]:
+    return visible_stations(person_here()).where(Station.round_id == round_.id)
+
+
+def stations_under_review(round_: Round) -> Select[Station]:
+    return visible_stations_in(round_).where(Station.state.in_(PASSES))
 
 
 def whole_stations(person: Person) -> Select[Station]:

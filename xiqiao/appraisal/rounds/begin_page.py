@@ -7,16 +7,12 @@ from typing import Any
 
 from flask import Response, request
 from flask_login import current_user
-from sqlalchemy import func, select
-from sqlalchemy.orm import joinedload
 from wtforms import RadioField, SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.lifecycle import Guest, begin_round
-from xiqiao.appraisal.rounds.panel import BEFORE_SCORING
-from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.rounds.rules_form import RulesForm
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_context
@@ -34,7 +30,6 @@ from xiqiao.organisation.queries import all_units
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import bare_name
-from xiqiao.resources.queries import places as places_in_use
 from xiqiao.rulebook.queries import in_force
 
 MOST_GUESTS = 12
@@ -163,19 +158,6 @@ class BeginPage:
         )
 
 
-def last_choice(category: Category) -> dict[str, Any]:
-    """Return stations and judges of the last round of this category as values of the form."""
-    query = select(func.max(Round.id)).where(Round.category == category, Round.stage.not_in(BEFORE_SCORING))
-    last_id = db.session.scalar(query)
-    if last_id is None:
-        return {}
-    round_ = round_for(last_id)
-    return {
-        "places": [station.place_id for station in judged_stations(round_)],
-        "judges": [judge.account_id for judge in round_.active_judges],
-    }
-
-
 def enter_place(form: Any, category: Category) -> None:
     """Register a new place, and tick it."""
     require("add_place")
@@ -199,11 +181,6 @@ def enter_place(form: Any, category: Category) -> None:
 def _units() -> dict[str, Unit]:
     """Return the present units by their value in the form."""
     return {str(unit.id): unit for unit in db.session.scalars(all_units())}
-
-
-def offered_places(category: Category) -> dict[int, Place]:
-    query = places_in_use().where(Place.kind == category.place_kind).options(joinedload(Place.unit))
-    return {place.id: place for place in db.session.scalars(query).unique()}
 
 
 def short_names(places: dict[int, Place]) -> dict[int, str]:

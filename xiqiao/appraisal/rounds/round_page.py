@@ -31,8 +31,8 @@ from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.settings import OWED_SOON
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
 from xiqiao.appraisal.sheets.queries import indicators_of
-from xiqiao.appraisal.stations import LONGEST_OPINION, is_waiting_for_me, self_totals, visible_stations
-from xiqiao.core.authority import may, person_here
+from xiqiao.appraisal.stations import LONGEST_OPINION, is_waiting_for_me, self_totals, visible_stations_in
+from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import SometimesNeeded, text_field
@@ -60,8 +60,7 @@ def round_page(
     shows_results = may("read_results", round_)
     stations: list[Station] = []
     if not shows_progress and not shows_results:
-        query = visible_stations(person_here()).where(Station.round_id == round_.id)
-        stations = list(db.session.scalars(query).unique())
+        stations = list(db.session.scalars(visible_stations_in(round_)).unique())
     to_review = [station for station in stations if round_.switches.screens and is_waiting_for_me(station)]
     details: dict[str, Any] = {"grid": None, "results": None, "paper": None}
     if shows_progress:

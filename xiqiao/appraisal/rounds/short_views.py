@@ -6,9 +6,9 @@ from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
-from xiqiao.appraisal.rounds.begin_page import BeginPage, BeginRoundForm, enter_place, last_choice, offered_places
-from xiqiao.appraisal.rounds.lifecycle import free_title, new_round, year_to_judge
-from xiqiao.appraisal.rounds.queries import appointable, last_table, uses_of_rubrics
+from xiqiao.appraisal.rounds.begin_page import BeginPage, BeginRoundForm, enter_place
+from xiqiao.appraisal.rounds.lifecycle import free_title, last_choice, new_round, year_to_judge
+from xiqiao.appraisal.rounds.queries import appointable, last_table, offered_places, uses_of_rubrics
 from xiqiao.appraisal.rounds.rules_form import as_form
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import last_corrected

@@ -5,7 +5,7 @@ from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 from wtforms import RadioField, SelectField
 
-from xiqiao.appraisal.rounds.queries import uses_of_rubrics
+from xiqiao.appraisal.rounds.queries import rubrics_of, uses_of_rubrics
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_context, table_form, with_points
 from xiqiao.appraisal.rubrics.columns import COLUMNS
 from xiqiao.appraisal.rubrics.comparison import difference, measures_text
@@ -78,8 +78,7 @@ def show(rubric_id: int) -> Response:
 def _comparison_query(rubric: RubricVersion) -> ComparisonQuery:
     """Build the choice of another version of the category, by default the newest."""
     form: ComparisonQuery = ComparisonQuery.read()
-    versions = whole_rubrics().where(RubricVersion.category == rubric.category, RubricVersion.id != rubric.id)
-    titles = {version.id: version.reference.title for version in db.session.scalars(versions)}
+    titles = {version.id: version.reference.title for version in rubrics_of(rubric.category) if version is not rubric}
     form.other.choices = choices(titles.items())
     if form.other.data not in titles:
         form.other.data = next(iter(titles), 0)
