@@ -59,7 +59,7 @@ NEXT_ACTIONS = {
 def _sheet_lines(account: Account) -> Iterator[TodoItem]:
     """Yield the judge's next visit, each returned sheet, and a line for each round with other missing sheets.
 
-    The calendar shows published visits to members, so they are left out here.
+    Published visits of a member are left out, since the calendar shows them.
     """
     events = [visit.event for visit in own_visits(account.id)]
     unlisted = [event for event in events if not account.member_id or event.published_at is None]
@@ -86,12 +86,12 @@ def _sheet_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def _sheets_owed(account_id: int) -> Rows:
-    of_both = and_(ScoreSheet.judge_id == Judge.id, ScoreSheet.station_id == Station.id, ScoreSheet.is_effective)
+    is_own_sheet = and_(ScoreSheet.judge_id == Judge.id, ScoreSheet.station_id == Station.id, ScoreSheet.is_effective)
     return (
         select(Round, Station.id, Station.name, ScoreSheet)
         .join(Judge, Judge.round_id == Round.id)
         .join(Station, Station.round_id == Round.id)
-        .outerjoin(ScoreSheet, of_both)
+        .outerjoin(ScoreSheet, is_own_sheet)
         .where(
             Judge.account_id == account_id,
             Judge.left_at.is_(None),
@@ -159,7 +159,7 @@ def _application_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def open_applications(account: Person) -> Rows:
-    """Return the query for open applications of these units, and for those that this person may review."""
+    """Return the query for the applications that this person has to complete or to review."""
     own_unit_ids = account.own_units(*LOCAL)
     is_reviewed = is_inside(account.reach("village_reviewer", "secretary"))
     opinion = select(StationStep.opinion).where(StationStep.station_id == Station.id).order_by(StationStep.id.desc())
@@ -185,7 +185,7 @@ def open_applications(account: Person) -> Rows:
 
 
 def _station_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield rounds in which places of these units can take part, and news of the stars of their stations."""
+    """Yield rounds in which places of this person's units can take part, and news of the stars of their stations."""
     reach = tuple(account.reach(*LOCAL))
     for round_ in db.session.scalars(rounds_with_news(account, today())).all():
         title = short_title(round_.title)
@@ -211,7 +211,7 @@ def _star_lines(account: Account) -> Iterator[TodoItem]:
         if record.replaced_on or not record.valid_changes:
             continue
         station = record.station
-        last = record.valid_changes[-1]
+        last_change = record.valid_changes[-1]
         url = url_for("star.show", station_id=station.id)
         if record.deadline and record.is_held(today()):
             changes = reversed(record.valid_changes)
@@ -219,13 +219,13 @@ def _star_lines(account: Account) -> Iterator[TodoItem]:
             yield appraisal_todo(
                 f"限期整改：{station.name}", rectification.reason, action="去查看", url=url, due=record.deadline
             )
-        if last.confirmed_at and last.confirmed_at >= start_of_day(today() - STATION_NEWS):
-            detail = f"现在是{STARS[record.star]}。{last.reason}"
-            yield appraisal_todo(f"{last.kind.label}：{station.name}", detail, action="去查看", url=url)
+        if last_change.confirmed_at and last_change.confirmed_at >= start_of_day(today() - STATION_NEWS):
+            detail = f"现在是{STARS[record.star]}。{last_change.reason}"
+            yield appraisal_todo(f"{last_change.kind.label}：{station.name}", detail, action="去查看", url=url)
 
 
 def rounds_with_news(account: Person, on: date) -> Select[Round]:
-    """Return the query for rounds in which a place of these units may still take part, or a station did."""
+    """Return the query for rounds in which a place of this person's units may still take part, or a station did."""
     since = start_of_day(on - STATION_NEWS)
     is_own = is_inside(account.reach(*LOCAL))
     entered_places = select(Station.place_id).where(Station.round_id == Round.id)

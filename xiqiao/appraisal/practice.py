@@ -70,7 +70,7 @@ def prepare_sample(round_: Round, texts: Mapping[str, str], *, by: Person, at: d
     if len(samples_in(round_)) >= MOST_SAMPLES:
         raise RuleBroken(f"一轮最多准备 {MOST_SAMPLES} 个样例站点。")
     sample = Sample(round=round_, version=1, evidence=[], files=[])
-    _write(sample, texts, at)
+    _write_texts(sample, texts, at)
     db.session.add(sample)
     db.session.flush()
     record("sample.prepared", by=by, about=sample.reference, round=round_.title)
@@ -83,7 +83,7 @@ def edit_sample(sample: Sample, texts: Mapping[str, str], *, drawn_from: int | N
     refuse_after_practice(sample.round)
     if texts == texts_of(sample):
         return
-    _write(sample, texts, at)
+    _write_texts(sample, texts, at)
     sample.bump()
     record("sample.edited", by=by, about=sample.reference)
 
@@ -97,7 +97,7 @@ def texts_of(sample: Sample) -> dict[str, str]:
     return texts
 
 
-def _write(sample: Sample, texts: Mapping[str, str], at: datetime) -> None:
+def _write_texts(sample: Sample, texts: Mapping[str, str], at: datetime) -> None:
     """Write the texts into the sample. Raises RuleBroken for a name that another one has."""
     same_name = select(Sample.id).where(Sample.round_id == sample.round.id, Sample.name == texts["name"])
     with db.session.no_autoflush:
@@ -221,10 +221,10 @@ class PracticeDisagreement:
 def disagreements_of(sample: Sample) -> list[PracticeDisagreement] | None:
     """Return the indicators that judges read differently, the widest spread first; None with too few judges.
 
-    Only first tries are compared, since judges see the reference after them.
+    Only first tries are compared, since a judge sees the reference after the first try.
     """
-    first = select(PracticeSheet.id).where(PracticeSheet.sample_id == sample.id, PracticeSheet.number == 1)
-    marks = select(PracticeMark.indicator_id, PracticeMark.points).where(PracticeMark.sheet_id.in_(first))
+    first_tries = select(PracticeSheet.id).where(PracticeSheet.sample_id == sample.id, PracticeSheet.number == 1)
+    marks = select(PracticeMark.indicator_id, PracticeMark.points).where(PracticeMark.sheet_id.in_(first_tries))
     by_indicator = grouped_rows(db.session.execute(marks))
     shares = {}
     for piece in sample.evidence:

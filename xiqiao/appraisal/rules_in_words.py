@@ -35,8 +35,8 @@ def entry_words(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> 
     counts = entry.split(",")
     if not scale.answers or len(counts) != len(scale.answers):
         return entry
-    words = "、".join(f"{answer.label} {count}" for answer, count in zip(scale.answers, counts, strict=True))
-    return words if scale.people in (None, sum(map(int, counts))) else f"{words}，访问 {scale.people} 人"
+    answers_text = "、".join(f"{answer.label} {count}" for answer, count in zip(scale.answers, counts, strict=True))
+    return answers_text if scale.people in (None, sum(map(int, counts))) else f"{answers_text}，访问 {scale.people} 人"
 
 
 def shared_words(mark: SharedMark, scale: Scale, kind: IndicatorKind | None = None) -> str:
@@ -97,12 +97,12 @@ def _star_sentences(rules: RoundRules) -> Iterator[str]:
 
 def star_words(star: Star, rules: RoundRules) -> str:
     """Return the conditions of a star: 五星：90 分以上，名额 2 个."""
-    words = []
+    conditions = []
     if rules.asks_threshold and star.threshold is not None:
-        words.append(f"{points_text(star.threshold)} 分以上")
+        conditions.append(f"{points_text(star.threshold)} 分以上")
     if rules.asks_quota:
-        words.append(f"名额 {star.quota} 个" if star.quota is not None else "名额不限")
-    return f"{STARS[star.level]}：{'，'.join(words)}"
+        conditions.append(f"名额 {star.quota} 个" if star.quota is not None else "名额不限")
+    return f"{STARS[star.level]}：{'，'.join(conditions)}"
 
 
 def _tie_sentences(rules: RoundRules) -> Iterator[str]:

@@ -26,9 +26,9 @@ def _rounds() -> Catalogue[Any]:
 
 
 @finds("评定", "list_rounds")
-def rounds_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for key, title, stage in _rounds().first(words):
-        yield Hit(title, url_for("round.show", round_id=key), stage.label, folded(short_title(title)))
+def find_rounds(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    for round_id, title, stage in _rounds().first(words):
+        yield Hit(title, url_for("round.show", round_id=round_id), stage.label, folded(short_title(title)))
 
 
 @cached(Judge, Account, Round)
@@ -41,8 +41,8 @@ def _judges() -> Catalogue[Any]:
 
 
 @finds("人", "list_rounds")
-def judges_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+def find_judges(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     """Find judges, for those who read the panel of every round."""
     if holds_any(person, (*OFFICE, *READERS)):
-        for name, pinyin, key, title in _judges().first(words):
-            yield Hit(name, url_for("panel.show", round_id=key), f"评委，{short_title(title)}", spellings(pinyin))
+        for name, pinyin, round_id, title in _judges().first(words):
+            yield Hit(name, url_for("panel.show", round_id=round_id), f"评委，{short_title(title)}", spellings(pinyin))

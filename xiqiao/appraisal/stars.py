@@ -1,6 +1,6 @@
 """Changes of a star after its round: yearly checks, rectification, downgrade and removal.
 
-Each change is a new row with day and reason. If it changes the star itself, a second person has to confirm it.
+Each change is a new row with day and reason. A change of the level needs the confirmation of a second person.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -39,7 +39,7 @@ MINUTED = (ChangeKind.DOWNGRADE, ChangeKind.REMOVAL, ChangeKind.CORRECTION)
 
 
 class StarSign(NamedTuple):
-    """Reminder about a star. `kind`: of its badge; `deadline`: of a rectification."""
+    """Reminder about a star. `kind`: style of its badge; `deadline`: last day of a rectification."""
 
     text: str
     kind: str = "warn"
@@ -239,10 +239,10 @@ def change_star(
     kind: ChangeKind,
     since: date,
     reason: str,
+    *,
     star: int | None = None,
     deadline: date | None = None,
     minute: str = "",
-    *,
     by: Person,
     at: datetime,
 ) -> StarChange:

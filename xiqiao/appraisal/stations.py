@@ -273,7 +273,7 @@ def _prepare_admitted(round_: Round, *, by: Person, at: datetime) -> None:
 
 
 def _move(
-    station: Station, to: StationState, opinion: str, vetoes: Sequence[str] = (), *, by: Person, at: datetime
+    station: Station, to: StationState, opinion: str, *, vetoes: Sequence[str] = (), by: Person, at: datetime
 ) -> None:
     opinion = "；".join(filter(None, [*vetoes, opinion.strip()]))
     refuse(too_long(opinion, LONGEST_OPINION, f"情形和意见合起来最多 {LONGEST_OPINION} 个字。"), "opinion")

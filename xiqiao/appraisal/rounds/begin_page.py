@@ -65,10 +65,10 @@ class BeginRoundForm(RulesForm):
             return
         if not self.places.data:
             yield RuleBroken("还没有勾选站点。", "places")
-        least = self.smallest_panel.data or 0
+        smallest_panel = self.smallest_panel.data or 0
         count = self.panel_size()
-        if count < least:
-            yield RuleBroken(f"评委有 {count} 名，至少要 {least} 名。", "judges")
+        if count < smallest_panel:
+            yield RuleBroken(f"评委有 {count} 名，至少要 {smallest_panel} 名。", "judges")
 
 
 for _row in range(MOST_GUESTS):
@@ -139,7 +139,7 @@ class BeginPage:
         )
 
     def response(self) -> Response:
-        """Return the page. Behind the judges without an account it has one more empty row."""
+        """Return the page. An empty row follows the judges without an account."""
         form = self.form
         filled_rows = [row for row, (guest, _) in enumerate(form.guests()) if guest.data]
         only_changes_form = request.form.get("act", "prepare") != "prepare"
@@ -148,10 +148,10 @@ class BeginPage:
             200 if only_changes_form and not form.place_name.errors else form.status,
             form=form,
             table=self.table,
-            here=self.address,
-            least=form.smallest_panel.data or in_force(SMALLEST_PANEL),
+            address=self.address,
+            smallest_panel=form.smallest_panel.data or in_force(SMALLEST_PANEL),
             most_stations=MOST_STATIONS,
-            check=table_context(form, self.lines),
+            table_check=table_context(form, self.lines),
             places=self.places,
             accounts=self.accounts,
             guest_rows=form.guests()[: min(MOST_GUESTS, max(filled_rows, default=-1) + 2)],

@@ -57,37 +57,37 @@ def act_on(round_: Round, label: str, endpoint: str, **values: Any) -> RoundAct:
     return RoundAct(label, url_for(endpoint, round_id=round_.id), values or None)
 
 
-class NowDue(NamedTuple):
+class DueStep(NamedTuple):
     """Next step of a round in words, with its buttons, the main one first."""
 
-    words: str
+    text: str
     acts: Sequence[RoundAct] = ()
 
 
-def next_step(round_: Round, to_review: Sequence[Station]) -> NowDue:
+def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
     """Return the next step of this person. `to_review`: applications that this person has to review."""
     if to_review:
         pass_all = act_on(round_, "全部通过", "round.move_stations", act="pass", everything=len(to_review))
-        return NowDue(f"{len(to_review)} 个站点的申报等您审核", [pass_all])
+        return DueStep(f"{len(to_review)} 个站点的申报等您审核", [pass_all])
     if round_.stage in REVIEWING:
         return _reviewing_step(round_)
     if not may("keep_rounds") or not round_.stage.next:
-        return NowDue(round_.switches.explanation, list(_for_readers(round_)))
+        return DueStep(round_.switches.explanation, list(_reader_acts(round_)))
     if round_.switches.scores and (count := _judges_without_slip(round_)):
         issue = RoundAct("制发评委条", url_for("judge_slip.issue", round_id=round_.id), values={})
-        return NowDue(f"{count} 名评委没有账号，要有评委条才能评分", [issue])
+        return DueStep(f"{count} 名评委没有账号，要有评委条才能评分", [issue])
     if reasons := blockers(round_):
-        return _to_solve(round_, reasons)
+        return _blocked_step(round_, reasons)
     begins_scoring = round_.next_stage is Stage.SCORING
-    words, label = READY[Stage.SCREENING if begins_scoring else round_.stage]
+    text, label = READY[Stage.SCREENING if begins_scoring else round_.stage]
     onward = act_on(round_, label, "round.move_on", version=round_.version)
     if round_.switches.scores and warnings(round_):
         anyway = act_on(round_, "仍然结束评分", "round.move_on", version=round_.version, is_confirmed="y")
-        return NowDue(words, [act_on(round_, "加评委", "panel.appoint"), anyway])
+        return DueStep(text, [act_on(round_, "加评委", "panel.appoint"), anyway])
     are_many = begins_scoring and len(judged_stations(round_)) > MOST_STATIONS
     if are_many and round_.judges_each is None:
-        return NowDue(words, [onward, act_on(round_, "先给评委分组", "team.show")])
-    return NowDue(words, [onward])
+        return DueStep(text, [onward, act_on(round_, "先给评委分组", "team.show")])
+    return DueStep(text, [onward])
 
 
 def _judges_without_slip(round_: Round) -> int:
@@ -96,64 +96,64 @@ def _judges_without_slip(round_: Round) -> int:
     return sum(judge.id in without_slip for judge, _ in progress_of(round_).owed) if without_slip else 0
 
 
-def _to_solve(round_: Round, reasons: Sequence[Blocker]) -> NowDue:
+def _blocked_step(round_: Round, reasons: Sequence[Blocker]) -> DueStep:
     """Return the reasons against the next stage, with buttons to the pages where they are solved."""
     parts = {blocker.part for blocker in reasons}
     if not round_.takes_stations:
         parts.discard("stations")
     remedies = [remedy for part, remedy in REMEDIES.items() if part in parts]
     acts = [act_on(round_, label, endpoint) for label, endpoint in remedies]
-    return NowDue("；".join(blocker.subject for blocker in reasons), acts)
+    return DueStep("；".join(blocker.subject for blocker in reasons), acts)
 
 
-def _reviewing_step(round_: Round) -> NowDue:
+def _reviewing_step(round_: Round) -> DueStep:
     """Return the next step in 签字 and 公示."""
     if may("read_objections") and (count := open_objections(round_)):
-        return NowDue(f"{count} 件异议等答复", [act_on(round_, "去答复", "objection.index")])
+        return DueStep(f"{count} 件异议等答复", [act_on(round_, "去答复", "objection.index")])
     if not may("read_results", round_):
-        words = "已签字，星级已生效" if round_.is_signed else round_.switches.explanation
-        return NowDue(words, list(_for_readers(round_)))
+        text = "已签字，星级已生效" if round_.is_signed else round_.switches.explanation
+        return DueStep(text, list(_reader_acts(round_)))
     results = valid_set(round_)
     step = step_to_sign(round_)
     if results and (reason := why_outdated(results)):
-        return NowDue(f"{reason}星级有变化的，要重新签字。", [renewal(results)] if may("keep_review", round_) else [])
-    if step and (first := waiting_sign_off(round_, step)):
-        return _second_signature(round_, step, first)
+        return DueStep(f"{reason}星级有变化的，要重新签字。", [renewal(results)] if may("keep_review", round_) else [])
+    if step and (sign_off := waiting_sign_off(round_, step)):
+        return _second_signature(round_, step, sign_off)
     if step and not blockers(round_):
         onward = act_on(round_, f"进入“{step.label}”", "round.move_on", version=round_.version)
-        return NowDue("两个人都已签字", [onward] if may("keep_rounds") else [])
+        return DueStep("两个人都已签字", [onward] if may("keep_rounds") else [])
     if round_.is_signed:
         if is_signed_before(round_, results):
-            return NowDue("星级有变化，请打印新的名单，重新签字")
-        return NowDue("已签字，星级已生效", [RoundAct("现有星级", url_for("star.index"))])
+            return DueStep("星级有变化，请打印新的名单，重新签字")
+        return DueStep("已签字，星级已生效", [RoundAct("现有星级", url_for("star.index"))])
     return _first_signature(round_, results)
 
 
-def _second_signature(round_: Round, step: Stage, first: SignOff) -> NowDue:
+def _second_signature(round_: Round, step: Stage, sign_off: SignOff) -> DueStep:
     """Return the next step after the first signature, with the button for the person who may confirm it."""
-    words = f"{first.prepared_by_name}已按{first.minute}提交，等复核人或镇领导核对"
-    if not may("confirm_results", round_) or first.prepared_by_id == person_here().id:
-        return NowDue(words)
+    text = f"{sign_off.prepared_by_name}已按{sign_off.minute}提交，等复核人或镇领导核对"
+    if not may("confirm_results", round_) or sign_off.prepared_by_id == person_here().id:
+        return DueStep(text)
     label = f"核对无误，进入“{step.label}”"
-    return NowDue(words, [act_on(round_, label, "signed_list.confirm", sign_off=first.id, version=round_.version)])
+    return DueStep(text, [act_on(round_, label, "signed_list.confirm", sign_off=sign_off.id, version=round_.version)])
 
 
-def _first_signature(round_: Round, results: ResultSet | None) -> NowDue:
+def _first_signature(round_: Round, results: ResultSet | None) -> DueStep:
     """Return the next step before the first signature: open stars, then the list or the minute of the meeting."""
     is_public = round_.stage is Stage.NOTICE
     undecided = [line for line in lines_of(results) if line.decision is None] if results else []
     if to_decide := [line for line in undecided if is_public or line.result.is_undecided]:
         first_line = to_decide[0]
         url = url_for("review.decide", round_id=round_.id, station_id=first_line.result.station_id)
-        words = f"{first_names(line.name for line in to_decide)}要由评审会定星级"
-        return NowDue(words, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
+        text = f"{first_names(line.name for line in to_decide)}要由评审会定星级"
+        return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
     if not is_public:
-        return NowDue("打印名单，请评委签字")
+        return DueStep("打印名单，请评委签字")
     reasons = content_blockers(round_, today())
-    return _to_solve(round_, reasons) if reasons else NowDue("公示期满，请登记镇党委会议纪要")
+    return _blocked_step(round_, reasons) if reasons else DueStep("公示期满，请登记镇党委会议纪要")
 
 
-def _for_readers(round_: Round) -> Iterator[RoundAct]:
+def _reader_acts(round_: Round) -> Iterator[RoundAct]:
     """Yield the buttons for people outside the office."""
     if round_.can_resume and may("stop_round", round_):
         yield act_on(round_, "恢复这一轮", "round.resume", version=round_.version)
@@ -215,7 +215,7 @@ def _rare_acts(round_: Round) -> Iterator[tuple[object, str, str]]:
 def renewal(results: ResultSet) -> RoundAct:
     """Return the button that leads from outdated results to new ones: missing sheets, or another computation.
 
-    Until the stars are public, no reason has to be written for it.
+    Until the stars are public, the office need not write a reason for a new computation.
     """
     round_ = round_for(results.round_id)
     if missing := progress_of(round_).missing:

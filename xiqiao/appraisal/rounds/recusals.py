@@ -75,8 +75,8 @@ def relation_to(station: Station, relations: Sequence[Relation]) -> Relation | N
 def propose_recusals(round_: Round, *, by: Person | None, at: datetime) -> int:
     """Register recusals that follow from the register of members, and return how many are new.
 
-    This happens for new judges and stations, before teams are made, and when scoring begins. A recusal is valid at
-    once, and the chair may dismiss it. If the judge has begun a sheet for the station, the chair decides first.
+    A recusal is valid at once, and the chair may dismiss it. If the judge has begun a sheet for the station, the chair
+    decides first.
     """
     panel = select(Judge).where(Judge.round_id == round_.id, Judge.left_at.is_(None))
     judges = db.session.scalars(panel.options(joinedload(Judge.account).joinedload(Account.unit))).all()

@@ -1,4 +1,4 @@
-"""Correct the table of an open round. Once somebody has marked by it, only its words."""
+"""Correct the table of an open round. After the first mark only the wording can change."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -44,21 +44,21 @@ def last_corrected(rubric_id: int) -> Round | None:
     return db.session.scalars(corrected.order_by(Round.id.desc()).limit(1)).first()
 
 
-def correct_words(round_: Round, words: Mapping[int, tuple[str, str]], *, drawn_from: int | None, by: Person) -> None:
-    """Replace title and criteria of all indicators, by id, in this round alone. Figures in them stay as they are."""
+def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, drawn_from: int | None, by: Person) -> None:
+    """Change the wording in this round alone, but no figures. `wording`: title and criteria by indicator id."""
     round_.check_version(drawn_from)
     refuse(why_not_reword(round_))
     rubric = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
     changes = []
     for indicator in reworded(round_, rubric.indicators):
-        title, text = words[indicator.id]
+        title, text = wording[indicator.id]
         for name, old_text, new_text in (("title", indicator.title, title), ("text", indicator.text, text)):
             if FIGURES.findall(old_text) != FIGURES.findall(new_text):
                 raise RuleBroken("已经有人评分，这里的数字不能再改。", f"{name}_{indicator.position}")
             if old_text != new_text:
                 changes.append(f"“{old_text}”改为“{new_text}”")
     if changes:
-        round_.wording = {**round_.wording, **words}
+        round_.wording = {**round_.wording, **wording}
         round_.bump()
         record("round.table_reworded", by=by, about=round_.reference, what="；".join(changes))
 

@@ -42,11 +42,11 @@ def edit(round_id: int) -> Response:
         if is_marked:
             if any(name.startswith("kind_") for name in request.form):  # the page was drawn before the first mark
                 refuse(why_not_change_figures(round_))
-            words = {
+            wording = {
                 indicator.id: (form[f"title_{indicator.position}"].data, form[f"text_{indicator.position}"].data)
                 for indicator in rubric.indicators
             }
-            correct_words(round_, words, drawn_from=form.version.data, by=current_user)
+            correct_words(round_, wording, drawn_from=form.version.data, by=current_user)
         else:
             table = lines_to_store(changed_lines(form, lines), is_scaled=form.is_scaled.data)
             correct_table(round_, table, drawn_from=form.version.data, by=current_user, at=now())

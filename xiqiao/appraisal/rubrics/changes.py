@@ -44,7 +44,7 @@ def _with_points(line: DraftLine, points: str | None) -> DraftLine:
 
 
 def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> Form:
-    """Build the form. For each line it has the question that its words leave open, and all that can be changed."""
+    """Build the form. Each line has fields for corrections, and a question if its criteria are unclear."""
     fields: dict[str, Any] = {"is_scaled": BooleanField(SCALED)}
     defaults: dict[str, Any] = {}
     for line in lines:
@@ -147,8 +147,8 @@ def table_context(form: Form, lines: Sequence[DraftLine]) -> SimpleNamespace:
         lines = changed_lines(form, lines) if form.is_submitted() else lines
     weight = weight_of(lines)
     return SimpleNamespace(
-        asked=[line for line in lines if f"answer_{line.row}" in form],
-        read=[line for line in lines if f"answer_{line.row}" not in form and not line.lacks_points],
+        unclear_lines=[line for line in lines if f"answer_{line.row}" in form],
+        clear_lines=[line for line in lines if f"answer_{line.row}" not in form and not line.lacks_points],
         without_points=[line for line in lines if line.lacks_points],
         weight=weight,
         has_full_weight=weight == FULL_WEIGHT,

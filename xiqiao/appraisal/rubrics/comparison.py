@@ -17,7 +17,7 @@ def difference(
 ) -> tuple[list[Indicator], list[Indicator], dict[Indicator, ChangedFields]]:
     """Return added, removed and changed indicators.
 
-    Indicators with the same heading and title are the same; if there is none, those with the same heading and number.
+    Indicators are matched by their headings and title. The remaining ones are matched by heading and number.
     """
     old_by_new: dict[Indicator, Indicator] = {}
     for identity in (attrgetter("heading", "subheading", "title"), attrgetter("heading", "number")):
@@ -67,4 +67,4 @@ def measures(scale: Scale) -> list[tuple[str, str]]:
 
 
 def measures_text(scale: Scale) -> str:
-    return "；".join(f"{label} {words}" for label, words in measures(scale) if words)
+    return "；".join(f"{label} {text}" for label, text in measures(scale) if text)

@@ -1,6 +1,6 @@
 """Draft of a table of indicators, as it was read from the office's file, and the version that is made of it.
 
-How a line is marked often follows from its criteria (`wording.py`). If these leave it open, the page asks.
+How a line is marked often follows from its criteria (`wording.py`). If the criteria are unclear, the page asks.
 """
 
 import json
@@ -81,8 +81,8 @@ class DraftLine:
     @property
     def marking_text(self) -> str:
         """Say how the line is marked, in the words of judges."""
-        words = "没说清" if self.is_unclear else marking_text(self.kind, self.scale)
-        return f"{words}。评委不打，签字前登记" if self.kind in AFTERWARDS else words
+        text = "没说清" if self.is_unclear else marking_text(self.kind, self.scale)
+        return f"{text}。评委不打，签字前登记" if self.kind in AFTERWARDS else text
 
     @property
     def reading(self) -> WordingReading:
@@ -275,7 +275,7 @@ def lines_of(rubric: RubricVersion) -> list[DraftLine]:
 def finish_draft(
     draft: RubricDraft, lines: Sequence[DraftLine], *, drawn_from: int | None, by: Person, at: datetime
 ) -> RubricVersion:
-    """Make a version of these lines, and delete the draft. Raises Outdated, RuleBroken."""
+    """Make a version of the lines, and delete the draft. Raises Outdated, RuleBroken."""
     draft.check_version(drawn_from)
     rubric = make_rubric(draft.category, draft.name, lines, source=draft.source, by=by, at=at)
     db.session.delete(draft)

@@ -57,7 +57,7 @@ TOTAL = re.compile(r"[小合总共]计|[总满]分")
 
 
 class UnknownColumns(RuleBroken):
-    """Error for a table whose columns are unclear. A person can name the doubtful ones of `headings`."""
+    """Error for a table whose columns are unclear. A person can name the doubtful `headings`."""
 
     def __init__(self, sentence: str, sheets: Sequence[RawSheet], headings: Iterable[ColumnHeading]) -> None:
         super().__init__(sentence, "file")
@@ -82,8 +82,8 @@ def _without_blanks(sheet: RawSheet) -> RawSheet:
     """Drop lines to fill in (名称： 分数： 日期：), which look like headings."""
 
     def is_blank(cells: Sequence[object]) -> bool:
-        words = [shown_text(cell) for cell in cells if cell is not None]
-        return len(words) > 1 and all(word.endswith(("：", ":")) for word in words)
+        texts = [shown_text(cell) for cell in cells if cell is not None]
+        return len(texts) > 1 and all(text.endswith(("：", ":")) for text in texts)
 
     return replace(sheet, rows=[row for row in sheet.rows if not is_blank(row[2])])
 
@@ -187,7 +187,7 @@ def _sentence(finding: RowFinding) -> str:
 class TableReading:
     """Lines of a table with their `faults`, and `notes` about rows that were left out or changed.
 
-    In a .csv a heading that was merged over several lines stands only in the first one, and counts for the others too.
+    A .csv file has a merged heading only in its first row, so each heading also applies to the rows below it.
     """
 
     def __init__(self, rows: Sequence[Row], sources: dict[str, str]) -> None:
@@ -211,7 +211,7 @@ class TableReading:
                 self._take_headings(row, section="" if row.values.get("second") else number)
             elif line := self._line(row):
                 self.lines.append(line)
-        self._number()
+        self._renumber_if_needed()
         self.lines = [line.as_worded for line in self.lines]
 
     def _title(self, row: Row) -> str:
@@ -222,10 +222,10 @@ class TableReading:
         """Return whether the row is a total, a signature line, or a remark."""
         if not row.values.get("most") and has_deduction(str(row.values.get("text") or "")):  # 没有签字的扣2分
             return False
-        first = spaceless(next((str(value) for value in row.values.values() if value), ""))
-        if not first or (not row.values.get("most") and SIGNATURE.search(first)):
+        first_cell = spaceless(next((str(value) for value in row.values.values() if value), ""))
+        if not first_cell or (not row.values.get("most") and SIGNATURE.search(first_cell)):
             return True
-        return not self._title(row) and bool(TOTAL.search(first))
+        return not self._title(row) and bool(TOTAL.search(first_cell))
 
     def _is_continuation(self, row: Row) -> bool:
         """Return whether the row belongs to the indicator above: merged points, or more criteria."""
@@ -266,8 +266,8 @@ class TableReading:
 
     def _section_beside(self, row: Row) -> str:
         """Return the text of the column of numbers if it is 加分项 or 一票否决; "" for other rows."""
-        word = str(row.values.get("number") or "")
-        return word if _adjustment_kind(word) else ""
+        text = str(row.values.get("number") or "")
+        return text if _adjustment_kind(text) else ""
 
     def _line(self, row: Row) -> DraftLine | None:
         """Return the line of a row; None if it has a fault."""
@@ -317,8 +317,8 @@ class TableReading:
 
         A line whose points are crossed out (—) is a veto.
         """
-        if word := row.values.get("kind"):
-            return IndicatorKind(str(word))
+        if text := row.values.get("kind"):
+            return IndicatorKind(str(text))
         signs = {"-": IndicatorKind.MALUS, "+": IndicatorKind.BONUS}
         if kind := signs.get(str(row.values.get("most"))[:1]):
             return kind
@@ -326,7 +326,7 @@ class TableReading:
         crossed_out = IndicatorKind.VETO if row.values.get("most") == "0" else None
         return _adjustment_kind(self.heading) or _adjustment_kind(title) or crossed_out
 
-    def _number(self) -> None:
+    def _renumber_if_needed(self) -> None:
         """Number all lines again if two have the same number, or one is too long."""
         numbers = {line.number for line in self.lines}
         if len(numbers) < len(self.lines) or any(len(number) > LONGEST_NUMBER for number in numbers):

@@ -1,9 +1,9 @@
 """指标: kinds of indicators, their scales, and the points of an entry.
 
-Points have two places. A tier or rate with more is rounded half up when it is entered, so that each sheet can be added
-up by hand.
+Points have two decimal places. The points of a tier or rate are rounded half up when they are entered, so that each
+sheet can be added up by hand.
 
-Scales are written as people do: 档次 A=100、B=66, 答案分值 满意=0.6、基本满意=0.3.
+Scales are written in the notation of the office: 档次 A=100、B=66, 答案分值 满意=0.6、基本满意=0.3.
 """
 
 import re
@@ -17,7 +17,7 @@ from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.db import Labelled
 
-#: Most points of an indicator. More is a typing error.
+#: Most points of an indicator. A higher figure is a typing error.
 HIGHEST = Decimal(1000)
 #: Enough for ten answers of a survey of 1000 people.
 LONGEST_ENTRY = 40

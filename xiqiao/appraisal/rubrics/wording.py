@@ -37,7 +37,7 @@ CHINESE = dict(zip("半一二两三四五六七八九", ("0.5", *"1223456789"), 
 N = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE)}](?=分))"
 TO = r"[-~—–至到]"
 END = r"(?=[\0,;、]|$)"
-#: 最多扣4分, of the whole line and not of 每项.
+#: Limit of all deductions of a line: 最多扣4分, but not 每项最多扣4分.
 CAP = re.compile(
     rf"(?<![每项类处])(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{N}分|扣分?(?:不超过|上限为?|满){N}分"
 )
@@ -45,6 +45,7 @@ CAP = re.compile(
 TAKEN = re.compile(
     rf"(?:每[^,;、\0]{{0,14}}?)?(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:)*{N}(?:分?{TO}{N})?(%?)分?|(?<!\d)-{N}分)"
 )
+#: Loss of all points: 不得分, 扣光.
 LOST = re.compile(
     r"[^,;、\0]{0,6}(?:不得分|不给分|不计分|不记分|得0分|[计记为]0分|扣完(?!为止)|扣光|扣除?全部分?|(?<![\d.])0分)"
 )
@@ -116,7 +117,7 @@ class GradedPoints(NamedTuple):
 Marking = tuple[IndicatorKind, Scale] | None
 
 
-def normal_words(text: str) -> str:
+def normalised(text: str) -> str:
     """Return the text in plain signs and without spaces, with a semicolon after each sentence."""
     text = re.sub(r"(?<=\d)\s(?=\s*\d)", "\n", text)  # two numbers, not one
     signs = (unicodedata.normalize("NFKC", sign) for sign in text)
@@ -127,17 +128,17 @@ def normal_words(text: str) -> str:
 def read_wording(text: str, most: Decimal, *, kind: IndicatorKind | None = None, people: int = 0) -> WordingReading:
     """Read how a line is marked. `kind`, `people`: from columns of the table, if it has them."""
     scale = Scale(most)
-    words = normal_words(text)
+    criteria = normalised(text)
     if not most or kind in (IndicatorKind.YESNO, IndicatorKind.VETO):
         return WordingReading(kind, scale)
     for kinds, read in READERS:
-        if (kind is None or kind in kinds) and (marking := read(words, scale, kind)):
+        if (kind is None or kind in kinds) and (marking := read(criteria, scale, kind)):
             return WordingReading(*marking)
-    if kind is None and LOST.search(words):
+    if kind is None and LOST.search(criteria):
         return WordingReading(IndicatorKind.YESNO, scale)
-    if kind is None and LETTERS.search(words):
+    if kind is None and LETTERS.search(criteria):
         kind = IndicatorKind.TIER
-    if measures := _usual_measures(kind, most=most, people=people or people_in(words)):
+    if measures := _usual_measures(kind, most=most, people=people or people_in(criteria)):
         return WordingReading(kind, replace(scale, **measures))
     question = "每处扣几分？" if kind is IndicatorKind.DEDUCT else "怎么给分？"
     return WordingReading(kind, scale, question=question, proposals=tuple(_proposals(scale, kind)))
@@ -154,9 +155,9 @@ def _usual_measures(kind: IndicatorKind | None, *, most: Decimal, people: int) -
     return {}
 
 
-def people_in(words: str) -> int:
+def people_in(criteria: str) -> int:
     """Return the number of people in a survey: 随机访20人."""
-    match = ASKED.search(words)
+    match = ASKED.search(criteria)
     return int(match[1]) if match else PROPOSED_PEOPLE
 
 
@@ -165,36 +166,36 @@ def points_in(text: str) -> Decimal | None:
 
     Return None if its words leave them open.
     """
-    words = normal_words(text)
-    is_graded = LOWER_GRADE.search(words)
-    if figures := [_figure(match) for match in WHOLE_POINTS.finditer(words)] or _parts(words):
+    criteria = normalised(text)
+    is_graded = LOWER_GRADE.search(criteria)
+    if figures := [_figure(match) for match in WHOLE_POINTS.finditer(criteria)] or _parts(criteria):
         points = max(figures) if is_graded else sum(figures, Decimal(0))
         return points or None
-    is_limited = MOST_GIVEN.search(words)
+    is_limited = MOST_GIVEN.search(criteria)
     for pattern in (CAP, TAKEN, EACH):
-        words = pattern.sub("\0", words)
-    figures = [_figure(match) for match in SPOKEN.finditer(words)]
+        criteria = pattern.sub("\0", criteria)
+    figures = [_figure(match) for match in SPOKEN.finditer(criteria)]
     return max(figures, default=None) if is_graded or is_limited or len(figures) == 1 else None
 
 
-def _parts(words: str) -> list[Decimal]:
+def _parts(criteria: str) -> list[Decimal]:
     """Return the points behind each part of a line, without their total."""
-    matches = [*PART_POINTS.finditer(words)]
+    matches = [*PART_POINTS.finditer(criteria)]
     figures = [_figure(match) for match in matches]
-    if figures and figures[0] * 2 == sum(figures) and PARTS_FOLLOW.match(words, matches[0].end()):
+    if figures and figures[0] * 2 == sum(figures) and PARTS_FOLLOW.match(criteria, matches[0].end()):
         return figures[1:]
     return figures
 
 
 def has_deduction(text: str) -> bool:
     """Return whether the text takes points off: 扣2分, 不得分."""
-    words = normal_words(text)
-    return bool(TAKEN.search(words) or LOST.search(words))
+    criteria = normalised(text)
+    return bool(TAKEN.search(criteria) or LOST.search(criteria))
 
 
 def without_points(title: str) -> str:
     """Return 标识醒目 for 1.标识醒目。(2分). If each part of a title has points, it stays whole: judges need them."""
-    if len(PART_POINTS.findall(normal_words(title))) > 1:
+    if len(PART_POINTS.findall(normalised(title))) > 1:
         return title
     return AROUND_TITLE.sub("", title)
 
@@ -234,41 +235,42 @@ def _common_step(figures: Sequence[Decimal]) -> Decimal:
     return Decimal(gcd(*(int(figure * 100) for figure in figures))) / 100
 
 
-def _cut_out(pattern: re.Pattern[str], words: str) -> tuple[list[re.Match[str]], str]:
+def _cut_out(pattern: re.Pattern[str], criteria: str) -> tuple[list[re.Match[str]], str]:
     """Return the matches, and the words without them."""
-    return [*pattern.finditer(words)], pattern.sub("\0", words)
+    return [*pattern.finditer(criteria)], pattern.sub("\0", criteria)
 
 
-def _read_survey(words: str, scale: Scale, _kind: IndicatorKind | None) -> Marking:
+def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Marking:
     """Read 随机访10人，满意0.6/人."""
-    answers = [SurveyAnswer(match[1][:LONGEST_WORD], _decimal(match[2])) for match in ANSWER.finditer(words)]
-    if not answers or not ASKED.search(words):
+    answers = [SurveyAnswer(match[1][:LONGEST_WORD], _decimal(match[2])) for match in ANSWER.finditer(criteria)]
+    if not answers or not ASKED.search(criteria):
         return None
     if all(answer.points for answer in answers):
         answers.append(SurveyAnswer("不满意" if "满意" in answers[0].label else "其他", Decimal(0)))
-    return IndicatorKind.SURVEY, replace(scale, people=people_in(words), answers=tuple(answers))
+    return IndicatorKind.SURVEY, replace(scale, people=people_in(criteria), answers=tuple(answers))
 
 
-def _read_deductions(words: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
+def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每缺一项扣1分，最多扣4分."""
-    caps, words = _cut_out(CAP, words)
-    matches, words = _cut_out(TAKEN, words)
+    caps, criteria = _cut_out(CAP, criteria)
+    matches, criteria = _cut_out(TAKEN, criteria)
     figures: list[Decimal] = []
     for match in matches:
-        figure = _decimal(match[1] or match[4])  # match[4]: of -1分
-        figures.append(scale.most * figure / 100 if match[3] else figure)  # match[3]: a percent sign
-        if match[2]:  # end of a range
-            figures.append(_decimal(match[2]))
+        deduction, end_of_range, percent_sign, after_minus = match.groups()
+        figure = _decimal(deduction or after_minus)
+        figures.append(scale.most * figure / 100 if percent_sign else figure)
+        if end_of_range:
+            figures.append(_decimal(end_of_range))
     if not any(figures) or max(figures) > scale.most or not (per := _common_step(figures)):
         return None
     cap = next((cap for cap in map(_figure, caps) if max(figures) <= cap < scale.most), None)
-    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if LOST.search(words) else cap)
+    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if LOST.search(criteria) else cap)
 
 
-def _read_grades(words: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
+def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read clauses that end in points. They are grades if the best one has all points, and parts if they add up."""
     grades: list[GradedPoints] = []
-    for clause in CLAUSE.findall(words):
+    for clause in CLAUSE.findall(criteria):
         if match := NOT_GIVEN.fullmatch(clause):
             grades.append(GradedPoints(match[1], low=Decimal(0), high=Decimal(0)))
         elif (match := GRADED.fullmatch(clause)) and not re.search("每|满分", clause):
@@ -276,7 +278,7 @@ def _read_grades(words: str, scale: Scale, kind: IndicatorKind | None) -> Markin
             grades.append(GradedPoints(match[1], low=low, high=_decimal(match[3]) if match[3] else low))
     figures = [grade.high for grade in grades]
     are_alternatives = len(grades) > 1 and max(figures) == scale.most and len(set(figures)) == len(grades)
-    for parts in (_parts(words), [] if are_alternatives else figures):
+    for parts in (_parts(criteria), [] if are_alternatives else figures):
         if len(parts) > 1 and sum(parts) == scale.most and kind is not IndicatorKind.TIER:
             return IndicatorKind.MANUAL, replace(scale, step=_common_step([Decimal(1), *parts]))
     return _marking_by_grades(scale, grades) if are_alternatives else None
@@ -300,23 +302,23 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
     return IndicatorKind.MANUAL, replace(scale, step=step, only=tuple(sorted(allowed)))
 
 
-def _read_counts(words: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
+def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每开展一场得0.5分，最多得4分."""
-    _, words = _cut_out(MOST_GIVEN, words)
-    matches = [*EACH.finditer(words)]
+    _, criteria = _cut_out(MOST_GIVEN, criteria)
+    matches = [*EACH.finditer(criteria)]
     if not matches and kind is IndicatorKind.BONUS:
-        matches = [*ADDED.finditer(words)]
+        matches = [*ADDED.finditer(criteria)]
     figures = [_figure(match) for match in matches]
     if not any(figures) or max(figures) > scale.most:
         return None
     return kind or IndicatorKind.COUNT, replace(scale, per=_common_step(figures))
 
 
-def _read_free_points(words: str, scale: Scale, _kind: IndicatorKind | None) -> Marking:
+def _read_free_points(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Marking:
     """Read 视情况给分, or a rate such as 满意率×6."""
-    if RATE.search(words):
+    if RATE.search(criteria):
         return IndicatorKind.MANUAL, replace(scale, step=STEP_OF_RATES)
-    if BY_JUDGE.search(words):
+    if BY_JUDGE.search(criteria):
         return IndicatorKind.MANUAL, replace(scale, step=PROPOSED_STEP)
     return None
 
