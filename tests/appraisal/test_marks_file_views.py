@@ -9,7 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from sqlalchemy import select
 
-from tests.appraisal.rounds import indicator, scoring
+from tests.appraisal.rounds import indicator, judge_of, scoring
+from xiqiao.appraisal.sheets.marks import token_for
 from xiqiao.appraisal.sheets.marks_file import FORMAT, read_queue
 from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.core.db import db
@@ -24,6 +25,7 @@ def ids(app):
         round_, stations = scoring()
         return {
             "stations": [each.id for each in stations],
+            "second_token": token_for(judge_of(round_, A).id, stations[1].id),
             **{number: indicator(round_, number).id for number in "123"},
         }
 
@@ -65,6 +67,12 @@ def test_each_line_is_saved_as_if_it_had_been_sent(app, ids, judge):
     answer = brought(judge, [line(ids, judge, "3", "20"), line(ids, judge, "1", "0.5", reason="门牌缺失")])
     assert answer.html.count("已保存") == 2
     assert saved(app) == {ids["3"]: "20", ids["1"]: "0.5"}
+
+
+def test_a_sheet_that_was_only_begun_on_the_phone_is_begun_by_the_file(app, ids, judge):
+    answer = brought(judge, [line(ids, judge, "3", "20", station=ids["stations"][1], token=ids["second_token"])])
+    assert "已保存" in answer
+    assert saved(app) == {ids["3"]: "20"}
 
 
 def test_a_line_that_says_what_was_saved_before_something_else_is_not_called_saved(app, ids, judge):

@@ -9,21 +9,18 @@ from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.sheets.entries import save_entries, with_present_ids
-from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_other_sheet
-from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet
+from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, refuse_other_sheet, token_for
+from xiqiao.appraisal.sheets.models import ScoreSheet
+from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet, own_seat
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 
 FORMAT = "xiqiao-marks/1"
-
-
 #: More marks than any judge has in a round.
 MOST_LINES = 5000
-
-
 #: Longest text of a field. Shorter reasons that are too long for a mark are refused with their own sentence.
-LONGEST = 10_000
+LONGEST_TEXT = 10_000
 
 
 class QueuedMark(NamedTuple):
@@ -63,7 +60,7 @@ def _queued(line: Any) -> QueuedMark:
 
 def _is_text(value: object) -> bool:
     """Return whether the value is a text that the database can store."""
-    if not isinstance(value, str) or len(value) > LONGEST:
+    if not isinstance(value, str) or len(value) > LONGEST_TEXT:
         return False
     return value == value.replace("\0", "").encode("utf-8", "ignore").decode()
 
@@ -96,8 +93,7 @@ def _save_sheet(
 ) -> Iterator[ImportedMark]:
     sheet = own_effective_sheet(by.id, station_id)
     try:
-        if sheet is None:
-            raise RuleBroken("这不是您的评分表，没有保存。")
+        sheet = sheet or _begin_offline_sheet(station_id, token, by=by, at=at)
         refuse_other_sheet(sheet, token)
         entries, changed_refusals = with_present_ids(station_id, entries)
         valid_entries = {key: mark_entry for key, mark_entry in entries.items() if key not in changed_refusals}
@@ -112,3 +108,11 @@ def _save_sheet(
         else:
             refusal = refusals[key].sentence if key in refusals else ""
         yield ImportedMark(sheet.station.name, names.get(key, ""), refusal)
+
+
+def _begin_offline_sheet(station_id: int, token: str, *, by: Account, at: datetime) -> ScoreSheet:
+    """Begin a sheet that so far exists only on the judge's phone. Raises RuleBroken."""
+    seat = own_seat(by.id, station_id)
+    if seat is None or token != token_for(seat.Judge.id, station_id):
+        raise RuleBroken("这不是您的评分表，没有保存。")
+    return begin_sheet(seat.Station, seat.Judge, at=at)
