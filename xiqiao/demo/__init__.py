@@ -13,8 +13,8 @@ from xiqiao.demo.appraisal import make_rounds
 from xiqiao.demo.calendar import add_pictures, make_learning, make_year
 from xiqiao.demo.matters import make_matters, make_outreach
 from xiqiao.demo.meetings import make_meetings
-from xiqiao.demo.resources import furnish_resources
-from xiqiao.demo.township import CAST, PASSWORD, build, progress, settle_neighbours, settle_township
+from xiqiao.demo.resources import make_resources
+from xiqiao.demo.township import CAST, PASSWORD, build, make_neighbours, make_township, progress
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.search_index import indexed_at_once
 from xiqiao.operations.installation import Installation
@@ -33,11 +33,11 @@ def install(demo: bool, at: datetime, size: int | None = None) -> None:
     if demo:
         progress.info("单位和人员")
         people = build(at)
-        settle_neighbours(people, at)
+        make_neighbours(people, at)
         progress.info("阵地和线路")
-        furnish_resources(people, local(at).date())
+        make_resources(people, local(at).date())
         for number in range(size or 0):
-            settle_township(number, at)
+            make_township(number, at)
         progress.info("日历")
         make_year(people, at)
         if size is not None:
@@ -56,9 +56,9 @@ def _make_work(people: dict[str, Account], at: datetime, size: int | None = None
 
 
 def add_work(at: datetime) -> bool:
-    """Make the meetings, matters and rounds of the demonstration, if they are missing. Return whether they were.
+    """Make the meetings, matters and rounds of the demonstration, if they are missing.
 
-    It commits twice. After an interruption it continues.
+    Return whether anything was made. The function commits twice, so a call after an interruption makes only the rest.
     """
     people = {account.login: account for account in db.session.scalars(select(Account))}
     lacks_work = db.session.scalar(select(Meeting.id).limit(1)) is None

@@ -40,7 +40,7 @@ class CalendarMaker:
         self.today = local(at).date()
         self.themes = {theme.name: theme for theme in db.session.scalars(select(Theme))}
         self.kinds = {kind.key: kind for kind in db.session.scalars(select(Kind))}
-        self.table = {row["title"]: row for row in rows_of("events")}
+        self.rows_by_title = {row["title"]: row for row in rows_of("events")}
 
     def unit(self, short_name: str) -> Unit:
         return db.session.scalars(select(Unit).where(Unit.short_name == short_name)).one()
@@ -69,14 +69,14 @@ class CalendarMaker:
             more["place"], more["place_words"] = place_called(str(more.get("place_words", "")))
         return Plan(**usual | more)
 
-    def planned(self, title: str, day: date, **more: Any) -> Plan:
+    def plan_from_table(self, title: str, day: date, **more: Any) -> Plan:
         """Return the plan for an activity of the table `events`, on that day."""
-        row: dict[str, Any] = self.table[title] | more
+        row: dict[str, Any] = self.rows_by_title[title] | more
         row |= {"unit": self.unit(row["unit"]), "hours": float(row["hours"]), "wants_reply": "wants_reply" in row}
         return self.plan(day=day, audience=Audience(row.pop("audience", "units")), **row)
 
     def publish(self, title: str, day: date, **more: Any) -> Event:
-        event = plan_event(self.planned(title, day, **more), by=self.people["zhou"], at=self.at)
+        event = plan_event(self.plan_from_table(title, day, **more), by=self.people["zhou"], at=self.at)
         publish_event(event, by=self.people["zhou"], at=self.at)
         return event
 
@@ -109,13 +109,13 @@ class CalendarMaker:
 
 def make_year(people: dict[str, Account], at: datetime) -> None:
     maker = CalendarMaker(people, at)
-    of_dong_yi(maker)
-    of_the_town(maker)
-    every_month(maker)
-    guides(maker)
+    make_branch_events(maker)
+    make_town_events(maker)
+    plan_party_days(maker)
+    publish_guides(maker)
 
 
-def of_the_town(maker: CalendarMaker) -> None:
+def make_town_events(maker: CalendarMaker) -> None:
     """Publish the activities of the town, from 动员大会 to the poems of 端午."""
     top = maker.unit("西樵镇")
     year = maker.today.year
@@ -129,47 +129,52 @@ def of_the_town(maker: CalendarMaker) -> None:
         sign_up(walk, maker.member(name), by=None, by_name=name, at=maker.at)
     first_of_march = date(year, 3, 1)
     new_year = date(year, 1, 1)
-    song = maker.planned("每周红歌", first_of_march)
-    maker.repeat(song, RepeatRule(Repeat.WEEKLY, weekday=3), first_of_march, [top], shift=Shift.KEEP)
+    song = maker.plan_from_table("每周红歌", first_of_march)
+    maker.repeat(song, RepeatRule(Repeat.WEEKLY, weekday=3), since=first_of_march, units=[top], shift=Shift.KEEP)
     lecturer = db.session.scalar(select(Lecturer).order_by(Lecturer.id))
     school = db.session.scalar(select(Place).where(Place.kind == "party_school"))
-    lecture = maker.planned("宣讲“五个走进”：走进村（社区）", new_year, lecturer=lecturer, place=school)
-    maker.repeat(lecture, RepeatRule(Repeat.QUARTERLY, day=18, month=2), new_year, [top])
+    lecture = maker.plan_from_table("宣讲“五个走进”：走进村（社区）", new_year, lecturer=lecturer, place=school)
+    maker.repeat(lecture, RepeatRule(Repeat.QUARTERLY, day=18, month=2), since=new_year, units=[top])
 
 
 #: A township's branches; ten townships plan in ten series.
 BRANCHES_AT_ONCE = 320
 
 
-def every_month(maker: CalendarMaker) -> None:
+def plan_party_days(maker: CalendarMaker) -> None:
     """Plan 每月5日主题党日 for every branch of the township, from two months ago on."""
     since = (maker.today.replace(day=1) - timedelta(days=40)).replace(day=1)
-    sample = maker.planned("每月5日主题党日", since)
+    sample = maker.plan_from_table("每月5日主题党日", since)
     all_branches = list(db.session.scalars(branches()))
     for start in range(0, len(all_branches), BRANCHES_AT_ONCE):
         some_branches = all_branches[start : start + BRANCHES_AT_ONCE]
-        maker.repeat(sample, RepeatRule(Repeat.MONTHLY_DAY, day=5), since, some_branches)
+        maker.repeat(sample, RepeatRule(Repeat.MONTHLY_DAY, day=5), since=since, units=some_branches)
 
 
-def of_dong_yi(maker: CalendarMaker) -> None:
+def make_branch_events(maker: CalendarMaker) -> None:
     """Make the next weeks of one branch: a meeting to reply to, one that was moved, and a cancelled one."""
     today = maker.today
-    soon = maker.publish("第四季度党员大会和党课", today + timedelta(days=6))
-    reply(soon, maker.member("罗耀祥"), Answer.ATTEND, "", by=None, by_name="罗耀祥", at=maker.at)
-    reply(soon, maker.member("黄国权"), Answer.EXCUSED, "外出务工", by=None, by_name="冯月好", at=maker.at)
+    meeting = maker.publish("第四季度党员大会和党课", today + timedelta(days=6))
+    reply(meeting, maker.member("罗耀祥"), Answer.ATTEND, reason="", by=None, by_name="罗耀祥", at=maker.at)
+    reply(meeting, maker.member("黄国权"), Answer.EXCUSED, reason="外出务工", by=None, by_name="冯月好", at=maker.at)
     moved = maker.publish("清洁家园志愿服务", today + timedelta(days=9))
     later = timedelta(days=1)
     move_event(
-        moved, moved.starts_at + later, moved.ends_at + later, "预报有大雨", by=maker.people["feng"], at=maker.at
+        moved,
+        starts_at=moved.starts_at + later,
+        ends_at=moved.ends_at + later,
+        reason="预报有大雨",
+        by=maker.people["feng"],
+        at=maker.at,
     )
-    off = maker.publish("党群同心圆文艺汇演", today + timedelta(days=3))
-    cancel_event(off, "台风橙色预警", by=maker.people["liang"], at=maker.at)
+    cancelled = maker.publish("党群同心圆文艺汇演", today + timedelta(days=3))
+    cancel_event(cancelled, "台风橙色预警", by=maker.people["liang"], at=maker.at)
     maker.publish("支委会", today + timedelta(days=4))
     maker.repeat(
-        maker.planned("支部书记讲党课", today),
+        maker.plan_from_table("支部书记讲党课", today),
         RepeatRule(Repeat.QUARTERLY, day=20, month=3),
-        today,
-        [maker.unit("东一"), maker.unit("东二")],
+        since=today,
+        units=[maker.unit("东一"), maker.unit("东二")],
         window_days=5,
         is_published=False,
         until=today + timedelta(days=200),
@@ -177,7 +182,7 @@ def of_dong_yi(maker: CalendarMaker) -> None:
     issue_card(maker.member("何炳坤"), by=maker.people["feng"], at=maker.at)
 
 
-def guides(maker: CalendarMaker) -> None:
+def publish_guides(maker: CalendarMaker) -> None:
     """Publish the 月度指引 of this month and the next."""
     following = (maker.today.replace(day=28) + timedelta(days=7)).replace(day=1)
     for first in (maker.today.replace(day=1), following):
@@ -219,15 +224,32 @@ COUPLET = "桑基鱼塘，一水护田将绿绕\n樵山云路，百年初心向�
 
 def make_learning(people: dict[str, Account], at: datetime) -> None:
     for title, speaker, minutes, address in LESSONS:
-        save_lesson(Lesson(version=0), title, speaker, minutes, address, file=None, drawn_from=0, by=people["zhou"])
+        save_lesson(
+            Lesson(version=0),
+            title=title,
+            speaker=speaker,
+            minutes=minutes,
+            address=address,
+            file=None,
+            drawn_from=0,
+            by=people["zhou"],
+        )
     maker = CalendarMaker(people, at)
     lecturer = db.session.scalars(select(Lecturer).where(Lecturer.name == "何炳坤")).one()
-    plan = maker.planned("村里的变化我看见", maker.today + timedelta(days=16), lecturer=lecturer)
+    plan = maker.plan_from_table("村里的变化我看见", maker.today + timedelta(days=16), lecturer=lecturer)
     ask_lecturer(plan, drawn_from=None, by=people["jie"], at=at)
     until = maker.today + timedelta(days=17)
     evening = maker.today + timedelta(days=24)
     event = maker.publish("樵山诗联征集和朗诵会", evening, artworks_until=until)
     artwork = send_artwork(
-        event, None, "樵山春联", COUPLET, "何炳坤", None, by=people["hebo"], at=at, today=maker.today
+        event,
+        artwork=None,
+        title="樵山春联",
+        text=COUPLET,
+        author="何炳坤",
+        file=None,
+        by=people["hebo"],
+        at=at,
+        today=maker.today,
     )
     choose_artwork(event, artwork, is_chosen=True, by=people["zhou"])

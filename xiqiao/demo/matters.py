@@ -14,7 +14,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local, start_of_day
 from xiqiao.core.db import db
 from xiqiao.demo.material import picture, rows_of
-from xiqiao.demo.meetings import AFTERNOON, EVENING, RecordMaker
+from xiqiao.demo.meetings import AFTERNOON, EVENING, LAST_ITEM, RecordMaker
 from xiqiao.demo.township import enrol, progress
 from xiqiao.files.store import store_file
 from xiqiao.files.uploads import inspect
@@ -44,52 +44,58 @@ PARK = "把五八工业区的旧厂房改造成科创园：统一收回、统一
 def make_matters(people: dict[str, Account], at: datetime) -> None:
     progress.info("办事")
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
-    settle(units, at)
-    make_bus_stop(MatterMaker(people["zhou"], at, 60), units["樵乐社区"])
-    make_park(MatterMaker(people["zhou"], at, 120), units["山根社区"])
-    make_car_park(MatterMaker(people["zhou"], at, 300), units)
+    found_branches(units, at)
+    make_bus_stop(MatterMaker(people["zhou"], at, days_ago=60), units["樵乐社区"])
+    make_park(MatterMaker(people["zhou"], at, days_ago=120), units["山根社区"])
+    make_car_park(MatterMaker(people["zhou"], at, days_ago=300), units)
     for title in ("山根环山步道照明", "樵东村长者饭堂"):  # one goes on, and one is late
-        begin_project(MatterMaker(people["zhou"], at, 150), title, units)
+        begin_project(MatterMaker(people["zhou"], at, days_ago=150), title, units)
     make_open_matters(people, units["东一"], at)
 
 
-def settle(units: dict[str, Unit], at: datetime) -> None:
+def found_branches(units: dict[str, Unit], at: datetime) -> None:
     """Found a branch in each of two communities."""
     for community in ("樵乐社区", "山根社区"):
         short = f"{community.removesuffix('社区')}一支部"
         name = f"中共西樵镇{community}第一支部委员会"
-        units[short] = create_unit(UnitKind.RESIDENTIAL_BRANCH, name, short, units[community])
+        units[short] = create_unit(UnitKind.RESIDENTIAL_BRANCH, name=name, short_name=short, parent=units[community])
     for row in rows_of("residents"):
         enrol(row, units, at)
 
 
 class MatterMaker:
-    """Maker of one matter, whose steps are entered day after day."""
+    """Maker of one matter, whose steps are entered day after day. A `day_number` counts from its first day, 0."""
 
-    def __init__(self, by: Account, at: datetime, days: int) -> None:
+    def __init__(self, by: Account, at: datetime, *, days_ago: int) -> None:
         self.now = at
-        self.first = local(at).date() - timedelta(days=days)
+        self.first_day = local(at).date() - timedelta(days=days_ago)
         self.by = with_grants(by, local(at).date())
 
-    def day(self, number: int) -> date:
-        return self.first + timedelta(days=number)
+    def day(self, day_number: int) -> date:
+        return self.first_day + timedelta(days=day_number)
 
-    def at(self, number: int) -> datetime:
+    def at(self, day_number: int) -> datetime:
         """Return ten in the morning of that day, but no moment in the future."""
-        return min(self.now, start_of_day(self.day(number)) + timedelta(hours=10))
+        return min(self.now, start_of_day(self.day(day_number)) + timedelta(hours=10))
 
-    def how(self, matter: Matter, number: int) -> Edit:
-        return Edit(by=self.by, at=self.at(number), drawn_from=matter.version)
+    def edit_on(self, matter: Matter, day_number: int) -> Edit:
+        return Edit(by=self.by, at=self.at(day_number), drawn_from=matter.version)
 
 
-def find_at_joint_meeting(maker: MatterMaker, unit: Unit, heading: str, text: str, days: int) -> Task:
+def hold_joint_meeting(maker: MatterMaker, unit: Unit, heading: str, text: str, due_day: int) -> Task:
     """Hold a 季度联席会议 on the first day, which gives the task to somebody who was there."""
     records = RecordMaker(maker.by, unit, maker.now)
-    (meeting,) = records.begin("季度联席会议：居民反映的事", "joint_meeting", maker.day(0), AFTERNOON, [heading])
+    (meeting,) = records.begin(
+        "季度联席会议：居民反映的事",
+        kinds="joint_meeting",
+        day=maker.day(0),
+        starts_minute=AFTERNOON,
+        headings=[heading],
+    )
     records.attend(meeting, absent=0)
-    records.write(meeting, -1, text, decision=f"由挂钩党员干部协调{heading}。")
-    task = Task(text=f"协调{heading}", owner_name=records.speakers(meeting)[0], due_on=maker.day(days))
-    give_task(meeting, meeting.sitting.items[-1], task, by=maker.by, at=maker.at(1))
+    records.write(meeting, text, decision=f"由挂钩党员干部协调{heading}。")
+    task = Task(text=f"协调{heading}", owner_name=records.speakers(meeting)[0], due_on=maker.day(due_day))
+    give_task(meeting, meeting.sitting.items[LAST_ITEM], task, by=maker.by, at=maker.at(1))
     records.finish(meeting)
     return task
 
@@ -97,12 +103,12 @@ def find_at_joint_meeting(maker: MatterMaker, unit: Unit, heading: str, text: st
 def make_bus_stop(maker: MatterMaker, unit: Unit) -> None:
     """Make a matter that began as a task of a 季度联席会议."""
     text = "居民代表说了等车的难处，挂钩的党员干部当场认领。"
-    task = find_at_joint_meeting(maker, unit, "桥头公交站升级改造", text, 14)
+    task = hold_joint_meeting(maker, unit, heading="桥头公交站升级改造", text=text, due_day=14)
     matter = report_matter(
         unit,
-        BUS_STOP,
-        "民乐桥头公交站",
-        MatterOrigin.TASK,
+        text=BUS_STOP,
+        place="民乐桥头公交站",
+        origin=MatterOrigin.TASK,
         account=maker.by,
         origin_id=task.id,
         by=maker.by,
@@ -110,11 +116,11 @@ def make_bus_stop(maker: MatterMaker, unit: Unit) -> None:
     )
     set_task_target(task, matter.reference._replace(title=matter.title), drawn_from=task.version, by=maker.by)
     title = "桥头公交站没有雨棚和凳子"
-    accept(matter, matter.steps[0], to=None, theme="交通", title=title, edit=maker.how(matter, 1))
-    add_note(matter, "和公交公司、镇交通办到现场看过，定下雨棚和站牌的位置。", maker.how(matter, 3))
+    accept(matter, matter.steps[0], to=None, theme="交通", title=title, edit=maker.edit_on(matter, 1))
+    add_note(matter, "和公交公司、镇交通办到现场看过，定下雨棚和站牌的位置。", maker.edit_on(matter, 3))
     done = "雨棚、长凳和大字站牌都装好了，站台铺了防滑砖。"
-    finish(maker, matter, 7, done)
-    rate(matter, Satisfaction.SATISFIED, "", edit=maker.how(matter, 9))
+    finish(maker, matter, day_number=7, text=done)
+    rate(matter, Satisfaction.SATISFIED, "", edit=maker.edit_on(matter, 9))
     close_task(task, done, by=maker.by, at=maker.at(9))
 
 
@@ -122,75 +128,107 @@ def make_park(maker: MatterMaker, unit: Unit) -> None:
     """Make 五八科创园, a matter of six steps with a recorded meeting of the members."""
     listed = next(entry for entry in decision_list(maker.day(0)) if entry.code == "村4")
     matter = begin_matter(
-        Track.VILLAGE, unit, "五八科创园项目", PARK, MatterOrigin.CADRES, decision=listed, by=maker.by, at=maker.at(0)
+        Track.VILLAGE,
+        unit,
+        title="五八科创园项目",
+        text=PARK,
+        origin=MatterOrigin.CADRES,
+        decision=listed,
+        by=maker.by,
+        at=maker.at(0),
     )
-    vote(maker, matter, 1, "同意把改造方案提交两委商议。", Figures(5, 5, in_favour=5))
-    vote(maker, matter, 4, "同意方案，租金底价参照周边成交价。", Figures(9, 8, in_favour=8))
+    vote(maker, matter, day_number=1, text="同意把改造方案提交两委商议。", figures=Figures(5, 5, in_favour=5))
+    vote(maker, matter, day_number=4, text="同意方案，租金底价参照周边成交价。", figures=Figures(9, 8, in_favour=8))
     hold_members_meeting(maker, matter, 10)
-    vote(maker, matter, 20, "同意五八科创园改造方案。", Figures(46, 41, in_favour=38, against=1, abstained=2))
-    hang(maker, matter, 21, "决议：同意五八科创园改造方案。表决：应到 46 人，实到 41 人，赞成 38 票。")
-    hang(maker, matter, 100, "一号楼、二号楼改造完工并验收，首批企业入驻。改造费用由园区公司承担，社区没有出资。")
+    vote(
+        maker,
+        matter,
+        day_number=20,
+        text="同意五八科创园改造方案。",
+        figures=Figures(46, 41, in_favour=38, against=1, abstained=2),
+    )
+    post_and_end_notice(
+        maker, matter, day_number=21, text="决议：同意五八科创园改造方案。表决：应到 46 人，实到 41 人，赞成 38 票。"
+    )
+    post_and_end_notice(
+        maker,
+        matter,
+        day_number=100,
+        text="一号楼、二号楼改造完工并验收，首批企业入驻。改造费用由园区公司承担，社区没有出资。",
+    )
 
 
-def step_of(matter: Matter) -> Step:
+def current_step(matter: Matter) -> Step:
     step = next_step(matter.steps)
     if step is None:
         raise LookupError(f"{matter.code} is over")
     return step
 
 
-def vote(maker: MatterMaker, matter: Matter, number: int, text: str, figures: Figures) -> None:
-    enter_votes(matter, step_of(matter), Method.HANDS, figures, text, maker.day(number), edit=maker.how(matter, number))
+def vote(maker: MatterMaker, matter: Matter, day_number: int, text: str, figures: Figures) -> None:
+    enter_votes(
+        matter,
+        current_step(matter),
+        method=Method.HANDS,
+        figures=figures,
+        text=text,
+        on=maker.day(day_number),
+        edit=maker.edit_on(matter, day_number),
+    )
 
 
-def hold_members_meeting(maker: MatterMaker, matter: Matter, number: int) -> None:
+def hold_members_meeting(maker: MatterMaker, matter: Matter, day_number: int) -> None:
     records = RecordMaker(maker.by, matter.unit, maker.now)
     (meeting,) = records.begin(
-        f"党员大会：{matter.title}", "members_meeting", maker.day(number), EVENING, [matter.title]
+        f"党员大会：{matter.title}",
+        kinds="members_meeting",
+        day=maker.day(day_number),
+        starts_minute=EVENING,
+        headings=[matter.title],
     )
     records.attend(meeting, absent=0)
-    records.write(meeting, -1, "逐条讨论改造方案。", decision="同意把方案提交居民代表会议。")
-    step = step_of(matter)
+    records.write(meeting, "逐条讨论改造方案。", decision="同意把方案提交居民代表会议。")
+    step = current_step(matter)
     records.vote(meeting, matter.title, decision=step.entry)
     records.finish(meeting)
-    take_over_vote(matter, step, recorded_votes(matter, step)[0], maker.how(matter, number + 1))
+    take_over_vote(matter, step, recorded_votes(matter, step)[0], edit=maker.edit_on(matter, day_number + 1))
 
 
-def hang(maker: MatterMaker, matter: Matter, number: int, text: str) -> None:
-    step = step_of(matter)
+def post_and_end_notice(maker: MatterMaker, matter: Matter, day_number: int, text: str) -> None:
+    step = current_step(matter)
     boards = "社区居委会公开栏、各居民小组公开栏"
-    post_notice(matter, step, text, boards, maker.day(number), maker.how(matter, number))
-    days = 1 + (step.until or maker.day(number)).toordinal() - maker.first.toordinal()
-    end_notice(matter, step, "无", "", edit=maker.how(matter, days))
+    post_notice(matter, step, text=text, place=boards, on=maker.day(day_number), edit=maker.edit_on(matter, day_number))
+    days = 1 + (step.until or maker.day(day_number)).toordinal() - maker.first_day.toordinal()
+    end_notice(matter, step, remark="无", reason="", edit=maker.edit_on(matter, days))
 
 
 def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: Task | None = None) -> Matter:
     """Begin a project of the table `projects`, plan it on the tenth day, and go on with it until now.
 
-    `task`: of the meeting that found the need.
+    `task` is the task of the meeting at which the need came up.
     """
     facts: dict[str, Any] = next(row for row in rows_of("projects") if row["title"] == title)
     unit = units[facts["unit"]]
     project = begin_matter(
         Track.PROJECT,
         unit,
-        title,
-        facts["text"],
-        MatterOrigin.TASK if task else MatterOrigin.VILLAGERS,
-        facts.get("place", ""),
-        facts["theme"],
+        title=title,
+        text=facts["text"],
+        origin=MatterOrigin.TASK if task else MatterOrigin.VILLAGERS,
+        place=facts.get("place", ""),
+        theme=facts["theme"],
         origin_id=task.id if task else None,
         by=maker.by,
         at=maker.at(1),
     )
-    finish(maker, project, 10, "群众反映集中，今年能办成。")
+    finish(maker, project, day_number=10, text="群众反映集中，今年能办成。")
     rows = (milestone.split() for milestone in facts["milestones"].split("；"))
     milestones = [(maker.day(int(day)), name) for day, name in rows]
     columns = ("goal", "measures", "reach", "source", "leader", "partners")
     plan: dict[str, Any] = {key: facts[key] for key in columns if key in facts}
     plan |= {"planned": Decimal(facts["planned"]), "is_public": True}
     plan |= {"starts_on": maker.day(10), "ends_on": milestones[-1][0]}
-    plan_project(project, unit, plan, milestones, "", edit=maker.how(project, 10))
+    plan_project(project, unit, facts=plan, milestones=milestones, reason="", edit=maker.edit_on(project, 10))
     for row in rows_of("project_progress"):
         if row["project"] != title:
             continue
@@ -198,25 +236,34 @@ def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: 
         text = row.get("text", "")
         if "spent" in row:
             problem = row.get("problem", "")
-            report_progress(project, text, Decimal(row["spent"]), problem, maker.day(day), maker.how(project, day))
+            report_progress(
+                project,
+                text=text,
+                spent=Decimal(row["spent"]),
+                problem=problem,
+                on=maker.day(day),
+                edit=maker.edit_on(project, day),
+            )
         else:
-            finish(maker, project, day, text)
+            finish(maker, project, day_number=day, text=text)
     return project
 
 
-def finish(maker: MatterMaker, matter: Matter, number: int, text: str = "", **entered: Any) -> None:
+def finish(maker: MatterMaker, matter: Matter, day_number: int, text: str = "", **entered: Any) -> None:
     """Finish the next step on that day."""
-    finish_step(matter, step_of(matter), text=text, **entered, edit=maker.how(matter, number))
+    finish_step(matter, current_step(matter), text=text, **entered, edit=maker.edit_on(matter, day_number))
 
 
 def make_car_park(maker: MatterMaker, units: dict[str, Unit]) -> None:
     """Make 穗丰市场停车场, from the 季度联席会议 that found the need to the survey of the residents."""
     text = "穗丰市场周边没有停车场，占道停车堵住消防通道。"
-    task = find_at_joint_meeting(maker, units["樵乐社区"], "解决穗丰市场停车难", text, 200)
-    project = begin_project(maker, "穗丰市场停车场", units, task)
+    task = hold_joint_meeting(maker, units["樵乐社区"], heading="解决穗丰市场停车难", text=text, due_day=200)
+    project = begin_project(maker, "穗丰市场停车场", units, task=task)
     set_task_target(task, project.reference._replace(title=project.title), drawn_from=task.version, by=maker.by)
     done = "建成 84 个车位，消防通道已经清空。"
-    finish(maker, project, 200, done, remark="走访 30 户，28 户满意", satisfaction=Satisfaction.SATISFIED)
+    finish(
+        maker, project, day_number=200, text=done, remark="走访 30 户，28 户满意", satisfaction=Satisfaction.SATISFIED
+    )
     close_task(task, done, by=maker.by, at=maker.at(200))
 
 
@@ -232,26 +279,39 @@ def make_open_matters(people: dict[str, Account], unit: Unit, at: datetime) -> N
     matters = []
     for text, place, days in texts:
         reported_at = at - timedelta(days=days)
-        matters.append(report_matter(unit, text, place, MatterOrigin.STATION, "陈大妈", by=None, at=reported_at))
+        matters.append(
+            report_matter(
+                unit, text=text, place=place, origin=MatterOrigin.STATION, name="陈大妈", by=None, at=reported_at
+            )
+        )
 
-    def take_up(matter: Matter, to: Unit | None, theme: str, line: str, days: int) -> None:
-        accepted_at = at - timedelta(days=days)
-        accept(matter, matter.steps[0], to, theme, line, edit=Edit(by=wen, at=accepted_at, drawn_from=matter.version))
+    def accept_matter(matter: Matter, to: Unit | None, theme: str, title: str, days_ago: int) -> None:
+        accepted_at = at - timedelta(days=days_ago)
+        accept(
+            matter,
+            matter.steps[0],
+            to=to,
+            theme=theme,
+            title=title,
+            edit=Edit(by=wen, at=accepted_at, drawn_from=matter.version),
+        )
 
-    take_up(matters[1], unit, "环境", "东一祠堂后面的排水沟堵了", 1)
-    take_up(matters[2], to=None, theme="安全", line="村心篮球场的井盖松了", days=15)
+    accept_matter(matters[1], to=unit, theme="环境", title="东一祠堂后面的排水沟堵了", days_ago=1)
+    accept_matter(matters[2], to=None, theme="安全", title="村心篮球场的井盖松了", days_ago=15)
     own = report_matter(
         unit,
-        "服务站门口的台阶太高，老人家上不去。",
-        "东一党群服务站",
-        MatterOrigin.ACCOUNT,
+        text="服务站门口的台阶太高，老人家上不去。",
+        place="东一党群服务站",
+        origin=MatterOrigin.ACCOUNT,
         account=hebo,
         by=hebo,
         at=at - timedelta(days=4),
     )
-    take_up(own, to=None, theme="养老", line="东一服务站门口的台阶太高", days=3)
+    accept_matter(own, to=None, theme="养老", title="东一服务站门口的台阶太高", days_ago=3)
     answer = "加了一级矮台阶和扶手，轮椅走侧门的坡道。"
-    finish_step(own, step_of(own), text=answer, edit=Edit(by=wen, at=at - timedelta(days=1), drawn_from=own.version))
+    finish_step(
+        own, current_step(own), text=answer, edit=Edit(by=wen, at=at - timedelta(days=1), drawn_from=own.version)
+    )
     propose(matters[1], "几个经济社下雨都淹，要整条沟一起改", edit=Edit(by=wen, at=at, drawn_from=matters[1].version))
 
 
@@ -276,13 +336,25 @@ def make_outreach(people: dict[str, Account], at: datetime) -> None:
         arrange(unit, [members[name] for name in names], **facts, by=office, at=at, today=today)
         name = f"{row['brand']}.jpg"
         photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is served[-1] else None
-        save_brand(unit, row["brand"], row["text"], photo, drawn_from=unit.version, by=office)
+        save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)
     until = today + timedelta(days=20)
-    begin_theme(units["西樵镇"], "反诈宣传", today, until, "上门讲三句话：不信、不点、不转账。", by=office, at=at)
+    begin_theme(
+        units["西樵镇"],
+        title="反诈宣传",
+        since=today,
+        until=until,
+        content="上门讲三句话：不信、不点、不转账。",
+        by=office,
+        at=at,
+    )
     for row in rows_of("visits"):
-        unit, by, made_on = units[row["village"]], people[row["login"]], today - timedelta(days=int(row["days"]))
+        unit = units[row["village"]]
+        by = people[row["login"]]
+        made_on = today - timedelta(days=int(row["days"]))
         visit = write_visit(unit, visit=None, note=row["note"], made_on=made_on, drawn_from=None, by=by)
         if need := row.get("need"):
-            report_matter(unit, need, "村口", MatterOrigin.VISIT, account=by, origin_id=visit.id, by=by, at=at)
+            report_matter(
+                unit, text=need, place="村口", origin=MatterOrigin.VISIT, account=by, origin_id=visit.id, by=by, at=at
+            )
     for login, pledge in PLEDGES:
         save_pledge(db.session.get_one(Member, people[login].member_id), pledge, by=people[login])

@@ -1,7 +1,7 @@
 """Meetings for the demonstration: three years of some branches, and 简录 of branches that write on paper.
 
-They are made by the actions of the application. `RecordMaker` writes the records of one branch, each the day after the
-meeting. Some happen once a year or less: an election, 民主评议, a joint meeting, a vote that fails, a void record.
+`RecordMaker` writes the records of one branch by the actions of the application, each the day after the meeting. Some
+cases occur once a year or less: an election, 民主评议, a joint meeting, a vote that fails, a void record.
 """
 
 import random
@@ -35,8 +35,11 @@ from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import branches
 
 #: Old and ill member, who is absent from most meetings.
-AT_HOME = "关树根"
+BEDRIDDEN = "关树根"
 REASONS = ((AbsenceReason.WORK_AWAY, "在外地务工"), (AbsenceReason.ILLNESS, "看病"), (AbsenceReason.DUTY, "村里值班"))
+#: Positions in an agenda. They count from its end, since it begins with the open items of earlier meetings.
+LAST_ITEM = -1
+FIRST_OF_TWO = -2
 
 
 class RecordMaker:
@@ -50,25 +53,33 @@ class RecordMaker:
         self.chance = random.Random(unit.short_name)
 
     def begin(
-        self, title: str, kinds: str, day: date, minute: int, headings: Sequence[str], *others: Unit, minutes: int = 100
+        self,
+        title: str,
+        *,
+        kinds: str,
+        day: date,
+        starts_minute: int,
+        headings: Sequence[str],
+        other_units: Sequence[Unit] = (),
+        duration: timedelta = timedelta(minutes=100),
     ) -> list[Meeting]:
         """Begin a record for each unit of a meeting. `kinds`: their keys, with spaces between."""
-        starts_at = at_minute(day, minute)
+        starts_at = at_minute(day, starts_minute)
         outline = Outline(
-            title,
-            [self.kinds[key] for key in kinds.split()],
-            [self.unit, *others],
-            starts_at,
-            starts_at + timedelta(minutes=minutes),
-            f"{self.unit.short_name}党群服务站二楼",
+            title=title,
+            kinds=[self.kinds[key] for key in kinds.split()],
+            units=[self.unit, *other_units],
+            starts_at=starts_at,
+            ends_at=starts_at + duration,
+            place=f"{self.unit.short_name}党群服务站二楼",
             headings=headings,
         )
         meetings = start_record(outline, by=self.recorder, at=self.day_after(day))
-        return [self.with_leaders(load_meeting(meeting.id)) for meeting in meetings]
+        return [self.assign_leaders(load_meeting(meeting.id)) for meeting in meetings]
 
-    def with_leaders(self, meeting: Meeting) -> Meeting:
+    def assign_leaders(self, meeting: Meeting) -> Meeting:
         """Give the meeting a chair and a recorder from its roll, if it has none."""
-        full = [line for line in meeting.attendance if line.standing is RollStanding.FULL and line.name != AT_HOME]
+        full = [line for line in meeting.attendance if line.standing is RollStanding.FULL and line.name != BEDRIDDEN]
         if not meeting.chair_name:
             meeting.chair_id = full[0].member_id
             meeting.chair_name = full[0].name
@@ -83,19 +94,21 @@ class RecordMaker:
 
     def attend(self, meeting: Meeting, *, absent: float = 0.12) -> None:
         """Mark the attendance. `absent`: probability that somebody stays away."""
-        marks = [self.mark(meeting, line, absent) for line in meeting.attendance if line.is_expected]
+        marks = [self.attendance_mark(meeting, line, absent) for line in meeting.attendance if line.is_expected]
         mark_attendance(meeting, marks, by=self.recorder, at=self.day_after(meeting.day))
 
-    def mark(self, meeting: Meeting, line: Attendance, absent: float) -> AttendanceMark:
-        if absent and line.name == AT_HOME:
-            return AttendanceMark(line.member_id, Presence.ABSENT, AbsenceReason.AGE, "卧床，会后由支委上门传达")
+    def attendance_mark(self, meeting: Meeting, line: Attendance, absent: float) -> AttendanceMark:
+        if absent and line.name == BEDRIDDEN:
+            return AttendanceMark(
+                line.member_id, Presence.ABSENT, absence=AbsenceReason.AGE, note="卧床，会后由支委上门传达"
+            )
         if line.name in (meeting.chair_name, meeting.recorder_name) or self.chance.random() >= absent:
             return AttendanceMark(line.member_id, Presence.PRESENT)
         return AttendanceMark(line.member_id, Presence.ABSENT, *self.chance.choice(REASONS))
 
-    def write(self, meeting: Meeting, number: int, text: str, **more: Any) -> None:
-        """Write an item, given by its place from the end (-1): an agenda begins with open items of earlier meetings."""
-        item = meeting.sitting.items[number]
+    def write(self, meeting: Meeting, text: str, *, position: int = LAST_ITEM, **more: Any) -> None:
+        """Write the item at this position of the agenda."""
+        item = meeting.sitting.items[position]
         write_item(
             meeting,
             item,
@@ -114,29 +127,29 @@ class RecordMaker:
         self,
         meeting: Meeting,
         subject: str,
-        number: int | None = None,
+        *,
+        item_id: int | None = None,
         against: int = 0,
         decision: str = "voting.resolution",
     ) -> None:
         """Record a show of hands. People who are not against vote for it."""
         voters = counts(meeting.attendance).entitled_present
-        item = meeting.sitting.items[number] if number is not None else None
         vote = Vote(
             decision_key=decision,
             subject=subject,
             method=Method.HANDS,
-            item_id=item.id if item else None,
+            item_id=item_id,
             in_favour=voters - against,
             against=against,
         )
         take_vote(meeting, vote, by=self.recorder)
 
-    def finish(self, meeting: Meeting, *, has_more: bool = True) -> Meeting:
+    def finish(self, meeting: Meeting, *, is_stale: bool = True) -> Meeting:
         """Confirm a record that the chair signed on paper, and archive it after a year.
 
-        `has_more`: votes or tasks were added since the record was read.
+        `is_stale`: votes or tasks were added since the record was read.
         """
-        meeting = load_meeting(meeting.id) if has_more else meeting
+        meeting = load_meeting(meeting.id) if is_stale else meeting
         at = self.day_after(meeting.day)
         confirm(meeting, Confirmation.PAPER, signed_on=local(at).date(), by=self.recorder, at=at)
         if local(self.at).date() - meeting.day > timedelta(days=365):
@@ -152,7 +165,11 @@ AFTERNOON = 14 * 60 + 30
 def hold_election(maker: RecordMaker, day: date) -> None:
     """Record a 换届 with four candidates for three seats, at which everybody is present."""
     (meeting,) = maker.begin(
-        "党员大会：换届选举", "members_meeting committee_election", day, EVENING, ["选举新一届支部委员会"]
+        "党员大会：换届选举",
+        kinds="members_meeting committee_election",
+        day=day,
+        starts_minute=EVENING,
+        headings=["选举新一届支部委员会"],
     )
     maker.attend(meeting, absent=0)
     electors = counts(meeting.attendance, electing=True).entitled_present
@@ -163,7 +180,6 @@ def hold_election(maker: RecordMaker, day: date) -> None:
     ]
     maker.write(
         meeting,
-        -1,
         "宣读选举办法，推选监票人、计票人，无记名投票，当场公布结果。",
         decision="选出新一届支部委员会，报上级党组织批准。",
     )
@@ -173,7 +189,7 @@ def hold_election(maker: RecordMaker, day: date) -> None:
         method=Method.SECRET_BALLOT,
         seats=3,
         candidates=candidates,
-        item_id=meeting.sitting.items[-1].id,
+        item_id=meeting.sitting.items[LAST_ITEM].id,
         issued=electors,
         returned=electors,
         scrutineer=scrutineer,
@@ -187,24 +203,24 @@ def review_members(maker: RecordMaker, day: date) -> None:
     """Record 组织生活会 and 民主评议. At most a third of the members are 优秀; the criticism stays in the branch."""
     (meeting,) = maker.begin(
         "组织生活会和民主评议党员",
-        "life_meeting member_review",
-        day,
-        AFTERNOON,
-        ["对照检查、批评与自我批评", "民主测评"],
-        minutes=180,
+        kinds="life_meeting member_review",
+        day=day,
+        starts_minute=AFTERNOON,
+        headings=["对照检查、批评与自我批评", "民主测评"],
+        duration=timedelta(hours=3),
     )
     maker.attend(meeting)
-    one, two, *_ = maker.speakers(meeting)
-    points = f"{one}：联系群众不够主动。\n{two}：学习有时走过场。"
+    first_speaker, second_speaker, *_ = maker.speakers(meeting)
+    points = f"{first_speaker}：联系群众不够主动。\n{second_speaker}：学习有时走过场。"
     maker.write(
         meeting,
-        -2,
         "支委会先作对照检查，党员逐人发言。",
+        position=FIRST_OF_TWO,
         points=points,
         decision="列出整改清单，三个月办结。",
         is_criticism=True,
     )
-    maker.write(meeting, -1, "发出测评票，当场收回、计票；支委会根据测评提出评定意见。")
+    maker.write(meeting, "发出测评票，当场收回、计票；支委会根据测评提出评定意见。")
     sheets = count_raters(meeting.attendance)
     lines = members_to_grade(meeting.attendance)
     tallies = [
@@ -215,9 +231,12 @@ def review_members(maker: RecordMaker, day: date) -> None:
     ]
     save_assessment(meeting, tallies, seen=fingerprint(meeting.assessments), by=maker.recorder)
     task = Task(
-        text="到困难户家里走一遍，记下难处", owner_name=one, due_on=day + timedelta(days=60), problem="联系群众不够主动"
+        text="到困难户家里走一遍，记下难处",
+        owner_name=first_speaker,
+        due_on=day + timedelta(days=60),
+        problem="联系群众不够主动",
     )
-    give_task(meeting, meeting.sitting.items[-2], task, by=maker.recorder, at=maker.day_after(day))
+    give_task(meeting, meeting.sitting.items[FIRST_OF_TWO], task, by=maker.recorder, at=maker.day_after(day))
     maker.finish(meeting)
     if day.year < local(maker.at).year:  # the task of this year is overdue
         close_task(
@@ -225,11 +244,18 @@ def review_members(maker: RecordMaker, day: date) -> None:
         )
 
 
-def sit_together(maker: RecordMaker, other: Unit, day: date) -> None:
+def hold_joint_meeting(maker: RecordMaker, other: Unit, day: date) -> None:
     """Record a joint meeting of two branches. Each has its own roll, vote and confirmation."""
-    meetings = maker.begin("季度联席会议：共用水渠清淤", "joint_meeting", day, EVENING, ["商定清淤的分段和用工"], other)
+    meetings = maker.begin(
+        "季度联席会议：共用水渠清淤",
+        kinds="joint_meeting",
+        day=day,
+        starts_minute=EVENING,
+        headings=["商定清淤的分段和用工"],
+        other_units=[other],
+    )
     maker.write(
-        meetings[0], -1, "两个支部的党员沿渠看过，商定分段、用工和时间。", decision="以石桥为界分两段，农闲时动工。"
+        meetings[0], "两个支部的党员沿渠看过，商定分段、用工和时间。", decision="以石桥为界分两段，农闲时动工。"
     )
     for meeting in meetings:
         maker.attend(meeting, absent=0)
@@ -239,7 +265,9 @@ def sit_together(maker: RecordMaker, other: Unit, day: date) -> None:
 
 def void_duplicate(maker: RecordMaker, day: date) -> None:
     """Declare a record void, because the meeting was entered twice."""
-    (meeting,) = maker.begin("主题党日（重复录入）", "party_day", day, AFTERNOON, ["志愿服务"])
+    (meeting,) = maker.begin(
+        "主题党日（重复录入）", kinds="party_day", day=day, starts_minute=AFTERNOON, headings=["志愿服务"]
+    )
     void(meeting, "同一次活动录了两遍，以另一份为准。", by=maker.recorder, at=maker.day_after(day))
 
 
@@ -248,10 +276,9 @@ def correct_record(maker: RecordMaker, meeting: Meeting) -> None:
     meeting = load_meeting(meeting.id)
     at = maker.at
     reopen(meeting, "漏记了一项：会后补学了有关规定。", by=maker.recorder, at=at)
-    item = meeting.sitting.items[-1]
+    item = meeting.sitting.items[LAST_ITEM]
     maker.write(
         meeting,
-        -1,
         f"{item.text}会后补学了有关规定。",
         presenter=item.presenter,
         points=item.points,
@@ -260,66 +287,80 @@ def correct_record(maker: RecordMaker, meeting: Meeting) -> None:
     confirm(load_meeting(meeting.id), Confirmation.PAPER, signed_on=local(at).date(), by=maker.recorder, at=at)
 
 
-def leave_open(maker: RecordMaker, today: date) -> None:
+def make_open_records(maker: RecordMaker, today: date) -> None:
     """Make the latest records: one waits for its chair, one is a draft."""
     (waiting,) = maker.begin(
-        "党课：学习有关农村工作的规定", "party_lecture", today - timedelta(days=4), EVENING, ["书记讲党课"]
+        "党课：学习有关农村工作的规定",
+        kinds="party_lecture",
+        day=today - timedelta(days=4),
+        starts_minute=EVENING,
+        headings=["书记讲党课"],
     )
     maker.attend(waiting)
-    maker.write(waiting, -1, "逐条学习，结合本村的例子讨论。", presenter=waiting.chair_name)
+    maker.write(waiting, "逐条学习，结合本村的例子讨论。", presenter=waiting.chair_name)
     waiting = load_meeting(waiting.id)
     ask_confirmation(waiting, by=maker.recorder, at=maker.day_after(waiting.day))
-    (draft,) = maker.begin("支委会", "committee_meeting", today - timedelta(days=2), 16 * 60, ["研究年底慰问名单"])
+    (draft,) = maker.begin(
+        "支委会",
+        kinds="committee_meeting",
+        day=today - timedelta(days=2),
+        starts_minute=16 * 60,
+        headings=["研究年底慰问名单"],
+    )
     add_item(draft, "检查党员大会决议的落实", by=maker.recorder, at=maker.at)
 
 
 YEARS = 3
 #: The cast's branches that meet.
-OWN = ("东一", "东二", "西一", "机关一支部")
+CAST_BRANCHES = ("东一", "东二", "西一", "机关一支部")
 #: Number of branches, beside 东一, with three years of meetings. Each takes some three seconds.
-OTHERS = 6
+OTHER_BRANCHES = 6
 
 
-def party_day(maker: RecordMaker, day: date) -> Meeting:
+def hold_party_day(maker: RecordMaker, day: date) -> Meeting:
     _, title, text = rows_of("party_days")[day.month - 1].values()
-    (meeting,) = maker.begin(f"{day.month}月主题党日：{title}", "party_day", day, AFTERNOON, [title])
+    (meeting,) = maker.begin(
+        f"{day.month}月主题党日：{title}", kinds="party_day", day=day, starts_minute=AFTERNOON, headings=[title]
+    )
     maker.attend(meeting)
-    maker.write(meeting, -1, text)
-    return maker.finish(meeting, has_more=False)
+    maker.write(meeting, text)
+    return maker.finish(meeting, is_stale=False)
 
 
-def members_meeting(maker: RecordMaker, day: date, *, fails: bool = False, is_done: bool = True) -> Meeting:
+def hold_members_meeting(maker: RecordMaker, day: date, *, fails: bool = False, is_done: bool = True) -> Meeting:
     """Record 党员大会 and 党课 of one evening, with a vote on one matter and a task that follows from it."""
     quarter = (day.month + 2) // 3
     _, matter, text, points, decision = rows_of("quarterly_meetings")[quarter - 1].values()
     title = f"第{'一二三四'[quarter - 1]}季度党员大会和党课"
-    (meeting,) = maker.begin(title, "members_meeting party_lecture", day, EVENING, [matter, "书记讲党课"])
+    (meeting,) = maker.begin(
+        title, kinds="members_meeting party_lecture", day=day, starts_minute=EVENING, headings=[matter, "书记讲党课"]
+    )
     maker.attend(meeting)
     speakers = maker.speakers(meeting)
     maker.write(
         meeting,
-        -2,
         text,
+        position=FIRST_OF_TWO,
         presenter=speakers[0],
         points=points.format(*speakers[1:4]),
         decision="赞成的没有超过半数，下次再议。" if fails else decision,
     )
-    maker.write(meeting, -1, "围绕“把群众的事放在心上”讲了一课，结合本村的例子。", presenter=meeting.chair_name)
+    maker.write(meeting, "围绕“把群众的事放在心上”讲了一课，结合本村的例子。", presenter=meeting.chair_name)
     voters = counts(meeting.attendance)
     against = max(voters.entitled_present - voters.entitled // 2, 0) if fails else quarter % 2
-    maker.vote(meeting, matter, -2, against=against)
+    maker.vote(meeting, matter, item_id=meeting.sitting.items[FIRST_OF_TWO].id, against=against)
     if not fails:
         due = day + timedelta(days=10)
         given_at = maker.day_after(day)
         task = Task(text=f"把“{matter}”的决议张榜公布", owner_name=maker.speakers(meeting)[0], due_on=due)
-        give_task(meeting, meeting.sitting.items[-2], task, by=maker.recorder, at=given_at)
+        give_task(meeting, meeting.sitting.items[FIRST_OF_TWO], task, by=maker.recorder, at=given_at)
         if is_done and due < local(maker.at).date():
             closed_at = maker.day_after(due - timedelta(days=2))
             close_task(task, "已在村务公开栏张贴七天。", by=maker.recorder, at=closed_at)
     return maker.finish(meeting)
 
 
-def years_of(maker: RecordMaker, since: date, election: date | None = None) -> list[Meeting]:
+def hold_regular_meetings(maker: RecordMaker, since: date, election: date | None = None) -> list[Meeting]:
     """Record the regular meetings of a branch from that day to last week."""
     progress.info("%s会议记录", maker.unit.short_name)
     today = local(maker.at).date()
@@ -329,9 +370,9 @@ def years_of(maker: RecordMaker, since: date, election: date | None = None) -> l
         year = number // 12
         month = number % 12 + 1
         if since <= (day := date(year, month, 5)) < last:
-            records.append(party_day(maker, day))
+            records.append(hold_party_day(maker, day))
         if month % 3 == 0 and since <= (evening := date(year, month, 12)) < last:
-            records.append(members_meeting(maker, evening, fails=(year, month) == (today.year, 6)))
+            records.append(hold_members_meeting(maker, evening, fails=(year, month) == (today.year, 6)))
         if month == 1 and since <= (day := date(year, 1, 20)) < last:
             review_members(maker, day)
         if election and (election.year, election.month) == (year, month) and since <= election < today:
@@ -346,10 +387,12 @@ def make_meetings(people: dict[str, Account], at: datetime, size: int | None) ->
     every page to show something.
     """
     today = local(at).date()
-    short = {unit.short_name: unit for unit in db.session.scalars(select(Unit).where(Unit.short_name.in_(OWN)))}
-    maker = RecordMaker(people["feng"], short["东一"], at)
+    units = {
+        unit.short_name: unit for unit in db.session.scalars(select(Unit).where(Unit.short_name.in_(CAST_BRANCHES)))
+    }
+    maker = RecordMaker(people["feng"], units["东一"], at)
     if size == 0:
-        members_meeting(maker, today - timedelta(days=20), is_done=False)
+        hold_members_meeting(maker, today - timedelta(days=20), is_done=False)
     else:
         first = date(today.year - YEARS + 1, 1, 1) if size else today - timedelta(days=183)
         election = date(today.year, 2, 27)
@@ -357,32 +400,33 @@ def make_meetings(people: dict[str, Account], at: datetime, size: int | None) ->
             review_members(maker, day)
         if election < first:
             hold_election(maker, election)
-        correct_record(maker, years_of(maker, first, election)[-1])
-        sit_together(maker, short["东二"], today - timedelta(days=25))
+        correct_record(maker, hold_regular_meetings(maker, first, election)[-1])
+        hold_joint_meeting(maker, units["东二"], today - timedelta(days=25))
         void_duplicate(maker, today - timedelta(days=10))
-        township = branches().where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.short_name.not_in(OWN))
+        township = branches().where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.short_name.not_in(CAST_BRANCHES))
         others = db.session.scalars(township).all()
-        for unit in others[:: max(len(others) // OTHERS, 1)][:OTHERS]:
-            years_of(RecordMaker(people["zhou"], unit, at), first)
-    leave_open(maker, today)
-    on_paper(people, maker, short["东二"], today - timedelta(days=20))
+        for unit in others[:: max(len(others) // OTHER_BRANCHES, 1)][:OTHER_BRANCHES]:
+            hold_regular_meetings(RecordMaker(people["zhou"], unit, at), first)
+    make_open_records(maker, today)
+    enter_brief(RecordMaker(people["zhou"], units["东二"], at), today - timedelta(days=20))
     if not size:
-        for unit in (short["西一"], short["机关一支部"]):
-            on_paper(people, maker, unit, today - timedelta(days=12), "members_meeting party_lecture")
+        for unit in (units["西一"], units["机关一支部"]):
+            office = RecordMaker(people["zhou"], unit, at)
+            enter_brief(office, today - timedelta(days=12), "members_meeting party_lecture")
             for days in (15, 45, 75):
-                on_paper(people, maker, unit, today - timedelta(days=days))
+                enter_brief(office, today - timedelta(days=days))
 
 
-def on_paper(people: dict[str, Account], maker: RecordMaker, unit: Unit, day: date, kinds: str = "party_day") -> None:
+def enter_brief(maker: RecordMaker, day: date, kinds: str = "party_day") -> None:
     """Enter the 简录 of a branch that writes by hand, with the place of the paper."""
     meeting_kinds = [maker.kinds[kind] for kind in kinds.split()]
     outline = Outline(
-        default_title(meeting_kinds),
-        meeting_kinds,
-        [unit],
-        start_of_day(day) + timedelta(hours=15),
+        title=default_title(meeting_kinds),
+        kinds=meeting_kinds,
+        units=[maker.unit],
+        starts_at=start_of_day(day) + timedelta(hours=15),
         expected=2,
         present=2,
-        kept_at=f"{unit.short_name}党群服务站文件柜第2格",
+        kept_at=f"{maker.unit.short_name}党群服务站文件柜第2格",
     )
-    record_brief(outline, is_another=False, by=people["zhou"], at=maker.at)
+    record_brief(outline, is_another=False, by=maker.recorder, at=maker.at)

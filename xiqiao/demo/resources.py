@@ -20,7 +20,7 @@ from xiqiao.resources.stops import add_stop
 STEPLESS = frozenset({PlaceKind.SERVICE_CENTRE, PlaceKind.PARTY_SCHOOL, PlaceKind.RED_SITE})
 
 
-def furnish_resources(accounts: dict[str, Account], today: date) -> None:
+def make_resources(accounts: dict[str, Account], today: date) -> None:
     """Enter places, routes and lecturers as the office does. One place is under repair."""
     by = accounts["zhou"]
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}

@@ -1,6 +1,6 @@
 """Units and people of the demonstration: a cast with an account for each job, and the members around them.
 
-`settle_township` adds a whole township: villages and communities with branches of some twenty people, whose dates fit
+`make_township` adds a whole township: villages and communities with branches of some twenty people, whose dates fit
 the rules of membership.
 """
 
@@ -65,7 +65,7 @@ def build(at: datetime) -> dict[str, Account]:
     """Fill an empty database with units, people, their authority, and a first note to the office."""
     units: dict[str, Unit] = {}
     for short, (kind, name, parent) in UNITS.items():
-        units[short] = create_unit(kind, name, short, units[parent] if parent else None)
+        units[short] = create_unit(kind, name=name, short_name=short, parent=units[parent] if parent else None)
     people = {character.login: bring_in(character, units, at) for character in CAST}
     for login, text, days in (
         ("feng", "建议每月主题党日的日子提前两周就能在手机上看到，老党员好安排时间。", 3),
@@ -115,15 +115,22 @@ BASIS = "西樵委〔2026〕5号"
 ROSTER = "演示名册"
 
 
-def settle_neighbours(accounts: dict[str, Account], at: datetime) -> None:
+def make_neighbours(accounts: dict[str, Account], at: datetime) -> None:
+    """Enter the members of the cast's branches, with their groups, posts and terms."""
     today = local(at).date()
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
     for unit in units.values():
         unit.enabled_on = date(today.year, 1, 1) if unit.is_branch else None
     for name in ("第一小组", "第二小组"):
-        units[name] = create_unit(UnitKind.PARTY_GROUP, f"东一经济社党支部{name}", name, units["东一"])
+        units[name] = create_unit(
+            UnitKind.PARTY_GROUP, name=f"东一经济社党支部{name}", short_name=name, parent=units["东一"]
+        )
     units["樵园花园"] = create_unit(
-        UnitKind.RESIDENTIAL_BRANCH, "樵园花园小区党支部", "樵园花园", units["樵园社区"], is_functional=True
+        UnitKind.RESIDENTIAL_BRANCH,
+        name="樵园花园小区党支部",
+        short_name="樵园花园",
+        parent=units["樵园社区"],
+        is_functional=True,
     )
     members = dict[str, Member]()
     for row in rows_of("members"):
@@ -136,7 +143,7 @@ def settle_neighbours(accounts: dict[str, Account], at: datetime) -> None:
         take_post(member, units[row["unit"]], PostKind(row["kind"]), since=date(2026, 3, 1), basis=BASIS, by=None)
     for short, began in (("东一", date(2026, 3, 1)), ("西一", date(2026, 3, 1)), ("机关一支部", date(2024, 2, 20))):
         begin_term(units[short], began_on=began, due_on=None, basis=BASIS, by=None)
-    live(members, units, accounts, at)
+    enter_facts(members, units, visitor=accounts["lin"], at=at)
 
 
 def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
@@ -158,8 +165,8 @@ def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
     )
 
 
-def live(members: dict[str, Member], units: dict[str, Unit], accounts: dict[str, Account], at: datetime) -> None:
-    """Enter facts of this year about some members."""
+def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: Account, at: datetime) -> None:
+    """Enter facts of this year about some members, and plan a visit to one of them."""
 
     def enter(name: str, kind: FactKind, since: date, basis: str = "演示", **more: Any) -> None:
         add_fact(
@@ -172,18 +179,18 @@ def live(members: dict[str, Member], units: dict[str, Unit], accounts: dict[str,
         "关树根",
         FactKind.LEFT_OUT,
         date(2026, 2, 1),
-        "本人家属申请",
+        basis="本人家属申请",
         left_out_class=LeftOutClass.BEDRIDDEN,
         left_out_scope=LeftOutScope.ELECTION,
         consent="西樵委〔2026〕3号",
         approval="2026年1月支部党员大会",
     )
-    enter("冼婉仪", FactKind.PARTICIPATION, date(2026, 4, 1), "双报到", unit=units["樵园花园"])
+    enter("冼婉仪", FactKind.PARTICIPATION, date(2026, 4, 1), basis="双报到", unit=units["樵园花园"])
     enrol_member(
         "周外来",
         Sex.MALE,
-        units["东一"],
-        FactKind.HOSTED,
+        branch=units["东一"],
+        kind=FactKind.HOSTED,
         birth=PartialDate(1987, 5),
         since=date(2026, 5, 6),
         basis="流动党员活动证",
@@ -191,13 +198,16 @@ def live(members: dict[str, Member], units: dict[str, Unit], accounts: dict[str,
         at=at,
     )
     visited_on = local(at).date() + timedelta(days=30)
-    plan_visit(members["关树根"], "春节前慰问老党员", visited_on, by=accounts["lin"])
+    plan_visit(members["关树根"], "春节前慰问老党员", visited_on, by=visitor)
 
 
 SURNAMES = "陈梁李黄何林冯区潘关罗麦郭冼谭老岑邓苏吴周徐马朱卢曾温叶程严"
 MALE = "炳坤志强家明伟文国权耀祥树根永福德胜锦华建业"
 FEMALE = "月好彩霞丽华小燕秀珍玉兰婉仪惠芳雪梅美玲少娟"
 MIDDLE = "大文永志国家建伟嘉子俊思晓慧淑锦耀兆柏润"
+#: Ages at which invented people join the party, in days: a little over 18 years, and 42 years.
+YOUNGEST_JOINING_DAYS = 6650
+OLDEST_JOINING_DAYS = 15340
 
 
 def invent(chance: random.Random, taken: set[tuple[str, str]], today: date) -> dict[str, Any]:
@@ -209,8 +219,8 @@ def invent(chance: random.Random, taken: set[tuple[str, str]], today: date) -> d
         if (name, birth.isoformat()[:7]) not in taken:
             break
     taken.add((name, birth.isoformat()[:7]))
-    of_age = birth + timedelta(days=6650)
-    latest = min(birth + timedelta(days=15340), today - timedelta(days=3))
+    of_age = birth + timedelta(days=YOUNGEST_JOINING_DAYS)
+    latest = min(birth + timedelta(days=OLDEST_JOINING_DAYS), today - timedelta(days=3))
     joined = of_age + timedelta(days=int((latest - of_age).days * chance.random()))
     confirmed = joined + timedelta(days=366)
     is_full = confirmed <= today and period_of(PartialDate.of(joined)).has_probation
@@ -218,15 +228,15 @@ def invent(chance: random.Random, taken: set[tuple[str, str]], today: date) -> d
     return {
         "name": name,
         "sex": sex,
-        "birth": rough(chance, birth, 0.3),
-        "joined": rough(chance, joined, 0.1 if joined.year < 1990 else 0),
-        "confirmed": rough(chance, confirmed, 0) if is_full else None,
+        "birth": partial_date(chance, birth, 0.3),
+        "joined": partial_date(chance, joined, 0.1 if joined.year < 1990 else 0),
+        "confirmed": partial_date(chance, confirmed, 0) if is_full else None,
         "phone": phone,
     }
 
 
-def rough(chance: random.Random, day: date, share: float) -> PartialDate:
-    """Return the day, sometimes with only its month."""
+def partial_date(chance: random.Random, day: date, share: float) -> PartialDate:
+    """Return the day, or with the probability `share` only its month."""
     return PartialDate(day.year, day.month, None if chance.random() < share else day.day)
 
 
@@ -247,7 +257,7 @@ ELECTED = (PostKind.SECRETARY, PostKind.ORGANISATION_OFFICER, PostKind.PUBLICITY
 NUMBERS = "一二三四五六七八九十"
 
 
-def settle_township(number: int, at: datetime) -> None:
+def make_township(number: int, at: datetime) -> None:
     """Make a township, always the same for one number. Names in later ones carry the number."""
     Builder(random.Random(number), f"{number + 1}区" if number else "", at).build()
 
@@ -269,38 +279,40 @@ class Builder:
     def build(self) -> None:
         top = town()
         for row in rows_of("villages"):
-            self.village(top, UnitKind(row["kind"]), f"{self.prefix}{row['name']}")
-        for kind, word, count in (
+            self.make_village(top, UnitKind(row["kind"]), f"{self.prefix}{row['name']}")
+        for kind, label, count in (
             (UnitKind.ORGAN_BRANCH, "机关", ORGANS),
             (UnitKind.ENTERPRISE_BRANCH, "两新", ENTERPRISES),
         ):
             for index in range(2, count + 2):
-                short = f"{self.prefix}{word}第{index}支部"
-                self.branch(kind, short, f"中共西樵镇{short}委员会", top)
+                short = f"{self.prefix}{label}第{index}支部"
+                self.make_branch(kind, short=short, name=f"中共西樵镇{short}委员会", parent=top)
 
-    def village(self, top: Unit | None, kind: UnitKind, short: str) -> None:
-        below, ending, word = BELOW[kind]
+    def make_village(self, top: Unit | None, kind: UnitKind, short: str) -> None:
+        branch_kind, ending, suffix = BELOW[kind]
         progress.info(short)
-        unit = create_unit(kind, f"中共西樵镇{short}{ending}", short, top, founded_on=date(2011, 3, 1))
+        unit = create_unit(
+            kind, name=f"中共西樵镇{short}{ending}", short_name=short, parent=top, founded_on=date(2011, 3, 1)
+        )
         begin_term(unit, began_on=date(2026, 3, 1), due_on=None, basis=ROSTER, by=None)
         for index in range(BRANCHES_EACH):
-            name = f"{short.removesuffix('村').removesuffix('社区')}{NUMBERS[index]}{word}"
-            self.branch(below, name, f"中共西樵镇{short}{name}支部委员会", unit)
+            name = f"{short.removesuffix('村').removesuffix('社区')}{NUMBERS[index]}{suffix}"
+            self.make_branch(branch_kind, short=name, name=f"中共西樵镇{short}{name}支部委员会", parent=unit)
         db.session.expire_all()  # a township at once would fill the memory
 
-    def branch(self, kind: UnitKind, short: str, name: str, parent: Unit | None) -> None:
+    def make_branch(self, kind: UnitKind, short: str, name: str, parent: Unit | None) -> None:
         unit = create_unit(
             kind,
-            name,
-            short,
-            parent,
+            name=name,
+            short_name=short,
+            parent=parent,
             form=UnitForm.BRANCH,
             founded_on=date(2011, 3, 1),
             enabled_on=date(self.today.year, 1, 1),
         )
         self.branches.append(unit)
         count = self.chance.randint(PEOPLE_LEAST, PEOPLE_MOST)
-        groups = self.groups(unit) if count >= GROUPS_FROM else [None]
+        groups = self.make_groups(unit) if count >= GROUPS_FROM else [None]
         people = [
             self.enrol(invent(self.chance, self.taken, self.today), unit, self.chance.choice(groups))
             for _ in range(count)
@@ -313,15 +325,20 @@ class Builder:
         begin_term(unit, began_on=began, due_on=None, basis=ROSTER, by=None)
         self.live(people[len(ELECTED) :])
 
-    def groups(self, unit: Unit) -> list[Unit | None]:
+    def make_groups(self, unit: Unit) -> list[Unit | None]:
         return [
-            create_unit(UnitKind.PARTY_GROUP, f"{unit.short_name}党支部{word}", f"{unit.short_name}{word}", unit)
-            for word in ("第一小组", "第二小组")
+            create_unit(
+                UnitKind.PARTY_GROUP,
+                name=f"{unit.short_name}党支部{group_name}",
+                short_name=f"{unit.short_name}{group_name}",
+                parent=unit,
+            )
+            for group_name in ("第一小组", "第二小组")
         ]
 
-    def enrol(self, life: dict[str, Any], unit: Unit, group: Unit | None) -> Member:
-        since = max(life["joined"].first, date(2012, 1, 1))
-        return enrol_member(**life, branch=unit, since=since, group=group, basis=ROSTER, by=None, at=self.at)
+    def enrol(self, person: dict[str, Any], unit: Unit, group: Unit | None) -> Member:
+        since = max(person["joined"].first, date(2012, 1, 1))
+        return enrol_member(**person, branch=unit, since=since, group=group, basis=ROSTER, by=None, at=self.at)
 
     def live(self, people: list[Member]) -> None:
         """Let a few members go away, move to another branch or die."""
