@@ -38,7 +38,7 @@ from xiqiao.appraisal.results.models import AdjustmentKind, Objection, Objection
 from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication
-from xiqiao.appraisal.results.result_papers import certificates, summary_workbook
+from xiqiao.appraisal.results.result_papers import certificates_document, summary_workbook
 from xiqiao.appraisal.results.review import decide_star, decided_stars
 from xiqiao.appraisal.results.sign_offs import published_notice_end
 from xiqiao.appraisal.results.station_star import explained_star
@@ -83,7 +83,7 @@ class TestTheNotice:
         assert blocks == ["五星（1 个）", second, "三星（2 个）", f"{first}\n{third}"]
         decide_star(stations[0], 0, reason="整改没有完成", minute="纪要4号", **office())
         assert [star for star, *_ in decided_stars(round_)] == [5, 3]
-        book = load_workbook(io.BytesIO(certificates(round_, valid_set(round_))))
+        book = load_workbook(io.BytesIO(certificates_document(round_, valid_set(round_))))
         assert ("东二服务站", stations[1].unit_name, "五星", 2026) in book.active.values
 
     def test_does_not_change_whatever_happens_afterwards(self, context):

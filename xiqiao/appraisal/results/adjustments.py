@@ -37,7 +37,7 @@ def make_adjustment(
     elif not points:
         raise RuleBroken("分值要大于 0。", "points")
     if points and indicator:
-        _refuse_excess(points, kind, station, indicator)
+        _refuse_excess(points, kind, station=station, line=indicator)
     adjustment = Adjustment(
         station=station,
         indicator=indicator,
@@ -62,7 +62,7 @@ def make_adjustment(
     return adjustment
 
 
-def _refuse_excess(points: Decimal, kind: AdjustmentKind, station: Station, line: Indicator) -> None:
+def _refuse_excess(points: Decimal, kind: AdjustmentKind, *, station: Station, line: Indicator) -> None:
     """Refuse more points than the line of the table gives, at once or in total for the station."""
     adjustments = select(Adjustment.points).filter_by(station_id=station.id, indicator_id=line.id, withdrawn_at=None)
     registered = sum(db.session.scalars(adjustments), Decimal(0))

@@ -176,7 +176,7 @@ def correct_answer(
 ) -> None:
     """Correct an answer until the stars are final. Raises Outdated, RuleBroken.
 
-    If it no longer changes results, the sheets that are still with their judges count as they were handed in.
+    If the answer no longer changes results, the sheets that are still with their judges count as they were handed in.
     """
     objection.check_version(drawn_from)
     if objection.is_open:
@@ -213,6 +213,11 @@ def objections_about(station_id: int, *, with_others: bool = False) -> Select[Ob
     """Select the objections that people of the station made on its page; `with_others`: all about the station."""
     query = whole_objections().where(Objection.station_id == station_id)
     return query if with_others else query.where(Objection.objector_id.is_not(None))
+
+
+def own_objections(station_id: int, account_id: int) -> Select[Objection]:
+    """Select the objections that this person made on the page of the station."""
+    return objections_about(station_id).where(Objection.objector_id == account_id)
 
 
 def object_for_station(
@@ -314,7 +319,8 @@ def was_looked_at_again(objection: Objection, results: ResultSet) -> bool:
 def return_sheets(objection: Objection, *, by: Person, at: datetime) -> None:
     """Return the sheets to their judges, except those that this person filled in or typed from paper.
 
-    Somebody else has to return these. A sheet that is already with its judge is returned once it is handed in again.
+    Another person has to return the excepted sheets. A sheet that is already with its judge can be returned once it is
+    handed in again.
     """
     if objection.indicator is None:
         return
@@ -338,6 +344,10 @@ def upheld_objections() -> Select[Objection]:
     return query.where(
         Objection.state == ObjectionState.UPHELD, Objection.recount_since.is_not(None), Round.stage.in_(REVIEWING)
     )
+
+
+def upheld_objections_of(round_: Round) -> Select[Objection]:
+    return upheld_objections().where(Objection.round_id == round_.id)
 
 
 def is_to_correct(objection: Objection) -> bool:

@@ -17,6 +17,7 @@ from xiqiao.appraisal.results.publications import (
     prepare_amendment,
     publications_of,
     read_stored,
+    visible_stations_of,
     waiting_amendment,
 )
 from xiqiao.appraisal.results.published import (
@@ -32,11 +33,10 @@ from xiqiao.appraisal.results.sign_off_forms import SignOffForm
 from xiqiao.appraisal.results.sign_offs import phone_warnings, signing_blockers, waiting_sign_off
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.stations import visible_stations
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, find_or_404
+from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import text_field
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import send
@@ -59,12 +59,7 @@ def own_stations(round_: Round) -> list[Station]:
     """Return the stations of this person's units; none for people who read all results."""
     if may("read_results", round_) or not person_here().reach(*LOCAL):
         return []
-    query = visible_stations(person_here()).where(Station.round_id == round_.id)
-    return [
-        station
-        for station in db.session.scalars(query).unique()
-        if station.is_qualified and may("read_derivation", station)
-    ]
+    return [station for station in visible_stations_of(round_, person_here()) if may("read_derivation", station)]
 
 
 @notices.get("")
@@ -160,7 +155,7 @@ def index(round_id: int) -> Response:
         blockers=amendment_blockers(round_) if may_read_results else [],
         warnings=phone_warnings(Stage.NOTICE) if may_read_results else [],
         paper=amendment_paper(amendment, today()) if amendment else None,
-        first=waiting_sign_off(round_, Stage.NOTICE) if amendment else None,
+        waiting_signature=waiting_sign_off(round_, Stage.NOTICE) if amendment else None,
         signing_blockers=signing_blockers(round_, Stage.NOTICE) if amendment else [],
     )
 

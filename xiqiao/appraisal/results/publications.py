@@ -17,17 +17,18 @@ from markupsafe import Markup
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Publication, PublicationKind, ResultSet
 from xiqiao.appraisal.results.published import amendments_of, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import required_set
-from xiqiao.appraisal.results.result_papers import certificates, result_document, summary_document
+from xiqiao.appraisal.results.result_papers import certificates_document, result_document, summary_document
 from xiqiao.appraisal.results.review import decided_stars, decisions_of
 from xiqiao.appraisal.results.sign_offs import notice_blockers, sign_first, sign_second
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Blocker, Stage
 from xiqiao.appraisal.settings import CONTACT, STAGE_DAYS
+from xiqiao.appraisal.stations import visible_stations
 from xiqiao.audit.record import record
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import Deadline, add_working_days
@@ -162,7 +163,7 @@ def result_documents(round_: Round, results: ResultSet) -> Iterator[Rendered]:
     title = round_.title
     yield Rendered(PublicationKind.SUMMARY, f"{title}成绩汇总.xlsx", summary_document(round_, results))
     yield Rendered(PublicationKind.SHEET, f"{title}成绩汇总表.docx", result_document(round_, results))
-    yield Rendered(PublicationKind.CERTIFICATES, f"{title}星级名单.xlsx", certificates(round_, results))
+    yield Rendered(PublicationKind.CERTIFICATES, f"{title}星级名单.xlsx", certificates_document(round_, results))
     for station_id, steps in steps_of_stations(round_, results.id).items():
         # Rendered without the request, so that the page has nothing that only the publisher may see.
         content = current_app.jinja_env.get_template("appraisal/_derivation.html").render(steps=steps)
@@ -174,6 +175,12 @@ def publications_of(round_: Round, step: Stage, kinds: Iterable[PublicationKind]
     """Return the documents of one step in their order. Each amendment adds new ones."""
     query = select(Publication).filter_by(round_id=round_.id, step=step).where(Publication.kind.in_(kinds))
     return db.session.scalars(query.options(joinedload(Publication.file)).order_by(Publication.id)).all()
+
+
+def visible_stations_of(round_: Round, reader: Person) -> list[Station]:
+    """Return the stations that take part in the round and that the reader may see."""
+    query = visible_stations(reader).where(Station.round_id == round_.id)
+    return [station for station in db.session.scalars(query).unique() if station.is_qualified]
 
 
 def read_stored(file: File) -> Markup:

@@ -56,6 +56,11 @@ def results_of(set_id: int | None, station_id: int | None = None) -> Sequence[Re
     return db.session.scalars(query.order_by(Result.position)).all()
 
 
+def stations_in(round_: Round) -> Select[Station]:
+    """Select all stations of the round, also those that no longer take part."""
+    return select(Station).where(Station.round_id == round_.id).options(joinedload(Station.unit))
+
+
 def adjustments_of(round_id: int) -> Sequence[Adjustment]:
     """Return 加分, 减分 and 一票否决 of the round in their order, withdrawn ones too."""
     query = select(Adjustment).join(Station).where(Station.round_id == round_id).order_by(Adjustment.id)

@@ -53,7 +53,7 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
             line.name,
             "" if line.result.published is None else f"{line.result.published:.2f}",
             STARS[line.star],
-            "、".join(words for words, _ in line.signs),
+            "、".join(remark for remark, _ in line.signs),
         )
         for number, line in enumerate(lines, 1)
     ]
@@ -88,7 +88,7 @@ def result_document(round_: Round, results: ResultSet) -> bytes:
             "" if line.result.published is None else f"{line.result.published:.2f}",
             STARS[line.result.computed_star],
             STARS[line.decision.decided_star] if line.decision else "",
-            "、".join(words for words, _ in line.signs),
+            "、".join(remark for remark, _ in line.signs),
         )
         for line in lines
     ]
@@ -108,7 +108,7 @@ def result_document(round_: Round, results: ResultSet) -> bytes:
     return word_of([Paper(f"{round_.title}成绩汇总表", blocks, is_wide=True)])
 
 
-def certificates(round_: Round, results: ResultSet) -> bytes:
+def certificates_document(round_: Round, results: ResultSet) -> bytes:
     """Build 星级名单 (Excel), from which certificates are printed."""
     rows = [(name, unit, STARS[star], round_.year) for star, name, unit in decided_stars(round_)]
     footer = [f"依据 {round_.title} 第 {results.number} 次计算，底稿校验码 {results.digest}"]

@@ -163,7 +163,7 @@ class ResultLine:
 
     @property
     def signs(self) -> Iterator[tuple[str, str]]:
-        """Yield remarks as (words, kind)."""
+        """Yield each remark on the result, with the kind of its badge."""
         if self.result.is_vetoed:
             yield "一票否决", "bad"
         if self.result.published is None:

@@ -58,7 +58,7 @@ review = Blueprint("review", __name__, url_prefix="/rounds/<int:round_id>/review
 
 
 def adjustment_form(
-    round_: Round, kind: AdjustmentKind, stations: Sequence[Station], lines: Mapping[int, Indicator]
+    round_: Round, kind: AdjustmentKind, *, stations: Sequence[Station], lines: Mapping[int, Indicator]
 ) -> AdjustmentForm:
     """Build the form for this kind of adjustment. `lines`: lines of the table that it may follow, by id."""
     minute = latest_minute(round_) or (SIGNED_LIST if round_.stage is Stage.DELIBERATING else "")
@@ -85,7 +85,7 @@ def adjust(round_id: int) -> Response:
         kind = request.values.get("kind", type=AdjustmentKind) or abort(404)
     stations = judged_stations(round_)
     lines = {indicator.id: indicator for indicator in indicators_of(round_) if indicator.kind.value == kind.value}
-    form = adjustment_form(round_, kind, stations, lines)
+    form = adjustment_form(round_, kind, stations=stations, lines=lines)
 
     def save_adjustment() -> None:
         reason = form.reason.data

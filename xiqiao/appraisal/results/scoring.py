@@ -169,7 +169,7 @@ def places_of(
     placed: list[StationPlace] = []
     ordered = sorted(published, key=lambda station: (-published[station], station))
     for score, tied in groupby(ordered, published.__getitem__):
-        for group in _break_ties(_Group(tuple(tied)), figures, ballots, rules.ties):
+        for group in _break_ties(_Group(tuple(tied)), figures, ballots=ballots, ties=rules.ties):
             place = len(placed) + 1
             is_joint = len(group.stations) > 1
             decided_by = None if is_joint else group.decided_by
@@ -189,7 +189,7 @@ class _Group:
     decided_by: Tie | None = None
 
 
-def _break_ties(group: _Group, figures: Figures, ballots: Sequence[Ballot], ties: Sequence[Tie]) -> list[_Group]:
+def _break_ties(group: _Group, figures: Figures, *, ballots: Sequence[Ballot], ties: Sequence[Tie]) -> list[_Group]:
     """Split the group by the tie-breaking steps, one after the other."""
     groups = [group]
     for step, tie in enumerate(ties, 1):
@@ -238,10 +238,10 @@ def figures_of(
     items: Sequence[Item], standing: StationStanding, score: Score, rules: RoundRules
 ) -> list[Decimal | None]:
     """Return a station's figures for the tie-breaking steps, rounded as published; None where a step has none."""
-    return [_tie_figure(tie, items, standing, score) for tie in rules.ties]
+    return [_tie_figure(tie, items, standing=standing, score=score) for tie in rules.ties]
 
 
-def _tie_figure(tie: Tie, items: Sequence[Item], standing: StationStanding, score: Score) -> Decimal | None:
+def _tie_figure(tie: Tie, items: Sequence[Item], *, standing: StationStanding, score: Score) -> Decimal | None:
     if tie.step is TieStep.VOTE:
         return None
     if tie.step is TieStep.UNTRIMMED:
@@ -320,7 +320,7 @@ def _give_stars(
         able = [place for place in places if place.station not in levels and reaches(place.score, star, rules)]
         quota = star.quota + left_over if rules.asks_quota and star.quota is not None else None
         room = min((bound for bound in (quota, remaining) if bound is not None), default=len(able))
-        winners = fill(able, room, remaining, rules.at_the_edge)
+        winners = fill(able, room=room, remaining=remaining, at_the_edge=rules.at_the_edge)
         levels |= {place.station: star.level for place in winners}
         for place in able:
             if place.station not in levels:

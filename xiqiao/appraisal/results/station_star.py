@@ -83,7 +83,7 @@ class IndicatorLine:
 def readable_results(round_: Round, station: Station) -> ResultSet | None:
     """Return the results that people of the station may read.
 
-    Once another star is decided, these are the published results until the new star is published too.
+    If the decided star differs from the published one, they read the published results until an amendment appears.
     """
     if station.id not in {difference.station.id for difference in unpublished_stars(round_)}:
         return valid_set(round_)
