@@ -45,8 +45,8 @@ def show() -> Response:
         "appraisal/day.html",
         lines=lines,
         rubrics=rubrics,
-        anywhere=SimpleNamespace(id=0),  # in addresses the scripts put the station in its place
-        until=sorted(set(filter(None, map(planned_end, unfinished_rounds)))),
+        placeholder_station=SimpleNamespace(id=0),  # the scripts replace its id in addresses
+        deadlines=sorted(set(filter(None, map(planned_end, unfinished_rounds)))),
         phrases=in_force(REASON_PHRASES),
         stamp=new_nonce(),
         today=today(),

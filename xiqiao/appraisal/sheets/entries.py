@@ -22,7 +22,7 @@ from xiqiao.appraisal.sheets.marks import (
     next_mark,
     points_for,
     refuse_locked,
-    why_not_again,
+    why_not_reopened,
 )
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import indicators_to_mark
@@ -81,7 +81,7 @@ def save_entries(
         if is_form and not _is_changed(mark_entry, by_number.get((indicator.id, mark_entry.drawn_from))):
             continue
         try:
-            refuse(why_not_again(sheet, indicator))
+            refuse(why_not_reopened(sheet, indicator))
             mark = next_mark(last_version, indicator, mark_entry, by=by, at=at)
         except Outdated:
             refusals[indicator.id] = MarkRefusal("这一项在您打开页面之后又保存过，您填的还没有保存。", last_version)

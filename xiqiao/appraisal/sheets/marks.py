@@ -166,7 +166,7 @@ def refuse_unmarkable(sheet: ScoreSheet, indicator: Indicator) -> None:
     refuse_locked(sheet)
     if indicator.rubric_id != sheet.station.round.rubric_id:
         raise RuleBroken("这项指标不在这一轮的指标表里。")
-    refuse(why_not_again(sheet, indicator))
+    refuse(why_not_reopened(sheet, indicator))
     # These two queries run only for indicators that need them, as phones save many marks.
     if indicator.is_optional and indicator.id in inapplicable_ids(sheet.station_id):
         raise RuleBroken(f"“{indicator.title}”对{sheet.station.name}不适用，不用打分。")
@@ -175,7 +175,7 @@ def refuse_unmarkable(sheet: ScoreSheet, indicator: Indicator) -> None:
         raise RuleBroken(f"“{indicator.title}”不由评委打分。")
 
 
-def why_not_again(sheet: ScoreSheet, indicator: Indicator) -> str | None:
+def why_not_reopened(sheet: ScoreSheet, indicator: Indicator) -> str | None:
     """Return a refusal if the sheet was only reopened for other indicators, after an objection."""
     opened_ids = reopened_ids(sheet)
     return "这次只重看有异议的项，其他项不变。" if opened_ids and indicator.id not in opened_ids else None
@@ -211,8 +211,10 @@ def refuse_other_sheet(sheet: ScoreSheet, token: str) -> None:
         raise RuleBroken("这些分数不是从您现在的这张评分表上填的，没有保存。请打开评分表核对后重新填写。")
 
 
-def indicator_of(key: int) -> Indicator:
-    indicator = db.session.scalars(INDICATOR_BY_KEY, {"key": key}).first() if key <= LARGEST_ID else None
+def indicator_of(indicator_id: int) -> Indicator:
+    indicator = (
+        db.session.scalars(INDICATOR_BY_KEY, {"key": indicator_id}).first() if indicator_id <= LARGEST_ID else None
+    )
     if indicator is None:
         raise RuleBroken("这项指标不在这一轮的指标表里。")
     return indicator

@@ -8,7 +8,7 @@ from xiqiao.appraisal.settings import MOST_PHOTOGRAPHS
 from xiqiao.appraisal.sheets.marks import indicator_of, refuse_unmarkable
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet
 from xiqiao.appraisal.sheets.own_sheets import is_closed_for_marks, own_sheet, refusal_response
-from xiqiao.appraisal.sheets.photographs import add_photograph, remove_photograph
+from xiqiao.appraisal.sheets.photographs import KEY_LENGTH, add_photograph, remove_photograph
 from xiqiao.appraisal.sheets.queries import photographs_on
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken, refusal_of
@@ -19,7 +19,7 @@ from xiqiao.files.uploads import Received, inspect_uploads
 from xiqiao.rulebook.queries import in_force
 
 #: Largest photograph. Phones make 3 to 8 MB, of which a page with scripts sends a tenth.
-LARGEST = 10 * 1024 * 1024
+LARGEST_PHOTOGRAPH = 10 * 1024 * 1024
 
 
 photographs = Blueprint(
@@ -33,8 +33,8 @@ def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str],
         status,
         station=sheet.station,
         indicator=indicator,
-        most=in_force(MOST_PHOTOGRAPHS),
-        largest=f"{LARGEST >> 20} MB",
+        most_photographs=in_force(MOST_PHOTOGRAPHS),
+        largest_photograph=f"{LARGEST_PHOTOGRAPH >> 20} MB",
         photographs=photographs_on(sheet.id).get(indicator.id, []),
         faults=faults,
         why_not=refusal_of(refuse_unmarkable, sheet, indicator),
@@ -42,10 +42,13 @@ def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str],
 
 
 def received_photographs(station_id: int, *, begins: bool = False) -> list[Received]:
-    """Return the uploaded photographs. Rows that were read before have to be read again."""
+    """Return the uploaded photographs. The caller has to load its rows from the database after this call."""
     own_sheet(station_id, begins=begins)
     return inspect_uploads(
-        request.files.getlist("photograph"), limit=in_force(MOST_PHOTOGRAPHS), only_images=True, largest=LARGEST
+        request.files.getlist("photograph"),
+        limit=in_force(MOST_PHOTOGRAPHS),
+        only_images=True,
+        largest=LARGEST_PHOTOGRAPH,
     )
 
 
@@ -72,7 +75,7 @@ def add(station_id: int, indicator_id: int) -> Response:
                 sheet,
                 indicator,
                 received=received_file.inspected,
-                key=digest_of(received_file.inspected.content)[:32],
+                key=digest_of(received_file.inspected.content)[:KEY_LENGTH],
                 by=current_user,
                 at=now(),
             )

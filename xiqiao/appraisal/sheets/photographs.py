@@ -17,6 +17,9 @@ from xiqiao.files.store import store_unlogged
 from xiqiao.files.uploads import Inspected, clean_file_name
 from xiqiao.rulebook.queries import in_force
 
+#: Number of hexadecimal digits in the key of a photograph.
+KEY_LENGTH = 32
+
 
 def add_photograph(
     sheet: ScoreSheet, indicator: Indicator, received: Inspected, key: str, *, by: Person, at: datetime
@@ -30,7 +33,7 @@ def add_photograph(
         if photograph.key == key:
             return photograph
     refuse_unmarkable(sheet, indicator)
-    if not re.fullmatch("[0-9a-f]{32}", key):
+    if not re.fullmatch(f"[0-9a-f]{{{KEY_LENGTH}}}", key):
         raise RuleBroken("这张照片不是从评分表上传的，没有保存。")
     if len(photographs) >= in_force(MOST_PHOTOGRAPHS):
         raise RuleBroken(f"“{indicator.title}”已有 {len(photographs)} 张照片，没有再收。可以先去掉一张。")

@@ -56,7 +56,7 @@ def index(round_id: int) -> Response:
     round_ = round_for(round_id, "collect_marks")
     changed_data = changed_figures(round_, now())
     names = list(dict.fromkeys(figure.station.name for figure in changed_data))
-    return page("appraisal/collecting_stations.html", round_=round_, lines=shared_lines(round_), changed=names)
+    return page("appraisal/collecting_stations.html", round_=round_, lines=shared_lines(round_), changed_stations=names)
 
 
 @collecting.post("/rounds/<int:round_id>/collecting/figures")
@@ -93,7 +93,7 @@ def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], 
         status,
         station=station,
         is_open=station.round.switches.scores,
-        others=other_collectors(station, person_here(), today()),
+        collectors=other_collectors(station, person_here(), today()),
         lines=lines,
     )
 
@@ -164,5 +164,5 @@ def correct(station_id: int, indicator_id: int) -> Response:
         item=item,
         is_open=is_open,
         card=card_of(item, form),
-        others=other_collectors(station, person_here(), today()),
+        collectors=other_collectors(station, person_here(), today()),
     )

@@ -216,7 +216,7 @@ def figures_of(round_: Round, at: datetime) -> Iterator[DrawnFigure]:
 
 
 def changed_figures(round_: Round, at: datetime) -> list[DrawnFigure]:
-    """Return the figures that have changed since they were drawn; none after the close, when they stay."""
+    """Return the figures that have changed since they were drawn; none after the close, which freezes them."""
     return [figure for figure in figures_of(round_, at) if figure.has_changed] if round_.switches.scores else []
 
 
