@@ -20,7 +20,7 @@ from xiqiao import cli, create_app, launch
 from xiqiao.config import ROOT, BadSettings, load_settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
-from xiqiao.operations import backup, doctor, opening, schema, systemd
+from xiqiao.operations import backup, command_lines, doctor, opening, schema, systemd
 from xiqiao.operations.backup import create_backup, find_backup, list_backups
 from xiqiao.operations.command_lines import DATA, command_line
 from xiqiao.operations.databases import BackupFault
@@ -63,6 +63,14 @@ def test_what_root_types_leaves_nothing_that_the_service_cannot_open(house):
     assert "已备份" in said("backup", "create")
     assert {path.lstat().st_uid for path in (house, *house.rglob("*"))} == {NOBODY}
     assert f"runuser -u nobody -- env XIQIAO_INSTANCE={house}" in said("run")
+
+
+@pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
+def test_after_an_installation_root_is_not_sent_through_the_command_that_only_root_may_use(monkeypatch, tmp_path):
+    monkeypatch.setattr(command_lines, "COMMAND", tmp_path)
+    monkeypatch.setattr(command_lines, "owner_to_keep", lambda _: tmp_path.stat())
+    with pytest.raises(BadSettings, match=rf"-- env .*XIQIAO_INSTANCE={DATA} \S+/bin/xiqiao run$"):
+        command_lines.refuse_to_serve_as_root(DATA)
 
 
 @pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")

@@ -20,6 +20,11 @@ def command_line(arguments: str, instance: Path) -> str:
     """Return a command line for this instance that works in any folder."""
     if instance == DATA and COMMAND.exists():
         return f"{as_root()}xiqiao {arguments}"
+    return _direct_command_line(arguments, instance)
+
+
+def _direct_command_line(arguments: str, instance: Path) -> str:
+    """Return a command line that does not use `COMMAND`, which only root may run."""
     command = Path(sys.prefix) / "bin/xiqiao"
     if os.name == "nt" or not command.exists():
         return f"xiqiao {arguments}"
@@ -49,5 +54,5 @@ def refuse_to_serve_as_root(instance: Path, command: str = "run") -> None:
     if owner := owner_to_keep(instance):
         options = [f"{name}={shlex.quote(os.environ[name])}" for name in START_VARIABLES if os.environ.get(name)]
         user = user_name(owner.st_uid)
-        as_owner = " ".join(["runuser -u", user, "-- env", *options, command_line(command, instance)])
+        as_owner = " ".join(["runuser -u", user, "-- env", *options, _direct_command_line(command, instance)])
         raise BadSettings(f"{instance} 属于用户 {user}，请用这个用户启动：\n{as_owner}")
