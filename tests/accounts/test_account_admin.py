@@ -106,16 +106,19 @@ def test_a_slip_replaces_the_password_and_never_the_second_factor(in_db, visitor
     assert owner.location == "/"
 
 
-def test_slips_of_a_unit_are_printed_for_all_that_wait(in_db, visitor, monkeypatch):
-    """Whoever prints them again voids those that were handed out."""
+def test_slips_of_a_unit_are_printed_in_portions_and_none_is_voided(in_db, visitor, monkeypatch):
     with in_db:
         unit_id = account("feng").unit_id
         for clerk in db.session.scalars(select(Account).where(Account.unit_id == unit_id)):
             clerk.password_hash = clerk.password_changed_at = None
         count = db.session.query(Account).filter_by(unit_id=unit_id).count()
-    monkeypatch.setattr("xiqiao.accounts.slip_views.MOST_SLIPS", 1)
-    assert count > 1
-    assert visitor("axi").post("/accounts/slips", unit=unit_id).html.count('class="slip"') == count
+    monkeypatch.setattr("xiqiao.accounts.slip_views.MOST_SLIPS", count - 1)
+    axi = visitor("axi")
+    first = axi.post("/accounts/slips", unit=unit_id)
+    assert (first.html.count('class="slip"'), "请再按一次" in first) == (count - 1, True)
+    rest = axi.post("/accounts/slips", unit=unit_id, valid_slips="keep")
+    assert (rest.html.count('class="slip"'), "请再按一次" in rest) == (1, False)
+    assert in_db(lambda: db.session.query(ActivationSlip).filter_by(is_void=True).count()) == 0
 
 
 def test_valid_slips_are_replaced_only_after_a_question(visitor, in_db, slip):

@@ -169,3 +169,4 @@ def test_a_lost_phone_is_replaced_by_a_reset_which_ends_what_is_open(in_db, visi
     person.open("/me", status=303)
     with in_db:
         assert db.session.get_one(Account, 12).totp_secret is None
+        assert one(Entry, act="account.second_factor_reset").facts == {}, "nobody gave a reason"

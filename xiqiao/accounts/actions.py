@@ -20,9 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.names import pinyin_key
 from xiqiao.core.text import day
-from xiqiao.members.models import PRESENT, Member
-from xiqiao.members.name_conditions import has_name
-from xiqiao.members.queries import listed_members
+from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.queries import in_force
 
@@ -65,6 +63,12 @@ def open_account(
     return account
 
 
+def open_account_for(member: Member, *, by: Person, at: datetime) -> Account:
+    """Open an account by the register; leave out a phone that signs in somebody else, as in some families."""
+    phone = None if member.phone and account_by_identifier(member.phone) else member.phone
+    return open_account(None, member.name, unit=member.branch, member=member, phone=phone, by=by, at=at)
+
+
 def free_login(name: str, taken_logins: Container[str]) -> str:
     """Return the name in pinyin, with a number if somebody has that login."""
     base = re.sub(r"[^a-z]", "", pinyin_key(name).lower())[:30] or "user"
@@ -79,21 +83,6 @@ def refuse_taken(login: str | None, phone: str | None, member: Member | None, ex
             raise RuleBroken(f"已有账号使用这个{word}。", field)
     if member and (owner := account_of_member(member.id)) and owner.id != except_id:
         raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。确是同名的另一个人，请填出生年月。", "name")
-
-
-def namesakes(name: str) -> list[Member]:
-    """Return the members of the town with this name, each with their branch."""
-    return list(db.session.scalars(listed_members().where(has_name(name), Member.standing.in_(PRESENT))))
-
-
-def member_of_account(name: str, unit: Unit | None, birth_month: str | None) -> Member | None:
-    """Return the member for whom an account is opened; None for people from outside. Raises RuleBroken for several."""
-    members = [member for member in namesakes(name) if unit and member.branch and unit.contains(member.branch)]
-    if birth_month:
-        members = [member for member in members if not member.birth or member.birth.iso[:7] == birth_month]
-    if len(members) > 1:
-        raise RuleBroken(f"有 {len(members)} 个叫{name}的党员，请填出生年月。", "birth_month")
-    return members[0] if members else None
 
 
 def issue_slip(account: Account, *, by: Person | None, at: datetime, reason: str | None = None) -> tuple[str, datetime]:
@@ -165,4 +154,4 @@ def reset_second_factor(account: Account, *, by: Person, at: datetime) -> None:
         raise RuleBroken("这个账号没有启用动态口令。")
     account.totp_secret = None
     end_sessions(account.id, at)
-    record("account.second_factor_reset", by=by, about=account.reference, reason="本人申请，手机遗失或更换")
+    record("account.second_factor_reset", by=by, about=account.reference)

@@ -9,9 +9,12 @@ from xiqiao.accounts.models import HERE, Account, ActivationSlip, Grant, normal_
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.phones import phone_digits
-from xiqiao.members.models import Member
-from xiqiao.members.name_conditions import matches_name
+from xiqiao.members.models import PRESENT, Member
+from xiqiao.members.name_conditions import has_name, matches_name
+from xiqiao.members.queries import listed_members
+from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
 
@@ -31,6 +34,12 @@ def filtered_accounts(person: Person, *, words: str, state: str) -> Select[Accou
         in_login = Account.login.contains(normal_login(words), autoescape=True)
         accounts = accounts.where(or_(in_login, matches_name(words, Account)))
     return accounts.where(STATES[state].condition) if state else accounts
+
+
+def waiting_accounts(person: Person, unit_ids: list[int]) -> Select[Account]:
+    """Select the visible accounts of these units that are not activated, first those without a valid slip."""
+    accounts = visible_accounts(person).where(STATES["waiting"].condition, Account.unit_id.in_(unit_ids))
+    return accounts.order_by(None).order_by(has_valid_slip(), *name_order(), Account.id)
 
 
 def awaits_role() -> ColumnElement[bool]:
@@ -67,6 +76,21 @@ def account_by_public_id(public_id: str) -> Account | None:
 
 def account_of_member(member_id: int) -> Account | None:
     return db.session.scalar(select(Account).where(Account.member_id == member_id))
+
+
+def namesakes(name: str) -> list[Member]:
+    """Return the members of the town with this name, each with their branch."""
+    return list(db.session.scalars(listed_members().where(has_name(name), Member.standing.in_(PRESENT))))
+
+
+def member_of_account(name: str, unit: Unit | None, birth_month: str | None) -> Member | None:
+    """Return the member for whom an account is opened; None for people from outside. Raises RuleBroken for several."""
+    members = [member for member in namesakes(name) if unit and member.branch and unit.contains(member.branch)]
+    if birth_month:
+        members = [member for member in members if not member.birth or member.birth.iso[:7] == birth_month]
+    if len(members) > 1:
+        raise RuleBroken(f"有 {len(members)} 个叫{name}的党员，请填出生年月。", "birth_month")
+    return members[0] if members else None
 
 
 def is_still_here() -> ColumnElement[bool]:

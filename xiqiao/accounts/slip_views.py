@@ -4,26 +4,25 @@ from flask import Response, request, url_for
 from flask_login import current_user
 
 from xiqiao.accounts.account_views import AccountFilter, bp, member_choices
-from xiqiao.accounts.actions import issue_slip, open_account
+from xiqiao.accounts.actions import issue_slip, open_account_for
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import (
-    account_by_identifier,
     account_of_member,
     filtered_accounts,
     ids_with_valid_slip,
     visible_accounts,
+    waiting_accounts,
 )
 from xiqiao.accounts.role_differences import heads_without_account
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import ticked_ids
-from xiqiao.core.pages import go, page
-from xiqiao.core.paging import ticked_rows
-from xiqiao.members.models import Member
+from xiqiao.core.pages import go, page, say
+from xiqiao.core.paging import first_rows, ticked_rows
 from xiqiao.members.queries import listed_members
 
 #: Most slips that are printed at once.
@@ -32,7 +31,7 @@ MOST_SLIPS = 100
 
 @bp.post("/slips")
 def print_slips() -> Response:
-    """Print slips for the ticked accounts, or for all of a unit that are not activated.
+    """Print slips for the ticked accounts, or for those of a unit that are not activated.
 
     A new slip voids the older one, so ask first whether to `keep` or `replace` those that are still valid. With
     `act=grant` go to the page that gives the ticked accounts a role.
@@ -40,7 +39,8 @@ def print_slips() -> Response:
     require("list_accounts")
     if request.form.get("act") == "grant":
         return go("grants.give", accounts=[account.id for account in ticked_accounts()])
-    accounts = ticked_accounts() or waiting_accounts(ticked_ids("unit"))
+    waiting = first_rows(waiting_accounts(current_user, ticked_ids("unit")), size=MOST_SLIPS)
+    accounts = ticked_accounts() or waiting.rows
     if not accounts:
         raise RuleBroken("没有勾选账号，请先勾选要打印激活条的账号。")
     for account in accounts:
@@ -51,7 +51,9 @@ def print_slips() -> Response:
     without_slip = [account for account in accounts if account.id not in ids_with_slip]
     if with_slip and not answer:
         return page("accounts/valid_slips.html", with_slip=with_slip, without_slip=without_slip)
-    return slips_for(accounts if answer == "replace" else without_slip)
+    if waiting.has_more and not with_slip:
+        say(f"一次最多打印 {MOST_SLIPS} 张。这个单位其余的，请再按一次“打印激活条”。", "warning")
+    return issue_and_show_slips(accounts if answer == "replace" else without_slip)
 
 
 def ticked_accounts() -> list[Account]:
@@ -62,14 +64,8 @@ def ticked_accounts() -> list[Account]:
     return ticked_rows(accounts, Account.id, MOST_SLIPS)
 
 
-def waiting_accounts(unit_ids: list[int]) -> list[Account]:
-    """Return the accounts of these units that are not activated."""
-    accounts = filtered_accounts(current_user, words="", state="waiting").where(Account.unit_id.in_(unit_ids))
-    return list(db.session.scalars(accounts))
-
-
-def slips_for(accounts: list[Account]) -> Response:
-    """Issue slips and show them by unit, as they are handed out."""
+def issue_and_show_slips(accounts: list[Account]) -> Response:
+    """Issue slips, which voids the older ones, and show them by unit, as they are handed out."""
     accounts = sorted(accounts, key=lambda account: account.unit_path)
     slips = [(account, *issue_slip(account, by=current_user, at=now())) for account in accounts]
     return page("accounts/slips.html", slips=slips)
@@ -92,8 +88,8 @@ def new_for(member_id: int = 0) -> Response:
         members = {post.member_id: post.member for post in heads_without_account() if not post.accepted}
     form = MembersForm(data={"members": [*members]})
     form.members.choices = choices(member_choices(members.values()))
-    if form.accepts(lambda: [_open_for(members[key]) for key in form.members.data]):
-        return slips_for(form.made)
+    if form.accepts(lambda: [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]):
+        return issue_and_show_slips(form.made)
     return page(
         "ui/ask.html",
         form.status,
@@ -104,9 +100,3 @@ def new_for(member_id: int = 0) -> Response:
         back=(url_for("account.index"), "账号管理"),
         nothing=() if members else ("书记都有账号了。",),
     )
-
-
-def _open_for(member: Member) -> Account:
-    """Open an account by the register; leave out a phone that signs in somebody else, as in some families."""
-    phone = None if member.phone and account_by_identifier(member.phone) else member.phone
-    return open_account(None, member.name, unit=member.branch, member=member, phone=phone, by=current_user, at=now())
