@@ -23,10 +23,11 @@ def test_a_list_copied_from_a_group_chat_names_its_people(context):
         "@麦小苗\u2005@冯月好\u2005",
         "（1）麦小苗；（2）冯　月　好（组织委员、书记）",
         "麦小苗 1998。1\n冯月好",
+        f"{member(MAI).display_name}、冯月好",  # as rolls and lists name namesakes
     ):
         birth = members_named(MAI, "names")[0].birth
         text = text.replace("1998。1", f"{birth.year}。{birth.month}")
-        assert [member.name for member in members_named(text, "names")] == [MAI, FENG], text
+        assert [person.name for person in members_named(text, "names")] == [MAI, FENG], text
 
 
 def test_whoever_is_not_known_is_named_without_the_number(context):

@@ -20,7 +20,8 @@ BETWEEN_NAMES = re.compile(rf"[、，,；;@\n]|(?<={HAN})[。.](?=\s|$)|(?<={HAN
 HEADING = re.compile(r"^\s*#?\s*接龙.*?(?=(?<!\d)1\s*[.．、])", re.DOTALL)
 NUMBERED = re.compile(r"(?:^|(?<=[\s、，,；;]))[(（]?\d{1,3}\s*[.．。、)）:：](?!\d)")
 REMARK = re.compile(r"[(（][^()（）\d]*[)）]|同志")
-NAMED = re.compile(r"(\S+?)[\s(（]+(\d{4}\s*[-./。年]\s*\d{1,2})\s*月?[)）]?")
+#: A name with its month of birth: 黄国权 1980-05, or 黄国权（1980-05生） as `Member.display_name` has it.
+NAMED = re.compile(r"(\S+?)[\s(（]+(\d{4}\s*[-./。年]\s*\d{1,2})\s*月?生?[)）]?")
 
 
 def members_named(
@@ -28,8 +29,8 @@ def members_named(
 ) -> list[Member]:
     """Find the members whom the text names.
 
-    `former_members`: named in the field before; they may have left or died since. `condition`: for the others; without
-    it, all of the town. Raises RuleBroken for a name that nobody or several have.
+    `former_members` stood in the field before, and are accepted even if they left or died since. Everybody else must
+    fulfil `condition`, or by default be a present member or guest. Raises RuleBroken for an unknown or ambiguous name.
     """
     is_candidate = _is_candidate(former_members, condition)
     # The register tells some namesakes apart by a note in brackets, which must not be dropped as a remark.
