@@ -1,12 +1,13 @@
 """The preview of rosters and of lists of posts, row by row. Whole lists are tested in tests/imports."""
 
+import pytest
 from flask import current_app
 
-from tests.cast import account, one, unit
-from tests.imports.staged import staged_rows, taken_in
+from tests.cast import account, member, one, unit
+from tests.imports.staged import open_questions, staged_rows, taken_in
 from xiqiao.core.clock import now, today
 from xiqiao.imports.batches import confirm, roll_back, traces_of
-from xiqiao.members.import_posts import PostsImporter
+from xiqiao.members.import_posts import PostsImporter, read_post
 from xiqiao.members.importer import departures_to_enter
 from xiqiao.members.models import Member, Post
 
@@ -45,6 +46,20 @@ def previewed(table, kind):
 
 def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     previewed(ROSTER, "members")
+
+
+def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context):
+    known = member("何炳坤")
+    known.joined = None
+    roster = "所在支部,姓名,性别,出生年月\n东一,何炳坤,男,1949-03"
+    (question,) = open_questions(taken_in(roster.encode(), "名单.csv", "members"))
+    assert question.endswith("出生，不知何时入党）是同一个人吗？")
+
+
+@pytest.mark.parametrize("title", ["监委会委员", "社委委员", "团委委员", "纪委委员", "政协委员"])
+def test_members_of_other_bodies_do_not_join_the_committee(title):
+    with pytest.raises(ValueError):  # noqa: PT011  # the sentence is that of any unknown choice
+        read_post(title)
 
 
 def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):

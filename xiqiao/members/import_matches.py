@@ -45,6 +45,7 @@ LEAVE_OUT = "不设立，先不编组"
 #: Answers to whether a row means a member who differs in one thing. A name is corrected on the member's page alone.
 IS_SAME = "是同一个人"
 IS_OTHER = "是另一个人"
+UNKNOWN_DATE = "不知何时"
 
 
 class Roster(PeopleRegister):
@@ -159,20 +160,21 @@ class Roster(PeopleRegister):
         if len(in_branch) > 1 or (in_branch and in_branch[0].birth is None and has_exact_match):
             return conflict(row, "系统里有几个同名的人，分不清是哪一个，请核对出生年月。")
         if in_branch:
-            return self._match_once(row, branch, group, in_branch[0])
+            return self._match_once(row, branch, group, member=in_branch[0])
         if namesakes:
             return self._conflict_elsewhere(row, namesakes[0])
         likely_member = self._find_likely_member(row, branch)
         if likely_member is None:
             return self._compare(row, branch, group, member=None)
-        stored_person = f"{likely_member.name}（{likely_member.birth}出生，{likely_member.joined}入党）"
+        stored_dates = f"{likely_member.birth or UNKNOWN_DATE}出生，{likely_member.joined or UNKNOWN_DATE}入党"
+        stored_person = f"{likely_member.name}（{stored_dates}）"
         # The answer is stored under the words of this question.
-        question = f"{name}（{date_of(row, 'birth')}出生）和系统里的{stored_person}是同一个人吗？"
+        question = f"{name}（{date_of(row, 'birth') or UNKNOWN_DATE}出生）和系统里的{stored_person}是同一个人吗？"
         answer = row.answers.get(question)
         if answer == IS_OTHER:
             return self._compare(row, branch, group, member=None)
         if answer == IS_SAME:
-            return self._match_once(row, branch, group, likely_member)
+            return self._match_once(row, branch, group, member=likely_member)
         self.matched.add(likely_member.id)
         return conflict(row, "系统里有一个人和这一行只差一处，请说明。", {question: [IS_SAME, IS_OTHER]})
 
@@ -202,7 +204,7 @@ class Roster(PeopleRegister):
 
     def _compare(self, row: Row, branch: Unit, group: Unit | None, *, member: KnownMember | None) -> RowOutcome:
         """Return the outcome for a known or a new member. An estimated 转正 needs the consent of the person."""
-        comparison = RowComparison(row, branch, group, member, self.day)
+        comparison = RowComparison(row, branch=branch, group=group, member=member, on=self.day)
         if reason := comparison.why_refused():
             return conflict(row, reason)
         if comparison.estimate and row.answers.get(WHEN_CONFIRMED) != A_YEAR_LATER:

@@ -39,8 +39,8 @@ OF_UNIT = re.compile(r"^(中共)?(党总支|总支|党支部|支部|党委|支�
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
 #: Posts of the 村（居）委会, which lists of 村“两委” contain too.
 OF_VILLAGERS = re.compile(r"((村民|居民|村|居)委员?会?|村|社区)(副?主任|委员|成员)|副?主任")
-#: Members of the committee whose work has no post of its own here: 青年委员, 统战委员; not 村委委员.
-ON_COMMITTEE = re.compile(r"(支委(会?委员)?|[^村居业]{0,4}委员)")
+#: Members of the committee whose work has no post of its own here: 青年委员, 统战委员; not 村委委员, 监委委员.
+ON_COMMITTEE = re.compile(r"(支委(会?委员)?|(?![监社团纪]委|政协)[^村居业]{0,4}委员)")
 SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间 当选日期 选举时间 任期 任职期限 任职起止时间")
 
 
@@ -83,7 +83,7 @@ class PostRegister(PeopleRegister):
         group = self._group(row, unit, people[0]) if leads_group else unit
         if group is None:
             return conflict(row, "不清楚是哪个党小组的组长，请核对“党小组”一列。")
-        return self._post_outcome(row, group, kind, people[0])
+        return self._post_outcome(row, group, kind=kind, member=people[0])
 
     def _group(self, row: Row, branch: Unit, leader: Member) -> Unit | None:
         """Return the group that somebody leads: by the row, else their own, else the only one of the branch."""
