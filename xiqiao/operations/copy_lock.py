@@ -1,7 +1,7 @@
 """Lock on the folder of the backups, which protects unfinished copies.
 
-A process that copies holds the lock shared. One that gets it exclusively knows that nobody copies, so it may delete all
-unfinished copies.
+A process that copies holds the lock shared. A process that gets the lock exclusively knows that nobody copies,
+so it may delete all unfinished copies.
 """
 
 import os
@@ -26,7 +26,10 @@ STALE_SECONDS = 2 * 86400
 
 @contextmanager
 def copying(root: Path, clean_up: Callable[[bool], None]) -> Iterator[None]:
-    """Hold the shared lock within this context. Before, `clean_up(is_alone)` deletes what crashes left behind."""
+    """Hold the shared lock within this context.
+
+    First `clean_up` is called to delete the leftovers of crashes. Its argument says whether no other process copies.
+    """
     descriptor = None if fcntl is None else os.open(root, os.O_RDONLY)
     try:
         clean_up(descriptor is not None and try_lock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB))

@@ -26,8 +26,9 @@ from xiqiao.core.transactions import reading
 from xiqiao.files.store import PART, gone_afterwards, sync_folder
 from xiqiao.operations.schema import revision_of
 
+MEGABYTE = 1 << 20
 #: Bytes that stay free for people who save meanwhile.
-RESERVE = 16 << 20
+RESERVE = 16 * MEGABYTE
 SQLITE_COPY = "database.sqlite3"
 POSTGRESQL_COPY = "database.dump"
 #: Suffix of the copy that is about to replace the database.
@@ -54,11 +55,11 @@ def refuse_without_room(folder: Path, octets: int, purpose: str) -> None:
 
 def is_full(folder: Path) -> bool:
     """Return whether the disk is full, for which SQLite may say `disk I/O error`."""
-    return shutil.disk_usage(folder).free < 1 << 20
+    return shutil.disk_usage(folder).free < MEGABYTE
 
 
 def in_megabytes(octets: int) -> str:
-    return f"{octets / (1 << 20):.0f} MB"
+    return f"{octets / MEGABYTE:.0f} MB"
 
 
 def cause_of(error: Exception) -> str:

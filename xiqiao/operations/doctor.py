@@ -48,6 +48,8 @@ from xiqiao.operations.settings import BACKUP_AGE, CERTIFICATE_ENDS, CERTIFICATE
 
 #: SQLite 3.7.0–3.51.2 may corrupt a database in WAL mode with several connections; fixed in 3.51.3 (2026-03).
 FIXED_SQLITE = (3, 51, 3)
+#: Value of `PRAGMA synchronous` with which each commit reaches the disk.
+SYNCHRONOUS_FULL = 2
 START_WORKER = "请在服务器上重新启动本系统。"
 #: Triggers that protect the log and frozen records: on both engines, and those of one.
 GUARDS = {
@@ -89,8 +91,8 @@ def _run_check(check: Callable[[], Iterator[DoctorFinding]]) -> list[DoctorFindi
         return [DoctorFinding("bad", "数据库", f"检查没有做完：{error.orig}")]
 
 
-def command(words: str) -> str:
-    return command_line(words, settings().instance)
+def command(arguments: str) -> str:
+    return command_line(arguments, settings().instance)
 
 
 def check_result(subject: str, fault: str | None, success: str, level: str = "bad") -> DoctorFinding:
@@ -110,7 +112,7 @@ def _engine() -> Iterator[DoctorFinding]:
     yield sqlite_finding(str(db.session.scalar(text("SELECT sqlite_version()"))))
     mode = db.session.scalar(text("PRAGMA journal_mode"))
     synchronous = db.session.scalar(text("PRAGMA synchronous"))
-    fault = "" if mode == "wal" and synchronous == 2 else f"不安全：{mode}、{synchronous}。"
+    fault = "" if mode == "wal" and synchronous == SYNCHRONOUS_FULL else f"不安全：{mode}、{synchronous}。"
     yield check_result("写入方式", fault=fault, success="WAL，同步写盘。")
 
 
@@ -171,9 +173,9 @@ def _messages() -> Iterator[DoctorFinding]:
         yield DoctorFinding(
             "warn", "通知渠道", "channel_urls 里有要用 apprise 的渠道（例如邮件），但没有安装它，通知发不出去。"
         )
-    dead = dead_letters()
-    example = f"例如“{dead[-1].subject}”（{dead[-1].fault}）" if dead else ""
-    fault = f"有 {len(dead)} 条没有发出或不知是否送达，{example}。请在系统状态页决定是否再发。" if dead else ""
+    letters = dead_letters()
+    example = f"例如“{letters[-1].subject}”（{letters[-1].fault}）" if letters else ""
+    fault = f"有 {len(letters)} 条没有发出或不知是否送达，{example}。请在系统状态页决定是否再发。" if letters else ""
     yield check_result("待发通知", fault=fault, success="没有发不出去的。", level="warn")
 
 
@@ -267,11 +269,13 @@ def _first_backup() -> Iterator[DoctorFinding]:
 
 def _worker() -> Iterator[DoctorFinding]:
     """Check the worker. It may be missing where a timer makes the backups, but not while jobs wait for it."""
-    late = overdue(now())
+    overdue_count = overdue(now())
     if is_working():
         yield DoctorFinding("good", "后台任务", "在运行。")
-    elif late:
-        yield DoctorFinding("bad", "后台任务", f"没有运行，有 {late} 项工作在等（例如导入、夜间备份）。{START_WORKER}")
+    elif overdue_count:
+        yield DoctorFinding(
+            "bad", "后台任务", f"没有运行，有 {overdue_count} 项工作在等（例如导入、夜间备份）。{START_WORKER}"
+        )
     else:
         yield DoctorFinding("warn", "后台任务", f"没有运行，导入、通知和夜间备份都会停下。{START_WORKER}")
     if failed := db.session.scalars(failed_jobs()).all():

@@ -9,6 +9,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs.models import DEAD, Job, JobState, Outbox
+from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
 
 #: Names of jobs on the page.
 JOB_NAMES = {
@@ -24,11 +25,11 @@ JOB_NAMES = {
 
 
 def latest_jobs() -> Sequence[Job]:
-    return db.session.scalars(select(Job).order_by(Job.id.desc()).limit(20)).all()
+    return db.session.scalars(select(Job).order_by(Job.id.desc()).limit(JOBS_LISTED)).all()
 
 
 def latest_messages() -> Sequence[Outbox]:
-    return db.session.scalars(select(Outbox).order_by(Outbox.id.desc()).limit(10)).all()
+    return db.session.scalars(select(Outbox).order_by(Outbox.id.desc()).limit(MESSAGES_LISTED)).all()
 
 
 def dead_letters() -> Sequence[Outbox]:

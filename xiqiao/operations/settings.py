@@ -1,9 +1,14 @@
-"""Number of backups, and limits of the doctor's warnings."""
+"""Numbers and times of backups, of the doctor and of the page 系统状态."""
 
 from datetime import timedelta
 
-#: Including those made by hand.
+#: Number of backups that are kept, including those made by hand.
 BACKUPS_KEPT = 30
+#: Lengths of the lists on the page 系统状态.
+BACKUPS_LISTED = 10
+JOBS_LISTED = 20
+MESSAGES_LISTED = 10
+#: Bytes of free disk space below which the doctor reports a fault.
 FREE_WANTED = 1 << 30
 #: A new certificate takes weeks to get; without a valid one no phone opens a page.
 CERTIFICATE_WARNS = timedelta(days=21)

@@ -22,18 +22,19 @@ from xiqiao.operations.job_status import (
     latest_messages,
 )
 from xiqiao.operations.schema import why_not_served
+from xiqiao.operations.settings import BACKUPS_LISTED
 
 by_roles(
     "read_system",
     "查看系统状态（备份、体检、后台任务）：系统管理员、审计管理员。",
-    ("system_admin", "audit_admin"),
-    "系统状态由系统管理员查看。",
+    roles=("system_admin", "audit_admin"),
+    refusal="系统状态由系统管理员查看。",
 )
 by_roles(
     "settle_messages",
     "处理没有发出的通知和失败的后台任务：系统管理员。",
-    ["system_admin"],
-    "没有发出的通知和失败的后台任务由系统管理员处理。",
+    roles=["system_admin"],
+    refusal="没有发出的通知和失败的后台任务由系统管理员处理。",
 )
 
 bp = Blueprint("system", __name__)
@@ -45,7 +46,7 @@ def show() -> Response:
     return page(
         "home/system.html",
         findings=examine(quick=True),
-        backups=list_backups()[:10],
+        backups=list_backups()[:BACKUPS_LISTED],
         shows_growth=not is_any_scored(),
         jobs=latest_jobs(),
         messages=latest_messages(),
