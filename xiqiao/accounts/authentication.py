@@ -28,6 +28,8 @@ from xiqiao.rulebook.queries import in_force
 #: Sentence for every failure. It does not say which part was wrong.
 WRONG = "账号或密码不对，或账号暂时不能登录。"
 NO_SLIP = "激活码不对，或已过期、已使用。请向制发人要一张新的。"
+#: Time for which one code of the second factor is valid (RFC 6238).
+TOTP_SECONDS = 30
 #: Steps between the password and the desk.
 ACTIVATION = "activation"
 SECOND_FACTOR = "second-factor"
@@ -98,10 +100,10 @@ def check_second_factor(account: Account, code: str, at: datetime) -> bool:
     """Return whether the six digits are right. Digits are good once; the phone's clock may be 30 seconds off."""
     if is_throttled(account.login, account, at):
         return False
-    step = int(at.timestamp()) // 30
+    step = int(at.timestamp()) // TOTP_SECONDS
     totp = pyotp.TOTP(account.totp_secret or "")
     for candidate in (step, step - 1, step + 1):
-        if candidate > account.totp_last_step and pyotp.utils.strings_equal(code, totp.at(candidate * 30)):
+        if candidate > account.totp_last_step and pyotp.utils.strings_equal(code, totp.at(candidate * TOTP_SECONDS)):
             account.totp_last_step = candidate
             return True
     record_failure(account.login, account, reason="动态口令不对", at=at)
@@ -115,7 +117,7 @@ def add_second_factor(account: Account, secret: str, code: str, at: datetime) ->
     if not pyotp.TOTP(secret).verify(code, for_time=at, valid_window=1):
         raise RuleBroken("动态口令不对，请等下一组数字再试。", "code")
     account.totp_secret = secret
-    account.totp_last_step = int(at.timestamp()) // 30
+    account.totp_last_step = int(at.timestamp()) // TOTP_SECONDS
     record("account.second_factor_added", by=account, about=account.reference)
 
 

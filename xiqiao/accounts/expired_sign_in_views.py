@@ -77,7 +77,7 @@ def sign_in_dialog(account: Account, status: int, error: str = "") -> Response:
         "errors/_sign_in.html",
         account=account,
         is_closed=not authentication.is_open_to(account, now()),
-        goes_on=after_sign_in_text(),
+        after_sign_in=after_sign_in_text(),
         error=error,
     )
     return swap_into(make_response(html, status), "#dialog", "innerHTML")

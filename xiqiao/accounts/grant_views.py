@@ -167,8 +167,8 @@ def review() -> Response:
         grants=grants,
         differences=all_differences(),
         heads=heads_without_account(),
-        most=MOST_UNFOLDED,
-        newest=head(),
+        most_unfolded=MOST_UNFOLDED,
+        log_head=head(),
         today=today(),
     )
 
@@ -204,14 +204,16 @@ def accept() -> Response:
     """Accept differences between roles and posts. `?key=`: prefix of those that are ticked beforehand."""
     require("give_grant")
     questions = open_questions()
-    prefix = request.args.get("key", "-")
-    form = AcceptedDifferencesForm(data={"keys": [key for key in questions if key.startswith(prefix)]})
+    prefix = request.args.get("key")
+    form = AcceptedDifferencesForm(data={"keys": [key for key in questions if prefix and key.startswith(prefix)]})
     form.keys.choices = choices((key, question.label) for key, question in questions.items())
 
     def accept_ticked() -> None:
         for key in form.keys.data:
             question = questions[key]
-            accept_difference(question.subject, question.cause, question.why, form.reason.data, by=current_user)
+            accept_difference(
+                question.subject, cause=question.cause, why=question.why, reason=form.reason.data, by=current_user
+            )
 
     return ask(
         form,
@@ -230,7 +232,7 @@ def permissions() -> Response:
     form = WordsForm.read()
     lines = [line for line in permission_lines() if form.fits(f"{line.action} {line.sentence}")]
     features = grouped_rows((line.feature, line) for line in lines)
-    return page("accounts/permissions.html", form=form, features=features, everybody=len(Role))
+    return page("accounts/permissions.html", form=form, features=features, role_count=len(Role))
 
 
 def _next_path() -> str:

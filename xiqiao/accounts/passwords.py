@@ -12,14 +12,16 @@ from threading import Lock
 from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerifyMismatchError
 
-from xiqiao.accounts.settings import DENGBAO_MODE, PASSWORD_LENGTH
+from xiqiao.accounts.settings import ADMINISTRATOR_EXTRA_LENGTH, DENGBAO_MODE, PASSWORD_LENGTH
 from xiqiao.core.exceptions import Busy
 from xiqiao.rulebook.queries import in_force
 
 #: OWASP's minimum: 19 MiB, 2 passes, about 40 ms. More would let a flood of sign-ins starve the pages.
 HASHER = PasswordHasher(time_cost=2, memory_cost=19 * 1024, parallelism=1)
 #: Held while a hash is computed.
-TURN = Lock()
+HASH_LOCK = Lock()
+#: Least strength on zxcvbn's scale from 0 to 4.
+LEAST_SCORE = 3
 #: Words that people here would take first, besides the common ones that zxcvbn knows.
 TOWNSHIP_WORDS = (
     "xiqiao", "nanhai", "foshan", "guangdong", "qiaoshan", "dangjian", "dangyuan", "zhibu", "shequ", "jingjishe",
@@ -45,12 +47,12 @@ def verify_password(stored_hash: str | None, password: str) -> bool:
 @contextmanager
 def one_at_a_time() -> Iterator[None]:
     """Compute one hash at a time in each process, so that pages are still served."""
-    if not TURN.acquire(timeout=3):
+    if not HASH_LOCK.acquire(timeout=3):
         raise Busy
     try:
         yield
     finally:
-        TURN.release()
+        HASH_LOCK.release()
 
 
 @cache
@@ -64,7 +66,7 @@ def _normalised(password: str) -> str:
 
 def why_not_password(password: str, *, login: str, name: str, is_administrator: bool) -> str | None:
     """Return why this may not be a password; None if it may. Any characters are allowed."""
-    least = in_force(PASSWORD_LENGTH) + (2 if is_administrator else 0)
+    least = in_force(PASSWORD_LENGTH) + (ADMINISTRATOR_EXTRA_LENGTH if is_administrator else 0)
     if len(password) < least:
         return f"密码至少 {least} 位，现在是 {len(password)} 位。"
     if is_guessable(password, login, name):
@@ -80,7 +82,7 @@ def is_guessable(password: str, login: str, name: str) -> bool:
 
     plain_password = unicodedata.normalize("NFKC", password).casefold()[:72]  # zxcvbn takes no more
     score: int = zxcvbn(plain_password, [*TOWNSHIP_WORDS, login, name])["score"]
-    return score < 3
+    return score < LEAST_SCORE
 
 
 def _classes(password: str) -> int:

@@ -79,8 +79,8 @@ def all_differences() -> list[RoleDifference]:
     lasting = open_grants_on(today(), Grant.role != Role.MEMBER, Grant.delegated_from_id.is_(None))
     grants = db.session.scalars(lasting.options(with_member)).all()
     heads = _heads()
-    both = [*_roles_without_post(grants, heads), *_posts_without_role(grants, heads)]
-    return sorted(both, key=lambda difference: difference.unit.id)
+    unsorted = [*_roles_without_post(grants, heads), *_posts_without_role(grants, heads)]
+    return sorted(unsorted, key=lambda difference: difference.unit.id)
 
 
 def _heads() -> dict[int, list[Post]]:
@@ -216,7 +216,9 @@ def open_questions() -> dict[str, ReviewQuestion]:
     questions = {}
     for difference in differences():
         label = f"{difference.account.name}，{difference.role.label}（{difference.unit.short_name}）：{difference.why}"
-        questions[difference.key] = ReviewQuestion(label, difference.subject, difference.cause, difference.why)
+        questions[difference.key] = ReviewQuestion(
+            label, difference.subject, cause=difference.cause, why=difference.why
+        )
     for post in heads_without_account():
         if not post.accepted:
             label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"

@@ -62,6 +62,7 @@ SLIP_DAYS = declare(
     first=[First(7, f"{ASVS} 6.4.1")],
     explanation="一次性激活条打印后多少天内有效，用过即失效。",
 )
+ADMINISTRATOR_EXTRA_LENGTH = 2
 PASSWORD_LENGTH = declare(
     "accounts.password_length",
     "密码最短长度",
@@ -69,7 +70,7 @@ PASSWORD_LENGTH = declare(
     owner=SYSTEM,
     kind=Number("位", 10, 64),
     first=[First(10, f"{ASVS} 6.2.1")],
-    explanation="三员账号再加 2 位。",
+    explanation=f"三员账号再加 {ADMINISTRATOR_EXTRA_LENGTH} 位。",
 )
 PASSWORD_DAYS = declare(
     "accounts.password_days",

@@ -14,7 +14,7 @@ from xiqiao.accounts.authentication import ACTIVATION, ENROL, NEW_PASSWORD, SECO
 from xiqiao.accounts.devices import DEVICE_COOKIE, device_label, remember_device
 from xiqiao.accounts.models import Account, Session
 from xiqiao.accounts.sessions import current_session, end_current_session, open_session
-from xiqiao.accounts.settings import PASSWORD_LENGTH
+from xiqiao.accounts.settings import ADMINISTRATOR_EXTRA_LENGTH, PASSWORD_LENGTH
 from xiqiao.audit.record import record
 from xiqiao.core.authority import public, require
 from xiqiao.core.clock import now
@@ -62,7 +62,8 @@ class NewPasswordForm(Form):
         super().__init__(**arguments)
         least = in_force(PASSWORD_LENGTH)
         self.password.description = (
-            f"至少 {least} 位（管理员 {least + 2} 位），可以是一句话或几个不相干的词，不要用姓名、地名、生日或年份。"
+            f"至少 {least} 位（管理员 {least + ADMINISTRATOR_EXTRA_LENGTH} 位），"
+            "可以是一句话或几个不相干的词，不要用姓名、地名、生日或年份。"
         )
 
 
