@@ -190,11 +190,11 @@ def leave_branch(
     by: Person | None,
     at: datetime,
 ) -> None:
-    """End the facts of these kinds, 不计入应到, and a stay as 流动党员 at the branch that the member goes to.
+    """End the facts of the kinds in `ending`, 不计入应到, and a stay as 流动党员 at the new branch.
 
     不计入应到 needs the approval of the branch's own member meeting, and the sources do not speak of a change of branch
-    (docs/rules.md#members-left-out). So it ends here, and the new branch may approve it again. `basis`: the paper for
-    leaving the town.
+    (docs/rules.md#members-left-out). So 不计入应到 ends here, and the new branch may approve it again. `basis` is the
+    paper with which the member leaves the town.
     """
     for fact in valid_facts(facts_of(member.id), *ending, FactKind.LEFT_OUT, FactKind.HOSTED):
         is_elsewhere = fact.kind is FactKind.HOSTED and (to is None or fact.unit_id != to.id)

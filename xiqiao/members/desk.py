@@ -18,7 +18,7 @@ from xiqiao.members.lists import on_probation, probations_ending
 from xiqiao.members.models import PRESENT, Member, Post, Standing, Visit
 from xiqiao.members.queries import posts_on, visible_members
 from xiqiao.members.settings import VISIT_NOTICE
-from xiqiao.members.visits import visible_visits
+from xiqiao.members.visits import open_visits
 from xiqiao.organisation.queries import is_inside
 from xiqiao.rulebook.queries import in_force
 
@@ -27,7 +27,7 @@ def _visits_due(account: Person, until: date) -> Select[Visit]:
     """Select the open visits of the branch, and those that the person planned."""
     of_branch = Visit.member.has(Member.branch_id.in_(account.own_units(*LOCAL)))
     is_own = or_(of_branch, Visit.planned_by_name == account.name)
-    due = visible_visits(account).where(Visit.made_on.is_(None), Visit.planned_for <= until, is_own)
+    due = open_visits(account).where(Visit.planned_for <= until, is_own)
     return due.order_by(None).order_by(Visit.planned_for, Visit.id)
 
 

@@ -26,9 +26,13 @@ NO_CONFIRMATION = "没有转正日期，请补上；是预备党员的，请写�
 
 
 class RowComparison:
-    """Row of a roster beside the stored values of its member. `member`: None for a new one. `on`: day of the roster."""
+    """Row of a roster beside the stored values of its member.
 
-    def __init__(self, row: Row, branch: Unit, group: Unit | None, member: KnownMember | None, on: date) -> None:
+    `member` is None for a new member, and `on` is the day of the roster. A group with a negative id does not exist yet:
+    the import founds it.
+    """
+
+    def __init__(self, row: Row, *, branch: Unit, group: Unit | None, member: KnownMember | None, on: date) -> None:
         self.row = row
         self.branch = branch
         self.group = group

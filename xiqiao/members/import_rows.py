@@ -113,7 +113,7 @@ def checked_outcome(outcome: RowOutcome, people: dict[int, tuple[Member, list[Fa
     if outcome.action is not Action.UPDATE:
         return outcome
     member, facts = people[outcome.target_id or 0]
-    new, superseded = corrections(facts, outcome.plan, date.max)
+    new, superseded = corrections(facts, outcome.plan, today=date.max)  # no contradiction depends on the day
     birth = parse_date(outcome.plan["new"].get("birth")) or member.birth
     corrected_facts = [*(fact for fact in facts if fact not in superseded), *new]
     if reason := why_worse(contradictions(facts, member.birth), contradictions(corrected_facts, birth)):

@@ -92,7 +92,7 @@ def probation() -> Response:
     form = ListFilter.read()
     ending = probations_ending(on_probation(members_for(form)), today())
     probations = slice_of(ending, form.number.data, LONG_PAGE)
-    return page("members/probation.html", form=form, found=probations, today=today(), days=in_force(PROBATION_NOTICE))
+    return page("members/probation.html", form=form, listing=probations, today=today(), days=in_force(PROBATION_NOTICE))
 
 
 @lists.get("/fifty-years")
@@ -107,9 +107,9 @@ def fifty() -> Response:
         "members/fifty_years.html",
         form=form,
         year=year,
-        found=members,
+        listing=members,
         sources=list(dict.fromkeys(period_of(member.joined).source for member in members.rows if member.joined)),
-        reached=fifty_years_in,
+        fifty_years_in=fifty_years_in,
         how_counted=how_counted,
         warnings=joining_warnings,
     )
@@ -122,7 +122,7 @@ def birthdays() -> Response:
     month = form.month.data or today().month
     form.month.data = month
     members = first_rows(party_birthdays(members_for(form), month), form.number.data, LONG_PAGE)
-    return page("members/party_birthdays.html", form=form, month=month, year=today().year, found=members)
+    return page("members/party_birthdays.html", form=form, month=month, year=today().year, listing=members)
 
 
 rolls = Blueprint("list_roll", __name__, url_prefix="/units/<int:unit_id>")

@@ -8,12 +8,14 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import LARGEST_ID, db, grouped_rows
+from xiqiao.core.paging import first_rows
 from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_by_member
 from xiqiao.members.facts import FactKind, decided_on, is_in_force, is_pending, valid_facts
 from xiqiao.members.models import COMMITTEE, Fact, Member, Post, PostKind
-from xiqiao.members.queries import posts_on
+from xiqiao.members.name_conditions import matches_name
+from xiqiao.members.queries import eligible_members, posts_on
 from xiqiao.members.rolls import why_no_vote
 from xiqiao.members.settings import COMMITTEE_LEAST
 from xiqiao.members.typed_names import names_of
@@ -46,6 +48,20 @@ def posts_to_come(unit_id: int, on: date) -> list[Post]:
     statement = select(Post).where(Post.unit_id == unit_id, Post.since > on)
     posts = db.session.scalars(statement.options(joinedload(Post.member).joinedload(Member.branch)))
     return sorted(posts, key=lambda post: (post.since, RANKS.index(post.kind), post.id))
+
+
+def people_to_offer(unit: Unit, typed_name: str, *, chosen_id: int | None, limit: int) -> tuple[list[Member], bool]:
+    """Return the members who can be elected here, and whether there are so many that they must be searched by name.
+
+    If there are more than `limit`, only the chosen member and those who match `typed_name` are returned.
+    """
+    eligible = eligible_members(unit)
+    first_people = first_rows(eligible, size=limit)
+    if not first_people.has_more:
+        return first_people.rows, False
+    matches = first_rows(eligible.where(matches_name(typed_name)), size=limit).rows if typed_name else []
+    chosen = db.session.scalars(eligible.where(Member.id == min(chosen_id or 0, LARGEST_ID)))
+    return [*chosen, *matches], True
 
 
 def why_not_in_office(unit: Unit, posts: Iterable[Post], on: date) -> dict[int, str]:

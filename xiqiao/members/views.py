@@ -112,7 +112,7 @@ def index() -> Response:
     own_ids = list(current_user.own_units(*BRANCH))
     enrols_at = unit or (db.session.get(Unit, own_ids[0]) if len(own_ids) == 1 else None)  # for the button 登记党员
     return page(
-        "members/index.html", form=form, found=first_rows(matches, form.number.data), unit=unit, enrols_at=enrols_at
+        "members/index.html", form=form, members=first_rows(matches, form.number.data), unit=unit, enrols_at=enrols_at
     )
 
 
@@ -137,9 +137,9 @@ def show(member_id: int) -> Response:
         superseded=[fact for fact in facts if fact.superseded_at is not None],
         posts=posts_of(member.id),
         today=today(),
-        age=party_age_words(member.party_age_from, today()) if member.is_present else "",
+        party_age=party_age_words(member.party_age_from, today()) if member.is_present else "",
         warnings=warnings,
-        state=standing_text(member),
+        standing=standing_text(member),
         punishment=punishment_text(known(facts, at=None), today()) if member.is_present else "",
     )
 

@@ -26,6 +26,7 @@ from xiqiao.members.visits import (
     is_writer,
     make_visit,
     members_to_visit,
+    open_visits,
     plan_visit,
     unmake_visit,
     visible_visits,
@@ -110,12 +111,13 @@ def elders() -> Response:
         today=day,
         plan=plan_form,
         ticked=ticked_ids(),
-        limits=(in_force(VISIT_AGE), in_force(VISIT_PARTY_AGE)),
-        found=elderly,
+        least_age=in_force(VISIT_AGE),
+        least_party_age=in_force(VISIT_PARTY_AGE),
+        listing=elderly,
         visits=visit_days_of(elderly.rows),
         this_year=date(day.year, 1, 1),
-        age=lambda member: party_age(member.birth, day),
-        years=lambda member: party_age(member.party_age_from, day),
+        age_of=lambda member: party_age(member.birth, day),
+        party_age_of=lambda member: party_age(member.party_age_from, day),
     )
 
 
@@ -125,12 +127,10 @@ def index() -> Response:
     require("list_visits")
     visit_filter = VisitFilter.read()
     form = VisitsMadeForm(data={"made_on": today(), "made_by": current_user.name})
-    visits = visible_visits(current_user)
-    if visit_filter.open_only.data:
-        visits = visits.where(Visit.made_on.is_(None))
+    visits = open_visits(current_user) if visit_filter.open_only.data else visible_visits(current_user)
 
     def make_ticked() -> int:
-        planned = ticked_rows(visits.where(Visit.made_on.is_(None)), Visit.id, MOST_AT_ONCE)
+        planned = ticked_rows(open_visits(current_user), Visit.id, MOST_AT_ONCE)
         ticked = [visit for visit in planned if may("keep_visit", visit.member)]
         if not ticked:
             raise RuleBroken(NONE_TICKED)
@@ -151,10 +151,10 @@ def index() -> Response:
     return page(
         "members/visits.html",
         form.status,
-        shown=visit_filter,
+        visit_filter=visit_filter,
         form=form,
         ticked=ticked_ids(),
-        found=first_rows(visits, visit_filter.number.data),
+        visits=first_rows(visits, visit_filter.number.data),
         today=today(),
     )
 

@@ -122,6 +122,11 @@ def visible_visits(person: Person) -> Select[Visit]:
     )
 
 
+def open_visits(person: Person) -> Select[Visit]:
+    """Select the visible visits that are planned and not made yet."""
+    return visible_visits(person).where(Visit.made_on.is_(None))
+
+
 def _was_of_others(paths: Sequence[str]) -> ColumnElement[bool]:
     """SQL: on the day of the visit the member belonged to a branch outside these units and those merged into them."""
     unit_ids = ids_inside(paths)
