@@ -19,7 +19,7 @@ from xiqiao.core.db import db
 from xiqiao.core.text import day, first_names
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState
 from xiqiao.meetings.roll_names import on_roll
-from xiqiao.meetings.votes.models import DELEGATES, Outcome, Vote, names_elected
+from xiqiao.meetings.votes.models import Outcome, Vote, names_elected
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, OFFICERS, ON_PERSONS
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
@@ -73,7 +73,7 @@ def _decision_steps(meeting: Meeting) -> Iterator[RecordStep]:
     for vote in meeting.votes:
         if vote.outcome is Outcome.PASSED and vote.person_name and vote.decision_key in ON_PERSONS:
             yield from _person_steps(meeting, vote)
-    elections = [vote for vote in meeting.votes if vote.candidates and DELEGATES not in vote.subject]
+    elections = [vote for vote in meeting.votes if vote.candidates and not _is_of_delegates(vote.subject)]
     # The seats may be filled in several rounds.
     committee = names_elected(vote for vote in elections if vote.decision_key != OFFICERS)
     if len(committee) >= COMMITTEE_LEAST:
@@ -82,6 +82,14 @@ def _decision_steps(meeting: Meeting) -> Iterator[RecordStep]:
     for vote in elections:
         kind = post_elected(vote.subject)
         yield from (_post_step(meeting, name, kind) for name in names_elected([vote]))
+
+
+def _is_of_delegates(subject: str) -> bool:
+    """Return whether an election is of delegates to a congress, who get no post in the branch.
+
+    Only its subject tells. A subject that also names a post counts as an election to that post.
+    """
+    return bool(re.search("代表|党代", subject)) and not re.search("委员|支委|书记", subject)
 
 
 def _person_steps(meeting: Meeting, vote: Vote) -> Iterator[RecordStep]:

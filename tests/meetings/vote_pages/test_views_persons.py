@@ -86,7 +86,8 @@ def elect(key, *names, failed=(), subject="选举委员"):
 
 def test_who_was_elected_is_led_to_the_posts(visitor, key, in_db, finalise):
     in_db(lambda: elect(key, "郭美玲", subject="选举党代表"))
-    in_db(lambda: elect(key, "何炳坤", "温家兴", failed=["黄国权"]))
+    in_db(lambda: elect(key, "郭美玲", subject="选举出席镇党代会人选"))
+    in_db(lambda: elect(key, "何炳坤", "温家兴", failed=["黄国权"], subject="党员代表补选委员"))
     finalise(key)
     steps = visitor("feng").open(f"/meetings/{key}")
     assert [f"{name}当选：" in steps for name in ("温家兴", "郭美玲", "黄国权")] == [True, False, False], (

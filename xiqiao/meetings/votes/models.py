@@ -9,8 +9,6 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Versioned
 from xiqiao.core.names import bare_name
 
-#: Word in the subject of an election of delegates to a 党代表大会, who get no post in the branch.
-DELEGATES = "代表"
 #: Columns for the tallies of one member. `TALLY_WORDS` are their labels.
 TALLIES = ("excellent", "qualified", "basic", "unqualified", "invalid")
 
