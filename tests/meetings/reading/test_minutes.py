@@ -24,6 +24,34 @@ def test_what_is_read_is_quoted_as_it_was_written():
         assert all(part in text for fact in facts for part in fact.words.split("…")), name
 
 
+@pytest.mark.parametrize(
+    ("text", "reason", "note"),
+    [
+        ("潘丽萍带孙子去外地请假。", "其他", "带孙子去外地"),
+        ("潘丽萍因公外出请假。", "公出", "因公外出"),
+        ("潘丽萍外出看病请假。", "因病", "外出看病"),
+        ("潘丽萍因外出务工请假。", "外出务工", ""),
+        ("除潘丽萍住院以外全体到会。", "因病", "住院"),
+    ],
+)
+def test_an_absence_keeps_its_reason_in_whole_words(text, reason, note):
+    (absence,) = read(text).attendance.absent
+    assert (absence.reason.label, absence.note) == (reason, note)
+
+
+@pytest.mark.parametrize(
+    ("text", "decision"),
+    [
+        ("支部书记陈志明主持。选举支部委员：温国雄9票，梁惠芳8票。", "election"),
+        ("选举大会由书记主持，应选2名。温国雄9票，梁惠芳8票。", "election"),
+        ("选举温国雄同志为支部书记，温国雄得3票。", "officers"),
+        ("书记候选人温国雄得3票，当选。", "officers"),
+    ],
+)
+def test_a_secretary_who_chairs_an_election_is_not_its_subject(text, decision):
+    assert [vote.decision for vote in read(text).votes] == [decision]
+
+
 def test_nobody_is_given_a_task_whose_name_others_have_too():
     people = RollName(1, "黄建华（1960-03生）"), RollName(2, "黄建华（1988-11生）"), RollName(3, "李少芬")
     tasks = read("鱼塘边的杂草由黄建华清理，1月5日前。水渠由李少芬清理，1月5日前。", people).tasks
