@@ -38,7 +38,8 @@ def minutes_paper(record: Record, mark: str = "") -> Paper:
 def _opening(record: Record) -> str:
     """Return the first paragraph: 2026年11月22日19:30–20:45，温家兴在东一党群服务站主持召开支部党员大会。"""
     kinds = "、".join(record.kinds) or "会议"
-    place = f"在{record.content['place']}" if record.content["place"] else "通过线上方式"
+    online = "通过线上方式" if record.content["online"] else ""
+    place = f"在{record.content['place']}" if record.content["place"] else online
     count = f"应到 {record.figures['expected']} 人，实到 {record.figures['present']} 人。" if record.present else ""
     return f"{record.time_text}，{record.chair}{place}主持召开{kinds}。{count}"
 

@@ -15,11 +15,13 @@ from xiqiao.meetings.votes.voting import written_opinions_text
 
 #: Lines that repeat the table at the top of the paper: 时间：…; 主持：…　记录：…; 应到10人，实到8人.
 HEAD_LINE = re.compile(
-    "(?:本?支部)?应到[^。]*实到[^。]*。?|"
+    "(?:本?支部)?应到[^。]*实到[^。]*。?|[^。]{2,12}主持[^。]{2,12}记录|"
     "(?:会议)?(?:时间|地点|主持人?|记录人?|(?:参加|参会|到会|出席|缺席|请假|列席|应到|实到)(?:人员|情况|人数|党员)?)"
     "[ 　]*[：:][^。]*。?"
 )
-#: Place and people in such a line: 东一祠堂, 温家兴.
+#: First line that is the title of pasted minutes: 党员大会会议记录. A numbered line or a sentence is text.
+TITLE_LINE = re.compile(r"(?![（(]?[一二三四五六七八九十\d]{1,2}[、.．）)])[^，。了\n]*记录")
+#: Place and people in a line of the head: 东一祠堂, 温家兴.
 NAMED_IN_HEAD = re.compile("(?:地点|主持人?|记录人?|列席(?:人员)?)[：:] *([^ 　，。]+)")
 #: End of the sentence of an election. Sentences are stored, so `voting.elect` must not reword it.
 OUTCOME_AT_THE_END = re.compile(f"，(?:{'|'.join(OUTCOMES)})。$")
@@ -71,7 +73,9 @@ def written_blocks(item: AgendaItem, meeting: Meeting) -> list[Block]:
 
 def without_head(blocks: Sequence[Block], head_facts: str) -> list[Block]:
     """Leave out the head of minutes that were pasted whole, except lines with a name that is not in `head_facts`."""
-    head_lines = [*takewhile(lambda block: HEAD_LINE.fullmatch(block.text) or block.text.endswith("记录"), blocks)]
+    if blocks and TITLE_LINE.fullmatch(blocks[0].text):
+        blocks = blocks[1:]
+    head_lines = [*takewhile(lambda block: HEAD_LINE.fullmatch(block.text), blocks)]
     new_lines = []
     for block in head_lines:
         names = "、".join(NAMED_IN_HEAD.findall(block.text)).split("、")
