@@ -20,7 +20,8 @@ from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
-from xiqiao.meetings.transitions import finalise_entered
+from xiqiao.meetings.register_import import RegisterImporter
+from xiqiao.meetings.transitions import archive, finalise_entered
 from xiqiao.meetings.upper_platform import tick_on_platform
 
 ON = date(YEAR - 1, 5, 9)
@@ -162,6 +163,14 @@ def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknow
     last = staged_rows(read_now(batch))[-2:]
     assert [row.action for row in last] == [Action.CONFLICT, Action.NEW]
     assert "实到人数不能多于应到人数" in last[0].changed["原因"][1]
+
+
+def test_an_archived_record_stays_in_the_register_that_goes_out(take_in, person):
+    confirmed(take_in(ASSEMBLY))
+    [meeting] = records()
+    archive(meeting, by=None, at=now())
+    lines = RegisterImporter(Source.WORKBOOK).current_records(meeting.day, person("lin"))
+    assert (meeting.unit, meeting.day) in [(line["unit"], line["day"]) for line in lines]
 
 
 def test_a_batch_goes_back_as_it_came(take_in):

@@ -26,7 +26,7 @@ from xiqiao.imports.importers import Action, Confirmed, RowOutcome, find_changes
 from xiqiao.imports.rows import Row
 from xiqiao.meetings.creation import Outline, refuse_outline
 from xiqiao.meetings.external_records import entered_record
-from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
+from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.queries import LISTED, is_in_year, record_text, visible_meetings, without_void
 from xiqiao.meetings.upper_platform import tick_on_platform
 from xiqiao.organisation.list_importer import ListImporter
@@ -124,7 +124,7 @@ class RegisterImporter(ListImporter):
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         """Yield the final records of that year; for the upper platform those that it has."""
-        final = visible_meetings(by).where(Meeting.state == MeetingState.FINAL, is_in_year(day.year))
+        final = visible_meetings(by).where(Meeting.state.in_(SETTLED), is_in_year(day.year))
         if self.source is Source.PLATFORM:
             final = final.where(or_(Meeting.source == Source.PLATFORM, Meeting.on_platform_at.is_not(None)))
         for record in db.session.scalars(final.options(*LISTED)):
