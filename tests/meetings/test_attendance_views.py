@@ -134,7 +134,7 @@ class TestWhereTheRecordIsWritten:
         answer = feng.submit(drawn, address, htmx=True, status=200, **away)
         assert "已保存" in answer
         lines = lines_of(in_db, key)
-        assert [lines[who].words for who in roll[:3]] == ["缺席，因病", "缺席，孙女摆酒", "未登记"]
+        assert [lines[who].summary_text for who in roll[:3]] == ["缺席，因病", "缺席，孙女摆酒", "未登记"]
         shown = {each["name"]: each["value"] for each in answer.document.all("input") if "name" in each}
         rest = feng.submit(drawn, address, htmx=True, status=200, act="rest", **away, **shown)
         assert rest.response.headers["HX-Retarget"] == "#attendance"

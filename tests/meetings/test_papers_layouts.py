@@ -119,7 +119,7 @@ def test_an_election_names_who_was_elected_and_is_signed_by_those_who_counted(co
     words = words_on(meeting)
     assert "发出选票 3 张，收回 3 张，有效 2 张，废票 1 张。监票人：罗耀祥。" in words
     assert "监票人（签字）" in words
-    assert vote.other_votes_of(elected) == (0, 0), "every valid ballot was for her"
+    assert vote.against_and_abstained(elected) == (0, 0), "every valid ballot was for her"
     assert words.count("未当选") == 1
     assert words.replace("未当选", "").count("当选") == 2
     assert "通过" not in words

@@ -30,7 +30,7 @@ class AttendanceMark:
     made_up_how: str = ""
 
     @property
-    def words(self) -> str:
+    def summary_text(self) -> str:
         """Describe the mark: 缺席，因病，去广州看病; 未登记."""
         parts = [
             self.presence.page_label if self.presence else "未登记",
@@ -87,7 +87,7 @@ def fingerprint_of(mark: AttendanceMark) -> str:
     if mark == AttendanceMark(mark.member_id):
         return ""
     presence = mark.presence.value if mark.presence else ""
-    return f"{presence}-{hashlib.blake2b(mark.words.encode(), digest_size=4).hexdigest()}"
+    return f"{presence}-{hashlib.blake2b(mark.summary_text.encode(), digest_size=4).hexdigest()}"
 
 
 def presence_of_fingerprint(fingerprint: str) -> Presence | None:

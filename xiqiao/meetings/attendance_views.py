@@ -98,7 +98,9 @@ class SheetForm(EditForm):
             field = self._fields.get(f"m{member_id}")
             if field is not None:
                 name = str(field.label.text)
-                self.conflicts.append(Conflict(name, typed_mark.words, stored_mark.words, field_id=field.id))
+                self.conflicts.append(
+                    Conflict(name, typed_mark.summary_text, stored_mark.summary_text, field_id=field.id)
+                )
 
 
 def sheet_for(lines: Sequence[Attendance], version: int) -> SheetForm:

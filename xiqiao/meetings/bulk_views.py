@@ -51,7 +51,7 @@ def _bulk_page(transition: Transition, meetings: list[Meeting], refusals: dict[i
     """Show each record, with its digest and the reason of an earlier refusal."""
     return page(
         "meetings/bulk.html",
-        act=transition,
-        chosen=[(meeting, read_record(meeting), digest_now(meeting), refusals.get(meeting.id)) for meeting in meetings],
-        asked=RecordFilter.read().filter_arguments(),
+        transition=transition,
+        rows=[(meeting, read_record(meeting), digest_now(meeting), refusals.get(meeting.id)) for meeting in meetings],
+        filter_arguments=RecordFilter.read().filter_arguments(),
     )

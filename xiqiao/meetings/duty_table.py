@@ -11,7 +11,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.core.dates import later
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
+from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period, by_quarter
 from xiqiao.meetings.duty_actions import reminded_duties
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.meetings.kind_table import Rhythm
@@ -72,6 +72,15 @@ def branch_board(unit: Unit, board: DutyBoard, quarter: Period, today: date) -> 
     return BranchBoard(unit, quarter=quarter, rows=rows)
 
 
+def duty_sections(board: DutyBoard, period: Period, today: date) -> list[tuple[Period, dict[DutyState, list[Duty]]]]:
+    """Group the duties of a period by quarter, and those of each quarter by state."""
+    sections = []
+    for section_period, duties in by_quarter(board.within(period), period):
+        duties_by_state = grouped_rows((duty.state(today), duty) for duty in duties)
+        sections.append((section_period, {state: duties_by_state[state] for state in DutyState}))
+    return sections
+
+
 @dataclass(frozen=True)
 class BranchRow:
     """Missing meetings of a branch and its groups. `fields`: late and open periods by kind; `above`: parent path."""
@@ -95,7 +104,7 @@ def branch_rows(
     rows = []
     for path, branch_duties in sorted(duties_by_branch.items()):
         times = grouped_rows(((board.name(duty.rule), duty.period.until < today), duty) for duty in branch_duties)
-        fields = {kind: (_times(times[kind, True]), _times(times[kind, False])) for kind in kinds}
+        fields = {kind: (_periods_text(times[kind, True]), _periods_text(times[kind, False])) for kind in kinds}
         is_reminded = all(duty.key in reminded for duty in branch_duties)
         branch = branches.get(path, branch_duties[0].debtor)
         rows.append(
@@ -110,7 +119,7 @@ def branch_rows(
     return rows
 
 
-def _times(duties: Sequence[Duty]) -> str:
+def _periods_text(duties: Sequence[Duty]) -> str:
     """Name the periods of these duties without their year; if there are many, return their number."""
     times = {duty.period: duty.period.label_in_year for duty in duties}
     return "、".join(times.values()) if len(times) <= MOST_NAMED else f"{len(times)} 次"
@@ -135,7 +144,7 @@ def _fields(
             last = max((record for duty in period_duties for record in duty.met_by), key=lambda record: record.day)
             yield BoardField(
                 state=state,
-                words=_day(last.day, months),
+                words=_day_text(last.day, months),
                 url=url_for("meeting.show", meeting_id=last.meeting_id),
                 months=months,
             )
@@ -145,7 +154,7 @@ def _fields(
                 words = "草稿"
                 url = url_for("meeting.show", meeting_id=drafts[0].meeting_id)
             else:
-                words = "补录" if is_late else f"{_day(period.until, months)}前"
+                words = "补录" if is_late else f"{_day_text(period.until, months)}前"
                 since = period.since if is_late else None
                 url = url_for("meeting.new", unit=duty.debtor.unit_id, kind=duty.rule.kind_key, since=since)
             yield BoardField(state=state, words=words, url=url, months=months, is_reminded=duty.key in reminded)
@@ -153,7 +162,7 @@ def _fields(
             yield BoardField(state=state, words=state.label, url="", months=months)
 
 
-def _day(day: date, months: int) -> str:
+def _day_text(day: date, months: int) -> str:
     """Return the day, with its month if the column spans several."""
     return f"{day.day}日" if months == 1 else f"{day.month}月{day.day}日"
 

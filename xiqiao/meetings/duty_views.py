@@ -11,14 +11,13 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import grouped_rows
 from xiqiao.core.forms import PageNumber, ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
 from xiqiao.core.text import first_names
 from xiqiao.imports.exports import as_download
 from xiqiao.meetings.documents.workbooks import duty_workbook
-from xiqiao.meetings.duties import DutyRule, DutyState, Period, by_quarter, period_of
+from xiqiao.meetings.duties import DutyRule, Period, period_of
 from xiqiao.meetings.duty_actions import (
     remind_unit,
     reminded_duties,
@@ -33,6 +32,7 @@ from xiqiao.meetings.duty_table import (
     branch_rows,
     branches_not_enabled,
     by_unit_below,
+    duty_sections,
     hidden_late_duties,
     is_branch_or_group,
     names_below,
@@ -86,11 +86,11 @@ def show(unit_id: int) -> Response:
     return page(
         template,
         unit=unit,
-        shown=period,
+        period=period,
         today=today(),
         left=hidden_late_duties(unit, period, today()) if is_present_quarter else [],
         not_enabled=first_names(not_enabled),
-        switches=switches(period),
+        period_links=period_links(period),
         again=query_of(period),
         **board,
     )
@@ -115,11 +115,7 @@ def _board_of_branch(unit: Unit, period: Period, *, is_enabled: bool) -> dict[st
     `is_enabled`: its duties have begun.
     """
     board = board_of([unit.path], year_of(period.since), all_records=True)
-    sections = []
-    if is_enabled:
-        for section_period, duties in by_quarter(board.within(period), period):
-            duties_by_state = grouped_rows((duty.state(today()), duty) for duty in duties)
-            sections.append((section_period, {state: duties_by_state[state] for state in DutyState}))
+    sections = duty_sections(board, period, today()) if is_enabled else []
     has_table = bool(sections) and period.months < Rhythm.YEAR.months
     return {
         "board": board,
@@ -215,7 +211,7 @@ def unwaive(unit_id: int, kind: str, year: int, month: int) -> Response:
     return go("duty.show", unit_id=unit.id, **query_of(duty.period))
 
 
-def switches(period: Period) -> list[tuple[str, dict[str, Any]]]:
+def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
     """Return label and query of links to the neighbouring periods and to the other length of period."""
     is_year = period.months == Rhythm.YEAR.months
     length = "年" if is_year else "季度"

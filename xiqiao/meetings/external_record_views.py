@@ -162,7 +162,7 @@ def index() -> Response:
     records = finalised_records(person_here(), is_ticked=form.ticked.data)
     found = first_rows(records, form.number.data)
     count = count_all(records, found, form.number.data)
-    return page("meetings/platform.html", form=form, found=found, all=count)
+    return page("meetings/platform.html", form=form, found=found, count=count)
 
 
 @platform.post("")

@@ -46,7 +46,7 @@ FACTS_TO_REGISTER = {
 class RecordStep:
     """Step after 定稿. `action`: label of its button; `url`: page on which it is done; `source`: rule behind it."""
 
-    words: str
+    text: str
     action: str = ""
     url: str = ""
     source: str = ""
@@ -100,9 +100,9 @@ def _person_steps(meeting: Meeting, vote: Vote) -> Iterator[RecordStep]:
     elif vote.member_id:
         entry = _probation_step(meeting, vote)
     url = url_for("meeting_document.index", meeting_id=meeting.id, _anchor="votes")
-    words = f"把大会决议写入{vote.person_name}的入党志愿书，连同请示报上级党委"
+    text = f"把大会决议写入{vote.person_name}的入党志愿书，连同请示报上级党委"
     yield RecordStep(
-        words, action="打印决议、请示", url=url, source=PAPERS_SOURCE, is_done=entry is not None and entry.is_done
+        text, action="打印决议、请示", url=url, source=PAPERS_SOURCE, is_done=entry is not None and entry.is_done
     )
     if entry:
         yield entry
@@ -112,14 +112,14 @@ def _probation_step(meeting: Meeting, vote: Vote) -> RecordStep:
     member = db.session.scalars(
         select(Member).where(Member.id == vote.member_id).options(joinedload(Member.branch))
     ).one()
-    kind, words, action = FACTS_TO_REGISTER[vote.decision_key]
+    kind, text, action = FACTS_TO_REGISTER[vote.decision_key]
     arguments = {"member_id": member.id, "kind": kind.value, "basis": _basis(meeting)}
     url = url_for("member_fact.add", **arguments) if may("keep_member", member) else ""
     facts = valid_facts(facts_of(member.id), kind)
     # 转正 counts from the end of the 预备期, which may be before the meeting. An extension so early is another one.
     is_done = bool(facts) if kind is FactKind.CONFIRMED else any(fact.since >= meeting.day for fact in facts)
     return RecordStep(
-        f"报上级党委批准{words.format(member.name)}，批准后登记",
+        f"报上级党委批准{text.format(member.name)}，批准后登记",
         action=action,
         url=url,
         source=PROBATION_SOURCE,
@@ -133,9 +133,9 @@ def _admission_step(meeting: Meeting, vote: Vote) -> RecordStep:
         Member.branch_id == meeting.unit_id, has_name(vote.person_name), joined_since_meeting
     )
     url = _form_url("enrol_member", "member.enrol", meeting, name=vote.person_name)
-    words = f"报上级党委批准接收{vote.person_name}，批准后登记为预备党员"
+    text = f"报上级党委批准接收{vote.person_name}，批准后登记为预备党员"
     return RecordStep(
-        words,
+        text,
         action="登记党员",
         url=url,
         source=ADMISSION_SOURCE,
@@ -161,16 +161,16 @@ def _post_step(meeting: Meeting, name: str, kind: PostKind | None) -> RecordStep
     # A 委员 may be entered as 组织委员, so any new post will do. A 书记 is often entered as 委员 first.
     is_done = kind in new_posts if kind in (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY) else bool(new_posts)
     url = _form_url("keep_posts", "post.take", meeting, member=member_id, kind=kind.value if kind else None)
-    words = f"{name}当选：报上级党组织，任支部职务的登记任职"
-    return RecordStep(words, action="登记任职", url=url, source=ELECTION_SOURCE, is_done=is_done)
+    text = f"{name}当选：报上级党组织，任支部职务的登记任职"
+    return RecordStep(text, action="登记任职", url=url, source=ELECTION_SOURCE, is_done=is_done)
 
 
 def _committee_step(meeting: Meeting, names: Sequence[str]) -> RecordStep:
     term = latest_term(meeting.unit_id)
     url = _form_url("keep_posts", "term.begin", meeting, name="、".join(names))
-    words = f"{first_names(names)}当选：报上级党组织备案。支部委员会换届的先登记，新一届支委会的名册才对"
+    text = f"{first_names(names)}当选：报上级党组织备案。支部委员会换届的先登记，新一届支委会的名册才对"
     return RecordStep(
-        words,
+        text,
         action="登记换届",
         url=url,
         source=ELECTION_SOURCE,

@@ -162,11 +162,11 @@ class Record:
         """Describe the figures: 应到 12 人，实到 10 人；应到会有表决权 11 人，实到会有表决权 9 人"""
         figures = self.figures
         unmarked_count = sum(line["is_expected"] and not line["presence"] for line in self.content["roll"])
-        words = attendance_text(figures["expected"], figures["present"]) or "没有填写"
-        words += f"（还有 {unmarked_count} 人没有登记）" if unmarked_count else ""
+        text = attendance_text(figures["expected"], figures["present"]) or "没有填写"
+        text += f"（还有 {unmarked_count} 人没有登记）" if unmarked_count else ""
         if figures["entitled"] is None:
-            return words
-        return f"{words}；应到会有表决权 {figures['entitled']} 人，实到会有表决权 {figures['entitled_present']} 人"
+            return text
+        return f"{text}；应到会有表决权 {figures['entitled']} 人，实到会有表决权 {figures['entitled_present']} 人"
 
     @property
     def guests(self) -> list[tuple[str, str]]:
@@ -312,18 +312,18 @@ def _result_text(vote: Content) -> str:
 
 
 def _name_with_notes(line: Content) -> str:
-    words = [line["presence"]] if line["presence"] != IN_THE_ROOM else []
+    notes = [line["presence"]] if line["presence"] != IN_THE_ROOM else []
     if line["standing"] != FULL_MEMBER:
-        words.append(line["standing"])
-    words += times_in(line)
-    return f"{line['name']}（{'，'.join(words)}）" if words else str(line["name"])
+        notes.append(line["standing"])
+    notes += times_in(line)
+    return f"{line['name']}（{'，'.join(notes)}）" if notes else str(line["name"])
 
 
 def _absence_text(line: Content) -> str:
-    words = "，".join(filter(None, (line["absence"], line["note"]))) or "未写明原因"
+    text = "，".join(filter(None, (line["absence"], line["note"]))) or "未写明原因"
     if line["made_up_on"]:
-        words += f"；{day(date.fromisoformat(line['made_up_on']))}补课：{line['made_up_how']}"
-    return words
+        text += f"；{day(date.fromisoformat(line['made_up_on']))}补课：{line['made_up_how']}"
+    return text
 
 
 def readable_content(content: Content, meeting: Meeting) -> Content:

@@ -194,7 +194,7 @@ def _vote(vote: Vote) -> Content:
         "candidates": [
             {
                 **_columns(candidate, "name", "in_favour", "sentence"),
-                **dict(zip(("against", "abstained"), vote.other_votes_of(candidate), strict=True)),
+                **dict(zip(("against", "abstained"), vote.against_and_abstained(candidate), strict=True)),
                 "outcome": candidate.outcome.label,
             }
             for candidate in vote.candidates

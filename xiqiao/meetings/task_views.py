@@ -124,8 +124,15 @@ def index() -> Response:
     form = TaskFilter.read()
     found = first_rows(form.tasks(), form.number.data)
     days = known_days()
-    late = {task.id: working_days_late(task, today(), days) for task in found.rows}
-    return page("meetings/tasks.html", form=form, found=found, late=late, today=today(), asked=form.filter_arguments())
+    days_late_by_task = {task.id: working_days_late(task, today(), days) for task in found.rows}
+    return page(
+        "meetings/tasks.html",
+        form=form,
+        found=found,
+        days_late_by_task=days_late_by_task,
+        today=today(),
+        filter_arguments=form.filter_arguments(),
+    )
 
 
 @tasks.get("/tasks/list.xlsx")
@@ -133,10 +140,10 @@ def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_tasks")
     form = TaskFilter.read()
-    found = read_for_workbook(form.tasks(), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。")
-    record_access("access.tasks_exported", by=current_user, count=len(found), filters=form.words)
+    listed = read_for_workbook(form.tasks(), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。")
+    record_access("access.tasks_exported", by=current_user, count=len(listed), filters=form.conditions_text)
     days = known_days()
-    rows = [task_cells(task, working_days_late(task, today(), days)) for task in found]
+    rows = [task_cells(task, working_days_late(task, today(), days)) for task in listed]
     return list_download(form.title, TASK_HEADERS, rows, "项")
 
 
@@ -147,7 +154,7 @@ def show(task_id: int) -> Response:
 
 def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = None) -> Response:
     """Show a task. `target_form`: refused form, if any."""
-    late = working_days_late(task, today(), known_days())
+    days_late = working_days_late(task, today(), known_days())
     if target_form is None and may("keep_task", task):
         target_form = TargetForm.of(task)
     status = max(form.status, target_form.status if target_form else 200)
@@ -156,7 +163,7 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
         status,
         task=task,
         form=form,
-        late=late,
+        days_late=days_late,
         today=today(),
         target_form=target_form,
         target=shown_target(task, current_user),

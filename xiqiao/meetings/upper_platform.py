@@ -16,6 +16,10 @@ from xiqiao.meetings.queries import LISTED
 from xiqiao.meetings.records import Record
 from xiqiao.organisation.queries import ids_inside
 
+#: Labels of the two fields whose text is also part of 会议内容.
+SUBJECTS = "议题"
+DECISIONS = "会议决议"
+
 
 def finalised_records(person: Person, *, is_ticked: bool) -> Select[Meeting]:
     """Select final records that this person keeps, without those from the upper platform. `is_ticked`: 已录上级平台."""
@@ -56,14 +60,14 @@ def platform_fields(whole_record: Record) -> dict[str, str]:
         "缺席人员及原因": "\n".join(f"{absence.name}：{absence.reason}" for absence in record.absent),
         "不计入应到的到会人员": "、".join(record.others_present),
         "列席人员": "；".join(record.observers),
-        "议题": "\n".join(record.subjects),
+        SUBJECTS: "\n".join(record.subjects),
         "会议内容": "\n\n".join(contents),
-        "会议决议": text_of(decisions),
+        DECISIONS: text_of(decisions),
     }
     return {label: str(value) for label, value in fields.items() if value not in ("", None)}
 
 
 def whole_text(record: Record) -> str:
-    """Return these fields as one text. 会议内容 contains 议题 and 会议决议, which are left out."""
+    """Return the fields of the upper platform as one text, without those that 会议内容 repeats."""
     fields = platform_fields(record).items()
-    return "\n".join(f"{label}：{text}" for label, text in fields if label not in ("议题", "会议决议"))
+    return "\n".join(f"{label}：{text}" for label, text in fields if label not in (SUBJECTS, DECISIONS))

@@ -22,11 +22,11 @@ class Workflow:
     """
 
     def __init__(self, meeting: Meeting) -> None:
-        keeps = bool(may("keep_meeting", meeting))
+        may_keep = bool(may("keep_meeting", meeting))
         may_confirm = bool(may("confirm_meeting", meeting))
-        self.late = late_entry_text(meeting)
+        self.late_entry_text = late_entry_text(meeting)
         self.is_chair = took_chair(person_here(), meeting)
-        self.shows_checks = meeting.is_open and (keeps or may_confirm)
+        self.shows_checks = meeting.is_open and (may_keep or may_confirm)
         #: Changes by 重新核对名册: 加入何大；去掉李二
         self.roll_changes = ""
         self.missing: list[tuple[str, str]] = []
@@ -35,9 +35,9 @@ class Workflow:
         if self.shows_checks:
             self.roll_changes = "；".join(outdated_roll(meeting))
             self.missing = list(unready(meeting, self.proposals))
-            late_hints = [self.late] if self.late else []
+            late_hints = [self.late_entry_text] if self.late_entry_text else []
             self.hints = [*late_hints, *self.proposals.conflicts_with_votes(), *hints(meeting)]
-        self.next_steps = list(next_steps(meeting)) if keeps and meeting.is_settled and meeting.is_kept_here else []
+        self.next_steps = list(next_steps(meeting)) if may_keep and meeting.is_settled and meeting.is_kept_here else []
 
     @cached_property
     def proposals(self) -> Proposals:

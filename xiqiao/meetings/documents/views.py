@@ -159,7 +159,7 @@ def list_file() -> Response:
     form = RecordFilter.read()
     too_many = f"符合条件的记录多于 {ROWS_MOST} 份，请先按年度或单位筛选。"
     meetings = read_for_workbook(select_records(form).options(*LISTED), too_many)
-    record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=form.words)
+    record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=form.conditions_text)
     numbers = numbers_of(meetings)
     rows = [meeting_cells(meeting, numbers.get(meeting.id)) for meeting in meetings]
     return list_download("会议记录列表", MEETING_HEADERS, rows, "份")
@@ -174,7 +174,7 @@ def index(meeting_id: int) -> Response:
         meeting=meeting,
         record=record,
         fields=platform_fields(record),
-        whole=whole_text(record),
+        whole_text=whole_text(record),
         record_files=word_links(meeting, of_record=True),
         other_files=word_links(meeting, of_record=False),
     )

@@ -65,7 +65,7 @@ def meeting_cells(meeting: Meeting, number: int | None) -> list[Value]:
     ]
 
 
-def task_cells(task: Task, late: int) -> list[Value]:
+def task_cells(task: Task, days_late: int) -> list[Value]:
     return [
         task.unit.name,
         task.text,
@@ -73,7 +73,7 @@ def task_cells(task: Task, late: int) -> list[Value]:
         task.owner_name,
         task.due_on.isoformat() if task.due_on else "没有定",
         "已办结" if task.closed_on else "没有办结",
-        late or None,
+        days_late or None,
         task.closed_on.isoformat() if task.closed_on else "",
         task.meeting.sitting.title,
         task.meeting.day.isoformat(),

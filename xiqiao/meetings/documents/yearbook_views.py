@@ -143,7 +143,7 @@ def missing(unit_id: int) -> Response:
         unit=unit,
         form=form,
         year=year,
-        all=yearbooks,
+        yearbooks=yearbooks,
         found=slice_of(yearbooks, form.number.data),
     )
 

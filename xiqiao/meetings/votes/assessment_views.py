@@ -62,9 +62,9 @@ class AssessmentForm(Form):
         """List the people whose rows were changed meanwhile. The form keeps the typed values."""
         self.refuse(error)
         self.conflicts = [
-            Conflict(row.name, row.words, stored_row.words, f"excellent_{row.member_id}")
+            Conflict(row.name, row.summary_text, stored_row.summary_text, f"excellent_{row.member_id}")
             for row, (_, stored_row) in zip(self.assessments(record), tallies_by_member(record), strict=True)
-            if row.words != stored_row.words
+            if row.summary_text != stored_row.summary_text
         ]
         self.seen.data = fingerprint(record.assessments)
 

@@ -101,7 +101,7 @@ def review_doubts(meeting: Meeting) -> Iterator[str]:
 
 def fingerprint(rows: Iterable[Assessment]) -> str:
     """Return a short hash of the stored rows, to notice changes after a form was drawn."""
-    text = ";".join(f"{row.member_id}:{row.words}" for row in rows)
+    text = ";".join(f"{row.member_id}:{row.summary_text}" for row in rows)
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 

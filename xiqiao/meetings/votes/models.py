@@ -65,9 +65,11 @@ class Vote(Model, Versioned):
     against: Mapped[int] = mapped_column(default=0)
     abstained: Mapped[int] = mapped_column(default=0)
     invalid: Mapped[int] = mapped_column(default=0)
+    #: Written opinions that absent people handed in before the meeting: 赞成 (`written`), 反对 and 弃权.
     written: Mapped[int] = mapped_column(default=0)
     written_against: Mapped[int] = mapped_column(default=0)
     written_abstained: Mapped[int] = mapped_column(default=0)
+    #: Ballots issued and returned; None for a vote without ballots.
     issued: Mapped[int | None]
     returned: Mapped[int | None]
     #: 应选人数 of an election.
@@ -91,8 +93,11 @@ class Vote(Model, Versioned):
         defaults = {column.key: column.default.arg for column in columns if column.default is not None}
         super().__init__(**defaults | values)
 
-    def other_votes_of(self, candidate: "Candidate") -> tuple[int | str, int | str]:
-        """Return 反对 and 弃权 of a candidate; “—” if only 赞成 was written down."""
+    def against_and_abstained(self, candidate: "Candidate") -> tuple[int | str, int | str]:
+        """Return 反对 and 弃权 of a candidate; “—” if only 赞成 was written down.
+
+        Missing figures are stored as 0. Two zeros are real only if every valid ballot was for the candidate.
+        """
         sheets = self.present if self.returned is None else self.returned - self.invalid
         is_known = candidate.against or candidate.abstained or candidate.in_favour == sheets
         return (candidate.against, candidate.abstained) if is_known else ("—", "—")
@@ -160,7 +165,7 @@ class Assessment(Model):
         )
 
     @property
-    def words(self) -> str:
+    def summary_text(self) -> str:
         """Describe tallies and grade: 优秀 3、合格 2；评定为优秀"""
         tallies_text = "、".join(
             f"{word} {count}" for word, count in zip(TALLY_WORDS, self.counts, strict=True) if count
