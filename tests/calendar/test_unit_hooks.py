@@ -5,9 +5,10 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.actions import cancel_event, plan_event, publish_event
+from tests.actions import cancel_event, move_event, plan_event, publish_event
 from tests.calendar.conftest import events_of, loaded, unit_named
 from xiqiao.audit.models import Entry
+from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.feeds import Feed, FeedKind, make_feed
 from xiqiao.calendar.models import Event, EventChange, EventState, Part
 from xiqiao.calendar.queries import visible_events
@@ -177,6 +178,18 @@ def test_closing_a_place_names_what_is_still_to_take_place_there(app, publish, r
     ]
     with app.test_request_context(), pytest.raises(RuleBroken, match="处安排要用到"):
         close(hall, on=today(), reason="维修", drawn_from=hall.version, today=today(), by=person("zhou"))
+
+
+def test_day_title_and_link_of_a_series_are_those_of_its_next_event(app, repeat, hall):
+    known = {use.sentence for use in new_uses(app, hall, today())}
+    series = repeat("东二", place=hall, since=SOON, on=today(), until=SOON + timedelta(days=100), title="Z党课")
+    events = events_of(series)
+    first, second = events[:2]
+    first.title = "A党课"
+    move_event(first, first.starts_at + timedelta(days=45), first.ends_at + timedelta(days=45), "停电")
+    expected = (f"{short_day(second.day)}的活动“Z党课”等系列活动 {len(events)} 次", f"/calendar/events/{second.id}")
+    db.session.commit()
+    assert [(use.sentence, use.url) for use in new_uses(app, hall, today(), known)] == [expected]
 
 
 def test_nothing_is_published_at_a_place_that_is_not_open_then(draw_up, hall):

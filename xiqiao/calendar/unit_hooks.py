@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 
 from flask import url_for
-from sqlalchemy import ColumnElement, func, or_, select, update
+from sqlalchemy import ColumnElement, and_, func, or_, select, update
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.date_format import short_day
@@ -15,7 +15,7 @@ from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series import Series
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import Reference, db
+from xiqiao.core.db import Reference, db, grouped_rows
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 from xiqiao.resources.uses import Use
@@ -113,18 +113,12 @@ def _replace_unit(event: Event, unit: Unit, successor: Unit) -> None:
 
 def events_using(resource: Reference, since: date) -> list[Use]:
     """Return the uses of a resource by events: one for each event or series, with a link to the next event."""
-    first_day = func.min(Event.day)
-    first_id = func.min(Event.id)
-    uses = (
-        select(first_day, first_id, func.count(Event.id), func.min(Event.title))
-        .where(RESOURCE_COLUMNS[resource.kind] == resource.id, _is_to_come(since))
-        .group_by(func.coalesce(Event.series_id, -Event.id))
-        .order_by(first_day, first_id)
-    )
-    return [
-        Use(
-            f"{short_day(day)}的活动“{title}”{f'等系列活动 {count} 次' if count > 1 else ''}",
-            url_for("event.show", event_id=event_id),
-        )
-        for day, event_id, count, title in db.session.execute(uses)
-    ]
+    is_to_come = and_(Event.last_day >= since, Event.state.in_(OPEN_STATES))
+    events = select(Event.id, Event.series_id, Event.day, Event.title).order_by(Event.day, Event.id)
+    rows = db.session.execute(events.where(RESOURCE_COLUMNS[resource.kind] == resource.id, is_to_come))
+    uses = []
+    for first, *others in grouped_rows((row.series_id or -row.id, row) for row in rows).values():
+        series_text = f"等系列活动 {len(others) + 1} 次" if others else ""
+        url = url_for("event.show", event_id=first.id)
+        uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
+    return uses
