@@ -13,6 +13,7 @@ from tests.calendar.conftest import drawn_up, loaded, published
 from tests.cast import account
 from xiqiao.accounts.cards import issue_card
 from xiqiao.audit.models import Entry
+from xiqiao.calendar.import_rows import PREFIX
 from xiqiao.calendar.models import Answer, Audience, Reply
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -156,6 +157,13 @@ def test_the_page_of_a_poster_tells_what_hangs_on_the_wall_and_asks_nothing(nobo
     page = nobody.open(f"/p/{uid}")
     assert "红色研学" in page
     assert not [form for form in page.document.forms if form["action"] != "/appearance"]
+
+
+def test_an_event_of_an_imported_plan_has_a_poster_too(nobody, in_db):
+    uid = f"{PREFIX}{'0' * 30}"
+    with in_db:
+        published(title="红色研学").uid = uid
+    assert "红色研学" in nobody.open(f"/p/{uid}")
 
 
 def test_no_poster_of_a_draft_of_a_meeting_of_invited_people_or_of_nothing(nobody, in_db):

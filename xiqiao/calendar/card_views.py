@@ -119,7 +119,7 @@ def answer(code: str, event_id: int, act: str) -> Response:
 
 
 def public_event(uid: str) -> Event:
-    event = poster_event(uid) if uid.isascii() and uid.isalnum() else None
+    event = poster_event(uid) if uid.isprintable() else None  # PostgreSQL refuses NUL
     return event or abort(404)
 
 
