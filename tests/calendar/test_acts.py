@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, edit_event, move_event, plan_event
-from tests.calendar.answers import answer, enter, excuse, states
+from tests.calendar.answers import answer, enter, excuse, member, states
 from tests.calendar.conftest import events_of, loaded
 from tests.cast import one
 from xiqiao.calendar import acts
@@ -190,6 +190,20 @@ def test_a_hall_that_is_taken_then_is_open_until_the_branch_finds_another(publis
         assert len(lacking_rows(act)) == count
     undo(act, person)
     assert loaded(event.id).place == hall
+
+
+def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named(publish, draw_up):
+    event = publish("东一", DAY)
+    event.place = hall = hall_of(event.unit)
+    event.lecturer = lecturer = db.session.scalars(select(Lecturer).order_by(Lecturer.id)).first()
+    next_day = DAY + timedelta(days=1)
+    publish("东二", next_day, title="谈话", place=hall, audience_kind=Audience.INVITED, invitees=[member("谭永福")])
+    plan_event(draw_up("东二", next_day, title="党课", lecturer=lecturer))
+    [(_, lacks)] = all_of(act_on([event]), ActEventState.DONE)
+    assert set(lacks.split("；")) == {
+        f"地点待定：{hall.name}那时有别的安排",
+        f"讲师待定：{lecturer.name}那时有别的安排",
+    }
 
 
 def test_a_lecturer_who_is_taken_then_is_asked_for_on_the_desk_unless_both_events_move(publish):

@@ -23,7 +23,7 @@ from xiqiao.calendar.event_actions import (
     tell_change,
 )
 from xiqiao.calendar.event_plan import plan_of, set_times, unready
-from xiqiao.calendar.models import Change, Event, EventState
+from xiqiao.calendar.models import Audience, Change, Event, EventState
 from xiqiao.calendar.queries import events_with, hall_of
 from xiqiao.calendar.replies import promote
 from xiqiao.core.authority import Person
@@ -91,12 +91,14 @@ def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
     is_moved_along = exists().where(ActEvent.act_id == act.id, ActEvent.event_id == Event.id)
     meanwhile = (Event.starts_at < ends_at, Event.ends_at > starts_at, ~is_moved_along)
     for booking in db.session.scalars(events_with(event.place_id, event.lecturer_id, *meanwhile)).all():
+        is_public = booking.state is not EventState.DRAFT and booking.audience is not Audience.INVITED
+        booking_text = f"“{booking.title}”" if is_public else "别的安排"
         if event.place is not None and booking.place_id == event.place.id:
-            lacks[NO_PLACE] = f"{event.place.name}那时有“{booking.title}”"
+            lacks[NO_PLACE] = f"{event.place.name}那时有{booking_text}"
             event.place = None
             event.place_words = ""
         if event.lecturer is not None and booking.lecturer_id == event.lecturer.id:
-            lacks[NO_LECTURER] = f"{event.lecturer.name}那时有“{booking.title}”"
+            lacks[NO_LECTURER] = f"{event.lecturer.name}那时有{booking_text}"
             event.lecturer = None
     note = "".join(f"{word}，另行通知。" for word in lacks)
     move_event(event, starts_at, ends_at, reason=act.reason, by=by, at=at, note=note)
