@@ -13,8 +13,10 @@ from xiqiao.calendar.agenda_lines import by_day, year_plan
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, events_of_line, lines, lines_up_to, scopes_for
 from xiqiao.calendar.models import Audience, Event, Theme
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.members.models import COMMITTEE, Member, Post
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import COMMITTEE, Fact, Member, Post
 
 #: A day on which nothing of the demonstration takes place: beyond what its series have planned.
 DAY = date(2030, 3, 12)
@@ -78,6 +80,14 @@ def test_a_joint_event_is_that_of_all_who_hold_it(publish, seen):
     assert seen(event, Scope.VILLAGE) == OF_EAST | OF_WEST_ONE
     western = viewer_of_member(somebody_of("西一").id)
     assert event.id in {line.event_id for line in lines(AgendaCriteria(western, Scope.MINE, DAY, DAY))}
+
+
+@pytest.mark.parametrize(("days_left", "is_guest"), [(None, True), (30, True), (0, True), (-1, False)])
+def test_a_guest_belongs_to_the_branch_until_the_last_day_of_the_visit(context, days_left, is_guest):
+    visit = db.session.scalars(select(Fact).where(Fact.kind == FactKind.PARTICIPATION).order_by(Fact.id)).first()
+    visit.until = None if days_left is None else today() + timedelta(days=days_left)
+    db.session.flush()
+    assert (visit.unit_id in viewer_of_member(visit.member_id).unit_ids) is is_guest
 
 
 def somebody_of(branch):

@@ -34,6 +34,7 @@ from xiqiao.calendar.models import (
     event_to_invitee,
 )
 from xiqiao.core.authority import Person, holds_any
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.members.facts import FactKind
@@ -185,7 +186,7 @@ def viewer_of_unit(unit: Unit) -> Viewer:
 
 def viewer_of_member(member_id: int | None, kept_paths: Sequence[str] = (), account_id: int = 0) -> Viewer:
     """Return the viewer for a member, who may have only a personal card. `kept_paths`: see `Viewer`."""
-    rows = db.session.execute(_home_units(), {"member": member_id or 0, "account": account_id})
+    rows = db.session.execute(_home_units(), {"member": member_id or 0, "account": account_id, "today": today()})
     return _viewer_in([(path, kind) for path, kind in rows], kept_paths=kept_paths, member_id=member_id)
 
 
@@ -198,7 +199,7 @@ def _home_units() -> Rows:
     as_guest = select(Fact.unit_id).where(
         Fact.member_id == key,
         Fact.superseded_at.is_(None),
-        Fact.until.is_(None),
+        or_(Fact.until.is_(None), Fact.until >= bindparam("today")),
         Fact.kind.in_((FactKind.PARTICIPATION, FactKind.HOSTED)),
     )
     return select(Unit.path, Unit.kind).where(Unit.id.in_(union_all(of_account, *of_member, as_guest)))
