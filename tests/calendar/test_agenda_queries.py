@@ -240,6 +240,7 @@ def test_few_units_or_their_villages_are_named_so_that_each_finds_its_day(publis
         publish(name, DAY)
         publish(name, DAY + timedelta(days=1))
     publish("樵东村", DAY + timedelta(days=1))
+    publish("东一", DAY + timedelta(days=1), starts="19:00", ends="20:00")
     publish("东一", DAY + timedelta(days=2))
     publish("东一", DAY + timedelta(days=2), starts="19:00", ends="20:00")
     agenda = lines(criteria(person("zhou"), Scope.TOWN, DAY, DAY + timedelta(days=2)))

@@ -229,6 +229,7 @@ def _groups(criteria: AgendaCriteria) -> Rows:
     event = _events_to_group(criteria).c
     village = case((_Parent.parent_id.is_not(None), _Parent.short_name), else_=Unit.short_name)
     unit = Unit.path + "\t" + Unit.short_name + "\t" + village
+    cancelled_unit = case((event.state == EventState.CANCELLED, unit))
     keys = [*(event[key] for key in KEYS), event.own_title]
     groups = (
         select(
@@ -246,7 +247,9 @@ def _groups(criteria: AgendaCriteria) -> Rows:
             func.max(case((event.is_provisional, 1), else_=0)).label("provisional"),
             func.min(case((event.has_open_day, 1), else_=0)).label("has_open_day"),
             _names(unit).label("units"),
-            _names(case((event.state == EventState.CANCELLED, unit))).label("cancelled_units"),
+            func.count(unit.distinct()).label("unit_count"),
+            _names(cancelled_unit).label("cancelled_units"),
+            func.count(cancelled_unit.distinct()).label("cancelled_unit_count"),
         )
         .join(Unit, Unit.id == event.unit_id)
         .outerjoin(_Parent, _Parent.id == Unit.parent_id)
@@ -347,8 +350,8 @@ def _line(group: Row[Any], events: Mapping[int, Event], own_id: int | None) -> A
         place=first_event.place_label if group.has_one_place else "",
         own_event=own_event,
         circle=circle,
-        units=_units_text(group.units, group.events),
-        cancelled_units=_units_text(group.cancelled_units, group.cancelled),
+        units=_units_text(group.units, group.unit_count),
+        cancelled_units=_units_text(group.cancelled_units, group.cancelled_unit_count),
     )
 
 
