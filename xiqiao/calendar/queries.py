@@ -2,29 +2,35 @@
 
 import re
 from collections.abc import Callable, Iterable, Sequence
+from datetime import date
 from functools import partial
 
+from flask import url_for
 from sqlalchemy import ColumnElement, Select, and_, func, literal, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from xiqiao.calendar.models import Audience, Event, EventChange, EventState, EventUnit, Kind, Theme, Whose
+from xiqiao.calendar.date_format import short_day
+from xiqiao.calendar.models import OPEN_STATES, Audience, Event, EventChange, EventState, EventUnit, Kind, Theme, Whose
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.characters import folded
 from xiqiao.core.clock import today
-from xiqiao.core.db import bound_or_404, db, with_key
+from xiqiao.core.db import Reference, bound_or_404, db, grouped_rows, with_key
 from xiqiao.core.statements import built_once
 from xiqiao.core.text import shortened
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, branches, is_inside
 from xiqiao.resources.models import Lecturer, Place, PlaceKind, Route, Stop
 from xiqiao.resources.queries import places
+from xiqiao.resources.uses import Use
 
 #: Units directly below the town that plan for themselves.
 FIRST_LEVEL = (UnitKind.VILLAGE, UnitKind.COMMUNITY, UnitKind.ORGAN_BRANCH, UnitKind.ENTERPRISE_BRANCH)
 #: Most bookings on the page of a place or a lecturer.
 BOOKINGS_SHOWN = 20
+#: Column of an event for each kind of resource.
+RESOURCE_COLUMNS = {"place": Event.place_id, "route": Event.route_id, "lecturer": Event.lecturer_id}
 _RELATIONS = (
     joinedload(Event.unit),
     joinedload(Event.theme),
@@ -171,6 +177,19 @@ def events_with(place_id: int | None, lecturer_id: int | None, *conditions: Colu
     is_used = or_(Event.place_id == (place_id or 0), Event.lecturer_id == (lecturer_id or 0))  # no id is 0
     takes_place = and_(Event.state != EventState.CANCELLED, ~Event.is_without_day())
     return select(Event).where(is_used, takes_place, *conditions).order_by(Event.starts_at)
+
+
+def events_using(resource: Reference, since: date) -> list[Use]:
+    """Return the uses of a resource by events: one for each event or series, with a link to the next event."""
+    is_to_come = and_(Event.last_day >= since, Event.state.in_(OPEN_STATES))
+    events = select(Event.id, Event.series_id, Event.day, Event.title).order_by(Event.day, Event.id)
+    rows = db.session.execute(events.where(RESOURCE_COLUMNS[resource.kind] == resource.id, is_to_come))
+    uses = []
+    for first, *others in grouped_rows((row.series_id or -row.id, row) for row in rows).values():
+        series_text = f"等系列活动 {len(others) + 1} 次" if others else ""
+        url = url_for("event.show", event_id=first.id)
+        uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
+    return uses
 
 
 def units_to_plan_for(viewer: Viewer) -> list[Unit]:

@@ -1,13 +1,11 @@
-"""Events and feeds of a unit that ends, and the events that use a place, a route or a lecturer."""
+"""Events and feeds of a unit that ends."""
 
 from collections.abc import Sequence
-from datetime import date, timedelta
+from datetime import date
 
-from flask import url_for
-from sqlalchemy import ColumnElement, and_, func, or_, select, update
+from sqlalchemy import ColumnElement, func, or_, select, update
 
 from xiqiao.audit.record import record
-from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_actions import drop_events, tell_change
 from xiqiao.calendar.feeds import Feed
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState, EventUnit, Part
@@ -15,24 +13,23 @@ from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series import Series
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import Reference, db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
-from xiqiao.resources.uses import Use
-
-RESOURCE_COLUMNS = {"place": Event.place_id, "route": Event.route_id, "lecturer": Event.lecturer_id}
 
 
 class EventsOnUnits(UnitHooks):
     """Hooks for the end of a unit; past events stay with the unit that held them."""
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        event_count = select(func.count(Event.id)).where(_concerns_event(unit), _is_to_come(on + timedelta(days=1)))
+        event_count = select(func.count(Event.id)).where(
+            _concerns_event(unit), Event.last_day > on, Event.state.in_(OPEN_STATES)
+        )
         series_count = select(func.count(Series.id)).where(
             _concerns_series(unit), or_(Series.until.is_(None), Series.until > on)
         )
         counts = [(db.session.scalar(event_count), "项活动"), (db.session.scalar(series_count), "个系列活动")]
-        uses = "、".join(f"{count} {words}" for count, words in counts if count)
+        uses = "、".join(f"{count} {noun}" for count, noun in counts if count)
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
@@ -70,13 +67,9 @@ def _concerns_event(unit: Unit) -> ColumnElement[bool]:
     return Event.parts.any(EventUnit.unit_id == unit.id)
 
 
-def _is_to_come(since: date) -> ColumnElement[bool]:
-    return (Event.last_day >= since) & Event.state.in_(OPEN_STATES)
-
-
 def _concerns_series(unit: Unit) -> ColumnElement[bool]:
-    is_it = Unit.id == unit.id
-    return or_(Series.unit_id == unit.id, Series.units.any(is_it), Series.audience_units.any(is_it))
+    is_unit = Unit.id == unit.id
+    return or_(Series.unit_id == unit.id, Series.units.any(is_unit), Series.audience_units.any(is_unit))
 
 
 def _hand_on_series(unit: Unit, successor: Unit) -> None:
@@ -109,16 +102,3 @@ def _replace_unit(event: Event, unit: Unit, successor: Unit) -> None:
             event.parts = [row for row in event.parts if (row.unit_id, row.part) != (unit.id, part)]
             if successor not in units:
                 event.parts.append(EventUnit(unit_id=successor.id, part=part, unit=successor))
-
-
-def events_using(resource: Reference, since: date) -> list[Use]:
-    """Return the uses of a resource by events: one for each event or series, with a link to the next event."""
-    is_to_come = and_(Event.last_day >= since, Event.state.in_(OPEN_STATES))
-    events = select(Event.id, Event.series_id, Event.day, Event.title).order_by(Event.day, Event.id)
-    rows = db.session.execute(events.where(RESOURCE_COLUMNS[resource.kind] == resource.id, is_to_come))
-    uses = []
-    for first, *others in grouped_rows((row.series_id or -row.id, row) for row in rows).values():
-        series_text = f"等系列活动 {len(others) + 1} 次" if others else ""
-        url = url_for("event.show", event_id=first.id)
-        uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
-    return uses
