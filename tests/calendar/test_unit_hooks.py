@@ -85,7 +85,9 @@ def test_in_a_merger_the_successor_has_what_is_still_to_come(eastern, publish, m
     assert told[-1].sentence == "承办、参加单位：东九 → 东一。原因：东九并入东一"
     assert loaded(past.id).unit.short_name == "东九"
     assert "calendar.handed_on" in db.session.scalars(select(Entry.act)).all()
-    mine = visible_events(viewer_of(person("feng"))).where(viewer_of(person("feng")).is_for, Event.id == event.id)
+    mine = visible_events(viewer_of(person("feng"))).where(
+        viewer_of(person("feng")).is_participant, Event.id == event.id
+    )
     assert db.session.scalar(mine) is not None
 
 

@@ -39,9 +39,10 @@ NOT_BEGUN_ONLY = (ActKind.MOVE, ActKind.PLACE, ActKind.CANCEL)
 
 
 class EventChoice(EventFilter):
-    """Filter for events of an act. `words`: a day, or parts of the title or the unit's name.
+    """Filter for the events of an act.
 
-    `scope`, `series`: of a line in the calendar. `place`: a 阵地 that closes. `chosen`: ids that were ticked.
+    `words` is a day, or parts of the title or the unit's name. `scope` and `series` identify a line of the calendar.
+    `place` is the id of a 阵地 that closes. `chosen` has the ticked ids, separated by commas.
     """
 
     words = StringField("活动、单位、日期", default="")
@@ -55,6 +56,10 @@ def kept_events() -> Select[Event]:
     """Select the events that this person plans."""
     viewer = viewer_of(person_here())
     return select(Event).where(viewer.may_see(), viewer.keeps()).order_by(Event.day, Event.starts_at, Event.id)
+
+
+def kept_events_by_ids(event_ids: Iterable[int]) -> Select[Event]:
+    return kept_events().where(Event.id.in_(event_ids))
 
 
 def listed_events(form: EventChoice) -> Select[Event]:
@@ -71,7 +76,7 @@ def listed_events(form: EventChoice) -> Select[Event]:
 
 
 def first_of_series(events: Select[Event], *, each_day: bool) -> Select[Event]:
-    """Keep of each series the events of one unit on its first day; `each_day`: on each of its days."""
+    """Keep the first event of each series and state; with `each_day`, the first one of each day."""
     group: list[Any] = [func.coalesce(Event.series_id, -Event.id), Event.state]
     if each_day:
         group.append(Event.day)
@@ -119,7 +124,7 @@ def chosen_events(form: EventChoice) -> Select[Event]:
     if "unread_condition" in g:
         raise RuleBroken(f"{g.unread_condition}更正后再勾选。")
     if form.chosen.data:
-        return kept_events().where(Event.id.in_(filter(None, map(id_of, form.chosen.data.split(",")))))
+        return kept_events_by_ids(filter(None, map(id_of, form.chosen.data.split(","))))
     if form.scope.data and form.day.data:
         line = CalendarQuery.read()
         day = form.day.data

@@ -31,7 +31,8 @@ def month_day(day: date) -> str:
 class Selection:
     """Events of an act, and what all of them have in common ("" if they differ).
 
-    `keys`: id of each event and of its unit. `day`, `last`: first and last day. `is_known`: some are published.
+    `keys` has the id of each event and of its unit. `day` and `last` are the first and the last day. `is_known` is true
+    if at least one event is no draft.
     """
 
     keys: Sequence[tuple[int, int]]
@@ -126,10 +127,11 @@ def title_of(kind: ActKind, selection: Selection, reason: str, *, by_days: int, 
 
 
 def message(act: Act, units: Sequence[str], unchanged_units: Sequence[str], lacking: Sequence[str] = ()) -> str:
-    """Return the text for the groups, complete without a link; "" if there is nothing to tell, or several days.
+    """Return the text for the groups, complete without a link.
 
-    `units`: names of the units that the act changed; `unchanged_units`: of those that it left as they were; `lacking`:
-    of those that still need another hall or lecturer.
+    The text is "" if there is nothing to tell, or if the events are on several days. The arguments are names of units:
+    the act changed events of `units`, and left events of `unchanged_units` as they were. The units in `lacking` still
+    need another hall or lecturer.
     """
     is_undo = act.state is ActState.UNDONE
     if act.state is ActState.UNDOING or (unchanged_units and not units):
@@ -145,7 +147,7 @@ def message(act: Act, units: Sequence[str], unchanged_units: Sequence[str], lack
 
 
 def _unit_lines(act: Act, units: Sequence[str], unchanged_units: Sequence[str]) -> Iterator[str]:
-    """Yield the units of an act by name if they are few, else those that are left out."""
+    """Yield the lines that name the units of an act, if they are few, and the units that are left out."""
     is_named = len(units) <= max(MOST_NAMED, len(unchanged_units))
     if units and is_named:
         yield f"单位：{'、'.join(units)}"

@@ -51,9 +51,10 @@ def begin(
     series: Series | None = None,
     asked: dict[str, Any] | None = None,
 ) -> Act:
-    """Store an act, and process its first portion. `events`: id of each event and of its unit.
+    """Store an act, and process its first portion.
 
-    `series`: the one that the act ends; it may have no events. `asked`: see `Act`.
+    `events` has the id of each event and of its unit. An act that ends a `series` may have no events. `asked` has the
+    options of the act.
     """
     keys = list(dict.fromkeys(events))
     if not keys and series is None:
@@ -95,7 +96,7 @@ def begin_on(
 ) -> Act:
     """Begin an act on these events, with the facts for its message. Raises RuleBroken if there are none.
 
-    `day_off`: the new day (ISO), if it is a day off and that is meant.
+    `day_off` is the new day in ISO format, if it is a holiday and the person confirmed it.
     """
     selection = selection_of(events)
     if selection is None:

@@ -33,8 +33,9 @@ class Circle(Enum):
 class AgendaLine:
     """Line of the calendar on one day: an event, or `count` events of one series or theme.
 
-    `event_id`: the (first) event. `event`: set if there is only one. `own_event`: one of them that is for the person.
-    `place`, `ends_at`: set if all have the same. `units`, `cancelled_units`: in words.
+    `event_id` is the id of the first event, and `event` is set if the line has only one. `own_event` is an event of the
+    line in which the person takes part. `place` and `ends_at` are set if all events agree in them. `units` and
+    `cancelled_units` are texts for display.
     """
 
     day: date

@@ -1,6 +1,6 @@
 """Queries for the lines of the calendar. Events of smaller layers are gathered: 每月5日主题党日 · 302 个支部.
 
-The groups are the same for everybody, and cached; those with an event of the person's own are marked.
+The groups are the same for everybody, and are cached. A group that has an event of the person's own is marked.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -93,7 +93,7 @@ class AgendaCriteria:
 
     @property
     def for_everybody(self) -> "AgendaCriteria":
-        """Return the part without events that only some people may know; but all of the person's own."""
+        """Return the criteria restricted to public events. The scope 我的 stays as it is."""
         return self if self.scope is Scope.MINE else replace(self, is_public=True)
 
 
@@ -262,9 +262,9 @@ def _groups(criteria: AgendaCriteria) -> Rows:
 
 
 def _events_to_group(criteria: AgendaCriteria) -> Subquery:
-    """Select events that everybody may know, others that the person may read, or both for the office.
+    """Select the public events, or the other events that the person may read; for the office, select both.
 
-    `own_title`: that of an event that has its own line beside others of its theme and day.
+    The column `own_title` has the title if that title gets its own line among the events of its theme and day.
     """
     if criteria.is_public:
         may_read = _is_public()
@@ -368,7 +368,7 @@ def events_of_line(
 ) -> Select[Event]:
     """Select the events of a gathered line by unit, the person's own first.
 
-    `like`: id of an event; only those with the same title.
+    If `like` is the id of an event, only events with the same title are selected.
     """
     planned_series = _series_of_other_unit()
     is_in_line = planned_series == series_id if series_id else planned_series.is_(None)
@@ -381,11 +381,11 @@ def events_of_line(
         .outerjoin(Series, Event.series_id == Series.id)
         .where(matches(criteria), Event.layer.in_(GATHERED.get(criteria.scope, ())), Event.day == day, is_in_line)
         .options(*_RELATIONS)
-        .order_by(case((criteria.viewer.is_for, 0), else_=1), Unit.path)
+        .order_by(case((criteria.viewer.is_participant, 0), else_=1), Unit.path)
     )
 
 
 def scopes_for(viewer: Viewer, usual: Scope) -> Sequence[Scope]:
-    """Return the scopes that the viewer can choose, from the usual one on: it is the smallest or the widest."""
+    """Return the scopes that the viewer can choose. The usual scope, 我的 or 全镇, comes first."""
     scopes = [scope for scope in Scope if scope in (Scope.MINE, Scope.TOWN) or home_paths(viewer, scope)]
     return scopes if usual is Scope.MINE else scopes[::-1]

@@ -19,6 +19,9 @@ from xiqiao.core.pages import page
 from xiqiao.core.word import word_of
 from xiqiao.imports.exports import as_download
 
+#: Most changes of an event that have a text to copy.
+CHANGES_SHOWN = 5
+
 
 def published_event(event_id: int) -> Event:
     """Return an event that was published; 404 for a draft."""
@@ -39,7 +42,7 @@ bp = Blueprint("announcement", __name__, url_prefix="/calendar")
 @bp.get("/events/<int:event_id>/text")
 def of_event(event_id: int) -> Response:
     event = published_event(event_id)
-    changes = [(change, change_text(event, change)) for change in changes_of(event.id)[:5]]
+    changes = [(change, change_text(event, change)) for change in changes_of(event.id)[:CHANGES_SHOWN]]
     return page(
         "calendar/text.html",
         heading="通知文字",

@@ -55,7 +55,7 @@ bp.add_app_template_global(lambda event: why_closed(event, today()), "why_no_art
 def index() -> Response:
     require("read_calendar")
     events = first_rows(collecting_events(viewer_of(current_user))).rows
-    return page("calendar/artworks.html", found=events, today=today())  # there are a few a year
+    return page("calendar/artworks.html", events=events, today=today())  # there are a few a year
 
 
 def own_artwork(event: Event, artwork_id: int) -> Artwork:

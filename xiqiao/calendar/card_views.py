@@ -16,14 +16,13 @@ from xiqiao.calendar.event_plan import audience_words
 from xiqiao.calendar.forms import SeatForm
 from xiqiao.calendar.models import Event, NoticeKind, card_signature
 from xiqiao.calendar.photographs import public_photographs
-from xiqiao.calendar.queries import WHOLE_EVENT, poster_event, visible_events
+from xiqiao.calendar.queries import event_of_member, poster_event
 from xiqiao.calendar.reminders import moves_and_cancellations
 from xiqiao.calendar.replies import own_replies, own_reply, queue_length
 from xiqiao.calendar.reply_views import take_answer
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import one_or_404
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import file_or_404, send
@@ -39,12 +38,6 @@ posters = Blueprint("announcement_poster", __name__)
 
 def card_or_404(code: str) -> Card:
     return card_of(code) or abort(404)
-
-
-def event_of(card: Card, event_id: int) -> Event:
-    """Return an event that concerns the holder of the card."""
-    viewer = viewer_of_member(card.member_id)
-    return one_or_404(visible_events(viewer).where(viewer.is_for).options(*WHOLE_EVENT), event_id)
 
 
 @cards.get("")
@@ -81,7 +74,7 @@ def show(code: str) -> Response:
 @outward
 def event(code: str, event_id: int) -> Response:
     card = card_or_404(code)
-    return outward_event_page(event_of(card, event_id), card, SeatForm())
+    return outward_event_page(event_of_member(card.member_id, event_id), card, SeatForm())
 
 
 def outward_event_page(event: Event, card: Card | None = None, form: Form | None = None) -> Response:
@@ -106,7 +99,7 @@ def outward_event_page(event: Event, card: Card | None = None, form: Form | None
 def answer(code: str, event_id: int, act: str) -> Response:
     """Store the reply of a card's holder. The log says that it came by card."""
     card = card_or_404(code)
-    event = event_of(card, event_id)
+    event = event_of_member(card.member_id, event_id)
     by_name = card_signature(card.member)
     form, sentence = take_answer(act, event, lambda: card.member, by=None, by_name=by_name, at=now())
     if sentence:
@@ -115,7 +108,7 @@ def answer(code: str, event_id: int, act: str) -> Response:
             return go("announcement_schedule.show", code=code)
         return go("announcement_schedule.event", code=code, event_id=event_id)
     card = card_or_404(code)
-    return outward_event_page(event_of(card, event_id), card, form)
+    return outward_event_page(event_of_member(card.member_id, event_id), card, form)
 
 
 def public_event(uid: str) -> Event:

@@ -101,10 +101,10 @@ def _holidays(_account: Account) -> Iterator[TodoItem]:
 def _event_line(
     roles: Sequence[str],
     query: Callable[[Any, date], Select[Event]],
+    *,
     single: str,
     several: str,
     action: str,
-    *,
     due: Callable[[Event], date | None] = lambda event: event.day,
     anchor: str | None = None,
 ) -> TodoSource:
@@ -122,16 +122,36 @@ def _event_line(
 
 
 register_todo_sources(
-    _event_line(LOCAL, _without_place, "改期后还缺地点或讲师：{}", "{} 项活动改期后还缺地点或讲师", "去补"),
     _event_line(
-        LOCAL, _drafts, "请定时间地点：{}", "{} 项活动等支部定时间地点", "去安排", due=lambda event: event.window_until
+        LOCAL, _without_place, single="改期后还缺地点或讲师：{}", several="{} 项活动改期后还缺地点或讲师", action="去补"
     ),
-    _event_line(PLANNERS, _without_lecturer, "讲师不能来：{}", "{} 次活动的讲师不能来", "另请一位"),
     _event_line(
-        PLANNERS, _lecturer_gone, "讲师已不在，请另请一位：{}", "{} 次活动的讲师已不在，请另请一位", "去换讲师"
+        LOCAL,
+        _drafts,
+        single="请定时间地点：{}",
+        several="{} 项活动等支部定时间地点",
+        action="去安排",
+        due=lambda event: event.window_until,
     ),
-    _event_line(OFFICE, _unanswered_requests, "等讲师答复：{}", "{} 次讲课等讲师答复", "看活动"),
-    _event_line(PLANNERS, _artworks, "作品征集已截止：{}", "{} 次作品征集已截止", "去选用", anchor="artworks"),
+    _event_line(
+        PLANNERS, _without_lecturer, single="讲师不能来：{}", several="{} 次活动的讲师不能来", action="另请一位"
+    ),
+    _event_line(
+        PLANNERS,
+        _lecturer_gone,
+        single="讲师已不在，请另请一位：{}",
+        several="{} 次活动的讲师已不在，请另请一位",
+        action="去换讲师",
+    ),
+    _event_line(OFFICE, _unanswered_requests, single="等讲师答复：{}", several="{} 次讲课等讲师答复", action="看活动"),
+    _event_line(
+        PLANNERS,
+        _artworks,
+        single="作品征集已截止：{}",
+        several="{} 次作品征集已截止",
+        action="去选用",
+        anchor="artworks",
+    ),
     TodoSource(_guide, OFFICE),
     TodoSource(_holidays, ("manager",)),
 )

@@ -75,7 +75,7 @@ def event_page(event: Event, form: Form) -> Response:
         audience=audience_words(event),
         changes=changes_of(event.id),
         photographs=photographs_of(event),
-        is_fresh=event.id in actions.revocable_ids([event], now()),
+        is_revocable=event.id in actions.revocable_ids([event], now()),
         clashes=clashes(event, viewer_of(person_here())) if may("keep_event", event) else [],
         guide=published_guide(event.day),
         planner=planner_of(event),

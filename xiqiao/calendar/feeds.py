@@ -124,7 +124,7 @@ def _belongs(feed: Feed) -> ColumnElement[bool]:
     if feed.kind is FeedKind.PERSONAL:
         return _is_for_member(feed.account.member_id or 0)
     if feed.kind is FeedKind.THEME:
-        concerns_reader = viewer_of_member(feed.account.member_id or 0).is_for
+        concerns_reader = viewer_of_member(feed.account.member_id or 0).is_participant
         is_in_feed = and_(Event.theme_id == feed.theme_id, or_(Event.layer == Layer.TOWN, concerns_reader))
     elif feed.kind is FeedKind.TOWN or feed.unit is None:
         is_in_feed = Event.layer == Layer.TOWN
@@ -145,7 +145,7 @@ def _is_for_member(member_id: int) -> ColumnElement[bool]:
         SignUp.is_for_now(),
     )
     viewer = viewer_of_member(member_id)
-    return and_(viewer.is_for, or_(Event.audience != Audience.OPEN, has_place, viewer.is_lecturer()))
+    return and_(viewer.is_participant, or_(Event.audience != Audience.OPEN, has_place, viewer.is_lecturer()))
 
 
 def as_feed_event(event: Event, url: str = "") -> FeedEvent:

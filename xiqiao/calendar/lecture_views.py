@@ -24,6 +24,7 @@ from xiqiao.calendar.lectures import (
     decline_lecture,
     has_left,
     lecture_theme,
+    lecturers_to_ask,
     lectures_from,
 )
 from xiqiao.calendar.models import Audience, Event
@@ -41,7 +42,6 @@ from xiqiao.core.paging import first_rows
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Lecturer
-from xiqiao.resources.queries import lecturers
 
 
 class LectureForm(DayForm):
@@ -92,7 +92,7 @@ def index() -> Response:
     require("read_calendar")
     form = EventFilter.read()
     rows = first_rows(lectures_from(form.day.data or today(), viewer_of(current_user)), form.number.data)
-    return page("calendar/lectures.html", form=form, found=rows, now=now())
+    return page("calendar/lectures.html", form=form, listing=rows, now=now())
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -102,14 +102,10 @@ def ask(event_id: int | None = None) -> Response:
     require("plan_events")
     event = calendar.kept_event(event_id) if event_id else None
     units = [event.unit] if event else calendar.units_to_plan_for(viewer_of(current_user))
-    teachers = lecturers()
-    if lecturer_id := id_of(request.args.get("lecturer", "")):
-        teachers = teachers.where(Lecturer.id == lecturer_id)
+    teachers = lecturers_to_ask(id_of(request.args.get("lecturer", "")))
     values = SimpleNamespace(**(_values_of(event) if event else _initial_values(units)))
     form = LectureForm.drawn(values)
-    form.offer(
-        db.session.scalars(teachers).unique(), units, is_for_guests=event is None and holds_any(current_user, OFFICE)
-    )
+    form.offer(teachers, units, is_for_guests=event is None and holds_any(current_user, OFFICE))
     if not is_turned() and form.accepts(
         lambda: ask_lecturer(_plan(form, units, event), event, drawn_from=form.version.data, by=current_user, at=now()),
         values,

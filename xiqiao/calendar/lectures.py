@@ -23,6 +23,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Lecturer
+from xiqiao.resources.queries import lecturers
 
 #: Sign of the theme 听红色党课, whose name the office may change.
 THEME_SIGN = "课"
@@ -86,6 +87,12 @@ def lectures_from(since: date, viewer: Viewer) -> Select[Event]:
     is_lecture = or_(Event.lecturer_id.is_not(None), Event.asked_at.is_not(None))
     lectures = calendar.visible_events(viewer).where(is_lecture, Event.last_day >= since)
     return lectures.options(joinedload(Event.unit), joinedload(Event.lecturer))
+
+
+def lecturers_to_ask(lecturer_id: int | None) -> list[Lecturer]:
+    """Return the lecturers who can be asked; with an id, only that one."""
+    offered = lecturers().where(Lecturer.id == lecturer_id) if lecturer_id else lecturers()
+    return list(db.session.scalars(offered).unique())
 
 
 def lecture_theme(year: int) -> Theme:

@@ -25,6 +25,9 @@ from xiqiao.organisation.queries import ids_inside
 
 #: Most photographs of an event: nobody looks through more, and each lies in every backup.
 MOST_PHOTOGRAPHS = 30
+#: Most photographs on the page of a unit, and beside a month.
+ON_UNIT_PAGE = 4
+BESIDE_MONTH = 6
 
 
 class EventPhotograph(Model):
@@ -69,7 +72,7 @@ def photographs_below(unit: Unit) -> Sequence[EventPhotograph]:
     """Return the latest photographs of the events that a unit or one below it holds."""
     is_below = EventUnit.unit_id.in_(ids_inside([unit.path]))
     is_held = Event.id.in_(select(EventUnit.event_id).where(EventUnit.part == Part.HOLDER, is_below))
-    return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(4)).all()
+    return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(ON_UNIT_PAGE)).all()
 
 
 def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:
@@ -79,7 +82,7 @@ def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:
 
 @built_once
 def _latest_in(criteria: AgendaCriteria) -> Select[EventPhotograph]:
-    return _latest(matches(criteria)).limit(6)
+    return _latest(matches(criteria)).limit(BESIDE_MONTH)
 
 
 def add_photographs(event: Event, received: Sequence[Received], *, by: Person, at: datetime) -> None:

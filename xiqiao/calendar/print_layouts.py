@@ -156,7 +156,7 @@ def plan_rows(agenda: Iterable[AgendaLine], year: int) -> list[PlanRow]:
 
 
 def _without_stragglers(agenda: Sequence[AgendaLine]) -> list[AgendaLine]:
-    """Drop the dates of a series that only a few of its many units have."""
+    """Drop the dates of a series that have at most a tenth of the events of its main date in that month."""
     largest: Counter[tuple[int | None, int]] = Counter()
     for line in agenda:
         key = line.series_id, line.day.month
@@ -253,6 +253,6 @@ def _days(line: AgendaLine, year: int) -> str:
 
 
 def _rhythm(days: Sequence[date]) -> str:
-    """Return 每周四 if nearly all days are Thursdays, since holidays move some; else their number."""
+    """Return 每周四 if four in five days are Thursdays, since holidays move some; else the number of days."""
     name, count = Counter(map(weekday, days)).most_common(1)[0]
     return f"每{name}" if count * 5 >= len(days) * 4 else f"{len(days)} 次"

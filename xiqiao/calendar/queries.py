@@ -12,11 +12,11 @@ from sqlalchemy.orm import joinedload, selectinload
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import OPEN_STATES, Audience, Event, EventChange, EventState, EventUnit, Kind, Theme, Whose
 from xiqiao.calendar.series import Series
-from xiqiao.calendar.viewers import Viewer, viewer_of
+from xiqiao.calendar.viewers import Viewer, viewer_of, viewer_of_member
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.characters import folded
 from xiqiao.core.clock import today
-from xiqiao.core.db import Reference, bound_or_404, db, grouped_rows, with_key
+from xiqiao.core.db import Reference, bound_or_404, db, grouped_rows, one_or_404, with_key
 from xiqiao.core.statements import built_once
 from xiqiao.core.text import shortened
 from xiqiao.organisation.models import Unit, UnitKind
@@ -29,6 +29,8 @@ from xiqiao.resources.uses import Use
 FIRST_LEVEL = (UnitKind.VILLAGE, UnitKind.COMMUNITY, UnitKind.ORGAN_BRANCH, UnitKind.ENTERPRISE_BRANCH)
 #: Most bookings on the page of a place or a lecturer.
 BOOKINGS_SHOWN = 20
+#: Most clashes on the page of an event.
+CLASHES_SHOWN = 10
 #: Column of an event for each kind of resource.
 RESOURCE_COLUMNS = {"place": Event.place_id, "route": Event.route_id, "lecturer": Event.lecturer_id}
 _RELATIONS = (
@@ -145,7 +147,7 @@ def clashes(event: Event, viewer: Viewer) -> list[tuple[Event, bool]]:
     Drafts of others and meetings of invited people take up the place too.
     """
     overlaps = (Event.starts_at < event.ends_at, Event.ends_at > event.starts_at, Event.id != event.id)
-    return bookings(viewer, *overlaps, place_id=event.place_id, lecturer_id=event.lecturer_id, limit=10)
+    return bookings(viewer, *overlaps, place_id=event.place_id, lecturer_id=event.lecturer_id, limit=CLASHES_SHOWN)
 
 
 def bookings_of(resource: Place | Lecturer) -> list[tuple[Event, bool]]:
@@ -225,6 +227,12 @@ def visible_event(event_id: int) -> Event:
 @built_once
 def _visible_event_by_id(template: Viewer) -> Select[Event]:
     return with_key(visible_events(template).options(*WHOLE_EVENT))
+
+
+def event_of_member(member_id: int, event_id: int) -> Event:
+    """Return an event with all that its page shows; 404 unless the member is in its audience or is its lecturer."""
+    viewer = viewer_of_member(member_id)
+    return one_or_404(visible_events(viewer).where(viewer.is_participant).options(*WHOLE_EVENT), event_id)
 
 
 def poster_event(uid: str) -> Event | None:

@@ -114,15 +114,15 @@ def index(event_id: int) -> Response:
 def replies_page(
     event: Event, summary: replies.ReplySummary, form: RepliesForm, phones: dict[int, str] | None = None
 ) -> Response:
-    """Return the page of replies. `seen` in it is the moment up to which it shows them; ticks are kept."""
+    """Return the page of replies. Its form sends `drawn_at` back as `seen`, for `refuse_unseen_answers`."""
     return page(
         "calendar/replies.html",
         form.status,
         event=event,
-        answered=summary,
+        summary=summary,
         form=form,
         phones=phones,
-        seen=now().isoformat(),
+        drawn_at=now().isoformat(),
         ticked=ticked_ids(),
     )
 
@@ -137,7 +137,7 @@ def sign_ups_page(event: Event, form: OthersForm) -> Response:
         form=form,
         rows=[row for row in all_rows if row.member in own_members],
         queue=replies.waiting_list(event.id),
-        given=replies.count_taken(event.id),
+        taken_count=replies.count_taken(event.id),
         is_over=event.starts_at <= now(),
     )
 
@@ -256,7 +256,13 @@ def arrivals_page(event: Event, form: SeatForm) -> Response:
     arrived_members = [member for member in people_who_came(event) if member in people]
     url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
     return page(
-        "calendar/arrivals.html", form.status, event=event, people=people, came=arrived_members, url=url, form=form
+        "calendar/arrivals.html",
+        form.status,
+        event=event,
+        people=people,
+        arrived_members=arrived_members,
+        url=url,
+        form=form,
     )
 
 
@@ -307,7 +313,7 @@ def door_code(event: Event) -> str:
     return code_for("door", event.id, f"{event.uid}:{event.day}")
 
 
-def at_this_door(event_id: int, code: str) -> Event:
+def event_by_door_code(event_id: int, code: str) -> Event:
     """Return the event if the code is the one at its door, and only on its days."""
     event = read_event(event_id)
     if not is_proved(code, "door", event.id, f"{event.uid}:{event.day}"):
@@ -319,7 +325,7 @@ def at_this_door(event_id: int, code: str) -> Event:
 
 @bp.get("/door/<code>")
 def at_the_door(event_id: int, code: str) -> Response:
-    event = at_this_door(event_id, code)
+    event = event_by_door_code(event_id, code)
     return page(
         "ui/ask.html",
         form=Form(),
@@ -333,7 +339,7 @@ def at_the_door(event_id: int, code: str) -> Response:
 
 @bp.post("/door/<code>")
 def arrive_myself(event_id: int, code: str) -> Response:
-    event = at_this_door(event_id, code)
+    event = event_by_door_code(event_id, code)
     replies.arrive(event, own_member(), by=current_user, at=now())
     say("已登记到场。")
     return go("event.show", event_id=event.id)

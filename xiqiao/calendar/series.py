@@ -36,6 +36,10 @@ series_to_member = link_table("series_to_member", series_id="series.id", member_
 MOST_EVENTS = 5000
 #: Most days of a series that are listed: a year of weeks.
 DAYS_LISTED = 53
+#: Most dates in a preview.
+DATES_PREVIEWED = 12
+#: Most titles of similar events in a preview.
+DOUBLES_PREVIEWED = 3
 
 
 class Series(Model, Planned, Versioned):
@@ -171,10 +175,10 @@ def horizon(series: Series, today: date) -> date:
 
 @dataclass(frozen=True)
 class SeriesPreview:
-    """Preview of a series. `dates`: the first ones. `count`: how many events are planned at once.
+    """Preview of a series, with its first dates and the number of events that are planned at once.
 
-    `doubles`: title of a similar event, and how many of the units have it already on these days (in these months, if
-    the series is monthly).
+    `doubles` has the titles of similar events, each with the number of units that hold such an event on a day of the
+    series. For a monthly series, any day of its months counts.
     """
 
     dates: list[Occurrence]
@@ -201,9 +205,9 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
         .group_by(Event.title)
         .order_by(func.count(Event.unit_id.distinct()).desc())
     )
-    doubles = [(title, unit_count) for title, unit_count in db.session.execute(similar.limit(3))]
+    doubles = [(title, unit_count) for title, unit_count in db.session.execute(similar.limit(DOUBLES_PREVIEWED))]
     units = len(series.units)
-    return SeriesPreview(dates=planned[:12], units=units, count=len(planned) * units, doubles=doubles)
+    return SeriesPreview(dates=planned[:DATES_PREVIEWED], units=units, count=len(planned) * units, doubles=doubles)
 
 
 def new_series(

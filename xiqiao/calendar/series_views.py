@@ -146,7 +146,7 @@ def offer(form: SeriesForm, unit: Unit, series: Series | None = None) -> None:
 
 
 def series_from(form: SeriesForm, unit: Unit) -> Series:
-    """Return the unsaved series that the form describes. The form then has its end and its units."""
+    """Return the unsaved series that the form describes, and write its computed end and units into the form."""
     if form.old_series is not None:
         form.ends.data = form.ends_minute
         form.ends.raw_data = None
@@ -198,7 +198,7 @@ def index() -> Response:
     require("plan_events")
     form = PageNumber.read()
     rows = first_rows(series_inside(viewer_of(current_user).kept_paths), form.number.data)
-    return page("calendar/series_index.html", found=rows, form=form, today=today())
+    return page("calendar/series_index.html", listing=rows, form=form, today=today())
 
 
 def kept_series(series_id: int) -> Series:

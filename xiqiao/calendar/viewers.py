@@ -49,10 +49,11 @@ _AudienceUnit = aliased(EventUnit)
 
 @dataclass(frozen=True)
 class Viewer:
-    """Reader of the calendar. `unit_ids`: units to which the person belongs, up to the town.
+    """Reader of the calendar.
 
-    `branches`, `villages`: paths of these among them. `kept_paths`: units whose calendar the person keeps; "/" for the
-    office, which keeps all.
+    `unit_ids` has the person's units and all units above them. `branches` and `villages` have the paths of the person's
+    branches and villages. `kept_paths` has the paths of the units whose calendar the person keeps; the office keeps
+    all, and has "/".
     """
 
     member_id: int | None
@@ -63,11 +64,12 @@ class Viewer:
 
     @property
     def template(self) -> "Viewer":
-        """Return the viewer with bind parameters for the person, to cache statements; `parameters`: their values."""
+        """Return a viewer with bind parameters instead of the person's ids, so that statements can be cached."""
         return _template(self.kept_paths)
 
     @property
     def parameters(self) -> dict[str, Any]:
+        """Return the values for the bind parameters of `template`."""
         return {"viewer": self._member_key, "units_of_viewer": [*self.unit_ids]}
 
     @property
@@ -76,23 +78,24 @@ class Viewer:
 
     @property
     def _member_key(self) -> int:
-        return 0 if self.member_id is None else self.member_id
+        return 0 if self.member_id is None else self.member_id  # no member has the id 0
 
     @cached_property
-    def is_for(self) -> ColumnElement[bool]:
-        """SQL: the event concerns this person, who is to come or to speak there.
+    def is_participant(self) -> ColumnElement[bool]:
+        """SQL: the person is in the audience of the event, or is its lecturer.
 
         The subquery finds the few events that name the person or their units, so that the database skips all others.
-        The expression is cached, since building it takes longer than some reads, and most of them contain it.
+        The expression is cached, since most queries of the calendar contain it and it is slow to build.
         """
         lectures = select(Event.id).where(self.is_lecturer())
         return and_(
-            Event.id.in_(union_all(*self._events_by_name(), lectures)), or_(self._is_addressed(), self.is_lecturer())
+            Event.id.in_(union_all(*self._audience_event_ids(), lectures)),
+            or_(self._is_addressed(), self.is_lecturer()),
         )
 
     def is_audience(self) -> ColumnElement[bool]:
         """SQL: the person is to come, or may sign up."""
-        return and_(Event.id.in_(union_all(*self._events_by_name())), self._is_addressed())
+        return and_(Event.id.in_(union_all(*self._audience_event_ids())), self._is_addressed())
 
     def is_lecturer(self) -> ColumnElement[bool]:
         return Event.lecturer_id.in_(select(Lecturer.id).where(Lecturer.member_id == self._member_key))
@@ -103,7 +106,7 @@ class Viewer:
 
     def is_own(self) -> ColumnElement[bool]:
         """SQL: the event is listed under 我的."""
-        return and_(self.is_for, self.is_joined())
+        return and_(self.is_participant, self.is_joined())
 
     def is_joined(self) -> ColumnElement[bool]:
         """SQL: the person signed up or speaks there, or the event does not belong to a series with sign-up."""
@@ -114,7 +117,7 @@ class Viewer:
         )
         return or_(Event.audience != Audience.OPEN, Event.series_id.is_(None), took_part, self.is_lecturer())
 
-    def _events_by_name(self) -> tuple[Select[int], Select[int]]:
+    def _audience_event_ids(self) -> tuple[Select[int], Select[int]]:
         """Return queries for the ids of events whose audience names a unit of the person, or the person."""
         return (
             select(EventUnit.event_id).where(EventUnit.part == Part.AUDIENCE, EventUnit.unit_id.in_(self.unit_ids)),
@@ -122,6 +125,7 @@ class Viewer:
         )
 
     def _is_addressed(self) -> ColumnElement[bool]:
+        """SQL: the person is invited, or the event is not restricted to invitees or to a committee without them."""
         in_circle = or_(Event.whose != Whose.COMMITTEE, self._sits_on_committee())
         return or_(and_(Event.audience != Audience.INVITED, in_circle), self._is_invited())
 
@@ -157,8 +161,9 @@ class Viewer:
     def may_see(self) -> ColumnElement[bool]:
         """SQL: the person may read the event.
 
-        Drafts are for those who plan them and for a lecturer who is asked; meetings of invited people for these, their
-        lecturer and their holders; all others for everybody.
+        People who keep the calendar of its unit always may. A draft is also visible to a lecturer who is asked. A
+        meeting of invited people is also visible to its invitees, its lecturer and its other holders. Every other event
+        is visible to everybody.
         """
         is_reader = or_(Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._holds())
         return or_(and_(Event.state != EventState.DRAFT, is_reader), self.is_asked(), self.keeps())

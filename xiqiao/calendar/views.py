@@ -189,4 +189,4 @@ def gathered(year: int, month: int, day: int) -> Response:
     on = day_or_404(year, month, day)
     group = events_of_line(form.criteria(viewer, on, on), on, series_id=form.series.data, like=form.like.data)
     events = first_rows(group, form.number.data)
-    return page("calendar/gathered.html", on=on, found=events, **common_context(form, viewer, on))
+    return page("calendar/gathered.html", on=on, listing=events, **common_context(form, viewer, on))
