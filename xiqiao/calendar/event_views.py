@@ -1,6 +1,6 @@
 """Pages of one event: plan, edit, publish, move and cancel it. Everybody who sees the event may read its 附件."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -9,7 +9,7 @@ from flask_login import current_user
 from wtforms.validators import Optional
 
 from xiqiao.calendar import event_actions as actions
-from xiqiao.calendar.date_format import near_words
+from xiqiao.calendar.date_format import near_words, short_day
 from xiqiao.calendar.day_fields import is_turned, note_day_off, picker_of
 from xiqiao.calendar.event_plan import audience_words
 from xiqiao.calendar.forms import (
@@ -31,6 +31,7 @@ from xiqiao.calendar.queries import (
     bookings_of,
     changes_of,
     clashes,
+    coming_uses,
     kept_event,
     planner_of,
     read_event,
@@ -41,7 +42,7 @@ from xiqiao.calendar.replies import excuse_of_lecturer, own_reply
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import minute_of, now, today
-from xiqiao.core.db import db
+from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
 from xiqiao.core.fields import DayField
 from xiqiao.core.forms import Form, QueryForm, ask
@@ -53,6 +54,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import find_units
 from xiqiao.organisation.views import UnitSearch, unit_or_404
 from xiqiao.resources.models import Route
+from xiqiao.resources.uses import Use
 
 bp = Blueprint("event", __name__, url_prefix="/calendar/events")
 bp.add_app_template_global(bookings_of)  # for the page of a place or a lecturer
@@ -88,6 +90,16 @@ def event_page(event: Event, form: Form) -> Response:
 def link_to(event: Event) -> tuple[str, str]:
     """Return URL and label of the link back to an event."""
     return url_for("event.show", event_id=event.id), event.title
+
+
+def events_using(resource: Reference, since: date) -> list[Use]:
+    """Return the links for the page that closes a resource: one for each single event, and for each series."""
+    uses = []
+    for first, *others in coming_uses(resource, since):
+        series_text = f"等系列活动 {len(others) + 1} 次" if others else ""
+        url = url_for("event.show", event_id=first.id)
+        uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
+    return uses
 
 
 def refuse_answer_to_old_time(event: Event) -> None:

@@ -4,12 +4,11 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from functools import partial
+from typing import Any
 
-from flask import url_for
-from sqlalchemy import ColumnElement, Select, and_, func, literal, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, func, literal, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
-from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import OPEN_STATES, Audience, Event, EventChange, EventState, EventUnit, Kind, Theme, Whose
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.viewers import Viewer, viewer_of, viewer_of_member
@@ -23,7 +22,6 @@ from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, branches, is_inside
 from xiqiao.resources.models import Lecturer, Place, PlaceKind, Route, Stop
 from xiqiao.resources.queries import places
-from xiqiao.resources.uses import Use
 
 #: Units directly below the town that plan for themselves.
 FIRST_LEVEL = (UnitKind.VILLAGE, UnitKind.COMMUNITY, UnitKind.ORGAN_BRANCH, UnitKind.ENTERPRISE_BRANCH)
@@ -181,17 +179,12 @@ def events_with(place_id: int | None, lecturer_id: int | None, *conditions: Colu
     return select(Event).where(is_used, takes_place, *conditions).order_by(Event.starts_at)
 
 
-def events_using(resource: Reference, since: date) -> list[Use]:
-    """Return the uses of a resource by events: one for each event or series, with a link to the next event."""
+def coming_uses(resource: Reference, since: date) -> list[list[Row[Any]]]:
+    """Return id, day and title of the open events that use a resource, grouped by series, the next event first."""
     is_to_come = and_(Event.last_day >= since, Event.state.in_(OPEN_STATES))
     events = select(Event.id, Event.series_id, Event.day, Event.title).order_by(Event.day, Event.id)
     rows = db.session.execute(events.where(RESOURCE_COLUMNS[resource.kind] == resource.id, is_to_come))
-    uses = []
-    for first, *others in grouped_rows((row.series_id or -row.id, row) for row in rows).values():
-        series_text = f"等系列活动 {len(others) + 1} 次" if others else ""
-        url = url_for("event.show", event_id=first.id)
-        uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
-    return uses
+    return list(grouped_rows((row.series_id or -row.id, row) for row in rows).values())
 
 
 def units_to_plan_for(viewer: Viewer) -> list[Unit]:
