@@ -124,7 +124,7 @@ def text_of(cell: Any) -> str:
     if cell is None:
         return ""
     if isinstance(cell, dict):
-        if "long" in cell:
+        if "long" in cell:  # `private_data.LONG_NUMBER`
             raise ValueError("数字过长，可能是两个号码连在一起，没有读入。")
         if "e" in cell:
             raise ValueError(f"公式出错（{cell['e']}），请改成文字或数字。")

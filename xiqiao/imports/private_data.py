@@ -7,7 +7,7 @@ from typing import Any
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import HEADER_WITHIN, Header, Headers, plain_header
 from xiqiao.imports.header_rows import find_header
-from xiqiao.imports.headings import FORBIDDEN
+from xiqiao.imports.headings import forbidden_word
 from xiqiao.imports.layout import UnreadLayout, unread_layout
 from xiqiao.imports.workbook import RawSheet
 
@@ -15,24 +15,30 @@ from xiqiao.imports.workbook import RawSheet
 ID_DIGITS = 15
 #: ID number in one piece, or with spaces: 440682 19800501 1234.
 ID_NUMBER = re.compile(r"\d{15,}[XxＸｘ]?|(?<!\d)\d{6}[\s-]*\d{4}[\s-]*\d{4}[\s-]*\d{3}[\dXxＸｘ]")
+#: Stored instead of a numeric cell that may be an ID number. `cells.text_of` refuses it with a sentence.
+LONG_NUMBER = {"long": True}
 TWO_PHONES = re.compile(r"(?<!\d)(1[3-9]\d{9})(1[3-9]\d{9})(?!\d)")
 
 
 def without_private_data(sheet: RawSheet, headers: Headers) -> RawSheet:
-    """Remove the columns that are never read, and ID numbers wherever they stand."""
+    """Remove the columns that are never read, and ID numbers wherever they stand.
+
+    The header of such a column stays, so that the preview can say why the column is not read.
+    """
     header = find_header(sheet, headers)
     has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
     forbidden_places = _forbidden_places(sheet, header)
 
-    def kept_value(place: int, cell: Any) -> Any:
+    def kept_value(number: int, place: int, cell: Any) -> Any:
         if has_cards:  # an address may stand anywhere, so only the labels are kept
             return cell if plain_header(shown_text(cell)) in headers.by_header else None
-        if place in forbidden_places and not FORBIDDEN.search(shown_text(cell)):
-            return None  # the header stays, to say why the column is not read
+        is_in_header = header is not None and header.first <= number <= header.last
+        if place in forbidden_places and not is_in_header:
+            return forbidden_word(shown_text(cell))  # a person may yet choose this row as the header
         return _without_id_number(cell)
 
     rows = [
-        (number, is_hidden, [kept_value(place, cell) for place, cell in enumerate(cells)])
+        (number, is_hidden, [kept_value(number, place, cell) for place, cell in enumerate(cells)])
         for number, is_hidden, cells in sheet.rows
     ]
     return replace(sheet, rows=rows)
@@ -48,7 +54,7 @@ def _forbidden_places(sheet: RawSheet, header: Header | None) -> set[int]:
         for number, _, cells in sheet.rows
         if number in header_rows
         for place, cell in enumerate(cells)
-        if FORBIDDEN.search(shown_text(cell))
+        if forbidden_word(shown_text(cell))
     }
     for top, left, _, right in sheet.merged:
         if header and top in header_rows and left - 1 in places:
@@ -60,4 +66,4 @@ def _without_id_number(cell: Any) -> Any:
     if isinstance(cell, str) and len(cell) >= ID_DIGITS:
         phones_apart = TWO_PHONES.sub(r"\1、\2", cell)  # two phones that are run together look like an ID number
         return ID_NUMBER.sub("", phones_apart)
-    return {"long": True} if isinstance(cell, int | float) and abs(cell) >= 10 ** (ID_DIGITS - 1) else cell
+    return LONG_NUMBER if isinstance(cell, int | float) and abs(cell) >= 10 ** (ID_DIGITS - 1) else cell

@@ -11,7 +11,7 @@ from xiqiao.core.characters import plain_signs
 from xiqiao.imports.cells import NOTHING, SERIAL_TEXT, UNFILLED, Of1904, Value, shown_text
 from xiqiao.imports.columns import HEADER_WITHIN, UNIT, WHICH_ONE, Column, Header, Headers, plain_header, spaceless
 from xiqiao.imports.header_rows import find_header
-from xiqiao.imports.headings import FORBIDDEN, LINE_NUMBER, ColumnHeading, Doubt, find_doubts, heading_of
+from xiqiao.imports.headings import LINE_NUMBER, ColumnHeading, Doubt, find_doubts, forbidden_word, heading_of
 from xiqiao.imports.layout import MONTH, UnreadLayout, unread_layout
 from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.rows import NOTE, WARNING, FindingLevel, Row, RowFinding
@@ -181,7 +181,7 @@ class SheetTable:
             key = ""
             if place in columns:
                 key = columns[place].key
-            elif FORBIDDEN.search(word):
+            elif forbidden_word(word):
                 note(NOTE, "本系统不收身份证号和住址，这一列没有读入。", kind=FindingKind.PRIVATE)
                 continue
             elif not self.sheet.samples(place, header.last) or LINE_NUMBER.fullmatch(plain_header(word)):
