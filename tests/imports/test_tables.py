@@ -88,6 +88,12 @@ def test_a_sheet_without_header_is_not_read_and_says_what_was_looked_for(read):
     assert "没有找到表头（要有：姓名、性别）" in findings[0].sentence
 
 
+@pytest.mark.parametrize(("second_cell", "warnings"), [(None, []), ("丙", ["这一列没有表头，没有读入。"])])
+def test_a_single_cell_beside_the_table_is_no_column(read, second_cell, warnings):
+    _, findings = read([HEAD, [*HE, "甲、乙"], [*LU, second_cell]])
+    assert [finding.sentence for finding in findings] == warnings
+
+
 def test_two_sheets_of_one_name_are_not_read():
     sheet = RawSheet("东一", False, [(1, False, HEAD), (2, False, HE)], [], frozenset(), False)
     tables = read_workbook([sheet, sheet], COLUMNS, {})

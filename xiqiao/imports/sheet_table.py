@@ -174,8 +174,11 @@ class SheetTable:
         header = self.header
         width = max(len(cells) for _, _, cells in self.sheet.rows)
         for place in {*range(width)} - self.header_words.keys():
-            if "、" in (samples := self.sheet.samples(place, header.last)):  # two cells; a single one is a remark
-                self.note(WARNING, "这一列没有表头，没有读入。", number=header.last, place=place, cell=samples)
+            samples = self.sheet.samples(place, header.last)
+            if len(samples) > 1:  # a single cell is a remark
+                self.note(
+                    WARNING, "这一列没有表头，没有读入。", number=header.last, place=place, cell="、".join(samples)
+                )
         for place, word in self.header_words.items():
             note = partial(self.note, number=header.last, place=place, cell=word)
             key = ""
