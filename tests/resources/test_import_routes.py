@@ -63,6 +63,11 @@ def test_a_time_behind_a_stop_is_left_out_and_said():
     )
 
 
+@pytest.mark.parametrize(("cell", "name"), [("12.4宪法广场", "12.4宪法广场"), ("（40分钟）", None)])
+def test_the_name_of_a_stop_is_neither_cut_nor_made_up(cell, name):
+    assert stop_name(cell) == name
+
+
 def test_a_theme_that_the_office_does_not_have_is_a_question(take_in, read_again):
     batch = take_in(book([HEAD, ["东村线", "红色旅游", "→".join(["码头"] * 31)]], sheet="线路"), "routes")
     assert "红色岁月" in batch.questions["“红色旅游”是哪个主题？"]

@@ -13,6 +13,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action, importers
 from xiqiao.resources.actions import add_resource, edit_resource
+from xiqiao.resources.import_lecturers import audiences_in, topics
 from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind, Route, Stop
 from xiqiao.resources.stops import add_stop
 
@@ -135,11 +136,27 @@ def test_a_place_that_was_changed_since_is_not_taken_back(take_in, place, person
         rolled_back(batch)
 
 
+@pytest.mark.parametrize(
+    ("cell", "titles"),
+    [
+        ("12.4国家宪法日宣讲；十九、二十大精神", "12.4国家宪法日宣讲\n十九、二十大精神"),
+        ("1.2026年两会精神\n\n二、读懂党章", "2026年两会精神\n读懂党章"),
+        (None, None),
+    ],
+)
+def test_a_topic_loses_only_the_number_of_its_line(cell, titles):
+    assert topics(cell) == titles
+
+
+def test_a_lone_preposition_names_no_audience(context):
+    assert audiences_in("进 企业") == (["企业"], [])
+
+
 LECTURERS = ["讲师", "工作单位", "职务", "宣讲题目", "宣讲对象", "联系电话"]
 
 
 def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecturer, person):
-    phone, topics = lecturer("何炳坤").phone, lecturer("何炳坤").topics
+    phone, old_topics = lecturer("何炳坤").phone, lecturer("何炳坤").topics
     rows = [
         ["陆静怡", "樵东村", "镇委党校教师", "1.读懂党章\n2、新时代的乡村", "学校、进企业、进农村、公园", 13800001999],
         ["何炳坤", "东一", "别的介绍", "别的课题", None, None],
@@ -167,7 +184,7 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
     ), "empty cells erase nothing"
     rolled_back(batch)
     assert not db.session.scalars(select(Lecturer).where(Lecturer.name == "陆静怡")).all()
-    assert lecturer("何炳坤").topics == topics
+    assert lecturer("何炳坤").topics == old_topics
 
 
 def test_two_lecturers_in_one_cell_are_two_people(context, person):

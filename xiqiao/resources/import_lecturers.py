@@ -12,6 +12,7 @@ from xiqiao.core.authority import Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.fields import too_long
 from xiqiao.core.phones import masked_phone
+from xiqiao.core.text import numeral
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.described import column_of
@@ -30,8 +31,6 @@ from xiqiao.rulebook.queries import in_force
 
 LONGEST_TOPIC = 60
 BETWEEN_TOPICS = re.compile(r"[\n;；]+")
-#: Number before a topic.
-NUMBER = re.compile(r"^\s*(?:\d+|[一二三四五六七八九十]+)\s*[.、．]\s*")
 
 #: Facts of a lecturer besides name and unit, with their labels.
 FACTS = {"introduction": "介绍", "phone": "手机", **LIST_LABELS}
@@ -44,10 +43,15 @@ FIRST_TOPICS = tuple(f"{word}{number}" for word in ("课题", *TOPICS) for numbe
 
 
 def topics(cell: Any) -> cells.Value:
-    """Read topics, one a line or with ；between."""
-    lines = BETWEEN_TOPICS.split(str(cells.paragraphs(2000)(cell) or ""))
-    titles = [NUMBER.sub("", line).strip() for line in lines]
-    if error := too_long(max(titles, key=len), LONGEST_TOPIC, f"每个课题最多 {LONGEST_TOPIC} 个字，每行写一个。"):
+    """Read topics, one a line or with ；between.
+
+    A leading number is removed only if it is the position of its line, so that 12.4国家宪法日 stays whole.
+    """
+    lines = filter(None, map(str.strip, BETWEEN_TOPICS.split(str(cells.paragraphs(2000)(cell) or ""))))
+    titles = [re.sub(rf"^({number}|{numeral(number)})\s*[.、．]\s*", "", line) for number, line in enumerate(lines, 1)]
+    if error := too_long(
+        max(titles, key=len, default=""), LONGEST_TOPIC, f"每个课题最多 {LONGEST_TOPIC} 个字，每行写一个。"
+    ):
         raise ValueError(error)
     return "\n".join(filter(None, titles)) or None
 
@@ -127,7 +131,7 @@ def _display_text(value: Any) -> str:
 
 def audiences_in(text: str) -> tuple[list[str], list[str]]:
     """Return the audiences that a cell names, and its unknown words. 村 stands for 村（社区）."""
-    words = [word.removeprefix("进") for word in re.split(r"[、，,;；/\s]+|和|及", text) if word]
+    words = [word for part in re.split(r"[、，,;；/\s]+|和|及", text) if (word := part.removeprefix("进"))]
     audiences = in_force(AUDIENCES)
 
     def is_match(word: str, audience: str) -> bool:

@@ -37,11 +37,11 @@ def kilometres(cell: Any) -> cells.Value:
 
 
 def stop_name(cell: Any) -> cells.Value:
-    """Read the name of a stop without its number and its time: ①官山书屋（40分钟）."""
-    text = re.sub(r"^\s*([①-⑳]|\d{1,2}\s*[.、．])\s*", "", cells.text_of(cell))
+    """Read the name of a stop without its number and its time: ①官山书屋（40分钟）. 12.4宪法广场 has no number."""
+    text = re.sub(r"^\s*([①-⑳]|\d{1,2}\s*(、|[.．](?!\d)))\s*", "", cells.text_of(cell))
     name = re.sub(r"\s*[(（]约?[\d半]+个?(分钟?|小时)[)）]$", "", text)
     title = cells.text(60)(name)
-    return title if name == text else cells.Mended(str(title), f"表里是 {text}，停留时间请补上")
+    return title if name == text or title is None else cells.Mended(str(title), f"表里是 {text}，停留时间请补上")
 
 
 def split_stops(text: str) -> Sequence[str]:
