@@ -26,6 +26,8 @@ USUAL_BELOW = {
     UnitKind.ORGAN_BRANCH: UnitKind.ORGAN_BRANCH,
     UnitKind.ENTERPRISE_BRANCH: UnitKind.ENTERPRISE_BRANCH,
 }
+#: Words for a joint branch: 联合党支部, 联合第二支部, 联合组建. The branch of a 经济联合社 is an ordinary one.
+JOINT = re.compile(r"联合(第?[一二三四五六七八九十\d]*党?支部|组建|[设成建]立|$)")
 #: Branch names that occur in several villages.
 GENERIC = re.compile(
     r"[一二三四五六七八九十\d]+[队组片区]?|老年?人?|青年|妇女|流动(党员)?|退休(干部|党员)?|综合|联合|工业|机关"
@@ -55,7 +57,7 @@ def is_higher(name: str) -> bool:
 
 def form_by_names(kind: UnitKind, *names: str) -> UnitForm:
     """Return the form that these words name, if a unit of this kind can have it; else the usual one."""
-    if any("联合" in name for name in names) and UnitForm.JOINT_BRANCH in FORMS[kind]:
+    if any(JOINT.search(name) for name in names) and UnitForm.JOINT_BRANCH in FORMS[kind]:
         return UnitForm.JOINT_BRANCH
     forms = [form for name in names for form in form_meant(name) or ()]
     if UnitForm.COMMITTEE in forms[:1] and UnitForm.GENERAL_BRANCH in FORMS[kind]:
