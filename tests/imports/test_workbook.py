@@ -13,7 +13,7 @@ from tests.imports.hostile import FLOODS, flood
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports import unpacking
 from xiqiao.imports.cells import paragraphs
-from xiqiao.imports.workbook import refuse_at_the_door, unpack
+from xiqiao.imports.workbook import refuse_unsuitable_file, unpack
 
 
 def archive(last_size=None, **parts):
@@ -105,14 +105,14 @@ def test_what_is_no_workbook_of_ours_is_refused_at_once():
     began = time.process_time()
     for kind, content, name, sentence in rows:
         with pytest.raises(RuleBroken, match=sentence):
-            refuse_at_the_door(content, name)
+            refuse_unsuitable_file(content, name)
             pytest.fail(f"taken: {kind}")
     assert time.process_time() - began < 10, "the directory alone must tell"
 
 
 @pytest.mark.parametrize(("content", "sentence"), [row[1:] for row in INSIDE], ids=[row[0] for row in INSIDE])
 def test_what_only_unpacking_shows_is_refused_there(tmp_path, content, sentence):
-    refuse_at_the_door(content, "名册.xlsx")
+    refuse_unsuitable_file(content, "名册.xlsx")
     with pytest.raises(RuleBroken, match=sentence):
         unpack(on_disk(content, tmp_path), "名册.xlsx")
 
@@ -122,7 +122,7 @@ def test_a_part_that_repeats_itself_without_end_is_not_read_to_its_end(tmp_path,
 
     def refuse(flooded, size):
         content = flood(*flooded[:-1], BROKEN, size)
-        refuse_at_the_door(content, "名册.xlsx")
+        refuse_unsuitable_file(content, "名册.xlsx")
         with pytest.raises(RuleBroken) as refused:
             unpack(on_disk(content, tmp_path), "名册.xlsx")
         assert re.search("请只保留名单|分几次导入", refused.value.sentence), flooded
@@ -141,7 +141,7 @@ def test_more_sheets_than_a_list_has_are_refused_before_each_is_opened(tmp_path)
 
 
 def test_a_good_workbook_passes():
-    refuse_at_the_door(GOOD, "名册.xlsx")
+    refuse_unsuitable_file(GOOD, "名册.xlsx")
 
 
 @pytest.mark.usefixtures("programs_started")

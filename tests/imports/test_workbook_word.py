@@ -11,7 +11,7 @@ from tests.imports.books import HE, HEAD, LU, on_disk, word_file
 from tests.imports.staged import staged_rows
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action
-from xiqiao.imports.workbook import refuse_at_the_door, unpack
+from xiqiao.imports.workbook import refuse_unsuitable_file, unpack
 
 
 def test_a_list_in_word_is_read_with_the_branch_above_each_table(take_in):
@@ -50,5 +50,5 @@ def test_a_long_word_table_of_merged_cells_takes_a_moment(tmp_path):
 @pytest.mark.parametrize(("content", "words"), [(word_file(), "没有表格"), (word_file()[:2000], "已损坏")])
 def test_a_file_without_a_table_is_refused_with_what_to_do(content, words, tmp_path):
     with pytest.raises(RuleBroken, match=words):  # at the door, or when it is unpacked
-        refuse_at_the_door(content, "名册.docx")
+        refuse_unsuitable_file(content, "名册.docx")
         unpack(on_disk(content, tmp_path), "名册.docx")

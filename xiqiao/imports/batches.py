@@ -26,7 +26,7 @@ from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import Row
 from xiqiao.imports.settings import KEPT_DAYS
 from xiqiao.imports.staging import READ, compare_rows, delete_files, folder, names_of_list, refuse_unless, upload_path
-from xiqiao.imports.workbook import refuse_at_the_door
+from xiqiao.imports.workbook import refuse_unsuitable_file
 from xiqiao.jobs.worker import queue_job
 
 #: Most attempts to compare a batch, if other people write meanwhile.
@@ -47,7 +47,7 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
     if file_type and file_type.is_mine(content, name):
         file_type.refuse(content)
     else:
-        refuse_at_the_door(content, name)
+        refuse_unsuitable_file(content, name)
     if day > local(at).date() and not importer.looks_ahead:
         raise RuleBroken(f"{importer.day_label}不能在今天以后。", "day")
     batch = Batch(

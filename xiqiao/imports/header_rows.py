@@ -43,9 +43,9 @@ def find_header(sheet: RawSheet, headers: Headers) -> Header | None:
     ends = [
         bottom
         for top, left, bottom, _ in sheet.merged
-        if top in header_rows and header.last < bottom < top + LEVELS_MOST and left - 1 in header.places
+        if top in header_rows and header.last < bottom < top + LEVELS_MOST and left - 1 in header.columns
     ]
-    return replace(header, last=max(ends)) if len(ends) * 2 >= len(header.places) else header
+    return replace(header, last=max(ends)) if len(ends) * 2 >= len(header.columns) else header
 
 
 def _chosen_header(sheet: RawSheet, headers: Headers, answer: str) -> Header | None:
@@ -55,13 +55,13 @@ def _chosen_header(sheet: RawSheet, headers: Headers, answer: str) -> Header | N
         width = max(len(cells) for _, _, cells in sheet.rows)
         first = next(number for number, _, cells in sheet.rows if len(_line(sheet, number, cells)) * 2 > width)
         last = first - 1
-        words = {place: (f"{get_column_letter(place + 1)}列",) for place in range(width)}
+        words = {index: (f"{get_column_letter(index + 1)}列",) for index in range(width)}
     else:
         first = int(answer)
         last = first
         line = _line(sheet, first, sheet.by_number.get(first, []))
-        words = {place: (word,) for place, word in line.items()}
-    return Header(first=first, last=last, words=words, places=headers.places(words)) if words else None
+        words = {index: (word,) for index, word in line.items()}
+    return Header(first=first, last=last, words=words, columns=headers.columns_of(words)) if words else None
 
 
 def _best_header(sheet: RawSheet, headers: Headers) -> Header | None:
@@ -76,22 +76,22 @@ def _best_header(sheet: RawSheet, headers: Headers) -> Header | None:
             if any(_is_title(line, lines[first : last + 1]) for line in lines[first:last]):
                 continue
             words = _words(lines[first : last + 1], is_text=not sheet.merged)
-            places = headers.places(words)
-            is_complete = not headers.missing(places.values())
-            rank = (is_complete, len(places), len(set(words.values())), -levels, -last)
-            if places and rank > best_rank:
-                best = Header(first=rows[first][0], last=rows[last][0], words=words, places=places)
+            columns = headers.columns_of(words)
+            is_complete = not headers.missing(columns.values())
+            rank = (is_complete, len(columns), len(set(words.values())), -levels, -last)
+            if columns and rank > best_rank:
+                best = Header(first=rows[first][0], last=rows[last][0], words=words, columns=columns)
                 best_rank = rank
     if best is None:
         return None
     is_complete = best_rank[0]
     are_most_filled = len(best.words) * 2 > max(map(len, lines))
-    return best if is_complete or len(best.places) > 1 or are_most_filled else None
+    return best if is_complete or len(best.columns) > 1 or are_most_filled else None
 
 
 def _line(sheet: RawSheet, number: int, cells: Sequence[Any]) -> dict[int, str]:
     """Return the words of a row by column. A merged cell counts for each of its columns."""
-    words = {place: word for place, cell in enumerate(cells) if plain_header(word := shown_text(cell))}
+    words = {index: word for index, cell in enumerate(cells) if plain_header(word := shown_text(cell))}
     for top, left, _, right in sheet.merged:
         if top == number and left - 1 in words:
             words |= dict.fromkeys(range(left - 1, right), words[left - 1])
@@ -105,18 +105,18 @@ def _is_title(line: Mapping[int, str], lines: Iterable[Mapping[int, str]]) -> bo
     if len({*line.values()}) != 1:
         return False
     word = next(iter(line.values()))
-    places = [place for other_line in lines if other_line is not line for place in other_line]
-    is_long = len(plain_header(word)) > LONGEST_GROUP and min(line) <= min(places, default=0)
+    indexes = [index for other_line in lines if other_line is not line for index in other_line]
+    is_long = len(plain_header(word)) > LONGEST_GROUP and min(line) <= min(indexes, default=0)
     return is_long or (len(line) > 1 and all(line.keys() >= other_line.keys() for other_line in lines))
 
 
 def _words(lines: Sequence[dict[int, str]], *, is_text: bool) -> dict[int, tuple[str, ...]]:
-    """Return the headers at each place, from the top. `is_text`: the sheet was saved as text."""
+    """Return the headers at each index, from the top. `is_text`: the sheet was saved as text."""
     lines = [dict(line) for line in lines]
     if is_text:  # text has no merged cells, so that a header over several columns stands only above the first one
         for upper, lower in pairwise(lines):
-            for place in sorted(lower):
-                if place not in upper and place - 1 in upper and place - 1 in lower:
-                    upper[place] = upper[place - 1]
-    places = sorted({place for line in lines for place in line})
-    return {place: tuple(dict.fromkeys(line[place] for line in lines if place in line)) for place in places}
+            for index in sorted(lower):
+                if index not in upper and index - 1 in upper and index - 1 in lower:
+                    upper[index] = upper[index - 1]
+    indexes = sorted({index for line in lines for index in line})
+    return {index: tuple(dict.fromkeys(line[index] for line in lines if index in line)) for index in indexes}

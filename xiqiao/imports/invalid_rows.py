@@ -20,35 +20,35 @@ MARKED_MOST = 20
 def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
     """Add an error for each sign that the row is not valid any more, or not yet."""
     number = row.number
-    for place, header in table.state_headers.items():
-        cell = table.cell(number, place, cells)
+    for index, header in table.state_headers.items():
+        cell = table.cell(number, index, cells)
         word = spaceless(shown_text(cell))
         if word and is_invalid_state(header, word):
             kind = _left_out_kind(table, word)
             sentence = f"{header}是“{word[:20]}”，{LEFT_OUT_SENTENCES[kind]}"
-            table.note(ERROR, sentence, row=row, place=place, cell=cell, kind=kind)
+            table.note(ERROR, sentence, row=row, index=index, cell=cell, kind=kind)
     width = max(len(cells), *table.header_words) + 1
-    full_cells = [table.cell(number, place, cells) for place in range(width)]
+    full_cells = [table.cell(number, index, cells) for index in range(width)]
     ends = find_end_words(full_cells, of_people=table.headers.is_of_people, of_members=table.headers.is_of_members)
-    for place, word in ends:
-        header = table.header_words.get(place, "")
-        is_progress = table.headers.is_of_works or (place in table.places and PROGRESS.search(header))
-        if place in table.state_headers or table.headers.is_ignored(header):
+    for index, word in ends:
+        header = table.header_words.get(index, "")
+        is_progress = table.headers.is_of_works or (index in table.columns and PROGRESS.search(header))
+        if index in table.state_headers or table.headers.is_ignored(header):
             continue
         if is_progress and NOT_YET.fullmatch(word):
             continue
-        if place not in table.places:  # let a person correct that this column tells whether rows are valid
+        if index not in table.columns:  # let a person correct that this column tells whether rows are valid
             table.headings = [
                 heading._replace(key=ROW_STATE, is_doubtful=False) if heading.word == header else heading
                 for heading in table.headings
             ]
         sentence = f"{plain_header(header) or '旁边'}写着“{word[:20]}”，{LEFT_OUT}"
-        table.note(ERROR, sentence, row=row, place=place, cell=full_cells[place], kind=FindingKind.LEFT_OUT)
-    first_place = min(table.places)
-    identifying_places = {place for place, column in table.places.items() if column.is_required} | {first_place}
-    if table.struck_cells.issuperset((number, place) for place in identifying_places):
+        table.note(ERROR, sentence, row=row, index=index, cell=full_cells[index], kind=FindingKind.LEFT_OUT)
+    first_index = min(table.columns)
+    identifying_indexes = {index for index, column in table.columns.items() if column.is_required} | {first_index}
+    if table.struck_cells.issuperset((number, index) for index in identifying_indexes):
         kind = FindingKind.STRUCK
-        table.note(ERROR, LEFT_OUT_SENTENCES[kind], row=row, place=first_place, kind=kind)
+        table.note(ERROR, LEFT_OUT_SENTENCES[kind], row=row, index=first_index, kind=kind)
 
 
 def note_invalid_title(table: SheetTable, row: Row, title: str) -> None:
@@ -67,12 +67,12 @@ def _left_out_kind(table: SheetTable, word: str) -> FindingKind:
 
 def note_remarks(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
     """Warn of remarks that may say, in unforeseen words, that somebody is no member any more."""
-    for place in range(len(cells)):
-        cell = table.cell(row.number, place, cells)
-        header = table.header_words.get(place, "")
+    for index in range(len(cells)):
+        cell = table.cell(row.number, index, cells)
+        header = table.header_words.get(index, "")
         if not isinstance(cell, str) or table.headers.is_ignored(header):
             continue
-        column = table.places.get(place)
+        column = table.columns.get(index)
         is_name = column is not None and column.read is person_name
         is_remark = is_name or OF_REMARKS.search(plain_header(header)) is not None
         if column and not is_remark:
@@ -80,7 +80,7 @@ def note_remarks(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
         if remark := find_doubtful_remark(cell, is_name=is_name, is_remark=is_remark):
             question = "是不是党员" if CANDIDATES.search(remark) else "还在不在"
             sentence = f"写着“{remark[:LONGEST_QUOTE]}”，请核对人{question}。"
-            table.note(WARNING, sentence, place=place, cell=remark, kind=FindingKind.REMARK, row=row)
+            table.note(WARNING, sentence, index=index, cell=remark, kind=FindingKind.REMARK, row=row)
 
 
 def summarise_remarks(table: SheetTable, rows: Sequence[Row]) -> None:

@@ -27,39 +27,39 @@ def without_private_data(sheet: RawSheet, headers: Headers) -> RawSheet:
     """
     header = find_header(sheet, headers)
     has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
-    forbidden_places = _forbidden_places(sheet, header)
+    forbidden_indexes = _forbidden_indexes(sheet, header)
 
-    def kept_value(number: int, place: int, cell: Any) -> Any:
+    def kept_value(number: int, index: int, cell: Any) -> Any:
         if has_cards:  # an address may stand anywhere, so only the labels are kept
             return cell if plain_header(shown_text(cell)) in headers.by_header else None
         is_in_header = header is not None and header.first <= number <= header.last
-        if place in forbidden_places and not is_in_header:
+        if index in forbidden_indexes and not is_in_header:
             return forbidden_word(shown_text(cell))  # a person may yet choose this row as the header
         return _without_id_number(cell)
 
     rows = [
-        (number, is_hidden, [kept_value(number, place, cell) for place, cell in enumerate(cells)])
+        (number, is_hidden, [kept_value(number, index, cell) for index, cell in enumerate(cells)])
         for number, is_hidden, cells in sheet.rows
     ]
     return replace(sheet, rows=rows)
 
 
-def _forbidden_places(sheet: RawSheet, header: Header | None) -> set[int]:
+def _forbidden_indexes(sheet: RawSheet, header: Header | None) -> set[int]:
     """Return the columns that are never read. Without a header, any of the first rows may name them."""
     header_rows = {number for number, _, _ in sheet.rows[: HEADER_WITHIN + 1]}
     if header:
         header_rows &= {*range(header.first, header.last + 1)}
-    places = {
-        place
+    indexes = {
+        index
         for number, _, cells in sheet.rows
         if number in header_rows
-        for place, cell in enumerate(cells)
+        for index, cell in enumerate(cells)
         if forbidden_word(shown_text(cell))
     }
     for top, left, _, right in sheet.merged:
-        if header and top in header_rows and left - 1 in places:
-            places |= {*range(left - 1, right)}
-    return places
+        if header and top in header_rows and left - 1 in indexes:
+            indexes |= {*range(left - 1, right)}
+    return indexes
 
 
 def _without_id_number(cell: Any) -> Any:

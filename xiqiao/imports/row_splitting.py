@@ -13,21 +13,21 @@ from xiqiao.imports.sheet_table import SheetTable
 def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any]]:
     """Return the row once for each value where a cell holds several: 支委会、党员大会."""
     rows = [cells]
-    for place, column in table.places.items():
-        cell = cells[place] if place < len(cells) else None
+    for index, column in table.columns.items():
+        cell = cells[index] if index < len(cells) else None
         if not isinstance(cell, str) or not (column.separator or column.split):
             continue
         values = [*column.split(cell)] if column.split else _split_by(column, cell)
         if len(values) == len(rows):  # 书记、组织委员 beside their two names
-            rows = [_with_cell(row, place, value) for row, value in zip(rows, values, strict=True)]
+            rows = [_with_cell(row, index, value) for row, value in zip(rows, values, strict=True)]
         elif len(rows) == 1 or column.year_above:
-            rows = [_with_cell(row, place, value) for row in rows for value in values]
+            rows = [_with_cell(row, index, value) for row in rows for value in values]
         elif len(values) > 1:
             sentence = f"{column.label}有{len(values)}个，和旁边的对不上，请一行写一个。"
-            table.note(ERROR, sentence, number=number, place=place, cell=cell)
+            table.note(ERROR, sentence, number=number, index=index, cell=cell)
             return []
-    if len(rows) > 1 and any(column.read is person_name for column in table.places.values()):
-        _share_out_phones(table, number, cells, rows)
+    if len(rows) > 1 and any(column.read is person_name for column in table.columns.values()):
+        _share_out_phones(table, number, cells=cells, rows=rows)
     return rows
 
 
@@ -37,26 +37,26 @@ def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows
     If there is one phone for several people, nobody gets it. Somebody with two posts is one person, whose phone
     both rows keep.
     """
-    name_places = [place for place, column in table.places.items() if column.read is person_name]
-    names = {row[place] for place in name_places for row in rows}
-    for place, column in table.places.items():
-        cell = cells[place] if place < len(cells) else None
+    name_indexes = [index for index, column in table.columns.items() if column.read is person_name]
+    names = {row[index] for index in name_indexes for row in rows}
+    for index, column in table.columns.items():
+        cell = cells[index] if index < len(cells) else None
         if column.separator or column.split or cell is None:
             continue
         parts = [part.strip() for part in re.split(r"[、，,;；/\n]", str(cell))]
         if len(parts) == len(rows) and (column.key == "phone" or "\n" in str(cell)):
             for row, part in zip(rows, parts, strict=True):
-                row[place] = part
+                row[index] = part
         elif column.key == "phone" and len(names) > 1:
             sentence = "几个人一个号码，看不出是谁的，没有读入。"
-            table.note(WARNING, sentence, number=number, place=place, cell=shown_text(cell))
+            table.note(WARNING, sentence, number=number, index=index, cell=shown_text(cell))
             for row in rows:
-                row[place] = None
+                row[index] = None
 
 
-def _with_cell(cells: Sequence[Any], place: int, value: Any) -> list[Any]:
-    """Return a copy of the row with another value at this place."""
-    return [*cells[:place], value, *cells[place + 1 :]]
+def _with_cell(cells: Sequence[Any], index: int, value: Any) -> list[Any]:
+    """Return a copy of the row with another value at this index."""
+    return [*cells[:index], value, *cells[index + 1 :]]
 
 
 def _split_by(column: Column, cell: str) -> list[str]:

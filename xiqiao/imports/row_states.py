@@ -107,7 +107,7 @@ def is_invalid_state(header: str, word: str) -> bool:
 
 
 def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool = True) -> Iterator[tuple[int, str]]:
-    """Yield place and words of each cell that makes the row invalid, under whatever header.
+    """Yield index and words of each cell that makes the row invalid, under whatever header.
 
     In a list of people a part of the cell is enough. Elsewhere only a whole cell counts, since 慰问已故老党员家属 is an
     event. `of_members`: false for a list of office holders, who may have left the office.
@@ -121,23 +121,23 @@ def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool = 
     row_text = re.sub(r"[^\S\n]", "", row)
     if not any(pattern.search(row_text) for pattern in (HAS_LEFT, *end_patterns)):
         return
-    for place, cell in enumerate(cells):
+    for index, cell in enumerate(cells):
         text = _without_spaces(cell)
         if any(pattern.search(text) for pattern in end_patterns) and not ABOUT_RELATIVES.match(text):
-            yield place, text
+            yield index, text
             continue
         parts = re.split(r"[,，。;；、]+", text)
         if part := next((part for part in parts if HAS_LEFT.search(part) and not ABOUT_RELATIVES.match(part)), ""):
-            yield place, part
+            yield index, part
 
 
 def _void_cells(cells: Sequence[Any]) -> Iterator[tuple[int, str]]:
-    for place, cell in enumerate(cells):
+    for index, cell in enumerate(cells):
         text = _without_spaces(cell)
         in_brackets = IN_BRACKETS.search(text)
         candidates = [text, in_brackets[1]] if in_brackets else [text]
         if any(pattern.fullmatch(candidate) for pattern in (VOID, NOT_YET) for candidate in candidates):
-            yield place, text
+            yield index, text
 
 
 def _without_spaces(cell: Any) -> str:

@@ -52,15 +52,15 @@ def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[
     wide_cells = {(top, left - 1) for top, left, _, right in sheet.merged if right > left}
     single_cells = {number: cells for number, _, cells in sheet.rows if sum(cell is not None for cell in cells) == 1}
     last_data_row = max((number for number, *_ in sheet.rows if number not in single_cells), default=0)
-    keys_in_table = {column.key for column in header.places.values()}
+    keys_in_table = {column.key for column in header.columns.values()}
     for number, cells in single_cells.items():
-        place = next(place for place, cell in enumerate(cells) if cell is not None)
-        cell_text = spaceless(shown_text(cells[place]))
+        index = next(index for index, cell in enumerate(cells) if cell is not None)
+        cell_text = spaceless(shown_text(cells[index]))
         word = AROUND_HEADING.sub("", cell_text)
         if not word or header.first <= number <= header.last or NO_ROW.fullmatch(cell_text):
             continue
-        is_name = word == cell_text and len(word) <= 4 and place in header.places and not NO_UNIT.search(word)
-        is_across = (number, place) in wide_cells or (headers.is_of_people and len(header.places) > 1 and not is_name)
+        is_name = word == cell_text and len(word) <= 4 and index in header.columns and not NO_UNIT.search(word)
+        is_across = (number, index) in wide_cells or (headers.is_of_people and len(header.columns) > 1 and not is_name)
         matching = [
             column for column in section_columns if re.search(column.heading_pattern, word) and column.reads(word)
         ]

@@ -26,7 +26,7 @@ OF_MONTHS = re.compile(r".*(?<!年)月份?")
 
 
 class SheetTable:
-    """Table on one sheet. `file`: name of the file. A place is the index of a column in the sheet, from 0.
+    """Table on one sheet. `file`: name of the file. Rows have numbers from 1, and columns indexes from 0.
 
     After `read_header`, `findings` holds findings about the sheet as a whole, and `headings` how each column is read.
     """
@@ -39,15 +39,15 @@ class SheetTable:
         self.findings = list[RowFinding]()
         self.headings = list[ColumnHeading]()
         self.header = Header(first=0, last=0, words={})
-        #: Header of each place as one text.
+        #: Header of each index as one text.
         self.header_words = dict[int, str]()
-        #: Columns that are read, by place.
-        self.places = dict[int, Column]()
-        #: Further places whose cells belong to a column, by the place of that column.
-        self.joined_places = dict[int, list[int]]()
+        #: Columns that are read, by index.
+        self.columns = dict[int, Column]()
+        #: Further indexes whose cells belong to a column, by the index of that column.
+        self.joined_indexes = dict[int, list[int]]()
         #: Headers of columns that say whether a row is still valid.
         self.state_headers = dict[int, str]()
-        self.month_place: int | None = None
+        self.month_index: int | None = None
         self.doubts = dict[int, Doubt]()
         #: Required columns that the table does not have.
         self.missing = list[Column]()
@@ -55,9 +55,9 @@ class SheetTable:
         self.title_values = dict[str, Value]()
         #: Headings between the rows, by row number.
         self.sections = dict[int, tuple[Column, str]]()
-        #: Values of merged cells, by row number and place.
+        #: Values of merged cells, by row number and index.
         self.merged_values = dict[tuple[int, int], Any]()
-        self.struck_cells = {(number, place) for number, place in sheet.struck}
+        self.struck_cells = {(number, index) for number, index in sheet.struck}
 
     def note(
         self,
@@ -66,26 +66,27 @@ class SheetTable:
         *,
         row: Row | None = None,
         number: int = 0,
-        place: int | None = None,
+        index: int | None = None,
         cell: Any = None,
         label: str = "",
         kind: str = "",
     ) -> None:
-        """Add a finding to a row, at its first column unless `place` is given; or to the sheet.
+        """Add a finding to `row`, or to the sheet if no row is given.
 
-        `number`: row in which a finding about the sheet stands. `cell`: quoted with the label of its column. Without a
-        label, a finding is about the whole row.
+        The finding points to the column `index`, by default the row's first column. A finding about the sheet points to
+        the row `number`. If `cell` is given, the finding quotes its text and takes the label of its column. The preview
+        shows a finding with a label beside that value, and any other finding beside the whole row.
         """
         if row:
             number = row.number
-            place = min(self.places) if place is None else place
-        if place in self.places and cell is not None:
-            label = self.places[place].label
+            index = min(self.columns) if index is None else index
+        if index in self.columns and cell is not None:
+            label = self.columns[index].label
         finding = RowFinding(
             level,
             self.sheet.name,
             row=number,
-            cell="" if place is None else f"{get_column_letter(place + 1)}{number}",
+            cell="" if index is None else f"{get_column_letter(index + 1)}{number}",
             cell_text=shown_text(cell)[:LONGEST_QUOTE],
             sentence=sentence,
             label=label,
@@ -94,7 +95,7 @@ class SheetTable:
         (row or self).findings.append(finding)
 
     def read_header(self) -> None:
-        """Find the header and its columns. `places` stays empty if the sheet has no table that can be read."""
+        """Find the header and its columns. `columns` stays empty if the sheet has no table that can be read."""
         if not self.sheet.rows:
             return
         header = find_header(self.sheet, self.headers)
@@ -107,7 +108,7 @@ class SheetTable:
             self.note(WARNING, sentence, kind=FindingKind.NO_HEADER)
             return
         self.header = header
-        self.header_words = {place: header.word(place) for place in header.words}
+        self.header_words = {index: header.word(index) for index in header.words}
         self.sections = section_headings(self.sheet, self.headers, header)
         self._read_titles()
         columns = self._columns_with_readers()
@@ -118,7 +119,7 @@ class SheetTable:
             if column.key in proposed_keys or not can_be_asked:
                 self._refuse_header()
                 return
-        self.places = columns
+        self.columns = columns
         if self.sheet.is_hidden:
             self.note(WARNING, "这张工作表是隐藏的，也读入了，请核对是否该导入。")
         if self.sheet.is_cut:
@@ -132,12 +133,13 @@ class SheetTable:
         ]
         titles = [text for cells in rows_above for cell in cells if (text := shown_text(cell))]
         self.title = " ".join(titles)
-        missing = self.headers.missing(self.header.places.values())
+        missing = self.headers.missing(self.header.columns.values())
         values = values_in_titles(titles, sheet=self.sheet.name, file=self.file, missing=missing)
         known_keys = {*values, *(column.key for column, _ in self.sections.values())}
         self.doubts = find_doubts(self.sheet, self.header, self.headers, known_keys=known_keys)
         proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
-        if "" not in proposed_keys:  # no doubtful column may name the unit, so the sheet's name does
+        has_unclear_column = any(not doubt.likely_key for doubt in self.doubts.values())
+        if not has_unclear_column:  # an unclear column may hold the unit; otherwise the sheet's name is the unit
             unit_keys = {column.key for column in missing if column.heading_pattern == UNIT}
             unit_keys -= proposed_keys | values.keys()
             values |= dict.fromkeys(unit_keys, self.sheet.name)
@@ -146,12 +148,12 @@ class SheetTable:
         self.missing = [column for column in missing if column.key not in known_keys]
 
     def _columns_with_readers(self) -> dict[int, Column]:
-        """Return the columns by place, each with the reader for its header. The title may name the measure of sums."""
+        """Return the columns by index, each with the reader for its header. The title may name the measure of sums."""
         measure = measure_in(self.title)
         columns = {}
-        for place, column in self.header.places.items():
-            word = self.header_words[place]
-            columns[place] = column.for_header(word if "元" in word else f"{word}{measure}")
+        for index, column in self.header.columns.items():
+            word = self.header_words[index]
+            columns[index] = column.for_header(word if "元" in word else f"{word}{measure}")
         return columns
 
     def _refuse_layout(self, layout: UnreadLayout) -> None:
@@ -173,62 +175,62 @@ class SheetTable:
         """Decide how each column is read, and note why some are not."""
         header = self.header
         width = max(len(cells) for _, _, cells in self.sheet.rows)
-        for place in {*range(width)} - self.header_words.keys():
-            samples = self.sheet.samples(place, header.last)
+        for index in {*range(width)} - self.header_words.keys():
+            samples = self.sheet.samples(index, header.last)
             if len(samples) > 1:  # a single cell is a remark
                 self.note(
-                    WARNING, "这一列没有表头，没有读入。", number=header.last, place=place, cell="、".join(samples)
+                    WARNING, "这一列没有表头，没有读入。", number=header.last, index=index, cell="、".join(samples)
                 )
-        for place, word in self.header_words.items():
-            note = partial(self.note, number=header.last, place=place, cell=word)
+        for index, word in self.header_words.items():
+            note = partial(self.note, number=header.last, index=index, cell=word)
             key = ""
-            if place in columns:
-                key = columns[place].key
+            if index in columns:
+                key = columns[index].key
             elif forbidden_word(word):
                 note(NOTE, "本系统不收身份证号和住址，这一列没有读入。", kind=FindingKind.PRIVATE)
                 continue
-            elif not self.sheet.samples(place, header.last) or LINE_NUMBER.fullmatch(plain_header(word)):
+            elif not self.sheet.samples(index, header.last) or LINE_NUMBER.fullmatch(plain_header(word)):
                 continue
             elif self.headers.is_state(word):
-                self.state_headers[place] = plain_header(word)
+                self.state_headers[index] = plain_header(word)
                 key = ROW_STATE
-            self.headings.append(heading_of(self.sheet, header, place, doubts=self.doubts, key=key))
+            self.headings.append(heading_of(self.sheet, header, index, doubts=self.doubts, key=key))
             if key:
-                if place + 1 in self.sheet.hidden_columns:
+                if index + 1 in self.sheet.hidden_columns:
                     note(NOTE, "这一列是隐藏的，也读入了。")
-            elif place in self.doubts:
+            elif index in self.doubts:
                 note(WARNING, "这一列请说明它是什么。")
-            elif (first := self._first_of_group(place, columns)) is not None:
-                self.joined_places.setdefault(first, []).append(place)
+            elif (first := self._first_of_group(index, columns)) is not None:
+                self.joined_indexes.setdefault(first, []).append(index)
                 note(NOTE, "和左边的一列同一个表头，一起读入。")
             elif OF_MONTHS.fullmatch(plain_header(word)) and any(column.year_above for column in columns.values()):
-                self.month_place = place
+                self.month_index = index
             else:
                 note(NOTE, "这一列不认识，没有读入。", kind=FindingKind.UNREAD)
 
-    def _first_of_group(self, place: int, columns: Mapping[int, Column]) -> int | None:
-        """Return the place of the column further left that has the same header, with nothing else between."""
+    def _first_of_group(self, index: int, columns: Mapping[int, Column]) -> int | None:
+        """Return the index of the column further left that has the same header, with nothing else between."""
 
-        def levels(column_place: int) -> list[str]:
-            return [WHICH_ONE.sub("", spaceless(word)) for word in self.header.words[column_place]]
+        def levels(column_index: int) -> list[str]:
+            return [WHICH_ONE.sub("", spaceless(word)) for word in self.header.words[column_index]]
 
-        columns_to_the_left = {first_place: column for first_place, column in columns.items() if first_place < place}
-        for first_place, column in columns_to_the_left.items():
-            if self.headers.is_progress(column) and levels(first_place)[-1] == levels(place)[-1]:
-                return first_place
-        for first_place in columns_to_the_left:
-            is_adjacent = {*range(first_place + 1, place)} <= {*self.joined_places.get(first_place, ())}
-            if is_adjacent and levels(first_place) == levels(place):  # 书记 电话 文书 电话 are the phones of two people
-                return first_place
+        columns_to_the_left = {first_index: column for first_index, column in columns.items() if first_index < index}
+        for first_index, column in columns_to_the_left.items():
+            if self.headers.is_progress(column) and levels(first_index)[-1] == levels(index)[-1]:
+                return first_index
+        for first_index in columns_to_the_left:
+            is_adjacent = {*range(first_index + 1, index)} <= {*self.joined_indexes.get(first_index, ())}
+            if is_adjacent and levels(first_index) == levels(index):  # 书记 电话 文书 电话 are the phones of two people
+                return first_index
         return None
 
-    def cell(self, number: int, place: int, cells: Sequence[Any]) -> Any:
+    def cell(self, number: int, index: int, cells: Sequence[Any]) -> Any:
         """Return a cell, or the value of its merged cells. Return None for signs of an empty cell."""
-        cell = cells[place] if place < len(cells) else None
+        cell = cells[index] if index < len(cells) else None
         if cell is None:
-            cell = self.merged_values.get((number, place))
+            cell = self.merged_values.get((number, index))
         if isinstance(cell, str) and (sign := cell.strip()) in UNFILLED:
-            column = self.places.get(place)
+            column = self.columns.get(index)
             is_value = sign in NOTHING and column and column.reads(sign) and column.read(sign) != sign
             return cell if is_value else None  # 分值 of — is 0
         if not self.sheet.is_of_1904 or cell is None or isinstance(cell, dict | bool):
@@ -236,18 +238,18 @@ class SheetTable:
         is_text = isinstance(cell, str) and not SERIAL_TEXT.fullmatch(plain_signs(cell))
         return cell if is_text else Of1904(cell)
 
-    def joined_cell(self, number: int, place: int, cells: Sequence[Any]) -> Any:
+    def joined_cell(self, number: int, index: int, cells: Sequence[Any]) -> Any:
         """Return a cell together with those below the same header: 3月 and 5日, two phones, two lines of text."""
-        if place not in self.joined_places:
-            return self.cell(number, place, cells)
-        parts = [self.cell(number, part_place, cells) for part_place in (place, *self.joined_places[place])]
+        if index not in self.joined_indexes:
+            return self.cell(number, index, cells)
+        parts = [self.cell(number, part_index, cells) for part_index in (index, *self.joined_indexes[index])]
         words = list(dict.fromkeys(shown_text(part) for part in parts if part is not None))
         if len(words) < 2:
             return next((part for part in parts if part is not None), None)
-        column = self.places[place]
+        column = self.columns[index]
         if self.headers.is_progress(column):  # quarter by quarter: the last one holds
             return words[-1]
-        if "起" in self.header_words[place]:  # 起止时间 above the first and the last day
+        if "起" in self.header_words[index]:  # 起止时间 above the first and the last day
             return "至".join(words)
         if column.year_above:
             return "".join(words)
@@ -256,21 +258,21 @@ class SheetTable:
     def _merged_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
         """Yield the value of cells that are merged with the one above them, as 所在支部 over its people."""
         last = self.sheet.rows[-1][0]
-        for top, bottom, place, value in self.sheet.merged_down(self.header_words, header_row):
-            if place in self.places or place in self.state_headers:
+        for top, bottom, index, value in self.sheet.merged_down(self.header_words, header_row):
+            if index in self.columns or index in self.state_headers:
                 sentence = f"合并的单元格，{top}到{bottom}行都按“{shown_text(value)}”读入。"
-                self.note(NOTE, sentence, number=top, place=place, cell=shown_text(value))
-            yield from (((number, place), value) for number in range(top + 1, min(bottom, last) + 1))
+                self.note(NOTE, sentence, number=top, index=index, cell=shown_text(value))
+            yield from (((number, index), value) for number in range(top + 1, min(bottom, last) + 1))
         if self.sheet.merged:
             return
-        for place, column in self.places.items():
+        for index, column in self.columns.items():
             is_unit = column.heading_pattern == UNIT or (column.heading_pattern and not column.is_telling)
             # In other lists an empty cell means something: an event without 承办单位.
             belongs_to_unit = self.headers.is_of_people or column.is_required or "parent" in self.headers.by_key
             if not (is_unit and belongs_to_unit):
                 continue
-            other_places = self.places.keys() - {place}
-            if carried_cells := [*self.sheet.carried_down(place, other_places, header_row)]:
+            other_indexes = self.columns.keys() - {index}
+            if carried_cells := [*self.sheet.carried_down(index, other_indexes, header_row)]:
                 sentence = f"空着的格按上面一行的{column.label}读入。"
-                self.note(NOTE, sentence, number=header_row, place=place, cell=self.header_words[place])
+                self.note(NOTE, sentence, number=header_row, index=index, cell=self.header_words[index])
                 yield from carried_cells

@@ -225,9 +225,9 @@ def _sheet(sheet: Any, marks: Marks) -> dict[str, Any]:
     struck = list[tuple[int, int]]()
 
     def values(number: int, row: Iterable[Any]) -> Iterator[Any]:
-        for place, cell in enumerate(row):
+        for index, cell in enumerate(row):
             if struck_fonts and cell.value is not None and cell.style_array.fontId in struck_fonts:
-                struck.append((number, place))
+                struck.append((number, index))
             yield value(cell)
 
     sheet.reset_dimensions()
@@ -267,7 +267,7 @@ def _unpack_xls(path: str) -> list[dict[str, Any]]:
 
     def read(sheet: Any) -> dict[str, Any]:
         hidden_rows = {number for number, row in sheet.rowinfo_map.items() if row.hidden}
-        hidden_columns = {place + 1 for place, column in sheet.colinfo_map.items() if column.hidden}
+        hidden_columns = {index + 1 for index, column in sheet.colinfo_map.items() if column.hidden}
         merged = [(top + 1, left + 1, bottom, right) for top, bottom, left, right in sheet.merged_cells]
         numbers = range(min(sheet.nrows, ROWS_MOST))
         struck_styles = {
@@ -284,9 +284,9 @@ def _unpack_xls(path: str) -> list[dict[str, Any]]:
             "is_cut": sheet.nrows > ROWS_MOST,
             "is_of_1904": book.datemode == 1,
             "struck": [
-                (number + 1, place)
+                (number + 1, index)
                 for number in (numbers if struck_styles else ())
-                for place, cell in enumerate(sheet.row(number)[:COLUMNS_MOST])
+                for index, cell in enumerate(sheet.row(number)[:COLUMNS_MOST])
                 if cell.xf_index in struck_styles and cell.value != ""
             ],
         }
@@ -378,15 +378,15 @@ class OpenDocument:
         """Return the values of a row up to the last one; note in the sheet which are merged or struck out."""
         cells = list[Any]()
         for cell in _nearest(row, "table-cell", "covered-table-cell"):
-            place = len(cells)
+            index = len(cells)
             value = self._value(cell)
             height = _number(cell.get("number-rows-spanned"), 1)
             width = _number(cell.get("number-columns-spanned"), 1)
             if height * width > 1:
-                sheet["merged"].append((number, place + 1, number + height - 1, place + width))
+                sheet["merged"].append((number, index + 1, number + height - 1, index + width))
             if value is not None and cell.get("style-name") in self.struck:
-                sheet["struck"].append((number, place))
-            cells += [value] * min(_number(cell.get("number-columns-repeated"), 1), COLUMNS_MOST - place)
+                sheet["struck"].append((number, index))
+            cells += [value] * min(_number(cell.get("number-columns-repeated"), 1), COLUMNS_MOST - index)
         while cells and cells[-1] is None:
             cells.pop()
         return cells
@@ -429,7 +429,7 @@ def _unpack_docx(archive: zipfile.ZipFile) -> list[dict[str, Any]]:
         if columns != width:
             width = columns
             sheets.append(_empty_sheet(f"表{len(sheets) + 1}"))
-        _add_table(sheets[-1], titles, block, width)
+        _add_table(sheets[-1], titles=titles, table=block, width=width)
         titles = []
     if not sheets:
         raise Unreadable("这份 Word 文件里没有表格。请在 Word 里打成表格，每项一行；是图片的，请换原件。")
@@ -448,23 +448,23 @@ def _add_table(sheet: dict[str, Any], titles: Sequence[str], table: Element, wid
         last += 1
         sheet["rows"].append([last, False, [words]])
         sheet["merged"].append([last, 1, last, width])
-    merged = dict[int, list[int]]()  # by place, while cells below may belong to it
+    merged = dict[int, list[int]]()  # by index, while cells below may belong to it
     for number, row in enumerate(_nearest(table, "tr"), last + 1):
         cells: list[Any] = [None] * min(_setting(row, "gridBefore", 0), COLUMNS_MOST)
         for cell in _nearest(row, "tc"):
-            place = len(cells)
+            index = len(cells)
             span = min(_setting(cell, "gridSpan", 1), COLUMNS_MOST)
             merge = cell.find("tcPr/vMerge")
-            if merge is not None and merge.get("val") != "restart" and place in merged:
-                merged[place][2] = number
+            if merge is not None and merge.get("val") != "restart" and index in merged:
+                merged[index][2] = number
                 cells += [None] * span
                 continue
             cells += [_word_text(cell) or None, *[None] * (span - 1)]
-            merged[place] = [number, place + 1, number, place + span]
-            sheet["merged"].append(merged[place])
+            merged[index] = [number, index + 1, number, index + span]
+            sheet["merged"].append(merged[index])
             text_runs = [run for run in cell.iter("r") if run.find("t") is not None]
             if text_runs and all(map(_is_struck, text_runs)):
-                sheet["struck"].append((number, place))
+                sheet["struck"].append((number, index))
         if any(cells):
             sheet["rows"].append([number, False, cells[:COLUMNS_MOST]])
     sheet["merged"] = [area for area in sheet["merged"] if area[:2] != area[2:]]

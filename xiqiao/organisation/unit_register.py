@@ -195,14 +195,14 @@ class UnitRegister(Register):
         kind = self._new_kind(row, name, parent)
         if isinstance(kind, RowOutcome):
             return kind
-        unit = self._new_unit(row, name, kind, parent)
+        unit = self._new_unit(row, name, kind=kind, parent=parent)
         new = values_of(unit, ("name", "form", "is_functional"))
         if refusal := why_not_below(kind, parent.kind, parent.form) or self._refusal(unit, new):
             return conflict(row, refusal)
         self.units.add(unit)
         self.full_names[unit.name] = unit.id
         self.matched_ids.add(unit.id)
-        return self._new_outcome(row, name, unit, parent)
+        return self._new_outcome(row, name, unit=unit, parent=parent)
 
     def _new_kind(self, row: Row, name: str, parent: Unit) -> UnitKind | RowOutcome:
         """Return the kind of a new unit by the row, its name or the person's answer; else the question."""
@@ -229,7 +229,9 @@ class UnitRegister(Register):
             kind=kind,
             form=UnitForm(str(form)) if form else form_by_names(kind, str(row.values.get("kind") or ""), name),
             name=name,
-            short_name=str(row.values.get("short_name") or short_name_of(listed_name, kind, parent, self.units)),
+            short_name=str(
+                row.values.get("short_name") or short_name_of(listed_name, kind, parent=parent, units=self.units)
+            ),
             is_functional=row.values.get("is_functional") is True,
         )
 
