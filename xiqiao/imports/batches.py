@@ -32,6 +32,8 @@ from xiqiao.jobs.worker import queue_job
 #: Most attempts to compare a batch, if other people write meanwhile.
 ATTEMPTS = 3
 ROWS_PER_FETCH = 1000
+#: Most past batches in a list.
+BATCHES_SHOWN = 30
 
 
 @rule
@@ -138,6 +140,12 @@ def visible_batches(person: Person) -> Select[Batch]:
     """Select the batches of the kinds that the person may import."""
     kinds = [importer.kind for importer in importers().values() if verdict(importer.rule, person)]
     return select(Batch).where(Batch.kind.in_(kinds)).order_by(Batch.id.desc())
+
+
+def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:
+    """Return the latest batches that the person may see: those that are left behind, or the others."""
+    condition = is_left_behind() if are_left_behind else ~is_left_behind()
+    return db.session.scalars(visible_batches(person).where(condition).limit(BATCHES_SHOWN)).all()
 
 
 def is_left_behind() -> ColumnElement[bool]:

@@ -1,7 +1,7 @@
 """Preview of a batch: its rows in groups by outcome, with the values that would be stored."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Select, Text, case, func, or_, select, type_coerce
@@ -79,6 +79,11 @@ def _group_key() -> ColumnElement[str]:
 def rows_in(batch: Batch, *keys: str) -> Select[StagedRow]:
     """Select the rows of these groups."""
     return staged_rows(batch).where(_group_key().in_(keys))
+
+
+def left_out_rows(batch: Batch, row_ids: Iterable[int]) -> Sequence[StagedRow]:
+    """Return the rows with these ids that the list marks as not valid."""
+    return db.session.scalars(rows_in(batch, "out").where(StagedRow.id.in_(row_ids))).all()
 
 
 def count_groups(batch: Batch) -> Counter[str]:

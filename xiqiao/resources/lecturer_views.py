@@ -15,7 +15,7 @@ from xiqiao.core.paging import first_rows
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import offer_units
-from xiqiao.resources.models import Lecturer, LecturerAudience
+from xiqiao.resources.models import Lecturer
 from xiqiao.resources.queries import all_lecturers, filter_resources, members_to_link
 from xiqiao.resources.settings import AUDIENCES
 from xiqiao.resources.views import (
@@ -67,11 +67,15 @@ def index() -> Response:
     require("read_resources")
     form = LecturerFilter.read()
     query = filter_resources(
-        all_lecturers(), Lecturer, words=form.words.data, state=form.state.data, unit_id=form.village.data
+        all_lecturers(form.audience.data),
+        Lecturer,
+        words=form.words.data,
+        state=form.state.data,
+        unit_id=form.village.data,
     )
-    if form.audience.data:
-        query = query.where(Lecturer.audience_rows.any(LecturerAudience.audience == form.audience.data))
-    return page("resources/lecturers.html", form=form, found=first_rows(query, form.number.data), today=today())
+    return page(
+        "resources/lecturers.html", form=form, lecturers_page=first_rows(query, form.number.data), today=today()
+    )
 
 
 def editable_lecturer(lecturer_id: int) -> Lecturer:

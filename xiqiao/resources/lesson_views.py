@@ -48,7 +48,9 @@ bp = Blueprint("lesson", __name__, url_prefix="/lessons")
 def index() -> Response:
     require("read_resources")
     form = LessonFilter.read()
-    return page("resources/lessons.html", form=form, found=first_rows(all_lessons(form.words.data), form.number.data))
+    return page(
+        "resources/lessons.html", form=form, lessons_page=first_rows(all_lessons(form.words.data), form.number.data)
+    )
 
 
 @bp.get("/<int:lesson_id>/file")

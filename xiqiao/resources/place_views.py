@@ -76,11 +76,9 @@ def index() -> Response:
     require("read_resources")
     form = PlaceFilter.read()
     query = filter_resources(
-        all_places(), Place, words=form.words.data, state=form.state.data, unit_id=form.village.data
+        all_places(form.kind.data), Place, words=form.words.data, state=form.state.data, unit_id=form.village.data
     )
-    if form.kind.data:
-        query = query.where(Place.kind == PlaceKind(form.kind.data))
-    return page("resources/places.html", form=form, found=first_rows(query, form.number.data), today=today())
+    return page("resources/places.html", form=form, places_page=first_rows(query, form.number.data), today=today())
 
 
 def read_place(place_id: int) -> Place:

@@ -16,7 +16,7 @@ from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.name_conditions import has_name
 from xiqiao.organisation.models import VILLAGES, Unit
 from xiqiao.organisation.queries import all_units, ids_inside
-from xiqiao.resources.models import Lecturer, Lesson, Place, Route, Stop
+from xiqiao.resources.models import Lecturer, LecturerAudience, Lesson, Place, PlaceKind, Route, Stop
 from xiqiao.resources.settings import ROUTE_THEMES
 from xiqiao.rulebook.queries import in_force
 
@@ -24,18 +24,20 @@ from xiqiao.rulebook.queries import in_force
 ENTRIES_SHOWN = 50
 
 
-def all_places() -> Select[Place]:
-    """Select all places, closed ones too, in the order of the tree."""
-    return select(Place).join(Place.unit).options(joinedload(Place.unit)).order_by(Unit.path, Place.kind, Place.id)
+def all_places(kind: str = "") -> Select[Place]:
+    """Select all places, or those of this kind, in the order of the tree. Closed ones are included."""
+    query = select(Place).join(Place.unit).options(joinedload(Place.unit)).order_by(Unit.path, Place.kind, Place.id)
+    return query.where(Place.kind == PlaceKind(kind)) if kind else query
 
 
-def all_routes() -> Select[Route]:
-    """Select all routes with their stops, in the office's order of themes."""
+def all_routes(theme: str = "") -> Select[Route]:
+    """Select all routes with their stops, or those of this theme, in the office's order of themes."""
     themes = in_force(ROUTE_THEMES)
-    order: dict[Any, int] = {theme: number for number, theme in enumerate(themes)}
+    order: dict[Any, int] = {name: number for number, name in enumerate(themes)}
     by_theme = case(order, value=Route.theme, else_=len(order))
     stops = selectinload(Route.stops).joinedload(Stop.place)
-    return select(Route).options(stops).order_by(by_theme, Route.theme, Route.id)
+    query = select(Route).options(stops).order_by(by_theme, Route.theme, Route.id)
+    return query.where(Route.theme == theme) if theme else query
 
 
 def all_stops() -> Select[Stop]:
@@ -44,9 +46,9 @@ def all_stops() -> Select[Stop]:
     return select(Stop).options(route, joinedload(Stop.place))
 
 
-def all_lecturers() -> Select[Lecturer]:
-    """Select all lecturers, in the office's order of names."""
-    return (
+def all_lecturers(audience: str = "") -> Select[Lecturer]:
+    """Select all lecturers, or those who visit this audience, in the office's order of names."""
+    query = (
         select(Lecturer)
         .options(
             joinedload(Lecturer.unit),
@@ -56,6 +58,7 @@ def all_lecturers() -> Select[Lecturer]:
         )
         .order_by(Lecturer.name_order(), Lecturer.id)
     )
+    return query.where(Lecturer.audience_rows.any(LecturerAudience.audience == audience)) if audience else query
 
 
 def all_lessons(words: str = "") -> Select[Lesson]:
@@ -101,7 +104,7 @@ def filter_resources(query: Select[Any], model: Any, *, words: str, state: str, 
     return query if state == "all" else query.where(is_open(model, today()))
 
 
-def villages_and(unit_id: int) -> Sequence[Unit]:
+def villages_and_unit(unit_id: int) -> Sequence[Unit]:
     """Return the villages and communities, and this unit."""
     is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(unit_id, LARGEST_ID))
     return db.session.scalars(all_units().where(is_offered)).all()

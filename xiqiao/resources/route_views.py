@@ -97,10 +97,8 @@ bp = Blueprint("route", __name__)
 def index() -> Response:
     require("read_resources")
     form = RouteFilter.read()
-    query = filter_resources(all_routes(), Route, words=form.words.data, state=form.state.data)
-    if form.theme.data:
-        query = query.where(Route.theme == form.theme.data)
-    return page("resources/routes.html", form=form, found=first_rows(query, form.number.data), today=today())
+    query = filter_resources(all_routes(form.theme.data), Route, words=form.words.data, state=form.state.data)
+    return page("resources/routes.html", form=form, routes_page=first_rows(query, form.number.data), today=today())
 
 
 def editable_route(route_id: int) -> Route:

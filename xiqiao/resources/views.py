@@ -16,7 +16,7 @@ from xiqiao.core.forms import EditForm, PageNumber, QueryForm, ReasonForm, ask
 from xiqiao.core.pages import go, go_to, say
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel
-from xiqiao.resources.queries import history_of, villages_and
+from xiqiao.resources.queries import history_of, villages_and_unit
 from xiqiao.resources.uses import plans_with, uses_of
 from xiqiao.rulebook.definitions import Definition
 from xiqiao.rulebook.queries import in_force
@@ -51,7 +51,7 @@ class ResourceFilter(PageNumber):
 
 def _villages(_form: QueryForm, field: SelectField) -> list[SelectChoice]:
     """Offer villages, communities and the chosen unit, whose page may have led here."""
-    return choices([(0, "全镇"), *((unit.id, unit.short_name) for unit in villages_and(field.data))])
+    return choices([(0, "全镇"), *((unit.id, unit.short_name) for unit in villages_and_unit(field.data))])
 
 
 class VillageFilter(ResourceFilter):
