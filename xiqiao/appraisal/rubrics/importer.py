@@ -29,7 +29,7 @@ from xiqiao.imports.columns import plain_header, spaceless
 from xiqiao.imports.headings import ColumnHeading
 from xiqiao.imports.rows import FindingLevel, Row, RowFinding, Tables
 from xiqiao.imports.tables import read_workbook
-from xiqiao.imports.workbook import RawSheet, refuse_at_the_door, unpack
+from xiqiao.imports.workbook import RawSheet, refuse_unsuitable_file, unpack
 
 #: Tables of indicators have some dozens of lines. More is another kind of list.
 MOST_LINES = 200
@@ -119,7 +119,7 @@ def read_sheets(
 
 def sheets_of(content: bytes, name: str) -> list[RawSheet]:
     """Return the sheets of a file. Raises RuleBroken."""
-    refuse_at_the_door(content, name)
+    refuse_unsuitable_file(content, name)
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "table.xlsx"
         path.write_bytes(content)
