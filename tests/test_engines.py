@@ -69,7 +69,7 @@ def test_what_many_tests_begin_with_finds_room_in_the_database(context):
 def test_a_run_that_is_killed_leaves_no_server_and_no_folder(tmp_path):
     folder = tmp_path / "run"
     (folder / "server").mkdir(parents=True)
-    server = subprocess.Popen(["sleep", "300"])
+    server = subprocess.Popen(["sleep", "300"], preexec_fn=lambda: signal.signal(signal.SIGQUIT, signal.SIG_DFL))
     (folder / "server/postmaster.pid").write_text(f"{server.pid}\nand more")
 
     def run() -> None:

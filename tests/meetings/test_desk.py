@@ -47,7 +47,7 @@ def test_a_duty_stands_on_the_desk_in_the_last_days_of_its_month(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((0, True), (10, True), (11, False)):
         on(LAST - timedelta(days=days))
-        assert ("6月待开" in wen.open("/")) is is_there, days
+        assert ("6月 待开" in wen.open("/").words) is is_there, days
 
 
 def test_a_village_has_a_row_for_each_branch_and_others_have_none(on, visitor):
