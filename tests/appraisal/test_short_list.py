@@ -1,6 +1,7 @@
 """A short round to its end: all have handed in, the stars, the list signed on paper; and what may follow."""
 
 import io
+from dataclasses import replace
 
 import pytest
 from openpyxl import load_workbook
@@ -68,6 +69,13 @@ def test_from_the_last_mark_to_the_signed_list_with_its_stars(clerk, place, in_d
     assert "已签字，星级已生效" in page
     assert "逾期" not in page, "it is over, and no day is missed"
     visitor("chen").fill_in(f"{place}/stop", reason="评错了")
+    assert in_db(present_records) == []
+
+
+def test_a_list_with_more_stars_than_the_cap_is_not_signed(clerk, closed, in_db):
+    with in_db:
+        last_round().rules = replace(last_round().rules, most=2)
+    assert "超过上限 2 个" in clerk.fill_in(closed, f"{closed}/signing", status=None)
     assert in_db(present_records) == []
 
 

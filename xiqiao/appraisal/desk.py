@@ -225,7 +225,7 @@ def _star_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def rounds_with_news(account: Person, on: date) -> Select[Round]:
-    """Return the query for rounds in which a place of this person's units may still take part, or a station did."""
+    """Select rounds that are open to this person's places, or that lately published stars of their stations."""
     since = start_of_day(on - STATION_NEWS)
     is_own = is_inside(account.reach(*LOCAL))
     entered_places = select(Station.place_id).where(Station.round_id == Round.id)
@@ -234,14 +234,14 @@ def rounds_with_news(account: Person, on: date) -> Select[Round]:
     is_published = or_(
         Round.stage == Stage.NOTICE,
         and_(Round.stage == Stage.DECIDED, Round.stage_since >= since),
-        and_(Round.stage == Stage.DELIBERATING, Round.signed_on >= since.date()),
+        and_(Round.stage == Stage.DELIBERATING, Round.signed_on >= on - STATION_NEWS),
     )
     has_news = or_(and_(Round.stage == Stage.APPLYING, places.exists()), and_(is_published, stations.exists()))
     return select(Round).where(has_news).order_by(Round.id)
 
 
 def changed_stars(account: Person, on: date) -> Select[int]:
-    """Return the query for places whose star was changed lately or had to be rectified, by id."""
+    """Select the ids of places with a recent change of their star, or a deadline for rectification."""
     since = start_of_day(on - STATION_NEWS)
     places = select(Station.place_id).join(Station.unit).join(StarChange, StarChange.station_id == Station.id)
     is_news = or_(StarChange.deadline.is_not(None), StarChange.confirmed_at >= since)

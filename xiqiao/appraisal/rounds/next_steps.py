@@ -10,7 +10,7 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import AdjustmentKind, ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.review import lines_of
-from xiqiao.appraisal.results.sign_offs import content_blockers, is_signed_before, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.results.sign_offs import content_blockers, has_outdated_signature, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.queries import judged_stations, open_objections, own_judge, round_for
@@ -123,7 +123,7 @@ def _reviewing_step(round_: Round) -> DueStep:
         onward = act_on(round_, f"进入“{step.label}”", "round.move_on", version=round_.version)
         return DueStep("两个人都已签字", [onward] if may("keep_rounds") else [])
     if round_.is_signed:
-        if is_signed_before(round_, results):
+        if has_outdated_signature(round_, results):
             return DueStep("星级有变化，请打印新的名单，重新签字")
         return DueStep("已签字，星级已生效", [RoundAct("现有星级", url_for("star.index"))])
     return _first_signature(round_, results)

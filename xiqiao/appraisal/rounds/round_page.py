@@ -15,7 +15,7 @@ from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
 from xiqiao.appraisal.results.sign_offs import (
     content_blockers,
     form_seal,
-    is_signed_before,
+    has_outdated_signature,
     phone_warnings,
     sign_offs_of,
     step_to_sign,
@@ -131,7 +131,7 @@ def _review_values(round_: Round, form: SignForm, votes: Mapping[frozenset[int],
     is_review = round_.stage is Stage.DELIBERATING
     may_keep = bool(step and may("keep_review", round_))
     sign_off = waiting_sign_off(round_, step) if step else None
-    is_signed = round_.is_signed and not is_signed_before(round_, results)
+    is_signed = round_.is_signed and not has_outdated_signature(round_, results)
     lines = lines_by_station(results)
     minute = latest_minute(round_)
     groups = tied_groups(round_) if may_keep and not is_outdated else []

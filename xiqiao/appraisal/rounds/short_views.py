@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.changes import table_form, with_points
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, lines_of, newest_drafts, receive_rubric
 from xiqiao.appraisal.rubrics.models import Category, whole_rubrics
 from xiqiao.appraisal.rubrics.uploads import read_upload
-from xiqiao.appraisal.sheets.queries import reworded
+from xiqiao.appraisal.sheets.queries import apply_wording
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, one_or_404
@@ -85,7 +85,7 @@ def begin_with_earlier(rubric_id: int) -> Response:
     require("keep_rounds")
     rubric = one_or_404(whole_rubrics(), rubric_id)
     if last := last_corrected(rubric_id):
-        reworded(last, rubric.indicators)
+        apply_wording(last, rubric.indicators)
     lines = lines_of(rubric)
     table = RubricDraft(category=rubric.category, name=rubric.name, source=rubric.source, lines=lines, notes="")
     return _begin(table, url_for("short.begin_with_earlier", rubric_id=rubric_id))
@@ -96,10 +96,11 @@ def _begin(table: RubricDraft, address: str) -> Response:
     act = request.form.get("act", "")
     category = request.form.get("category", table.category, type=Category)
     planned = new_round(category, year_to_judge(today()), in_force(APPRAISAL_LABEL))
-    rules = as_form(planned) | {"title": free_title(planned.title), "applies": "category" in request.args}
+    takes_applications = "category" in request.args  # the former address of a full round, /new?category=
+    rule_defaults = as_form(planned) | {"title": free_title(planned.title), "applies": takes_applications}
     lines = with_points(table.lines, request.form)
     team_size = planned.rules.trim_from
-    defaults = rules | {"category": category, "judges_each": team_size} | last_choice(category)
+    defaults = rule_defaults | {"category": category, "judges_each": team_size} | last_choice(category)
     form: Any = table_form(BeginRoundForm, lines, data=defaults)
     if act == "place":
         enter_place(form, category)
@@ -113,7 +114,7 @@ def _begin(table: RubricDraft, address: str) -> Response:
     )
     begin_page.offer_choices(team_size)
     if act and act != "prepare":
-        begin_page.change_form(act, rules)
+        begin_page.change_form(act, rule_defaults)
         return begin_page.response()
     if form.accepts(lambda: begin_page.save_round(category, default_year=planned.year)):
         say(BEGUN_TEXTS[form.first_stage])

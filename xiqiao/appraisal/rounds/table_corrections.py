@@ -11,7 +11,7 @@ from xiqiao.appraisal.rubrics.comparison import difference
 from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric
 from xiqiao.appraisal.rubrics.models import RubricVersion, whole_rubrics
 from xiqiao.appraisal.sheets.models import SharedMark
-from xiqiao.appraisal.sheets.queries import is_marked, reworded
+from xiqiao.appraisal.sheets.queries import apply_wording, is_marked
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -50,7 +50,7 @@ def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, draw
     refuse(why_not_reword(round_))
     rubric = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
     changes = []
-    for indicator in reworded(round_, rubric.indicators):
+    for indicator in apply_wording(round_, rubric.indicators):
         title, text = wording[indicator.id]
         for name, old_text, new_text in (("title", indicator.title, title), ("text", indicator.text, text)):
             if FIGURES.findall(old_text) != FIGURES.findall(new_text):

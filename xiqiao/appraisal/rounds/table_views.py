@@ -16,7 +16,7 @@ from xiqiao.appraisal.rounds.table_corrections import (
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form
 from xiqiao.appraisal.rubrics.drafts import lines_of
 from xiqiao.appraisal.rubrics.models import whole_rubrics
-from xiqiao.appraisal.sheets.queries import reworded
+from xiqiao.appraisal.sheets.queries import apply_wording
 from xiqiao.core.clock import now
 from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import refuse
@@ -31,7 +31,7 @@ def edit(round_id: int) -> Response:
     """Correct errors in the table of an open round; once somebody has marked, only its words."""
     round_ = round_for(round_id, "keep_rounds")
     rubric = one_or_404(whole_rubrics(), round_.rubric_id or 0)
-    reworded(round_, rubric.indicators)
+    apply_wording(round_, rubric.indicators)
     lines = lines_of(rubric)
     is_marked = bool(why_not_change_figures(round_))
     form: Any = table_form(EditForm, lines, obj=None if request.method == "POST" else round_)
