@@ -7,6 +7,7 @@ from tests.imports.staged import open_questions, staged_rows
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import StagedRow
+from xiqiao.imports.titles import month_in
 
 HEAD = ["时间", "地点", "主持人", "会议类型", "议题", "参会人员"]
 ROWS = [
@@ -86,3 +87,8 @@ def test_whose_posts_they_are_stands_in_a_title_that_begins_with_the_year(take_i
     rows = [["2026年东二党支部党内职务一览表"], ["姓名", "职务", "任职日期"], ["谭永福", "书记", "2026-3-1"]]
     (row,) = staged_rows(take_in(book(rows, "Sheet1"), "posts"))
     assert (row.title, row.changed["职务"][1]) == ("谭永福", "东二书记")
+
+
+def test_a_title_gives_its_month_to_the_rows_only_if_it_names_one():
+    titles = ["2027年3月活动安排", "2027年1～3月活动安排", "1－3月", "1、2月", "1月至3月", "1月和2月"]
+    assert [month_in(title) for title in titles] == ["3月", "", "", "", "", ""]

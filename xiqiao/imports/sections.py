@@ -30,18 +30,19 @@ AROUND_HEADING = re.compile(
 NO_MEMBERS = re.compile(
     r"积极分子|发展对象|申请(入党)?人|群众|团员|转[出走]|去世|死亡|已故|除名|开除|出党|停止党籍|已[转走迁]|走了|不在[了的世册]|离[开世]|迁出"
 )
-#: Words in merged cells that name no unit: a time of the year, or a kind of people.
+#: Words for a time of the year, or for the end of a list.
 TIME = re.compile(r"季度|半年|以下|空白|以上|[\d年月]")
 #: Headings within a unit: people below them still belong to the unit above.
 WITHIN_UNIT = re.compile(r"(正式|预备|在册)党员")
+#: Words in merged cells that name no unit: a kind of people, or a time.
 NO_UNIT = re.compile(rf"党员|人员|干部|班子|领导|退休|在职|名[单册]|类|^其[他它余]|{TIME.pattern}")
 
 
 def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[int, tuple[Column, str]]:
     """Return the headings between the rows of a table, by row number: a column, and its value for the rows below.
 
-    A merged cell that names no unit ends the section of the unit above it, and the person is asked for its unit. So
-    does a single cell in a list of people that is no name.
+    A merged cell that names no unit ends the current section, so the import asks for the unit of the rows below. In a
+    list of people, a lone cell that is not a name does the same.
     """
     section_columns = [column for column in headers.by_key.values() if column.heading_pattern]
     if not section_columns:
@@ -60,25 +61,28 @@ def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[
         if not word or header.first <= number <= header.last or NO_ROW.fullmatch(cell_text):
             continue
         is_name = word == cell_text and len(word) <= 4 and index in header.columns and not NO_UNIT.search(word)
-        is_across = (number, index) in wide_cells or (headers.is_of_people and len(header.columns) > 1 and not is_name)
+        spans_table = (number, index) in wide_cells or (
+            headers.is_of_people and len(header.columns) > 1 and not is_name
+        )
         matching = [
             column for column in section_columns if re.search(column.heading_pattern, word) and column.reads(word)
         ]
         is_part_of_unit = WITHIN_UNIT.fullmatch(word) or (TIME.search(word) and not headers.is_of_people)
-        if headers.is_of_people and (is_across or word != cell_text) and NO_MEMBERS.search(word):
+        if headers.is_of_people and (spans_table or word != cell_text) and NO_MEMBERS.search(word):
             headings[number] = (Column(ROW_STATE, "情况", str), word)  # 三、已转出党员
-        elif matching and (is_across or headers.is_of_people or matching[0].key not in keys_in_table):
+        elif matching and (spans_table or headers.is_of_people or matching[0].key not in keys_in_table):
             headings[number] = (matching[0], word)  # 东一党支部
             if matching[0] is unit_column:
                 unit = word
-        elif is_across and not NO_UNIT.search(word) and number > header.last and unit_column.key not in keys_in_table:
+        elif spans_table and not NO_UNIT.search(word) and number > header.last and unit_column.key not in keys_in_table:
             headings[number] = (unit_column, word)  # 东一, in a table without a column for units
             unit = word
-        elif unit and is_across and number < last_data_row and not is_part_of_unit:
+        elif unit and spans_table and number < last_data_row and not is_part_of_unit:
             headings[number] = (unit_column, f"{unit} {word}")  # 其他人员: not of the unit above
     headings_below = sum(number > header.last for number in headings)
     rows_below = sum(number > header.last for number, *_ in sheet.rows)
-    if not headings_below or (headings_below * 2 > rows_below and not headers.is_of_people):
+    are_rows = headings_below * 2 > rows_below and not headers.is_of_people  # a list of units has one cell in most rows
+    if not headings_below or are_rows:
         return {}
     row_above_header = max((number for number, *_ in sheet.rows if number < header.first), default=0)
     return {number: heading for number, heading in headings.items() if number >= row_above_header}

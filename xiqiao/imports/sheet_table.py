@@ -17,7 +17,7 @@ from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.rows import NOTE, WARNING, FindingLevel, Row, RowFinding
 from xiqiao.imports.sections import section_headings
 from xiqiao.imports.sentences import LONGEST_QUOTE, FindingKind
-from xiqiao.imports.titles import measure_in, values_in_titles
+from xiqiao.imports.titles import currency_unit_in, values_in_titles
 from xiqiao.imports.unpacking import ROWS_MOST
 from xiqiao.imports.workbook import RawSheet
 
@@ -149,7 +149,7 @@ class SheetTable:
 
     def _columns_with_readers(self) -> dict[int, Column]:
         """Return the columns by index, each with the reader for its header. The title may name the measure of sums."""
-        measure = measure_in(self.title)
+        measure = currency_unit_in(self.title)
         columns = {}
         for index, column in self.header.columns.items():
             word = self.header_words[index]
