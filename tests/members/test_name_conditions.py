@@ -6,10 +6,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.members.people import enrol
-from xiqiao.core.characters import READ_AS, SEEN, SELDOM, unspaced
+from xiqiao.core.characters import unspaced
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
-from xiqiao.members.name_conditions import has_name, matches_name
+from xiqiao.members.name_conditions import NEEDS_TRANSLATION, TRANSLATE_FROM, TRANSLATE_TO, has_name, matches_name
 from xiqiao.members.typed_names import members_named
 
 pytestmark = pytest.mark.both_engines
@@ -43,7 +43,7 @@ def test_a_name_is_found_as_it_looks(context):
 
 
 def test_a_database_reads_each_character_of_a_name_as_the_program_does():
-    pairs = dict(zip(SEEN, READ_AS.ljust(len(SEEN)), strict=True))
-    assert len(pairs) == len(SEEN)
+    pairs = dict(zip(TRANSLATE_FROM, TRANSLATE_TO.ljust(len(TRANSLATE_FROM)), strict=True))
+    assert len(pairs) == len(TRANSLATE_FROM)
     assert all(unspaced(seen) == read.strip() for seen, read in pairs.items())
-    assert all(re.search(f"[{SELDOM}]", seen) for seen in SEEN if seen not in " \u3000")
+    assert all(re.search(f"[{NEEDS_TRANSLATION}]", seen) for seen in TRANSLATE_FROM if seen not in " \u3000")

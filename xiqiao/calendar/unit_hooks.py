@@ -33,7 +33,10 @@ class EventsOnUnits(UnitHooks):
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Give the events from `on` to the successor. If both hold a series, the successor keeps its own event."""
+        """Give the events from `on` to the successor.
+
+        If both have an event for a date of a series, that of the successor stays, even if it is cancelled.
+        """
         reason = f"{unit.short_name}并入{successor.short_name}"
         at = now()
         _hand_on_series(unit, successor)

@@ -10,32 +10,34 @@ import unicodedata
 #: Line ends of all systems. Word writes U+000B for Shift+Enter.
 LINE_END = re.compile("\r\n|[\r\x0b\x0c\x85\u2028\u2029]")
 #: Control characters, surrogates and noncharacters, most of which XML, and so Word, does not allow.
-NO_TEXT = "\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufdd0-\ufdef\ufffe\uffff"
-NO_TEXT_BEYOND = "".join(f"{chr(plane + 0xFFFE)}{chr(plane + 0xFFFF)}" for plane in range(0x10000, 0x110000, 0x10000))
-#: Invisible characters, which prevent that a word is found: soft hyphens, marks of direction, fillers, tags, and what
+NON_TEXT = "\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufdd0-\ufdef\ufffe\uffff"
+NON_TEXT_ASTRAL = "".join(f"{chr(plane + 0xFFFE)}{chr(plane + 0xFFFF)}" for plane in range(0x10000, 0x110000, 0x10000))
+#: Invisible characters that break searches: soft hyphens, marks of direction, fillers, tags, and what
 #: remains of a picture or a note in copied text.
-UNSEEN = (
+INVISIBLE = (
     "\u00ad\u034f\u061c\u115f\u1160\u17b4\u17b5\u180b-\u180e\u200b-\u200c\u200e\u200f\u202a-\u202e\u2060-\u206f"
     "\u3164\ufeff\uffa0\ufff0-\ufffc"
 )
-UNSEEN_BEYOND = "\U0001bca0-\U0001bca3\U0001d173-\U0001d17a\U000e0000-\U000e00ff"
+INVISIBLE_ASTRAL = "\U0001bca0-\U0001bca3\U0001d173-\U0001d17a\U000e0000-\U000e00ff"
 #: Characters that may be drawn as emoji, or joined to one.
-PICTURES = (
+EMOJI = (
     "©®‼⁉™ℹ\u2190-\u21ff\u2300-\u23ff\u24c2\u25aa-\u27bf\u2934\u2935\u2b05-\u2b55\u3030\u303d\u3297\u3299"
     "\U0001f000-\U0001faff"
 )
 HAN = "\u3007\u3400-\u9fff\ufa0e-\ufa29\U00020000-\U0003ffff"
-#: Characters that `cleaned` drops. Joiners and selectors of emoji stay, and those of registered variants of characters,
-#: which names have.
+#: Characters that `cleaned` drops. It keeps the joiners and selectors of emoji, and the variation selectors that
+#: names use.
 DROPPED = re.compile(
-    f"[{NO_TEXT}{UNSEEN}{NO_TEXT_BEYOND}{UNSEEN_BEYOND}]"
-    f"|(?<![{PICTURES}])(?<![{PICTURES}]\ufe0f)\u200d|\u200d(?![{PICTURES}])"
-    f"|[\ufe00-\ufe0e]|(?<![{PICTURES}])\ufe0f(?!\u20e3)|(?<![{HAN}])[\U000e0100-\U000e01ef]"
+    f"[{NON_TEXT}{INVISIBLE}{NON_TEXT_ASTRAL}{INVISIBLE_ASTRAL}]"
+    f"|(?<![{EMOJI}])(?<![{EMOJI}]\ufe0f)\u200d|\u200d(?![{EMOJI}])"
+    f"|[\ufe00-\ufe0e]|(?<![{EMOJI}])\ufe0f(?!\u20e3)|(?<![{HAN}])[\U000e0100-\U000e01ef]"
 )
-HIDDEN = re.compile(f"[{NO_TEXT}{UNSEEN}\u200d\ufe00-\ufe0f{NO_TEXT_BEYOND}{UNSEEN_BEYOND}\U000e0100-\U000e01ef]")
-NOT_IN_DOCUMENTS = re.compile(f"[{NO_TEXT}{NO_TEXT_BEYOND}]")
+HIDDEN = re.compile(
+    f"[{NON_TEXT}{INVISIBLE}\u200d\ufe00-\ufe0f{NON_TEXT_ASTRAL}{INVISIBLE_ASTRAL}\U000e0100-\U000e01ef]"
+)
+NOT_IN_DOCUMENTS = re.compile(f"[{NON_TEXT}{NON_TEXT_ASTRAL}]")
 #: Quick test for texts that may need cleaning. Few do, and `DROPPED` takes a hundred times as long.
-UNUSUAL = re.compile(f"[{NO_TEXT}{UNSEEN}\u200d\ufe00-\ufe0f\u2e80-\u2fdf]"), re.compile("[\U00010000-\U0010ffff]")
+UNUSUAL = re.compile(f"[{NON_TEXT}{INVISIBLE}\u200d\ufe00-\ufe0f\u2e80-\u2fdf]"), re.compile("[\U00010000-\U0010ffff]")
 
 #: Radicals, which text from a PDF often has in place of characters: ⼤ for 大, ⻄ for 西. Those from U+2E80 follow
 #: Unicode's EquivalentUnifiedIdeograph.txt, those from U+2F00 NFKC, but 户 and 青 are written as in China.
@@ -51,7 +53,7 @@ RADICALS = {code: unicodedata.normalize("NFKC", chr(code)) for code in range(0x2
 DASHES = re.compile("[-˗\u058a\u2010-\u2015\u2043\u207b\u208b\u2212\u2500\u2501\u2796\u2e3a\u2e3b\u30fc]+")
 #: Dots between the parts of a name such as 阿依古丽·买买提.
 DOTS = str.maketrans("•‧∙⋅・", "·" * 5)
-#: The key of a point gives 。 while Chinese is typed, and people take it for the dot in a name.
+#: A Chinese input method types 。 for the full stop; in a name it means ·.
 POINTS = dict.fromkeys(map(ord, ".．。｡﹒"), "·")
 #: Signs that look like a point or a colon between figures.
 BETWEEN_FIGURES = str.maketrans("。·•‧∙⋅∶ː꞉", "......:::")
@@ -97,14 +99,3 @@ def folded(text: str) -> str:
 def unspaced(text: str) -> str:
     """Return a name for comparison, `folded` and without spaces: 李　明 is 李明, 古丽．买买提 is 古丽·买买提."""
     return "".join(folded(text.translate(POINTS)).split())
-
-
-#: `unspaced` for the SQL function `translate`: `SEEN` are characters of names, and `READ_AS` their replacements. Those
-#: that are dropped come last.
-_SEEN = {0x20, *range(0x41, 0x5B), 0xA0, 0xAD, *range(0x200B, 0x2010), *DOTS, *POINTS, *range(0x2E80, 0x2FD6), 0x3000,
-         *range(0xFE00, 0xFE10), *range(0xFF01, 0xFF5F), *range(0xE0100, 0xE01F0)}  # fmt: skip
-_READ = sorted(((chr(code), unspaced(chr(code))) for code in _SEEN), key=lambda pair: not pair[1])
-SEEN, READ_AS = ("".join(characters) for characters in zip(*_READ, strict=True))
-#: The characters of `SEEN` without the spaces, for a character class: only the few names that have one are translated.
-SELDOM = "".join(map(chr, (*DOTS, *POINTS)))
-SELDOM += "A-Z\u00a0\u00ad\u200b-\u200f\u2e80-\u2fd5\ufe00-\ufe0f\uff01-\uff5e\U000e0100-\U000e01ef"

@@ -158,7 +158,7 @@ class Form(FlaskForm):
 class DrawnVersion(IntegerField):
     """Hidden field for the version of the record that the page shows; a form without it counts as stale.
 
-    If the page missed the answer to its last save, the version is the one that this save made (`missed_hidden_value`).
+    If the response to the last save was lost, it holds the version that this save produced (`missed_hidden_value`).
     """
 
     def process_formdata(self, valuelist: Any) -> None:
@@ -292,7 +292,7 @@ class QueryForm(PlainForm):
         return {**self.filter_arguments(), "number": str(number)}
 
     def filter_arguments(self) -> dict[str, str]:
-        """Return the conditions that differ from the defaults; those that could not be read as they were typed."""
+        """Return the filters that differ from their defaults. Invalid ones keep their typed text."""
         arguments = {}
         for name, field in self._fields.items():
             if field.errors and field.raw_data:

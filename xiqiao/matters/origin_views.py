@@ -24,9 +24,10 @@ from xiqiao.organisation.models import Unit
 origins = Blueprint("matter_origin", __name__)
 
 
-class NeedForm(Form):
+class SmallMatterForm(Form):
     """Form for a 微实事 that comes from a task or a visit. Its text is written anew, for other readers."""
 
+    track = Track.SMALL
     text = text_field("要办什么事", 2000, "请写明要办什么事。", rows=3)
     place = text_field("在哪里", 100, hint="例如：东一祠堂旁边")
 
@@ -43,9 +44,10 @@ class NeedForm(Form):
         )
 
 
-class CandidateForm(Form):
+class ProjectCandidateForm(Form):
     """Form for a candidate for 重点项目 that comes from a task or a visit. Leaders and all villages can read it."""
 
+    track = Track.PROJECT
     title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadBy(PROJECT_READERS))
     text = text_field("要办什么、为什么", 2000, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
 
@@ -62,9 +64,12 @@ class CandidateForm(Form):
         )
 
 
-def chosen_form() -> NeedForm | CandidateForm:
+OriginForm = SmallMatterForm | ProjectCandidateForm
+
+
+def chosen_form() -> OriginForm:
     """Return the form of the button that was pressed."""
-    return CandidateForm() if request.values.get("track") == Track.PROJECT.value else NeedForm()
+    return ProjectCandidateForm() if request.values.get("track") == Track.PROJECT.value else SmallMatterForm()
 
 
 @origins.route("/tasks/<int:task_id>/matter", methods=["GET", "POST"])
@@ -89,26 +94,30 @@ def from_task(task_id: int) -> Response:
         form,
         begin,
         unit=task.unit,
-        hidden_text="" if may_copy_text else task.text,
+        restricted_text="" if may_copy_text else task.text,
         back=(url_for("task.show", task_id=task.id), "会议任务"),
     )
 
 
 def ask_text(
-    form: NeedForm | CandidateForm, begin: Callable[[], Matter], *, unit: Unit, hidden_text: str, back: tuple[str, str]
+    form: OriginForm,
+    begin: Callable[[], Matter],
+    *,
+    unit: Unit,
+    restricted_text: str,
+    back: tuple[str, str],
 ) -> Response:
     """Ask for the text of a matter that comes from a task or a visit.
 
-    `hidden_text`: text that the new readers may not see. It is shown beside the form, and not copied into it.
+    `restricted_text`: text that the new readers may not see. It is shown beside the form, and not copied into it.
     `back`: address and name of the page before.
     """
-    if isinstance(form, NeedForm):
+    if isinstance(form, SmallMatterForm):
         village = queries.village_of(unit)
         form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
     if form.accepts(begin):
         return go_to_new_matter(form.made)
-    track = Track.PROJECT if isinstance(form, CandidateForm) else Track.SMALL
-    return page("matters/from_origin.html", form.status, form=form, hidden_text=hidden_text, track=track, back=back)
+    return page("matters/from_origin.html", form.status, form=form, restricted_text=restricted_text, back=back)
 
 
 def go_to_new_matter(matter: Matter) -> Response:

@@ -9,7 +9,7 @@ from flask import abort
 
 from xiqiao.calendar.date_format import day_words
 from xiqiao.core.authority import may
-from xiqiao.core.characters import PICTURES
+from xiqiao.core.characters import EMOJI
 from xiqiao.core.db import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day, shortened
@@ -43,7 +43,7 @@ WITHHELD_FILE = "（只给本支部和党建办查看）"
 _NUMBER = "[一二三四五六七八九十]{1,3}"
 #: Heading in pasted minutes: 一、修水渠, 【议题二】修水渠.
 HEADING = re.compile(
-    rf"^[{PICTURES}\ufe0f 　]*(?:{_NUMBER}、|【?议题(?:{_NUMBER}|\d{{1,2}})[】：:、 　])[ 　]*(.+)$", re.MULTILINE
+    rf"^[{EMOJI}\ufe0f 　]*(?:{_NUMBER}、|【?议题(?:{_NUMBER}|\d{{1,2}})[】：:、 　])[ 　]*(.+)$", re.MULTILINE
 )
 #: Headings of the form itself, which are no 议题.
 FORMAL_HEADING = re.compile(

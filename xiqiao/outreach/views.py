@@ -20,7 +20,7 @@ from xiqiao.core.forms import EditForm, Form, PageNumber, ask
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.matters.models import MatterOrigin
-from xiqiao.matters.origin_views import NeedForm, ask_text, chosen_form, go_to_new_matter, origins
+from xiqiao.matters.origin_views import SmallMatterForm, ask_text, chosen_form, go_to_new_matter, origins
 from xiqiao.matters.own_units import find_home, home_unit
 from xiqiao.matters.queries import villages
 from xiqiao.members.models import Visit
@@ -281,14 +281,14 @@ def from_visit(visit_id: int) -> Response:
         return go_to_new_matter(matter)
     endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
     form = chosen_form()
-    has_same_readers = team_visit is not None and isinstance(form, NeedForm)  # the village and the office
+    has_same_readers = team_visit is not None and isinstance(form, SmallMatterForm)  # the village and the office
     if has_same_readers and not form.is_submitted():
         form.text.data = visit.note
     return ask_text(
         form,
         lambda: form.begin(unit, MatterOrigin.VISIT, visit.id),
         unit=unit,
-        hidden_text="" if has_same_readers else visit.note,
+        restricted_text="" if has_same_readers else visit.note,
         back=(url_for(endpoint, visit_id=visit.id), label),
     )
 

@@ -3,6 +3,7 @@
   'use strict';
 
   var xiqiao = window.xiqiao;
+  /* The server scales photographs to its own limit: LONGEST_SIDE in files/settings.py. */
   var LONGEST = 2400;
   var QUALITY = 0.85;
   var SMALL_ENOUGH = 600 * 1024;
