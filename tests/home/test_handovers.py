@@ -294,9 +294,10 @@ def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
     events = {phone: published("东一", contact="冯月好", contact_phone=phone) for phone in phones}
     past, namesake = published("东一", contact="冯月好"), published("西一", contact="冯月好")
     past.day = past.last_day = today() - timedelta(days=1)
-    planned = db.session.scalars(select(Event).where(Event.series_id.is_not(None), Event.day > today())).first()
+    of_series = select(Event).where(Event.series_id.is_not(None), Event.day > today())
+    planned = db.session.scalars(of_series.where(Event.unit_id == BRANCH)).first()
     series = db.session.get(Series, planned.series_id)
-    planned.unit_id, planned.contact, series.contact = BRANCH, "冯月好", "冯月好"
+    planned.contact = series.contact = "冯月好"
     handed_over("feng", "mai")
     assert (past.contact, namesake.contact, series.contact) == ("冯月好", "冯月好", "麦小苗")
     assert {phone: event.contact_phone for phone, event in events.items()} == phones

@@ -36,7 +36,8 @@ def bring_in(app):
     def do(content, name, kind, said):
         importer, questions = importers()[kind], set()
         with app.test_request_context():
-            day = date(importer.likely_year(today()) or today().year, 1, 1) if importer.day_label else today()
+            year = 2026 if kind == "members" else importer.likely_year(today())  # rosters have 预备党员 of that year
+            day = date(year or today().year, 1, 1) if importer.day_label else today()
             by = select(Account).where(Account.login == ("axi" if kind == "accounts" else "lin"))
             key = receive(content, name, importer, day, by=db.session.scalars(by).one(), at=now()).id
             db.session.commit()

@@ -282,7 +282,7 @@ def test_lists_that_wait_stay_in_sight_unless_they_were_replaced(upload, visitor
 
 def test_an_answer_is_changed_by_asking_the_question_again(app, visitor, upload):
     content = Path(__file__).with_name("lists").joinpath("remarks-in-names.xlsx").read_bytes()
-    path, question, person = upload(content=content), "划掉的行要读入吗？", visitor("zhou")
+    path, question, person = upload(content=content, day="2026-1-1"), "划掉的行要读入吗？", visitor("zhou")
     for said, expected in (
         ({"unit_0": "不读入"}, "导入 4 人"),
         ({"again_0": "y"}, question),

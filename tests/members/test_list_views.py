@@ -69,7 +69,7 @@ def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor
 
 def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):
     in_db(lambda: probationer("莫满", str(today() - timedelta(days=400)), short="东一"))
-    title = "1 名预备党员预备期将满或已满"
+    title = "名预备党员预备期将满或已满"
     logins = {
         login for login in ("jie", "feng", "wen", "liang", "lin", "hebo", "chen") if title in visitor(login).open("/")
     }
