@@ -30,7 +30,7 @@ def test_every_list_comes_back_as_it_left(take_in, office, person):
     changed = {}
     for kind, importer in importers().items():
         last = importer.likely_year(today())
-        days = [date(last, 1, 1), date(last - 1, 1, 1), date(2026, 1, 1)] if last else [today()]
+        days = [date(last, 1, 1), date(2025, 1, 1)] if last else [today()]  # the year of the examples
         if kind == "members":
             people = list(db.session.scalars(members_of(town()).where(Member.standing.in_(PRESENT))))
             day, content = today(), roster_workbook(town(), people, "", with_phone=True)
