@@ -173,7 +173,7 @@ def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
 
 
 def test_the_administrator_is_asked_to_renew_what_ends_and_nothing_else(visitor, in_db):
-    """What was lent for some days ends as it should; what was renewed goes on."""
+    """A loan of some days ends on its last day, and a renewed role goes on."""
     aan, soon = visitor("aan"), today() + timedelta(days=5)
     in_db(lambda: lend() and None)
     assert "两周内到期" not in aan.open("/")

@@ -64,7 +64,7 @@ def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(app, 
 
 
 def ended(matter, old, new):
-    """What is over stays with the unit that has ended."""
+    """Past records stay with the unit that has ended."""
     drop(matter, "修好了", edit(matter, "lin"))
     end_unit(unit(old), unit(new), on=today(), basis="镇党委会议", by=account("lin"))
     return matter

@@ -65,7 +65,7 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(sheet, roll, 
 
 @pytest.fixture
 def counted(sheet, in_db):
-    """Those who count toward 应到: on the roll of 东一 there is a guest besides."""
+    """Return the people who count toward 应到; the roll of 东一 also has a guest."""
     found = in_db(lambda: {line.member_id for line in loaded(sheet[3]).attendance if line.is_expected})
     return found
 

@@ -1,4 +1,4 @@
-"""What is owed, what satisfies it, and why a record satisfies nothing."""
+"""Owed meetings, the records that fulfil them, and why a record may fulfil none."""
 
 from datetime import date, timedelta
 
