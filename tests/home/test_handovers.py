@@ -28,16 +28,10 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.home.account_desk import undoable_handovers
+from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import Leaver, parts_of
-from xiqiao.home.handovers import (
-    WITH_PEOPLE,
-    Handover,
-    carry_out_due,
-    confirm_handover,
-    send_handover,
-    withdraw_handover,
-)
+from xiqiao.home.handover_queries import WITH_PEOPLE, undoable_handovers
+from xiqiao.home.handovers import carry_out_due, confirm_handover, send_handover, withdraw_handover
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 from xiqiao.meetings.models import Task
 from xiqiao.members.facts import FactKind

@@ -53,7 +53,7 @@ def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
     two_ago, yesterday = (brief_day(today() - timedelta(days=days)) for days in (2, 1))
     assert (
         f"卡住了 3 评 签字还没有结束 2026年星级评定 逾期 {brief_day(ended)} 看进度"
-        f" 会 2 项会议任务没办结 修路、修灯 逾期 {two_ago} 看任务 会 整改任务没办结：把路量好 逾期 {yesterday} 看任务"
+        f" 会 2 项会议任务没办结 修路、修灯 逾期 {two_ago} 看任务 会 1 项整改任务没办结 逾期 {yesterday} 看任务"
         f" 7 天内到期 1 会 2 项会议任务到期 开会、扫地 {brief_day(today())} 看任务 本月定下的 0"
     ) in visitor("chen").open("/town").words
 

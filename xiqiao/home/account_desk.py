@@ -1,33 +1,28 @@
-"""Desk lines about accounts, roles, 交接 and the state of the system."""
+"""Desk lines about administration: accounts, roles, jobs and the log."""
 
 from collections.abc import Iterator
 from datetime import date
-from typing import NamedTuple
 
 from flask import url_for
-from sqlalchemy import Select, and_, exists, false, func, or_, select, true
+from sqlalchemy import Select, and_, exists, false, func, select, true
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.essential_roles import vacancies
 from xiqiao.accounts.grant_queries import expiring_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES, awaits_role
-from xiqiao.accounts.role_differences import differences, heads_without_account
-from xiqiao.accounts.roles import ADMINISTRATORS, LOCAL, OFFICE, Role
+from xiqiao.accounts.role_differences import heads_without_account
+from xiqiao.accounts.roles import ADMINISTRATORS, OFFICE, Role
 from xiqiao.audit.queries import head
 from xiqiao.core.authority import Person
-from xiqiao.core.cache import cached
-from xiqiao.core.clock import start_of_day, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
-from xiqiao.core.text import day, first_names, one_or_many
-from xiqiao.home.handovers import Handover, open_handovers
-from xiqiao.home.settings import ROLE_ENDS_WITHIN, WITHDRAWN_WITHIN
+from xiqiao.core.text import first_names, one_or_many
+from xiqiao.home.settings import ROLE_ENDS_WITHIN
 from xiqiao.jobs.worker import failed_jobs, is_working
-from xiqiao.members.models import Fact, Member, Post, PostKind
+from xiqiao.members.models import Post, PostKind
 from xiqiao.members.queries import posts_on
-from xiqiao.organisation.models import Unit
-from xiqiao.rulebook.models import RuleRow
 
 
 def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
@@ -101,94 +96,6 @@ def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
             )
 
 
-def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield the latest handovers. After work went there and back, only the last direction counts."""
-    handovers = db.session.scalars(undoable_handovers(account, today()).order_by(Handover.done_at.desc())).all()
-    for handover in handovers:
-        if (handover.heir_id == account.id) != (handovers[0].heir_id == account.id):
-            break
-        url = url_for("handover.show", handover_id=handover.id)
-        count = sum(number for number, _ in handover.taken)
-        if handover.account_id == account.id and handover.gives_authority:
-            title = f"您的工作已交接给{handover.successor.name}" if handover.successor else "您的授权已终止"
-            yield administration_todo(title, detail=f"依据：{handover.basis}", action="看是哪些", url=url)
-        elif handover.heir_id == account.id and count:
-            detail = f"{handover.name}交接：{'、'.join(label for number, label in handover.taken if number)}"
-            yield administration_todo(
-                f"您接手了 {count} 件事", detail=detail, action="看是哪些", url=url, due=today(), is_first=True
-            )
-
-
-def undoable_handovers(account: Person, on: date) -> Select[Handover]:
-    """Select the handovers to or from this person that can still be taken back."""
-    is_undoable = and_(Handover.done_at >= start_of_day(on - WITHDRAWN_WITHIN), Handover.withdrawn_at.is_(None))
-    is_own = or_(Handover.heir_id == account.id, Handover.account_id == account.id)
-    return select(Handover).where(is_own, is_undoable).options(joinedload(Handover.successor))
-
-
-def _open_handovers(account: Person, _on: date) -> Select[Handover]:
-    """Select open handovers: all for the security administrator; for others those they sent that were refused."""
-    if account.holds("security_admin"):
-        return open_handovers()
-    return open_handovers().where(Handover.sent_by_id == account.id, Handover.trouble != "")
-
-
-def _open_handover_lines(account: Account) -> Iterator[TodoItem]:
-    for handover in db.session.scalars(_open_handovers(account, today())):
-        url = url_for("handover.show", handover_id=handover.id)
-        if handover.trouble:
-            yield administration_todo(
-                f"{handover.name}的交接没有办成", detail=handover.trouble, action="去查看", url=url, due=today()
-            )
-        elif handover.confirmed_at is None:
-            detail = f"{handover.sent_by_name}送出，从{day(handover.since)}起"
-            yield administration_todo(
-                f"请确认{handover.name}的交接", detail=detail, action="去确认", url=url, due=handover.since
-            )
-
-
-class DifferenceLine(NamedTuple):
-    """Plain data of a `RoleDifference`, for the cache."""
-
-    account_id: int
-    name: str
-    why: str
-    is_role: bool
-
-
-@cached(Account, Grant, Post, Member, Fact, Unit, RuleRow)
-def _differences_on(_day: date) -> tuple[DifferenceLine, ...]:
-    """Compare roles with the register once a change: a township has hundreds of branches."""
-    return tuple(
-        DifferenceLine(line.account.id, name=line.account.name, why=line.why, is_role=line.grant is not None)
-        for line in differences()
-    )
-
-
-def _difference_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield a line for the differences that no open handover settles.
-
-    The office hands the work over; the security administrator changes roles.
-    """
-    handovers = db.session.scalars(open_handovers())
-    settled_ids = {key for handover in handovers for key in (handover.account_id, handover.heir_id)}
-    lines = [line for line in _differences_on(today()) if line.account_id not in settled_ids]
-    if account.holds("security_admin"):
-        trouble = "授权和任职不一致"
-        action = "去处理"
-        url = url_for("grants.review")
-    else:
-        lines = [line for line in lines if line.is_role]
-        trouble = "工作还没有交接"
-        action = "去交接"
-        url = url_for("handover.new", account_id=lines[0].account_id) if lines else ""
-    if lines:
-        names = [line.name for line in lines]
-        detail = first_names(dict.fromkeys(names)) if len(names) > 1 else lines[0].why
-        title = one_or_many(names, f"{{}}的{trouble}", f"{{}} 处{trouble}")
-        yield administration_todo(title, detail=detail, action=action, url=url, due=today())
-
-
 def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
     may_open = account.holds("system_admin")
     if secretary_posts := [post for post in heads_without_account() if not post.accepted]:
@@ -221,9 +128,6 @@ register_todo_sources(
     TodoSource(_grant_lines, roles=("security_admin",)),
     TodoSource(_log_lines, roles=("audit_admin",)),
     TodoSource(_expiring_role_lines),
-    TodoSource(_done_handover_lines, query=undoable_handovers),
-    TodoSource(_open_handover_lines, roles=(*LOCAL, *OFFICE, "security_admin"), query=_open_handovers),
-    TodoSource(_difference_lines, roles=(*OFFICE, "security_admin")),
     TodoSource(_missing_account_lines, roles=("system_admin", "security_admin")),
     TodoSource(_missing_role_lines, query=posts_without_authority),
 )

@@ -16,10 +16,7 @@ class Appearance(NamedTuple):
 
 
 def appearance(address: str = "") -> Appearance:
-    """Return the chosen look; pages of personal cards have large letters until somebody chooses.
-
-    `address`: of the page, if it is not the one of this request.
-    """
+    """Return the chosen look for a page, by default this one. Personal cards default to large letters."""
     cookie = request.cookies.get(APPEARANCE_COOKIE, "1" if (address or request.path).startswith("/c/") else "")
     return Appearance(cookie[:1] == "1", cookie[1:] if cookie[1:] in THEMES else "auto")
 

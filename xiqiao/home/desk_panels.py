@@ -22,7 +22,7 @@ from xiqiao.meetings.kind_table import Rhythm
 
 #: Most lines of coming events.
 MOST_EVENTS = 5
-#: Days ahead for which they are listed: of the town, where there are some every day, and of one person.
+#: Days ahead for which events are listed. The town has some every day, a single person few.
 TOWN_DAYS = timedelta(days=7)
 OWN_DAYS = timedelta(days=60)
 
@@ -36,12 +36,12 @@ def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaL
     is_for_town = is_town_staff(account)
     day = local(at).date()
     scope, until = (Scope.TOWN, day + TOWN_DAYS) if is_for_town else (Scope.MINE, day + OWN_DAYS)
-    planned = lines(AgendaCriteria(viewer, scope, day, until), MOST_EVENTS * 2)  # some of today may be over
+    planned = lines(AgendaCriteria(viewer, scope, since=day, until=until), limit=MOST_EVENTS * 2)  # some may be over
     return [line for line in planned if line.event is None or line.event.ends_at > at][:MOST_EVENTS]
 
 
 class NextEvent(NamedTuple):
-    """Next event of a member with their reply, and its notice if it was moved. `changed`: notices of other events."""
+    """Next event of a member, with their reply and its notice if it was moved. `changed` is about other events."""
 
     line: AgendaLine | None = None
     reply: OwnReply | None = None

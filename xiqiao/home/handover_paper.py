@@ -10,8 +10,9 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signatures, Table
 from xiqiao.core.text import day
+from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, part_key
-from xiqiao.home.handovers import Handover, parts_handed_over
+from xiqiao.home.handovers import parts_handed_over
 from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.policy import came_of_criticism
 from xiqiao.meetings.queries import GIVEN_AT

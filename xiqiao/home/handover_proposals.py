@@ -1,6 +1,6 @@
 """Proposals for handovers: the successor and the parts for the form, and the handover that is needed next."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from flask import url_for
 from flask_login import current_user
@@ -15,10 +15,8 @@ from xiqiao.accounts.roles import Role, serves
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import CONTACTS, GRANT_PREFIX, TAKEN_TASKS, HandoverPart, HandoverWay, Leaver, parts_of
-from xiqiao.home.handovers import (
-    Handover,
-)
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.post_queries import in_office, posts_to_come
 from xiqiao.organisation.models import Unit
@@ -39,7 +37,21 @@ def post_of_successor(leaver: Leaver) -> Post | None:
     return db.session.scalars(posts.options(joinedload(Post.unit)).order_by(Post.since.desc())).first()
 
 
-def parts_taken_over(leaver: Leaver, successor: Post | None) -> set[str]:
+def keys_proposed_to_stay(leaver: Leaver, parts: Sequence[HandoverPart], successor: Post | None) -> set[str]:
+    """Return the keys of the parts that stay with the leaver by default.
+
+    A leaver who is still here keeps the work for other units than that of the successor's post. A leaver who took work
+    over hands back only that work.
+    """
+    keys = {part.key for part in parts}
+    staying_keys = set[str]()
+    if successor and not leaver.is_gone:
+        staying_keys = {part.key for part in parts if part.unit not in (None, successor.unit)}
+    taken_over = _keys_taken_over(leaver, successor) & keys
+    return staying_keys | (keys - taken_over) if taken_over else staying_keys
+
+
+def _keys_taken_over(leaver: Leaver, successor: Post | None) -> set[str]:
     """Return the keys of the parts that the leaver took over lately; none if somebody else follows in the post."""
     if leaver.account is None or leaver.is_gone:
         return set()

@@ -162,7 +162,7 @@ def grouped_links() -> dict[str, list[PageLink]]:
     return {name: links for name, links in groups.items() if links}
 
 
-#: For the search. If a page has several names here, the last one counts.
+#: Links that the search finds. If a page has several names here, the last one counts.
 ALL_LINKS = (*ACTIONS, *chain(*list(GROUPS.values())[::-1]), *BESIDE_MEETINGS, *BESIDE_ROUNDS, *BAR)
 
 

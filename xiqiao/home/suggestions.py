@@ -13,7 +13,7 @@ from xiqiao.core.pages import local_path
 
 
 class Suggestion(Model, Versioned):
-    """Note to the office. `page`: address on which it was written."""
+    """Note to the office, with the address of the page on which it was written."""
 
     __table_args__ = (
         CheckConstraint(
@@ -74,7 +74,6 @@ def unanswered_count() -> int:
 
 
 def make_suggestion(text: str, page: str, *, by: Person, at: datetime) -> None:
-    """Store a suggestion. `page`: address of the page on which it was written."""
     page = (local_path(page) or "/")[:200]
     suggestion = Suggestion(text=text, page=page, author_id=by.id, author_name=by.name, made_at=at)
     db.session.add(suggestion)

@@ -1,4 +1,4 @@
-"""Lines and figures of 全镇一页. It never compares units, and tells only the stage of a round that is being scored."""
+"""Lines and figures of 全镇一页. It never compares units, and shows no marks of a round that is being scored."""
 
 from calendar import Calendar
 from collections import Counter
@@ -39,7 +39,7 @@ from xiqiao.organisation.queries import town
 ON_PERSONS = ("voting.admission", "voting.confirmation", "voting.election", "voting.officers")
 
 
-def stuck_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoItem], list[TodoItem]]:
+def overdue_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoItem], list[TodoItem]]:
     """Split the items with a day into overdue and due within a week, the first due first."""
     ordered = sorted(items, key=lambda item: item.due or date.max)
     overdue = [item for item in ordered if item.due and item.due < day]
@@ -73,7 +73,7 @@ def open_rounds(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
 
 
 def open_meeting_tasks(day: date) -> Iterator[TodoItem]:
-    """Yield one line for overdue tasks and one for those due soon; 整改 apart."""
+    """Yield one line for overdue tasks and one for those due soon. 整改 is only counted: it may quote criticism."""
     columns = Task.problem, Task.due_on, Task.text
     tasks = db.session.execute(open_tasks(until=day + TOWN_AHEAD).with_only_columns(*columns))
     groups = grouped_rows(((bool(task.problem), task.due_on < day), (task.due_on, task.text)) for task in tasks)
@@ -82,7 +82,9 @@ def open_meeting_tasks(day: date) -> Iterator[TodoItem]:
         state = f"{'整改任务' if is_rectification else '会议任务'}{'没办结' if is_late else '到期'}"
         texts = first_names(dict.fromkeys(text for _, text in sorted(dated_texts)))
         first_due = min(dated_texts)[0]
-        if len(dated_texts) == 1:
+        if is_rectification:
+            yield meeting_todo(f"{len(dated_texts)} 项{state}", detail="", action="看任务", url=url, due=first_due)
+        elif len(dated_texts) == 1:
             yield meeting_todo(f"{state}：{texts}", detail="", action="看任务", url=url, due=first_due)
         else:
             yield meeting_todo(f"{len(dated_texts)} 项{state}", detail=texts, action="看任务", url=url, due=first_due)
@@ -106,7 +108,7 @@ def stars_decided(month: Period) -> Iterator[TodoItem]:
 
 
 def matters_passed(month: Period) -> Iterator[TodoItem]:
-    """Yield what meetings passed, one line for the same matter of several branches."""
+    """Yield the motions that meetings passed. Several branches with the same motion share one line."""
     votes = db.session.execute(
         select(Vote.subject, Meeting.day, Meeting.id, Unit.short_name)
         .join(Meeting, Meeting.id == Vote.meeting_id)

@@ -22,9 +22,9 @@ from xiqiao.home.town import (
     month_of,
     open_meeting_tasks,
     open_rounds,
+    overdue_and_soon,
     records_by_month,
     stars_decided,
-    stuck_and_soon,
     weeks_of,
 )
 from xiqiao.matters.desk import closed_in_town, open_in_town
@@ -48,8 +48,8 @@ def show(year: int | None = None, month: int = 1) -> Response:
     return town_page(past_month) if past_month <= present_month else abort(404)
 
 
-def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **more: Any) -> Response:
-    """Show the town in a month, and today's open work in the present one. `more`: further values for the template."""
+def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any) -> Response:
+    """Show the town in a month. The present month also lists the open work."""
     day = today()
     is_present = day in month
     running = running_rounds() if is_present else []
@@ -58,7 +58,7 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **more: Any) ->
         if is_present
         else []
     )
-    stuck, soon = stuck_and_soon(open_work, day)
+    stuck, soon = overdue_and_soon(open_work, day)
     decided = [*stars_decided(month), *matters_passed(month), *closed_in_town(month)]
     return page(
         "home/town.html",
@@ -78,5 +78,5 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **more: Any) ->
         answers=answers_in_time(month),
         duties=duties_due(month, board_of(["/"], month)),
         weeks=weeks_of(month, current_user),
-        **more,
+        **context,
     )

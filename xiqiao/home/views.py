@@ -40,7 +40,7 @@ def desk() -> Response:
         return town_page(month_of(today()), waiting_for(account, news), unseen=count_unseen(news))
     next_lines = coming_lines(account, viewer, at)
     takes_part = account.member_id is not None and account.roles <= {Role.MEMBER}  # a member without other work
-    next_event = next_event_of(account, next_lines, news, at) if takes_part else NextEvent()
+    next_event = next_event_of(account, next_lines, news=news, at=at) if takes_part else NextEvent()
     changes = next_event.changed[:MOST_CHANGED]
     featured_event_ids = {next_event.line.event_id} if next_event.line else set()
     featured_event_ids |= {notice.event.id for notice in changes}

@@ -1,0 +1,56 @@
+"""Queries about handovers."""
+
+from datetime import date
+
+from sqlalchemy import Select, and_, or_, select
+from sqlalchemy.orm import joinedload
+
+from xiqiao.accounts.models import Account
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import start_of_day
+from xiqiao.core.db import db, one_or_404
+from xiqiao.home.handover_models import Handover
+from xiqiao.home.handover_parts import (
+    Leaver,
+)
+from xiqiao.home.settings import WITHDRAWN_WITHIN
+from xiqiao.members.models import Member
+
+WITH_PEOPLE = (joinedload(Handover.member).joinedload(Member.branch), joinedload(Handover.unit),
+               joinedload(Handover.account).joinedload(Account.unit), joinedload(Handover.successor))  # fmt: skip
+
+
+def open_handover_of(leaver: Leaver) -> Handover | None:
+    """Return the handover of this person that is neither done nor withdrawn."""
+    is_same = or_(
+        Handover.account_id == (leaver.account.id if leaver.account else 0),
+        Handover.member_id == (leaver.member.id if leaver.member else 0),
+    )
+    return db.session.scalars(open_handovers().where(is_same)).first()
+
+
+def all_handovers() -> Select[Handover]:
+    return select(Handover).options(*WITH_PEOPLE)
+
+
+def open_handovers() -> Select[Handover]:
+    """Select the handovers that are neither done nor withdrawn."""
+    handovers = all_handovers().where(Handover.done_at.is_(None), Handover.withdrawn_at.is_(None))
+    return handovers.order_by(Handover.since, Handover.id)
+
+
+def leaver_or_404(*, member_id: int, account_id: int) -> Leaver:
+    """Load member and account of a person by the id of either; the other id is 0."""
+    accounts = select(Account).options(joinedload(Account.unit), joinedload(Account.member).joinedload(Member.branch))
+    if account_id:
+        account = one_or_404(accounts, account_id)
+        return Leaver(account.member, account)
+    member = one_or_404(select(Member).options(joinedload(Member.branch)), member_id)
+    return Leaver(member, db.session.scalar(accounts.where(Account.member_id == member.id)))
+
+
+def undoable_handovers(account: Person, on: date) -> Select[Handover]:
+    """Select the handovers to or from this person that can still be taken back."""
+    is_undoable = and_(Handover.done_at >= start_of_day(on - WITHDRAWN_WITHIN), Handover.withdrawn_at.is_(None))
+    is_own = or_(Handover.heir_id == account.id, Handover.account_id == account.id)
+    return select(Handover).where(is_own, is_undoable).options(joinedload(Handover.successor))
