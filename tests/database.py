@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
-from xiqiao.core.taking_back import COUNTERS, NOT_NOTED
+from xiqiao.core.taking_back import COUNTERS, NOT_RESTORED
 
 T = TypeVar("T")
 
@@ -40,7 +40,7 @@ def stored_rows() -> dict[str, list[str]]:
     """Return the rows of all tables, without the log, and without counters, which only go up."""
     rows = {}
     for name, table in db.metadata.tables.items():
-        if name not in (*NOT_NOTED, "account_session", "answered_form", "table_stamp") and not name.startswith(
+        if name not in (*NOT_RESTORED, "account_session", "answered_form", "table_stamp") and not name.startswith(
             "search"
         ):
             columns = [column for column in table.columns if column.name not in COUNTERS]

@@ -38,24 +38,24 @@ class BadSettings(click.ClickException):
 
 @dataclass(frozen=True)
 class Settings:
-    """Settings of one installation. The office's own rules are rows in the database instead.
-
-    `database_url`: "" for SQLite in the instance folder. `https`: a proxy in front speaks TLS, so cookies are `Secure`.
-    `trusted_proxies`: number of hops that may set X-Forwarded-*. `certificate`: that of the proxy, whose last day the
-    doctor watches. `public`: this process faces the open net, and serves only views that are marked `outward`.
-    `public_url`: address of that process, for codes on paper.
-    """
+    """Settings of one installation. The office's own rules are rows in the database instead."""
 
     instance: Path
     secret_key: str
+    #: URL of PostgreSQL; empty for SQLite in the instance folder.
     database_url: str = ""
+    #: Whether a proxy in front speaks TLS, so that cookies are `Secure`.
     https: bool = False
+    #: Number of proxies that may set X-Forwarded-*.
     trusted_proxies: int = 0
     development: bool = False
     backup_folder: str = ""
     channel_urls: str = ""
+    #: Whether this process faces the internet, and serves only views that are marked `outward`.
     public: bool = False
+    #: Address of the public process, for QR codes on paper.
     public_url: str = ""
+    #: Path of the proxy's certificate, whose expiry the doctor checks.
     certificate: str = ""
 
     @property

@@ -119,7 +119,7 @@ def prepare_database(app: Intranet) -> None:
         if is_demo():
             refuse_public_demo()
         else:
-            print(f"\n西樵党建内网：{where_to_open()}", flush=True)
+            print(f"\n西樵党建内网：{address_text()}", flush=True)
 
 
 def make_database(app: Intranet) -> None:
@@ -128,7 +128,7 @@ def make_database(app: Intranet) -> None:
 
     with app.app_context():
         if stored_revision() is None:
-            if wants_demo():
+            if is_demo_wanted():
                 refuse_public_demo()
             settings = app.config["SETTINGS"]
             if not settings.is_sqlite and settings.sqlite_path.exists():
@@ -138,8 +138,8 @@ def make_database(app: Intranet) -> None:
             raise BadSettings(why_not)
         if db.session.get(Installation, 1) is None:  # also after an interrupted first start
             show_progress()
-            install(wants_demo(), now(), demo_size())
-            if not wants_demo():
+            install(is_demo_wanted(), now(), demo_size())
+            if not is_demo_wanted():
                 print("\n三位管理员和党建办的一次性激活条（只显示这一次，请分别交给四个人）：")
                 print("\n".join(first_slips(now())))
         if is_other_key():
@@ -147,7 +147,7 @@ def make_database(app: Intranet) -> None:
         note_key()
 
 
-def where_to_open() -> str:
+def address_text() -> str:
     """Return the address of the pages, with a hint if only this machine can open it."""
     if not HOST.strip("0.:"):  # 0.0.0.0 or ::
         return f"http://{own_address()}:{PORT}/"
@@ -168,7 +168,7 @@ def finish_demonstration(app: Intranet) -> None:
         from xiqiao.demo import add_work
 
         add_work(now())
-        print(f"\n西樵党建内网：{where_to_open()}", flush=True)
+        print(f"\n西樵党建内网：{address_text()}", flush=True)
         print_cast()
 
 
@@ -191,7 +191,7 @@ def check_instance(app: Intranet) -> None:
     print("按 Ctrl-C 停止。", flush=True)
 
 
-def wants_demo() -> bool:
+def is_demo_wanted() -> bool:
     return os.environ.get("DEMO", "1") != "0"
 
 

@@ -24,6 +24,10 @@ from xiqiao.operations.nightly import ensure_nightly
 from xiqiao.operations.schema import known_revision, why_not_started
 from xiqiao.serving import end_with_launcher, on_stop_signal, open_listener, serve_forks
 
+#: Options of glibc's `mallopt`.
+M_MMAP_THRESHOLD = -3
+M_ARENA_MAX = -8
+
 
 @cache
 def shared_app() -> Intranet:
@@ -78,8 +82,8 @@ def await_change(restart: threading.Event, stop: threading.Event) -> None:
     def newest() -> float:
         return max(path.stat().st_mtime for path in PACKAGE.rglob("[!.]*.py"))
 
-    began = newest()
-    while newest() == began:
+    at_start = newest()
+    while newest() == at_start:
         time.sleep(1)
     print("Python 文件有改动，正在重新启动……", flush=True)
     restart.set()
@@ -89,8 +93,8 @@ def await_change(restart: threading.Event, stop: threading.Event) -> None:
 def return_freed_memory() -> None:
     """Let glibc return the 19 MB that hashing a password takes. By default it keeps them for each thread."""
     if mallopt := getattr(ctypes.CDLL(None), "mallopt", None):
-        mallopt(-3, 1_000_000)  # M_MMAP_THRESHOLD, in bytes
-        mallopt(-8, 2)  # M_ARENA_MAX: each arena keeps the memory of the largest page
+        mallopt(M_MMAP_THRESHOLD, 1_000_000)
+        mallopt(M_ARENA_MAX, 2)  # each arena keeps the memory of the largest page
 
 
 @contextmanager

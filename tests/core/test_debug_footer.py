@@ -7,7 +7,7 @@ import pytest
 from tests import engines
 from tests.visitor import HTMX, Visitor
 from xiqiao.config import ROOT
-from xiqiao.core.debug_footer import place_of
+from xiqiao.core.debug_footer import source_of
 
 
 @pytest.fixture
@@ -32,7 +32,7 @@ def test_a_page_says_at_its_end_which_view_template_and_rules_made_it(in_develop
 
 def test_each_view_has_a_place(in_development):
     with in_development.app_context():
-        assert all(":" in place_of(endpoint) for endpoint in in_development.view_functions)
+        assert all(":" in source_of(endpoint) for endpoint in in_development.view_functions)
 
 
 def test_in_the_office_nothing_of_it_is_said(visitor):

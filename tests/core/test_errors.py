@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.exc import OperationalError
 
 from xiqiao.core.db import db
-from xiqiao.core.errors import WORDS, error_response
+from xiqiao.core.errors import ERROR_TEXTS, error_response
 from xiqiao.core.exceptions import Busy, RuleBroken
 from xiqiao.core.pages import local_path
 from xiqiao.demo import PASSWORD
@@ -19,7 +19,7 @@ LONG = "今天下午支部党员大会讨论了下半年的主题党日安排，
 def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice(app, visitor):
     app.add_url_rule("/fail/<int:status>", "fail", public(error_response))
     person = visitor()
-    for status, words in WORDS.items():
+    for status, words in ERROR_TEXTS.items():
         page = person.open(f"/fail/{status}", status=status)
         assert words.heading in page, status
         assert words.sentence in page, status

@@ -17,7 +17,7 @@ CELLS = (
 )
 
 
-def test_a_new_program_in_place_of_the_one_that_runs_changes_no_page(monkeypatch, tmp_path):
+def test_a_new_program_in_source_of_the_one_that_runs_changes_no_page(monkeypatch, tmp_path):
     folder = shutil.copytree(ROOT / "templates", tmp_path / "templates")
     (tmp_path / "static").symlink_to(ROOT / "static")
     monkeypatch.setattr("xiqiao.ROOT", tmp_path)

@@ -11,7 +11,7 @@ from werkzeug.exceptions import LengthRequired
 
 from tests.forked import forked
 from tests.visitor import Visitor
-from xiqiao.core.app import refuse_foreign
+from xiqiao.core.app import refuse_invalid_post
 from xiqiao.core.db import db
 from xiqiao.home.suggestions import Suggestion
 from xiqiao.serving import open_listener, run_server
@@ -43,7 +43,7 @@ def test_a_form_that_breaks_off_is_not_saved_and_a_whole_one_is(app, visitor):
 def test_a_body_without_an_announced_end_is_refused(app):
     chunked = app.test_request_context(method="POST", headers={"Transfer-Encoding": "chunked"})
     with chunked, pytest.raises(LengthRequired):
-        refuse_foreign()
+        refuse_invalid_post()
 
 
 def post(port: int, person: Visitor, keep: float = 1.0) -> str:

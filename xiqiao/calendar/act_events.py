@@ -1,4 +1,8 @@
-"""One event of an act: changed by the same actions as an event alone, and restored as it was."""
+"""Changes of a single event within an act on many, and their undo.
+
+This undo is not that of `core/taking_back.py`: it has no time limit, notifies participants, and skips an event that
+its branch has changed since instead of refusing for all.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -54,14 +58,14 @@ def values_of(event: Event) -> dict[str, Any] | None:
 
 
 def apply_act(act: Act, row: ActEvent, event: Event | None, *, by: Person | None, at: datetime) -> str:
-    """Apply the act to one event. Return what the event lacks now. Raises RuleBroken if the act is impossible."""
+    """Apply the act to one event, and return a remark on what it lacks now. Raises RuleBroken."""
     if event is None:
         raise RuleBroken("已经删除。")
     old_values = values_of(event)
-    lacks = ""
+    remark = ""
     match act.kind:
         case ActKind.MOVE:
-            lacks = _move(act, event, by=by, at=at)
+            remark = _move(act, event, by=by, at=at)
         case ActKind.PLACE:
             _change_place(act, event, by=by)
         case ActKind.CANCEL:
@@ -75,11 +79,11 @@ def apply_act(act: Act, row: ActEvent, event: Event | None, *, by: Person | None
     db.session.flush()
     row.before = old_values
     row.after = values_of(event)
-    return lacks
+    return remark
 
 
 def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
-    """Move an event to another day. Return which of place and lecturer are taken then: the branch finds others."""
+    """Move an event to another day. It loses a place or lecturer that is booked then; return a remark about that."""
     if act.asked["day"] not in (None, to_json_value(event.day)):
         raise RuleBroken(f"已经另外改到{short_day(event.day)}。")
     if event.has_open_day:
@@ -87,24 +91,24 @@ def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
     by_days = timedelta(days=act.asked["by_days"])
     starts_at = event.starts_at + by_days
     ends_at = event.ends_at + by_days
-    lacks: dict[str, str] = {}
+    losses: dict[str, str] = {}
     is_moved_along = exists().where(ActEvent.act_id == act.id, ActEvent.event_id == Event.id)
     meanwhile = (Event.starts_at < ends_at, Event.ends_at > starts_at, ~is_moved_along)
     for booking in db.session.scalars(events_with(event.place_id, event.lecturer_id, *meanwhile)).all():
         is_public = booking.state is not EventState.DRAFT and booking.audience is not Audience.INVITED
         booking_text = f"“{booking.title}”" if is_public else "别的安排"
         if event.place is not None and booking.place_id == event.place.id:
-            lacks[NO_PLACE] = f"{event.place.name}那时有{booking_text}"
+            losses[NO_PLACE] = f"{event.place.name}那时有{booking_text}"
             event.place = None
             event.place_words = ""
         if event.lecturer is not None and booking.lecturer_id == event.lecturer.id:
-            lacks[NO_LECTURER] = f"{event.lecturer.name}那时有{booking_text}"
+            losses[NO_LECTURER] = f"{event.lecturer.name}那时有{booking_text}"
             event.lecturer = None
-    note = "".join(f"{word}，另行通知。" for word in lacks)
+    note = "".join(f"{word}，另行通知。" for word in losses)
     move_event(event, starts_at, ends_at, reason=act.reason, by=by, at=at, note=note)
     if to_json_value(event.day) == act.asked.get("day_off"):
         event.day_off = event.day  # confirmed, so that nobody is asked again after the notice
-    return "；".join(f"{word}：{reason}" for word, reason in lacks.items())
+    return "；".join(f"{word}：{reason}" for word, reason in losses.items())
 
 
 def _change_place(act: Act, event: Event, *, by: Person | None) -> None:

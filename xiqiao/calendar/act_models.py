@@ -35,7 +35,7 @@ class ActState(Labelled):
 
 
 class Act(Model):
-    """Act on many events. `asked`: its options, such as the number of days. `unit`: the nearest above all events."""
+    """Act on many events. `asked` has its options, and `unit` is the lowest unit that contains all events."""
 
     __tablename__ = "event_act"
     __table_args__ = (Index("ix_event_act_at", "at"),)
@@ -72,9 +72,10 @@ class ActEventState(Labelled):
 
 
 class ActEvent(Base):
-    """Event of an act. `before` and `after`: values of the columns that the act may change.
+    """Event of an act, with its values `before` and `after` it.
 
-    `why`: what the event lacks now, or why it was not changed. `event_id` is no foreign key: drafts may be deleted.
+    `why` says what the event lacks now, or why it was not changed. `event_id` is no foreign key, since drafts may be
+    deleted.
     """
 
     __tablename__ = "event_in_act"

@@ -53,8 +53,8 @@ def begin(
 ) -> Act:
     """Store an act, and process its first portion.
 
-    `events` has the id of each event and of its unit. An act that ends a `series` may have no events. `asked` has the
-    options of the act.
+    `events` has pairs of event id and unit id. An act that ends a `series` may have none. `asked` has the options of
+    the act.
     """
     keys = list(dict.fromkeys(events))
     if not keys and series is None:
@@ -195,7 +195,7 @@ def _process(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     change = put_back if is_undo else apply_act
     try:
         with db.session.begin_nested():
-            lacks = change(act, row, event, by=by, at=at)
+            remark = change(act, row, event, by=by, at=at)
     except RuleBroken as error:
         row.state = unchanged
         row.why = shortened(error.sentence, 200)
@@ -205,7 +205,7 @@ def _process(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
         row.why = "系统出错，没有办成，请逐项办理。"
     else:
         row.state = ActEventState.UNDONE if is_undo else ActEventState.DONE
-        row.why = shortened(lacks, 200)
+        row.why = shortened(remark, 200)
 
 
 @job(CONTINUE)

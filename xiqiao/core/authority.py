@@ -59,7 +59,7 @@ _rules: dict[str, Rule] = {}
 
 
 class Refused(Exception):
-    """A rule refused the person: status 403."""
+    """Error for a person whom a rule refused: status 403."""
 
     def __init__(self, reason: str) -> None:
         super().__init__(reason)
@@ -67,7 +67,7 @@ class Refused(Exception):
 
 
 class SignInNeeded(Exception):
-    """An anonymous user has to sign in first."""
+    """Error for an anonymous user who has to sign in first."""
 
 
 def rule(function: Callable[..., Verdict]) -> Callable[..., Verdict]:
@@ -83,7 +83,7 @@ def by_roles(name: str, sentence: str, roles: Iterable[str] = (), refusal: str =
     """Register a rule that allows everybody with one of these roles; without roles, everybody who is signed in."""
     allowed_roles = tuple(roles)
 
-    def allowed(person: Person, *_things: Any) -> Verdict:
+    def allowed(person: Person, *_subjects: Any) -> Verdict:
         return not allowed_roles or holds_any(person, allowed_roles) or No(refusal)
 
     allowed.__name__ = f"may_{name}"
@@ -97,23 +97,23 @@ def rules() -> dict[str, Rule]:
     return dict(_rules)
 
 
-def verdict(name: str, person: Person, *things: Any) -> Verdict:
+def verdict(name: str, person: Person, *subjects: Any) -> Verdict:
     """Return the verdict of a rule on a person. Raises KeyError for an unknown rule."""
-    return _rules[name](person, *things)
+    return _rules[name](person, *subjects)
 
 
-def may(name: str, *things: Any) -> Verdict:
+def may(name: str, *subjects: Any) -> Verdict:
     """Return whether the person of this request may do something. Anonymous users may do nothing."""
     rule_function = _rules[name]  # first, so that an unknown name fails for anonymous users too
     g.setdefault("rules_asked", {}).setdefault(name, None)
     person = _current_person()
-    return rule_function(person, *things) if person.is_authenticated else No("请先登录。")
+    return rule_function(person, *subjects) if person.is_authenticated else No("请先登录。")
 
 
-def require(name: str, *things: Any) -> None:
+def require(name: str, *subjects: Any) -> None:
     """Raise Refused or SignInNeeded unless the person may do this. Each view has to call it."""
     g.setdefault("rules_required", {}).setdefault(name, None)
-    answer = may(name, *things)
+    answer = may(name, *subjects)
     if not current_user.is_authenticated:
         raise SignInNeeded
     if not answer:

@@ -62,22 +62,23 @@ def get_or_make(cache: dict[Any, Any], key: Any, make: Callable[[], T]) -> T:
 def cached(*tables: Any) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Cache the results of a function until one of these tables changes. It may read no other tables.
 
-    Arguments are hashable. The result is plain data that nobody changes: rows of the database belong to a request.
+    Arguments must be hashable. The result must be plain data that callers do not change, since ORM objects belong to
+    one request.
     """
     names = [getattr(table, "__table__", table).name for table in tables]
     watched.update(names)
 
     def decorate(compute: Callable[P, T]) -> Callable[P, T]:
         @wraps(compute)
-        def from_cache(*arguments: P.args, **named: P.kwargs) -> T:
+        def from_cache(*arguments: P.args, **keywords: P.kwargs) -> T:
             if not is_reading():
-                return compute(*arguments, **named)
-            key = (compute, str(db.engine.url), arguments, *named.items())
+                return compute(*arguments, **keywords)
+            key = (compute, str(db.engine.url), arguments, *keywords.items())
             stamps_by_table = _stamps()
             stamps = {name: stamps_by_table.get(name) for name in names}
             cached_stamps, result = results.get(key, (None, None))
             if cached_stamps != stamps:
-                result = compute(*arguments, **named)
+                result = compute(*arguments, **keywords)
             store(results, key, (stamps, result))
             return cast(T, result)
 

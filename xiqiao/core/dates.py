@@ -18,8 +18,7 @@ from xiqiao.core.characters import plain_signs
 EARLIEST_YEAR = 1900
 LATEST_YEAR = 2200
 ONE_DAY = timedelta(days=1)
-#: Time around today that decides on the year of a date without one: plans are ahead or just over, and past events are
-#: not this near ahead.
+#: Margin around today with which `parse_day` chooses a missing year.
 NEARLY = timedelta(days=90)
 #: Clocks are corrected by seconds all the time; a larger difference is a wrong clock.
 CLOCK_TOLERANCE = timedelta(minutes=5)
@@ -30,8 +29,8 @@ HOW_DAYS = "请写成 2026-7-1 这样的日期。"
 
 #: Most characters of a date. In a longer text the patterns would search for seconds.
 LONGEST = 60
-#: The key of / gives 、 while Chinese is typed; 二○二六年 and 二零二六年 are 二〇二六年.
-AS_IN_DATES = str.maketrans("、○零", "/〇〇")
+#: A Chinese input method types 、 for /. 二○二六年 and 二零二六年 mean 二〇二六年.
+DATE_SIGNS = str.maketrans("、○零", "/〇〇")
 #: Time that workbooks add to a day.
 MIDNIGHT = re.compile(r"(?<=\d)[\sT]+0{1,2}:00(:00(\.0+)?)?$")
 NUMERAL = re.compile(r"(?<![周期拜])([一二三]?十[一二三四五六七八九]?|[〇一二三四五六七八九]+)(?=[年月日号(]|$)")
@@ -44,11 +43,11 @@ YEAR_ALONE = re.compile(r"\d{4}\s*年?")
 
 #: Days from today.
 NEAR = {"大前天": -3, "前天": -2, "昨天": -1, "昨日": -1, "今天": 0, "今日": 0, "明天": 1, "后天": 2, "大后天": 3}
-OF_YEAR = {"去年": -1, "今年": 0, "明年": 1}
-OF_MONTH = re.compile(r"(?<!\d)(上|下|本|这)?个?月(?=\d|底)")
+RELATIVE_YEAR = {"去年": -1, "今年": 0, "明年": 1}
+RELATIVE_MONTH = re.compile(r"(?<!\d)(上|下|本|这)?个?月(?=\d|底)")
 WEEKDAYS = "一二三四五六日"
 WEEKDAY = r"(?:周|星期|礼拜)(?P<weekday>[一二三四五六日天])"
-OF_WEEK = re.compile(rf"(?P<week>上{{0,3}}|下{{0,3}}|本|这)个?{WEEKDAY}")
+RELATIVE_WEEK = re.compile(rf"(?P<week>上{{0,3}}|下{{0,3}}|本|这)个?{WEEKDAY}")
 #: 20261218, 1218.
 DIGITS = re.compile(r"(\d{4})?(\d{2})(\d{2})", re.ASCII)
 #: 2026-12-18, 26年12月18日, 12月底, 18日（周五）.
@@ -128,16 +127,17 @@ class PartialDateColumn(TypeDecorator[PartialDate]):
 def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool = False) -> date:
     """Read a day as people write it: 2026-7-1, 7月1日, 七月一日（周三）, 1号, 昨天, 上周五, 下月底前.
 
-    A day alone is of this month. Without a year it is the nearest such day; with `is_past` the last one, unless one
-    comes soon and may be meant; with `is_planned` none that is long over. Raises ValueError with a sentence.
+    A missing month is the present one. A missing year is that of the nearest such day. With `is_planned`, days more
+    than `NEARLY` ago are skipped. With `is_past`, the latest past day is taken, and a day within `NEARLY` ahead is
+    refused as ambiguous. Raises ValueError with a sentence.
     """
-    day_text = re.sub(r"\s|[以之]?前$", "", _plain_day(text))  # 前: as last days are written
+    day_text = re.sub(r"\s|[以之]?前$", "", _plain_day(text))  # deadlines end in 前
     if day_text in NEAR:
         return today + timedelta(days=NEAR[day_text])
-    if of_week := OF_WEEK.fullmatch(day_text):
-        weeks = of_week["week"].count("下") - of_week["week"].count("上")
-        day = today + timedelta(days=weeks * 7 + _weekday(of_week["weekday"]) - today.weekday())
-        return day - timedelta(days=7) if is_past and not of_week["week"] and day > today else day
+    if week_match := RELATIVE_WEEK.fullmatch(day_text):
+        weeks = week_match["week"].count("下") - week_match["week"].count("上")
+        day = today + timedelta(days=weeks * 7 + _weekday(week_match["weekday"]) - today.weekday())
+        return day - timedelta(days=7) if is_past and not week_match["week"] and day > today else day
     spelt = SPELT.fullmatch(_in_figures(day_text, today))
     if spelt is None or not (spelt["month"] or spelt["sign"]):
         raise ValueError(HOW_DAYS)
@@ -157,7 +157,7 @@ def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool
 def _plain_day(text: str) -> str:
     if len(text) > LONGEST:
         raise ValueError(HOW_DAYS)
-    return MIDNIGHT.sub("", plain_signs(text)).translate(AS_IN_DATES).rstrip(".,")
+    return MIDNIGHT.sub("", plain_signs(text)).translate(DATE_SIGNS).rstrip(".,")
 
 
 def _weekday(sign: str) -> int:
@@ -169,12 +169,12 @@ def _in_figures(text: str, today: date) -> str:
     if (digits := DIGITS.fullmatch(text)) and int(digits[2]) <= 12:
         return "-".join(part for part in digits.groups() if part)
     text = NUMERAL.sub(lambda numeral: figures_of(numeral[0]), text)
-    for word, step in OF_YEAR.items():
+    for word, step in RELATIVE_YEAR.items():
         text = text.replace(word, f"{today.year + step}年")
     if text.startswith("年底"):
         text = f"{today.year}{text}"
     text = re.sub("年?年底", "年12月31日", text)
-    return OF_MONTH.sub(lambda of_month: _month_called(of_month[1], today), text)
+    return RELATIVE_MONTH.sub(lambda month_match: _relative_month(month_match[1], today), text)
 
 
 def figures_of(numeral: str) -> str:
@@ -186,7 +186,7 @@ def figures_of(numeral: str) -> str:
     return str((digits.index(tens) if tens else 1) * 10 + (digits.index(ones) if ones else 0))
 
 
-def _month_called(step: str | None, today: date) -> str:
+def _relative_month(step: str | None, today: date) -> str:
     month = later(today, months={"上": -1, "下": 1}.get(step or "", 0))
     return f"{month.year}年{month.month}月"
 
@@ -221,10 +221,10 @@ def later(start: date, *, years: int = 0, months: int = 0) -> date:
 
 
 def eve(on: date) -> date:
-    """Return the day before. Decisions up to it count at a meeting on the day itself."""
+    """Return the day before. Decisions up to that day count at a meeting on `on`."""
     return on - ONE_DAY
 
 
 def is_ahead(moment: datetime, at: datetime) -> bool:
-    """Return whether a stored moment of the past is in the future, because the clock was wrong once."""
+    """Return whether a stored moment is later than `at`, which shows that the clock was wrong once."""
     return moment - at > CLOCK_TOLERANCE

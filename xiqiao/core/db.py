@@ -24,14 +24,13 @@ from xiqiao.core.transactions import ReadWritePool, prepare_postgresql, prepare_
 T = TypeVar("T")
 #: Ids are four-byte integers on PostgreSQL.
 LARGEST_ID = 2**31 - 1
-#: For tables whose rows can be deleted: never reuse an id, as SQLite does otherwise. Open pages and the log would point
-#: to another record.
+#: Option that keeps SQLite from reusing the id of a deleted row, to which open pages and the log may still point.
 NUMBERS_ONCE = {"sqlite_autoincrement": True}
 row_id = attrgetter("id")
 
 
 class Reference(NamedTuple):
-    """Pointer to a record of any feature. `title` is its name at that time."""
+    """Pointer to a record of any feature, with its title at that time."""
 
     kind: str
     id: int
@@ -42,8 +41,8 @@ class Reference(NamedTuple):
 class Description:
     """Label and limits of a column, for forms, the log, pages and imports.
 
-    `if_empty`: message for an empty field. `least` and `most` limit a number; `most` also limits a text whose column
-    has no length. `is_past`: a date that cannot be in the future.
+    `if_empty` is the error for an empty field. `least` and `most` limit a number, and `most` also limits a text
+    whose column has no length. A date with `is_past` cannot be in the future.
     """
 
     label: str
@@ -55,7 +54,7 @@ class Description:
 
 
 def described(label: str, *arguments: Any, **options: Any) -> MappedColumn[Any]:
-    """Make a column with a Description. `options` may be those of either."""
+    """Make a column with a `Description`. `options` go to the description, or else to `mapped_column`."""
     description = {name: options.pop(name) for name in Description.__dataclass_fields__.keys() & options.keys()}
     return mapped_column(*arguments, info={"description": Description(label, **description)}, **options)
 
@@ -114,7 +113,7 @@ class JsonText(TypeDecorator[Any]):
 
 
 def enum_type(kind: type[enum.Enum], **options: str) -> Enum:
-    """Return the column type of an enum: text with a check constraint. `options`: those of `Enum`."""
+    """Return the column type of an enum: text with a check constraint."""
     return Enum(
         kind,
         native_enum=False,
@@ -159,7 +158,7 @@ class Model(Base):
 def link_table(name: str, *, is_indexed: bool = False, **keys: str) -> Table:
     """Make an association table: `link_table("place_to_file", place_id="place.id", file_id="file.id")`.
 
-    Its rows are deleted with the first record. `is_indexed`: also by the second key.
+    Its rows are deleted with the first record. `is_indexed` adds an index on the second key.
     """
     (first_column, first_key), (second_column, second_key) = keys.items()
     return Table(
@@ -281,7 +280,7 @@ def with_key(visible: Select[T]) -> Select[T]:
 
 
 def bound_or_404(statement: Select[T], key: int, **parameters: Any) -> T:
-    """Return the row of a statement made by `with_key`. `parameters`: all but the id. Raises NotFound."""
+    """Return the row of a statement made by `with_key`, with further bind parameters. Raises NotFound."""
     if key > LARGEST_ID:
         raise NotFound
     row = db.session.scalars(statement, {"key": key, **parameters}).unique().one_or_none()

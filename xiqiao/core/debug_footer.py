@@ -22,7 +22,7 @@ def note_template(_sender: Flask, template: Template, **_: Any) -> None:
     g.setdefault("templates", {})[f"templates/{template.name}"] = None
 
 
-def place_of(endpoint: str) -> str:
+def source_of(endpoint: str) -> str:
     """Return file and line of a view: `xiqiao/home/desk.py:40`."""
     code = unwrap(current_app.view_functions[endpoint]).__code__
     file = Path(code.co_filename)
@@ -32,7 +32,7 @@ def place_of(endpoint: str) -> str:
 def add_footer(response: Response) -> Response:
     if request.endpoint not in current_app.view_functions:
         return response
-    view = place_of(request.endpoint)
+    view = source_of(request.endpoint)
     templates = g.get("templates", {})
     required = g.get("rules_required", {})
     response.headers["X-Made-By"] = " ".join([view, *templates, *required])
@@ -41,7 +41,7 @@ def add_footer(response: Response) -> Response:
         head, end, tail = text.rpartition("</main>")
         if end:
             template = current_app.jinja_env.get_template("ui/_debug_footer.html")
-            asked = [name for name in g.get("rules_asked", ()) if name not in required]
-            footer = template.render(view=view, templates=templates, required=required, also=asked)
+            other_rules = [name for name in g.get("rules_asked", ()) if name not in required]
+            footer = template.render(view=view, templates=templates, required=required, also=other_rules)
             response.set_data(f"{head}{footer}{end}{tail}")
     return response

@@ -1,6 +1,6 @@
-"""Lines of 我的工作台. Each package registers a `TodoSource` for each kind of thing that waits.
+"""Lines of 我的工作台. Each package registers a `TodoSource` for each kind of pending work.
 
-Most sources have no line on most desks. So one statement first asks which queries have rows.
+Most sources have no line on most desks. So one statement first asks which of their queries have rows.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -19,7 +19,7 @@ from xiqiao.core.statements import Rows, built_once
 
 
 class WorkArea(Enum):
-    """Sign and colour of a line. Lines of the same day stand in this order."""
+    """Symbol and colour of a line. Lines of the same day are sorted in this order."""
 
     CALENDAR = "日", "rose"
     MEETINGS = "会", "blue"
@@ -32,9 +32,10 @@ class WorkArea(Enum):
 
 @dataclass(frozen=True)
 class TodoItem:
-    """A line of the desk, or of 全镇一页: a task, its next action, and the last day for it.
+    """Line of the desk or of 全镇一页: a task, its next action, and its deadline.
 
-    `is_first`: it stands above all others. `sub_items`: lines that unfold below this one, which then leads to no page.
+    A line with `is_first` is sorted above all others. A line with `sub_items` unfolds them instead of leading to a
+    page.
     """
 
     area: WorkArea

@@ -29,51 +29,51 @@ NEVER_SHOWN_BACK = ("csrf_token", "password", "current", "repeated", "code", "dr
 
 
 @dataclass(frozen=True)
-class ErrorWords:
-    """Text of an error page. `advice`: what the person can do."""
+class ErrorText:
+    """Text of an error page, with advice on what to do."""
 
     heading: str
     sentence: str
     advice: list[str] = field(default_factory=list)
 
 
-WORDS = {
-    400: ErrorWords("请求不完整", "服务器没有看懂这次提交。", ["请返回上一页，刷新后再试一次。"]),
-    401: ErrorWords("请先登录", "登录已过期，或者还没有登录。", ["重新登录后再提交一次。"]),
-    403: ErrorWords("没有权限", "您没有这项权限。", ["如果工作需要，请向党建办申请授权。"]),
-    404: ErrorWords("没有找到", "这个页面不存在，或者您不能查看。", ["请检查网址，或从首页重新进入。"]),
-    405: ErrorWords("不能这样打开", "这个地址只能由页面上的按钮提交。", ["请返回首页，从页面上操作。"]),
-    409: ErrorWords("情况有变化", "记录刚刚被改动过，这次没有保存。", ["请刷新页面，看过最新情况后再操作。"]),
-    413: ErrorWords("内容太大", "提交的内容超过了限制，没有保存。", ["请压缩图片或拆分文件后再传。"]),
-    422: ErrorWords("请更正", "有内容需要更正，没有保存。", []),
-    429: ErrorWords("操作太频繁", "短时间内操作次数太多。", ["请稍等几分钟再试。"]),
-    500: ErrorWords("程序出了问题", "不是您的操作有误。没有保存，也没有改动任何数据。", ["请把下面的编号告诉党建办。"]),
-    503: ErrorWords("系统正忙", "正在保存别人的内容，暂时排不上队。没有保存。", ["内容还在页面上，请过几秒再按一次。"]),
-    507: ErrorWords("磁盘空间不足", "服务器磁盘已满，这次没有保存。", ["内容还在页面上。请立即告诉系统管理员。"]),
+ERROR_TEXTS = {
+    400: ErrorText("请求不完整", "服务器没有看懂这次提交。", ["请返回上一页，刷新后再试一次。"]),
+    401: ErrorText("请先登录", "登录已过期，或者还没有登录。", ["重新登录后再提交一次。"]),
+    403: ErrorText("没有权限", "您没有这项权限。", ["如果工作需要，请向党建办申请授权。"]),
+    404: ErrorText("没有找到", "这个页面不存在，或者您不能查看。", ["请检查网址，或从首页重新进入。"]),
+    405: ErrorText("不能这样打开", "这个地址只能由页面上的按钮提交。", ["请返回首页，从页面上操作。"]),
+    409: ErrorText("情况有变化", "记录刚刚被改动过，这次没有保存。", ["请刷新页面，看过最新情况后再操作。"]),
+    413: ErrorText("内容太大", "提交的内容超过了限制，没有保存。", ["请压缩图片或拆分文件后再传。"]),
+    422: ErrorText("请更正", "有内容需要更正，没有保存。", []),
+    429: ErrorText("操作太频繁", "短时间内操作次数太多。", ["请稍等几分钟再试。"]),
+    500: ErrorText("程序出了问题", "不是您的操作有误。没有保存，也没有改动任何数据。", ["请把下面的编号告诉党建办。"]),
+    503: ErrorText("系统正忙", "正在保存别人的内容，暂时排不上队。没有保存。", ["内容还在页面上，请过几秒再按一次。"]),
+    507: ErrorText("磁盘空间不足", "服务器磁盘已满，这次没有保存。", ["内容还在页面上。请立即告诉系统管理员。"]),
 }
 
 #: Text for all missing pages of the open net. It does not reveal whether a card or an event ever existed.
-OUTWARD_404 = ErrorWords(
+OUTWARD_404 = ErrorText(
     "没有找到",
     "这个页面不存在，或者已经失效。",
     ["用个人卡打开的，请联系支部换发新卡。", "扫码传照片的，请记录人重新生成二维码。"],
 )
 
 #: Text after a button of an old page whose record somebody else has deleted meanwhile.
-GONE = ErrorWords(
+GONE = ErrorText(
     "已经没有了", "这一项可能刚刚删除或停用了，或者您不能查看。没有改动任何内容。", ["请返回上一页，刷新后再看。"]
 )
 
 #: Heading above the refusal of an action.
-NOT_DONE = ErrorWords("没有办成", "")
+NOT_DONE = ErrorText("没有办成", "")
 
 
-def words_for(status: int) -> ErrorWords:
+def text_for(status: int) -> ErrorText:
     if status == 404 and (current_app.config["OUTWARD"] or serves_anonymous(current_app, request.endpoint)):
         return OUTWARD_404
     if status == 404 and request.method == "POST":
         return GONE
-    return WORDS.get(status, WORDS[400 if status < 500 else 500])
+    return ERROR_TEXTS.get(status, ERROR_TEXTS[400 if status < 500 else 500])
 
 
 def init_errors(app: Flask) -> None:
@@ -87,8 +87,8 @@ def init_errors(app: Flask) -> None:
 
     @app.errorhandler(RuleBroken)
     def rule_broken(error: RuleBroken) -> Response:
-        words = WORDS[409] if isinstance(error, Outdated) else NOT_DONE
-        return error_response(409, sentence=error.sentence, words=words)
+        text = ERROR_TEXTS[409] if isinstance(error, Outdated) else NOT_DONE
+        return error_response(409, sentence=error.sentence, text=text)
 
     @app.errorhandler(SavedBefore)
     def saved_before(error: SavedBefore) -> Response:
@@ -140,20 +140,20 @@ def database_status(error: DBAPIError) -> int:
 
 
 def error_response(
-    status: int, sentence: str = "", reference: str = "", saved_url: str = "", words: ErrorWords | None = None
+    status: int, sentence: str = "", reference: str = "", saved_url: str = "", text: ErrorText | None = None
 ) -> Response:
-    """Roll back, and return the page or notice for a status. `words`: by default those of `words_for`."""
+    """Roll back, and return the error page or notice for a status. `text` replaces the default of `text_for`."""
     db.session.rollback()
-    words = words or words_for(status)
+    text = text or text_for(status)
     links = {
         "打开已保存的内容": saved_url,
         "重新登录": url_for("sign_in.sign_in", next=form_page()) if status == 401 else "",
     }
     context: dict[str, Any] = {
         "status": status,
-        "heading": words.heading,
-        "sentence": sentence or words.sentence,
-        "advice": [] if saved_url else words.advice,
+        "heading": text.heading,
+        "sentence": sentence or text.sentence,
+        "advice": [] if saved_url else text.advice,
         "reference": reference,
         "kept_texts": [] if is_htmx() else kept_texts(),
         "links": [(label, url) for label, url in links.items() if url],
@@ -170,8 +170,8 @@ def error_response(
 
 def not_served(why_not: str) -> Response:
     """Return the page for a database with another schema. It reads nothing from the database."""
-    words = {"heading": "系统暂时不能使用", "sentence": why_not, "advice": ["请告诉系统管理员。"]}
-    return render_bare("errors/bare.html", {"status": 503, "reference": "", "kept_texts": kept_texts(), **words})
+    text = {"heading": "系统暂时不能使用", "sentence": why_not, "advice": ["请告诉系统管理员。"]}
+    return render_bare("errors/bare.html", {"status": 503, "reference": "", "kept_texts": kept_texts(), **text})
 
 
 def render_bare(template: str, context: dict[str, Any]) -> Response:

@@ -1,11 +1,11 @@
-"""Exceptions that actions raise to refuse; people read their sentences."""
+"""Exceptions with which actions refuse. Their messages are shown to the user."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 
 class RuleBroken(Exception):
-    """Refusal of an action. `sentence`: the reason in plain Chinese; `field`: the form field that it is about."""
+    """Refusal of an action, as a plain Chinese sentence, with the name of the form field that it is about."""
 
     def __init__(self, sentence: str, field: str | None = None) -> None:
         super().__init__(sentence)

@@ -83,7 +83,7 @@ class ReadBy(str):
 
 
 class ReadByFew(ReadBy):
-    """The same for a text with few readers, shown with a lock."""
+    """Hint for a text with few readers. It is shown with a lock."""
 
     is_few = True
 
@@ -101,7 +101,7 @@ def stop_if_unread(_form: PlainForm, field: Field) -> None:
 
 
 def too_long(text: str, longest: int, limit: str = "") -> str:
-    """Return the error of a text with more characters; else "". `limit`: a sentence that names the limit."""
+    """Return the error for a text that is too long, else "". `limit` replaces the sentence about the limit."""
     excess = len(text) - longest
     return f"超出 {excess} 个字，{limit or f'最多 {longest} 个字。'}" if excess > 0 else ""
 
@@ -130,7 +130,7 @@ def keyboard_of(field: Field) -> str:
 
 
 class InputAttributes(TypedDict, total=False):
-    """HTML attributes of a text field. `rows`: it has several lines."""
+    """HTML attributes of a text field. With `rows` it is a text area."""
 
     rows: int
     autocomplete: str
@@ -148,7 +148,7 @@ def text_field(
     filters: Iterable[Any] = (),
     **attributes: Unpack[InputAttributes],
 ) -> StringField:
-    """Return a text field of limited length. `if_empty`: error if it is empty."""
+    """Return a text field of limited length. With `if_empty` it is required, and that is its error."""
     checks = [not_blank(if_empty)] if if_empty else []
     limit = Length(max=longest, message=f"{label}最多 {longest} 个字。")
     kind = TextAreaField if "rows" in attributes else StringField
@@ -161,7 +161,7 @@ def _check_phone_length(_form: PlainForm, field: Field) -> None:
 
 
 def phone_field(attribute: Any, number: str = "手机号") -> StringField:
-    """Return an optional field for a described column with a phone number. `number`: its name in errors."""
+    """Return an optional field for a described column with a phone number, which errors call `number`."""
     description = description_of(attribute.class_, attribute.key)
     is_nullable = attribute.class_.__table__.columns[attribute.key].nullable
     return StringField(
@@ -200,10 +200,7 @@ def label_of(attribute: Any) -> str:
 
 
 def field_of(attribute: Any, **attributes: Any) -> Field:
-    """Return the field for a `described` column, with its label, limits and type.
-
-    `attributes`: HTML attributes of the control.
-    """
+    """Return the field for a `described` column, with its label, limits and type, and these HTML attributes."""
     column = attribute.class_.__table__.columns[attribute.key]
     kind = column.type
     description = description_of(attribute.class_, attribute.key)
@@ -236,14 +233,14 @@ def of_enum(members: Iterable[Labelled]) -> list[SelectChoice]:
 
 
 class FormattedField(TextAreaField):
-    """Text field that keeps the form of text from Word or WPS (`static/js/writing/pasted-text.js`)."""
+    """Text area that keeps the formatting of text pasted from Word or WPS (`static/js/writing/pasted-text.js`)."""
 
     def __call__(self, **options: Any) -> Any:
         return super().__call__(**{"data-formatted": "y", **options})
 
 
 class LinesField(TextAreaField):
-    """Field for several short texts, one on each line. `data`: a tuple of them without empty and repeated ones."""
+    """Field for several short texts, one on each line. Its data is a tuple without empty and repeated lines."""
 
     data: Any
 
@@ -348,10 +345,7 @@ class YearField(DayField):
 
 
 class PartialDateField(DayField):
-    """Day, or month if nobody knows the day: 1986-7-1, 1986.07.
-
-    `is_past`: the date of a past event. 12月21日 and 昨天 are read too, as in a `DayField`.
-    """
+    """Day, or month if the day is unknown: 1986-7-1, 1986.07. With `is_past`, 12月21日 and 昨天 are read too."""
 
     def parse(self, text: str) -> Any:
         if self.is_past:
@@ -400,7 +394,7 @@ class TicksField(SelectMultipleField):
 class ClockField(ParsedField):
     """Time of day as people type it (14:30, 下午2点半), in minutes since midnight.
 
-    `start_field`: name of the field for the start. After 晚上7点半, 9点 is in the evening too.
+    An end time names its `start_field`, so that 9点 after 晚上7点半 is in the evening too.
     """
 
     def __init__(self, *args: Any, start_field: str = "", **kwargs: Any) -> None:

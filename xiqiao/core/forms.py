@@ -33,7 +33,7 @@ from xiqiao.core.idempotency import missed_hidden_value, set_hidden_value
 from xiqiao.core.pages import draft_saved, go_to, page, say
 from xiqiao.core.times_of_day import clock_of
 
-#: Fields of WTForms, with those that read numbers as people type them.
+#: Replacements for WTForms' number fields, which read numbers as people type them.
 NUMBER_FIELDS = {IntegerField: WholeNumberField, DecimalField: DecimalNumberField}
 
 
@@ -67,10 +67,10 @@ class Form(FlaskForm):
             if issubclass(kind, StringField):
                 # A text field that was not posted is "", while a date may be None.
                 is_text = kind.process_formdata is StringField.process_formdata
-                first = [clean_text, empty_if_none] if is_text else [clean_text]
+                cleaners = [clean_text, empty_if_none] if is_text else [clean_text]
                 if getattr(unbound_field.kwargs.get("widget", kind.widget), "input_type", "") == "text":
-                    first.append(one_line)
-                options = {**options, "filters": [*first, *unbound_field.kwargs.get("filters", ())]}
+                    cleaners.append(one_line)
+                options = {**options, "filters": [*cleaners, *unbound_field.kwargs.get("filters", ())]}
             field = super().bind_field(form, unbound_field, options)
             field.validators = [stop_if_unread, *field.validators]
             return field
@@ -79,7 +79,7 @@ class Form(FlaskForm):
     conflicts: list[Conflict] = []  # noqa: RUF012  # replaced per instance, never mutated
     #: Return value of the accepted action.
     made: Any = None
-    #: Name of a field that stands before the inherited ones.
+    #: Name of a field that is rendered before the inherited ones.
     asks_first = ""
 
     def __iter__(self) -> Iterator[Field]:
@@ -110,7 +110,7 @@ class Form(FlaskForm):
             field.errors = [*field.errors, error.sentence]
 
     def lacks(self) -> Iterator[RuleBroken]:
-        """Yield errors of fields that are needed because of other answers; shown together with all others."""
+        """Yield errors for fields that other answers make necessary. They are shown with those of the validators."""
         yield from ()
 
     def validate(self, extra_validators: Any = None) -> bool:
@@ -123,9 +123,9 @@ class Form(FlaskForm):
     def accepts(self, action: Callable[[], Any], record: Any = None) -> bool:
         """Validate the posted form and run the action. Return whether both succeeded; else the form shows the errors.
 
-        `made` is the return value of the action. After a refusal its changes are rolled back, and records that it
-        touched must be read again before they are shown. `record`: the edited record, whose values are shown after a
-        stale save (`EditForm.show_conflict`).
+        The return value of the action is stored in `made`. After a refusal the action is rolled back, and records
+        that it touched must be read again before they are shown. `record` is the edited record, whose present values
+        are shown after a stale save.
         """
         if not self.validate_on_submit():
             return False
@@ -168,7 +168,7 @@ class DrawnVersion(IntegerField):
 
 
 class EditForm(Form):
-    """Base of forms that edit a record. `version`: the one from which the form was drawn."""
+    """Base of forms that edit a record, with the version that the page was rendered from."""
 
     version = DrawnVersion(validators=[Optional()], widget=HiddenInput())
 
@@ -211,8 +211,9 @@ def ask(
 ) -> Response:
     """Answer a page with one form: show it, or run the action, say `done` and redirect to `then`, else `back`.
 
-    `done` and `then` may be functions of the return value of the action. `record`: the edited record. `context`: other
-    values for the template, which must not change when the action is refused.
+    `back` has URL and label of the previous page. `done` and `then` may be functions of the action's result.
+    `record` is passed to `Form.accepts`. The values of `context` are computed before the action, so they must not
+    depend on it.
     """
     if form.accepts(action, record):
         say(done(form.made) if callable(done) else done)
@@ -234,7 +235,7 @@ def reason_form(
     longest: int = 200,
     **attributes: Unpack[InputAttributes],
 ) -> ReasonForm:
-    """Return a `ReasonForm` with other words; `attributes` are those of `text_field`."""
+    """Return a `ReasonForm` with another label, error and hint."""
     reason = text_field(label, longest, if_empty=if_empty, hint=hint, **attributes)
     form: ReasonForm = type("OneReasonForm", (ReasonForm,), {"reason": reason})()
     return form

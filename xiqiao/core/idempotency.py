@@ -35,7 +35,7 @@ RETENTION = timedelta(days=30)
 
 
 class AnsweredForm(Base):
-    """Response to a submitted form. `key`: digest of form, URL and sender."""
+    """Response to a submitted form, keyed by a digest of form key, URL and sender."""
 
     key: Mapped[str] = mapped_column(String(32), primary_key=True)
     content_digest: Mapped[str] = mapped_column("content", String(32))
@@ -55,7 +55,7 @@ class AnsweredForm(Base):
 
 @dataclass
 class SentForm:
-    """Form of this request. `row`: the stored answer, or a new row for it; `cookie`: the session before the action."""
+    """Form of this request, with its stored or new row, and the session cookie from before the action."""
 
     row: AnsweredForm
     content_digest: str
@@ -95,7 +95,7 @@ def replay_response() -> Response | None:
     if row.content_digest == content_digest and row.redirect_url:
         return _stored_response(row)
     _restore_hidden_values(row)
-    if not row.redirect_url or _edits_record():
+    if not row.redirect_url or _is_edit_form():
         return None  # the action compares versions itself
     raise SavedBefore(row.redirect_url)
 
@@ -121,7 +121,7 @@ def _restore_hidden_values(row: AnsweredForm) -> None:
         g.missed_hidden_values = values
 
 
-def _edits_record() -> bool:
+def _is_edit_form() -> bool:
     """Return whether the form edits an existing record, whose version it then holds."""
     has_version = any(value and name.endswith("version") for name, value in request.form.items())
     return has_version or "X-Saves-Itself" in request.headers

@@ -1,8 +1,7 @@
-"""Ids of rows as a browser sends them, and codes that stand in addresses for a row.
+"""Ids of rows as a browser sends them, and signed codes that identify a row in a URL.
 
-Ids come from ticked boxes, links and scanned codes, so they may be anything. Codes are derived from the key of the
-installation, and no table holds them: a code can be shown again to its owner, and a copy of the database alone has
-none.
+Ids come from checkboxes, links and scanned codes, so they are untrusted. Codes are derived from the secret key and
+are never stored: a code can be shown again to its owner, and a copy of the database reveals none.
 """
 
 import hashlib

@@ -71,14 +71,14 @@ def is_among(name: str, people: str) -> bool:
 def _names_in(line: str) -> Iterator[str]:
     """Yield whatever may be a name in a line: 和 may join two people, or belong to a name."""
     for part in re.split(r"[、，,;；/:：]|\s{2,}", line):
-        for words in (part, *re.split("[和与及]", part)):
-            yield words
-            yield from _spaced(words)
+        for fragment in (part, *re.split("[和与及]", part)):
+            yield fragment
+            yield from _spaced(fragment)
 
 
-def _spaced(words: str) -> list[str]:
+def _spaced(fragment: str) -> list[str]:
     """Split names at spaces, but join single characters: 罗 耀 祥 冯月好 are two people."""
-    return re.sub(r"(?<!\S)(\S)\s(?=\S(?!\S))", r"\1", words).split()
+    return re.sub(r"(?<!\S)(\S)\s(?=\S(?!\S))", r"\1", fragment).split()
 
 
 def _with_note(name: str) -> tuple[str, str]:
@@ -96,14 +96,15 @@ def pinyin_key(name: str) -> str:
     surname = next((part for part in (name[:2], name[:1]) if part in SURNAMES), "")
     if surname:
         syllables[0] = SURNAMES[surname]
-    # Filled with zeros, which all collations of both databases sort before letters; spaces they do not.
+    # Padded with zeros, which both databases sort before letters in every collation, unlike spaces.
     return "".join(syllable.ljust(6, "0") for syllable in syllables)[:120]
 
 
 def strokes_key(name: str) -> str:
     """Return the key for sorting by 姓氏笔画: strokes of the surname, the surname, strokes of the other characters.
 
-    The surname stands between, so that two surnames of equal strokes do not mingle. Unknown characters come last.
+    The surname itself is in the key so that two surnames with equal strokes do not interleave. Unknown characters
+    come last.
     """
     name = HIDDEN.sub("", name)  # such as the selector of a variant
     given_name = "".join(f"{_strokes(character):02d}" for character in name[1:])

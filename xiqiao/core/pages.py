@@ -86,8 +86,8 @@ def cached_by_phones(header: str, seconds: int) -> Callable[[F], F]:
 def allow_caching(response: Response) -> bool:
     """Set the headers with which a phone caches this response (`cached_by_phones`); return False if it must not.
 
-    Browsers compute the age by their own clock: if that is ahead, the copy may be kept longer. A reload, which names
-    the tag of the copy, gets a new copy: with `no-store` the phone would have none until the page renewed itself.
+    Browsers compute the age by their own clock, so `max-age` is extended for a phone whose clock is ahead. A reload
+    is recognised by its ETag and may be cached too, or the phone would lose its offline copy.
     """
     header, seconds = getattr(current_app.view_functions.get(request.endpoint or ""), "cached_with", ("", 0))
     if response.status_code != 200 or not header:
@@ -190,7 +190,7 @@ def destination_of(response: Response) -> str:
 
 
 def say(sentence: str, kind: str = "done") -> None:
-    """Show a message on the next page or part. `kind`: `done`, `warning` or `error`."""
+    """Show a message on the next page or part. Its kind is `done`, `warning` or `error`."""
     flash(sentence, kind)
 
 

@@ -19,7 +19,7 @@ LONG_PAGE = 200
 
 @dataclass(frozen=True)
 class Page(Generic[T]):
-    """Rows of one page. `has_more`: whether another page follows."""
+    """Rows of one page, and whether another page follows."""
 
     rows: list[T]
     has_more: bool
@@ -35,14 +35,14 @@ def first_rows(statement: Select[Any], page_number: int = 1, size: int = PAGE_SI
 
 
 def count_all(statement: Select[Any], shown_page: Page[Any], page_number: int) -> int | None:
-    """Count the rows of all pages; None if one page holds them all, and nobody needs the number."""
+    """Count the rows of all pages; None if there is only one page."""
     if not shown_page.has_more and page_number == 1:
         return None
     return db.session.scalar(select(func.count()).select_from(statement.order_by(None).subquery()))
 
 
 def ticked_rows(statement: Select[Any], key: Any, limit: int) -> list[Any]:
-    """Return the ticked rows of a list, or with `everything` (`tick_many`) all rows of all its pages.
+    """Return the ticked rows of a list, or all rows of all pages if the form says `everything`.
 
     Raises RuleBroken for more rows than `limit`, and for all rows of a list whose filter could not be read.
     """

@@ -29,7 +29,7 @@ def text_of_runs(runs: Runs) -> str:
 
 
 class Block:
-    """Block of a paper. `kind`: its name in the template; `text`: its plain text."""
+    """Block of a paper. Templates dispatch on its `kind`."""
 
     words = ""
 
@@ -57,9 +57,10 @@ class Heading(Block):
 
 @dataclass(frozen=True)
 class Text(Block):
-    """A paragraph. `lead`: a word before it that stands out (决议：). `is_flush`: without indent, for the addressee.
+    """Paragraph, with an optional `lead` in another font, such as 决议：.
 
-    `is_hanging`: further lines begin below the first character after the lead, as minutes list people (出席：…).
+    `is_flush` drops the indent, as for the addressee. `is_hanging` aligns further lines after the lead, as minutes
+    list people (出席：…).
     """
 
     runs: Runs
@@ -77,7 +78,7 @@ class Text(Block):
 
 
 class ListEntry(NamedTuple):
-    """A line of a list, with the mark that it was written with. `depth`: 0 for the outermost."""
+    """Item of a list, including its typed marker. The outermost items have `depth` 0."""
 
     runs: Runs
     depth: int = 0
@@ -102,7 +103,7 @@ class Note(Block):
 
 @dataclass(frozen=True)
 class Facts(Block):
-    """Labels with their values. `width`: that of the labels in millimetres."""
+    """Labels with their values. `width` is that of the labels in millimetres."""
 
     pairs: Sequence[tuple[str, str]]
     width: int = 34
@@ -118,10 +119,10 @@ class Facts(Block):
 
 @dataclass(frozen=True)
 class Table(Block):
-    """A table that a feature describes. `left`: numbers of the columns whose text begins at the left.
+    """Table with a header row. Text is centred, except in the columns whose indexes are in `left`.
 
-    `widths` of the columns are in millimetres, `size` of the text in points. `height`: that of a row in millimetres, if
-    people write in it by hand.
+    `widths` are in millimetres, and the font `size` is in points. Rows that people fill in by hand have a `height`
+    in millimetres.
     """
 
     heads: Sequence[str]
@@ -142,7 +143,7 @@ class Table(Block):
 
 
 class Cell(NamedTuple):
-    """Cell of a table that somebody pasted. `across` and `down`: the columns and rows that it covers."""
+    """Cell of a pasted table, which spans `across` columns and `down` rows."""
 
     lines: tuple[Runs, ...]
     across: int = 1
@@ -155,7 +156,7 @@ class Cell(NamedTuple):
 
 @dataclass(frozen=True)
 class Grid(Block):
-    """Table that somebody pasted. None: covered by the cell at its left or above it."""
+    """Pasted table. A position that a merged cell covers is None."""
 
     rows: tuple[tuple[Cell | None, ...], ...]
 
@@ -174,7 +175,7 @@ class Signed(Block):
 
 @dataclass(frozen=True)
 class Signatures(Block):
-    """Lines on which people sign, with the date. `has_seal`: with a place for the seal."""
+    """Lines on which people sign, with the date and optionally a place for the seal."""
 
     roles: Sequence[str]
     has_seal: bool = False
@@ -196,7 +197,7 @@ class Signatures(Block):
 
 
 class Picture(NamedTuple):
-    """Photograph. `words`: its caption; `address`: for browsers; `read`: returns the JPEG for a Word file."""
+    """Photograph with its caption. `address` returns the URL for browsers, and `read` the JPEG for a Word file."""
 
     words: str
     address: Callable[[], str]
@@ -212,15 +213,15 @@ class Pictures(Block):
 
 @dataclass(frozen=True)
 class Gap(Block):
-    """A line left free."""
+    """Empty line."""
 
 
 @dataclass(frozen=True)
 class Paper:
-    """Document that begins on a page of its own; several make one print and one file.
+    """Document that begins on a page of its own. Several papers make one print or one file.
 
-    `mark` stands on each page of a draft. `is_letter`: in the type area and sizes of GB/T 9704. `is_wide`: landscape,
-    for tables of many columns. `copies`: number of copies on one sheet, which is cut.
+    `mark` is printed on each page of a draft. A letter has the type area and sizes of GB/T 9704, and a wide paper is
+    in landscape. Several `copies` share one sheet, which is cut.
     """
 
     title: str
@@ -232,7 +233,7 @@ class Paper:
 
     @property
     def signed_count(self) -> int:
-        """Return how many blocks at the end are signatures and small print, which never stand on a page alone."""
+        """Return how many blocks at the end are signatures and small print, which must not be alone on a page."""
         if not self.blocks or not isinstance(self.blocks[-1], Signatures | Signed):
             return 0
         small = takewhile(lambda block: isinstance(block, Signatures | Signed | Note | Gap), reversed(self.blocks))

@@ -57,5 +57,5 @@ def phone_digits(text: str) -> str:
 
 
 def is_miscounted(phone: str) -> bool:
-    """Return whether the number begins like a mobile, but has not 11 digits."""
+    """Return whether the number begins like a mobile, but does not have 11 digits."""
     return re.fullmatch(r"1[3-9]\d*", phone) is not None and len(phone) != 11

@@ -34,7 +34,7 @@ CONTENT = "会议内容"
 #: Number of results that a group shows. One more is read, to know whether there are others.
 HITS_SHOWN = 3
 HITS_READ = HITS_SHOWN + 1
-#: Groups of things with names.
+#: Groups whose results have proper names.
 NAMED = ("单位", "人", "地点")
 #: Limits of the typed text. The rest is ignored.
 MOST_WORDS = 5
@@ -57,7 +57,7 @@ HAN_ONLY = re.compile(f"[{HAN}]+")
 
 @dataclass(frozen=True)
 class Hit:
-    """Result of a search. `names`: all spellings of its name, with spaces between."""
+    """Result of a search. `names` has all spellings of its name, separated by spaces."""
 
     title: str
     url: str
@@ -80,22 +80,22 @@ def _distance(word: str, name: str) -> int:
 
 @dataclass(frozen=True)
 class Group:
-    """Results of one kind. `lists`: links to all results, each with its label; "" for that of the group."""
+    """Results of one kind. `lists` has label and URL of each list of all results; a single list has no label."""
 
     name: str
     hits: list[Hit]
     lists: list[tuple[str, str]]
 
 
-#: Returns the results that a person may see for these words: `HITS_READ` at most, the likeliest first.
+#: Function that returns at most `HITS_READ` results which a person may see, the best first.
 Finder = Callable[[Person, Sequence[str]], Iterable[Hit]]
 
 
 @dataclass(frozen=True)
 class SearchSource:
-    """A finder, and the list that shows all results for the same words: its endpoint ("": none) and arguments.
+    """Finder of one kind of record, with the list page that shows all results for the same words.
 
-    `list_label`: label of that list, if its group has several lists.
+    `endpoint` is empty if there is no such list. `list_label` names the list if its group has several.
     """
 
     group: str
@@ -121,7 +121,11 @@ _sources: list[SearchSource] = []
 def finds(
     group: str, rule: str, list_of_all: str = "", argument: str = "words", *, list_label: str = "", **arguments: str
 ) -> Callable[[Finder], Finder]:
-    """Register a finder for people whom the rule allows it. `arguments`: others for the list of all results."""
+    """Register a finder for people whom the rule allows it.
+
+    `list_of_all` is the endpoint of the list of all results. It gets the words as `argument`, and the other
+    `arguments`.
+    """
 
     def register(find: Finder) -> Finder:
         _sources.append(
@@ -159,7 +163,7 @@ def is_letter(words: Sequence[str]) -> bool:
     return len(words) == 1 and len(words[0]) == 1 and words[0].isascii()
 
 
-#: Makes a statement for a number of words and a person. Its conditions: `has_word`, `is_unit`, `is_on`, `is_called`.
+#: Builder of a statement for a count of words and a person, from `has_word`, `is_unit`, `is_on`, `is_called`.
 Make = Callable[..., Any]  # a Select, whose type would name each column
 
 
@@ -266,7 +270,7 @@ def words_of(text: str) -> list[str]:
     return ["".join(words)] if day_pattern("".join(words)) else words[:MOST_WORDS]
 
 
-#: Splits a word after the name of something: 东一党课 is 东一 and 党课.
+#: Function that splits a word after the name of something: 东一党课 is 东一 and 党课.
 SplitWord = Callable[[str], list[str]]
 _splitters: list[SplitWord] = []
 
@@ -319,7 +323,7 @@ def sound_of(word: str) -> str:
 def _search(
     person: Person, words: Sequence[str], *, typed: Sequence[str], groups: Sequence[str] = GROUPS, note: str = ""
 ) -> list[Group]:
-    """Ask all finders of these groups. Results whose names are as `typed` come first. `note`: text before each note."""
+    """Ask all finders of these groups. Results named as `typed` come first, and `note` prefixes each note."""
     if not words:
         return []
     hits_by_group: dict[str, list[RankedHit]] = {}

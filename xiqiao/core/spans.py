@@ -1,4 +1,4 @@
-"""Spans of days, such as the time of a post: both ends are included, and None is until further notice."""
+"""Spans of days, such as the term of a post. Both ends are included, and an open end is None."""
 
 from collections import Counter
 from collections.abc import Iterable

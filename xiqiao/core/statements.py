@@ -19,13 +19,14 @@ built: dict[Any, Any] = {}
 def built_once(build: Callable[P, T]) -> Callable[P, T]:
     """Cache the statements of a function that reads neither the database nor a rule nor the clock.
 
-    Of a person it may use only `Person.rights`. Values that change with each call are a `bindparam`.
+    A person in the arguments is keyed by `Person.rights`, so the function must use nothing else of the person.
+    Values that change with each call must be a `bindparam`.
     """
 
     @wraps(build)
-    def statement(*arguments: P.args, **named: P.kwargs) -> T:
+    def statement(*arguments: P.args, **keywords: P.kwargs) -> T:
         values = (getattr(argument, "rights", argument) for argument in arguments)
-        key = (build, *values, *named.items())
-        return get_or_make(built, key, lambda: build(*arguments, **named))
+        key = (build, *values, *keywords.items())
+        return get_or_make(built, key, lambda: build(*arguments, **keywords))
 
     return statement

@@ -1,4 +1,4 @@
-"""Jinja templates, which are read at the start, and in which cells of tables are compiled in place."""
+"""Jinja environment that preloads the templates and inlines table cells."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -25,7 +25,7 @@ class PreloadedTemplates(FileSystemLoader):
         return *self.sources[template], lambda: True
 
 
-class _InPlace(NodeTransformer):
+class _InlineCells(NodeTransformer):
     """Replace `{% call cell("单位", "tight") %}…{% endcall %}` by the HTML of that macro in `ui/tables.html`.
 
     As a macro it takes seven times as long, which is half of the time of a page with a long list.
@@ -63,4 +63,4 @@ class Templates(FlaskEnvironment):
     """Jinja environment with cells of tables compiled in place."""
 
     def _parse(self, source: str, name: str | None, filename: str | None) -> Any:
-        return _InPlace().visit(super()._parse(source, name, filename))
+        return _InlineCells().visit(super()._parse(source, name, filename))

@@ -13,10 +13,9 @@ from xiqiao.core import clock
 from xiqiao.core.phones import masked_phone, without_phones
 from xiqiao.core.times_of_day import clock_of
 
-#: Days of the next year are written without it up to this time ahead.
+#: Time ahead within which days of the next year are written without the year.
 NEAR = timedelta(days=100)
-#: Hosts by which each device calls itself.
-OWN_HOSTS = ("127.0.0.1", "localhost", "::1")
+LOOPBACK_HOSTS = ("127.0.0.1", "localhost", "::1")
 
 
 def init_text(app: Flask) -> None:
@@ -56,8 +55,8 @@ def qr(address: str) -> str:
 
 
 def leads_back(address: str) -> bool:
-    """Return whether the address, scanned from paper, would lead a phone to itself."""
-    return urlsplit(address).hostname in OWN_HOSTS
+    """Return whether the address is a loopback one, which is useless in a QR code."""
+    return urlsplit(address).hostname in LOOPBACK_HOSTS
 
 
 def numeral(number: int) -> str:

@@ -32,8 +32,8 @@ UNREADABLE = "读不出时间，请写成 14:30 这样。"
 def parse_minutes(text: str, start: str = "") -> int:
     """Read a time of day from a form: also four bare digits, and 24:00 for the end of the day.
 
-    `start`: text of the start, if the time is an end. A bare 6点 or 7点 is refused as ambiguous, since villages also
-    meet in the evening. Raises ValueError with a sentence.
+    For an end time, `start` is the text of the start time. A bare 6点 or 7点 is refused as ambiguous, since villages
+    also meet in the evening. Raises ValueError with a sentence.
     """
     time_text = re.sub(r"\s", "", plain_signs(text)).lower()
     start_text = re.sub(r"\s", "", plain_signs(start)).lower()

@@ -53,10 +53,10 @@ def is_reading() -> bool:
 
 @contextmanager
 def own_transaction(engine: Engine, patience: float | None = None) -> Iterator[Session]:
-    """Open a short writing transaction beside that of the request, for access entries and last-seen.
+    """Open a short writing transaction beside that of the request.
 
-    The transaction of the request must not be writing, else this one waits for it in vain. `patience`: seconds to wait
-    in the queue, by default WAIT_SECONDS.
+    The request's own transaction must not be writing, or this one times out. `patience` is the timeout in seconds,
+    by default WAIT_SECONDS.
     """
     patient_engine = engine.execution_options(patience=WAIT_SECONDS if patience is None else patience)
     with reading(only=False), Session(patient_engine) as session, session.begin():

@@ -99,7 +99,10 @@ class WordFile:
             setattr(section, name, Mm(size))
 
     def draw(self, paper: blocks.Paper, *, is_next: bool = False, is_copy: bool = False) -> None:
-        """Draw the title and all blocks. `is_next`: on a new page; `is_copy`: undivided, below a line to cut."""
+        """Draw the title and all blocks.
+
+        With `is_next` the paper begins a new page. With `is_copy` it is kept in one piece, below a line to cut.
+        """
         body = self.document.element.body
         kept_from = len(body) - 1  # the title: the last element is the section
         first_signed = len(paper.blocks) - paper.signed_count
@@ -134,7 +137,7 @@ class WordFile:
             case blocks.Note():
                 size = SMALL_FOURTH if block.is_small else FOURTH
                 line = Pt(size * 1.6) if self.sheet is SLIPS else LINE
-                write(self.document.add_paragraph(), block.words, TEXT, size, alignment=LEFT, line=line)
+                write(self.document.add_paragraph(), block.words, font=TEXT, size=size, alignment=LEFT, line=line)
             case blocks.Facts():
                 self._facts(block)
             case blocks.Table():
@@ -153,7 +156,7 @@ class WordFile:
     def line(
         self, text: str, font: str = TEXT, size: int = THIRD, alignment: WD_ALIGN_PARAGRAPH = JUSTIFY
     ) -> Paragraph:
-        return write(self.document.add_paragraph(), text, font, size, alignment=alignment)
+        return write(self.document.add_paragraph(), text, font=font, size=size, alignment=alignment)
 
     def body(self, text: str, font: str = TEXT) -> Paragraph:
         """Add a paragraph whose first line is indented by two characters.
@@ -168,7 +171,7 @@ class WordFile:
     def _text(self, text: blocks.Text) -> None:
         paragraph = self.line("") if text.is_flush else self.body("")
         if text.lead:
-            _run(paragraph, text.lead, HEAD, THIRD)
+            _run(paragraph, text.lead, font=HEAD, size=THIRD)
         add_runs(paragraph, text.runs)
         if text.is_hanging:
             paragraph.paragraph_format.left_indent = characters(2 + len(text.lead))
@@ -218,15 +221,15 @@ class WordFile:
             if shape.height > Mm(PICTURE_HEIGHT):
                 shape.width = round(shape.width * Mm(PICTURE_HEIGHT) / shape.height)
                 shape.height = Mm(PICTURE_HEIGHT)
-            write(cell.add_paragraph(), picture.words, TEXT, SMALL_FOURTH, alignment=CENTER)
+            write(cell.add_paragraph(), picture.words, font=TEXT, size=SMALL_FOURTH, alignment=CENTER)
         _keep_rows(table.rows[:-1])
 
     def _facts(self, facts: blocks.Facts) -> None:
         table = self._ruled([facts.width, WIDTH - facts.width])
         for label, value in facts.pairs:
             row = _add_row(table)
-            _fill(row.cells[0], label, HEAD, FOURTH)
-            _fill(row.cells[1], value, TEXT, FOURTH, alignment=LEFT)
+            _fill(row.cells[0], label, font=HEAD, size=FOURTH)
+            _fill(row.cells[1], value, font=TEXT, size=FOURTH, alignment=LEFT)
 
     def _table(self, block: blocks.Table) -> None:
         """Add a table. Its head is repeated on each page, and a short table is not divided."""
@@ -235,13 +238,13 @@ class WordFile:
         head = _add_row(table)
         head._tr.get_or_add_trPr().append(new_element("<w:tblHeader/>"))
         for cell, word in zip(head.cells, block.heads, strict=True):
-            _fill(cell, word, HEAD, block.size)
+            _fill(cell, word, font=HEAD, size=block.size)
         for texts in block.rows:
             row = _add_row(table)
             if block.height:
                 row.height = Mm(block.height)
             for number, (cell, text) in enumerate(zip(row.cells, texts, strict=True)):
-                _fill(cell, text, TEXT, block.size, alignment=LEFT if number in block.left else CENTER)
+                _fill(cell, text, font=TEXT, size=block.size, alignment=LEFT if number in block.left else CENTER)
         _keep_rows(table.rows[:1] if block.is_long else table.rows[:-1])
 
     def grid(self, grid: blocks.Grid, width: int = WIDTH) -> None:
@@ -253,7 +256,7 @@ class WordFile:
             for cell, pasted in zip(_add_row(table).cells, row, strict=True):
                 for number, line in enumerate(pasted.lines if pasted else ()):
                     paragraph = cell.paragraphs[0] if number == 0 else cell.add_paragraph()
-                    write(paragraph, "", TEXT, size, alignment=LEFT, line=Pt(size * 1.6))
+                    write(paragraph, "", font=TEXT, size=size, alignment=LEFT, line=Pt(size * 1.6))
                     add_runs(paragraph, line, size)
         for row_number, row in enumerate(grid.rows):
             for column, pasted in enumerate(row):
@@ -287,11 +290,11 @@ class WordFile:
         section = self.document.sections[0]
         for footer, alignment in ((section.footer, RIGHT), (section.even_page_footer, LEFT)):
             paragraph = footer.paragraphs[0]
-            write(paragraph, "— ", SONG, FOURTH, alignment=alignment)
+            write(paragraph, "— ", font=SONG, size=FOURTH, alignment=alignment)
             number = new_element('<w:fldSimple w:instr="PAGE"><w:r><w:t>1</w:t></w:r></w:fldSimple>')
             number[0].insert(0, _run_style(SONG, FOURTH))
             paragraph._p.append(number)
-            _run(paragraph, " —", SONG, FOURTH)
+            _run(paragraph, " —", font=SONG, size=FOURTH)
             indent = paragraph.paragraph_format
             indent.left_indent = indent.right_indent = Pt(FOURTH)
 
@@ -362,13 +365,13 @@ def write(
     paragraph._p._remove_pPr()  # headers and footers have a style of their own
     spacing = f'<w:spacing w:after="0" w:line="{line.twips}" w:lineRule="exact"/>'
     paragraph._p.insert(0, new_element(f'<w:pPr>{spacing}<w:jc w:val="{alignment.xml_value}"/></w:pPr>'))
-    _run(paragraph, text, font, size)
+    _run(paragraph, text, font=font, size=size)
     return paragraph
 
 
 def add_runs(paragraph: Paragraph, runs: Runs, size: int = THIRD) -> None:
     for run in runs:
-        _run(paragraph, run.text, TEXT, size, is_bold=run.is_bold)
+        _run(paragraph, run.text, font=TEXT, size=size, is_bold=run.is_bold)
 
 
 def _run(paragraph: Paragraph, text: str, font: str, size: int, *, is_bold: bool = False) -> None:
@@ -385,7 +388,7 @@ def _run_style(font: str, size: int, *, is_bold: bool = False) -> BaseOxmlElemen
 def _fill(cell: _Cell, text: str, font: str, size: int, *, alignment: WD_ALIGN_PARAGRAPH = CENTER) -> None:
     for number, line in enumerate(text.split("\n")):
         paragraph = cell.paragraphs[0] if number == 0 else cell.add_paragraph()
-        write(paragraph, line, font, size, alignment=alignment, line=Pt(size * 1.6))
+        write(paragraph, line, font=font, size=size, alignment=alignment, line=Pt(size * 1.6))
 
 
 def _widths(grid: blocks.Grid, width: int) -> list[int]:
@@ -404,7 +407,7 @@ def _keep_rows(rows: Iterable[_Row]) -> None:
 
 
 def _keep_together(elements: Iterable[BaseOxmlElement]) -> None:
-    """Keep each paragraph on one page with the next, but the last; of a table its last rows."""
+    """Keep these paragraphs and tables on one page. Only the last two rows of a table are included."""
     paragraphs: list[BaseOxmlElement] = []
     for element in elements:
         rows = element.findall(qn("w:tr"))[-2:]
@@ -418,7 +421,7 @@ def _keep_with_next(paragraphs: Iterable[BaseOxmlElement]) -> None:
 
 
 def _add_row(table: Table, *, is_centred: bool = True) -> _Row:
-    """Add a row. `is_centred`: centre its text vertically."""
+    """Add a row that is never split between pages. `is_centred` centres its text vertically."""
     align = '<w:vAlign w:val="center"/>' if is_centred else ""
     widths = [column.get(qn("w:w")) for column in table._tbl.tblGrid.gridCol_lst]
     cells = (f'<w:tc><w:tcPr><w:tcW w:type="dxa" w:w="{width}"/>{align}</w:tcPr><w:p/></w:tc>' for width in widths)
