@@ -21,6 +21,7 @@ from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import mark_of
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import outline_of
+from xiqiao.meetings.fact_proposals import stored_outline
 from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Task
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.organisation.models import Ending
@@ -34,6 +35,15 @@ def test_two_of_one_name_are_told_apart_by_their_birth_and_each_can_be_given_a_t
     assert [line.name for line in twins] == ["陈伟强（1950-02生）", "陈伟强（1990-07生）"]
     assert [on_roll(meeting, line.name) for line in twins] == [line.member_id for line in twins]
     assert not [line.name for line in meeting.attendance if "生）" in line.name and line not in twins]
+
+
+def test_a_chair_with_a_namesake_stays_the_chair_when_the_place_is_entered(context):
+    chair, _ = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07"))
+    meeting = started("东一")
+    meeting.chair_id, meeting.chair_name = chair.id, chair.name
+    with_place = replace(stored_outline(meeting), place="祠堂")
+    change_facts(meeting, with_place, drawn_from=meeting.sitting.version, by=None, at=now())
+    assert meeting.chair_id == chair.id
 
 
 def test_who_was_ticked_at_the_door_is_present_and_nothing_is_said_of_the_others(context, person):

@@ -45,14 +45,18 @@ def change_facts(
             if not item.is_criticism:
                 item.is_criticism = True
                 item.bump()  # so that an open form does not remove the mark unseen
+    if outline.chair_name != meeting.chair_name:
+        meeting.chair_id = None
+    if outline.recorder_name != meeting.recorder_name:
+        meeting.recorder_id = None
     if not write_facts(meeting, outline, by=by):
         return []
     if old_series != new_series:
         for unit_record in (meeting, *sibling_records(meeting)):
             renumber(unit_record, old_series=old_series, new_series=new_series)
     changes = _refresh_rolls(meeting, by, at) if is_other_roll else []
-    meeting.chair_id = on_roll(meeting, outline.chair_name)
-    meeting.recorder_id = on_roll(meeting, outline.recorder_name)
+    meeting.chair_id = meeting.chair_id or on_roll(meeting, outline.chair_name)
+    meeting.recorder_id = meeting.recorder_id or on_roll(meeting, outline.recorder_name)
     return changes
 
 
@@ -118,7 +122,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
     roll_changes = refresh_roll(meeting, by=by)
     chair = usual_chair(unit, outline)
     meeting.chair_name = chair.member.name if chair else ""
-    meeting.chair_id = on_roll(meeting, meeting.chair_name)
+    meeting.chair_id = chair.member_id if chair else None
     meeting.recorder_id = on_roll(meeting, meeting.recorder_name)
     record("meeting.handed_to_unit", by=by, about=meeting, old=old_unit_name, new=unit.short_name)
     return roll_changes
