@@ -113,6 +113,8 @@ def test_the_office_waives_a_duty_with_a_reason_and_takes_it_back(visitor, branc
     assert in_db(lambda: db.session.scalars(select(Waiver.id)).all()) == []
     assert in_db(lambda: acts(2)) == ["duty.unwaived", "duty.waived"]
     assert zhou.post(f"{path}/withdrawal").status == 409
+    in_db(lambda: final("东一", date(BEFORE, 5, 9), "party_day"))
+    assert "已经有了记录" in zhou.fill_in(path, status=422, reason="全体参加防汛")
 
 
 def test_what_was_missed_long_ago_is_one_list_from_which_the_office_waives_many_at_once(visitor, branch, in_db):

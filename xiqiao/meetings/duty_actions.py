@@ -81,12 +81,14 @@ def reminded_duties(unit: Unit) -> set[tuple[int, str, date]]:
 
 
 def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datetime) -> int:
-    """Waive these duties (免计); return their number. Raises RuleBroken if there are none, or one does not count."""
+    """Waive these duties (免计) and return their number. Raises RuleBroken unless each one is still lacking."""
     if not duties:
         raise RuleBroken("没有勾选会议，或者勾选的已经有了记录。")
     for duty in duties:
         if duty.why_not:
             raise RuleBroken(f"这一项本来就不计：{duty.why_not}")
+        if duty.is_met:
+            raise RuleBroken("这一项已经有了记录，不用免计。")
         unit_id, kind_key, since = duty.key
         db.session.add(
             Waiver(unit_id=unit_id, kind_key=kind_key, period_since=since, reason=reason, at=at, by_name=by.name)
