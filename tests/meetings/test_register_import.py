@@ -99,6 +99,7 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
         ({1: f"{today() + timedelta(days=2)}"}, "会议还没有开"),
         ({1: "2001-1-1"}, "十年以内"),
         ({2: "茶话会"}, "没有“茶话会”这个类别"),
+        ({2: "会议"}, "没有“会议”这个类别"),
         ({4: "13"}, "实到人数不能多于应到人数"),
         ({4: "0"}, "没有开成"),
     ],

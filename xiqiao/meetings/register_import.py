@@ -38,6 +38,13 @@ TITLES = also(
     "会议名称 组织生活名称 主题 名称 会议主题 活动主题 学习主题 议题 会议议题 主要议题 内容 会议内容"
     " 主要内容 活动内容 学习内容"
 )
+#: Short forms that registers use, with the keys of their kinds. Other unknown words lead to a question.
+SHORT_FORMS = {
+    "大会": "members_meeting", "支委": "committee_meeting", "党小组": "group_meeting", "小组会": "group_meeting",
+    "党日": "party_day", "组织生活": "life_meeting", "生活会": "life_meeting", "评议党员": "member_review",
+    "换届": "committee_election", "选举": "committee_election", "谈心": "talk", "谈话": "talk",
+    "联席会": "joint_meeting", "联席会议": "joint_meeting", "培训": "training",
+}  # fmt: skip
 
 
 def read_people(cell: Any) -> cells.Value:
@@ -305,13 +312,14 @@ class _RecordRegister:
         """Return the kinds in a line, by its words or by the answer of a person, and the unknown words."""
         row_kinds = list[Kind]()
         unknown_words = list[str]()
-        words = re.split(r"[、，,;；/+\s]+", str(row.values["kinds"]))
-        for word in dict.fromkeys(filter(None, words)):
-            named_kinds = self.kinds_in(word) or self.kinds_in(row.answers.get(_which_kind(word), ""))
-            similar_kinds = [kind for kind in self.kinds if len(word) > 1 and word in kind.name]  # short forms: 支委
-            if named_kinds or len(similar_kinds) == 1:
-                row_kinds += named_kinds or similar_kinds
-            else:
+        for word in dict.fromkeys(re.findall(r"[^、，,;；/+\s]+", str(row.values["kinds"]))):
+            named_kinds = (
+                self.kinds_in(word)
+                or self.kinds_in(row.answers.get(_which_kind(word), ""))
+                or [kind for kind in self.kinds if kind.key == SHORT_FORMS.get(word)]
+            )
+            row_kinds += named_kinds
+            if not named_kinds:
                 unknown_words.append(word)
         return list(dict.fromkeys(row_kinds)), unknown_words
 
