@@ -12,7 +12,7 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.duties import period_of
-from xiqiao.meetings.duty_queries import Waiver
+from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, Source
 

@@ -1,7 +1,7 @@
 """Days on which a branch had a 支委会 (docs/rules.md#committees).
 
-《支部工作条例》第六章: a branch of 7 full members (a rule of the office) has a committee of at least 3 people. Smaller
-ones have none, even if posts were entered, and owe no 支委会会议.
+By 《支部工作条例》第六章, a branch with 7 or more full members (`COMMITTEE_FROM`) has a committee of at least 3
+people. A smaller branch has none, even if posts were entered, and owes no 支委会会议.
 """
 
 from collections import defaultdict
@@ -25,7 +25,7 @@ from xiqiao.rulebook.queries import in_force
 
 #: First and last day of a query.
 Days = tuple[date, date]
-#: Facts of a member beside the selected one: 组织关系, 转正, and the loss of either. `aliased` is slow.
+#: Aliases for 组织关系, 转正, and the loss of membership or vote. They are built once, since `aliased` is slow.
 _AFFILIATION = aliased(Fact)
 _CONFIRMATION = aliased(Fact)
 _LOSS = aliased(Fact)
@@ -44,21 +44,20 @@ def committees(unit_ids: Select[int], days: Days) -> dict[int, list[Span]]:
 
 def _days_with_enough_members(member_spans: Sequence[Span], least_by_month: dict[Period, int]) -> Iterator[Span]:
     """Yield the days with as many full members as the rule of that month asks."""
-    for number in set(least_by_month.values()):
-        months = [
-            (month.since, month.until) for month, least_number in least_by_month.items() if least_number == number
-        ]
-        for span in crowded(member_spans, number):
+    months_by_least = grouped_rows((least, (month.since, month.until)) for month, least in least_by_month.items())
+    for least, months in months_by_least.items():
+        for span in crowded(member_spans, least):
             yield from within(span, months)
 
 
 def overlapping(table: Any, days: Days) -> tuple[ColumnElement[bool], ...]:
     """SQL: the span of a row overlaps these days."""
-    return table.since <= days[1], or_(table.until.is_(None), table.until >= days[0])
+    first_day, last_day = days
+    return table.since <= last_day, or_(table.until.is_(None), table.until >= first_day)
 
 
 def _seats(unit_ids: Select[int] | Collection[int], days: Days) -> dict[int, list[tuple[int, Span]]]:
-    """Return the spans in which members of each unit sat on its committee and had a vote.
+    """Map units to the members of their committee, each with a span in which the member had a seat and a vote.
 
     `members.posts.why_not_in_office` is the same rule for one person. 留党察看 ends a post for good; a later election
     begins a new one.
@@ -70,8 +69,8 @@ def _seats(unit_ids: Select[int] | Collection[int], days: Days) -> dict[int, lis
         _AFFILIATION.superseded_at.is_(None),
     )
     without_vote = (_LOSS.kind.in_((*ENDED, FactKind.DISCIPLINARY_PROBATION)), _LOSS.superseded_at.is_(None))
-    is_dismissed = and_(_LOSS.kind == FactKind.DISCIPLINARY_PROBATION, Post.since <= _decided(_LOSS))
-    until = case((is_dismissed, null()), else_=_LOSS.until)
+    is_dismissed = and_(_LOSS.kind == FactKind.DISCIPLINARY_PROBATION, Post.since <= _decided_on(_LOSS))
+    loss_until = case((is_dismissed, null()), else_=_LOSS.until)
     statement = (
         select(
             Post.unit_id,
@@ -80,19 +79,19 @@ def _seats(unit_ids: Select[int] | Collection[int], days: Days) -> dict[int, lis
             Post.until,
             _AFFILIATION.since,
             _AFFILIATION.until,
-            _decided(_LOSS),
-            until,
+            _decided_on(_LOSS),
+            loss_until,
         )
         .join(_AFFILIATION, and_(*belongs))
         .outerjoin(_LOSS, and_(_LOSS.member_id == Post.member_id, *without_vote))
         .where(Post.unit_id.in_(unit_ids), Post.kind.in_(COMMITTEE), *overlapping(Post, days))
     )
-    return grouped_rows(
-        (unit_id, (member_id, part))
-        for (unit_id, member_id, since, until, *home_span), interruptions in _interrupted(statement).items()
-        for span in within((since, until), [tuple(home_span)])
-        for part in without(span, interruptions)
-    )
+    seats: dict[int, list[tuple[int, Span]]] = defaultdict(list)
+    for row, interruptions in _with_interruptions(statement).items():
+        unit_id, member_id, post_since, post_until, member_since, member_until = row
+        for span in within((post_since, post_until), [(member_since, member_until)]):
+            seats[unit_id] += [(member_id, part) for part in without(span, interruptions)]
+    return seats
 
 
 def seated_on(unit_days: Collection[tuple[int, date]]) -> dict[tuple[int, date], int]:
@@ -108,26 +107,26 @@ def seated_on(unit_days: Collection[tuple[int, date]]) -> dict[tuple[int, date],
             for member_id, (since, until) in seats.get(unit_id, ())
             if since <= on and (until is None or on <= until)
         ]
-        is_renewed = any(since == on for _, since, _ in terms)
-        members = {member_id for member_id, since, until in terms if since == on or until != on or not is_renewed}
-        sizes[unit_id, on] = len(members)
+        if any(since == on for _, since, _ in terms):  # 换届: leave out the terms that end today
+            terms = [(member_id, since, until) for member_id, since, until in terms if since == on or until != on]
+        sizes[unit_id, on] = len({member_id for member_id, _, _ in terms})
     return sizes
 
 
 def committee_spans(terms: Iterable[tuple[int, Span]]) -> list[Span]:
-    """Return the days with enough members on a committee. `terms`: members with the spans of their posts."""
+    """Return the days on which enough different members had a seat, given the spans of their posts."""
     spans_by_member = grouped_rows(terms).values()
     return crowded([part for spans in spans_by_member for part in crowded(spans, 1)], COMMITTEE_LEAST)
 
 
-def _interrupted(statement: Select[Any]) -> dict[tuple[Any, ...], list[Span]]:
+def _with_interruptions(statement: Select[Any]) -> dict[tuple[Any, ...], list[Span]]:
     """Group rows by all but their last two columns, which hold a span of interruption or NULL."""
     spans_by_row = grouped_rows((tuple(row), (since, until)) for *row, since, until in db.session.execute(statement))
     return {row: [span for span in spans if span[0]] for row, spans in spans_by_row.items()}
 
 
-def _decided(fact: Any) -> Any:
-    """SQL: `facts.decided_on`"""
+def _decided_on(fact: Any) -> Any:
+    """SQL: the day on which a fact was decided, as in `members.facts.decided_on`."""
     return func.coalesce(fact.consent_on, fact.since)
 
 
@@ -149,7 +148,7 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
             Fact.until,
             Member.party_age_from,
             approval_day,
-            _decided(_LOSS),
+            _decided_on(_LOSS),
             _LOSS.until,
         )
         .join(Member, Member.id == Fact.member_id)
@@ -163,8 +162,9 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
         )
     )
     spans: dict[int, list[Span]] = defaultdict(list)
-    for (_, unit_id, since, until, start, approved_on), interruptions in _interrupted(statement).items():
-        since = max(since, start.first, approved_on or since)
+    for row, interruptions in _with_interruptions(statement).items():
+        _, unit_id, since, until, party_age_from, approved_on = row
+        since = max(since, party_age_from.first, approved_on or since)
         if until is None or since <= until:
             spans[unit_id] += without((since, until), interruptions)
     return spans

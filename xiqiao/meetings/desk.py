@@ -22,15 +22,15 @@ from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo, register_todo_s
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
 from xiqiao.meetings.documents.yearbook import without_yearbook
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, duty_rules, period_of
-from xiqiao.meetings.duty_actions import DutyReminder
+from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules, period_of
+from xiqiao.meetings.duty_models import DutyReminder
 from xiqiao.meetings.duty_queries import asked_period, board_of
 from xiqiao.meetings.duty_table import only_branch, served_paths
 from xiqiao.meetings.event_records import unrecorded_events
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner
 from xiqiao.meetings.policy import is_kept_in
-from xiqiao.meetings.queries import CONFIRMABLE, LISTED
+from xiqiao.meetings.queries import CONFIRMABLE, LISTED, NO_MEMBER
 from xiqiao.meetings.readiness import is_late
 from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DESK, OLDEST_MEETING, TASKS_AHEAD, YEARBOOK_DAY
 from xiqiao.meetings.tasks import is_owner, open_tasks
@@ -47,47 +47,50 @@ def owed_meetings(account: Account) -> DutyBoard | None:
     return board_of(paths, asked_period(paths, today())) if paths else None
 
 
-def _duties(account: Account) -> Iterator[TodoItem]:
-    """List events without a record, and late or reminded duties. One line leads to the board, which names them."""
+def _duty_lines(account: Account) -> Iterator[TodoItem]:
+    """Make lines for events without a record, and a single line for all duties that are late or have a reminder."""
     board = owed_meetings(account)
-    yield from _ask_for_records(_unrecorded_events(account, board))
+    yield from _event_lines(_unrecorded_events(account, board))
+    lacking = [duty for duty in board.duties if duty.lacking] if board else []
+    if not lacking:
+        return
+    reminded_by = {reminder.key: reminder.by_name for reminder in db.session.scalars(_reminders(account))}
     on = today()
-    reminders = _open_reminders(account, board)
-    late = [duty for duty in board.duties if duty.state(on) is DutyState.LATE] if board else []
-    if urgent := {duty.key: duty for duty in late} | {duty.key: duty for _, duty in reminders}:
+    if urgent := [duty for duty in lacking if duty.state(on) is DutyState.LATE or duty.key in reminded_by]:
         branch = only_branch(account)
+        names = [reminded_by[duty.key] for duty in urgent if duty.key in reminded_by]
         yield meeting_todo(
             title=f"{len(urgent)} 项应开会议没有记录",
-            detail=f"{reminders[-1][0].by_name}已提醒" if reminders else "",
+            detail=f"{names[-1]}已提醒" if names else "",
             action="看是哪些",
             url=f"#board-{branch.id}" if branch else url_for("duty.index"),
-            due=min(duty.period.until for duty in urgent.values()),
+            due=min(duty.period.until for duty in urgent),
         )
 
 
-def _last_day(meeting_day: date) -> date:
+def _deadline(meeting_day: date) -> date:
     """Return the last day for finalising the record of a meeting."""
     return add_working_days(meeting_day, in_force(FINAL_WITHIN, meeting_day), known_days()).day
 
 
 def records_to_confirm(account: Account) -> list[Meeting]:
-    waiting = db.session.scalars(to_confirm(account, today()))
+    waiting = db.session.scalars(_awaiting_records(account, today()))
     return [meeting for meeting in waiting if verdict("confirm_meeting", account, meeting)]
 
 
-def _to_confirm(account: Account) -> Iterator[TodoItem]:
+def _confirmation_lines(account: Account) -> Iterator[TodoItem]:
     for meeting in records_to_confirm(account):
         url = url_for("transition.confirm", meeting_id=meeting.id)
         detail = f"{meeting.sitting.title}，{_unit_and_day(meeting)}"
-        yield meeting_todo(title="请确认会议记录", detail=detail, action="去确认", url=url, due=_last_day(meeting.day))
+        yield meeting_todo(title="请确认会议记录", detail=detail, action="去确认", url=url, due=_deadline(meeting.day))
 
 
 @built_once
-def to_confirm(account: Person, _on: date) -> Select[Meeting]:
+def _awaiting_records(account: Person, _on: date) -> Select[Meeting]:
     """Select records that wait for this chair, or for the secretary if the chair cannot sign in."""
     is_for_secretary = is_kept_in(ids_inside(account.reach("secretary")))
-    is_for_delegate = and_(is_for_secretary, ~can_sign_in(func.coalesce(Meeting.chair_id, 0)))
-    is_addressed = or_(Meeting.chair_id == (account.member_id or 0), is_for_delegate)
+    is_for_delegate = and_(is_for_secretary, ~can_sign_in(func.coalesce(Meeting.chair_id, NO_MEMBER)))
+    is_addressed = or_(Meeting.chair_id == (account.member_id or NO_MEMBER), is_for_delegate)
     return _records(Meeting.state == MeetingState.AWAITING, is_addressed).options(*LISTED, CONFIRMABLE)
 
 
@@ -107,12 +110,13 @@ def _unrecorded_events(account: Account, board: DutyBoard | None) -> list[Event]
         unit_duties = [duty for duty in duties if duty.debtor.unit_id == event.unit_id and event.day in duty.period]
         event_duties = [duty for duty in unit_duties if duty.rule.kind_key in kind_keys]
         is_waived = bool(event_duties) and all(duty.is_waived for duty in event_duties)
-        if any(duty.is_asked for duty in event_duties) or not (is_waived or is_late(event.day, on)):
+        is_asked = any(duty.is_asked for duty in event_duties)
+        if is_asked or (not is_waived and not is_late(event.day, on)):
             unrecorded.append(event)
     return unrecorded
 
 
-def _ask_for_records(events: Sequence[Event]) -> Iterator[TodoItem]:
+def _event_lines(events: Sequence[Event]) -> Iterator[TodoItem]:
     """Make a line for each missing record; many are folded into one line."""
     lines = [
         meeting_todo(
@@ -120,7 +124,7 @@ def _ask_for_records(events: Sequence[Event]) -> Iterator[TodoItem]:
             detail=near_words(event),
             action="去记录",
             url=url_for("event.show", event_id=event.id),
-            due=_last_day(event.day),
+            due=_deadline(event.day),
         )
         for event in events
     ]
@@ -134,10 +138,10 @@ def _ask_for_records(events: Sequence[Event]) -> Iterator[TodoItem]:
         )
 
 
-def _to_write(account: Account) -> Iterator[TodoItem]:
+def _draft_lines(account: Account) -> Iterator[TodoItem]:
     """Make a line for each draft that was given back or reopened, with the reason, and one line for all others."""
     drafts = list[Meeting]()
-    for meeting, reopening_reason in db.session.execute(written_by(account, today())).all():
+    for meeting, reopening_reason in db.session.execute(_drafts(account, today())).all():
         reason = f"{meeting.returned_by_name}：{meeting.return_note}" if meeting.returned_at else reopening_reason
         if reason:
             title = f"{'退回修改' if meeting.returned_at else '重新打开'}：{meeting.sitting.title}"
@@ -146,7 +150,7 @@ def _to_write(account: Account) -> Iterator[TodoItem]:
                 detail=reason,
                 action="去修改",
                 url=url_for("minutes.edit", meeting_id=meeting.id),
-                due=_last_day(meeting.day),
+                due=_deadline(meeting.day),
             )
         else:
             drafts.append(meeting)
@@ -154,19 +158,18 @@ def _to_write(account: Account) -> Iterator[TodoItem]:
         first = drafts[0]
         title = f"{len(drafts)} 份会议记录没有写完" if len(drafts) > 1 else f"没有写完：{first.sitting.title}"
         url = url_for("minutes.edit" if first.source is Source.HERE else "external_entry.edit", meeting_id=first.id)
-        yield meeting_todo(title=title, detail=_unit_and_day(first), action="接着写", url=url, due=_last_day(first.day))
+        yield meeting_todo(title=title, detail=_unit_and_day(first), action="接着写", url=url, due=_deadline(first.day))
 
 
 @built_once
-def written_by(account: Person, on: date) -> Rows:
-    """Select drafts of the units for which this person writes, each with the last reason of its reopening.
+def _drafts(account: Person, on: date) -> Rows:
+    """Select the drafts that this person has to write, each with the reason why it was last reopened.
 
-    Units with a recorder of their own are left out.
+    Drafts of lower units that have their own recorder are left out.
     """
-    reasons = select(MeetingVersion.reopened_by_name + "：" + MeetingVersion.reopen_reason).order_by(
-        MeetingVersion.number.desc()
-    )
-    last_reason = reasons.where(MeetingVersion.meeting_id == Meeting.id).limit(1).scalar_subquery()
+    reason = MeetingVersion.reopened_by_name + "：" + MeetingVersion.reopen_reason
+    reasons = select(reason).where(MeetingVersion.meeting_id == Meeting.id).order_by(MeetingVersion.number.desc())
+    last_reason = reasons.limit(1).scalar_subquery()
     return _records(Meeting.state == MeetingState.DRAFT, is_kept_in(cared_units(account, on))).add_columns(last_reason)
 
 
@@ -175,22 +178,12 @@ def _records(*conditions: ColumnElement[bool]) -> Select[Meeting]:
     return records.options(joinedload(Meeting.sitting), joinedload(Meeting.unit))
 
 
-def _open_reminders(account: Account, board: DutyBoard | None) -> list[tuple[DutyReminder, Duty]]:
-    """Return reminders of duties that are still missing, by due date."""
-    lacking_duties = {duty.key: duty for duty in board.duties if duty.lacking} if board else {}
-    if not lacking_duties:
-        return []
-    reminders = db.session.scalars(reminders_of(account))
-    return [(reminder, lacking_duties[reminder.key]) for reminder in reminders if reminder.key in lacking_duties]
-
-
 @built_once
-def reminders_of(account: Person) -> Select[DutyReminder]:
-    reminders = select(DutyReminder).where(DutyReminder.unit_id.in_(account.own_units(*LOCAL)))
-    return reminders.order_by(DutyReminder.period_since, DutyReminder.id)
+def _reminders(account: Person) -> Select[DutyReminder]:
+    return select(DutyReminder).where(DutyReminder.unit_id.in_(account.own_units(*LOCAL)))
 
 
-def _yearbooks(account: Account) -> Iterator[TodoItem]:
+def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
     """Ask for missing 支部工作手册 of last year."""
     paths = ["/"] if holds_any(account, OFFICE) else account.reach(*LOCAL)
     year = today().year - 1
@@ -203,9 +196,9 @@ def _yearbooks(account: Account) -> Iterator[TodoItem]:
         yield meeting_todo(title=f"请报送{year}年支部工作手册", detail=names, action="去报送", url=url, due=due)
 
 
-def _tasks(account: Account) -> Iterator[TodoItem]:
+def _task_lines(account: Account) -> Iterator[TodoItem]:
     """List the tasks of the person that are late or due within a week."""
-    for task in db.session.execute(tasks_due(account, today())):
+    for task in db.session.execute(_tasks_due(account, today())):
         yield meeting_todo(
             title=task.text,
             detail="会议任务",
@@ -216,32 +209,32 @@ def _tasks(account: Account) -> Iterator[TodoItem]:
 
 
 @built_once
-def tasks_due(account: Person, on: date) -> Rows:
+def _tasks_due(account: Person, on: date) -> Rows:
     tasks = open_tasks(until=on + TASKS_AHEAD).where(is_owner(account)).order_by(Task.due_on, Task.id)
     return tasks.with_only_columns(Task.id, Task.text, Task.due_on)
 
 
 @built_once
-def orphaned_tasks(account: Person) -> Select[Task]:
+def _orphaned_tasks(account: Person) -> Select[Task]:
     """Select open tasks of the person's units whose owners have all died or left the Party or the town."""
     is_open_here = Task.closed_on.is_(None), Task.unit_id.in_(ids_inside(account.reach(*LOCAL)))
-    is_here = select(Member.id).where(Member.id == TaskOwner.member_id, Member.standing.in_(HERE)).exists()
-    has_no_owner_here = Task.owners.any(), ~Task.owners.any(is_here)
-    return select(Task).where(*is_open_here, *has_no_owner_here).order_by(Task.due_on, Task.id)
+    is_still_member = select(Member.id).where(Member.id == TaskOwner.member_id, Member.standing.in_(HERE)).exists()
+    has_lost_owners = Task.owners.any(), ~Task.owners.any(is_still_member)
+    return select(Task).where(*is_open_here, *has_lost_owners).order_by(Task.due_on, Task.id)
 
 
-def _orphaned_tasks(account: Account) -> Iterator[TodoItem]:
-    for task in db.session.scalars(orphaned_tasks(account)):
+def _orphaned_task_lines(account: Account) -> Iterator[TodoItem]:
+    for task in db.session.scalars(_orphaned_tasks(account)):
         title = f"会议任务的责任人{task.owner_name}已不在"
         url = url_for("task.hand_on", task_id=task.id)
         yield meeting_todo(title=title, detail="请改由别人办理", action="去办理", url=url, due=task.due_on)
 
 
 register_todo_sources(
-    TodoSource(_to_confirm, query=to_confirm),
-    TodoSource(_duties, roles=LOCAL),
-    TodoSource(_to_write, roles=(*LOCAL, *OFFICE), query=written_by),
-    TodoSource(_yearbooks, roles=(*LOCAL, *OFFICE)),
-    TodoSource(_tasks, query=tasks_due),
-    TodoSource(_orphaned_tasks, roles=LOCAL, query=lambda account, _: orphaned_tasks(account)),
+    TodoSource(_confirmation_lines, query=_awaiting_records),
+    TodoSource(_duty_lines, roles=LOCAL),
+    TodoSource(_draft_lines, roles=(*LOCAL, *OFFICE), query=_drafts),
+    TodoSource(_yearbook_lines, roles=(*LOCAL, *OFFICE)),
+    TodoSource(_task_lines, query=_tasks_due),
+    TodoSource(_orphaned_task_lines, roles=LOCAL, query=lambda account, _: _orphaned_tasks(account)),
 )

@@ -1,8 +1,8 @@
 """应开会议: the meetings that units owe by 会议频次, a rule of the office, and the final records that fulfil them.
 
 A duty counts if the unit existed, was enabled and fulfilled the condition of the rule during a whole month of the
-period. Duties from before the office began to use the system are fulfilled by records, but nobody is asked for them.
-All functions but `duty_rules` are pure.
+period. A duty from before the office began to use the system counts only if it has a record. All functions but
+`duty_rules` are pure. Other programs call them, so their names and parameters must not change.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -86,7 +86,7 @@ def periods_within(whole: Period) -> Iterator[tuple[Rhythm, Period]]:
 
 @dataclass(frozen=True)
 class DutyRule:
-    """Rule for 应开会议: at least `least` meetings of a kind in each period. `source`: regulation behind it."""
+    """Minimum number of meetings of one kind in each period, with the regulation that is its source."""
 
     kind_key: str
     rhythm: Rhythm
@@ -118,16 +118,15 @@ class DutyState(Labelled):
 
 @dataclass(frozen=True)
 class Debtor:
-    """A branch or 党小组 that owes meetings. `path`: its place in the tree of units.
-
-    `stood`: days on which it existed, without those as 功能型党支部; `committee`: days with a 支委会.
-    """
+    """A branch or 党小组 that owes meetings."""
 
     unit_id: int
     name: str
     is_group: bool
+    #: Days on which the unit existed and was not a 功能型党支部.
     stood: Sequence[Span]
     enabled: Sequence[Span]
+    #: Days on which it had a 支委会.
     committee: Sequence[Span] = ()
     path: str = ""
 
@@ -145,22 +144,18 @@ class Debtor:
         founded_on = min(since for since, _ in self.stood)
         return f"{period.label}开始以后才成立，不计。" if founded_on > period.since else ""
 
-    def ended_in(self, period: Period) -> bool:
-        """Return whether the unit ended within the period."""
-        last = max((until or date.max for _, until in self.stood), default=date.max)
-        return period.since <= last < period.until
+    def has_ended_in(self, period: Period) -> bool:
+        last_day = max((until or date.max for _, until in self.stood), default=date.max)
+        return period.since <= last_day < period.until
 
-    def owes(self, rule: DutyRule) -> bool:
-        """Return whether the rule applies to units of this form."""
+    def is_bound_by(self, rule: DutyRule) -> bool:
         return self.is_group is (rule.debtors is Debtors.GROUPS)
 
 
 def _is_covered(month: Period, spans: Sequence[Span]) -> bool:
-    first_day = month.since
-    last_day = month.until
-    if any(since <= first_day and (until is None or last_day <= until) for since, until in spans):
-        return True
-    return within((first_day, last_day), spans) == [(first_day, last_day)]
+    if any(since <= month.since and (until is None or month.until <= until) for since, until in spans):
+        return True  # the usual case, and much faster than joining the spans
+    return within((month.since, month.until), spans) == [(month.since, month.until)]
 
 
 @dataclass(frozen=True)
@@ -174,32 +169,31 @@ class CountedRecord:
     kind_keys: Collection[str]
     title: str = ""
     source: Source = Source.HERE
-    #: Kinds for which too few people came, each with a sentence (`duty_queries.too_few`).
+    #: Kinds for which too few people came, each with a sentence (`counted_records.too_few`).
     too_few: Mapping[str, str] = field(default_factory=dict, compare=False)
 
 
 Record = CountedRecord  # the name that other programs import
+#: Unit id, key of the kind, and first day of the period.
+DutyKey = tuple[int, str, date]
 
 
 @dataclass(frozen=True)
 class Duty:
-    """应开会议 of a unit in a period. `why_not`: reason why it does not count; `met_by`: records that fulfil it.
-
-    `is_unasked`: due before the office began to use the system, or after the unit ended. A record counts, but nobody is
-    asked for one.
-    """
+    """The meetings of one kind that a unit owes in one period."""
 
     debtor: Debtor
     rule: DutyRule
     period: Period
+    #: Reason why the duty does not count; empty if it counts.
     why_not: str = ""
     is_waived: bool = False
     met_by: tuple[CountedRecord, ...] = ()
+    #: The duty was due before the first day of use or after the unit ended. A record counts, but none is demanded.
     is_unasked: bool = False
 
     @property
-    def key(self) -> tuple[int, str, date]:
-        """Return unit, kind and first day: the key of its waiver and its reminder."""
+    def key(self) -> DutyKey:
         return self.debtor.unit_id, self.rule.kind_key, self.period.since
 
     @property
@@ -218,6 +212,7 @@ class Duty:
 
     @property
     def lacking(self) -> int:
+        """Return the number of missing records."""
         return 0 if self.why_not else self.owed - len(self.met_by)
 
     def state(self, today: date) -> DutyState:
@@ -232,8 +227,8 @@ class Duty:
 
 #: The rules in force on the first day of each period.
 Rules = Mapping[Period, Sequence[DutyRule]]
-#: Reason of each waiver by `Duty.key`.
-Waived = Mapping[tuple[int, str, date], str]
+#: The reason of each waiver.
+Waived = Mapping[DutyKey, str]
 
 
 def of_period(rules: Iterable[DutyRule], period: Period) -> list[DutyRule]:
@@ -248,7 +243,9 @@ def owed(debtors: Iterable[Debtor], rules: Rules, waived: Waived) -> list[Duty]:
     for period in sorted(rules, key=lambda period: (period.until, period.months)):
         for rule in of_period(rules[period], period):
             duties += [
-                _duty(debtor, rule=rule, period=period, waived=waived) for debtor in every_debtor if debtor.owes(rule)
+                _duty(debtor, rule=rule, period=period, waived=waived)
+                for debtor in every_debtor
+                if debtor.is_bound_by(rule)
             ]
     return duties
 
@@ -272,13 +269,13 @@ def settle(duties: Iterable[Duty], records: Iterable[CountedRecord], in_use_sinc
     by_kind = grouped_rows(
         ((record.unit_id, kind), record) for record in final for kind in {*record.kind_keys} - {*record.too_few}
     )
-    return [duty if duty.why_not else _settled(duty, by_kind, in_use_since) for duty in duties]
+    return [_settled(duty, by_kind.get((duty.debtor.unit_id, duty.rule.kind_key), ()), in_use_since) for duty in duties]
 
 
-def _settled(duty: Duty, records: Mapping[tuple[int, str], Sequence[CountedRecord]], in_use_since: date) -> Duty:
-    """Return the duty with the records that meet it. `records`: by unit and kind, the earliest first."""
-    records_of_kind = records.get((duty.debtor.unit_id, duty.rule.kind_key), ())
-    met_by = [record for record in records_of_kind if record.day in duty.period][: duty.rule.least]
+def _settled(duty: Duty, records: Sequence[CountedRecord], in_use_since: date) -> Duty:
+    if duty.why_not:
+        return duty
+    met_by = [record for record in records if record.day in duty.period][: duty.rule.least]
     why_unasked = _why_unasked(duty, in_use_since)
     if not met_by and not why_unasked:
         return duty
@@ -290,7 +287,7 @@ def _why_unasked(duty: Duty, in_use_since: date) -> str:
     """Return why nobody is asked for a record of this duty (`Duty.is_unasked`); "" if the unit is asked."""
     if duty.period.until < in_use_since:
         return _BEFORE_USE.format(duty.period.label, day(in_use_since))
-    return _UNIT_ENDED.format(duty.period.label, duty.debtor.name) if duty.debtor.ended_in(duty.period) else ""
+    return _UNIT_ENDED.format(duty.period.label, duty.debtor.name) if duty.debtor.has_ended_in(duty.period) else ""
 
 
 @dataclass(frozen=True)
@@ -303,35 +300,37 @@ class Finding:
 
 
 def findings(record: CountedRecord, settled: Sequence[Duty], rules: Rules, names: Mapping[str, str]) -> list[Finding]:
-    """Return the finding for each kind of a record. `settled`: all duties of its unit in that year."""
-    return [_finding(record, key, settled=settled, rules=rules, name=names.get(key, key)) for key in record.kind_keys]
+    """Return the finding for each kind of a record, given the settled duties of its unit in that year."""
+    return [
+        _finding(record, key, settled=settled, rules=rules, kind_name=names.get(key, key)) for key in record.kind_keys
+    ]
 
 
-def _finding(record: CountedRecord, key: str, settled: Sequence[Duty], rules: Rules, name: str) -> Finding:
+def _finding(record: CountedRecord, key: str, settled: Sequence[Duty], rules: Rules, kind_name: str) -> Finding:
     duty = next((duty for duty in settled if duty.rule.kind_key == key and record.day in duty.period), None)
     if duty is not None and any(met_record.meeting_id == record.meeting_id for met_record in duty.met_by):
         return Finding(key, duty=duty)
     if record.state is MeetingState.VOID:
         return Finding(key, duty=None, why_not="记录已作废，不计。")
     if duty is None:
-        return Finding(key, duty=None, why_not=_why_no_duty(record, key, rules=rules, name=name))
+        return Finding(key, duty=None, why_not=_why_no_duty(record, key, rules=rules, kind_name=kind_name))
     if duty.why_not and not duty.is_unasked:
         return Finding(key, duty=None, why_not=duty.why_not)
     if key in record.too_few:
         return Finding(key, duty=None, why_not=record.too_few[key])
     if record.state not in SETTLED:
         return Finding(key, duty=None, why_not="还没有定稿，定稿以后才计。")
-    return Finding(key, duty=None, why_not=f"{duty.period.label}的{name}已有记录计入，这一次不重复计。")
+    return Finding(key, duty=None, why_not=f"{duty.period.label}的{kind_name}已有记录计入，这一次不重复计。")
 
 
-def _why_no_duty(record: CountedRecord, key: str, rules: Rules, name: str) -> str:
+def _why_no_duty(record: CountedRecord, key: str, rules: Rules, kind_name: str) -> str:
     rules_of_day = (rule for period in rules if record.day in period for rule in of_period(rules[period], period))
     rule = next((rule for rule in rules_of_day if rule.kind_key == key), None)
     if rule is None:
-        return f"“{name}”没有规定的次数。"
+        return f"“{kind_name}”没有规定的次数。"
     if rule.debtors is Debtors.GROUPS:
-        return f"{name}由党小组承担，请记在党小组名下。"
-    return f"{name}由党支部承担，这个单位的记录不计。"
+        return f"{kind_name}由党小组承担，请记在党小组名下。"
+    return f"{kind_name}由党支部承担，这个单位的记录不计。"
 
 
 @dataclass(frozen=True)
@@ -387,12 +386,12 @@ class DutyBoard:
         return [duty for unmet in groups for duty in unmet]
 
     def due_soon(self, today: date, days: Mapping[Rhythm, int]) -> list[Duty]:
-        """Return open duties that are due within these days."""
-        last = {rhythm: today + timedelta(days=number) for rhythm, number in days.items()}
-        return [duty for duty in self.lacking(today, DutyState.OPEN) if duty.period.until <= last[duty.rule.rhythm]]
+        """Return the open duties that are due within the number of days for their rhythm."""
+        limits = {rhythm: today + timedelta(days=number) for rhythm, number in days.items()}
+        return [duty for duty in self.lacking(today, DutyState.OPEN) if duty.period.until <= limits[duty.rule.rhythm]]
 
-    def begun(self, duty: Duty) -> list[CountedRecord]:
-        """Return open records that would meet the duty."""
+    def open_records(self, duty: Duty) -> list[CountedRecord]:
+        """Return the records that will meet the duty once they are final."""
         return [
             record
             for record in self.records
@@ -403,7 +402,7 @@ class DutyBoard:
         ]
 
     def uncounted(self, period: Period) -> list[tuple[CountedRecord, list[Finding]]]:
-        """Return valid records of the period that count for no duty or not for each kind, with their findings."""
+        """Return the records of the period that meet no duty or had too few people, each with its findings."""
         uncounted = []
         for record in self.records:
             if record.day in period and record.state is not MeetingState.VOID:
@@ -422,8 +421,8 @@ def by_quarter(duties: Iterable[Duty], shown: Period) -> list[tuple[Period, list
     """Split the duties of a year into yearly ones and those of each quarter. A shorter period is one part."""
     if shown.months < Rhythm.YEAR.months:
         return [(shown, list(duties))]
-    year = shown.months
-    parts = grouped_rows(
-        (shown if duty.period.months == year else period_of(Rhythm.QUARTER, duty.period.since), duty) for duty in duties
-    )
+    parts: dict[Period, list[Duty]] = {}
+    for duty in duties:
+        is_yearly = duty.period.months == shown.months
+        parts.setdefault(shown if is_yearly else period_of(Rhythm.QUARTER, duty.period.since), []).append(duty)
     return sorted(parts.items(), key=lambda part: (part[0] != shown, part[0]))

@@ -3,15 +3,14 @@
 from collections.abc import Collection, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import ForeignKey, String, UniqueConstraint, delete, select
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy import delete, select
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.db import Model, db, grouped_rows
+from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
-from xiqiao.meetings.duty_queries import Waiver
+from xiqiao.meetings.duties import Duty, DutyBoard, DutyKey, DutyState, Period
+from xiqiao.meetings.duty_models import DutyReminder, Waiver
 from xiqiao.meetings.kind_table import kind_names
 from xiqiao.meetings.settings import NOTICE_DAYS
 from xiqiao.organisation.models import Unit
@@ -19,27 +18,10 @@ from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force
 
 
-class DutyReminder(Model):
-    """Last reminder of a duty."""
-
-    __table_args__ = (UniqueConstraint("unit_id", "kind_key", "period_since"),)
-
-    unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
-    kind_key: Mapped[str] = mapped_column(String(32))
-    period_since: Mapped[date]
-    at: Mapped[datetime]
-    by_name: Mapped[str] = mapped_column(String(64))
-
-    @property
-    def key(self) -> tuple[int, str, date]:
-        """Return the key of the duty (`Duty.key`)."""
-        return self.unit_id, self.kind_key, self.period_since
-
-
 def urgent_duties(board: DutyBoard, on: date) -> list[Duty]:
     """Return the duties that are late or due soon."""
-    notice = {rhythm: in_force(days) for rhythm, days in NOTICE_DAYS.items()}
-    return board.lacking(on, DutyState.LATE) + board.due_soon(on, notice)
+    notice_days = {rhythm: in_force(setting) for rhythm, setting in NOTICE_DAYS.items()}
+    return board.lacking(on, DutyState.LATE) + board.due_soon(on, notice_days)
 
 
 def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime) -> int:
@@ -73,8 +55,8 @@ def _delete_reminders(kind_key: str, period: Period, unit_ids: Collection[int]) 
     db.session.execute(reminders.where(DutyReminder.unit_id.in_(unit_ids)))
 
 
-def reminded_duties(unit: Unit) -> set[tuple[int, str, date]]:
-    """Return the keys of duties (`Duty.key`) of which this unit or one below it was reminded."""
+def reminded_duties(unit: Unit) -> set[DutyKey]:
+    """Return the keys of the duties that have a reminder, in this unit and below it."""
     keys = select(DutyReminder.unit_id, DutyReminder.kind_key, DutyReminder.period_since)
     rows = db.session.execute(keys.where(DutyReminder.unit_id.in_(ids_inside([unit.path]))))
     return {(unit_id, kind_key, since) for unit_id, kind_key, since in rows}

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from flask import url_for
 from sqlalchemy import or_, select
@@ -11,7 +12,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.core.dates import later
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period, by_quarter
+from xiqiao.meetings.duties import Duty, DutyBoard, DutyKey, DutyState, Period, by_quarter
 from xiqiao.meetings.duty_actions import reminded_duties
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.meetings.kind_table import Rhythm
@@ -23,7 +24,7 @@ from xiqiao.organisation.queries import is_inside
 
 @dataclass(frozen=True)
 class BoardField:
-    """Field of the board. `state` decides its colour, `months` its width; `is_reminded`: the unit was reminded."""
+    """Cell of the board of a branch. Its state decides the colour, and its months decide the width."""
 
     state: DutyState
     words: str
@@ -34,7 +35,7 @@ class BoardField:
 
 @dataclass(frozen=True)
 class BranchBoard:
-    """Board of a branch. `rows`: name of the kind and fields; empty for a branch in its first month of use."""
+    """Board of a branch with a row for each kind of meeting. A branch in its first month of use has no rows."""
 
     unit: Unit
     quarter: Period
@@ -53,8 +54,10 @@ def served_paths(account: Account) -> list[str]:
 def only_branch(account: Account) -> Unit | None:
     """Return the branch of a person who works for a single one; else None."""
     paths = served_paths(account)
-    unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0]) if len(paths) == 1 else None
-    return unit if unit and unit.form in BRANCH_FORMS else None
+    if len(paths) != 1:
+        return None
+    unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0])
+    return unit if unit.form in BRANCH_FORMS else None
 
 
 def branch_board(unit: Unit, board: DutyBoard, quarter: Period, today: date) -> BranchBoard:
@@ -81,19 +84,25 @@ def duty_sections(board: DutyBoard, period: Period, today: date) -> list[tuple[P
     return sections
 
 
+class MissingPeriods(NamedTuple):
+    late_text: str
+    due_text: str
+
+
 @dataclass(frozen=True)
 class BranchRow:
-    """Missing meetings of a branch and its groups. `fields`: late and open periods by kind; `above`: parent path."""
+    """Missing meetings of a branch and its groups."""
 
     unit_id: int
     name: str
+    #: Path of the parent unit.
     above: str
-    fields: dict[str, tuple[str, str]]
+    fields: dict[str, MissingPeriods]
     is_reminded: bool = False
 
 
 def branch_rows(
-    board: DutyBoard, duties: Sequence[Duty], today: date, reminded: Collection[tuple[int, str, date]] = ()
+    board: DutyBoard, duties: Sequence[Duty], today: date, reminded: Collection[DutyKey] = ()
 ) -> list[BranchRow]:
     """Group these duties by branch, in the order of the tree."""
     kinds = dict.fromkeys(board.name(duty.rule) for duty in duties)
@@ -103,8 +112,8 @@ def branch_rows(
     )
     rows = []
     for path, branch_duties in sorted(duties_by_branch.items()):
-        times = grouped_rows(((board.name(duty.rule), duty.period.until < today), duty) for duty in branch_duties)
-        fields = {kind: (_periods_text(times[kind, True]), _periods_text(times[kind, False])) for kind in kinds}
+        duties_by_kind = grouped_rows((board.name(duty.rule), duty) for duty in branch_duties)
+        fields = {kind: _missing_periods(duties_by_kind[kind], today) for kind in kinds}
         is_reminded = all(duty.key in reminded for duty in branch_duties)
         branch = branches.get(path, branch_duties[0].debtor)
         rows.append(
@@ -119,10 +128,17 @@ def branch_rows(
     return rows
 
 
-def _periods_text(duties: Sequence[Duty]) -> str:
-    """Name the periods of these duties without their year; if there are many, return their number."""
-    times = {duty.period: duty.period.label_in_year for duty in duties}
-    return "、".join(times.values()) if len(times) <= MOST_NAMED else f"{len(times)} 次"
+def _missing_periods(duties: Sequence[Duty], today: date) -> MissingPeriods:
+    periods = dict.fromkeys(duty.period for duty in duties)
+    return MissingPeriods(
+        late_text=_periods_text([period for period in periods if period.until < today]),
+        due_text=_periods_text([period for period in periods if period.until >= today]),
+    )
+
+
+def _periods_text(periods: Sequence[Period]) -> str:
+    """Name the periods without their year; if there are many, return their number."""
+    return "、".join(period.label_in_year for period in periods) if len(periods) <= MOST_NAMED else f"{len(periods)} 次"
 
 
 def hidden_late_duties(unit: Unit, quarter: Period, today: date) -> list[Duty]:
@@ -132,7 +148,7 @@ def hidden_late_duties(unit: Unit, quarter: Period, today: date) -> list[Duty]:
 
 
 def _fields(
-    board: DutyBoard, duties: Sequence[Duty], reminded: Collection[tuple[int, str, date]], today: date
+    board: DutyBoard, duties: Sequence[Duty], reminded: Collection[DutyKey], today: date
 ) -> Iterator[BoardField]:
     """Yield a field for each period. For 党小组会 it shows the first group that lacks the meeting."""
     for period, period_duties in grouped_rows((duty.period, duty) for duty in duties).items():
@@ -141,23 +157,25 @@ def _fields(
         state = duty.state(today)
         months = min(period.months, Rhythm.QUARTER.months)
         if state is DutyState.MET:
-            last = max((record for duty in period_duties for record in duty.met_by), key=lambda record: record.day)
+            last_record = max(
+                (record for duty in period_duties for record in duty.met_by), key=lambda record: record.day
+            )
             yield BoardField(
                 state=state,
-                words=_day_text(last.day, months),
-                url=url_for("meeting.show", meeting_id=last.meeting_id),
+                words=_day_text(last_record.day, months),
+                url=url_for("meeting.show", meeting_id=last_record.meeting_id),
                 months=months,
             )
         elif state.is_lacking:
             is_late = state is DutyState.LATE
-            if drafts := board.begun(duty):
-                words = "草稿"
+            if drafts := board.open_records(duty):
+                label = "草稿"
                 url = url_for("meeting.show", meeting_id=drafts[0].meeting_id)
             else:
-                words = "补录" if is_late else f"{_day_text(period.until, months)}前"
+                label = "补录" if is_late else f"{_day_text(period.until, months)}前"
                 since = period.since if is_late else None
                 url = url_for("meeting.new", unit=duty.debtor.unit_id, kind=duty.rule.kind_key, since=since)
-            yield BoardField(state=state, words=words, url=url, months=months, is_reminded=duty.key in reminded)
+            yield BoardField(state=state, words=label, url=url, months=months, is_reminded=duty.key in reminded)
         else:
             yield BoardField(state=state, words=state.label, url="", months=months)
 
@@ -193,5 +211,4 @@ def branches_not_enabled(unit: Unit) -> Sequence[str]:
 
 
 def is_branch_or_group(unit: Unit) -> bool:
-    """Return whether the page shows single duties instead of sums."""
     return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)

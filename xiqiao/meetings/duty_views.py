@@ -44,12 +44,14 @@ from xiqiao.organisation.models import Unit
 
 #: Most missed duties on the page.
 MOST_MISSED = 200
+FIRST_YEAR = 2000
+LAST_YEAR = 2100
 
 
 class BoardQuery(PageNumber):
     """Choice of a quarter or year. Default: the quarter of today."""
 
-    year = IntegerField("", [Optional(), NumberRange(2000, 2100)])
+    year = IntegerField("", [Optional(), NumberRange(FIRST_YEAR, LAST_YEAR)])
     quarter = IntegerField("", [Optional(), NumberRange(1, 4)])
 
     def period(self, today: date) -> Period:
@@ -79,41 +81,38 @@ def show(unit_id: int) -> Response:
     not_enabled = branches_not_enabled(unit)
     if is_branch_or_group(unit):
         template = "meetings/duties_show.html"
-        board = _board_of_branch(unit, period, is_enabled=not not_enabled)
+        values = _branch_values(unit, period, is_enabled=not not_enabled)
     else:
         template = "meetings/duties_below.html"
-        board = _board_below(unit, period, query)
+        values = _values_below(unit, period, query)
     return page(
         template,
         unit=unit,
         period=period,
         today=today(),
-        left=hidden_late_duties(unit, period, today()) if is_present_quarter else [],
+        older_duties=hidden_late_duties(unit, period, today()) if is_present_quarter else [],
         not_enabled=first_names(not_enabled),
         period_links=period_links(period),
-        again=query_of(period),
-        **board,
+        period_query=query_of(period),
+        **values,
     )
 
 
-def _board_below(unit: Unit, period: Period, query: BoardQuery) -> dict[str, Any]:
+def _values_below(unit: Unit, period: Period, query: BoardQuery) -> dict[str, Any]:
     """Return the template values for a page of the branches below a unit."""
     board = board_of([unit.path], period)
     rows = branch_rows(board, urgent_duties(board, today()), today=today(), reminded=reminded_duties(unit))
     return {
         "board": board,
-        "found": slice_of(rows, query.number.data),
+        "branches": slice_of(rows, query.number.data),
         "form": query,
         "villages": names_below(unit),
-        "lines": [line for line in board.lines(today()) if line.state.is_lacking],
+        "summaries": [line for line in board.lines(today()) if line.state.is_lacking],
     }
 
 
-def _board_of_branch(unit: Unit, period: Period, *, is_enabled: bool) -> dict[str, Any]:
-    """Return the template values for the duties of a branch or group by quarter and state.
-
-    `is_enabled`: its duties have begun.
-    """
+def _branch_values(unit: Unit, period: Period, *, is_enabled: bool) -> dict[str, Any]:
+    """Return the template values for the duties of a branch or group by quarter and state."""
     board = board_of([unit.path], year_of(period.since), all_records=True)
     sections = duty_sections(board, period, today()) if is_enabled else []
     has_table = bool(sections) and period.months < Rhythm.YEAR.months
@@ -135,8 +134,8 @@ def list_file(unit_id: int) -> Response:
     return as_download(workbook, f"应开会议 {unit.short_name} {period.label}.xlsx")
 
 
-def duty_or_404(kind: str, year: int, month: int) -> tuple[DutyRule, Period]:
-    if not (2000 <= year <= 2100 and 1 <= month <= 12):
+def rule_and_period_or_404(kind: str, year: int, month: int) -> tuple[DutyRule, Period]:
+    if not (FIRST_YEAR <= year <= LAST_YEAR and 1 <= month <= 12):
         abort(404)
     return find_duty_rule(kind, date(year, month, 1)) or abort(404)
 
@@ -145,7 +144,7 @@ def duty_or_404(kind: str, year: int, month: int) -> tuple[DutyRule, Period]:
 def lacking(unit_id: int, kind: str, year: int, month: int) -> Response:
     """List the units that lack this meeting, in the order of the tree."""
     unit = unit_for("read_duties", unit_id)
-    rule, period = duty_or_404(kind, year, month)
+    rule, period = rule_and_period_or_404(kind, year, month)
     duties = lacking_duties(unit, rule, period)
     return page(
         "meetings/duties_lacking.html",
@@ -162,14 +161,16 @@ def lacking(unit_id: int, kind: str, year: int, month: int) -> Response:
 @bp.post("/<int:unit_id>/<kind>/<int:year>/<int:month>/reminder")
 def remind(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("remind_of_duties", unit_id)
-    count = remind_unit(unit, lacking_duties(unit, *duty_or_404(kind, year, month)), by=current_user, at=now())
+    count = remind_unit(
+        unit, lacking_duties(unit, *rule_and_period_or_404(kind, year, month)), by=current_user, at=now()
+    )
     say(f"已提醒 {count} 个单位，显示在他们的工作台，到完成或者免计为止。")
     return go("duty.lacking", unit_id=unit.id, kind=kind, year=year, month=month)
 
 
 @bp.post("/<int:unit_id>/below/<int:below_id>/reminder")
 def remind_below(unit_id: int, below_id: int) -> Response:
-    """Remind a branch or a whole village of missing meetings; with `back` withdraw the reminder."""
+    """Remind a branch or village of its missing meetings. The field `back` withdraws the reminder instead."""
     unit = unit_for("remind_of_duties", unit_id)
     unit_below = unit_for("remind_of_duties", below_id)
     period = BoardQuery.read().period(today())
@@ -187,7 +188,7 @@ def remind_below(unit_id: int, below_id: int) -> Response:
 @bp.route("/<int:unit_id>/<kind>/<int:year>/<int:month>/waiver", methods=["GET", "POST"])
 def waive(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("waive_duty", unit_id)
-    duty = duty_of(unit, *duty_or_404(kind, year, month)) or abort(404)
+    duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
     form = reason_form("免计原因", hint="例如：本月全部党员参加防汛，经镇党委同意延期")
     duty_text = f"{duty.period.label}的{kind_names()[kind]}"
     return ask(
@@ -205,14 +206,14 @@ def waive(unit_id: int, kind: str, year: int, month: int) -> Response:
 @bp.post("/<int:unit_id>/<kind>/<int:year>/<int:month>/waiver/withdrawal")
 def unwaive(unit_id: int, kind: str, year: int, month: int) -> Response:
     unit = unit_for("waive_duty", unit_id)
-    duty = duty_of(unit, *duty_or_404(kind, year, month)) or abort(404)
+    duty = duty_of(unit, *rule_and_period_or_404(kind, year, month)) or abort(404)
     unwaive_duty(unit, duty, by=current_user)
     say("已取消免计，重新计入。")
     return go("duty.show", unit_id=unit.id, **query_of(duty.period))
 
 
 def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
-    """Return label and query of links to the neighbouring periods and to the other length of period."""
+    """Return label and query of the links to the previous period, the next one, and the year or quarter."""
     is_year = period.months == Rhythm.YEAR.months
     length = "年" if is_year else "季度"
     other_period = period_of(Rhythm.QUARTER if is_year else Rhythm.YEAR, period.since)
@@ -225,7 +226,7 @@ def period_links(period: Period) -> list[tuple[str, dict[str, Any]]]:
 
 def query_of(period: Period) -> dict[str, Any]:
     """Return the query of the board for this period."""
-    if period.months == 12:
+    if period.months == Rhythm.YEAR.months:
         return {"year": period.since.year}
     return {"year": period.since.year, "quarter": (period.since.month + 2) // 3}
 
@@ -239,14 +240,8 @@ def missed(unit_id: int) -> Response:
     form = reason_form("免计原因", hint="大家看得到，例如：全部党员参加防汛，经镇党委同意")
     if form.is_submitted():
         require("waive_duty", unit)
-    if form.accepts(
-        lambda: waive_duties(
-            [duties[key] for key in dict.fromkeys(chosen_keys) if key in duties],
-            reason=form.reason.data,
-            by=current_user,
-            at=now(),
-        )
-    ):
+    chosen_duties = [duty for key, duty in duties.items() if key in chosen_keys]
+    if form.accepts(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
         say(f"已免计 {form.made} 项。")
         return go("duty.missed", unit_id=unit.id)
     return page(

@@ -20,11 +20,13 @@ from xiqiao.meetings.policy import is_kept_in
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units, ids_inside
 
+#: An id that no member has. It replaces None in comparisons, which would otherwise become IS NULL.
+NO_MEMBER = 0
 #: Relations that a list shows.
 LISTED = joinedload(Meeting.unit), joinedload(Meeting.sitting).selectinload(Sitting.kinds)
 #: Relations that decide on the right to confirm, without the long text of the agenda.
 CONFIRMABLE = joinedload(Meeting.sitting).selectinload(Sitting.items).load_only(AgendaItem.is_criticism)
-#: Relations that the rules on a task read: its unit, and whether it came of criticism.
+#: Relations that the rules on a task read: its unit, and whether it comes from criticism.
 GIVEN_AT = (
     joinedload(Task.unit),
     joinedload(Task.item),
@@ -33,8 +35,8 @@ GIVEN_AT = (
 #: Relations in the head of a record.
 HEADED = joinedload(Meeting.unit), joinedload(Meeting.sitting).joinedload(Sitting.event)
 #: Lists of a sitting and of a record, each with loader options for its rows.
-OF_SITTING: dict[str, tuple[Any, ...]] = {"kinds": (), "items": ()}
-OF_RECORD: dict[str, tuple[Any, ...]] = {
+SITTING_LISTS: dict[str, tuple[Any, ...]] = {"kinds": (), "items": ()}
+RECORD_LISTS: dict[str, tuple[Any, ...]] = {
     "attendance": (),
     "votes": (),
     "assessments": (),
@@ -48,11 +50,11 @@ EDITED_RELATIONS = ("kinds", "items", "attendance")
 WHOLE = (
     joinedload(Meeting.unit),
     joinedload(Meeting.sitting).options(
-        *(selectinload(getattr(Sitting, name)).options(*options) for name, options in OF_SITTING.items()),
+        *(selectinload(getattr(Sitting, name)).options(*options) for name, options in SITTING_LISTS.items()),
         selectinload(Sitting.items).selectinload(AgendaItem.followed).options(*GIVEN_AT),
         joinedload(Sitting.event),
     ),
-    *(selectinload(getattr(Meeting, name)).options(*options) for name, options in OF_RECORD.items()),
+    *(selectinload(getattr(Meeting, name)).options(*options) for name, options in RECORD_LISTS.items()),
 )
 
 
@@ -67,8 +69,9 @@ def visible_meetings(person: Person) -> Select[Meeting]:
     if holds_any(person, (*OFFICE, *READERS)):
         return everything
     paths = person.reach(*LOCAL)
-    on_roll = select(Attendance.meeting_id).where(Attendance.member_id == (person.member_id or 0))
-    is_own = or_(Meeting.state.in_(SETTLED) & Meeting.id.in_(on_roll), Meeting.chair_id == (person.member_id or 0))
+    member_id = person.member_id or NO_MEMBER
+    on_roll = select(Attendance.meeting_id).where(Attendance.member_id == member_id)
+    is_own = or_(Meeting.state.in_(SETTLED) & Meeting.id.in_(on_roll), Meeting.chair_id == member_id)
     return everything.where(or_(is_own, is_kept_in(ids_inside(paths))) if paths else is_own)
 
 
@@ -77,7 +80,7 @@ def with_relations(statement: Select[Meeting]) -> Select[Meeting]:
 
 
 def load_meeting(meeting_id: int) -> Meeting:
-    """Read a record anew with all that its page shows, without a check of rights."""
+    """Reload a record with all its relations, without checking rights."""
     rows = db.session.scalars(_record_by_id(), {"key": meeting_id}, execution_options={"populate_existing": True})
     meeting = rows.one()
     load_relations(meeting)
@@ -90,7 +93,6 @@ def _record_by_id() -> Select[Meeting]:
 
 
 def without_void(statement: Select[Meeting]) -> Select[Meeting]:
-    """Leave out void records."""
     return statement.where(Meeting.state != MeetingState.VOID)
 
 
@@ -127,12 +129,12 @@ def filter_records(
 
 def sibling_records(meeting: Meeting) -> list[Meeting]:
     """Return the records of the same sitting that other units keep."""
-    return list(db.session.scalars(_sibling_statement(), {"sitting": meeting.sitting_id, "but": meeting.id}))
+    return list(db.session.scalars(_sibling_statement(), {"sitting": meeting.sitting_id, "own_id": meeting.id}))
 
 
 @built_once
 def _sibling_statement() -> Select[Meeting]:
-    records = select(Meeting).where(Meeting.sitting_id == bindparam("sitting"), Meeting.id != bindparam("but"))
+    records = select(Meeting).where(Meeting.sitting_id == bindparam("sitting"), Meeting.id != bindparam("own_id"))
     return without_void(records).options(joinedload(Meeting.unit)).order_by(Meeting.unit_id)
 
 
@@ -149,16 +151,16 @@ def _visible_record(person: Person) -> Select[Meeting]:
     return with_key(visible_meetings(person).options(*HEADED))
 
 
-def load_relations(meeting: Meeting, *only: str) -> None:
-    """Load the relations in `WHOLE`, or `only` these, unless they are loaded already.
+def load_relations(meeting: Meeting, *names: str) -> None:
+    """Load the named relations, by default all of `WHOLE`, unless they are loaded already.
 
     For a single record this takes a third of the time of `selectinload`, which builds its statements each time.
     """
     statements = _list_statements()
-    wanted_names = set(only or statements)
+    wanted_names = set(names or statements)
     sitting = meeting.sitting
-    for owner, names in ((sitting, OF_SITTING), (meeting, OF_RECORD)):
-        for name in instance_state(owner).unloaded & names.keys() & wanted_names:
+    for owner, lists in ((sitting, SITTING_LISTS), (meeting, RECORD_LISTS)):
+        for name in instance_state(owner).unloaded & lists.keys() & wanted_names:
             set_committed_value(owner, name, db.session.scalars(statements[name], {"key": owner.id}).all())
     items_without_tasks = [item for item in sitting.items if "followed" in instance_state(item).unloaded]
     if items_without_tasks and "followed" in wanted_names:
@@ -172,8 +174,8 @@ def _list_statements() -> dict[str, Rows]:
     """Map the names of the lists to their statements."""
     followed = select(AgendaItem.id, Task).join(AgendaItem.followed).where(AgendaItem.sitting_id == bindparam("key"))
     return {
-        **{name: _rows_of(Sitting, name, options) for name, options in OF_SITTING.items()},
-        **{name: _rows_of(Meeting, name, options) for name, options in OF_RECORD.items()},
+        **{name: _rows_of(Sitting, name, options) for name, options in SITTING_LISTS.items()},
+        **{name: _rows_of(Meeting, name, options) for name, options in RECORD_LISTS.items()},
         "followed": followed.options(*GIVEN_AT).order_by(Task.id),
     }
 
@@ -184,15 +186,16 @@ def _rows_of(owner: type[Meeting | Sitting], name: str, options: Sequence[Any]) 
     return statement.options(*options).order_by(*rows.property.order_by)
 
 
-def kept_agenda(meeting_id: int, *lists: str) -> Meeting:
-    """Return a record with its agenda, or with these `lists`, if this person keeps it."""
+def kept_agenda(meeting_id: int, *relations: str) -> Meeting:
+    """Return a record that the current person may edit, loading only its agenda and the named relations."""
     meeting = bound_or_404(_visible_record(person_here()), meeting_id)
-    load_relations(meeting, "items", *lists)
+    load_relations(meeting, "items", *relations)
     require("keep_meeting", meeting)
     return meeting
 
 
 def kept_meeting(meeting_id: int) -> Meeting:
+    """Return a record that the current person may edit, with all its relations."""
     meeting = visible_meeting(meeting_id)
     require("keep_meeting", meeting)
     return meeting
@@ -233,7 +236,7 @@ def visible_with_relations(person: Person, meeting_ids: Collection[int]) -> list
 
 
 def own_units(person: Person) -> Sequence[Unit]:
-    """Return the units at which a person holds a role; for the office and its readers the town."""
+    """Return the units at which a person holds a role. For the office and its readers this is the town."""
     is_of_town = holds_any(person, (*OFFICE, *READERS))
     is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
     return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
