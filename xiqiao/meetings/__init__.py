@@ -6,8 +6,7 @@ and confirmation. Branches that meet together share a Sitting.
 States of a record: 草稿 → 待主持人确认 → 已定稿 → 已归档, or 作废. 定稿 freezes the content as a MeetingVersion with a
 hash; a reopened record gets another version.
 
-`creation` begins a record with `rolls` and `agenda`; `attendance_actions`, `minutes`, `tasks` and `attachments` fill
-it; `corrections` change its facts; `readiness` checks it; `transitions` change its state; `records` prepares it for
-pages and papers. `external_records` and `register_import` store records that are kept elsewhere. `duties` has pure
-rules on 应开会议.
+To follow a record, read `creation` (start), `minutes` and `attendance_actions` (content), `readiness` (checks),
+`transitions` (states) and `records` (pages and papers). `external_records` and `register_import` store records whose
+text is kept elsewhere. The pure rules on 应开会议 are in `duties`.
 """

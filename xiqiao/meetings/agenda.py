@@ -17,7 +17,7 @@ from xiqiao.meetings.models import FOLLOW_UP, AgendaItem, Meeting, MeetingState,
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_for_criticism
 from xiqiao.organisation.models import Unit
 
-#: Kinds of meetings that follow up earlier tasks. One of the second group prevents it.
+#: A meeting follows up earlier tasks if it has one of these kinds and none of `NOT_FOLLOWING_UP`.
 FOLLOWING_UP = ("members_meeting", "committee_meeting")
 NOT_FOLLOWING_UP = ("committee_election", *CRITICISM_KINDS)
 
@@ -38,7 +38,7 @@ def new_item(
 def first_items(
     sitting: Sitting, units: Sequence[Unit], headings: Sequence[str], *, by: Person | None, at: datetime
 ) -> list[AgendaItem]:
-    """Make the items of a new record: one for open tasks of earlier meetings, unfinished items, then the headings."""
+    """Make the agenda of a new record: open tasks of earlier meetings, unfinished items, and then the headings."""
     tasks = _tasks_to_follow_up(sitting, units)
     tasks_by_title = {FOLLOW_UP: tasks} if tasks else {}
     for title in (*_unfinished_titles(sitting, units[0]), *headings):
@@ -58,13 +58,14 @@ def _tasks_to_follow_up(sitting: Sitting, units: Sequence[Unit]) -> list[Task]:
     if kinds.isdisjoint(FOLLOWING_UP) or not kinds.isdisjoint(NOT_FOLLOWING_UP):
         return []
     unit_ids = [unit.id for unit in units]
-    giver = aliased(Unit)
-    tasks_with_meeting = select(Task).join(Task.meeting).join(Meeting.sitting).join(giver, Meeting.unit_id == giver.id)
-    tasks = tasks_with_meeting.where(
-        or_(Meeting.unit_id.in_(unit_ids), and_(Task.unit_id.in_(unit_ids), giver.ended_on < sitting.day)),
+    giving_unit = aliased(Unit)
+    is_inherited = and_(Task.unit_id.in_(unit_ids), giving_unit.ended_on < sitting.day)
+    tasks = select(Task).join(Task.meeting).join(Meeting.sitting).join(giving_unit, Meeting.unit_id == giving_unit.id)
+    tasks = tasks.where(
+        or_(Meeting.unit_id.in_(unit_ids), is_inherited),
         Meeting.state != MeetingState.VOID,
         Sitting.starts_at <= sitting.starts_at,
-        Sitting.id != (sitting.id or 0),  # a new one has no id
+        Sitting.id != sitting.id,
         or_(Task.closed_on.is_(None), Task.closed_on >= sitting.day),
     )
     return list(db.session.scalars(tasks.order_by(Task.due_on, Task.id)))
@@ -76,7 +77,7 @@ def renew_follow_up(sitting: Sitting, units: Sequence[Unit], *, by: Person | Non
     item = next((item for item in sitting.items if item.is_follow_up), None)
     if item is not None:
         item.followed = tasks
-        if not tasks and item.is_follow_up and not item.is_written:  # a renamed item stays
+        if not tasks and item.title == FOLLOW_UP and not item.is_written:
             sitting.items.remove(item)
     elif tasks:
         for later_item in sitting.items:
@@ -109,7 +110,7 @@ def _unfinished_titles(sitting: Sitting, unit: Unit) -> Sequence[str]:
 def guide_lines(sitting: Sitting) -> list[tuple[str, str]]:
     """Return each line of the monthly guide with its heading: 规定动作, 学习内容 or 讨论.
 
-    The guide is that of the event; for a 主题党日 without one that of its month.
+    The guide comes from the event. A 主题党日 whose event has no guide uses the guide of its month.
     """
     guide = None
     if sitting.event is not None and sitting.event.guide_id:

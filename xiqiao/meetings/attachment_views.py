@@ -27,13 +27,14 @@ bp.add_app_template_filter(last_removal)
 
 
 def files_context(meeting: Meeting) -> dict[str, Any]:
-    """Return the values of `_files.html`. `upload_code`: valid code for a phone; `stamp`: changes with the list."""
+    """Return the values of `_files.html`. The stamp changes whenever the files or the code for a phone change."""
     upload = valid_upload(meeting, now())
-    stamp = ".".join(map(str, [upload.id if upload else 0, *(file.id for file in meeting.files)]))
+    stamp = ".".join(map(str, [upload.id if upload else "", *(file.id for file in meeting.files)]))
     return {"meeting": meeting, "upload_code": upload, "stamp": stamp}
 
 
-def kept_with_files(meeting_id: int) -> Meeting:
+def meeting_for_files(meeting_id: int) -> Meeting:
+    """Return the record if the person may both edit it and read its files."""
     meeting = kept_meeting(meeting_id)
     require("read_meeting_files", meeting)
     return meeting
@@ -47,21 +48,21 @@ def files_part(meeting: Meeting) -> Response:
 
 @bp.get("/files")
 def index(meeting_id: int) -> Response:
-    meeting = kept_with_files(meeting_id)
+    meeting = meeting_for_files(meeting_id)
     refuse_settled(meeting)
     return page("meetings/files.html", **files_context(meeting))
 
 
 @bp.post("/files")
 def add_file(meeting_id: int) -> Response:
-    refuse_settled(kept_with_files(meeting_id))
+    refuse_settled(meeting_for_files(meeting_id))
     received = inspect_uploads(request.files.getlist("file"), limit=MOST_FILES)
-    meeting = kept_with_files(meeting_id)  # it may have changed during the inspection
+    meeting = meeting_for_files(meeting_id)  # the record may have changed during the inspection
     if not received:
         raise RuleBroken("请选择文件。")
     result = add_files(meeting, received, by=current_user, at=now())
     file_list = go("attachment.index", meeting_id=meeting_id)
-    if wants_part():  # the script sends them one by one
+    if wants_part():  # the upload script sends one file at a time
         return part(
             "meetings/_files_sent.html", file_list, status=result.status, result=result, **files_context(meeting)
         )
@@ -73,14 +74,12 @@ def add_file(meeting_id: int) -> Response:
 
 @bp.get("/files/changes")
 def changes(meeting_id: int) -> Response:
-    """Return the list if it has changed. The open page asks every few seconds while a phone may send."""
-    context = files_context(kept_with_files(meeting_id))
+    """Return the list of files if it has changed. The page polls this address while a phone may upload."""
+    context = files_context(meeting_for_files(meeting_id))
     unchanged = Response(status=204)
-    return (
-        unchanged
-        if request.args.get("seen") == context["stamp"]
-        else part("meetings/_files.html", unchanged, **context)
-    )
+    if request.args.get("seen") == context["stamp"]:
+        return unchanged
+    return part("meetings/_files.html", unchanged, **context)
 
 
 @bp.get("/files/<int:file_id>")
@@ -93,7 +92,7 @@ def read(meeting_id: int, file_id: int) -> Response:
 
 @bp.get("/versions/<int:number>/files/<int:file_id>")
 def read_frozen(meeting_id: int, number: int, file_id: int) -> Response:
-    """Send a file of a finalised version; the record may have lost it since."""
+    """Send a file of a finalised version, even if it was removed from the record later."""
     meeting = visible_meeting(meeting_id)
     require("read_meeting_files", meeting)
     content = content_in(frozen_version(meeting, number))
@@ -106,29 +105,29 @@ def read_frozen(meeting_id: int, number: int, file_id: int) -> Response:
 
 @bp.post("/files/<int:file_id>/move")
 def move(meeting_id: int, file_id: int) -> Response:
-    meeting = kept_with_files(meeting_id)
-    move_file(meeting, find_or_404(meeting.files, file_id), -1 if request.form.get("step") == "up" else 1)
+    meeting = meeting_for_files(meeting_id)
+    move_file(meeting, find_or_404(meeting.files, file_id), step=-1 if request.form.get("step") == "up" else 1)
     return files_part(meeting)
 
 
 @bp.post("/files/<int:file_id>/removal")
 def remove(meeting_id: int, file_id: int) -> Response:
-    meeting = kept_with_files(meeting_id)
+    meeting = meeting_for_files(meeting_id)
     remove_file(meeting, find_or_404(meeting.files, file_id), by=current_user, at=now())
     return files_part(meeting)
 
 
 @bp.post("/files/putting-back")
 def put_back(meeting_id: int) -> Response:
-    """Put the file back that was removed last."""
-    put_file_back(kept_with_files(meeting_id), by=current_user)
-    return files_part(kept_with_files(meeting_id))
+    """Restore the last removed file."""
+    put_file_back(meeting_for_files(meeting_id), by=current_user)
+    return files_part(meeting_for_files(meeting_id))
 
 
 @bp.post("/checking")
 def check(meeting_id: int) -> Response:
     """Mark the record as 已核对; with `act=undo` take that back."""
-    meeting = kept_with_files(meeting_id)
+    meeting = meeting_for_files(meeting_id)
     is_checked = request.form.get("act") != "undo"
     mark_checked(meeting, is_checked=is_checked, by=current_user, at=now())
     say("已标明：与纸质记录核对过。" if is_checked else "已撤销核对。")

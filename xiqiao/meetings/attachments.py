@@ -22,9 +22,9 @@ from xiqiao.meetings.models import Meeting, PhoneUpload, RecordFile, refuse_sett
 from xiqiao.meetings.paper_check import clear_check
 from xiqiao.meetings.queries import visible_meetings, with_relations
 
-#: Most files of a record. The minutes of a long day have twenty pages.
+#: The minutes of a long day alone can be twenty photographed pages.
 MOST_FILES = 60
-#: Most photographs on a sheet, and characters below one.
+#: Number of photographs that fit on the printed sheet.
 MOST_PHOTOGRAPHS = 6
 LONGEST_CAPTION = 60
 
@@ -35,7 +35,7 @@ def move_file(meeting: Meeting, record_file: RecordFile, step: int) -> None:
 
 
 def remove_file(meeting: Meeting, record_file: RecordFile, *, by: Person, at: datetime) -> None:
-    """Remove a file from the record, and with it 已核对. The bytes stay, since an earlier version may contain them."""
+    """Remove a file from the record and clear 已核对. The stored file stays, since a version may refer to it."""
     refuse_settled(meeting)
     record("meeting.file_removed", by=by, about=meeting, file=record_file.file.name)
     with remembered(f"{_removal_prefix(meeting)}{record_file.file_id}", at):
@@ -44,7 +44,7 @@ def remove_file(meeting: Meeting, record_file: RecordFile, *, by: Person, at: da
 
 
 def _removal_prefix(meeting: Meeting) -> str:
-    """Return how the subjects of this record's removals begin. The id of the file follows."""
+    """Return the prefix under which removals from this record are remembered. The id of the file follows it."""
     return f"meeting_file:{meeting.id}:"
 
 
@@ -68,14 +68,15 @@ def put_file_back(meeting: Meeting, *, by: Person) -> None:
     refuse_settled(meeting)
     if removal := last_removal(meeting):
         record("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
-        clear_check(meeting)  # a check since the removal did not see this file; the undo restores an earlier one
+        # A check made after the removal did not cover this file. The undo restores a check made before it.
+        clear_check(meeting)
         if not take_back(removal.act):
             raise RuleBroken("附件后来又有变动，不能放回。请重新上传。")
 
 
 @dataclass
 class UploadResult:
-    """Result of an upload: number of added files, of duplicates, and sentences about the others."""
+    """Numbers of added and duplicate files, with messages about refused or doubtful ones."""
 
     added: int = 0
     duplicates: int = 0
@@ -93,7 +94,7 @@ class UploadResult:
 def add_files(
     meeting: Meeting, received: Sequence[Received], *, upload: PhoneUpload | None = None, by: Person, at: datetime
 ) -> UploadResult:
-    """Add the files to the record, without unreadable and duplicate ones. `upload`: code by which a phone sent them."""
+    """Add the files to the record, skipping unreadable and duplicate ones. `upload` is set if a phone sent them."""
     refuse_settled(meeting)
     result = UploadResult()
     for upload_file in received:
@@ -126,14 +127,14 @@ def photographs_of(meeting: Meeting) -> list[RecordFile]:
     return [file for file in meeting.files if file.words is not None]
 
 
-def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Person) -> UploadResult:
-    """Add photographs to the sheet; when it is full, others become attachments."""
+def add_photographs(meeting: Meeting, received: Sequence[Received], *, by: Person, at: datetime) -> UploadResult:
+    """Add photographs to the printed sheet. Those that do not fit become plain attachments."""
     old_files = {*meeting.files}
-    result = add_files(meeting, received, by=by, at=now())
+    result = add_files(meeting, received, by=by, at=at)
     room = max(0, MOST_PHOTOGRAPHS - len(photographs_of(meeting)))
     new_files = [file for file in meeting.files if file not in old_files]
     for file in new_files[:room]:
-        file.words = ""
+        file.words = ""  # a caption, even an empty one, makes it a photograph
     if len(new_files) > room:
         result.warnings.append(f"一份记录的照片页放 {MOST_PHOTOGRAPHS} 张，多出来的在附件里。")
     return result

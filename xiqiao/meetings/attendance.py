@@ -38,7 +38,7 @@ class AbsenceReason(Labelled):
     UNEXCUSED = "unexcused", "未请假"
 
 
-#: Marks of a person as `Meeting.marks_before` stores them: each column, with the function that reads it from JSON.
+#: The columns that `Meeting.marks_before` stores, each with the function that reads its value from JSON.
 MARKS: dict[str, Callable[[Any], Any]] = {
     "presence": Presence,
     "absence": AbsenceReason,
@@ -51,10 +51,10 @@ MARKS: dict[str, Callable[[Any], Any]] = {
 
 
 class Attendance(Base):
-    """Person on the roll of a meeting. The columns from `name` to `reasons` are the roll, the others the attendance.
+    """Person on the roll of a meeting. The columns up to `reasons` copy the roll; the recorder fills the others.
 
-    `presence` None: not marked yet. Minutes are counted from midnight of the meeting's day. 迟到 and 早退 change the
-    people counted at a vote, but not 应到.
+    `presence` is None until the person is marked. Minutes are counted from midnight. 迟到 and 早退 decide who counts at
+    a vote, but do not change 应到.
     """
 
     __table_args__ = (
@@ -105,7 +105,7 @@ class Attendance(Base):
         return self.presence in ATTENDED
 
     def was_there_at(self, minute: int | None, *, counts_online: bool = True) -> bool:
-        """Return whether the person counts at a vote. `minute`: of the vote, None if it was not written down."""
+        """Return whether the person counts at a vote at this minute. Without a minute, 迟到 and 早退 are ignored."""
         if not self.was_there or (self.presence is Presence.ONLINE and not counts_online):
             return False
         if minute is None:
@@ -117,14 +117,11 @@ class Attendance(Base):
 
 @dataclass(frozen=True)
 class Counts:
-    """Figures of an attendance. `present` and `absent` count expected people; unmarked people are in neither.
-
-    `entitled`: 应到会有表决权 (选举权 at an election), which depends on the roll alone. `entitled_present`: how many of
-    them came.
-    """
+    """Figures of an attendance. `present` and `absent` count only expected people who have been marked."""
 
     expected: int
     present: int
+    #: 应到会有表决权, or 选举权 at an election.
     entitled: int
     entitled_present: int
     absent: int
@@ -135,7 +132,7 @@ def counts(
 ) -> Counts:
     """Count the people of a record: 应到, 实到 and those with a vote.
 
-    `minute`: time of a vote, from midnight. People who came later or had left are not counted as present.
+    If the `minute` of a vote is given, people who came later or had already left do not count as present.
     """
     everybody = list(lines)
     expected = [line for line in everybody if line.is_expected]

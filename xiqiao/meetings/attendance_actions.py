@@ -1,9 +1,10 @@
 """Marking of 到会. Two recorders may mark different people at the same time."""
 
 import hashlib
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from typing import NamedTuple
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -44,6 +45,11 @@ class AttendanceMark:
         return "，".join(part for part in parts if part)
 
 
+class MarkConflict(NamedTuple):
+    typed: AttendanceMark
+    stored: AttendanceMark
+
+
 def mark_of(line: Attendance) -> AttendanceMark:
     return AttendanceMark(
         member_id=line.member_id,
@@ -67,11 +73,10 @@ def mark_others_present(lines: Iterable[Attendance], marks: Sequence[AttendanceM
     return list(mark_by_member.values())
 
 
-def fingerprints(marks: Iterable[AttendanceMark], old_fingerprints: str = "") -> str:
-    """Return a hash of the marks of each person, to notice changes by others when the form is sent.
+def fingerprints(marks: Iterable[AttendanceMark], old_fingerprints: str) -> str:
+    """Return the old fingerprints, updated for these marks: "12.absent-9f3a21c0 15.present-00b4e1aa".
 
-    Format: 12.absent-9f3a21c0 15.present-00b4e1aa. `old_fingerprints`: hashes from the form, kept for people who are
-    not among `marks`.
+    A form carries this text, so that a save can tell which marks somebody else has changed in the meantime.
     """
     hash_by_member = read_fingerprints(old_fingerprints) | {mark.member_id: fingerprint_of(mark) for mark in marks}
     return " ".join(f"{member_id}.{value}" for member_id, value in hash_by_member.items() if value)
@@ -84,6 +89,7 @@ def read_fingerprints(text: str) -> dict[int, str]:
 
 
 def fingerprint_of(mark: AttendanceMark) -> str:
+    """Return the presence and a hash of the marks; "" for a person without any."""
     if mark == AttendanceMark(mark.member_id):
         return ""
     presence = mark.presence.value if mark.presence else ""
@@ -92,6 +98,29 @@ def fingerprint_of(mark: AttendanceMark) -> str:
 
 def presence_of_fingerprint(fingerprint: str) -> Presence | None:
     return next((presence for presence in Presence if fingerprint.startswith(f"{presence.value}-")), None)
+
+
+def changed_marks(
+    meeting: Meeting, marks: Sequence[AttendanceMark], drawn_hashes: Mapping[int, str]
+) -> tuple[list[AttendanceMark], list[MarkConflict]]:
+    """Return the marks that the recorder changed in the form, and those of them that somebody else changed too."""
+    stored_marks = {line.member_id: mark_of(line) for line in meeting.attendance}
+    changes = []
+    conflicts = []
+    for mark in marks:
+        stored_mark = stored_marks[mark.member_id]
+        drawn_hash = drawn_hashes.get(mark.member_id, "")
+        if mark != stored_mark and fingerprint_of(mark) != drawn_hash:
+            changes.append(mark)
+            if fingerprint_of(stored_mark) != drawn_hash:
+                conflicts.append(MarkConflict(typed=mark, stored=stored_mark))
+    return changes, conflicts
+
+
+def refuse_unknown_people(meeting: Meeting, member_ids: Iterable[int | None]) -> None:
+    """Raise RuleBroken if one of these members is not on the roll."""
+    if not {line.member_id for line in meeting.attendance}.issuperset(member_ids):
+        raise RuleBroken("有人不在这次会议的名册上，没有保存。请刷新页面；名册有变化的，先按“重新核对名册”。")
 
 
 def mark_attendance(meeting: Meeting, marks: Sequence[AttendanceMark], *, by: Person | None, at: datetime) -> None:
@@ -123,12 +152,12 @@ def refuse_mark(mark: AttendanceMark, *, name: str, meeting_day: date, today: da
     arrived_at = mark.arrived_minute
     left_at = mark.left_minute
     made_up = mark.made_up_on
-    left_first = arrived_at is not None and left_at is not None and left_at <= arrived_at
+    has_left_first = arrived_at is not None and left_at is not None and left_at <= arrived_at
     for is_wrong, field, sentence in (
         (mark.absence and not was_absent, "absence", f"{name}没有记为缺席，请去掉缺席原因。"),
         (arrived_at is not None and not was_there, "arrived_minute", f"{name}没有记为到会，请去掉到场时间。"),
         (left_at is not None and not was_there, "left_minute", f"{name}没有记为到会，请去掉离开时间。"),
-        (left_first, "left_minute", f"{name}离开的时间要在到场以后。"),
+        (has_left_first, "left_minute", f"{name}离开的时间要在到场以后。"),
         (mark.made_up_how and not made_up, "made_up_on", f"请填写{name}补课的日期。"),
         (made_up and not was_absent, "made_up_on", f"{name}没有记为缺席，不用补课。"),
         (made_up and not meeting_day <= made_up <= today, "made_up_on", f"{name}补课的日期应在会议以后、今天以前。"),

@@ -1,9 +1,9 @@
 """到会情况: pages on which the recorder marks who was there."""
 
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
@@ -16,26 +16,29 @@ from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.fields import ClockField, DayField, choices, of_enum, text_field
 from xiqiao.core.forms import Conflict, EditForm, Form
 from xiqiao.core.idempotency import missed_hidden_value, set_hidden_value
-from xiqiao.core.ids import id_of, ticked_ids
+from xiqiao.core.ids import id_of
 from xiqiao.core.pages import draft_saved, go, page, say
-from xiqiao.meetings.attendance import ATTENDED, AbsenceReason, Attendance, Presence, counts, unmarked
+from xiqiao.meetings.attendance import AbsenceReason, Attendance, Presence, counts, unmarked
 from xiqiao.meetings.attendance_actions import (
     AttendanceMark,
+    MarkConflict,
+    changed_marks,
     fingerprint_of,
     fingerprints,
     mark_attendance,
     mark_of,
     mark_others_present,
-    presence_of_fingerprint,
     read_fingerprints,
+    refuse_unknown_people,
 )
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.self_saving import FormAnswer, has_resolved_conflict, save_response, saves_itself
 
-#: Beginning of the names of all fields of a person.
+#: The fields of a person begin with this prefix, which contains the id of the member.
 PERSON_FIELD = re.compile(r"m(\d+)-")
+FINGERPRINTS_FIELD = "shown"
 
 
 def _or_none(enum: type[Labelled]) -> Callable[[Any], Any]:
@@ -91,109 +94,28 @@ class SheetForm(EditForm):
             super().refuse(error)
 
     def show_conflict(self, error: Outdated, record: Any) -> None:
-        """List the marks that somebody else changed. `record`: typed and stored mark by member (`save_marks`)."""
+        """List the marks that somebody else changed. `save_marks` passes a list of `MarkConflict` as the record."""
         self.refuse(error)
         self.conflicts = []
-        for member_id, (typed_mark, stored_mark) in record.items():
-            field = self._fields.get(f"m{member_id}")
-            if field is not None:
-                name = str(field.label.text)
-                self.conflicts.append(
-                    Conflict(name, typed_mark.summary_text, stored_mark.summary_text, field_id=field.id)
-                )
+        for typed_mark, stored_mark in record:
+            field = self[f"m{typed_mark.member_id}"]
+            name = str(field.label.text)
+            self.conflicts.append(Conflict(name, typed_mark.summary_text, stored_mark.summary_text, field_id=field.id))
 
 
 def sheet_for(lines: Sequence[Attendance], version: int) -> SheetForm:
     """Return the form for these people, filled with their stored marks, or after a POST from the request alone."""
     parts = {f"m{line.member_id}": FormField(AttendanceMarkForm, line.name) for line in lines}
     sheet_class = type("Sheet", (SheetForm,), parts)
-    # An empty group of radio buttons is not posted, and must not take the mark that somebody else stored meanwhile.
+    # Browsers post nothing for unticked radio buttons. A default would then copy a mark that somebody else just stored.
     marks = {} if request.method == "POST" else {f"m{line.member_id}": vars(mark_of(line)) for line in lines}
     sheet: SheetForm = sheet_class(data={"version": version, **marks})
     return sheet
 
 
-class Tick(NamedTuple):
-    """Person on the roll with a box to tick. `means_present`: a tick means that the person came, not 缺席."""
-
-    line: Attendance
-    is_ticked: bool
-    means_present: bool
-    absence: AbsenceReason | None
-    note: str
-
-
-def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
-    """Yield a tick for each person on the roll. People in the `form`, which was refused, keep the typed values."""
-    ticked = ticked_ids("ticked")
-    for line in meeting.attendance:
-        is_ticked = _is_tick(meeting, line, line.presence)
-        absence = line.absence
-        note = line.note
-        person_field = f"m{line.member_id}"
-        if person_field in form:
-            fields = form[person_field].form
-            is_ticked = line.member_id in ticked
-            absence = fields.absence.data
-            note = fields.note.data
-        yield Tick(line, is_ticked, means_present=tick_means_present(meeting, line), absence=absence, note=note)
-
-
-def tick_means_present(meeting: Meeting, line: Attendance) -> bool:
-    """Return whether a tick means that the person came: at a talk, and for people outside 应到. Else it means 缺席."""
-    return meeting.sitting.is_for_some or not line.is_expected
-
-
-def _is_tick(meeting: Meeting, line: Attendance, presence: Presence | None) -> bool:
-    """Return whether a person with this mark is ticked."""
-    return presence in ATTENDED if tick_means_present(meeting, line) else presence is Presence.ABSENT
-
-
 def drawn_fingerprints() -> str:
-    """Return the fingerprints in the form, or newer ones from an answer that its page did not receive."""
-    return missed_hidden_value("shown") or request.form.get("shown", "")
-
-
-def absences_answer(meeting: Meeting, saved_at: datetime | None = None) -> FormAnswer:
-    marks = map(mark_of, meeting.attendance)
-    return attendance_answer(meeting, "absences", sheet_for((), meeting.version), marks=marks, saved_at=saved_at)
-
-
-def ticked_sheet(meeting: Meeting, ticked: Collection[int]) -> tuple[SheetForm, Callable[[], list[AttendanceMark]]]:
-    """Return the form for people who are ticked now or were when it was drawn, and a function for their marks."""
-    drawn_hashes = read_fingerprints(drawn_fingerprints())
-
-    def was_ticked(line: Attendance) -> bool:
-        return _is_tick(meeting, line, presence_of_fingerprint(drawn_hashes.get(line.member_id, "")))
-
-    lines = [line for line in meeting.attendance if line.member_id in ticked or was_ticked(line)]
-    form = sheet_for(lines, meeting.version)
-
-    def read_marks() -> list[AttendanceMark]:
-        refuse_strangers(meeting, ticked)
-        return [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked) for line in lines]
-
-    return form, read_marks
-
-
-def _ticked_mark(meeting: Meeting, line: Attendance, form: SheetForm, *, is_ticked: bool) -> AttendanceMark:
-    """Return the mark of one person. Without a tick it is 到会 once everybody is marked, and empty before."""
-    stored_mark = mark_of(line)
-    fields = form[f"m{line.member_id}"].form
-    if tick_means_present(meeting, line):
-        if is_ticked and line.was_there:
-            return stored_mark
-        return AttendanceMark(line.member_id, presence=Presence.PRESENT if is_ticked else None)
-    if is_ticked:
-        return AttendanceMark(
-            member_id=line.member_id,
-            presence=Presence.ABSENT,
-            absence=fields.absence.data,
-            note=fields.note.data or "",
-            made_up_on=stored_mark.made_up_on,
-            made_up_how=stored_mark.made_up_how,
-        )
-    return AttendanceMark(line.member_id, presence=None if unmarked(meeting.attendance) else Presence.PRESENT)
+    """Return the fingerprints that the form sent, or newer ones if the page missed the answer to its last save."""
+    return missed_hidden_value(FINGERPRINTS_FIELD) or request.form.get(FINGERPRINTS_FIELD, "")
 
 
 bp = Blueprint("attendance", __name__, url_prefix="/meetings/<int:meeting_id>")
@@ -218,7 +140,7 @@ def attendance_answer(
     marks: Iterable[AttendanceMark] = (),
     saved_at: datetime | None = None,
 ) -> FormAnswer:
-    """Make the answer to a save. `marks`: the marks in the form; the next save is compared with them."""
+    """Make the answer to a save. The next save is compared with the `marks` that the form now shows."""
     hashes = fingerprints(marks, drawn_fingerprints())
     return FormAnswer(
         id=name,
@@ -249,49 +171,36 @@ def sheet(meeting_id: int) -> Response:
     return go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
 
 
-def refuse_strangers(meeting: Meeting, member_ids: Iterable[int | None]) -> None:
-    """Raise RuleBroken if a marked person is not on the roll."""
-    if not {line.member_id for line in meeting.attendance}.issuperset(member_ids):
-        raise RuleBroken("有人不在这次会议的名册上，没有保存。请刷新页面；名册有变化的，先按“重新核对名册”。")
-
-
 def _typed_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:
     posted_people = filter(None, map(PERSON_FIELD.match, request.form))
-    refuse_strangers(meeting, (id_of(match[1]) for match in posted_people))
+    refuse_unknown_people(meeting, (id_of(match[1]) for match in posted_people))
     return [form[f"m{line.member_id}"].form.mark(line.member_id) for line in meeting.attendance]
 
 
 def save_marks(meeting: Meeting, form: SheetForm, read_marks: Callable[[], Sequence[AttendanceMark]]) -> bool:
-    """Save the marks that this recorder changed; marks that others changed meanwhile are kept.
+    """Save the marks that this recorder changed, and return whether that succeeded.
 
-    If both changed the same person, the form shows both marks.
+    Changes by others are kept. If both changed the same person, the form shows both marks.
     """
-    stored_marks = {line.member_id: mark_of(line) for line in meeting.attendance}
-    drawn_hashes = read_fingerprints(drawn_fingerprints())
-    in_dispute = dict[int, tuple[AttendanceMark, AttendanceMark]]()
+    conflicts = list[MarkConflict]()
 
     def action() -> None:
         refuse_settled(meeting)
-        if "shown" not in request.form:  # an old page without fingerprints: compare the version of the whole record
+        drawn_hashes = read_fingerprints(drawn_fingerprints())
+        if FINGERPRINTS_FIELD not in request.form:  # a page of an older release has no fingerprints, only the version
             meeting.check_version(form.version.data)
-            drawn_hashes.update({member_id: fingerprint_of(mark) for member_id, mark in stored_marks.items()})
-        marks = []
-        for mark in read_marks():
-            stored_mark = stored_marks[mark.member_id]
-            drawn_hash = drawn_hashes.get(mark.member_id, "")
-            if mark != stored_mark and fingerprint_of(mark) != drawn_hash:
-                marks.append(mark)
-                if fingerprint_of(stored_mark) != drawn_hash:  # changed by somebody else
-                    in_dispute[mark.member_id] = mark, stored_mark
-        if in_dispute and not has_resolved_conflict(form):
+            drawn_hashes = {line.member_id: fingerprint_of(mark_of(line)) for line in meeting.attendance}
+        marks, new_conflicts = changed_marks(meeting, read_marks(), drawn_hashes)
+        if new_conflicts and not has_resolved_conflict(form):
+            conflicts.extend(new_conflicts)
             raise Outdated
         if request.form.get("act") == "rest":
             marks = mark_others_present(meeting.attendance, marks)
         mark_attendance(meeting, marks, by=current_user, at=now())
 
-    if not form.accepts(action, in_dispute):
+    if not form.accepts(action, conflicts):
         return False
-    set_hidden_value("shown", fingerprints(read_marks(), drawn_fingerprints()))
+    set_hidden_value(FINGERPRINTS_FIELD, fingerprints(read_marks(), drawn_fingerprints()))
     return True
 
 

@@ -1,4 +1,4 @@
-"""Confirm or archive many records at once. A refused record holds up no other."""
+"""Confirm or archive many records at once. A refusal of one record does not stop the others."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -14,11 +14,11 @@ from xiqiao.meetings.transitions import archive, confirm, confirmation_by
 
 @dataclass(frozen=True)
 class Transition:
-    """Change of state that can be applied to many records. `key`: name of its view; `state`: state before it."""
+    """Change of state that can be applied to many records."""
 
     key: str
     label: str
-    state: MeetingState
+    from_state: MeetingState
     rule: str
     action: Callable[..., object]
 
@@ -26,11 +26,11 @@ class Transition:
 CONFIRM = Transition(
     key="confirm",
     label="确认",
-    state=MeetingState.AWAITING,
+    from_state=MeetingState.AWAITING,
     rule="confirm_meeting",
     action=lambda meeting, by, at: confirm(meeting, confirmation_by(by, meeting), by=by, at=at),
 )
-ARCHIVE = Transition(key="archive", label="归档", state=MeetingState.FINAL, rule="keep_meeting", action=archive)
+ARCHIVE = Transition(key="archive", label="归档", from_state=MeetingState.FINAL, rule="keep_meeting", action=archive)
 
 
 def applicable_transitions(meetings: list[Meeting], by: Person) -> list[Transition]:
@@ -38,7 +38,7 @@ def applicable_transitions(meetings: list[Meeting], by: Person) -> list[Transiti
     return [
         transition
         for transition in (CONFIRM, ARCHIVE)
-        if any(meeting.state is transition.state and verdict(transition.rule, by, meeting) for meeting in meetings)
+        if any(meeting.state is transition.from_state and verdict(transition.rule, by, meeting) for meeting in meetings)
     ]
 
 
@@ -47,7 +47,7 @@ def apply_to_each(
 ) -> dict[int, str]:
     """Apply a transition to each record in this order. Return the reasons of refusals by id.
 
-    `seen_digests`: hash of the content that the person was shown, by id.
+    A record is refused if its content no longer has the digest that the person saw.
     """
     refusals = {}
     for meeting in meetings:
@@ -65,7 +65,7 @@ def _refuse_transition(transition: Transition, meeting: Meeting, *, seen_digest:
     allowed = verdict(transition.rule, by, meeting)
     if not allowed:
         raise RuleBroken(allowed.reason if isinstance(allowed, No) else "您没有这项权限。")
-    if meeting.state is not transition.state:
-        raise RuleBroken(f"这份记录是“{meeting.state.label}”，“{transition.state.label}”的才能{label}。")
+    if meeting.state is not transition.from_state:
+        raise RuleBroken(f"这份记录是“{meeting.state.label}”，“{transition.from_state.label}”的才能{label}。")
     if seen_digest != digest_now(meeting):
         raise RuleBroken(f"您打开页面之后，这份记录又改过，没有{label}。下面是现在的内容，请看过再{label}。")

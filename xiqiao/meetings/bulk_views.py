@@ -52,6 +52,8 @@ def _bulk_page(transition: Transition, meetings: list[Meeting], refusals: dict[i
     return page(
         "meetings/bulk.html",
         transition=transition,
-        rows=[(meeting, read_record(meeting), digest_now(meeting), refusals.get(meeting.id)) for meeting in meetings],
+        records={meeting: read_record(meeting) for meeting in meetings},
+        digests={meeting.id: digest_now(meeting) for meeting in meetings},
+        refusals=refusals,
         filter_arguments=RecordFilter.read().filter_arguments(),
     )

@@ -25,10 +25,10 @@ from xiqiao.organisation.models import Unit
 def change_facts(
     meeting: Meeting, outline: Outline, *, drawn_from: int | None, by: Person | None, at: datetime
 ) -> list[str]:
-    """Correct the facts. Another day or kind changes the rolls; return a sentence for each unit.
+    """Correct the facts, and return a sentence for each roll that changed with the day or the kinds.
 
-    主持人 and 记录人 belong to one record, and can be changed after other units settled theirs. Raises Outdated,
-    RuleBroken.
+    主持人 and 记录人 belong to this record alone, so they can still be changed after another unit has finalised its
+    record of the same meeting. Raises Outdated or RuleBroken.
     """
     sitting = meeting.sitting
     is_other_kind = {kind.id for kind in outline.kinds} != {kind.id for kind in sitting.kinds}
@@ -41,31 +41,35 @@ def change_facts(
     new_series = outline.day.year, first_kind(outline.kinds)
     is_other_roll = is_other_kind or outline.day != sitting.day
     if is_for_criticism(outline.kinds) and not is_for_criticism(sitting.kinds):
-        for item in sitting.items:
-            if not item.is_criticism:
-                item.is_criticism = True
-                item.bump()  # so that an open form does not remove the mark unseen
+        _mark_items_as_criticism(sitting)
+    # People are looked up again only if their name changes, since a name may be ambiguous.
     if outline.chair_name != meeting.chair_name:
         meeting.chair_id = None
     if outline.recorder_name != meeting.recorder_name:
         meeting.recorder_id = None
-    if not write_facts(meeting, outline, by=by):
-        return []
+    write_facts(meeting, outline, by=by)
     if old_series != new_series:
         for unit_record in (meeting, *sibling_records(meeting)):
             renumber(unit_record, old_series=old_series, new_series=new_series)
-    changes = _refresh_rolls(meeting, by, at) if is_other_roll else []
+    changes = _refresh_rolls(meeting, by=by, at=at) if is_other_roll else []
     meeting.chair_id = meeting.chair_id or on_roll(meeting, outline.chair_name)
     meeting.recorder_id = meeting.recorder_id or on_roll(meeting, outline.recorder_name)
     return changes
+
+
+def _mark_items_as_criticism(sitting: Sitting) -> None:
+    for item in sitting.items:
+        if not item.is_criticism:
+            item.is_criticism = True
+            item.bump()  # otherwise a form that is already open would remove the mark again
 
 
 def _shared_facts(facts: Outline | Sitting) -> tuple[object, ...]:
     return facts.title, facts.starts_at, facts.ends_at, facts.place, facts.online, facts.observers
 
 
-def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> bool:
-    """Store the facts and log the changes; return whether there are any."""
+def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> None:
+    """Store the facts and log the changes, if there are any."""
     sitting = meeting.sitting
     old_content = content_of(meeting)
     write_shared_facts(sitting, outline)
@@ -84,10 +88,9 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> boo
     if changes:
         sitting.bump()
         record("meeting.facts_changed", by=by, about=meeting, changes=changes)
-    return bool(changes)
 
 
-def _refresh_rolls(meeting: Meeting, by: Person | None, at: datetime) -> list[str]:
+def _refresh_rolls(meeting: Meeting, *, by: Person | None, at: datetime) -> list[str]:
     """Read the rolls of the sitting anew for its new day or kinds; return a sentence for each changed one."""
     sibling_ids = [unit_record.id for unit_record in sibling_records(meeting)]
     siblings = db.session.scalars(with_relations(select(Meeting).where(Meeting.id.in_(sibling_ids)))).unique()
@@ -109,7 +112,7 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
     siblings = sibling_records(meeting)
     sitting = meeting.sitting
     old_unit_name = meeting.unit.short_name
-    if db.session.scalar(select(Meeting.id).filter_by(sitting_id=sitting.id, unit_id=unit.id)):  # also a void one
+    if db.session.scalar(select(Meeting.id).filter_by(sitting_id=sitting.id, unit_id=unit.id)):  # void ones too
         raise RuleBroken(f"{unit.short_name}已经有这次会议的记录。", "unit_id")
     if sitting.event_id is not None:
         refuse_second_record(sitting.event_id, [unit])

@@ -22,6 +22,9 @@ from xiqiao.members.models import Post, PostKind
 from xiqiao.members.post_queries import committee_of, in_office
 from xiqiao.organisation.models import Unit
 
+#: A record may be begun this long before its meeting.
+EARLIEST_START = timedelta(hours=1)
+
 
 @dataclass(frozen=True)
 class Outline:
@@ -68,7 +71,7 @@ def outline_of(event: Event, units: Sequence[Unit]) -> Outline:
 def start_record(outline: Outline, *, event: Event | None = None, by: Person | None, at: datetime) -> list[Meeting]:
     """Begin a record, with one Meeting for each unit. Raises RuleBroken for impossible facts.
 
-    `by` is the recorder only of units for which they may record.
+    The acting person becomes the recorder of each unit for which they may record.
     """
     refuse_outline(outline, at)
     if event is not None:
@@ -108,7 +111,7 @@ def refuse_outline(outline: Outline, at: datetime) -> None:
         raise RuleBroken("请选择会议类别。", "kinds")
     if not outline.units:
         raise RuleBroken("请选择单位。", "units")
-    if outline.starts_at > at + timedelta(hours=1):
+    if outline.starts_at > at + EARLIEST_START:
         raise RuleBroken("会议还没有开，不能记录。要安排以后的会议，请用日历。", "day")
     if at - outline.starts_at > OLDEST_MEETING:
         raise RuleBroken("只能补录十年以内的会议。", "day")
@@ -164,15 +167,15 @@ def usual_chair(unit: Unit, outline: Outline) -> Post | None:
 
 
 def refuse_doubles(outline: Outline, *, is_another: bool, by: Person, corrected: Meeting | None = None) -> None:
-    """Raise RuleBroken if one of the units has a record of the same kind and day.
+    """Raise RuleBroken if a unit already has a record of the same kind and day, other than the `corrected` one.
 
-    `is_another`: the person confirmed that this is another meeting. `corrected`: the record that the outline corrects.
-    Only people who record for the unit are told which records these are.
+    The person can overrule this with `is_another`. The message names the records only to people who record for the
+    unit.
     """
     if is_another:
         return
     for unit in outline.units:
-        records = [record for record in records_like(unit, outline.kinds, outline.day) if record is not corrected]
+        records = [meeting for meeting in records_like(unit, outline.kinds, outline.day) if meeting is not corrected]
         if records:
             names = f"：{'；'.join(map(record_text, records))}" if verdict("record_meeting_at", by, unit) else ""
             sentence = (

@@ -29,26 +29,23 @@ from xiqiao.meetings.event_records import readable_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.forms import (
     PLACE_LENGTH,
-    ask_group,
+    NeededToFinalise,
     form_values,
     holding_units,
     kinds_field,
+    offer_groups,
     party_group_field,
-    required_at_the_end,
     whole_outline_in,
 )
-from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.policy import recording_units
-from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.queries import load_meeting, records_like, units_at, units_by_ids, usual_place
+from xiqiao.meetings.proposals import paste_minutes
+from xiqiao.meetings.queries import records_like, units_at, units_by_ids, usual_place
 from xiqiao.meetings.reading.facts import MeetingFacts, day_in, read_facts
 from xiqiao.meetings.reading.text import Minutes
 from xiqiao.meetings.rolls import groups_that_meet
 from xiqiao.meetings.views import bp, recorded_event, units_page
 from xiqiao.organisation.models import Unit
-
-required_at_the_end.field_flags = {"required": True}  # type: ignore[attr-defined]  # WTForms reads it
 
 
 class StartForm(Form):
@@ -64,8 +61,8 @@ class StartForm(Form):
         "日期", [not_blank("请填写日期。")], is_past=True, description="例如 昨天、上周五；没有粘贴记录的，不填就是今天"
     )
     starts = ClockField("开始", [not_blank("请填写开始时间。")], description="例如 19:30")
-    ends = ClockField("结束", [required_at_the_end, Optional()], description="还没有结束的不填", start_field="starts")
-    place = StringField("地点", [required_at_the_end, *PLACE_LENGTH])
+    ends = ClockField("结束", [NeededToFinalise(), Optional()], description="还没有结束的不填", start_field="starts")
+    place = StringField("地点", [NeededToFinalise(), *PLACE_LENGTH])
     online = text_field("线上方式", 100, hint="现场举行的不填")
     is_another = BooleanField("确实是另一次会议")
     group = party_group_field()
@@ -76,10 +73,11 @@ class StartForm(Form):
         description="粘贴在这里。日期、时间、地点不填的，照里面写的；还没有写的，不用填",
     )
 
-    def fill_in_from_text(self, since: date | None, place: str) -> None:
+    def fill_in_from_text(self, since: date | None, default_place: str) -> None:
         """Fill empty fields from the pasted minutes. Without minutes the day is today.
 
-        `since`: first day of the period for which a meeting is entered late. It decides the year of short dates.
+        For a meeting that is entered late, `since` is the first day of its period. It gives the year to dates that
+        have none.
         """
         text = without_marks(self.text.data or "")
         reference_day = since or today()
@@ -89,11 +87,11 @@ class StartForm(Form):
             (self.day, day),
             (self.starts, facts.starts),
             (self.ends, facts.ends),
-            (self.place, facts.place or place),
+            (self.place, facts.place or default_place),
         ):
             if value is not None and not "".join(field.raw_data or ()).strip():
                 field.data = value
-                field.raw_data = None
+                field.raw_data = None  # the validators then check `data`
         if not self.kinds.data:  # read from a heading such as 东一支部党员大会会议记录
             heading = text.strip().partition("\n")[0]
             self.kinds.data = [kind.id for kind in kinds() if kind.name in heading and heading.endswith("记录")]
@@ -108,16 +106,11 @@ def start(event_id: int) -> Response:
         is_writable = meeting.is_open and may("keep_meeting", meeting)
         return go("minutes.edit" if is_writable else "meeting.show", meeting_id=meeting.id)
     units = recording_units(event, current_user)
-    is_clear = len(units) == 1 and event.kinds and not groups_that_meet(units, event.kinds)
-    if not is_clear or records_like(units[0], event.kinds, event.day):
+    needs_choice = len(units) != 1 or not event.kinds or groups_that_meet(units, event.kinds)
+    if needs_choice or records_like(units[0], event.kinds, event.day):
         return go("meeting.new", event=event.id)
     (meeting,) = start_record(outline_of(event, units), event=event, by=current_user, at=now())
     return show_new_record(meeting)
-
-
-def own_record(meetings: Sequence[Meeting]) -> Meeting:
-    """Return the first record of a new sitting that this person keeps; the others are those of neighbours."""
-    return next(meeting for meeting in meetings if may("keep_meeting", meeting))
 
 
 def show_new_record(meeting: Meeting) -> Response:
@@ -127,10 +120,10 @@ def show_new_record(meeting: Meeting) -> Response:
 
 
 def units_and_event() -> tuple[list[Unit], Event | None]:
-    """Return units and event from the address. Without units the person still has to choose."""
+    """Return the units and the event that the query string names. No units means that the person must choose."""
     require("record_meetings")
-    if key := id_of(request.args.get("event", "")):
-        event = recorded_event(key)
+    if event_id := id_of(request.args.get("event", "")):
+        event = recorded_event(event_id)
         return recording_units(event, current_user), event
     unit = unit_from_query()
     if unit is not None:
@@ -145,34 +138,33 @@ def new() -> Response:
     since = late_since()
     if request.method == "POST":
         form = StartForm()
-        form.fill_in_from_text(since, place=usual_place(units[0]) if units else "")
+        form.fill_in_from_text(since, default_place=usual_place(units[0]) if units else "")
     else:
         if not units and "choose" not in request.args:  # the link 换单位 lists all units
             units = list(units_at(current_user.reach(*LOCAL)))
         if len(units) != 1 and event is None:
-            planned = units_to_plan_for(viewer_of(current_user))
+            all_units = units_to_plan_for(viewer_of(current_user))
             back = url_for("meeting.index"), "会议记录"
-            return units_page(heading="记录哪个单位的会议", units=planned, endpoint="meeting.new", back=back)
+            return units_page(heading="记录哪个单位的会议", units=all_units, endpoint="meeting.new", back=back)
         form = StartForm(data=initial_values(units, event))
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)
-    ask_group(form, units_by_ids(form.units.data or ()))
+    offer_groups(form, units_by_ids(form.units.data or ()))
     if form.accepts(lambda: _begin(form, event)):
         return show_new_record(form.made)
     return page("meetings/new.html", form.status, form=form, units=units, event=event, since=since)
 
 
 def _begin(form: StartForm, event: Event | None) -> Meeting:
-    outline = replace(
-        whole_outline_in(form, holding_units(form, units_by_ids(form.units.data or ()))), headings=[MINUTES]
-    )
+    """Begin the records of all ticked units, and return the first one that this person keeps."""
+    units = holding_units(form, units_by_ids(form.units.data or ()))
+    outline = replace(whole_outline_in(form, units), headings=[MINUTES])
     refuse_doubles(outline, is_another=form.is_another.data, by=current_user)
-    if outline.units and not any(may("record_meeting_at", unit) for unit in outline.units):
+    if units and not any(may("record_meeting_at", unit) for unit in units):
         raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
-    meeting = own_record(start_record(outline, event=event, by=current_user, at=now()))
-    if text := form.text.data:
-        item = next(item for item in meeting.sitting.items if item.is_minutes)
-        write_item(meeting, item, {"text": text}, drawn_from=item.version, by=current_user, at=now())
-        Proposals(load_meeting(meeting.id), with_criticism=True).take_people(by=current_user, at=now())
+    meetings = start_record(outline, event=event, by=current_user, at=now())
+    meeting = next(meeting for meeting in meetings if may("keep_meeting", meeting))
+    if form.text.data:
+        paste_minutes(meeting, form.text.data, by=current_user, at=now())
     return meeting
 
 

@@ -29,7 +29,7 @@ from xiqiao.organisation.models import Unit, UnitKind
 
 
 def unrecorded_events(unit_ids: Collection[int], kind_keys: Collection[str], since: date, at: datetime) -> list[Event]:
-    """Return the events of these kinds that these units and their 党小组 held until `at` without a record, by time."""
+    """Return the past events of these kinds for which these units or their 党小组 have no record, the oldest first."""
     parameters = {"units": [*unit_ids], "since": since, "now": at, "kinds": [*kind_keys]}
     events = db.session.scalars(_events_without_link(), parameters).all()
     if not events:
@@ -40,7 +40,7 @@ def unrecorded_events(unit_ids: Collection[int], kind_keys: Collection[str], sin
 
 
 def is_record_of(row: Any, event: Event) -> bool:
-    """Return whether a record without a link is probably of this event. `row`: of `_records_without_link`."""
+    """Return whether a row of `_records_without_link` is probably the record of this event."""
     most_days = timedelta(0) if row.source is Source.HERE else MOST_DAYS_FROM_EVENT
     is_of_kind = any(kind.key in row.kind_keys.split(",") for kind in event.kinds)
     return row.unit_id == event.unit_id and is_of_kind and abs(row.day - event.day) <= most_days
@@ -75,7 +75,7 @@ def _events_without_link() -> Select[Event]:
 
 
 def _is_of_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool]:
-    """SQL: of one of the `units`, or of a 党小组 there, which has no recorder of its own."""
+    """SQL: the unit is in the parameter `units`, or is a 党小组 of such a unit. Groups have no recorders."""
     in_groups = Unit.kind == UnitKind.PARTY_GROUP, Unit.parent_id.in_(bindparam("units", expanding=True))
     return or_(unit_id.in_(bindparam("units", expanding=True)), unit_id.in_(select(Unit.id).where(*in_groups)))
 
@@ -92,10 +92,10 @@ def _has_link(event: Event) -> bool:
 
 def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> None:
     """Link a record to its event. The text of the record does not change."""
-    if meeting.sitting.event_id not in (None, event.id):
-        raise RuleBroken("这份记录已经是另一次活动的。")
     if meeting.sitting.event_id == event.id:
         return
+    if meeting.sitting.event_id is not None:
+        raise RuleBroken("这份记录已经是另一次活动的。")
     refuse_event(event, [meeting.unit])
     meeting.sitting.event_id = event.id
     record("meeting.event_named", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
@@ -115,7 +115,7 @@ def unlink_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) ->
 
 
 def records_to_choose(event: Event) -> list[Meeting] | None:
-    """Return the records that may be of this event; None before its end and if a record is linked to it."""
+    """Return the records that could be linked to this event; None if the event needs no record now."""
     if event.ends_at > now() or event.state not in PUBLISHED_STATES or _has_link(event):
         return None
     records_nearby = without_void(select(Meeting)).where(

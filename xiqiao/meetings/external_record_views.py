@@ -20,7 +20,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.external_records import correct_entry, record_brief
-from xiqiao.meetings.forms import ask_group, form_values, holding_units, kinds_field, outline_in, party_group_field
+from xiqiao.meetings.forms import form_values, holding_units, kinds_field, offer_groups, outline_in, party_group_field
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import recorded_units
 from xiqiao.meetings.queries import kept_meeting
@@ -30,7 +30,7 @@ from xiqiao.meetings.views import units_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
-PEOPLE = NumberRange(0, 5000, "人数应在 0 到 5000 之间。")
+PEOPLE_RANGE = NumberRange(0, 5000, "人数应在 0 到 5000 之间。")
 #: Most records that can be ticked at once.
 MOST_ON_PLATFORM = 500
 
@@ -41,8 +41,8 @@ class BriefForm(Form):
     day = DayField("日期", [not_blank("请填写开会的日期。")], is_past=True)
     kinds = kinds_field("一次会同时是几类的，都勾上")
     group = party_group_field()
-    expected = IntegerField("应到人数", [Optional(), PEOPLE], description="不填的，按当天的名册")
-    present = IntegerField("实到人数", [not_blank("请填写实到人数。"), PEOPLE])
+    expected = IntegerField("应到人数", [Optional(), PEOPLE_RANGE], description="不填的，按当天的名册")
+    present = IntegerField("实到人数", [not_blank("请填写实到人数。"), PEOPLE_RANGE])
     kept_at = text_field("材料存放处", 100, "请写明纸质记录在哪里。", hint="例如：支部档案柜2026年会议记录本第12页")
     title = text_field("会议名称", 60, hint="不填就用类别作名称")
     starts = ClockField("开始时间", [Optional()], description="知道的才填，例如 19:30")
@@ -58,8 +58,8 @@ class RecordCorrectionForm(EditForm, BriefForm):
     """Form to correct a record that is kept elsewhere. Imported ones may lack figures and `kept_at`."""
 
     kinds = kinds_field(with_former=True)
-    expected = IntegerField("应到人数", [Optional(), PEOPLE])
-    present = IntegerField("实到人数", [Optional(), PEOPLE])
+    expected = IntegerField("应到人数", [Optional(), PEOPLE_RANGE])
+    present = IntegerField("实到人数", [Optional(), PEOPLE_RANGE])
     kept_at = text_field("材料存放处", 100)
 
 
@@ -68,38 +68,42 @@ briefs = Blueprint("external_brief", __name__, url_prefix="/meetings/briefs")
 
 @briefs.route("/new", methods=["GET", "POST"])
 def new() -> Response:
-    """Ask for the facts of a 简录, and first for the unit if the person has several. `?kind=`: ticked kind."""
+    """Ask for the facts of a 简录, and first for the unit if the person has several. `?kind=` preselects a kind."""
     require("record_meetings")
     unit = unit_from_query()
     if unit is None:
-        if request.method == "POST":
-            raise RuleBroken("请先选择单位。")
-        units = recorded_units(person_here())
-        if len(units) == 1:
-            return go("external_brief.new", unit=units[0].id)
-        duties_link = url_for("duty.index"), "应开会议", True
-        advice = "没有列出的单位，请在三级党建网络里打开它的页面，再点“应开会议”。"
-        return units_page(
-            heading="登记哪个单位的纸质记录",
-            units=units,
-            endpoint="external_brief.new",
-            back=duties_link,
-            advice=advice,
-        )
+        return _choose_unit()
     require("record_meeting_at", unit)
     form = BriefForm(data={"kinds": [kind.id for kind in kinds() if kind.key == request.args.get("kind")]})
-    ask_group(form, [unit])
+    offer_groups(form, [unit])
     if form.accepts(
         lambda: record_brief(
             form.outline(holding_units(form, [unit])), is_another=form.is_another.data, by=current_user, at=now()
         )
     ):
         say("已登记。")
-        by_roll = expected_by_roll(form.made.unit, form.made.sitting.kinds, form.made.day)
-        if by_roll not in (0, form.made.expected):
-            say(f"当天的名册应到 {by_roll} 人，登记的是 {form.made.expected} 人，请核对。", "warning")
-        return go("meeting.show", meeting_id=form.made.id)
+        meeting = form.made
+        roll_count = expected_by_roll(meeting.unit, meeting.sitting.kinds, meeting.day)
+        if roll_count and roll_count != meeting.expected:
+            say(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
+        return go("meeting.show", meeting_id=meeting.id)
     return page("meetings/brief_new.html", form.status, form=form, unit=unit_or_404(unit.id))
+
+
+def _choose_unit() -> Response:
+    if request.method == "POST":
+        raise RuleBroken("请先选择单位。")
+    units = recorded_units(person_here())
+    if len(units) == 1:
+        return go("external_brief.new", unit=units[0].id)
+    uses_history = True  # the link goes back in the browser where it can
+    return units_page(
+        heading="登记哪个单位的纸质记录",
+        units=units,
+        endpoint="external_brief.new",
+        back=(url_for("duty.index"), "应开会议", uses_history),
+        advice="没有列出的单位，请在三级党建网络里打开它的页面，再点“应开会议”。",
+    )
 
 
 entries = Blueprint("external_entry", __name__, url_prefix="/meetings/<int:meeting_id>/entry")
@@ -160,9 +164,9 @@ def index() -> Response:
     require("record_meetings")
     form = ListQuery.read()
     records = finalised_records(person_here(), is_ticked=form.ticked.data)
-    found = first_rows(records, form.number.data)
-    count = count_all(records, found, form.number.data)
-    return page("meetings/platform.html", form=form, found=found, count=count)
+    listing = first_rows(records, form.number.data)
+    count = count_all(records, listing, form.number.data)
+    return page("meetings/platform.html", form=form, listing=listing, count=count)
 
 
 @platform.post("")

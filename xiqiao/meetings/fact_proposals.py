@@ -28,7 +28,7 @@ def stored_outline(meeting: Meeting) -> Outline:
 
 
 def with_people_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
-    """Return the facts of a record with the people that its text names, except names that several people share."""
+    """Return the stored facts with the people that the text names. Unknown and ambiguous names are ignored."""
     return replace(
         stored_outline(meeting),
         chair_name=reading.chair if on_roll_or_beside(meeting, reading.chair) else meeting.chair_name,
@@ -40,11 +40,13 @@ def with_people_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
 def with_facts_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
     """Return the facts of a record with the people, times and place that its text names."""
     sitting = meeting.sitting
+    # "活动室" in the text does not replace the fuller "村委会二楼活动室".
+    has_other_place = bool(reading.place) and reading.place not in sitting.place and not sitting.online
     return replace(
         with_people_in_text(meeting, reading),
         starts_at=sitting.starts_at if reading.starts is None else at_minute(sitting.day, reading.starts),
         ends_at=sitting.ends_at if reading.ends is None else at_minute(sitting.day, reading.ends),
-        place=sitting.place if sitting.online or reading.place in sitting.place else reading.place,
+        place=reading.place if has_other_place else sitting.place,
     )
 
 

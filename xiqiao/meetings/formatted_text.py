@@ -8,10 +8,11 @@
     合计｜6168
     [/表格]
 
-The browser writes them when somebody pastes minutes from Word or WPS (`static/js/writing/pasted-text.js`). Drafts,
-versions and search see one plain text. Marks that are not written exactly so stay as they are, since somebody may have
-typed them. Within a table [换行] begins a line, and [并左] and [并上] join a cell to the one at its left or above it.
-Cells are divided by ｜, or by tabs as in a table that was pasted as plain text.
+The browser writes these marks when somebody pastes minutes from Word or WPS (`static/js/writing/pasted-text.js`), so
+drafts, versions and search need only plain text. Incomplete marks are shown as they were typed.
+
+Cells are separated by ｜ or by tabs. In a cell, [换行] begins a new line, [并左] joins the cell to its left neighbour,
+and [并上] joins it to the cell above.
 """
 
 import io
@@ -23,7 +24,7 @@ from itertools import groupby, product, takewhile
 from docx import Document
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
-from docx.shared import Emu, Twips
+from docx.shared import Twips
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run as WordRun
 
@@ -36,14 +37,17 @@ LINE_BREAK = "[换行]"
 JOINED_LEFT = "[并左]"
 JOINED_ABOVE = "[并上]"
 BOLD = re.compile(r"\[粗\]((?:(?!\[/?粗\]).)+)\[/粗\]")
-#: The lines between both marks, in which no other table begins.
+#: Captures the lines from [表格] to [/表格], provided that neither mark occurs in between.
 WHOLE_TABLE = re.compile(
     r"^{0}\[表格\]{0}\n((?:(?!{0}\[/?表格\]{0}$).*\n)*){0}\[/表格\]{0}$".format(r"[^\S\n]*"), re.MULTILINE
 )
-#: Beginning of a line of a list: • 1. 1、 （1） ① and a space.
-MARK = re.compile(r"(　*)(?:•|\d{1,3}[.、．)）]|[(（]\d{1,3}[)）]|[①-⑳]) \S")
+#: A line of a list begins with one of • 1. 1、 （1） ① and a space.
+LIST_MARK = re.compile(r"(　*)(?:•|\d{1,3}[.、．)）]|[(（]\d{1,3}[)）]|[①-⑳]) \S")
 #: Most columns of a table in Word.
 MOST_COLUMNS = 60
+#: Millimetres for a table inside a cell: its least width, and the margins of the cell.
+LEAST_NESTED_WIDTH = 40
+CELL_MARGINS = 4
 
 
 def blocks_of(text: str) -> list[Block]:
@@ -66,7 +70,7 @@ def without_marks(text: str) -> str:
 
 def _paragraphs(text: str) -> Iterator[Block]:
     """Yield paragraphs and lists. The depth of a line counts from the least indented one of its list."""
-    for is_list, group in groupby(text.split("\n"), lambda line: bool(MARK.match(line))):
+    for is_list, group in groupby(text.split("\n"), lambda line: bool(LIST_MARK.match(line))):
         lines = list(group)
         if is_list:
             depths = [len(line) - len(line.lstrip("　")) for line in lines]
@@ -84,7 +88,7 @@ def _runs(text: str) -> Runs:
 def _table(text: str) -> list[Block]:
     """Return the table of these lines, or plain lines if they cannot be one.
 
-    A cell covers the joined cells at its right and below it, unless somebody has typed into one of them.
+    A cell spans the joined cells to its right and below it, unless one of those contains text.
     """
     lines = [line for line in text.split("\n") if line.strip()]
     rows = [[cell.strip() for cell in re.split("\t" if "\t" in line else "｜", line)] for line in lines]
@@ -103,13 +107,13 @@ def _table(text: str) -> list[Block]:
             across = down = 1
             covered = covered[:1]
         cells |= dict.fromkeys(covered)
-        words = "" if texts[row][column] in (JOINED_LEFT, JOINED_ABOVE) else texts[row][column]
-        cells[row, column] = Cell(tuple(_runs(line.strip()) for line in words.split(LINE_BREAK)), across, down)
+        cell_text = "" if texts[row][column] in (JOINED_LEFT, JOINED_ABOVE) else texts[row][column]
+        cells[row, column] = Cell(tuple(_runs(line.strip()) for line in cell_text.split(LINE_BREAK)), across, down)
     return [Grid(tuple(tuple(cells[row, column] for column in range(width)) for row in range(len(texts))))]
 
 
 def _count_marks(mark: str, texts: Iterable[str]) -> int:
-    """Count how many of the texts are this mark before another one comes."""
+    """Count the leading texts that equal the mark."""
     return len(list(takewhile(mark.__eq__, texts)))
 
 
@@ -119,19 +123,19 @@ def form_texts(content: bytes) -> bytes:
     body = document.element.body
     for element in list(body.iter(qn("w:p"))):
         if _text(element) == TABLE:
-            _form_table(element)
+            _replace_table(element)
     for element in list(body.iter(qn("w:r"))):
-        _form_bold(element)
-    formed = io.BytesIO()
-    document.save(formed)
-    return formed.getvalue()
+        _replace_bold(element)
+    output = io.BytesIO()
+    document.save(output)
+    return output.getvalue()
 
 
 def _text(element: BaseOxmlElement) -> str:
     return Paragraph(element, NO_PARENT).text.strip()
 
 
-def _form_table(first: BaseOxmlElement) -> None:
+def _replace_table(first: BaseOxmlElement) -> None:
     """Replace the paragraphs from `first` to the end mark by a table. The last paragraph stays, empty."""
     lines = [first]
     while _text(lines[-1]) != TABLE_END:
@@ -145,7 +149,7 @@ def _form_table(first: BaseOxmlElement) -> None:
     file = WordFile()
     file.grid(grid, _width_of(first.getparent()))
     table = file.document.tables[0]._tbl
-    next(table.tblPr.iterchildren(qn("w:tblLayout"), qn("w:tblLook"))).addprevious(_borders())  # in Word's order
+    next(table.tblPr.iterchildren(qn("w:tblLayout"), qn("w:tblLook"))).addprevious(_borders())  # the schema's order
     first.addprevious(table)
     for line in lines[:-1]:
         line.getparent().remove(line)
@@ -153,12 +157,13 @@ def _form_table(first: BaseOxmlElement) -> None:
         lines[-1].remove(run)
 
 
-def _width_of(holder: BaseOxmlElement) -> int:
+def _width_of(parent: BaseOxmlElement) -> int:
     """Return the width for a table in millimetres: that of the text, or of the cell around it."""
-    width = holder.find(f"{qn('w:tcPr')}/{qn('w:tcW')}")
+    width = parent.find(f"{qn('w:tcPr')}/{qn('w:tcW')}")
     if width is None or width.get(qn("w:type")) != "dxa":
         return WIDTH
-    return min(WIDTH, max(40, int(Emu(Twips(int(width.get(qn("w:w"))))).mm) - 4))
+    cell_width = int(Twips(int(width.get(qn("w:w")))).mm)
+    return min(WIDTH, max(LEAST_NESTED_WIDTH, cell_width - CELL_MARGINS))
 
 
 def _borders() -> BaseOxmlElement:
@@ -168,7 +173,7 @@ def _borders() -> BaseOxmlElement:
     return new_element(f"<w:tblBorders>{''.join(lines)}</w:tblBorders>")
 
 
-def _form_bold(element: BaseOxmlElement) -> None:
+def _replace_bold(element: BaseOxmlElement) -> None:
     """Replace a run with marks by several runs, of which every second one is bold."""
     parts = BOLD.split(WordRun(element, NO_PARENT).text)
     if len(parts) == 1:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, ClassVar
 
 from wtforms.validators import Length
 
@@ -22,12 +22,17 @@ from xiqiao.organisation.models import Unit
 PLACE_LENGTH = [Length(max=100, message="地点最多 100 个字。")]
 
 
-def required_at_the_end(_form: Any, _field: Any) -> None:
-    """Mark a field as required for 定稿. It may stay empty before."""
+class NeededToFinalise:
+    """Validator that labels a field as required but accepts it empty, since only 定稿 needs the value."""
+
+    field_flags: ClassVar = {"required": True}
+
+    def __call__(self, _form: Any, _field: Any) -> None:
+        pass
 
 
 def kinds_field(hint: str = "", *, with_former: bool = False) -> TicksField:
-    """Make the field for the kinds of a meeting. `with_former`: also offer kinds that are not in use any more."""
+    """Make the field for the kinds of a meeting. Former kinds are those that the office has switched off."""
     return TicksField(
         "类别",
         [not_blank("请选择会议类别。")],
@@ -38,12 +43,12 @@ def kinds_field(hint: str = "", *, with_former: bool = False) -> TicksField:
 
 
 def party_group_field() -> TicksField:
-    """Make the field for 党小组. `ask_group` fills its choices."""
+    """Make the field for 党小组. `offer_groups` fills its choices."""
     return TicksField("哪个党小组", coerce=int, description="支部开的会不选", validate_choice=False)
 
 
-def ask_group(form: Form, units: Sequence[Unit]) -> None:
-    """Let the form ask which 党小组 held the meeting, unless its kinds are those of a branch."""
+def offer_groups(form: Form, units: Sequence[Unit]) -> None:
+    """Offer the 党小组 of these units in the form, unless the chosen kinds are meetings of a whole branch."""
     chosen_kinds = kinds_by_ids(form.kinds.data or [])
     groups = []
     if not chosen_kinds or groups_that_meet(units, chosen_kinds) or form.group.data:
@@ -52,7 +57,10 @@ def ask_group(form: Form, units: Sequence[Unit]) -> None:
 
 
 def holding_units(form: Form, units: Sequence[Unit]) -> list[Unit]:
-    """Return the units that held the meeting; a chosen 党小组 replaces its branch. Raises RuleBroken."""
+    """Return the units that held the meeting; a chosen 党小组 replaces its branch. Raises RuleBroken.
+
+    The only group of a branch need not be chosen.
+    """
     groups = groups_that_meet(units, kinds_by_ids(form.kinds.data or []))
     group_ids = set(form.group.data or ())
     if group_ids and not groups:
@@ -69,12 +77,13 @@ def holding_units(form: Form, units: Sequence[Unit]) -> list[Unit]:
 
 def form_values(sitting: Event | Sitting) -> dict[str, Any]:
     """Return the values of an event or a sitting for a form. An end at midnight is 24:00."""
+    ends = None if sitting.ends_at is None else (minute_of(sitting.ends_at) or 24 * 60)
     return {
         "title": sitting.title,
         "kinds": [kind.id for kind in sitting.kinds],
         "day": sitting.day,
         "starts": minute_of(sitting.starts_at),
-        "ends": minute_of(sitting.ends_at) or 24 * 60 if sitting.ends_at else None,
+        "ends": ends,
         "online": sitting.online,
     }
 

@@ -1,4 +1,4 @@
-"""Rules of the office with a line for each kind of meeting."""
+"""Types for rules of the office that are tables with a line for each kind of meeting, such as 会议频次."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -11,21 +11,20 @@ from xiqiao.calendar.models import Kind as MeetingKind
 from xiqiao.core.db import Labelled, db
 from xiqiao.rulebook.definitions import Choice, Number, RuleKind, Wording
 
-#: One line as it is stored: key of the kind, then the columns of the table.
+#: A stored line is the key of the kind, followed by the value of each column.
 KindLine = list[Any]
 MOST_LINES = 30
 
 
 @dataclass(frozen=True)
 class KindTable(RuleKind[Any]):
-    """Table with lines such as 读书会，30年: a kind of meeting and its values.
+    """Table with lines such as 读书会，30年: a kind of meeting and its values."""
 
-    `names`: function that maps keys of kinds to their present names; `columns`: the columns after the kind; `lines`:
-    height of the text box.
-    """
-
+    #: Returns the current name of each kind by its key.
     names: Callable[[], Mapping[str, str]]
+    #: The columns after the kind, by heading.
     columns: Mapping[str, RuleKind[Any]]
+    #: Height of the text box.
     lines: int = 8
 
     def parse(self, text: str) -> list[KindLine]:
@@ -42,7 +41,9 @@ class KindTable(RuleKind[Any]):
 
     def _row(self, number: int, line: str) -> KindLine:
         cells = re.split(r"[\t,，]", line, maxsplit=len(self.columns))
-        name, *cells_after_kind = cells if len(cells) > 1 else line.rsplit(maxsplit=len(self.columns))
+        if len(cells) == 1:  # separated by spaces instead
+            cells = line.rsplit(maxsplit=len(self.columns))
+        name, *cells_after_kind = cells
         if len(cells_after_kind) != len(self.columns):
             columns = "、".join(("类别", *self.columns))
             raise ValueError(f"第 {number} 行应有 {len(self.columns) + 1} 项，以逗号隔开：{columns}。")
@@ -72,7 +73,7 @@ class KindTable(RuleKind[Any]):
 
 
 def kind_names() -> dict[str, str]:
-    """Map keys to names of kinds, with former kinds, which old rules may contain."""
+    """Map the keys of kinds to their names. Former kinds are included, since old rules may name them."""
     names = select(MeetingKind.key, MeetingKind.name).order_by(MeetingKind.position, MeetingKind.id)
     return dict(db.session.execute(names).all())
 
@@ -108,5 +109,5 @@ class DutyTable(KindTable):
         super().__init__(names, columns, lines=14)
 
     def parse(self, text: str) -> list[KindLine]:
-        """Read the lines. Older tables lack the words in brackets of the last label."""
+        """Read the lines. The older label 有党小组的支部 is accepted too."""
         return super().parse(re.sub(r"有党小组的支部(?!（)", Debtors.GROUPS.label, text))

@@ -6,12 +6,12 @@ from datetime import datetime
 from sqlalchemy import exists, select
 
 from xiqiao.audit.record import actor_name, record
-from xiqiao.core.authority import Person, verdict
-from xiqiao.core.db import db
+from xiqiao.core.authority import Person, may, verdict
+from xiqiao.core.db import db, move_row
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.meetings.agenda import new_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
-from xiqiao.meetings.policy import mentions_criticism
+from xiqiao.meetings.policy import is_for_criticism, mentions_criticism
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.settings import WRITING_SPELL
 from xiqiao.meetings.votes.models import Vote
@@ -20,7 +20,7 @@ MOST_ITEMS = 60
 
 
 def why_shared_fixed(siblings: Sequence[Meeting]) -> str:
-    """Return why the shared content cannot be changed: another unit has settled its record. "" if it can."""
+    """Return a refusal if another unit has finalised its record of the same sitting, and "" otherwise."""
     reasons = (
         f"{sibling.unit.short_name}的记录{sibling.state.label}，共用的内容不能再改。"
         for sibling in siblings
@@ -30,7 +30,7 @@ def why_shared_fixed(siblings: Sequence[Meeting]) -> str:
 
 
 def refuse_fixed(meeting: Meeting) -> None:
-    """Raise RuleBroken if the record or another of the same meeting is settled."""
+    """Raise RuleBroken unless this record and all others of its sitting are open."""
     refuse_settled(meeting)
     refuse(why_shared_fixed(sibling_records(meeting)))
 
@@ -39,6 +39,11 @@ def only_item(meeting: Meeting) -> AgendaItem | None:
     """Return the only item of the agenda, besides the one that follows up earlier tasks; None if there are several."""
     items = [item for item in meeting.sitting.items if not item.followed]
     return items[0] if len(items) == 1 else None
+
+
+def may_add_items(meeting: Meeting) -> bool:
+    """Return whether the current person may add items, which requires the right to read them afterwards."""
+    return bool(may("read_criticism", meeting)) or not is_for_criticism(meeting.sitting.kinds)
 
 
 def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -> AgendaItem:
@@ -57,32 +62,38 @@ def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -
 def write_item(
     meeting: Meeting,
     item: AgendaItem,
-    texts: Mapping[str, object],
+    values: Mapping[str, object],
     *,
     drawn_from: int | None,
     by: Person | None,
     at: datetime,
 ) -> None:
-    """Store the text of an item. `texts`: new values by column; others stay as they are. Raises Outdated.
+    """Store new values for some columns of an item. Raises Outdated.
 
-    The first words that may be criticism tick 含批评意见, unless that would hide them from their writer.
+    When the text first looks like criticism, 含批评意见 is ticked, unless that would hide the item from its writer. A
+    run of autosaves by one person is logged once.
     """
     refuse_fixed(meeting)
-    if all(getattr(item, name) == value for name, value in texts.items()):
+    if all(getattr(item, name) == value for name, value in values.items()):
         return
     item.check_version(drawn_from)
     by_name = actor_name(by)
-    is_new_spell = item.changed_by_name != by_name or at - item.changed_at > WRITING_SPELL or item.version == 1
+    is_new_session = item.changed_by_name != by_name or at - item.changed_at > WRITING_SPELL or item.version == 1
     mentioned_before = mentions_criticism(item)
-    for name, value in texts.items():
+    for name, value in values.items():
         setattr(item, name, value)
     if mentions_criticism(item) and not mentioned_before and (by is None or verdict("read_criticism", by, meeting)):
         item.is_criticism = True
     item.changed_at = at
     item.changed_by_name = by_name
     item.bump()
-    if is_new_spell:
+    if is_new_session:
         record("meeting.item_written", by=by, about=meeting, number=item.position)
+
+
+def move_item(meeting: Meeting, item: AgendaItem, step: int) -> None:
+    refuse_fixed(meeting)
+    move_row(meeting.sitting.items, item, step)
 
 
 def remove_item(meeting: Meeting, item: AgendaItem, *, by: Person | None) -> None:

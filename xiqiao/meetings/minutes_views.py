@@ -16,7 +16,7 @@ from wtforms.validators import Length, Optional
 from xiqiao.calendar.queries import default_title, kinds_by_ids
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import find_or_404, move_row
+from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, ReadBy, ReadByFew, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
@@ -24,15 +24,16 @@ from xiqiao.core.idempotency import set_hidden_value
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants_part
 from xiqiao.core.text import moment
+from xiqiao.meetings.absence_ticks import absences_answer, roll_ticks, ticked_sheet
 from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason
-from xiqiao.meetings.attendance_views import absences_answer, attendance_answer, roll_ticks, save_marks, ticked_sheet
+from xiqiao.meetings.attendance_views import attendance_answer, save_marks
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
-from xiqiao.meetings.forms import PLACE_LENGTH, form_values, kinds_field, required_at_the_end, whole_outline_in
-from xiqiao.meetings.minutes import add_item, refuse_fixed, remove_item, why_shared_fixed, write_item
+from xiqiao.meetings.forms import PLACE_LENGTH, NeededToFinalise, form_values, kinds_field, whole_outline_in
+from xiqiao.meetings.minutes import add_item, may_add_items, move_item, remove_item, why_shared_fixed, write_item
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
-from xiqiao.meetings.policy import holds_criticism, is_for_criticism
+from xiqiao.meetings.policy import holds_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
     EDITED_RELATIONS,
@@ -63,11 +64,11 @@ class FactsForm(EditForm):
     kinds = kinds_field(with_former=True)
     day = DayField("日期", [not_blank("请填写日期。")], is_past=True)
     starts = ClockField("开始", [not_blank("请填写开始时间。")])
-    ends = ClockField("结束", [required_at_the_end, Optional()], start_field="starts")
-    place = StringField("地点", [required_at_the_end, *PLACE_LENGTH])
+    ends = ClockField("结束", [NeededToFinalise(), Optional()], start_field="starts")
+    place = StringField("地点", [NeededToFinalise(), *PLACE_LENGTH])
     online = text_field("线上方式", 100)
-    chair_name = StringField("主持人", [required_at_the_end, Length(max=40, message="最多 40 个字。")])
-    recorder_name = StringField("记录人", [required_at_the_end, Length(max=40, message="最多 40 个字。")])
+    chair_name = StringField("主持人", [NeededToFinalise(), Length(max=40, message="最多 40 个字。")])
+    recorder_name = StringField("记录人", [NeededToFinalise(), Length(max=40, message="最多 40 个字。")])
     observers = text_field("列席", 2000, hint="每行一人：姓名、单位、职务", rows=3)
 
     def outline(self, meeting: Meeting) -> Outline:
@@ -92,7 +93,7 @@ class ItemForm(EditForm):
     is_unfinished = BooleanField("没有议完，下次会议继续")
     is_criticism = BooleanField("含批评意见，只给本支部和党建办看", description="里面的表决和任务要自己登记")
 
-    def texts(self) -> dict[str, object]:
+    def column_values(self) -> dict[str, object]:
         return {
             "title": self.title.data,
             "text": self.text.data,
@@ -120,9 +121,9 @@ class TaskForm(EditForm):
     problem = text_field("整改：查出的问题", 300, hint="填了就列入整改清单")
 
     @classmethod
-    def with_hints(cls, *, is_criticism: bool, **more: Any) -> Self:
-        """Make the form. `is_criticism`: add hints that say who will read the fields."""
-        form = cls(**more)
+    def with_hints(cls, *, is_criticism: bool, **form_arguments: Any) -> Self:
+        """Make the form. For a task from criticism, hints say who will be able to read each field."""
+        form = cls(**form_arguments)
         if is_criticism:
             form.text.description = ReadBy("上级也看得到这一句，不写批评的话和家事")
             form.problem.description = ReadByFew("填了就列入整改清单，只给本支部和党建办看")
@@ -135,7 +136,7 @@ class TaskForm(EditForm):
         )
 
 
-def facts_as_form(meeting: Meeting) -> dict[str, Any]:
+def facts_values(meeting: Meeting) -> dict[str, Any]:
     sitting = meeting.sitting
     return form_values(sitting) | {
         "version": sitting.version,
@@ -150,13 +151,8 @@ def facts_answer(meeting: Meeting, form: FactsForm) -> FormAnswer:
     return FormAnswer(id="facts", draft=f"meeting:{meeting.id}:facts", form=form, drawn_from=meeting.sitting.version)
 
 
-def facts_as_stored(meeting: Meeting) -> FormAnswer:
-    return facts_answer(meeting, FactsForm(formdata=None, data=facts_as_form(meeting)))
-
-
-def may_add_items(meeting: Meeting) -> bool:
-    """Return whether the person may add items, which takes the right to read them afterwards."""
-    return bool(may("read_criticism", meeting)) or not is_for_criticism(meeting.sitting.kinds)
+def stored_facts_answer(meeting: Meeting) -> FormAnswer:
+    return facts_answer(meeting, FactsForm(formdata=None, data=facts_values(meeting)))
 
 
 def item_prefix(item: AgendaItem) -> str:
@@ -170,11 +166,11 @@ def item_answer(item: AgendaItem, form: ItemForm) -> FormAnswer:
     )
 
 
-def item_as_stored(item: AgendaItem) -> FormAnswer:
+def stored_item_answer(item: AgendaItem) -> FormAnswer:
     return item_answer(item, ItemForm(formdata=None, obj=item, prefix=item_prefix(item)))
 
 
-def people_part(meeting: Meeting, absences: FormAnswer) -> dict[str, Any]:
+def absences_context(meeting: Meeting, absences: FormAnswer) -> dict[str, Any]:
     """Return the values of the template `_absences.html`."""
     ticks = list(roll_ticks(meeting, absences.form))
     return {"absences": absences, "ticks": ticks, "reasons": list(AbsenceReason)}
@@ -188,15 +184,15 @@ def minutes_page(
     changed_item: FormAnswer | None = None,
     new_item: NewItemForm | None = None,
 ) -> Response:
-    """Show the page on which the record is written. The parameters are refused forms, shown as they were typed."""
-    facts = facts or facts_as_stored(meeting)
+    """Show the page on which the record is written. A form that is passed in was refused and keeps its values."""
+    facts = facts or stored_facts_answer(meeting)
     absences = absences or absences_answer(meeting)
     new_item = new_item or NewItemForm(formdata=None)
     items_with_forms = []
     for item in meeting.sitting.items:
         if not item.is_criticism or may("read_criticism", meeting):
             is_changed = changed_item is not None and changed_item.id == f"item{item.id}"
-            items_with_forms.append((item, changed_item if is_changed else item_as_stored(item)))
+            items_with_forms.append((item, changed_item if is_changed else stored_item_answer(item)))
     siblings = sibling_records(meeting)
     forms = [facts.form, absences.form, new_item, *([changed_item.form] if changed_item else [])]
     return page(
@@ -205,7 +201,7 @@ def minutes_page(
         meeting=meeting,
         sitting=meeting.sitting,
         facts=facts,
-        new=new_item,
+        new_item_form=new_item,
         minutes_title=MINUTES,
         items_with_forms=items_with_forms,
         may_add_items=may_add_items(meeting),
@@ -214,7 +210,7 @@ def minutes_page(
         siblings=siblings,
         task_form=TaskForm.with_hints(is_criticism=holds_criticism(meeting), formdata=None),
         is_minutes_page=True,
-        **people_part(meeting, absences),
+        **absences_context(meeting, absences),
     )
 
 
@@ -234,15 +230,15 @@ def mark_absent(meeting_id: int) -> Response:
     if saves_itself():
         answer = attendance_answer(meeting, "absences", form, marks=read_marks(), saved_at=now())
         return save_response(answer, lambda: redirect, meeting)
-    context = people_part(meeting, absences_answer(meeting, saved_at=now()))
+    context = absences_context(meeting, absences_answer(meeting, saved_at=now()))
     attendance_part = part("meetings/_absences.html", redirect, meeting=meeting, **context)
     return swap_into(with_updated_parts(attendance_part, meeting), "#attendance")
 
 
 def restore_day_and_kinds(form: FactsForm, sitting: Sitting) -> str:
-    """Put day and kinds back to the stored values, since only the button may change the roll.
+    """Reset day and kinds in the form, since an autosave must not change the roll.
 
-    Return a sentence about the unsaved values; "" if they are equal.
+    Return a sentence that names the fields whose typed values were dropped, or "" if there are none.
     """
     kind_ids = [kind.id for kind in sitting.kinds]
     unsaved_labels = []
@@ -257,7 +253,7 @@ def restore_day_and_kinds(form: FactsForm, sitting: Sitting) -> str:
 
 @bp.get("/facts")
 def facts(meeting_id: int) -> Response:
-    """Redirect from the former page of the facts."""
+    """Redirect from the address that the facts had in older releases."""
     return go("minutes.edit", meeting_id=kept_meeting(meeting_id).id, _anchor="facts")
 
 
@@ -265,9 +261,9 @@ def facts(meeting_id: int) -> Response:
 def save_facts(meeting_id: int) -> Response:
     """Save the facts. Only the button changes day or kind, which reads the roll anew."""
     meeting = kept_meeting(meeting_id)
-    stored = facts_as_form(meeting)
-    form = FactsForm(data=stored)
-    # The button that resolves a conflict has no `act` either.
+    stored_values = facts_values(meeting)
+    form = FactsForm(data=stored_values)
+    # Like an autosave, the button that resolves a conflict sends no `act`.
     is_autosave = saves_itself() and wants_part() and not has_resolved_conflict(form)
     drawn_from = form.version.data
     unsaved_text = ""
@@ -279,7 +275,7 @@ def save_facts(meeting_id: int) -> Response:
         lambda: change_facts(
             meeting, form.outline(meeting), by=current_user, at=now(), drawn_from=version_to_replace(form)
         ),
-        SimpleNamespace(**stored),  # no single row has all values of the form
+        SimpleNamespace(**stored_values),  # no single row has all values of the form
     ):
         meeting = kept_meeting(meeting_id)
         answer = replace(facts_answer(meeting, form), drawn_from=drawn_from)
@@ -296,13 +292,13 @@ def save_facts(meeting_id: int) -> Response:
 
 @bp.get("/changes")
 def changes(meeting_id: int) -> Response:
-    """Answer open pages of earlier versions, which ask here for changes by others."""
+    """Answer pages of older releases that are still open and poll this address."""
     kept_agenda(meeting_id)
     return Response(status=204)
 
 
 def readable_item(meeting: Meeting, item_id: int) -> AgendaItem:
-    """Return an item of the agenda; one of criticism only to people who may read that."""
+    """Return an item of the agenda. Abort if it is criticism and the person may not read that."""
     item = find_or_404(meeting.sitting.items, item_id)
     if item.is_criticism:
         require("read_criticism", meeting)
@@ -331,10 +327,12 @@ def add(meeting_id: int) -> Response:
 
 def item_response(meeting: Meeting, item: AgendaItem, template: str, target: str, swap: str) -> Response:
     """Show the stored form of one item."""
-    answer = item_as_stored(item)
+    answer = stored_item_answer(item)
     redirect = go("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
-    new = NewItemForm(formdata=None)
-    return swap_into(part(template, redirect, meeting=meeting, item=item, answer=answer, new=new), target, swap)
+    response = part(
+        template, redirect, meeting=meeting, item=item, answer=answer, new_item_form=NewItemForm(formdata=None)
+    )
+    return swap_into(response, target, swap)
 
 
 @bp.post("/items/<int:item_id>")
@@ -352,9 +350,11 @@ def save(meeting_id: int, item_id: int) -> Response:
         return item_response(meeting, item, "meetings/_item.html", target=f"#item{item.id}", swap="outerHTML")
     form = ItemForm(obj=item, prefix=item_prefix(item))
     drawn_from = form.version.data
-    readings = text_readings(meeting) if is_page_up_to_date(item, form) else None
+    old_readings = text_readings(meeting) if has_just_saved(item, form) else None
     if not form.accepts(
-        lambda: write_item(meeting, item, form.texts(), by=current_user, at=now(), drawn_from=version_to_replace(form)),
+        lambda: write_item(
+            meeting, item, form.column_values(), by=current_user, at=now(), drawn_from=version_to_replace(form)
+        ),
         item,
     ):
         meeting = kept_meeting(meeting_id)
@@ -363,15 +363,15 @@ def save(meeting_id: int, item_id: int) -> Response:
     has_new_criticism = item.is_criticism and not form.is_criticism.data
     form.is_criticism.data = item.is_criticism
     answer = replace(item_answer(item, form), saved_at=now(), has_new_criticism=has_new_criticism)
-    has_news = readings is None or readings != text_readings(meeting)
-    if has_news:
+    needs_new_hints = old_readings is None or old_readings != text_readings(meeting)
+    if needs_new_hints:
         load_relations(meeting)
     redirect = go("minutes.edit", meeting_id=meeting.id, _anchor=answer.id)
-    return save_response(answer, lambda: redirect, meeting if has_news else None)
+    return save_response(answer, lambda: redirect, meeting if needs_new_hints else None)
 
 
-def is_page_up_to_date(item: AgendaItem, form: ItemForm) -> bool:
-    """Return whether the hints on the page are of this minute, and the item was not changed by others since."""
+def has_just_saved(item: AgendaItem, form: ItemForm) -> bool:
+    """Return whether this person saved the item within the current minute, and nobody has saved it since."""
     is_last_writer = form.version.raw_data == [str(item.version)] and item.changed_by_name == current_user.name
     return is_last_writer and moment(item.changed_at) == moment(now())
 
@@ -380,8 +380,7 @@ def is_page_up_to_date(item: AgendaItem, form: ItemForm) -> bool:
 def move(meeting_id: int, item_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     item = readable_item(meeting, item_id)
-    refuse_fixed(meeting)
-    move_row(meeting.sitting.items, item, -1 if request.form.get("step") == "up" else 1)
+    move_item(meeting, item, step=-1 if request.form.get("step") == "up" else 1)
     return go("minutes.edit", meeting_id=meeting.id, _anchor=f"item{item.id}")
 
 
@@ -403,7 +402,7 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
     act = request.form.get("act")
     if act == "refuse":
         proposals.refuse(key)
-    elif act == "undo":  # button of an earlier version
+    elif act == "undo":  # sent by pages of older releases
         raise RuleBroken("已经记入的，请在表决、任务、到会情况里更正或者撤回。")
     else:
         proposals.take(key, by=current_user, at=now())
@@ -414,9 +413,9 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
         "meetings/_proposal_answered.html",
         redirect,
         meeting=meeting,
-        facts=facts_as_stored(meeting) if mention and isinstance(mention.fact, MeetingFacts) else None,
+        facts=stored_facts_answer(meeting) if mention and isinstance(mention.fact, MeetingFacts) else None,
         task_form=TaskForm.with_hints(is_criticism=holds_criticism(meeting), formdata=None),
         is_minutes_page=True,
-        **people_part(meeting, absences_answer(meeting)),
+        **absences_context(meeting, absences_answer(meeting)),
     )
     return swap_into(response, "#proposals")

@@ -27,10 +27,7 @@ FOLLOW_UP = "上次会议议定事项落实情况"
 
 
 class RecordFile(Model):
-    """File of a record. `words`: caption of a photograph, None for other files.
-
-    `upload_id`: phone upload that sent it; None for a file from a desk.
-    """
+    """File of a record."""
 
     __tablename__ = "meeting_file"
     __table_args__ = (Index("ix_meeting_file_meeting", "meeting_id", "position"), NUMBERS_ONCE)
@@ -40,17 +37,16 @@ class RecordFile(Model):
     position: Mapped[int]
     added_at: Mapped[datetime]
     added_by_name: Mapped[str] = mapped_column(String(64))
+    #: None unless a phone sent the file.
     upload_id: Mapped[int | None] = mapped_column(ForeignKey("meeting_phone_upload.id"))
+    #: Caption of a photograph; None for other files.
     words: Mapped[str | None] = mapped_column(String(60))
 
     file: Mapped[File] = relationship(lazy="raise_on_sql")
 
 
 class PhoneUpload(Model):
-    """Permission to send photographs from a phone. Its code is not stored (core/ids.py).
-
-    `device_digest`: hash of the phone that sent the first photograph. The code works on no other phone.
-    """
+    """Permission to send photographs from a phone. Its code is derived, not stored (core/ids.py)."""
 
     __tablename__ = "meeting_phone_upload"
     __table_args__ = (
@@ -63,6 +59,7 @@ class PhoneUpload(Model):
     issued_at: Mapped[datetime]
     issued_by_id: Mapped[int] = mapped_column(ForeignKey("account.id"))
     expires_at: Mapped[datetime]
+    #: Hash of the phone that sent the first photograph. The code then works on no other phone.
     device_digest: Mapped[str | None] = mapped_column(String(64))
     closed_at: Mapped[datetime | None]
     closed_because: Mapped[str | None] = mapped_column(String(40))
@@ -136,7 +133,7 @@ class Sitting(Model, Versioned):
     ends_at: Mapped[datetime | None]
     place: Mapped[str] = mapped_column(String(100), default="")
     online: Mapped[str] = mapped_column(String(100), default="")
-    #: 列席: guests who are on no roll, one a line: 姓名、单位、职务.
+    #: 列席: guests who are on no roll, one per line: 姓名、单位、职务.
     observers: Mapped[str] = mapped_column(Text, default="")
 
     event: Mapped[Event | None] = relationship(lazy="raise_on_sql")
@@ -159,10 +156,7 @@ class Sitting(Model, Versioned):
 
 
 class Task(Model, Versioned):
-    """任务. It stays on the agenda of the unit's next meetings until it is closed.
-
-    `problem`: the problem that a 整改 task solves; `target_*`: reference to the matter or project that it became.
-    """
+    """任务. It stays on the agenda of the unit's next meetings until it is closed."""
 
     __table_args__ = (
         Index("ix_task_unit", "unit_id", "closed_on"),
@@ -176,9 +170,10 @@ class Task(Model, Versioned):
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
     item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id", ondelete="SET NULL"))
     text: Mapped[str] = mapped_column(String(300))
+    #: The problem that a 整改 task solves; empty for other tasks.
     problem: Mapped[str] = mapped_column(String(300), default="")
     owner_name: Mapped[str] = mapped_column(String(40))
-    #: Former owners, each with the first day of the next owner. Papers of earlier days name them.
+    #: Pairs of the day of a handover and the name of the owner before it, for papers about earlier days.
     owners_before: Mapped[list[tuple[str, str]] | None] = mapped_column(JsonText)
     due_on: Mapped[date | None]
     #: Day on which it was done or dropped, and the outcome.
@@ -186,6 +181,7 @@ class Task(Model, Versioned):
     closing_note: Mapped[str] = mapped_column(String(300), default="")
     #: Closed because its record was declared void. It is reopened with the record.
     is_void: Mapped[bool] = mapped_column(default=False)
+    #: Reference to the matter or project that the task became.
     target_kind: Mapped[str | None] = mapped_column(String(32))
     target_id: Mapped[int | None]
     target_title: Mapped[str] = mapped_column(String(100), default="")
@@ -230,7 +226,6 @@ class Task(Model, Versioned):
 
     @property
     def target(self) -> Reference | None:
-        """Return the matter or project that the task became, if any."""
         if self.target_kind is None or self.target_id is None:
             return None
         return Reference(self.target_kind, self.target_id, self.target_title)
@@ -257,11 +252,7 @@ class TaskNote(Model):
 
 
 class AgendaItem(Model, Versioned):
-    """议题. Pasted minutes are a single item with only a `text`.
-
-    `points`: speeches, one a line (`张三：…`); `decision`: 决议, empty if the item was for information only;
-    `is_criticism`: 批评与自我批评, which only the branch and the office may read.
-    """
+    """议题. Pasted minutes are a single item with only a `text`."""
 
     __table_args__ = (Index("ix_agenda_item_sitting", "sitting_id", "position"), NUMBERS_ONCE)
 
@@ -270,8 +261,11 @@ class AgendaItem(Model, Versioned):
     title: Mapped[str] = mapped_column(String(100))
     presenter: Mapped[str] = mapped_column(String(40), default="")
     text: Mapped[str] = mapped_column(Text, default="")
+    #: Speeches, one per line: 张三：同意先修水渠.
     points: Mapped[str] = mapped_column(Text, default="")
+    #: 决议; empty if the item was for information only.
     decision: Mapped[str] = mapped_column(Text, default="")
+    #: 批评与自我批评, which only the branch and the office may read.
     is_criticism: Mapped[bool] = mapped_column(default=False)
     #: 未完: the next meeting of this kind has the item on its agenda again.
     is_unfinished: Mapped[bool] = mapped_column(default=False)
@@ -319,7 +313,7 @@ class Meeting(Model, Versioned):
     day: Mapped[date]
     state: Mapped[MeetingState] = mapped_column(default=MeetingState.DRAFT)
     source: Mapped[Source] = mapped_column(default=Source.HERE)
-    #: 第几次, given at 定稿 (`queries.numbers_of`).
+    #: 第几次, given at 定稿 (`numbering.numbers_of`).
     number: Mapped[int | None]
     #: Numbers under which a record was printed before it moved to another year or kind: year, first kind and number.
     numbers_before: Mapped[list[tuple[int, int, int]] | None] = mapped_column(JsonText)
@@ -372,7 +366,7 @@ class Meeting(Model, Versioned):
 
     @property
     def roll(self) -> list[Attendance]:
-        """Return the people of the record. A talk among a few has only the marked people, once there are any."""
+        """Return the people on the record. For a talk, these are only the marked people, once there are any."""
         marked_lines = [line for line in self.attendance if line.presence is not None]
         return marked_lines if marked_lines and self.sitting.is_for_some else self.attendance
 

@@ -1,12 +1,13 @@
 """Steps that follow 定稿 of a record (docs/rules.md#what-a-vote-leads-to).
 
-The program does not know when the upper committee approves a decision. People then enter it in the register.
+Decisions on people need the approval of the upper committee, which is given outside this system. The steps therefore
+only link to the forms of the register.
 """
 
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import url_for
 from sqlalchemy import select
@@ -34,17 +35,26 @@ ADMISSION_SOURCE = f"{CHARTER}第五条：支部大会通过后，报上级党�
 PROBATION_SOURCE = f"{CHARTER}第七条：支部大会通过后，报上级党组织批准"
 PAPERS_SOURCE = "《中国共产党发展党员工作细则》：支部大会决议写入入党志愿书，报上级党委审批"
 ELECTION_SOURCE = "《中国共产党支部工作条例（试行）》第六章：委员报上级党组织备案，书记、副书记报批准"
-#: Kind of decision → fact to register after the approval, text of the step, label of its button.
-FACTS_TO_REGISTER = {
-    CONFIRMATION: (FactKind.CONFIRMED, "{}转正", "登记转正"),
-    EXTENSION: (FactKind.PROBATION_EXTENDED, "延长{}的预备期", "登记延长预备期"),
-    DISMISSAL: (FactKind.LEFT_PARTY, "取消{}的预备党员资格", "登记出党"),
+
+
+class Registration(NamedTuple):
+    """Fact to register once a decision is approved. The name of the member replaces {} in the text."""
+
+    fact_kind: FactKind
+    text: str
+    button_label: str
+
+
+REGISTRATIONS = {
+    CONFIRMATION: Registration(FactKind.CONFIRMED, "{}转正", "登记转正"),
+    EXTENSION: Registration(FactKind.PROBATION_EXTENDED, "延长{}的预备期", "登记延长预备期"),
+    DISMISSAL: Registration(FactKind.LEFT_PARTY, "取消{}的预备党员资格", "登记出党"),
 }
 
 
 @dataclass(frozen=True)
 class RecordStep:
-    """Step after 定稿. `action`: label of its button; `url`: page on which it is done; `source`: rule behind it."""
+    """Step after 定稿, with the label and address of its button and the regulation that is its source."""
 
     text: str
     action: str = ""
@@ -80,43 +90,47 @@ def _decision_steps(meeting: Meeting) -> Iterator[RecordStep]:
         yield _committee_step(meeting, committee)
         elections = [vote for vote in elections if vote.decision_key == OFFICERS]
     for vote in elections:
-        kind = post_elected(vote.subject)
+        kind = _post_elected(vote.subject)
         yield from (_post_step(meeting, name, kind) for name in names_elected([vote]))
 
 
 def _is_of_delegates(subject: str) -> bool:
     """Return whether an election is of delegates to a congress, who get no post in the branch.
 
-    Only its subject tells. A subject that also names a post counts as an election to that post.
+    No column says so, and the subject is the only clue. A wrong guess only adds or omits a suggested step.
     """
     return bool(re.search("代表|党代", subject)) and not re.search("委员|支委|书记", subject)
 
 
 def _person_steps(meeting: Meeting, vote: Vote) -> Iterator[RecordStep]:
     """Yield the steps after a vote on a person: the papers, then the entry in the register."""
-    entry = None
+    register_step = None
     if vote.decision_key == ADMISSION:
-        entry = _admission_step(meeting, vote)
+        register_step = _admission_step(meeting, vote)
     elif vote.member_id:
-        entry = _probation_step(meeting, vote)
+        register_step = _probation_step(meeting, vote)
     url = url_for("meeting_document.index", meeting_id=meeting.id, _anchor="votes")
     text = f"把大会决议写入{vote.person_name}的入党志愿书，连同请示报上级党委"
     yield RecordStep(
-        text, action="打印决议、请示", url=url, source=PAPERS_SOURCE, is_done=entry is not None and entry.is_done
+        text,
+        action="打印决议、请示",
+        url=url,
+        source=PAPERS_SOURCE,
+        is_done=register_step is not None and register_step.is_done,
     )
-    if entry:
-        yield entry
+    if register_step:
+        yield register_step
 
 
 def _probation_step(meeting: Meeting, vote: Vote) -> RecordStep:
     member = db.session.scalars(
         select(Member).where(Member.id == vote.member_id).options(joinedload(Member.branch))
     ).one()
-    kind, text, action = FACTS_TO_REGISTER[vote.decision_key]
+    kind, text, action = REGISTRATIONS[vote.decision_key]
     arguments = {"member_id": member.id, "kind": kind.value, "basis": _basis(meeting)}
     url = url_for("member_fact.add", **arguments) if may("keep_member", member) else ""
     facts = valid_facts(facts_of(member.id), kind)
-    # 转正 counts from the end of the 预备期, which may be before the meeting. An extension so early is another one.
+    # 转正 is dated to the end of the 预备期, which may precede the meeting. Other facts cannot be that early.
     is_done = bool(facts) if kind is FactKind.CONFIRMED else any(fact.since >= meeting.day for fact in facts)
     return RecordStep(
         f"报上级党委批准{text.format(member.name)}，批准后登记",
@@ -143,7 +157,7 @@ def _admission_step(meeting: Meeting, vote: Vote) -> RecordStep:
     )
 
 
-def post_elected(subject: str) -> PostKind | None:
+def _post_elected(subject: str) -> PostKind | None:
     """Return the post that an election fills; None if it fills both 书记 and 副书记."""
     titles = set(re.findall("副?书记", subject))
     if not titles:

@@ -12,29 +12,34 @@ from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.statements import Rows
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, sitting_to_kind
 
+NO_KIND = 0
+
 
 def first_kind(kinds: Iterable[Kind]) -> int:
-    """Return the id of the kind by which a meeting is numbered; 0 if it has none."""
-    return min(((kind.position, kind.id) for kind in kinds), default=(0, 0))[1]
+    """Return the id of the kind by which a meeting is numbered; `NO_KIND` if it has none."""
+    first = min(kinds, key=lambda kind: (kind.position, kind.id), default=None)
+    return first.id if first else NO_KIND
 
 
 def numbers_of(meetings: Iterable[Meeting]) -> dict[int, int]:
-    """Map records to 第几次: the number within a series, which is a unit, a year and a first kind.
+    """Map ids of records to 第几次. Records of one unit, year and first kind form a series of numbers.
 
-    A finalised record keeps its number, also when it is reopened, void or moved, and no other record gets it. Records
-    kept elsewhere take the free numbers by day, open ones the next.
+    A record that was finalised keeps its number even if it is reopened, voided or moved, and no other record gets
+    that number. Records that are kept elsewhere fill the gaps in the order of their days. Drafts follow the highest
+    number.
     """
-    asked_meetings = list(meetings)
-    if not asked_meetings:
+    meetings = list(meetings)
+    if not meetings:
         return {}
-    rows = db.session.execute(_numbered_records(asked_meetings)).all()
+    rows = db.session.execute(_numbered_records(meetings)).all()
     moved_numbers = grouped_rows(
         ((row.unit_id, year, kind_id), number) for row in rows for year, kind_id, number in row.numbers_before or ()
     )
+    records_by_series = grouped_rows(((row.unit_id, row.year, row.first_kind), row) for row in rows)
     numbers = dict[int, int]()
-    for series, records in grouped_rows(((row.unit_id, row.year, row.first_kind), row) for row in rows).items():
+    for series, records in records_by_series.items():
         numbers |= _assign_numbers(records, moved_numbers=set(moved_numbers[series]))
-    return {meeting.id: numbers[meeting.id] for meeting in asked_meetings if meeting.id in numbers}
+    return {meeting.id: numbers[meeting.id] for meeting in meetings if meeting.id in numbers}
 
 
 def _numbered_records(meetings: Sequence[Meeting]) -> Rows:
@@ -48,7 +53,7 @@ def _numbered_records(meetings: Sequence[Meeting]) -> Rows:
     series = (
         Meeting.unit_id,
         extract("year", Meeting.day).label("year"),
-        func.coalesce(first_kind_id, 0).label("first_kind"),
+        func.coalesce(first_kind_id, NO_KIND).label("first_kind"),
     )
     return (
         select(Meeting.id, Meeting.state, Meeting.number, Meeting.numbers_before, *series)
@@ -62,7 +67,7 @@ def _numbered_records(meetings: Sequence[Meeting]) -> Rows:
 
 
 def _assign_numbers(records: Sequence[Row[Any]], moved_numbers: Set[int]) -> dict[int, int]:
-    """Map the records of a series to their numbers. `moved_numbers`: numbers of records that were moved away."""
+    """Map the records of a series to their numbers, skipping the numbers of records that moved to another series."""
     numbers = {record.id: record.number for record in records if record.number and record.state not in OPEN}
     used_numbers = {*moved_numbers, *numbers.values()}
     draft_ids = list[int]()

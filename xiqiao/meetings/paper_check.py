@@ -9,7 +9,7 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 
 
 def mark_checked(meeting: Meeting, *, is_checked: bool, by: Person, at: datetime) -> None:
-    """Note that somebody compared the record with its paper, or take that back."""
+    """Set or clear 已核对."""
     refuse_settled(meeting)
     if not is_checked and meeting.checked_at is None:
         raise RuleBroken("这份记录没有标明已核对。")

@@ -2,17 +2,45 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from sqlalchemy import select
 
+from xiqiao.accounts.grant_queries import with_grants
+from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person
+from xiqiao.core.authority import Person, verdict
+from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.ids import new_nonce
+from xiqiao.core.ids import id_in, is_proved, new_nonce
 from xiqiao.core.text import moment
-from xiqiao.meetings.models import Meeting, PhoneUpload, refuse_settled
+from xiqiao.meetings.models import UPLOAD_PURPOSE, Meeting, PhoneUpload, refuse_settled
+from xiqiao.meetings.queries import load_meeting
 from xiqiao.meetings.settings import PHONE_MINUTES
 from xiqiao.rulebook.queries import in_force
+
+
+class PhoneAccess(NamedTuple):
+    """A valid code, with its record and the account in whose name the phone acts."""
+
+    upload: PhoneUpload
+    meeting: Meeting
+    issuer: Account
+
+
+def find_access(code: str, *, device: str, at: datetime) -> PhoneAccess | None:
+    """Return None if the code is not valid on this phone, or if its issuer may no longer edit the record."""
+    upload_id = id_in(code)
+    upload = db.session.get(PhoneUpload, upload_id) if upload_id else None
+    if upload is None or not is_proved(code, purpose=UPLOAD_PURPOSE, key=upload.id, nonce=upload.nonce):
+        return None
+    if not upload.is_valid(at) or not upload.is_for_device(device):
+        return None
+    meeting = load_meeting(upload.meeting_id)
+    issuer = with_grants(db.session.get_one(Account, upload.issued_by_id), local(at).date())
+    if not meeting.is_open or not issuer.is_active or not verdict("keep_meeting", issuer, meeting):
+        return None
+    return PhoneAccess(upload=upload, meeting=meeting, issuer=issuer)
 
 
 def _open_uploads(meeting: Meeting) -> Sequence[PhoneUpload]:

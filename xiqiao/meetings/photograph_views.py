@@ -12,7 +12,7 @@ from xiqiao.core.db import find_or_404
 from xiqiao.core.pages import go, part, say, swap_into, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
-from xiqiao.meetings.attachment_views import kept_with_files
+from xiqiao.meetings.attachment_views import meeting_for_files
 from xiqiao.meetings.attachments import (
     MOST_FILES,
     add_photographs,
@@ -30,27 +30,29 @@ bp.add_app_template_filter(photographs_of)
 
 @bp.post("/<int:meeting_id>/photographs")
 def add(meeting_id: int) -> Response:
-    refuse_settled(kept_with_files(meeting_id))
+    refuse_settled(meeting_for_files(meeting_id))
     received = inspect_uploads(request.files.getlist("photo"), limit=MOST_FILES, only_images=True)
-    meeting = kept_with_files(meeting_id)  # it may have changed during the inspection
-    result = add_photographs(meeting, received, by=current_user)
+    meeting = meeting_for_files(meeting_id)  # the record may have changed during the inspection
+    result = add_photographs(meeting, received, by=current_user, at=now())
     if not received:
         result.faults.append("请先选照片。")
-    return photographs_part(meeting, [*result.faults, *result.warnings], is_typed_kept=True, status=result.status)
+    return photographs_part(
+        meeting, [*result.faults, *result.warnings], keeps_typed_captions=True, status=result.status
+    )
 
 
 @bp.post("/<int:meeting_id>/photographs/words")
 def save_words(meeting_id: int) -> Response:
-    """Save the captions. `remove`: also remove this photograph; `put-back`: restore the last removed one."""
-    meeting = kept_with_files(meeting_id)
+    """Save the captions. The buttons that remove or restore a photograph post the same form."""
+    meeting = meeting_for_files(meeting_id)
     fields = {photograph.id: f"words-{photograph.id}" for photograph in photographs_of(meeting)}
-    save_captions(meeting, {key: request.form[field] for key, field in fields.items() if field in request.form})
-    if key := request.form.get("remove", type=int):
-        remove_file(meeting, find_or_404(meeting.files, key), by=current_user, at=now())
+    save_captions(meeting, {file_id: request.form[field] for file_id, field in fields.items() if field in request.form})
+    if removed_id := request.form.get("remove", type=int):
+        remove_file(meeting, find_or_404(meeting.files, removed_id), by=current_user, at=now())
         return photographs_part(meeting)
     if "put-back" in request.form:
         put_file_back(meeting, by=current_user)
-        return photographs_part(kept_with_files(meeting_id))
+        return photographs_part(meeting_for_files(meeting_id))
     return part("meetings/_photographs_saved.html", _back_to_photographs(meeting), saved_at=now())
 
 
@@ -59,13 +61,12 @@ def _back_to_photographs(meeting: Meeting) -> Response:
 
 
 def photographs_part(
-    meeting: Meeting, faults: Sequence[str] = (), *, is_typed_kept: bool = False, status: int = 200
+    meeting: Meeting, faults: Sequence[str] = (), *, keeps_typed_captions: bool = False, status: int = 200
 ) -> Response:
-    """Show the photographs. `is_typed_kept`: the browser keeps its unsaved captions."""
     if not wants_part():
         for fault in faults:
             say(fault, "warning")
-    context: dict[str, Any] = {"meeting": meeting, "faults": faults, "is_typed_kept": is_typed_kept}
+    context: dict[str, Any] = {"meeting": meeting, "faults": faults, "keeps_typed_captions": keeps_typed_captions}
     response = part("meetings/_photographs_sent.html", _back_to_photographs(meeting), status=status, **context)
     return swap_into(response, "#photographs-sent", "innerHTML")
 

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from datetime import UTC, datetime, time
 from operator import attrgetter
 
 from sqlalchemy import ColumnElement, Select, and_, or_, select
@@ -28,10 +29,12 @@ by_roles(
 
 
 def keepers(meeting: Meeting) -> list[Unit]:
-    """Return the units that keep a record: the unit of the meeting and, if it left the record open, its successors."""
-    ended_on = meeting.unit.ended_on
-    finalised = meeting.finalised_at
-    if ended_on is None or (finalised and finalised.date() < ended_on):  # in UTC, as the database compares them
+    """Return the units that keep a record: its own unit, and the successors if that unit ended before 定稿."""
+    if meeting.unit.ended_on is None:
+        return [meeting.unit]
+    # `is_kept_in` must agree, and the database reads a date as midnight UTC. That is 08:00 on the unit's last day.
+    ended_at = datetime.combine(meeting.unit.ended_on, time.min, UTC)
+    if meeting.finalised_at and meeting.finalised_at < ended_at:
         return [meeting.unit]
     return [meeting.unit, *successors_of(meeting.unit)]
 
@@ -72,35 +75,34 @@ def took_chair(person: Person, meeting: Meeting) -> bool:
     return meeting.chair_id is not None and person.member_id == meeting.chair_id
 
 
-def _reads_as_member(person: Person, meeting: Meeting) -> bool:
+def _is_on_final_roll(person: Person, meeting: Meeting) -> bool:
     return meeting.is_settled and any(line.member_id == person.member_id for line in meeting.attendance)
 
 
 @rule
 def may_read_meeting(person: Person, meeting: Meeting) -> Verdict:
     """查看会议记录：党建办、镇领导、复核人、纪检；本单位或上级的书记、文书、审核人；主持人；定稿后参会名册上的党员。"""
-    if _serves_keeper(person, meeting, (*OFFICE, *READERS)) or took_chair(person, meeting):
+    if _has_role_at_keeper(person, meeting, (*OFFICE, *READERS)) or took_chair(person, meeting):
         return True
-    return _reads_as_member(person, meeting) or No("会议记录由本支部和上级查看，党员在定稿后查看自己参加的会议。")
+    return _is_on_final_roll(person, meeting) or No("会议记录由本支部和上级查看，党员在定稿后查看自己参加的会议。")
 
 
 @rule
 def may_read_criticism(person: Person, meeting: Meeting) -> Verdict:
     """查看批评与自我批评的内容：党建办；本支部的书记、文书；主持人；定稿后参会名册上的党员。"""
-    if holds_any(person, OFFICE) or took_chair(person, meeting) or _works_for_branch(person, meeting):
+    if holds_any(person, OFFICE) or took_chair(person, meeting) or _has_role_in_branch(person, meeting):
         return True
-    return _reads_as_member(person, meeting) or No("批评与自我批评的内容只给本支部和党建办查看。")
+    return _is_on_final_roll(person, meeting) or No("批评与自我批评的内容只给本支部和党建办查看。")
 
 
-def _works_for_branch(person: Person, meeting: Meeting) -> bool:
-    """Return whether the person works for this very branch, or the branch of this group."""
+def _has_role_in_branch(person: Person, meeting: Meeting) -> bool:
+    """Return whether the person holds a role in the branch of the record itself. Roles at higher units do not count."""
     branch_paths = person.reach(*BRANCH)
     return any(path in branch_paths for unit in keepers(meeting) for path in (unit.path, _branch_path(unit)))
 
 
 def _branch_path(unit: Unit) -> str:
-    """Return the path of the branch of a 党小组; of other units their own."""
-    return unit.path.removesuffix(f"{unit.id}/") if unit.kind is UnitKind.PARTY_GROUP else unit.path
+    return parent_path(unit.path) if unit.kind is UnitKind.PARTY_GROUP else unit.path
 
 
 def is_for_criticism(kinds: Iterable[Kind]) -> bool:
@@ -115,7 +117,7 @@ def mentions_criticism(item: AgendaItem) -> bool:
 
 
 def holds_criticism(meeting: Meeting) -> bool:
-    """Return whether files of the record may show criticism, which nobody can black out."""
+    """Return whether the record contains criticism. Its files may then show it too, and cannot be redacted."""
     return is_for_criticism(meeting.sitting.kinds) or any(item.is_criticism for item in meeting.sitting.items)
 
 
@@ -133,11 +135,11 @@ def may_read_meeting_files(person: Person, meeting: Meeting) -> Verdict:
 @rule
 def may_keep_meeting(person: Person, meeting: Meeting) -> Verdict:
     """填写会议记录：党建办；本单位或上级的书记、文书、审核人。单位合并时没有定稿的，由并入的单位接着办。"""
-    return _serves_keeper(person, meeting) or No("会议记录由本单位填写。")
+    return _has_role_at_keeper(person, meeting) or No("会议记录由本单位填写。")
 
 
-def _serves_keeper(person: Person, meeting: Meeting, town: Iterable[str] = OFFICE) -> bool:
-    return holds_any(person, town) or any(serves(person, unit, town=town) for unit in keepers(meeting))
+def _has_role_at_keeper(person: Person, meeting: Meeting, town_roles: Iterable[str] = OFFICE) -> bool:
+    return holds_any(person, town_roles) or any(serves(person, unit, town=town_roles) for unit in keepers(meeting))
 
 
 @rule
@@ -225,7 +227,7 @@ by_roles("keep_templates", "管理会议文书的 Word 模板：党建办。", O
 
 
 def recorded_units(person: Person) -> list[Unit]:
-    """Return the units for which a person records: their own and all below; for the office the first two levels."""
+    """Return the units for which a person records: their own and all below. The office gets the top two levels."""
     units = all_units().where(Unit.form != UnitForm.OFFICE)
     if holds_any(person, OFFICE):
         tops = select(Unit.id).where(Unit.parent_id.is_(None))
@@ -234,7 +236,7 @@ def recorded_units(person: Person) -> list[Unit]:
 
 
 def units_that_record(event: Event) -> list[Unit]:
-    """Return the units that record an event: its holders; the branches, if a village holds it for them."""
+    """Return the units that record an event. These are its holders, unless a village holds it for its branches."""
     holders = event.units_as(Part.HOLDER) or [event.unit]
     branches = [unit for unit in event.units_as(Part.AUDIENCE) if unit.is_branch]
     return holders if any(unit.is_branch for unit in holders) or not branches else branches

@@ -11,7 +11,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import local
 from xiqiao.core.text import first_names, moment, shortened
 from xiqiao.meetings.attendance import Attendance, Presence
-from xiqiao.meetings.duty_queries import shortfalls
+from xiqiao.meetings.counted_records import shortfalls
 from xiqiao.meetings.minutes_text import mentions_in
 from xiqiao.meetings.models import AgendaItem, Meeting, Source
 from xiqiao.meetings.policy import is_for_criticism, mentions_criticism
@@ -23,20 +23,19 @@ from xiqiao.meetings.votes.deciding import is_changed, vote_doubts
 from xiqiao.organisation.models import BRANCH_FORMS, UnitForm
 from xiqiao.rulebook.queries import in_force
 
-#: End of the hints on a record that counts for no duty of its unit.
 MOVE_HINT = "记错了单位的，可以换单位。"
 
 
 def text_readings(meeting: Meeting) -> list[Any]:
-    """Return all facts that checks and proposals read in the text. While they are equal, the page needs no update."""
-    items = [(item.title, _shows_criticism(meeting, item), item.is_written) for item in meeting.sitting.items]
+    """Return everything that hints and proposals read in the text, to compare it before and after a save."""
+    items = [(item.title, _is_unmarked_criticism(meeting, item), item.is_written) for item in meeting.sitting.items]
     return [*items, *mentions_in(meeting, with_criticism=bool(may("read_criticism", meeting)))]
 
 
 def unready(meeting: Meeting, proposals: Proposals | None = None) -> Iterator[tuple[str, str]]:
     """Yield a sentence for each missing part of the record, with the section of the page where it belongs.
 
-    `proposals`: of this record, if the page has read them already.
+    A page that has already read the proposals passes them in to save time.
     """
     if not meeting.is_kept_here:
         if meeting.source is Source.BRIEF and (meeting.expected is None or meeting.present is None):
@@ -60,8 +59,8 @@ def unready(meeting: Meeting, proposals: Proposals | None = None) -> Iterator[tu
     if reason := tally_contradiction(meeting):
         yield reason, "assessments"
     for proposal in (proposals or Proposals(meeting, with_criticism=True)).open:
-        if proposal.decision:
-            quote = shortened(proposal.words, 30)
+        if proposal.decision_key:
+            quote = shortened(proposal.passage, 30)
             yield (
                 f"文字里写了表决“{quote}”，还没有记入。票数写错的，改文字；不是这次会上表决的，按“不要”。",
                 f"proposal-{proposal.key}",
@@ -97,11 +96,11 @@ def hints(meeting: Meeting) -> Iterator[str]:
     for vote in meeting.votes:
         yield from (f"表决“{vote.subject}”：{doubt}" for doubt in vote_doubts(vote, meeting))
     yield from review_doubts(meeting)
-    if unmarked_titles := [item.title for item in meeting.sitting.items if _shows_criticism(meeting, item)]:
+    if unmarked_titles := [item.title for item in meeting.sitting.items if _is_unmarked_criticism(meeting, item)]:
         yield f"这些议题没有勾选“含批评意见”，村（社区）、镇领导和纪检也能看到内容：{'、'.join(unmarked_titles)}。"
 
 
-def _shows_criticism(meeting: Meeting, item: AgendaItem) -> bool:
+def _is_unmarked_criticism(meeting: Meeting, item: AgendaItem) -> bool:
     """Return whether an item is not marked as criticism, although its words or the kind of meeting suggest it."""
     if item.is_criticism or not item.is_written:
         return False
@@ -118,5 +117,5 @@ def late_entry_text(meeting: Meeting) -> str:
 
 
 def is_late(meeting_day: date, on: date) -> bool:
-    """Return whether the deadline for the record of a meeting was over on a day (`FINAL_WITHIN`)."""
+    """Return whether a record is overdue on this day. That begins on the first working day after its deadline."""
     return add_working_days(meeting_day, in_force(FINAL_WITHIN, on) + 1, known_days()).day <= on

@@ -37,7 +37,7 @@ from xiqiao.meetings.votes.models import TALLIES
 from xiqiao.meetings.votes.voting import result_label
 
 WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看）"
-#: Placeholder on papers that leave the branch, whoever makes them.
+#: Placeholder on papers that leave the branch. It is used even if their author may read the criticism.
 LEFT_OUT = "（批评与自我批评的内容不写入本件）"
 WITHHELD_FILE = "（只给本支部和党建办查看）"
 _NUMBER = "[一二三四五六七八九十]{1,3}"
@@ -45,7 +45,7 @@ _NUMBER = "[一二三四五六七八九十]{1,3}"
 HEADING = re.compile(
     rf"^[{EMOJI}\ufe0f 　]*(?:{_NUMBER}、|【?议题(?:{_NUMBER}|\d{{1,2}})[】：:、 　])[ 　]*(.+)$", re.MULTILINE
 )
-#: Headings of the form itself, which are no 议题.
+#: Headings that belong to the layout of minutes and name no 议题.
 FORMAL_HEADING = re.compile(
     "(要办|待办)的事项?|任务(落实|安排|分工)|其他(事项)?|表决(情况|结果)?|(会议)?(时间|地点|名称|主持人?|记录人?|议题|议程|内容|记录)|(参加|参会|到会|出席|缺席|请假|列席)(人员|情况|人数)?"
 )
@@ -98,26 +98,11 @@ class Record:
         self.agenda: list[Content] = content["agenda"]
         #: Votes, each with a `result`: the outcome or the number of elected people.
         self.votes: list[Content] = [{**vote, "result": _result_text(vote)} for vote in content["votes"]]
-        self.has_tallies = any(row[name] for row in content["assessments"] for name in TALLIES)
-        #: Assessments. If only the grade was recorded, the figures are empty.
-        self.assessments: list[Content] = [
-            row if any(row[name] for name in TALLIES) else {**row, **dict.fromkeys(TALLIES, "")}
-            for row in content["assessments"]
-        ]
         self.files: list[Content] = content["files"]
+        # The content holds local times, so `.date()` gives the local day.
         self.starts = datetime.fromisoformat(content["starts_at"])
         self.ends = datetime.fromisoformat(content["ends_at"]) if content["ends_at"] else None
-        #: Kinds of the record; without any the title replaces them.
-        self.sheet_kinds = [RecordedKind(kind["key"], kind["name"]) for kind in content["kinds"]] or [
-            RecordedKind("", self.title)
-        ]
-        #: 2026年第3次; "" before it has its number.
-        self.ordinal = f"{self.starts.year}年第{content['number']}次" if content["number"] else ""
         self.is_kept_here = self.source == KEPT_HERE
-        #: Time of entry and name of the person.
-        self.begun = f"{moment_in(content['begun_at'])}，{content['begun_by']}"
-        online = f"线上：{content['online']}" if content["online"] else ""
-        self.place_text = "；".join(filter(None, (content["place"], online)))
         #: Expected people who came, with remarks.
         self.present: list[str] = []
         #: People on the roll who came, but do not count toward 应到, such as 流动党员.
@@ -126,8 +111,6 @@ class Record:
         self.absent: list[RecordedAbsence] = []
         self._read_roll(content["roll"])
         self.topics = self._topics()
-        #: Whether to number the topics. Pasted minutes have numbers of their own.
-        self.is_numbered = len(self.topics) > 1 and not any(topic.is_minutes for topic in self.topics)
 
     def _read_roll(self, lines: list[Content]) -> None:
         for line in lines:
@@ -137,6 +120,41 @@ class Record:
             elif line["is_expected"] and line["presence"]:
                 is_unexcused = line["absence"] == UNEXCUSED
                 self.absent.append(RecordedAbsence(line["name"], _absence_text(line), is_unexcused))
+
+    @property
+    def has_tallies(self) -> bool:
+        return any(map(_has_tallies, self.content["assessments"]))
+
+    @property
+    def assessments(self) -> list[Content]:
+        """Return the assessments. If only the grade was recorded, the figures are empty instead of 0."""
+        return [row if _has_tallies(row) else row | dict.fromkeys(TALLIES, "") for row in self.content["assessments"]]
+
+    @property
+    def sheet_kinds(self) -> list[RecordedKind]:
+        """Return the kinds of the record. A record without any is its own kind, named by its title."""
+        kinds = [RecordedKind(kind["key"], kind["name"]) for kind in self.content["kinds"]]
+        return kinds or [RecordedKind("", self.title)]
+
+    @property
+    def ordinal(self) -> str:
+        """Return the number of the record, such as 2026年第3次; "" before it has one."""
+        return f"{self.starts.year}年第{self.content['number']}次" if self.content["number"] else ""
+
+    @property
+    def begun(self) -> str:
+        """Return when and by whom the record was begun."""
+        return f"{moment_in(self.content['begun_at'])}，{self.content['begun_by']}"
+
+    @property
+    def place_text(self) -> str:
+        online = f"线上：{self.content['online']}" if self.content["online"] else ""
+        return "；".join(filter(None, (self.content["place"], online)))
+
+    @property
+    def is_numbered(self) -> bool:
+        """Return whether to number the topics. Pasted minutes have numbers of their own."""
+        return len(self.topics) > 1 and not any(topic.is_minutes for topic in self.topics)
 
     def file_name(self, paper: str) -> str:
         """Return a file name: 会议纪要 十一月党员大会 东一支部 2026-11-22"""
@@ -224,7 +242,7 @@ class Record:
 
     @property
     def confirmation(self) -> str:
-        """Describe the confirmation: 主持人确认：温家兴，2026年11月23日 09:12; "" of an open record."""
+        """Describe the confirmation: 主持人确认：温家兴，2026年11月23日 09:12; "" for an open record."""
         details: Content = self.content.get("confirmation", {})
         if not details:
             return ""
@@ -237,6 +255,10 @@ class Record:
         """Return name and time of 已核对; "" if nobody compared the record with its paper."""
         checked = self.content.get("checked")  # missing in the first layout
         return f"{checked['by']}，{moment_in(checked['at'])}" if checked else ""
+
+
+def _has_tallies(assessment: Content) -> bool:
+    return any(assessment[name] for name in TALLIES)
 
 
 def attendance_text(expected: int | None, present: int | None) -> str:
@@ -271,15 +293,13 @@ def record_of(meeting: Meeting, *, reads_criticism: bool) -> Record:
 
 def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     """Remove criticism, and everything that may reveal it, for readers outside the branch."""
-    agenda = [
-        _without_outcomes({**item, "text": placeholder, "points": "", "decision": ""} if item["is_criticism"] else item)
-        for item in content["agenda"]
-    ]
-    hidden: set[int | None] = {item["id"] for item in agenda if item["is_criticism"]}
+    blanks = {"text": placeholder, "points": "", "decision": ""}
+    agenda = [_without_outcomes(item | blanks if item["is_criticism"] else item) for item in content["agenda"]]
+    hidden_item_ids: set[int | None] = {item["id"] for item in agenda if item["is_criticism"]}
     if _is_for_criticism(content):
-        hidden.add(None)  # votes and tasks without an item are criticism too
-    tasks = [{**task, "problem": ""} if task["item_id"] in hidden else task for task in content["tasks"]]
-    votes = [{**vote, "dissent": ""} if vote["item_id"] in hidden else vote for vote in content["votes"]]
+        hidden_item_ids.add(None)  # votes and tasks without an item are criticism too
+    tasks = [{**task, "problem": ""} if task["item_id"] in hidden_item_ids else task for task in content["tasks"]]
+    votes = [{**vote, "dissent": ""} if vote["item_id"] in hidden_item_ids else vote for vote in content["votes"]]
     files = content["files"]
     if withholds_files(content):
         files = [
@@ -299,7 +319,10 @@ def _is_for_criticism(content: Content) -> bool:
 
 
 def _without_outcomes(item: Content) -> Content:
-    """Remove the outcomes of tasks that came of criticism; in the first two layouts, which lack this mark, of all."""
+    """Hide the outcomes of earlier tasks that come from criticism.
+
+    The first two layouts do not say where a task comes from, so all their outcomes are hidden.
+    """
     followed = [
         {**task, "state": DONE} if task.get("is_criticism", True) and task["state"] not in ("", UNDONE) else task
         for task in item["followed"]

@@ -73,13 +73,13 @@ def figures_of(row: Row) -> tuple[Any, Any]:
     """Return 应到 and 实到 of a line."""
     expected = row.values.get("expected")
     present = row.values.get("present")
-    if isinstance(expected, str):
+    if isinstance(expected, str):  # both figures were in one cell (`expected_reader`)
         expected, present = map(int, expected.split("/"))
     return expected, present
 
 
 def read_day(cell: Any) -> cells.Value:
-    """Read the day, also of 2025年11月8日上午9:30; of 2025.5.8-9 the first."""
+    """Read a day, ignoring hours as in 2025年11月8日上午9:30. A range such as 2025.5.8-9 gives its first day."""
     days = days_and_hours(cell)
     if not isinstance(days, str):
         return None
@@ -93,14 +93,15 @@ class RegisterImporter(ListImporter):
     rule = "import_meetings"
     page_endpoint = "meeting.index"
     columns = (
-        Column("unit", "单位", cells.text(100), also("党组织 党支部 支部 组织名称 所属党组织"), True,
-               hint="单位的简称或全称", example="东一", heading_pattern=UNIT),
+        Column("unit", "单位", cells.text(100), also("党组织 党支部 支部 组织名称 所属党组织"),
+               is_required=True, hint="单位的简称或全称", example="东一", heading_pattern=UNIT),
         Column("day", "日期", read_day, also("会议日期 召开日期 开展日期 会议时间 召开时间 时间"),
-               True, True, hint="写到哪一天；年份可以只写在标题里", example="2025-11-8", year_above=True,
+               is_required=True, is_telling=True, year_above=True,
+               hint="写到哪一天；年份可以只写在标题里", example="2025-11-8",
                spare_headers=also("开始时间 开始日期 活动时间 活动日期 起止时间")),
         Column("kinds", "类别", cells.text(100), also("会议类别 会议类型 类型 活动类型 组织生活类型 会议形式"
-                                                      " 活动形式 组织生活形式 形式"), True,
-               heading_pattern=r"(大会|支委会|小组会|党课|党日|生活会)$",
+                                                      " 活动形式 组织生活形式 形式"),
+               is_required=True, heading_pattern=r"(大会|支委会|小组会|党课|党日|生活会)$",
                hint="几类一起开的以顿号隔开", example="支部党员大会、党课", header_values=MEETING, is_shared=True,
                spare_headers=also("会议名称 活动名称 名称 会议")),
         Column("expected", "应到", cells.lenient(read_people),
@@ -126,11 +127,11 @@ class RegisterImporter(ListImporter):
         )
 
     def likely_year(self, today: date) -> int:
-        """Return the year of days without one: until June the last year."""
-        return today.year - (today.month < 7)
+        """Return the year for dates that have none: last year until June, and this year afterwards."""
+        return today.year - 1 if today.month <= 6 else today.year
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        """Yield the final records of that year; for the upper platform those that it has."""
+        """Yield the final records of that year. The register of the upper platform lists only those entered there."""
         final = visible_meetings(by).where(Meeting.state.in_(SETTLED), is_in_year(day.year))
         if self.source is Source.PLATFORM:
             final = final.where(or_(Meeting.source == Source.PLATFORM, Meeting.on_platform_at.is_not(None)))
@@ -179,9 +180,9 @@ class RegisterImporter(ListImporter):
             if meeting:
                 trace = {"id": meeting.id, "sitting_id": meeting.sitting_id, "version": meeting.version}
             else:
-                ticked = outcome.plan["ticked"]
-                tick_on_platform(_records(ticked), by=confirmed.by, at=confirmed.at)
-                trace = {"ticked": ticked, "at": confirmed.at.isoformat()}
+                ticked_ids = outcome.plan["ticked"]
+                tick_on_platform(_records(ticked_ids), by=confirmed.by, at=confirmed.at)
+                trace = {"ticked": ticked_ids, "at": confirmed.at.isoformat()}
             traces.append({"title": outcome.title, **trace})
         return traces
 
@@ -210,7 +211,8 @@ class RegisterImporter(ListImporter):
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
         for trace in traces:
             if "ticked" in trace:
-                ticked_at = datetime.fromisoformat(trace["at"])  # other records were ticked again by hand
+                ticked_at = datetime.fromisoformat(trace["at"])
+                # A record with another time was ticked again by hand, and keeps its tick.
                 ticked = [meeting for meeting in _records(trace["ticked"]) if meeting.on_platform_at == ticked_at]
                 tick_on_platform(ticked, by=confirmed.by, at=None)
         new_records = [trace for trace in traces if "id" in trace]
@@ -226,14 +228,15 @@ def _records(keys: Collection[int]) -> Sequence[Meeting]:
 
 
 class _RecordRegister:
-    """Comparison of lines with units, kinds and records. `earlier_lines`: unit, day and kind of accepted lines."""
+    """Comparison of the lines of a workbook with the stored units, kinds and records."""
 
     def __init__(self, source: Source, days: Sequence[date]) -> None:
         self.source = source
         self.units = ListedUnits(db.session.scalars(select(Unit).order_by(Unit.id)))
         self.kinds = kinds(with_former=True)
         self.kinds_in = kind_finder(self.kinds)
-        self.stored = records_between(min(days), max(days)) if days else {}
+        self.stored_records = records_between(min(days), max(days)) if days else {}
+        #: Unit, day and kind of each line that was accepted so far.
         self.earlier_lines: set[tuple[int, date, int]] = set()
 
     def outcome(self, row: Row) -> RowOutcome:
@@ -265,7 +268,7 @@ class _RecordRegister:
         except RuleBroken as error:
             return RowOutcome(Action.CONFLICT, _name_of(row), row, reason=error.sentence)
         keys = [(unit.id, on, kind.id) for kind in row_kinds]
-        same_records = list(dict.fromkeys(record for key in keys for record in self.stored.get(key, ())))
+        same_records = list(dict.fromkeys(record for key in keys for record in self.stored_records.get(key, ())))
         if same_records:
             return self._existing_outcome(row, outline.title, same_records)
         if self.earlier_lines.intersection(keys):
@@ -309,7 +312,7 @@ class _RecordRegister:
         )
 
     def _kinds(self, row: Row) -> tuple[list[Kind], list[str]]:
-        """Return the kinds in a line, by its words or by the answer of a person, and the unknown words."""
+        """Return the kinds that a line names or that the person chose for it, and the words that remain unknown."""
         row_kinds = list[Kind]()
         unknown_words = list[str]()
         for word in dict.fromkeys(re.findall(r"[^、，,;；/+\s]+", str(row.values["kinds"]))):

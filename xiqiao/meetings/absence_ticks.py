@@ -1,0 +1,101 @@
+"""Short form for 到会 on the page of the minutes, where the recorder ticks only the exceptions."""
+
+from collections.abc import Callable, Collection, Iterator
+from datetime import datetime
+from typing import NamedTuple
+
+from xiqiao.core.ids import ticked_ids
+from xiqiao.meetings.attendance import ATTENDED, AbsenceReason, Attendance, Presence, unmarked
+from xiqiao.meetings.attendance_actions import (
+    AttendanceMark,
+    mark_of,
+    presence_of_fingerprint,
+    read_fingerprints,
+    refuse_unknown_people,
+)
+from xiqiao.meetings.attendance_views import SheetForm, attendance_answer, drawn_fingerprints, sheet_for
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.self_saving import FormAnswer
+
+
+class Tick(NamedTuple):
+    """Person on the roll with a box to tick."""
+
+    line: Attendance
+    is_ticked: bool
+    means_present: bool
+    absence: AbsenceReason | None
+    note: str
+
+
+def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
+    """Yield a tick for each person on the roll. After a refused save, people in the form keep their typed values."""
+    ticked_members = ticked_ids("ticked")
+    for line in meeting.attendance:
+        is_ticked = _is_ticked(meeting, line, line.presence)
+        absence = line.absence
+        note = line.note
+        person_field = f"m{line.member_id}"
+        if person_field in form:
+            fields = form[person_field].form
+            is_ticked = line.member_id in ticked_members
+            absence = fields.absence.data
+            note = fields.note.data
+        yield Tick(line, is_ticked, means_present=_is_ticked_if_present(meeting, line), absence=absence, note=note)
+
+
+def _is_ticked_if_present(meeting: Meeting, line: Attendance) -> bool:
+    """Return whether a tick means 到会, as at a talk and for people outside 应到. Otherwise it means 缺席."""
+    return meeting.sitting.is_for_some or not line.is_expected
+
+
+def _is_ticked(meeting: Meeting, line: Attendance, presence: Presence | None) -> bool:
+    return presence in ATTENDED if _is_ticked_if_present(meeting, line) else presence is Presence.ABSENT
+
+
+def absences_answer(meeting: Meeting, saved_at: datetime | None = None) -> FormAnswer:
+    marks = map(mark_of, meeting.attendance)
+    return attendance_answer(meeting, "absences", sheet_for((), meeting.version), marks=marks, saved_at=saved_at)
+
+
+def ticked_sheet(
+    meeting: Meeting, ticked_members: Collection[int]
+) -> tuple[SheetForm, Callable[[], list[AttendanceMark]]]:
+    """Return the form for the people who are or were ticked, and a function that reads their marks from it."""
+    drawn_hashes = read_fingerprints(drawn_fingerprints())
+
+    def was_ticked(line: Attendance) -> bool:
+        return _is_ticked(meeting, line, presence_of_fingerprint(drawn_hashes.get(line.member_id, "")))
+
+    lines = [line for line in meeting.attendance if line.member_id in ticked_members or was_ticked(line)]
+    form = sheet_for(lines, meeting.version)
+
+    def read_marks() -> list[AttendanceMark]:
+        refuse_unknown_people(meeting, ticked_members)
+        return [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked_members) for line in lines]
+
+    return form, read_marks
+
+
+def _ticked_mark(meeting: Meeting, line: Attendance, form: SheetForm, *, is_ticked: bool) -> AttendanceMark:
+    """Return the mark of one person.
+
+    Removing the tick of an absent person means 到会 if everybody else is marked. Otherwise the person is unmarked
+    again.
+    """
+    stored_mark = mark_of(line)
+    fields = form[f"m{line.member_id}"].form
+    if _is_ticked_if_present(meeting, line):
+        if is_ticked and line.was_there:
+            return stored_mark
+        return AttendanceMark(line.member_id, presence=Presence.PRESENT if is_ticked else None)
+    if is_ticked:
+        return AttendanceMark(
+            member_id=line.member_id,
+            presence=Presence.ABSENT,
+            absence=fields.absence.data,
+            note=fields.note.data or "",
+            made_up_on=stored_mark.made_up_on,
+            made_up_how=stored_mark.made_up_how,
+        )
+    return AttendanceMark(line.member_id, presence=None if unmarked(meeting.attendance) else Presence.PRESENT)
