@@ -23,7 +23,7 @@ from xiqiao.members.post_queries import committee_of, in_office
 from xiqiao.organisation.models import Unit
 
 #: A record may be begun this long before its meeting.
-EARLIEST_START = timedelta(hours=1)
+LEAD_TIME = timedelta(hours=1)
 
 
 @dataclass(frozen=True)
@@ -111,7 +111,7 @@ def refuse_outline(outline: Outline, at: datetime) -> None:
         raise RuleBroken("请选择会议类别。", "kinds")
     if not outline.units:
         raise RuleBroken("请选择单位。", "units")
-    if outline.starts_at > at + EARLIEST_START:
+    if outline.starts_at > at + LEAD_TIME:
         raise RuleBroken("会议还没有开，不能记录。要安排以后的会议，请用日历。", "day")
     if at - outline.starts_at > OLDEST_MEETING:
         raise RuleBroken("只能补录十年以内的会议。", "day")

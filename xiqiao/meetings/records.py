@@ -47,7 +47,9 @@ HEADING = re.compile(
 )
 #: Headings that belong to the layout of minutes and name no 议题.
 FORMAL_HEADING = re.compile(
-    "(要办|待办)的事项?|任务(落实|安排|分工)|其他(事项)?|表决(情况|结果)?|(会议)?(时间|地点|名称|主持人?|记录人?|议题|议程|内容|记录)|(参加|参会|到会|出席|缺席|请假|列席)(人员|情况|人数)?"
+    "(要办|待办)的事项?|任务(落实|安排|分工)|其他(事项)?|表决(情况|结果)?"
+    "|(会议)?(时间|地点|名称|主持人?|记录人?|议题|议程|内容|记录)"
+    "|(参加|参会|到会|出席|缺席|请假|列席)(人员|情况|人数)?"
 )
 
 
@@ -99,7 +101,7 @@ class Record:
         #: Votes, each with a `result`: the outcome or the number of elected people.
         self.votes: list[Content] = [{**vote, "result": _result_text(vote)} for vote in content["votes"]]
         self.files: list[Content] = content["files"]
-        # The content holds local times, so `.date()` gives the local day.
+        # The content holds local times, so `date()` gives the local day.
         self.starts = datetime.fromisoformat(content["starts_at"])
         self.ends = datetime.fromisoformat(content["ends_at"]) if content["ends_at"] else None
         self.is_kept_here = self.source == KEPT_HERE

@@ -63,8 +63,8 @@ def expected_reader(header: str) -> cells.Reader:
         return cells.lenient(read_people)
 
     def read(cell: Any) -> cells.Value:
-        both = re.fullmatch(r"\D{0,3}(\d+)\D+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
-        return f"{read_people(both[1])}/{read_people(both[2])}" if both else read_people(cell)
+        match = re.fullmatch(r"\D{0,3}(\d+)\D+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
+        return f"{read_people(match[1])}/{read_people(match[2])}" if match else read_people(cell)
 
     return cells.lenient(read)
 
@@ -222,9 +222,11 @@ class RegisterImporter(ListImporter):
             db.session.execute(delete(Sitting).where(Sitting.id.in_(ids)))
 
 
-def _records(keys: Collection[int]) -> Sequence[Meeting]:
+def _records(meeting_ids: Collection[int]) -> Sequence[Meeting]:
     """Return these records with the relations that the log needs."""
-    return db.session.scalars(select(Meeting).where(Meeting.id.in_(keys)).options(*LISTED).order_by(Meeting.id)).all()
+    return db.session.scalars(
+        select(Meeting).where(Meeting.id.in_(meeting_ids)).options(*LISTED).order_by(Meeting.id)
+    ).all()
 
 
 class _RecordRegister:
@@ -248,9 +250,9 @@ class _RecordRegister:
         row_kinds, unknown_words = self._kinds(row)
         if unknown_words:
             names = [kind.name for kind in self.kinds if kind.is_active]
-            asks = {_which_kind(word): names for word in unknown_words}
+            questions = {_which_kind(word): names for word in unknown_words}
             reason = f"没有“{unknown_words[0][:20]}”这个类别，可以是：{'、'.join(names)}。"
-            return RowOutcome(Action.CONFLICT, _name_of(row), row, reason=reason, asks=asks)
+            return RowOutcome(Action.CONFLICT, _name_of(row), row, reason=reason, asks=questions)
         expected, present = figures_of(row)
         outline = Outline(
             title=str(row.values.get("title") or default_title(row_kinds)),
