@@ -38,7 +38,7 @@ def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows
     both rows keep.
     """
     name_indexes = [index for index, column in table.columns.items() if column.read is person_name]
-    names = {row[index] for index in name_indexes for row in rows}
+    names = {shown_text(table.cell(number, index, row)) for index in name_indexes for row in rows}
     for index, column in table.columns.items():
         cell = cells[index] if index < len(cells) else None
         if column.separator or column.split or cell is None:
