@@ -53,7 +53,9 @@ def _chosen_header(sheet: RawSheet, headers: Headers, answer: str) -> Header | N
     words: dict[int, tuple[str, ...]]
     if answer == "0":
         width = max(len(cells) for _, _, cells in sheet.rows)
-        first = next(number for number, _, cells in sheet.rows if len(_line(sheet, number, cells)) * 2 > width)
+        filled_counts = {number: len(_line(sheet, number, cells)) for number, _, cells in sheet.rows}
+        half_of_fullest = max(filled_counts.values()) / 2
+        first = min((number for number, count in filled_counts.items() if count > half_of_fullest), default=1)
         last = first - 1
         words = {index: (f"{get_column_letter(index + 1)}列",) for index in range(width)}
     else:
