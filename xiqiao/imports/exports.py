@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from itertools import count
+from itertools import count, zip_longest
 from math import ceil
 from pathlib import PurePath
 from typing import Any, NamedTuple
@@ -125,7 +125,7 @@ def _write_sheet(page: Worksheet, sheet: Sheet) -> None:
     for row in sheet.rows:
         number += 1
         _write_row(page, number, row, widest=sheet.widest)
-        widths = [max(width, _text_width(value)) for width, value in zip(widths, row, strict=False)]
+        widths = [max(width, _text_width(value)) for width, value in zip_longest(widths, row[: len(widths)])]
     for line in sheet.footer:
         number += 1
         _write_row(page, number, [line], is_ruled=False)
