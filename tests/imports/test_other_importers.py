@@ -58,6 +58,18 @@ def test_one_person_with_two_posts_keeps_the_phone_which_is_nobodys_beside_two(t
         assert [row.cells["phone"] for row in staged_rows(batch)] == phones, name
 
 
+def test_two_posts_without_a_name_are_an_error_of_their_row(take_in):
+    batch = take_in(book([["单位", "职务", "姓名"], ["东二", "书记、组织委员"]]), "posts")
+    assert [row.action for row in staged_rows(batch)] == [Action.ERROR, Action.ERROR]
+
+
+@pytest.mark.parametrize(("answer", "since"), [("2024", "2024年1月1日"), ("2024.7-2027.7", "2024年7月1日")])
+def test_the_day_of_all_posts_is_answered_as_it_may_be_written_in_a_cell(take_in, read_again, answer, since):
+    batch = take_in(book([["单位", "姓名", "职务", "任职日期"], ["东二", "谭永福", "宣传委员"]]), "posts")
+    batch = read_again(batch, units={"表里没有任职日期，都是？": answer})
+    assert [row.changed["任职日期"][1] for row in staged_rows(batch)] == [since]
+
+
 def test_the_title_of_a_list_of_both_committees_names_the_village(take_in):
     """And nobody is asked whether a column is the unit that no unit can stand in."""
     rows = [["姓名", "性别", "职务", "任职日期"], ["谭永福", "男", "党总支委员、村委会主任", "2026-3-1"]]

@@ -99,7 +99,7 @@ class PostRegister(PeopleRegister):
         if any(post.member_id == member.id and post.until is None for post in posts):
             return RowOutcome(Action.SAME, member.name, row, target_id=member.id)
         question = question_for_all("任职日期")
-        date_text = row.values.get("since") or self.terms.get(unit.id) or row.answers.get(question)
+        date_text = row.values.get("since") or self.terms.get(unit.id) or cells.first_day(row.answers.get(question))
         if not date_text:
             return conflict(row, "没有填任职日期。", {question: []})
         since = PartialDate.parse(str(date_text)).first
