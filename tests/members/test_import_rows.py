@@ -23,3 +23,9 @@ def test_a_corrected_date_leaves_the_decision_and_a_new_one_counts_from_today(ol
     old_fact = Fact(kind=FactKind.CONFIRMED, since=old_date, consent_on=APPROVED, until=None, superseded_at=None)
     (new_fact,), _ = corrections([old_fact] if old_date else [], {"new": {"confirmed": confirmed}}, TODAY)
     assert (new_fact.since, new_fact.consent_on) == (date.fromisoformat(confirmed), approved)
+
+
+def test_a_member_whose_affiliation_has_a_last_day_gets_a_group():
+    home = Fact(kind=FactKind.AFFILIATION, since=date(2020, 1, 1), until=date(2026, 12, 31))
+    new, _ = corrections([home], {"new": {"group": 9}, "since": "2026-01-01"}, date(2026, 6, 1))
+    assert [(fact.unit_id, fact.since) for fact in new] == [(9, date(2026, 1, 1))]

@@ -81,7 +81,7 @@ def _regrouped(facts: Sequence[Fact], group_id: int, since: date) -> list[Fact]:
     """Return the facts that move a member to another group from that day, or from joining the branch."""
     home = _current(facts, FactKind.AFFILIATION)
     group = _current(facts, FactKind.GROUP)
-    since = max(since, *(fact.since for fact in (home, group) if fact))
+    since = max([since, *(fact.since for fact in (home, group) if fact)])
     new = [Fact(kind=FactKind.GROUP, since=since, unit_id=group_id)]
     if group and group.since < since:
         former_stay = Fact(kind=FactKind.GROUP, since=group.since, unit_id=group.unit_id, is_rough=group.is_rough)
