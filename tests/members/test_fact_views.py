@@ -93,6 +93,15 @@ def test_only_the_office_rewrites_where_somebody_belonged(visitor, stored):
     assert member(stored, SHUGEN).branch_id == OTHER
 
 
+def test_only_the_office_withdraws_a_transfer_of_an_earlier_year(visitor, stored):
+    visitor("lin").fill_in(TRANSFER, to_id=str(OTHER), since="2025-06-01", basis="介绍信")
+    visitor("lin").fill_in(TRANSFER, to_id=str(BRANCH), since="2025-12-01", basis="介绍信")
+    path = f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw"
+    assert "请党建办办理" in visitor("feng").fill_in(path, reason="办错了", status=422)
+    visitor("lin").fill_in(path, reason="办错了")
+    assert member(stored, SHUGEN).branch_id == OTHER
+
+
 def test_who_is_confirmed_is_registered_with_two_taps_and_votes_from_the_approval_on(visitor, stored, in_db):
     joined = today() - timedelta(days=370)
     key = in_db(lambda: probationer("麦小苗", str(joined), short="东一").id)

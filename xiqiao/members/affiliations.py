@@ -1,7 +1,4 @@
-"""Actions that enter members into the register and move them between branches and groups.
-
-A change of 组织关系 also ends stays in a 党小组, stays as a guest at the new branch, and 不计入应到.
-"""
+"""Actions that enter members into the register and move them between branches and groups."""
 
 from collections.abc import Collection, Iterable
 from datetime import date, datetime
@@ -18,7 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.taking_back import guard_undo
 from xiqiao.core.text import day
-from xiqiao.members.fact_changes import add_fact, checked_change, end_at, new_fact, refuse_fact
+from xiqiao.members.fact_changes import add_fact, checked_change, end_at, new_fact, refuse_fact, refuse_unless_office
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import OVER, FactKind, is_in_force, valid_facts
 from xiqiao.members.models import Member, Post, Sex, Standing
@@ -26,7 +23,7 @@ from xiqiao.members.name_conditions import has_name
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.units import refuse_ended
 
-#: Facts that every transfer ends. `leave_branch` ends others too.
+#: Facts that a transfer ends, besides those that `leave_branch` always ends.
 ENDED_BY_TRANSFER = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.AWAY)
 
 # An undo that moves members must leave nobody in a group of another branch, or with a post outside their own units.
@@ -59,17 +56,14 @@ def enrol_member(
     by: Person | None,
     at: datetime,
 ) -> Member:
-    """Enter a member whose 组织关系 is at `branch` from `since` on.
+    """Enter a member at `branch` from `since` on. Any `kind` but AFFILIATION enters a guest from outside the town.
 
-    Another `kind` enters a guest, whose 组织关系 is outside the town: a 流动党员, or a participant of a 功能型 branch.
     Raises RuleBroken for an unsuitable unit, a person who is registered already, and contradictory dates.
     """
     entered_on = local(at).date()
     refuse_ended(branch)
-    refuse_twin(name, birth, by=by)
-    for field, past_date in (("joined", joined), ("confirmed", confirmed)):
-        if past_date and past_date.first > entered_on:
-            raise RuleBroken("日期不能在今天以后。", field)
+    _refuse_namesake(name, birth, by=by)
+    _refuse_future_dates(entered_on, joined=joined, confirmed=confirmed)
     member = Member(
         name=name, sex=sex, birth=birth, phone=phone, note=note, standing=Standing.PROBATIONARY, branch=branch
     )
@@ -91,18 +85,24 @@ def enrol_member(
     return member
 
 
-def refuse_twin(name: str, birth: PartialDate | None, *, except_id: int = 0, by: Person | None) -> None:
-    """Refuse somebody with the name and month of birth of another member, until a note is added to the name.
+def _refuse_future_dates(today: date, **dates_by_field: PartialDate | None) -> None:
+    for field, value in dates_by_field.items():
+        if value and value.first > today:
+            raise RuleBroken("日期不能在今天以后。", field)
 
-    People who may not read that member learn only that there is one.
+
+def _refuse_namesake(name: str, birth: PartialDate | None, *, except_id: int | None = None, by: Person | None) -> None:
+    """Refuse the name and month of birth of another member. The user then has to add a note to the name.
+
+    A user who may not read the other member is only told that one exists.
     """
-    twins = select(Member).where(has_name(name), Member.id != except_id).options(joinedload(Member.branch))
-    for twin in db.session.scalars(twins):
-        if birth is not None and twin.birth is not None and twin.birth.iso[:7] != birth.iso[:7]:
+    namesakes = select(Member).where(has_name(name), Member.id != except_id).options(joinedload(Member.branch))
+    for namesake in db.session.scalars(namesakes):
+        if birth is not None and namesake.birth is not None and namesake.birth.iso[:7] != birth.iso[:7]:
             continue
-        if by is not None and not verdict("read_member", by, twin):
+        if by is not None and not verdict("read_member", by, namesake):
             raise RuleBroken("镇内名册已有同名同月的人，请与党建办核对。", "name")
-        description = f"名册里已有{twin.display_name}（{twin.standing.label}）"
+        description = f"名册里已有{namesake.display_name}（{namesake.standing.label}）"
         raise RuleBroken(f"{description}。同一个人请办理转接；重新入党的，或者确是两个人的，请在姓名后注明。", "name")
 
 
@@ -118,10 +118,10 @@ def edit_member(
     by: Person,
     at: datetime,
 ) -> None:
-    """Correct the columns that identify a member; dated changes are facts. Raises Outdated, RuleBroken."""
+    """Correct the personal data of a member. Raises Outdated or RuleBroken."""
     member.check_version(drawn_from)
     if (name, birth) != (member.name, member.birth):
-        refuse_twin(name, birth, except_id=member.id, by=by)
+        _refuse_namesake(name, birth, except_id=member.id, by=by)
     with checked_change(member, by=by, at=at):
         changes = apply_changes(member, {"name": name, "sex": sex, "birth": birth, "phone": phone, "note": note})
     if changes:
@@ -132,13 +132,15 @@ def edit_member(
 def transfer_member(
     member: Member, to: Unit | None, *, since: date, destination: str = "", basis: str, by: Person | None, at: datetime
 ) -> None:
-    """Transfer the 组织关系 from `since` on: to another branch of the town, or out of it (`to` None).
+    """Transfer the 组织关系 from `since` on to the branch `to`, or out of the town if `to` is None.
 
-    Group, 外出流动 from the old branch and 不计入应到 end with it. Posts stay until somebody enters that they were
-    left; the unit's page reminds of it.
+    The transfer ends 党小组, 外出流动 and 不计入应到. It does not end posts: the page of the unit reminds people to
+    enter 免职. Only the office may date a transfer to an earlier year.
     """
     old_name = member.branch.name if member.branch else "—"
     entered_on = local(at).date()
+    if since.year < entered_on.year:
+        refuse_unless_office(by, "since")
     if to is None and not destination:
         raise RuleBroken("请写明转到哪里。", "destination")
     if since > entered_on:
@@ -192,9 +194,8 @@ def leave_branch(
 ) -> None:
     """End the facts of the kinds in `ending`, 不计入应到, and a stay as 流动党员 at the new branch.
 
-    不计入应到 needs the approval of the branch's own member meeting, and the sources do not speak of a change of branch
-    (docs/rules.md#members-left-out). So 不计入应到 ends here, and the new branch may approve it again. `basis` is the
-    paper with which the member leaves the town.
+    不计入应到 ends because the old branch approved it; the new branch may approve it again
+    (docs/rules.md#members-left-out). `basis` is the document with which the member leaves the town.
     """
     for fact in valid_facts(facts_of(member.id), *ending, FactKind.LEFT_OUT, FactKind.HOSTED):
         is_elsewhere = fact.kind is FactKind.HOSTED and (to is None or fact.unit_id != to.id)
@@ -203,12 +204,12 @@ def leave_branch(
         if fact.kind in ending and fact.since >= since:
             too_early = f"“{fact.kind.label}”{day(fact.since)}才开始，日期要在它之后。"
             raise RuleBroken(f"{too_early}那一条登记错了的，请在“经历”里撤回。", "since")
-        paper = basis if fact.kind is FactKind.AFFILIATION else ""
-        end_at(fact, eve(since), reason, basis=paper, by=by, at=at)
+        left_basis = basis if fact.kind is FactKind.AFFILIATION else ""
+        end_at(fact, eve(since), reason, basis=left_basis, by=by, at=at)
 
 
 def assign_group(group: Unit, people: Iterable[Member], *, since: date, by: Person | None, at: datetime) -> None:
-    """Move members to a 党小组 and out of their former one. Raises RuleBroken that names the member."""
+    """Move members from their present 党小组 to this one. A refusal names the member whom it concerns."""
     for member in people:
         try:
             with checked_change(member, by=by, at=at):

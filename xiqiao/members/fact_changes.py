@@ -1,6 +1,6 @@
 """Enter, end, correct and withdraw the dated facts of a member.
 
-A fact is never changed: another takes its place, with a reason.
+A stored fact is never edited. It is marked as superseded, with a reason, and a new fact replaces it.
 """
 
 from collections.abc import Callable, Collection, Iterator
@@ -9,9 +9,9 @@ from datetime import date, datetime
 from typing import Any
 
 from xiqiao.audit.record import actor_name, record
-from xiqiao.core.authority import Person
+from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.clock import local
-from xiqiao.core.dates import eve, later
+from xiqiao.core.dates import PartialDate, eve, later
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day, shortened
@@ -27,18 +27,18 @@ from xiqiao.members.facts import (
     why_worse,
 )
 from xiqiao.members.models import Fact, Member
-from xiqiao.members.party_age import probation_ends
+from xiqiao.members.party_age import party_age_start, probation_ends
 from xiqiao.members.settings import NEWLY_CONFIRMED
 from xiqiao.organisation.models import Unit, UnitKind
 
-#: Check of the unit for each kind of fact that has one, with the refusal of other units.
+#: For each kind of fact that has a unit: the test of that unit, and the sentence if the test fails.
 UNIT_CHECKS: dict[FactKind, tuple[Callable[[Unit], bool], str]] = {
     FactKind.AFFILIATION: (lambda unit: unit.is_branch, "组织关系只能落在党支部（功能型党支部除外）。"),
     FactKind.GROUP: (lambda unit: unit.kind is UnitKind.PARTY_GROUP, "请选择本支部的党小组。"),
     FactKind.PARTICIPATION: (lambda unit: unit.is_functional, "请选择功能型党支部。"),
     FactKind.HOSTED: (lambda unit: unit.is_branch, "请选择本人组织关系以外的党支部（功能型党支部除外）。"),
 }
-#: Facts that a transfer may have ended. They are reopened when it is withdrawn.
+#: Facts that a transfer may have ended. Withdrawing the transfer reopens them.
 ENDED_WITH_AFFILIATION = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.AWAY, FactKind.LEFT_OUT, FactKind.HOSTED)
 
 
@@ -53,7 +53,7 @@ def new_fact(
     at: datetime,
     **columns: Any,
 ) -> Fact:
-    """Make a fact, which is neither stored nor checked yet. `columns`: values of further columns."""
+    """Make a fact without storing or checking it. Further keyword arguments set the columns of the same name."""
     return Fact(
         member_id=member.id,
         kind=kind,
@@ -105,19 +105,19 @@ def copy_of(fact: Fact, *, until: date | None, since: date | None = None, by: Pe
 
 
 def supersede(fact: Fact, reason: str, *replacements: Fact, at: datetime) -> None:
-    """Close the row of a fact, and add its replacements. The first of them is its correction."""
+    """Mark a fact as superseded, and add its replacements. The first replacement is linked to it as its correction."""
     if fact.superseded_at is not None:
         raise RuleBroken("这一条已经更正或撤回，请更正最新的那一条。")
     fact.superseded_at = at
     fact.superseded_reason = shortened(reason, 200)
     if replacements:
-        db.session.flush()  # first, since the database allows one open row
+        db.session.flush()  # a unique index allows only one open 组织关系 or 党小组 for a member
         replacements[0].replaces_id = fact.id
         db.session.add_all(replacements)
 
 
 def end_at(fact: Fact, last_day: date, reason: str, *, basis: str = "", by: Person | None, at: datetime) -> None:
-    """End a fact early, with the paper that says so. A fact that began after that day is withdrawn."""
+    """End a fact early; `basis` is the document that ends it. A fact that begins after `last_day` is withdrawn."""
     if fact.since > last_day:
         supersede(fact, reason, at=at)
         return
@@ -141,9 +141,9 @@ def limit_groups_to_branch(member: Member, reason: str, *, by: Person | None, at
 def checked_change(
     member: Member, *, by: Person | None, at: datetime, reason_to_move_groups: str = ""
 ) -> Iterator[None]:
-    """Refuse new contradictions after the change within, and update the derived columns.
+    """Refuse any contradiction that the `with` block adds to the facts, and then update the derived columns.
 
-    With `reason_to_move_groups`, stays in a 党小组 are first limited to the days at its branch.
+    If `reason_to_move_groups` is given, each stay in a 党小组 is first cut to the days at the branch of that group.
     """
     facts = facts_of(member.id)
     old_contradictions = [*contradictions(facts, member.birth), *groups_not_covered(facts, parents_of(facts))]
@@ -162,8 +162,8 @@ def checked_change(
 def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> Fact:
     """Enter a fact. Raises RuleBroken if it contradicts others.
 
-    A recent 转正 without a day of approval counts for meetings from today: until now everybody took the person for a
-    预备党员. An old one counts from its own date.
+    A recent 转正 without a day of approval gives a vote from today on, because earlier meetings treated the member as a
+    预备党员. An old 转正 counts from its own date.
     """
     today = local(at).date()
     unit = unit_of(fact)
@@ -171,7 +171,7 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
         fact.consent_on = today
     refuse_fact(fact, today)
     with checked_change(member, by=by, at=at):
-        fact.entered_at = at  # the same moment as of the facts that end with it, by which `reopen` finds them
+        fact.entered_at = at  # `_reopen` finds the facts that ended with this one by this timestamp
         db.session.add(fact)
     member.bump()
     record(
@@ -188,23 +188,30 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
 
 
 def is_recently_confirmed(confirmed_on: date, today: date) -> bool:
-    """Return whether a 转正 of that day can have been approved just now."""
+    """Return whether a 转正 with this date is recent enough to have been approved today."""
     return confirmed_on > today - NEWLY_CONFIRMED
 
 
 def usual_confirmation(member: Member, today: date) -> date | None:
-    """Return the end of 预备期, from which a 转正 of today counts; None if it is unknown, long ago, or to come."""
+    """Return the default date of a 转正: the end of 预备期 if it passed recently, else None."""
     probation_end = end_of_probation(member)
     if probation_end is None or probation_end > today or not is_recently_confirmed(probation_end, today):
         return None
     return probation_end
 
 
+def needs_confirmation_date(*, joined: PartialDate | None, confirmed: PartialDate | None, today: date) -> bool:
+    """Return whether a 转正 is missing. If 预备期 still runs or ended recently, the member may well have none."""
+    probation_end = probation_ends(joined, extended_until=None)
+    is_recent = probation_end is not None and is_recently_confirmed(probation_end, today)
+    return not is_recent and party_age_start(joined, confirmed) is None
+
+
 def refuse_odd_probation(member: Member, fact: Fact, corrected: Fact | None = None) -> None:
     """Refuse an early 转正, and 延长预备期 by less than half a year, more than a year, or a second time.
 
-    Old files may have them, so a person can confirm them (党章第七条、发展党员工作细则; 待办公室核对). `corrected`: the
-    fact that this one replaces.
+    Old personal files do contain such dates, so the form lets the user override this check
+    (党章第七条、发展党员工作细则; 待办公室核对). `corrected` is the fact that `fact` replaces.
     """
     doubt = ""
     probation_end = end_of_probation(member)
@@ -233,45 +240,60 @@ def refuse_fact(fact: Fact, today: date) -> None:
         if decision_day and decision_day > today:
             raise RuleBroken("批准和通过的日期不能在今天以后。", field)
     if fact.kind in UNIT_CHECKS:
-        fits, sentence = UNIT_CHECKS[fact.kind]
-        if unit is None or not fits(unit):
+        is_suitable, sentence = UNIT_CHECKS[fact.kind]
+        if unit is None or not is_suitable(unit):
             raise RuleBroken(sentence, "unit_id")
     if unit is not None and unit.ended_on is not None and fact.since > unit.ended_on:
         raise RuleBroken(f"{unit.short_name}已于{day(unit.ended_on)}撤销或并入其他组织。", "unit_id")
 
 
+def refuse_unless_office(by: Person | None, field: str | None = None) -> None:
+    """Refuse a change to the past rolls of other branches, unless the office or the program itself makes it."""
+    if by is not None and isinstance(answer := verdict("rewrite_affiliation", by), No):
+        raise RuleBroken(answer.reason, field)
+
+
 def correct_fact(member: Member, fact: Fact, correction: Fact, reason: str, *, by: Person, at: datetime) -> Fact:
-    """Replace a fact by its correction: an end that is now known, or a date that was wrong."""
+    """Replace a fact by its correction. The correction inherits the texts that no form edits."""
+    if fact.kind is FactKind.AFFILIATION and correction.unit_id != fact.unit_id:
+        refuse_unless_office(by, "unit_id")
+    correction.consent = fact.consent
+    correction.approval = fact.approval
+    correction.left_basis = fact.left_basis if correction.until else ""
     refuse_fact(correction, local(at).date())
-    _replace(member, fact, correction, reason, by=by, at=at)
+    _replace(member, fact, correction=correction, reason=reason, by=by, at=at)
     return correction
 
 
 def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: datetime) -> None:
-    """Withdraw a fact that was entered by mistake; it stays visible as withdrawn.
+    """Withdraw a fact that was entered by mistake. It stays visible as withdrawn.
 
-    Only the latest 组织关系 and the latest 党小组 can be withdrawn, which reopens the one before. If the member had
-    left the town, only the departure is withdrawn.
+    Only the latest 组织关系 and the latest 党小组 can be withdrawn, which reopens the previous one. If the member has
+    left the town, only the departure is withdrawn. A transfer of an earlier year needs the office, as it did when it
+    was entered.
     """
-    similar = valid_facts(facts_of(member.id), fact.kind)
-    if fact.kind is FactKind.JOINED and len(similar) == 1:
+    same_kind = valid_facts(facts_of(member.id), fact.kind)
+    if fact.kind is FactKind.JOINED and len(same_kind) == 1:
         raise RuleBroken("“加入党组织”不能撤回，只能更正日期。")
-    if fact.superseded_at is None and fact.kind in (FactKind.AFFILIATION, FactKind.GROUP) and fact is not similar[-1]:
-        raise RuleBroken(f"后面还有{day(similar[-1].since)}起的{fact_text(similar[-1])}，请先撤回那一条。")
+    if fact.superseded_at is None and fact.kind in (FactKind.AFFILIATION, FactKind.GROUP) and fact is not same_kind[-1]:
+        raise RuleBroken(f"后面还有{day(same_kind[-1].since)}起的{fact_text(same_kind[-1])}，请先撤回那一条。")
     has_left = fact.kind is FactKind.AFFILIATION and fact.until
+    is_transfer = fact.kind is FactKind.AFFILIATION and not has_left and len(same_kind) > 1
+    if is_transfer and fact.since.year < local(at).year:
+        refuse_unless_office(by)
     correction = copy_of(fact, until=None, by=by, at=at) if has_left else None
-    _replace(member, fact, correction, reason, by=by, at=at)
+    _replace(member, fact, correction=correction, reason=reason, by=by, at=at)
 
 
 def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *, by: Person, at: datetime) -> None:
-    """Supersede a fact. If it is withdrawn, or only its end is, the facts that ended with it are reopened."""
-    is_home = fact.kind is FactKind.AFFILIATION
-    with checked_change(member, by=by, at=at, reason_to_move_groups=reason if is_home else ""):
+    """Supersede a fact. Withdrawing the fact, or the end of a 组织关系, reopens the facts that ended with it."""
+    is_affiliation = fact.kind is FactKind.AFFILIATION
+    with checked_change(member, by=by, at=at, reason_to_move_groups=reason if is_affiliation else ""):
         supersede(fact, reason, *([correction] if correction else []), at=at)
-        if correction is None or (is_home and fact.until and correction.until is None):
-            ended_at = first_entered_at(fact, is_end=correction is not None)
-            kinds = ENDED_WITH_AFFILIATION if is_home else (fact.kind,)
-            reopen(correction or fact, ended_at, kinds=kinds, reason=reason, by=by, at=at)
+        if correction is None or (is_affiliation and fact.until and correction.until is None):
+            ended_at = _first_entered_at(fact, is_end=correction is not None)
+            kinds = ENDED_WITH_AFFILIATION if is_affiliation else (fact.kind,)
+            _reopen(correction or fact, ended_at, kinds=kinds, reason=reason, by=by, at=at)
     member.bump()
     record(
         "member.fact_corrected",
@@ -284,8 +306,8 @@ def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *
     )
 
 
-def first_entered_at(fact: Fact, *, is_end: bool) -> datetime:
-    """Return when the fact, or its end, was first entered, before all corrections."""
+def _first_entered_at(fact: Fact, *, is_end: bool) -> datetime:
+    """Return when the fact was first entered, before any correction; with `is_end`, when its end was first entered."""
     while fact.replaces_id:
         previous = db.session.get_one(Fact, fact.replaces_id)
         if is_end and previous.until is None:
@@ -294,13 +316,13 @@ def first_entered_at(fact: Fact, *, is_end: bool) -> datetime:
     return fact.entered_at
 
 
-def reopen(
+def _reopen(
     fact: Fact, ended_at: datetime, *, kinds: Collection[FactKind], reason: str, by: Person, at: datetime
 ) -> None:
-    """Reopen the facts of these kinds that ended at that moment, each until the end of `fact` at the latest.
+    """Reopen the facts of these kinds that were superseded at `ended_at`. None may last longer than `fact`.
 
-    Those that were corrected since stay as they are, and so do stays at a unit that has ended. Raises RuleBroken if the
-    组织关系 would return to such a unit.
+    Facts that were corrected later are skipped, and so are stays at a dissolved unit. Raises RuleBroken if the 组织关系
+    would return to a dissolved unit.
     """
     facts = facts_of(fact.member_id)
     for ended_fact in facts:

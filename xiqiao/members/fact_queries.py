@@ -1,4 +1,4 @@
-"""The dated facts of members, as the database has them."""
+"""Queries of the dated facts of members."""
 
 from collections.abc import Collection, Mapping
 from datetime import date
@@ -9,8 +9,8 @@ from sqlalchemy.orm import joinedload
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.imports.importers import split_keys
 from xiqiao.members.facts import ON_ROLL, FactKind, valid_facts
-from xiqiao.members.models import Fact, Member
-from xiqiao.members.party_age import probation_ends
+from xiqiao.members.models import Fact, Member, Standing
+from xiqiao.members.party_age import joining_warnings, probation_ends
 from xiqiao.organisation.models import UnitState
 
 
@@ -21,22 +21,36 @@ def facts_of(member_id: int) -> list[Fact]:
 
 
 def facts_by_member(member_ids: Collection[int]) -> dict[int, list[Fact]]:
-    """Return the facts of several members, as `facts_of` does, in a few reads."""
+    """Return the facts of several members by member id, superseded ones too, the earliest first."""
     facts: dict[int, list[Fact]] = {member_id: [] for member_id in member_ids}
-    for some_ids in split_keys([*facts]):
-        statement = select(Fact).where(Fact.member_id.in_(some_ids)).order_by(Fact.since, Fact.id)
+    for id_chunk in split_keys([*facts]):
+        statement = select(Fact).where(Fact.member_id.in_(id_chunk)).order_by(Fact.since, Fact.id)
         for fact in db.session.scalars(statement):
             facts[fact.member_id].append(fact)
     return facts
 
 
 def standing_text(member: Member) -> str:
-    """Return the standing as text. A member whose registration was withdrawn did not leave the town."""
+    """Return the label of the standing, or 登记有误 if the member's registration was withdrawn."""
     return member.standing.label if valid_facts(facts_of(member.id), *ON_ROLL) else "登记有误"
 
 
+def kinds_done(member: Member) -> list[FactKind]:
+    """Return the kinds of facts that cannot be added any more, because the member has joined or is a full member."""
+    kinds = [FactKind.JOINED] if member.joined else []
+    return [*kinds, FactKind.CONFIRMED, FactKind.PROBATION_EXTENDED] if member.party_age_from else kinds
+
+
+def date_warnings(member: Member) -> list[str]:
+    """Return warnings about the dates of 入党 and 转正 of a present member."""
+    warnings = joining_warnings(member.joined, member.confirmed) if member.is_present else []
+    if member.standing is Standing.PROBATIONARY and member.joined is None:
+        warnings.append("没有登记入党和转正日期，按预备党员算，没有表决权。请按党员档案补登。")
+    return warnings
+
+
 def end_of_probation(member: Member, facts: list[Fact] | None = None) -> date | None:
-    """Return the end of the 预备期, with its extension; None if it is unknown."""
+    """Return the end of the 预备期, with its extension; None if it is unknown. Passing `facts` saves a query."""
     extensions = valid_facts(facts_of(member.id) if facts is None else facts, FactKind.PROBATION_EXTENDED)
     last_days = (fact.until for fact in extensions if fact.until)
     return probation_ends(member.joined, max(last_days, default=None))

@@ -1,4 +1,4 @@
-"""Queries of members by their derived columns, which hold for today."""
+"""Queries of members as they are today, by their derived columns."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ from xiqiao.members.models import PRESENT, Member, Post, Standing
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, ids_inside
 
-WITH_PLACES = select(Member).options(joinedload(Member.branch), joinedload(Member.group))
+WITH_BRANCH_AND_GROUP = select(Member).options(joinedload(Member.branch), joinedload(Member.group))
 
 
 def name_order() -> tuple[Any, ...]:
@@ -26,21 +26,21 @@ def name_order() -> tuple[Any, ...]:
 
 def listed_members() -> Select[Member]:
     """Select all members with their branches and groups, by name."""
-    return WITH_PLACES.order_by(*name_order())
+    return WITH_BRANCH_AND_GROUP.order_by(*name_order())
 
 
 def visible_members(person: Person) -> Select[Member]:
-    """Select the members that a person may see: the office all, a branch or village its own, others themselves."""
+    """Select the members that a person may see: the office sees all, staff their own units, and others themselves."""
     return _visible_members(person).order_by(*name_order())
 
 
 @built_once
 def _visible_members(person: Person) -> Select[Member]:
-    """Build the statement without its order, which the office may change."""
+    """Build the cached part of the statement. The order is left out, because the office can change it."""
     if holds_any(person, OFFICE):
-        return WITH_PLACES
+        return WITH_BRANCH_AND_GROUP
     is_inside = Member.branch_id.in_(ids_inside(person.reach(*LOCAL)))
-    return WITH_PLACES.where(or_(Member.id == (person.member_id or 0), is_inside))
+    return WITH_BRANCH_AND_GROUP.where(or_(Member.id == (person.member_id or 0), is_inside))
 
 
 def members_of(unit: Unit) -> Select[Member]:
@@ -49,7 +49,7 @@ def members_of(unit: Unit) -> Select[Member]:
 
 
 def eligible_members(unit: Unit) -> Select[Member]:
-    """Select the members for posts: of the unit or below, in a 功能型 branch its participants."""
+    """Select the members who may hold a post of the unit. In a 功能型 branch its participants may too."""
     return listed_members().where(is_eligible(unit))
 
 
@@ -67,7 +67,7 @@ def is_at(unit: Unit) -> ColumnElement[bool]:
 
 
 def posts_on(on: Any) -> Select[Post]:
-    """Select the posts that are held on that day, which may be a column."""
+    """Select the posts that are held on a day. `on` may be a date or a column."""
     is_held = and_(Post.since <= on, or_(Post.until.is_(None), Post.until >= on))
     return select(Post).where(is_held).options(joinedload(Post.member))
 
@@ -76,3 +76,9 @@ def groups_of(branch_id: int) -> list[Unit]:
     """Return the present 党小组 of a branch."""
     groups = all_units().where(Unit.parent_id == branch_id, Unit.kind == UnitKind.PARTY_GROUP)
     return list(db.session.scalars(groups))
+
+
+def members_to_assign(branch: Unit, *, except_group: Unit) -> list[Member]:
+    """Return the members of a branch who are not in `except_group`, those without a 党小组 first."""
+    members = [member for member in db.session.scalars(eligible_members(branch)) if member.group_id != except_group.id]
+    return sorted(members, key=lambda member: member.group_id is not None)

@@ -27,12 +27,12 @@ from xiqiao.members.settings import REMEMBERED
 
 #: 党章第七条.
 NO_VOTE_YET = "预备党员没有表决权、选举权和被选举权。"
-#: Notes that change no figure and explain an absence.
+#: Notes that explain an absence. These members still count toward 应到.
 ABSENCE_NOTES = {
     FactKind.AWAY: "起外出流动，仍计入应到。",
     FactKind.OUT_OF_TOUCH: "起失去联系，没有停止党籍以前仍计入应到。",
 }
-#: Sentence on the meetings for which a roll is valid.
+#: Names of the meetings at which a member does not count toward 应到.
 MEETINGS_TEXT = {
     LeftOutScope.ELECTION: "选举时",
     LeftOutScope.ADMISSION: "选举、接收和转正时",
@@ -41,18 +41,19 @@ MEETINGS_TEXT = {
 
 
 def why_no_vote(facts: Iterable[FactLike], on: date, decided_by: date, *, is_guest: bool = False) -> str:
-    """Return why somebody has no 表决权 and no 被选举权 on that day; "" if they have them.
+    """Return why a member has no 表决权 and no 被选举权 on a day; "" if the member has both.
 
-    `is_guest`: the register does not know when this member joined.
+    Facts that were approved after `decided_by` are ignored. A guest is assumed to be a full member, because the
+    register does not have the dates of guests.
     """
-    decided = [fact for fact in known(facts, at=None) if not is_pending(fact, on, decided_by)]
-    if ending := ended_membership_text(decided, on):
+    decided_facts = [fact for fact in known(facts, at=None) if not is_pending(fact, on, decided_by)]
+    if ending := ended_membership_text(decided_facts, on):
         return ending
-    return punishment_text(decided, on) if is_guest or is_full_member(decided, on) else NO_VOTE_YET
+    return punishment_text(decided_facts, on) if is_guest or is_full_member(decided_facts, on) else NO_VOTE_YET
 
 
 def known(facts: Iterable[FactLike], at: datetime | None) -> list[FactLike]:
-    """Return the facts that were valid in the register at that moment (None: now), the earliest first."""
+    """Return the facts that the register held at the moment `at`, or holds now if it is None; the earliest first."""
     if at is None:
         facts = valid_facts(facts)
     else:
@@ -75,7 +76,7 @@ def is_full_member(facts: list[FactLike], on: date) -> bool:
     return start is not None and start.first <= on
 
 
-def punishment_text(facts: list[FactLike], on: date) -> str:
+def punishment_text(facts: Iterable[FactLike], on: date) -> str:
     """Return the effect of 留党察看 on that day; "" without one."""
     fact = fact_in_force(facts, FactKind.DISCIPLINARY_PROBATION, on)
     if fact is None:
@@ -103,25 +104,27 @@ GUESTS = {
 
 @dataclass(frozen=True)
 class RollLine:
-    """Person on the roll of a unit on a day. `belongs`: has 组织关系 here.
-
-    `is_expected`: counts toward 应到. `votes`: has 表决权 here.
-    `is_entitled`, `is_entitled_to_elect`: counts toward 应到会有表决权 and 应到会有选举权.
-    `is_left_out_of_admissions`: has a vote, but does not count for 接收 and 转正.
-    `is_corrected`: a later correction of the register changed the line. `unit_id`: the branch or 党小组 of a member.
-    """
+    """Person on the roll of a unit on a day."""
 
     member_id: int
     name: str
     standing: RollStanding
+    #: Whether the 组织关系 is at this unit.
     belongs: bool = False
+    #: Whether the person counts toward 应到.
     is_expected: bool = False
+    #: Whether the person has 表决权 here.
     votes: bool = False
+    #: Whether the person counts toward 应到会有表决权.
     is_entitled: bool = False
+    #: Whether the person counts toward 应到会有选举权.
     is_entitled_to_elect: bool = False
     reasons: tuple[str, ...] = ()
+    #: Whether a later correction of the register changed this line.
     is_corrected: bool = False
+    #: Whether the person is not counted in votes on 接收 and 转正.
     is_left_out_of_admissions: bool = False
+    #: The member's branch or 党小组.
     unit_id: int | None = None
 
 
@@ -137,14 +140,15 @@ def roll_line(
     known_at: datetime | None = None,
     at_meeting: bool = False,
 ) -> RollLine | None:
-    """Return the person's line; None if they are not on the roll of the unit.
+    """Return the person's line, or None if the person is not on the roll of the unit.
 
-    - `unit_ids`: the unit and those below it on that day; `functional_ids`: those of them that were 功能型 then.
-    - `by`: GROUP for the roll of a 党小组.
-    - `known_at`: moment whose state of the register counts. None: the present state, and a line that was corrected
-      since that day is marked; somebody who was on the roll in error stays named.
-    - `at_meeting`: rights at a meeting of that day, where a decision counts once it was taken. Else the dates of the
-      register count.
+    `unit_ids` are the unit and the units below it on that day, and `functional_ids` are the 功能型 ones among them.
+    Pass `by=FactKind.GROUP` for the roll of a 党小组.
+
+    With `known_at`, the register is read as it was at that moment. Without it, the present register is read, and a line
+    is marked if it was corrected after the day. A person who was on the roll by mistake then keeps a line.
+
+    With `at_meeting`, a decision such as 转正 counts only from the day after it was taken, and not from its own date.
     """
     blank = RollLine(member_id, name, RollStanding.GONE)
     line_from = partial(
@@ -162,16 +166,16 @@ def roll_line(
 
 
 def _completed_at(facts: Iterable[FactLike], on: date) -> datetime | None:
-    """Return when the roll of a day was first complete: that evening, or when the person was entered later.
+    """Return when the person's line for a day was complete: that midnight, or the later moment of enrolment.
 
-    Later changes are corrections. Facts that began after that day never touch its roll.
+    Any change after that moment is a correction.
     """
     entered_at = min((fact.entered_at for fact in facts if fact.since <= on), default=None)
     return max(entered_at, start_of_day(on + timedelta(days=1))) if entered_at else None
 
 
 def _figures(line: RollLine | None) -> RollLine | None:
-    """Return the line without its reasons. A line for somebody who left counts as no line."""
+    """Return the part of a line that affects the totals, for comparison; None if the person is not on the roll."""
     return None if line is None or line.standing is RollStanding.GONE else replace(line, reasons=(), unit_id=None)
 
 
@@ -185,9 +189,9 @@ def _line(
     by: FactKind,
     at_meeting: bool,
 ) -> RollLine | None:
-    """Fill a `blank` line, which has only id and name of the person, by these facts."""
+    """Compute a line from the facts. `blank` has only the id and the name of the person."""
     pending = [fact for fact in facts if at_meeting and is_pending(fact, on, eve(on))]
-    # A pending 入党 stays: somebody without that date counts as a member, as in the register.
+    # A pending 入党 is not dropped, because a person without any 入党 would count as a member.
     facts = [fact for fact in facts if fact not in pending or fact.kind is FactKind.JOINED]
     if _is_forgotten(facts, on):
         return None
@@ -196,7 +200,7 @@ def _line(
     if stay is None:
         for kind, (reason, standing) in GUESTS.items():
             if not why_ended and fact_in_force(facts, kind, on, unit_ids):
-                return _uncounted_line(blank, reason, standing)
+                return _uncounted_line(blank, reason, standing=standing)
         return _former_line(blank, facts, on=on, unit_ids=unit_ids, by=by)
     if stay.unit_id in functional_ids:
         return None if why_ended else _uncounted_line(blank, *GUESTS[FactKind.PARTICIPATION])
@@ -213,7 +217,7 @@ def _line(
 def _former_line(
     blank: RollLine, facts: list[FactLike], *, on: date, unit_ids: Collection[int], by: FactKind
 ) -> RollLine | None:
-    """Return a line for somebody who left within `REMEMBERED`, so that nobody wonders who is missing."""
+    """Return a line that explains the absence of a member who left within `REMEMBERED`; else None."""
     stays = (fact for fact in facts if fact.kind is by and fact.unit_id in unit_ids)
     last_days = [fact.until for fact in stays if fact.until and on - REMEMBERED <= fact.until < on]
     if not last_days:
@@ -228,7 +232,7 @@ def _uncounted_line(blank: RollLine, reason: str, standing: RollStanding = RollS
 
 
 def _is_forgotten(facts: list[FactLike], on: date) -> bool:
-    """Return whether somebody died or left the Party longer ago than a roll remembers."""
+    """Return whether the person died or left the Party more than `REMEMBERED` ago."""
     endings = (fact_in_force(facts, kind, on) for kind in (FactKind.DIED, FactKind.LEFT_PARTY))
     return any(fact is not None and fact.since < on - REMEMBERED for fact in endings)
 
@@ -239,14 +243,14 @@ def _member_line(blank: RollLine, facts: list[FactLike], on: date) -> RollLine:
     reasons = [] if is_full else [NO_VOTE_YET]
     if punishment := punishment_text(facts, on):
         reasons.append(punishment)
-    left_out, why_left_out = _left_out(facts, on)
+    left_out_scope, why_left_out = _left_out_scope(facts, on)
     if why_left_out:
         reasons.append(why_left_out)
     for kind, sentence in ABSENCE_NOTES.items():
         if fact := fact_in_force(facts, kind, on):
             reasons.append(f"{day(fact.since)}{sentence}")
     votes = is_full and not punishment
-    is_expected = left_out is not LeftOutScope.EVERY_MEETING
+    is_expected = left_out_scope is not LeftOutScope.EVERY_MEETING
     return replace(
         blank,
         standing=RollStanding.FULL if is_full else RollStanding.PROBATIONARY,
@@ -254,13 +258,13 @@ def _member_line(blank: RollLine, facts: list[FactLike], on: date) -> RollLine:
         is_expected=is_expected,
         votes=votes,
         is_entitled=votes and is_expected,
-        is_entitled_to_elect=votes and left_out is None,
+        is_entitled_to_elect=votes and left_out_scope is None,
         reasons=tuple(reasons),
-        is_left_out_of_admissions=left_out is LeftOutScope.ADMISSION,
+        is_left_out_of_admissions=left_out_scope is LeftOutScope.ADMISSION,
     )
 
 
-def _left_out(facts: list[FactLike], on: date) -> tuple[LeftOutScope | None, str]:
+def _left_out_scope(facts: list[FactLike], on: date) -> tuple[LeftOutScope | None, str]:
     """Return the meetings for which 不计入应到 holds, and the reason. It needs 上级同意 and 党员大会通过."""
     fact = fact_in_force(facts, FactKind.LEFT_OUT, on)
     if fact is None or fact.left_out_class is None or fact.left_out_scope is None:
@@ -277,14 +281,14 @@ def _left_out(facts: list[FactLike], on: date) -> tuple[LeftOutScope | None, str
     return None, f"登记了“{reason}”，但缺{missing}，仍计入应到。"
 
 
-def _approval_text(words: str, approved_on: date | None) -> str:
-    """Return the words of an approval, or its day; "" without one."""
-    return words or (day(approved_on) if approved_on else "")
+def _approval_text(reference: str, approved_on: date | None) -> str:
+    """Return the typed reference of an approval, else its day; "" without either."""
+    return reference or (day(approved_on) if approved_on else "")
 
 
 @dataclass(frozen=True)
 class Totals:
-    """应到, of them 正式 and 预备; 应到会有表决权; 应到会有选举权."""
+    """Head counts of a roll: 应到, the 正式 and 预备 members among them, 应到会有表决权, and 应到会有选举权."""
 
     expected: int
     full: int

@@ -1,6 +1,4 @@
-"""Pages that move members: 转接 to another branch of the town or out of it, and 编入 one of the 党小组."""
-
-from datetime import date
+"""Pages that move members: 转接 to another branch or out of the town, and 编入 a 党小组."""
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
@@ -13,15 +11,18 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, DayField, SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
 from xiqiao.members.affiliations import assign_group, transfer_member
-from xiqiao.members.fact_views import bp, refuse_unless_office
+from xiqiao.members.fact_views import bp
 from xiqiao.members.leaving import handover_url
-from xiqiao.members.models import Member, Standing
+from xiqiao.members.models import Standing
 from xiqiao.members.post_views import MOST_CHOICES
-from xiqiao.members.queries import eligible_members, groups_of
+from xiqiao.members.queries import groups_of, members_to_assign
 from xiqiao.members.views import FormAboutPeople, back_to_member, member_for
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import find_units
 from xiqiao.organisation.views import UnitSearch, back_to, offer_units, unit_or_404
+
+#: Value of the choice 转出本镇. No unit has this id.
+OUT_OF_TOWN = 0
 
 
 class TransferForm(FormAboutPeople):
@@ -40,11 +41,24 @@ def transfer(member_id: int) -> Response:
     all_choices = form.to_id.choices
     matching_ids = {unit.id for unit in find_units(search.words.data, limit=len(all_choices)) if unit.is_branch}
     if matching_ids:  # without a match all choices stay
-        form.to_id.choices = [choice for choice in all_choices if choice.value in (0, form.to_id.data, *matching_ids)]
+        offered_ids = {OUT_OF_TOWN, form.to_id.data, *matching_ids}
+        form.to_id.choices = [choice for choice in all_choices if choice.value in offered_ids]
     branch_name = member.branch.name if member.branch and member.standing is not Standing.MOVED_OUT else "不在本镇"
     return ask(
         form,
-        lambda: undoable("转接", lambda: _transfer(form, member), by=current_user),
+        lambda: undoable(
+            "转接",
+            lambda: transfer_member(
+                member,
+                to=db.session.get(Unit, form.to_id.data),
+                since=form.since.data,
+                destination=form.destination.data,
+                basis=form.basis.data,
+                by=current_user,
+                at=now(),
+            ),
+            by=current_user,
+        ),
         f"已办理转接：{member.name}。以前的名册和会议不变。",
         back_to_member(member),
         then=lambda _: handover_url([member_id]) or url_for("member.index"),
@@ -55,20 +69,6 @@ def transfer(member_id: int) -> Response:
         heading="转接组织关系",
         submit="办理转接",
         intro=f"{member.name}，现在{branch_name}。以前的名册、会议不变。",
-    )
-
-
-def _transfer(form: TransferForm, member: Member) -> None:
-    if form.since.data < date(today().year, 1, 1):
-        refuse_unless_office("since")
-    transfer_member(
-        member,
-        db.session.get(Unit, form.to_id.data),
-        since=form.since.data,
-        destination=form.destination.data,
-        basis=form.basis.data,
-        by=current_user,
-        at=now(),
     )
 
 
@@ -83,7 +83,7 @@ group_pages = Blueprint("fact_group", __name__, url_prefix="/units/<int:unit_id>
 
 @group_pages.route("", methods=["GET", "POST"])
 def assign(unit_id: int) -> Response:
-    """Move members into this 党小组; at a branch, into the one that is chosen."""
+    """Move members into a 党小组. The unit is that group, or a branch; then the form asks for the group."""
     unit = unit_or_404(unit_id)
     require("enrol_member", unit)
     is_group = unit.kind is UnitKind.PARTY_GROUP
@@ -91,8 +91,7 @@ def assign(unit_id: int) -> Response:
     groups = {group.id: group for group in groups_of(branch.id)} if branch else {}
     if branch is None or not groups or unit.ended_on:
         abort(404)
-    candidates = [member for member in db.session.scalars(eligible_members(branch)) if member.group_id != unit.id]
-    candidates.sort(key=lambda member: member.group_id is not None)  # members without a group first
+    candidates = members_to_assign(branch, except_group=unit)
     form = GroupForm(data={"since": today()})
     form.group_id.choices = choices((group.id, group.short_name) for group in groups.values())
     if is_group:

@@ -22,22 +22,24 @@ from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.phones import has_id_number
 from xiqiao.members.affiliations import edit_member, enrol_member
-from xiqiao.members.fact_changes import is_recently_confirmed
-from xiqiao.members.fact_queries import facts_of, standing_text
+from xiqiao.members.fact_changes import needs_confirmation_date
+from xiqiao.members.fact_queries import date_warnings, facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.lists import filtered_members
 from xiqiao.members.models import Member, Standing
-from xiqiao.members.party_age import joining_warnings, party_age_start, party_age_words, probation_ends
+from xiqiao.members.party_age import party_age_words
 from xiqiao.members.post_queries import posts_of
 from xiqiao.members.post_views import DecisionQuery, NameSearch
 from xiqiao.members.queries import groups_of, visible_members
-from xiqiao.members.rolls import known, punishment_text
+from xiqiao.members.rolls import punishment_text
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
 #: Browsers must not offer the data of other people.
 NO_AUTOCOMPLETE = {"autocomplete": "off"}
-#: Ways to belong to a branch, in the words of its form.
+#: Value of the choice 未编组. No unit has this id.
+NO_GROUP = 0
+#: Labels of the choices for 组织关系 in the enrolment form.
 AFFILIATION_LABELS = {FactKind.AFFILIATION: "在本支部", FactKind.HOSTED: "在外地，作为流动党员在本支部参加活动"}
 
 
@@ -54,7 +56,7 @@ class FormAboutPeople(Form):
 
 
 class PersonForm(FormAboutPeople, EditForm):
-    """Fields that identify a person; dated changes are facts."""
+    """Personal data of a member."""
 
     filter_name = staticmethod(plain_name)
     name = field_of(Member.name, **NO_AUTOCOMPLETE)
@@ -72,14 +74,13 @@ class EnrolForm(PersonForm):
     is_probationary = BooleanField("是预备党员")
     group_id = SelectField("党小组", coerce=int)
     basis = text_field("依据", 200, "请写明依据。", hint="例如：组织关系介绍信〔2026〕第12号")
-    note = field_of(Member.note)  # once more, so that it is the last field
+    note = field_of(Member.note)  # redeclared to make it the last field
 
     def lacks(self) -> Iterator[RuleBroken]:
-        """Ask for a missing 转正, unless 预备期 ended lately or still runs: then the person may well be 预备."""
         is_full_here = self.kind.data is FactKind.AFFILIATION and not self.is_probationary.data
-        probation_end = probation_ends(self.joined.data, extended_until=None)
-        is_recent = probation_end is not None and is_recently_confirmed(probation_end, today())
-        if is_full_here and not is_recent and party_age_start(self.joined.data, self.confirmed.data) is None:
+        if is_full_here and needs_confirmation_date(
+            joined=self.joined.data, confirmed=self.confirmed.data, today=today()
+        ):
             yield RuleBroken("没有转正日期：正式党员请补上（可以只填年月），预备党员请勾选。", "is_probationary")
 
 
@@ -109,15 +110,17 @@ def index() -> Response:
     form = MemberFilter.read()
     unit = db.session.get(Unit, form.unit.data) if form.unit.data else None
     matches = filtered_members(current_user, unit, words=form.words.data, standing=form.standing.data)
-    own_ids = list(current_user.own_units(*BRANCH))
-    enrols_at = unit or (db.session.get(Unit, own_ids[0]) if len(own_ids) == 1 else None)  # for the button 登记党员
+    own_unit_ids = list(current_user.own_units(*BRANCH))
+    enrols_at = unit or (
+        db.session.get(Unit, own_unit_ids[0]) if len(own_unit_ids) == 1 else None
+    )  # for the button 登记党员
     return page(
         "members/index.html", form=form, members=first_rows(matches, form.number.data), unit=unit, enrols_at=enrols_at
     )
 
 
 def member_for(rule: str, member_id: int) -> Member:
-    """Return a member if this person may see them and the rule allows it; else 404 or 403."""
+    """Return a member. Abort with 404 if the user may not see the member, and with 403 if the rule refuses."""
     member = one_or_404(visible_members(person_here()), member_id)
     require(rule, member)
     return member
@@ -127,9 +130,6 @@ def member_for(rule: str, member_id: int) -> Member:
 def show(member_id: int) -> Response:
     member = member_for("read_member", member_id)
     facts = facts_of(member.id)
-    warnings = joining_warnings(member.joined, member.confirmed) if member.is_present else []
-    if member.standing is Standing.PROBATIONARY and member.joined is None:
-        warnings.append("没有登记入党和转正日期，按预备党员算，没有表决权。请按党员档案补登。")
     return page(
         "members/show.html",
         member=member,
@@ -138,15 +138,15 @@ def show(member_id: int) -> Response:
         posts=posts_of(member.id),
         today=today(),
         party_age=party_age_words(member.party_age_from, today()) if member.is_present else "",
-        warnings=warnings,
+        warnings=date_warnings(member),
         standing=standing_text(member),
-        punishment=punishment_text(known(facts, at=None), today()) if member.is_present else "",
+        punishment=punishment_text(valid_facts(facts), today()) if member.is_present else "",
     )
 
 
 @members.post("/<int:member_id>/phone")
 def read_phone(member_id: int) -> Response:
-    """Show the whole phone number and log it. A POST, so that no browser fetches it beforehand."""
+    """Show the whole phone number and log the access. This is a POST so that browsers do not prefetch it."""
     member = member_for("read_phone", member_id)
     record("member.phone_read", by=current_user, about=member)
     return page("members/phone.html", member=member)
@@ -182,10 +182,8 @@ def back_to_member(member: Member) -> tuple[str, str]:
     return url_for("member.show", member_id=member.id), member.name
 
 
-@members.route("/enrol/<int:unit_id>", methods=["GET", "POST"])
-def enrol(unit_id: int) -> Response:
-    unit = unit_or_404(unit_id)
-    require("enrol_member", unit)
+def _enrol_form(unit: Unit) -> EnrolForm:
+    """Make the form for this unit, filled in from the decision of a meeting if the link has one."""
     decision = DecisionQuery.read()
     joined = PartialDate.of(decision.on.data) if decision.on.data else None
     form = EnrolForm(
@@ -200,9 +198,17 @@ def enrol(unit_id: int) -> Response:
     kinds = [FactKind.PARTICIPATION] if unit.is_functional else [FactKind.AFFILIATION, FactKind.HOSTED]
     form.kind.choices = choices((kind.value, AFFILIATION_LABELS.get(kind, kind.label)) for kind in kinds)
     if groups := groups_of(unit.id):
-        form.group_id.choices = choices([(0, "（未编组）"), *((group.id, group.short_name) for group in groups)])
+        form.group_id.choices = choices([(NO_GROUP, "（未编组）"), *((group.id, group.short_name) for group in groups)])
     else:
         form.drop("group_id")
+    return form
+
+
+@members.route("/enrol/<int:unit_id>", methods=["GET", "POST"])
+def enrol(unit_id: int) -> Response:
+    unit = unit_or_404(unit_id)
+    require("enrol_member", unit)
+    form = _enrol_form(unit)
     return ask(
         form,
         lambda: enrol_member(
@@ -214,7 +220,7 @@ def enrol(unit_id: int) -> Response:
             joined=form.joined.data,
             confirmed=form.confirmed.data,
             since=form.since.data,
-            group=db.session.get(Unit, form.data.get("group_id", 0)),
+            group=db.session.get(Unit, form.data.get("group_id", NO_GROUP)),
             phone=form.phone.data,
             note=form.note.data,
             basis=form.basis.data,
