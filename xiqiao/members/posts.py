@@ -16,14 +16,16 @@ from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.leaving import withdraw_handovers
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind, Standing
 from xiqiao.members.post_queries import WHOLE_POSTS, posts_held
+from xiqiao.members.queries import is_eligible
 from xiqiao.members.rolls import why_no_vote
+from xiqiao.members.typed_names import members_named
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
-from xiqiao.organisation.terms import terms_of, why_too_far
+from xiqiao.organisation.terms import begin_term, terms_of, why_too_far
 from xiqiao.organisation.units import refuse_ended
 
 #: Posts that one person at a time holds in a unit.
 SINGLE = (PostKind.SECRETARY, PostKind.GROUP_LEADER)
-#: Posts with a name of their own.
+#: Posts of the committee other than plain 委员.
 OFFICERS = tuple(kind for kind in COMMITTEE if kind is not PostKind.COMMITTEE_MEMBER)
 
 
@@ -64,7 +66,7 @@ def why_not_elected(member: Member, unit: Unit, since: date) -> str | None:
         return None
     if not member.is_present:
         return f"{member.name}{member.standing.label}，不能任职。"
-    why_not = why_no_vote(facts_of(member.id), since, since)
+    why_not = why_no_vote(facts_of(member.id), on=since, decided_by=since)
     return f"{member.name}{day(since)}不能任职：{why_not}" if why_not else None
 
 
@@ -79,7 +81,7 @@ def leave_post(post: Post, *, until: date, basis: str, by: Person | None) -> Non
 
 
 def _why_taken(post: Post, until: date | None) -> str | None:
-    """Return why a later post prevents holding this one until that day (None: for good); None if none does."""
+    """Return a sentence if the post would overlap a later one by lasting until that day (None: indefinitely)."""
     later_posts = WHOLE_POSTS.where(Post.unit_id == post.unit_id, Post.kind == post.kind, Post.since > post.since)
     if post.kind not in SINGLE:
         later_posts = later_posts.where(Post.member_id == post.member_id)
@@ -102,11 +104,25 @@ def return_to_post(post: Post, *, by: Person) -> None:
 def withdraw_post(post: Post, *, by: Person) -> str:
     """Delete a post that was entered by mistake, and withdraw its open handover. The log keeps its values.
 
-    Return the address for handing back the work that was handed over already; "" if none was.
+    If work was handed over already, return the address of the page for handing it back; else "".
     """
     record("post.withdrawn", by=by, about=post, post=post.title, since=day(post.since), basis=post.basis)
     db.session.delete(post)
     return withdraw_handovers(post, by)
+
+
+def enter_term(
+    unit: Unit, names: Mapping[PostKind, str], *, began_on: date, due_on: date | None, basis: str, by: Person
+) -> None:
+    """Enter 换届 with the names that were typed for each post. Raises RuleBroken at the field of that post."""
+    refuse_ended(unit)
+    holders = [post.member for post in posts_held(unit.id, today())]
+    elected = {
+        kind: members_named(text, field=kind.value, former_members=holders, condition=is_eligible(unit))
+        for kind, text in names.items()
+    }
+    begin_term(unit, began_on=began_on, due_on=due_on, basis=basis, by=by)
+    replace_committee(unit, elected, began_on=began_on, basis=basis, by=by)
 
 
 def replace_committee(
@@ -116,7 +132,7 @@ def replace_committee(
     officers = {member for kind, people in elected.items() if kind in OFFICERS for member in people}
     present_posts = [post for post in posts_held(unit.id, max(today(), eve(began_on))) if post.until is None]
     for kind, people in elected.items():
-        # An approval often names the 书记 among the 委员 once more: a post of its own is enough.
+        # An approval often names the 书记 among the 委员 too. Such a person gets only the higher post.
         members = {*people} if kind in OFFICERS else {*people} - officers
         held_posts = [post for post in present_posts if post.kind is kind]
         try:
@@ -124,16 +140,17 @@ def replace_committee(
                 if post.member not in members:
                     leave_post(post, until=eve(began_on), basis=basis, by=by)
             for member in members.difference(post.member for post in held_posts):
-                take_post(member, unit, kind, since=began_on, basis=basis, by=by)
+                take_post(member, unit, kind=kind, since=began_on, basis=basis, by=by)
         except RuleBroken as broken:
             raise RuleBroken(broken.sentence, kind.value) from broken
 
 
 def withdraw_term(unit: Unit, first_day: str, *, by: Person) -> str:
-    """Delete the latest term with its posts, and let the term before go on. `first_day`: of the term that was shown.
+    """Delete the latest term with its posts, and reopen the previous term.
 
-    Return the address for handing back the work that was handed over already; "" if none was. Raises RuleBroken if
-    somebody else holds a post by now that the term before would get back.
+    `first_day` is the start of the term that the page showed; the action is refused if that term is no longer the
+    latest. It is also refused if a post to be reopened has another holder by now. Return an address as `withdraw_post`
+    does.
     """
     terms = terms_of(unit.id)
     if not terms or str(terms[0].began_on) != first_day:

@@ -7,10 +7,9 @@ from flask import Blueprint, Response, url_for
 from flask_login import current_user
 from wtforms import BooleanField, SelectField
 
-from xiqiao.core.authority import may, person_here, require
+from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import one_or_404
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import choices, field_of, text_field
 from xiqiao.core.forms import EditForm, Form, QueryForm, ask, page_number
 from xiqiao.core.ids import ticked_ids
@@ -25,9 +24,11 @@ from xiqiao.members.visits import (
     add_to_note,
     is_writer,
     make_visit,
+    make_visits,
     members_to_visit,
     open_visits,
     plan_visit,
+    plan_visits,
     unmake_visit,
     visible_visits,
     visit_days_of,
@@ -37,7 +38,6 @@ from xiqiao.rulebook.queries import in_force
 
 #: Most visits that are planned or entered at once.
 MOST_AT_ONCE = 200
-NONE_TICKED = "请勾选还没有登记的。"
 
 
 class VisitPlanForm(Form):
@@ -87,27 +87,26 @@ bp.add_app_template_global(is_writer)
 def elders() -> Response:
     """List 高龄和需走访, and plan a visit for each member who is ticked."""
     require("list_members")
-    form = ElderFilter.read()
+    elder_filter = ElderFilter.read()
     plan_form = VisitPlanForm()
     day = today()
-    members = members_to_visit(members_for(form), day, form.which.data)
+    members = members_to_visit(members_for(elder_filter), day, selection=elder_filter.which.data)
 
-    def plan_ticked() -> int:
-        ticked = [member for member in ticked_rows(members, Member.id, MOST_AT_ONCE) if may("keep_visit", member)]
-        if not ticked:
-            raise RuleBroken(NONE_TICKED)
-        for member in ticked:
-            plan_visit(member, purpose=plan_form.purpose.data, planned_for=plan_form.planned_for.data, by=current_user)
-        return len(ticked)
-
-    if plan_form.accepts(plan_ticked):
+    if plan_form.accepts(
+        lambda: plan_visits(
+            ticked_rows(members, Member.id, MOST_AT_ONCE),
+            purpose=plan_form.purpose.data,
+            planned_for=plan_form.planned_for.data,
+            by=current_user,
+        )
+    ):
         say(f"已安排走访 {plan_form.made} 人。")
         return go("visit.index")
-    elderly = first_rows(members, form.number.data, LONG_PAGE)
+    elderly = first_rows(members, elder_filter.number.data, LONG_PAGE)
     return page(
         "members/to_visit.html",
         plan_form.status,
-        form=form,
+        form=elder_filter,
         today=day,
         plan=plan_form,
         ticked=ticked_ids(),
@@ -123,29 +122,20 @@ def elders() -> Response:
 
 @bp.route("/visits", methods=["GET", "POST"])
 def index() -> Response:
-    """List the visits, and enter those that are ticked as made; notes are written on the page of each."""
+    """List the visits, and enter the ticked ones as made."""
     require("list_visits")
     visit_filter = VisitFilter.read()
     form = VisitsMadeForm(data={"made_on": today(), "made_by": current_user.name})
     visits = open_visits(current_user) if visit_filter.open_only.data else visible_visits(current_user)
 
-    def make_ticked() -> int:
-        planned = ticked_rows(open_visits(current_user), Visit.id, MOST_AT_ONCE)
-        ticked = [visit for visit in planned if may("keep_visit", visit.member)]
-        if not ticked:
-            raise RuleBroken(NONE_TICKED)
-        for visit in ticked:
-            make_visit(
-                visit,
-                made_on=form.made_on.data,
-                made_by=form.made_by.data,
-                note=visit.note,
-                drawn_from=visit.version,
-                by=current_user,
-            )
-        return len(ticked)
-
-    if form.accepts(make_ticked):
+    if form.accepts(
+        lambda: make_visits(
+            ticked_rows(open_visits(current_user), Visit.id, MOST_AT_ONCE),
+            made_on=form.made_on.data,
+            made_by=form.made_by.data,
+            by=current_user,
+        )
+    ):
         say(f"已登记走访 {form.made} 人。")
         return go("visit.index")
     return page(
@@ -186,16 +176,16 @@ def visit_or_404(visit_id: int) -> Visit:
 
 @bp.route("/visits/<int:visit_id>", methods=["GET", "POST"])
 def show(visit_id: int) -> Response:
-    """Show a visit, and take its note."""
+    """Show a visit. Its writer may edit the note, and other users may add to it."""
     visit = visit_or_404(visit_id)
-    is_own = is_writer(visit, current_user)
-    form: Any = VisitForm.drawn(visit) if is_own else AdditionForm(version=visit.version)
-    if is_own and visit.made_on is None and not form.is_submitted():
+    may_edit = is_writer(visit, current_user)
+    form: Any = VisitForm.drawn(visit) if may_edit else AdditionForm(version=visit.version)
+    if may_edit and visit.made_on is None and not form.is_submitted():
         form.made_on.data = min(visit.planned_for, today())
         form.made_by.data = current_user.name
 
     def save() -> None:
-        if is_own:
+        if may_edit:
             make_visit(
                 visit,
                 made_on=form.made_on.data,

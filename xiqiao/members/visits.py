@@ -1,7 +1,7 @@
 """Actions and queries of 走访慰问."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.audit.record import NONE, record
-from xiqiao.core.authority import Person, holds_any
+from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -25,14 +25,14 @@ from xiqiao.rulebook.queries import in_force
 
 #: Length of the column `Visit.made_by`.
 LONGEST_MADE_BY = 100
-#: Words between the name of a person and their addition to a note. Stored notes have nothing else to tell that somebody
-#: added to them, so they must not be reworded.
+NONE_TICKED = "请勾选还没有登记的。"
+#: Marker of an addition to a note. Stored notes are recognised by this text alone, so do not reword it.
 ADDED = "补充："
 ADDITION = re.compile(rf"^\d+年\d+月\d+日，.+{ADDED}", re.MULTILINE)
 
 
 def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -> Visit:
-    """Plan a visit. The log, which keeps everything for ever, leaves out the purpose: it may be an illness."""
+    """Plan a visit. The purpose is not logged, because it may name an illness and the log is permanent."""
     if not member.is_present:
         raise RuleBroken(f"{member.name}{member.standing.label}，不能安排走访。")
     visit = Visit(member=member, purpose=purpose, planned_for=planned_for, planned_by_name=by.name)
@@ -42,10 +42,20 @@ def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -
     return visit
 
 
-def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_from: int | None, by: Person) -> None:
-    """Enter a visit as made, or correct its entry. The note never enters the log.
+def plan_visits(members: Iterable[Member], *, purpose: str, planned_for: date, by: Person) -> int:
+    """Plan a visit to each member whose visits the person may keep, and return their number."""
+    allowed = [member for member in members if verdict("keep_visit", by, member)]
+    if not allowed:
+        raise RuleBroken(NONE_TICKED)
+    for member in allowed:
+        plan_visit(member, purpose=purpose, planned_for=planned_for, by=by)
+    return len(allowed)
 
-    Raises Outdated, and RuleBroken for a day to come or the words of somebody else.
+
+def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_from: int | None, by: Person) -> None:
+    """Enter a visit as made, or correct its entry. The note is not logged.
+
+    Raises Outdated for a stale form, and RuleBroken for a future day or if somebody else wrote the note.
     """
     visit.check_version(drawn_from)
     if not is_writer(visit, by):
@@ -61,6 +71,16 @@ def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_fr
     visit.note = note
     visit.bump()
     record("visit.made", by=by, about=visit, on=day(made_on))
+
+
+def make_visits(visits: Iterable[Visit], *, made_on: date, made_by: str, by: Person) -> int:
+    """Enter each visit that the person may keep as made, and return their number. The notes stay unchanged."""
+    allowed = [visit for visit in visits if verdict("keep_visit", by, visit.member)]
+    if not allowed:
+        raise RuleBroken(NONE_TICKED)
+    for visit in allowed:
+        make_visit(visit, made_on=made_on, made_by=made_by, note=visit.note, drawn_from=visit.version, by=by)
+    return len(allowed)
 
 
 def withdraw_visit(visit: Visit, *, by: Person) -> None:
@@ -87,12 +107,12 @@ def unmake_visit(visit: Visit, *, by: Person) -> None:
 
 
 def is_named(person: Person, made_by: str) -> bool:
-    """Return whether the names contain this person's: 王明 is not named by 王明华."""
+    """Return whether the list of visitors has this person's whole name: 王明华 does not name 王明."""
     return re.search(rf"(?<![\w·]){re.escape(person.name)}(?![\w·])", made_by) is not None
 
 
 def is_writer(visit: Visit, person: Person) -> bool:
-    """Return whether the person may edit the note: nobody else made the visit or added to the note."""
+    """Return whether the person may edit the note: the visit is open, or it is theirs and nobody added to the note."""
     return visit.made_by is None or (is_named(person, visit.made_by) and ADDITION.search(visit.note) is None)
 
 
@@ -113,7 +133,7 @@ def visible_visits(person: Person) -> Select[Visit]:
     visible_ids = visible_members(person).with_only_columns(Member.id).order_by(None)
     present_ids = select(Member.id).where(Member.standing.in_(PRESENT))
     is_made_or_possible = or_(Visit.made_on.is_not(None), Visit.member_id.in_(present_ids))
-    is_own = true() if holds_any(person, OFFICE) else ~_was_of_others(person.reach(*LOCAL))
+    is_own = true() if holds_any(person, OFFICE) else ~_was_at_other_branch(person.reach(*LOCAL))
     return (
         select(Visit)
         .where(Visit.member_id.in_(visible_ids), is_made_or_possible, is_own)
@@ -127,7 +147,7 @@ def open_visits(person: Person) -> Select[Visit]:
     return visible_visits(person).where(Visit.made_on.is_(None))
 
 
-def _was_of_others(paths: Sequence[str]) -> ColumnElement[bool]:
+def _was_at_other_branch(paths: Sequence[str]) -> ColumnElement[bool]:
     """SQL: on the day of the visit the member belonged to a branch outside these units and those merged into them."""
     unit_ids = ids_inside(paths)
     return exists().where(
@@ -139,9 +159,9 @@ def _was_of_others(paths: Sequence[str]) -> ColumnElement[bool]:
 
 
 def members_to_visit(members: Select[Member], on: date, selection: str = "") -> Select[Member]:
-    """Select old members and those with many years in the Party; those not visited this year come first.
+    """Select old members and those with many years in the Party. Members not visited this year come first.
 
-    `selection`: "high" only for the very old, "party" only for many years in the Party.
+    The selection "high" narrows the list to the very old, and "party" to those with many years in the Party.
     """
     is_old = is_years_ago(Member.birth, in_force(VISIT_AGE), on)
     is_very_old = is_years_ago(Member.birth, in_force(VISIT_HIGH_AGE), on)
@@ -156,7 +176,7 @@ def members_to_visit(members: Select[Member], on: date, selection: str = "") -> 
 
 
 def visit_days_of(members: Sequence[Member]) -> dict[int, Any]:
-    """Return member id → row with the `last` visit and the next one that is `planned`."""
+    """Return a row by member id, with the days of the `last` visit and of the next `planned` one."""
     planned = func.min(case((Visit.made_on.is_(None), Visit.planned_for))).label("planned")
     days = select(Visit.member_id, func.max(Visit.made_on).label("last"), planned).group_by(Visit.member_id)
     rows = db.session.execute(days.where(Visit.member_id.in_([member.id for member in members])))
