@@ -1,6 +1,6 @@
-"""SQL conditions on members as they were on a day, by the same rules as `rolls` for one member.
+"""SQL conditions on members as they were on a given day. They follow the same rules as `rolls`.
 
-They never read `Member.standing`, `branch_id` and `group_id`, which are today's.
+The conditions never read `Member.standing`, `branch_id` or `group_id`, because these columns hold today's values.
 """
 
 from datetime import date
@@ -15,7 +15,7 @@ from xiqiao.members.models import Fact, Member
 
 
 def is_in_force_on(on: Any, *kinds: FactKind) -> ColumnElement[bool]:
-    """SQL: facts of these kinds in force on that day. `on`: a day or a column."""
+    """SQL: facts of these kinds that are in force on a day. `on` may be a date or a column."""
     has_not_ended = or_(Fact.until.is_(None), Fact.until >= on)
     return and_(Fact.kind.in_(kinds), Fact.superseded_at.is_(None), Fact.since <= on, has_not_ended)
 
@@ -26,7 +26,7 @@ def has_fact(on: date, *kinds: FactKind) -> ColumnElement[bool]:
 
 
 def belongs_to(unit_ids: Any, on: date, kind: FactKind = FactKind.AFFILIATION) -> ColumnElement[bool]:
-    """SQL: members of one of these units on that day. `kind`: by 组织关系, by 党小组, or as guests."""
+    """SQL: members who had a fact of this kind, by default the 组织关系, at one of these units on that day."""
     return Member.id.in_(select(Fact.member_id).where(is_in_force_on(on, kind), Fact.unit_id.in_(unit_ids)))
 
 
@@ -36,9 +36,9 @@ def is_in_party(on: date) -> ColumnElement[bool]:
 
 
 def is_full(on: date, *, at_meeting: bool = False) -> ColumnElement[bool]:
-    """SQL: 正式党员 on that day. It is NULL without a start of party age, so use it in a CASE or WHERE.
+    """SQL: 正式党员 on that day. The value is NULL without a start of party age, so use it only in CASE or WHERE.
 
-    `at_meeting`: 转正 counts only if it was decided before that day; else the register's dates count.
+    With `at_meeting`, a 转正 counts only if it was decided before that day.
     """
     has_begun = Member.party_age_from <= PartialDate.of(on)
     if not at_meeting:
@@ -52,8 +52,8 @@ def is_full(on: date, *, at_meeting: bool = False) -> ColumnElement[bool]:
 def _is_decided_by(last_day: date) -> ColumnElement[bool]:
     """SQL: facts that were decided by that day, as in `facts.decided_on`."""
     has_day = or_(Fact.consent_on.is_not(None), Fact.approval_on.is_not(None))
-    in_time = (or_(column.is_(None), column <= last_day) for column in (Fact.consent_on, Fact.approval_on))
-    return and_(or_(has_day, Fact.since <= last_day), *in_time)
+    are_in_time = (or_(column.is_(None), column <= last_day) for column in (Fact.consent_on, Fact.approval_on))
+    return and_(or_(has_day, Fact.since <= last_day), *are_in_time)
 
 
 def is_years_ago(column: InstrumentedAttribute[Any], years: int, on: date) -> ColumnElement[bool]:

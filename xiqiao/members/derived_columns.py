@@ -1,7 +1,7 @@
-"""Columns of a member that are derived from dated facts for lists: standing, branch, group.
+"""Columns of a member that repeat today's facts, so that lists are fast: standing, branch, group and dates.
 
-`update_derived_columns` runs after each change of the facts. Some facts begin or end on a later day, such as a
-suspension with an end, or the place of a member after a merger. So the nightly job refreshes the columns too.
+`update_derived_columns` runs after each change of the facts. The nightly job runs it too, because some facts begin or
+end on a later day, such as a suspension with an end.
 """
 
 from collections.abc import Sequence
@@ -22,15 +22,15 @@ SOURCES = (*ON_ROLL, FactKind.GROUP, FactKind.JOINED, FactKind.CONFIRMED, *ENDED
 
 
 def update_derived_columns(member: Member, facts: Sequence[FactLike], on: date) -> None:
-    """Write the derived columns as of a day (today)."""
+    """Set the derived columns of a member from the facts in force on that day."""
     facts = valid_facts(facts)
     member.joined = day_of(facts, FactKind.JOINED)
     member.confirmed = day_of(facts, FactKind.CONFIRMED)
     member.party_age_from = party_age_start(member.joined, member.confirmed)
-    place = _place(facts, on)
-    member.branch_id = place.unit_id if place else member.branch_id
-    group = _stay_on(facts, FactKind.GROUP, on)
-    member.group_id = group.unit_id if group else None
+    branch_stay = _branch_stay(facts, on)
+    member.branch_id = branch_stay.unit_id if branch_stay else member.branch_id
+    group_stay = _stay_on(facts, FactKind.GROUP, on)
+    member.group_id = group_stay.unit_id if group_stay else None
     member.standing = _standing_on(member, facts, on)
 
 
@@ -42,8 +42,8 @@ def _stay_on(facts: Sequence[FactLike], kind: FactKind, on: date) -> FactLike | 
     return fact_in_force(facts, kind, on + timedelta(days=1)) or stay
 
 
-def _place(facts: Sequence[FactLike], on: date) -> FactLike | None:
-    """Return the stay at the present branch: 组织关系 before places as a guest, else the latest former one."""
+def _branch_stay(facts: Sequence[FactLike], on: date) -> FactLike | None:
+    """Return the present 组织关系; else a present stay as a guest; else the latest former stay."""
     for kind in ON_ROLL:
         if (stay := _stay_on(facts, kind, on)) is not None:
             return stay
@@ -63,14 +63,14 @@ def _standing_on(member: Member, facts: Sequence[FactLike], on: date) -> Standin
 
 
 def refresh_derived_columns(on: date) -> int:
-    """Update the members of whom a fact began or ended lately; return how many changed. Commits nothing.
+    """Update the members with a fact that began or ended recently, and return how many changed. Does not commit.
 
-    The versions stay the same, since no form has these columns.
+    Versions are not bumped, because no form edits these columns.
     """
     changed_count = 0
-    for keys in split_keys(_changed_lately(on)):
-        facts = facts_by_member(keys)
-        for member in db.session.scalars(select(Member).where(Member.id.in_(keys))):
+    for member_ids in split_keys(_changed_lately(on)):
+        facts = facts_by_member(member_ids)
+        for member in db.session.scalars(select(Member).where(Member.id.in_(member_ids))):
             update_derived_columns(member, facts[member.id], on)
             changed_count += db.session.is_modified(member)
         db.session.flush()

@@ -1,4 +1,4 @@
-"""Lines of the desk about members: 走访 that are due, and probationary time that ends."""
+"""Desk items about members: due 走访, 预备期 that ends, and posts whose holders have left."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -24,14 +24,14 @@ from xiqiao.rulebook.queries import in_force
 
 
 def _visits_due(account: Person, until: date) -> Select[Visit]:
-    """Select the open visits of the branch, and those that the person planned."""
-    of_branch = Visit.member.has(Member.branch_id.in_(account.own_units(*LOCAL)))
-    is_own = or_(of_branch, Visit.planned_by_name == account.name)
-    due = open_visits(account).where(Visit.planned_for <= until, is_own)
-    return due.order_by(None).order_by(Visit.planned_for, Visit.id)
+    """Select the open visits of the person's own units, and other visible ones planned under the person's name."""
+    is_of_branch = Visit.member.has(Member.branch_id.in_(account.own_units(*LOCAL)))
+    is_own = or_(is_of_branch, Visit.planned_by_name == account.name)
+    visits = open_visits(account).where(Visit.planned_for <= until, is_own)
+    return visits.order_by(None).order_by(Visit.planned_for, Visit.id)
 
 
-def _visits(account: Person) -> Iterator[TodoItem]:
+def _visit_items(account: Person) -> Iterator[TodoItem]:
     visits = db.session.scalars(_visits_due(account, _notice_until(today()))).all()
     names = first_names(visit.member.name for visit in visits if visit.member)
     url = url_for("visit.index", open_only="y")
@@ -41,6 +41,7 @@ def _visits(account: Person) -> Iterator[TodoItem]:
 
 
 def _notice_until(on: date) -> date:
+    """Return the last planned day of the visits that the desk announces on that day."""
     return on + timedelta(days=in_force(VISIT_NOTICE))
 
 
@@ -49,7 +50,7 @@ def _probationers(account: Person, _on: date) -> Select[Member]:
     return on_probation(visible_members(account))
 
 
-def _probations(account: Person) -> Iterator[TodoItem]:
+def _probation_items(account: Person) -> Iterator[TodoItem]:
     if probations := probations_ending(_probationers(account, today()), today()):
         title = f"{len(probations)} 名预备党员预备期将满或已满"
         names = first_names(probation.member.name for probation in probations)
@@ -59,14 +60,14 @@ def _probations(account: Person) -> Iterator[TodoItem]:
         )
 
 
-def _posts_of_former(account: Person, on: date) -> Select[Post]:
+def _posts_of_former_members(account: Person, on: date) -> Select[Post]:
     """Select the posts whose holders left the town or the Party, or died."""
     has_left = Post.member.has(Member.standing.not_in((*PRESENT, Standing.GUEST)))
     return posts_on(on).where(has_left, Post.unit.has(is_inside(account.reach(*BRANCH))))
 
 
-def _posts(account: Person) -> Iterator[TodoItem]:
-    for post in db.session.scalars(_posts_of_former(account, today()).options(joinedload(Post.unit))):
+def _post_items(account: Person) -> Iterator[TodoItem]:
+    for post in db.session.scalars(_posts_of_former_members(account, today()).options(joinedload(Post.unit))):
         title = f"{post.member.name}{post.member.standing.label}，还登记着{post.kind.label}"
         yield organisation_todo(
             title, detail=post.unit.short_name, action="登记免职", url=url_for("post.leave", post_id=post.id)
@@ -74,7 +75,7 @@ def _posts(account: Person) -> Iterator[TodoItem]:
 
 
 register_todo_sources(
-    TodoSource(_visits, roles=(*LOCAL, *OFFICE), query=_visits_due, until=_notice_until),
-    TodoSource(_probations, roles=BRANCH, query=_probationers),
-    TodoSource(_posts, roles=BRANCH, query=_posts_of_former),
+    TodoSource(_visit_items, roles=(*LOCAL, *OFFICE), query=_visits_due, until=_notice_until),
+    TodoSource(_probation_items, roles=BRANCH, query=_probationers),
+    TodoSource(_post_items, roles=BRANCH, query=_posts_of_former_members),
 )

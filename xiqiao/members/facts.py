@@ -1,7 +1,6 @@
 """Rules for the dated facts about a member. No function here reads the database.
 
-Everything about a member that has a date is such a fact. Nothing is overwritten (`models.Fact`), so the register of any
-earlier day can be read again.
+Facts are superseded and never overwritten (`models.Fact`), so the register can be read as it was on any earlier day.
 """
 
 from collections import Counter
@@ -17,11 +16,11 @@ from xiqiao.core.text import day
 
 
 class FactKind(Labelled):
-    AFFILIATION = "affiliation", "组织关系"  # with the branch it is at; one at a time
-    GROUP = "group", "党小组"  # with the group; one at a time
+    AFFILIATION = "affiliation", "组织关系"  # at a branch; one at a time
+    GROUP = "group", "党小组"  # in a group; one at a time
     PARTICIPATION = "participation", "参加功能型党支部活动"  # a 小区 branch without 组织关系
     HOSTED = "hosted", "流动党员在本支部参加活动"  # 持流动党员活动证: takes part here without a vote
-    AWAY = "away", "外出流动"  # from the own branch; still belongs to it
+    AWAY = "away", "外出流动"  # the member lives elsewhere, but still belongs to the branch
     JOINED = "joined", "加入党组织"
     CONFIRMED = "confirmed", "转为正式党员"
     PROBATION_EXTENDED = "probation_extended", "延长预备期"
@@ -33,9 +32,9 @@ class FactKind(Labelled):
     DIED = "died", "去世"
 
 
-#: Facts after which a person stays at their last unit, even if it ends.
+#: Facts that end the membership for good. Such a person is not moved when their unit is dissolved.
 OVER = (FactKind.DIED, FactKind.LEFT_PARTY)
-#: Facts that end the membership: from their first day on a person counts nowhere.
+#: Facts that end the membership: from the first day of such a fact, the person is in no count.
 ENDED = (*OVER, FactKind.SUSPENDED)
 #: Facts that put a person on the roll of a unit: 组织关系, or taking part as a guest.
 ON_ROLL = (FactKind.AFFILIATION, FactKind.HOSTED, FactKind.PARTICIPATION)
@@ -48,14 +47,14 @@ DECIDED = (
 PLACING = (FactKind.AFFILIATION, FactKind.GROUP, FactKind.PARTICIPATION, FactKind.HOSTED)
 #: Facts that happen once in a life and do not end.
 ONCE = (FactKind.JOINED, FactKind.CONFIRMED, FactKind.DIED, FactKind.LEFT_PARTY)
-#: Stays as a guest, which may hold at several units at a time.
+#: Stays as a guest. A member may have them at several units at once.
 SHARED = (FactKind.PARTICIPATION, FactKind.HOSTED)
 #: Facts that cannot begin before 入党, with the label of their date.
 AFTER_JOINING = {FactKind.CONFIRMED: "转正日期", FactKind.AFFILIATION: "组织关系的开始日期"}
 
 
 class LeftOutClass(Labelled):
-    """五种情形: who may be left out of 应到会 (基层组织选举工作的有关答复; docs/rules.md#members-left-out)."""
+    """五种情形: grounds for not counting toward 应到 (基层组织选举工作的有关答复; docs/rules.md#members-left-out)."""
 
     ILLNESS = "illness", "因病丧失表达能力"
     ABROAD = "abroad", "自费出国半年以上"
@@ -73,23 +72,20 @@ class LeftOutScope(Labelled):
 
 
 class FactLike(Protocol):
-    """Values of a fact that the pure rules need. `until` is its last day, None if it goes on.
-
-    A fact is never changed or removed. `superseded_at`: moment of its correction or withdrawal.
-    """
+    """Values of a fact that the pure rules need."""
 
     kind: FactKind
     unit_id: int | None
     since: date
-    until: date | None
+    until: date | None  # the last day; None if the fact has no end
     is_rough: bool  # only the month of `since` is known, counted from its first day
     left_out_class: LeftOutClass | None
     left_out_scope: LeftOutScope | None
-    consent: str  # 上级党组织同意, in words; its day is `consent_on`, where the fact has one
-    approval: str  # 党员大会通过, in words; its day is `approval_on`, where the fact has one
+    consent: str  # typed reference of 上级党组织同意
+    approval: str  # typed reference of 党员大会通过
     basis: str
     entered_at: datetime
-    superseded_at: datetime | None
+    superseded_at: datetime | None  # when the fact was corrected or withdrawn
 
 
 F = TypeVar("F", bound=FactLike)
@@ -125,9 +121,10 @@ def day_of(facts: Iterable[FactLike], kind: FactKind) -> PartialDate | None:
 
 
 def decided_on(fact: FactLike) -> date | None:
-    """Return the day of the last approval that the fact needs; None if unknown, and then it counts from `since`.
+    """Return the day of the last approval of a fact, or None if no such day is stored.
 
-    转正 is dated to the end of 预备期, from which 党龄 counts, and approved weeks later (发展党员工作细则第三十二条).
+    The day differs from `since`: a 转正 is dated to the end of 预备期, from which 党龄 counts, but is approved weeks
+    later (发展党员工作细则第三十二条).
     """
     # `FactLike` lacks both days: external programs pass facts without them.
     days = (getattr(fact, "consent_on", None), getattr(fact, "approval_on", None))
@@ -140,7 +137,7 @@ def is_pending(fact: FactLike, on: date, decided_by: date) -> bool:
 
 
 class Contradiction(NamedTuple):
-    """Contradiction among facts. `key` names the broken rule without any date, so correcting a date keeps it."""
+    """Contradiction among facts. The `key` names the broken rule, and stays the same when a date is corrected."""
 
     key: tuple[str, FactKind]
     sentence: str
@@ -171,9 +168,9 @@ def contradictions(facts: Sequence[FactLike], birth: PartialDate | None) -> Iter
 
 
 def groups_not_covered(facts: Sequence[FactLike], parents: Mapping[int, Collection[int]]) -> Iterator[Contradiction]:
-    """Yield a contradiction for each stay in a 党小组 outside the days at its branch.
+    """Yield a contradiction for each stay in a 党小组 on days when the member was not at the group's branch.
 
-    `parents`: all former and present branches of each group.
+    `parents` maps the id of each group to its former and present branches.
     """
     for stay in valid_facts(facts, FactKind.GROUP):
         if covered_days(stay, facts, parents.get(stay.unit_id or 0, ())) != [(stay.since, stay.until)]:
@@ -185,20 +182,22 @@ def covered_days(
     stay: FactLike, facts: Sequence[FactLike], branches: Collection[int | None]
 ) -> list[tuple[date, date | None]]:
     """Return the spans of a fact within which the 组织关系 is at one of these branches."""
-    homes = [(fact.since, fact.until) for fact in valid_facts(facts, FactKind.AFFILIATION) if fact.unit_id in branches]
-    return within((stay.since, stay.until), homes)
+    affiliation_spans = [
+        (fact.since, fact.until) for fact in valid_facts(facts, FactKind.AFFILIATION) if fact.unit_id in branches
+    ]
+    return within((stay.since, stay.until), affiliation_spans)
 
 
 def _overlaps(facts: list[FactLike]) -> Iterator[Contradiction]:
-    """Yield a contradiction for each fact that repeats or overlaps the one before. `facts`: the earliest first."""
+    """Yield a contradiction for each fact that repeats or overlaps the previous one. The facts must be sorted."""
     series = grouped_rows(((fact.kind, fact.unit_id if fact.kind in SHARED else None), fact) for fact in facts)
-    for (kind, _), exclusive in series.items():
-        for previous, current in pairwise(exclusive):
+    for (kind, _), exclusive_facts in series.items():
+        for previous, current in pairwise(exclusive_facts):
             if kind in ONCE:
                 yield Contradiction(("repeated", kind), f"已经登记过“{kind.label}”；要改日期，请更正原来那一条。")
             elif previous.until is None or current.since <= previous.until:
-                both = f"{day(current.since)}起的“{kind.label}”和{day(previous.since)}起的那一条"
-                yield Contradiction(("overlap", kind), f"{both}在时间上重叠，请先结束前一条。")
+                both_text = f"{day(current.since)}起的“{kind.label}”和{day(previous.since)}起的那一条"
+                yield Contradiction(("overlap", kind), f"{both_text}在时间上重叠，请先结束前一条。")
 
 
 def _wrong_dates(facts: list[FactLike], birth: PartialDate | None) -> Iterator[Contradiction]:
@@ -219,7 +218,7 @@ def _wrong_dates(facts: list[FactLike], birth: PartialDate | None) -> Iterator[C
 
 
 def _may_follow(fact: FactLike, previous_day: date) -> bool:
-    """Return whether the fact can come after that day; a rough one counts as its whole month."""
+    """Return whether the fact may begin on that day or later. A fact without a known day may begin all month."""
     if fact.is_rough:
         return (fact.since.year, fact.since.month) >= (previous_day.year, previous_day.month)
     return fact.since >= previous_day

@@ -9,7 +9,7 @@ from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.phones import masked_phone
 from xiqiao.imports.importers import DOUBT, Action, RowOutcome
 from xiqiao.imports.rows import Row
-from xiqiao.members.facts import contradictions, why_worse
+from xiqiao.members.facts import contradictions
 from xiqiao.members.import_people import KnownMember, date_of, parse_date, year_alone
 from xiqiao.members.import_rows import facts_planned
 from xiqiao.members.models import Sex
@@ -26,9 +26,9 @@ NO_CONFIRMATION = "没有转正日期，请补上；是预备党员的，请写�
 
 
 class RowComparison:
-    """Row of a roster beside the stored values of its member.
+    """Comparison of a roster row with the stored values of its member.
 
-    `member` is None for a new member, and `on` is the day of the roster. A group with a negative id does not exist yet:
+    `member` is None for a new member, and `on` is the day of the roster. A group with a negative id does not exist yet;
     the import founds it.
     """
 
@@ -42,7 +42,7 @@ class RowComparison:
         self.joined = parse_date(values["joined"] or self.old["joined"])
         self.confirmed = parse_date(values["confirmed"] or self.old["confirmed"])
         may_estimate = not self.confirmed and (member is None or row.values.get("standing") == "full")
-        #: Month of a 转正 that neither the row nor the register has.
+        #: Estimated month of 转正, if neither the row nor the register has a date.
         self.estimate = _estimated_confirmation(row, self.joined, on) if may_estimate else None
         if self.estimate:
             self.confirmed = self.estimate
@@ -71,15 +71,14 @@ class RowComparison:
         return plan
 
     def why_refused(self) -> str:
-        """Return why the dates are impossible, or leave open whether somebody is 正式 and so has a vote; else ""."""
-        if not self.member and (
-            reason := why_worse([], contradictions(facts_planned(self.plan), date_of(self.row, "birth")))
-        ):
-            return reason
+        """Return why the row is refused: its dates are impossible, or do not show whether the member is 正式."""
+        if not self.member:
+            for contradiction in contradictions(facts_planned(self.plan), date_of(self.row, "birth")):
+                return contradiction.sentence
         standing = self.row.values.get("standing")
         if standing == "probationary":
             return "写着预备党员，但日期说明已经是正式党员，请核对。" if self.is_full else ""
-        # Without an estimate the 预备期 is not over yet, so a date of joining says enough.
+        # If the 预备期 were over, 转正 would have been estimated. So a date of joining alone means 预备.
         is_probationary = not standing and (self.member or probation_ends(self.joined, extended_until=None))
         return "" if self.is_full or is_probationary else NO_CONFIRMATION
 
@@ -112,9 +111,9 @@ class RowComparison:
             yield f"支部里没有党小组“{name}”，先不编组。"
         birth = date_of(row, "birth")
         joined = date_of(row, "joined")
-        if birth and joined and joined.first < later(birth.first, years=OF_AGE):  # 党章第一条; mostly a year is wrong
+        if birth and joined and joined.first < later(birth.first, years=OF_AGE):  # 党章第一条; usually a typing error
             yield f"入党时不满 {OF_AGE} 岁，请核对出生年月和入党日期。"
-        if not self.member and not year_alone(row.values.get("joined")):  # `list_warnings` has one sentence for those
+        if not self.member and not year_alone(row.values.get("joined")):  # `list_warnings` reports bare years
             yield from joining_warnings(joined, self.confirmed)
 
 
@@ -126,7 +125,7 @@ def _stored_values(member: KnownMember) -> dict[str, Any]:
 
 
 def _new_dates(row: Row, old: dict[str, Any]) -> dict[str, Any]:
-    """Return the dates of a row. A year alone is None, and so is the month of the stored day."""
+    """Return the dates of a row. A bare year gives None, and so does a month that only repeats the stored date."""
     dates = {key: row.values[key] if date_of(row, key) else None for key in DATES}
     return {key: None if old[key] and value == old[key][:7] else value for key, value in dates.items()}
 
@@ -140,9 +139,9 @@ def _value_text(key: str, value: Any, units: Mapping[int, Unit]) -> str:
 
 
 def _estimated_confirmation(row: Row, joined: PartialDate | None, on: date) -> PartialDate | None:
-    """Return the month in which 预备期 ended, for people who must be full members by now; None if it is not sure.
+    """Return the month in which 预备期 ended, if the member must be 正式 by now; else None.
 
-    If the roster has only the year, it is the first possible month.
+    If the roster has only a year, the earliest possible month is returned.
     """
     if row.values.get("standing") == "probationary" or (joined and not period_of(joined).has_probation):
         return None

@@ -1,4 +1,4 @@
-"""Match the rows of a roster with members: by branch, name and month of birth, never by a guess.
+"""Match the rows of a roster with members by branch, name and month of birth. Near matches become questions.
 
 See docs/rules.md#member-data.
 """
@@ -29,7 +29,7 @@ from xiqiao.members.models import PRESENT
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.unit_names import FoundUnits
 
-#: One function for all rows, since `UnitFinder` caches results by it.
+#: `UnitFinder` caches its results by this function, so all rows must pass the same object.
 IS_BRANCH = attrgetter("is_branch")
 
 # A batch stores its questions and answers as these very words. They must not be reworded.
@@ -42,19 +42,19 @@ NOT_YET_IN = "先不收这些人"
 FOUND_GROUPS = "名册里有还没有设立的党小组，要一起设立吗？"
 FOUND = "设立"
 LEAVE_OUT = "不设立，先不编组"
-#: Answers to whether a row means a member who differs in one thing. A name is corrected on the member's page alone.
+#: Answers to the question about a near match. The import never changes the stored name.
 IS_SAME = "是同一个人"
 IS_OTHER = "是另一个人"
 UNKNOWN_DATE = "不知何时"
 
 
 class Roster(PeopleRegister):
-    """The present register, and the members that the rows of a workbook matched so far."""
+    """Matcher of roster rows. It holds the register, and remembers which members the earlier rows matched."""
 
     def __init__(self, rows: Sequence[Row], day: date, today: date) -> None:
         super().__init__(today)
         self.day = day
-        #: Sheets with a column for the branch; for their rows the name of the sheet is no branch.
+        #: Sheets with a column for the branch. The name of such a sheet is not taken as a branch.
         self.sheets_with_branches = {row.sheet for row in rows if row.values.get("branch") is not None}
         remove_remarks(rows, lambda row: self._branch(row).units)
         present_members = (member for member in self.members if member.standing in PRESENT)
@@ -63,14 +63,14 @@ class Roster(PeopleRegister):
         )
         #: Branches that the rows name.
         self.branch_ids: set[int] = set()
-        #: Ids of members who are not reported as missing.
-        self.matched: set[int] = set()
-        #: Ids of members to whom an earlier row belongs.
-        self.taken: set[int] = set()
+        #: Members whom some row may mean. They are not reported as missing.
+        self.mentioned_ids: set[int] = set()
+        #: Members who were matched with an earlier row.
+        self.taken_ids: set[int] = set()
         #: Names and months of birth in earlier rows.
         self.earlier_names: set[tuple[str, str]] = set()
         self.all_names = {_name_and_birth(row) for row in rows}
-        #: Places and names with a month of birth. The same name without one is ambiguous.
+        #: Names that occur in a branch with a month of birth. Another row with that name must have one too.
         self.names_with_birth = {_place_and_name(row) for row in rows if row.values.get("birth")}
 
     def load_members(self) -> Sequence[KnownMember]:
@@ -99,7 +99,7 @@ class Roster(PeopleRegister):
         return replace(outcome, asks=asks) if asks else outcome
 
     def _group(self, row: Row, branch: Unit) -> tuple[Unit | None, dict[str, list[str]]]:
-        """Return the group of a row, and the question whether to found it. An unknown group does not refuse the row."""
+        """Return the group of a row, and the question whether to found it if it is unknown."""
         name = str(row.values.get("group") or "")
         if not name:
             return None, {}
@@ -128,27 +128,27 @@ class Roster(PeopleRegister):
         return FoundUnits("", ()) if row.sheet in self.sheets_with_branches else self.units.find_owner(row, IS_BRANCH)
 
     def skip(self, row: Row) -> None:
-        """Note the person of a row with errors, so that they are not reported as missing, and ask for its branch.
+        """Handle a row with errors: ask for its branch, and do not report its member as missing.
 
-        If the row says that somebody left, its target is that member.
+        If the row says that a member has left, set `row.target_id` to that member.
         """
         match = self._branch(row)
         branch_ids = {branch.id for branch in match.units}
         self.branch_ids |= branch_ids
         if row.is_asked and match.answer_key and not match.unit:  # all open questions of a row are asked at once
             row.asks |= match.asks
-        self.matched.update(member.id for member in self.by_name[name_alone(row.values.get("name"))])
+        self.mentioned_ids.update(member.id for member in self.by_name[name_alone(row.values.get("name"))])
         if any(finding.kind in LEFT_OUT_SENTENCES for finding in row.findings):
             targets = [member.id for member in self.namesakes(row) if member.branch_id in branch_ids]
             row.target_id = targets[0] if len(targets) == 1 else None
 
-    def complete(self, row: Row) -> None:
-        """Do not ask for the sex of known members: the register has it."""
+    def drop_sex_question(self, row: Row) -> None:
+        """Remove the question about a missing sex if the member is known, because the register has it."""
         if "sex" in row.missing and self.namesakes(row):
             row.values["sex"] = None
             row.asks.pop(row.missing["sex"], None)
-            missing = FindingKind.MISSING, SEX_LABEL
-            row.findings = [finding for finding in row.findings if (finding.kind, finding.label) != missing]
+            missing_sex = (FindingKind.MISSING, SEX_LABEL)
+            row.findings = [finding for finding in row.findings if (finding.kind, finding.label) != missing_sex]
 
     def _match(self, row: Row, branch: Unit, group: Unit | None) -> RowOutcome:
         """Match a row with a member of its branch, with a member elsewhere, or with a likely one of the branch."""
@@ -175,12 +175,12 @@ class Roster(PeopleRegister):
             return self._compare(row, branch, group, member=None)
         if answer == IS_SAME:
             return self._match_once(row, branch, group, member=likely_member)
-        self.matched.add(likely_member.id)
+        self.mentioned_ids.add(likely_member.id)
         return conflict(row, "系统里有一个人和这一行只差一处，请说明。", {question: [IS_SAME, IS_OTHER]})
 
     def _conflict_elsewhere(self, row: Row, member: KnownMember) -> RowOutcome:
         """Return the conflict for a member of another branch, or one who left."""
-        self.matched.add(member.id)
+        self.mentioned_ids.add(member.id)
         branch = self.units.by_id.get(member.branch_id or 0)
         place = f"在{branch.name}" if branch and member.standing in PRESENT else member.standing.label
         return conflict(row, f"系统里这个人{place}。转过来了的，请办理转接；是另一个人的，请补上出生年月。")
@@ -189,21 +189,21 @@ class Roster(PeopleRegister):
         """Find a member of the branch who may be meant and whom no other row names."""
         for member in self.present_by_branch[branch.id]:
             name_and_birth = (unspaced(member.name), member.birth.iso[:7] if member.birth else "")
-            is_named = member.id in self.matched or name_and_birth in self.all_names
+            is_named = member.id in self.mentioned_ids or name_and_birth in self.all_names
             if not is_named and _is_likely(member, row):
                 return member
         return None
 
     def _match_once(self, row: Row, branch: Unit, group: Unit | None, member: KnownMember) -> RowOutcome:
         """Return the outcome for a member of this branch, whom no other row may take."""
-        self.matched.add(member.id)
-        if member.id in self.taken:
+        self.mentioned_ids.add(member.id)
+        if member.id in self.taken_ids:
             return conflict(row, "前面已有一行对上系统里的这个人，分不清是哪一行，请核对出生年月。")
-        self.taken.add(member.id)
+        self.taken_ids.add(member.id)
         return self._compare(row, branch, group, member=member)
 
     def _compare(self, row: Row, branch: Unit, group: Unit | None, *, member: KnownMember | None) -> RowOutcome:
-        """Return the outcome for a known or a new member. An estimated 转正 needs the consent of the person."""
+        """Return the outcome for a known or a new member. The user has to agree to an estimated 转正."""
         comparison = RowComparison(row, branch=branch, group=group, member=member, on=self.day)
         if reason := comparison.why_refused():
             return conflict(row, reason)
@@ -212,11 +212,11 @@ class Roster(PeopleRegister):
             return conflict(row, NO_CONFIRMATION, asks)
         return comparison.outcome(self.units.by_id)
 
-    def absent(self) -> Iterator[RowOutcome]:
-        """Yield the members of the branches who are not in the workbook: listed, never removed."""
+    def absent_outcomes(self) -> Iterator[RowOutcome]:
+        """Yield an outcome for each member of the named branches whom no row mentions. Nobody is removed."""
         for branch_id in self.branch_ids:
             for member in self.present_by_branch[branch_id]:
-                if member.id not in self.matched:
+                if member.id not in self.mentioned_ids:
                     changes = {"支部": ("", self.units.by_id[branch_id].short_name)}
                     yield RowOutcome(Action.ABSENT, member.name, target_id=member.id, changes=changes)
 
@@ -233,15 +233,16 @@ def _place_and_name(row: Row) -> tuple[Any, ...]:
 def _is_likely(member: KnownMember, row: Row) -> bool:
     """Return whether a row may mean this member, with a mistake in the month of birth or in the name.
 
-    A namesake has the same phone, or may have joined in the same month. Somebody with another name joined on the same
-    day, may be born in the same month, and has the same phone or all characters of the name but one.
+    If the names are equal, the phone or the month of joining has to fit. If they differ, the dates of joining have to
+    be equal or both unknown, and the month of birth has to fit; then the phone is the same, or only one character of
+    the name differs.
     """
     row_name = name_alone(row.values["name"])
     member_name = name_alone(member.name)
     joined = date_of(row, "joined")
-    has_phone = bool(member.phone and member.phone == row.values.get("phone"))
+    has_same_phone = bool(member.phone and member.phone == row.values.get("phone"))
     if member_name == row_name:
-        return has_phone or may_be_same_month(member.joined, joined)
+        return has_same_phone or may_be_same_month(member.joined, joined)
     if joined != member.joined or not may_be_same_month(member.birth, date_of(row, "birth")):
         return False
-    return has_phone or sum(first != second for first, second in zip_longest(row_name, member_name)) == 1
+    return has_same_phone or sum(first != second for first, second in zip_longest(row_name, member_name)) == 1

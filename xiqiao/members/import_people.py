@@ -38,7 +38,7 @@ def known_facts() -> Select[Any]:
 
 
 class PeopleRegister(Register):
-    """Base for lists that name members, such as those of posts and accounts."""
+    """Index of members by name, for the imports whose rows name members."""
 
     def __init__(self, today: date) -> None:
         super().__init__(today)

@@ -1,4 +1,4 @@
-"""Import of 职务: 书记, 委员, 党小组组长. A new 书记 or 组长 follows the present one."""
+"""Import of 职务: 书记, 委员, 党小组组长. A new 书记 or 组长 replaces the present one."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -26,7 +26,7 @@ from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.models import Term, Unit
 from xiqiao.organisation.unit_names import signless
 
-WORDS: dict[str, str] = {kind.label: kind.value for kind in PostKind} | {
+POST_BY_LABEL: dict[str, str] = {kind.label: kind.value for kind in PostKind} | {
     "组长": "group_leader",
     "党小组长": "group_leader",
     "小组长": "group_leader",
@@ -34,12 +34,12 @@ WORDS: dict[str, str] = {kind.label: kind.value for kind in PostKind} | {
     "纪律检查委员": "discipline_officer",
 }
 #: Name of the unit before a post, which is dropped: 党支部组织委员.
-OF_UNIT = re.compile(r"^(中共)?(党总支|总支|党支部|支部|党委|支委会|党组织)(委员会)?(?=.)")
+UNIT_PREFIX = re.compile(r"^(中共)?(党总支|总支|党支部|支部|党委|支委会|党组织)(委员会)?(?=.)")
 #: Words for people without a post.
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
 #: Posts of the 村（居）委会, which lists of 村“两委” contain too.
-OF_VILLAGERS = re.compile(r"((村民|居民|村|居)委员?会?|村|社区)(副?主任|委员|成员)|副?主任")
-#: Members of the committee whose work has no post of its own here: 青年委员, 统战委员; not 村委委员, 监委委员.
+VILLAGE_POST = re.compile(r"((村民|居民|村|居)委员?会?|村|社区)(副?主任|委员|成员)|副?主任")
+#: Titles that are read as plain 委员, such as 青年委员 and 统战委员. 村委委员 and 监委委员 are not Party posts.
 ON_COMMITTEE = re.compile(r"(支委(会?委员)?|(?![监社团纪]委|政协)[^村居业]{0,4}委员)")
 SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间 当选日期 选举时间 任期 任职期限 任职起止时间")
 
@@ -49,13 +49,13 @@ def read_post(cell: Any) -> cells.Value:
     title = signless(cells.text_of(cell))
     if not title or title in cells.NOTHING or NO_POST.fullmatch(title):
         return None
-    if OF_VILLAGERS.fullmatch(title):
+    if VILLAGE_POST.fullmatch(title):
         raise cells.LeftOut("村（居）委会的职务不在这里登记，没有读入。")
-    bare_title = re.sub(r"^(支部?)?委员?(?=..)|兼任?$", "", OF_UNIT.sub("", title))  # 委员（组织）, 书记（兼）
+    bare_title = re.sub(r"^(支部?)?委员?(?=..)|兼任?$", "", UNIT_PREFIX.sub("", title))  # 委员（组织）, 书记（兼）
     for word in (title, bare_title, f"{bare_title}委员"):
-        if word in WORDS:
-            return WORDS[word]
-    return PostKind.COMMITTEE_MEMBER.value if ON_COMMITTEE.fullmatch(bare_title) else cells.choice(WORDS)(cell)
+        if word in POST_BY_LABEL:
+            return POST_BY_LABEL[word]
+    return PostKind.COMMITTEE_MEMBER.value if ON_COMMITTEE.fullmatch(bare_title) else cells.choice(POST_BY_LABEL)(cell)
 
 
 class PostRegister(PeopleRegister):
@@ -69,7 +69,7 @@ class PostRegister(PeopleRegister):
         posts = db.session.scalars(WHOLE_POSTS.order_by(Post.since, Post.id))
         self.posts = grouped_rows(((post.unit_id, post.kind), post) for post in posts)
         terms = db.session.scalars(select(Term).where(Term.ended_on.is_(None)).order_by(Term.began_on))
-        self.terms = {term.unit_id: term.began_on for term in terms}
+        self.term_starts = {term.unit_id: term.began_on for term in terms}
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         kind = PostKind(str(row.values["post"]))
@@ -99,7 +99,9 @@ class PostRegister(PeopleRegister):
         if any(post.member_id == member.id and post.until is None for post in posts):
             return RowOutcome(Action.SAME, member.name, row, target_id=member.id)
         question = question_for_all("任职日期")
-        date_text = row.values.get("since") or self.terms.get(unit.id) or cells.first_day(row.answers.get(question))
+        date_text = (
+            row.values.get("since") or self.term_starts.get(unit.id) or cells.first_day(row.answers.get(question))
+        )
         if not date_text:
             return conflict(row, "没有填任职日期。", {question: []})
         since = PartialDate.parse(str(date_text)).first
@@ -108,9 +110,9 @@ class PostRegister(PeopleRegister):
         if why_not := why_not_elected(member, unit, since):
             return conflict(row, why_not)
         overlapping = [post for post in posts if post.until is None or post.until >= since]
-        hindering = [post for post in overlapping if kind in SINGLE or post.member_id == member.id]
-        predecessor = hindering[0] if hindering else None
-        if predecessor and (len(hindering) > 1 or not _can_follow(member, since, predecessor)):
+        conflicting = [post for post in overlapping if kind in SINGLE or post.member_id == member.id]
+        predecessor = conflicting[0] if conflicting else None
+        if predecessor and (len(conflicting) > 1 or not _can_replace(member, since, predecessor)):
             return conflict(row, f"{predecessor.member.name}在这段时间任{kind.label}，请先登记免职，或核对任职日期。")
         title = f"{unit.short_name}{kind.label}"
         if is_group(unit):  # 东一第一党小组组长
@@ -131,8 +133,8 @@ class PostRegister(PeopleRegister):
         return RowOutcome(Action.NEW, member.name, row, changes=changes, plan=plan)
 
 
-def _can_follow(member: Member, since: date, holder: Post) -> bool:
-    """Return whether the import can end the post of the present holder. One of the same list has no id yet."""
+def _can_replace(member: Member, since: date, holder: Post) -> bool:
+    """Return whether the import may end the holder's post. A post without an id comes from the same list."""
     return holder.id is not None and holder.member_id != member.id and holder.until is None and holder.since < since
 
 

@@ -20,11 +20,11 @@ from xiqiao.members.models import Fact, Member, Sex
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.units import create_unit
 
-DATED = {"joined": FactKind.JOINED, "confirmed": FactKind.CONFIRMED}
+FACT_KIND_BY_KEY = {"joined": FactKind.JOINED, "confirmed": FactKind.CONFIRMED}
 
 
 def _set_identity(member: Member, values: dict[str, Any]) -> None:
-    """Set sex, birth and phone, as far as the values of a plan have them."""
+    """Set sex, birth and phone, if `values` has them."""
     if "sex" in values:
         member.sex = Sex(values["sex"])
     if "birth" in values:
@@ -36,17 +36,17 @@ def _set_identity(member: Member, values: dict[str, Any]) -> None:
 def facts_planned(plan: dict[str, Any]) -> list[Fact]:
     """Return the facts of a new member."""
     since = date.fromisoformat(plan["since"])
-    new = plan["new"]
+    values = plan["new"]
     facts = [Fact(kind=FactKind.AFFILIATION, since=since, unit_id=plan["branch_id"])]
-    if "group" in new:
-        facts.append(Fact(kind=FactKind.GROUP, since=since, unit_id=new["group"]))
+    if "group" in values:
+        facts.append(Fact(kind=FactKind.GROUP, since=since, unit_id=values["group"]))
     return facts + _dated_facts(plan)
 
 
 def _dated_facts(plan: dict[str, Any]) -> list[Fact]:
     """Return the facts of 入党 and 转正. The basis of an estimated 转正 says so."""
     facts = []
-    for key, kind in DATED.items():
+    for key, kind in FACT_KIND_BY_KEY.items():
         if value := parse_date(plan["new"].get(key)):
             basis = plan.get("how_counted", "") if kind is FactKind.CONFIRMED else ""
             facts.append(Fact(kind=kind, since=value.first, is_rough=value.is_rough, basis=basis))
@@ -54,40 +54,40 @@ def _dated_facts(plan: dict[str, Any]) -> list[Fact]:
 
 
 def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tuple[list[Fact], list[Fact]]:
-    """Return the new facts of a known member, and those that they supersede.
+    """Return the new facts of a known member, and the facts that they supersede.
 
-    A corrected date keeps the days of its decisions. A recent 转正 counts as approved today, as when it is entered by
-    hand: earlier meetings knew nothing of it.
+    A corrected date keeps its days of approval. A recent 转正 counts as approved today, as in `add_fact`, so that it
+    changes no earlier meeting.
     """
     values = plan["new"]
     superseded = list[Fact]()
-    new = _dated_facts(plan)
+    new_facts = _dated_facts(plan)
     if "group" in values:
-        new += _regrouped(facts, values["group"], date.fromisoformat(plan["since"]))
-    for fact in new:
+        new_facts += _regrouped(facts, values["group"], date.fromisoformat(plan["since"]))
+    for fact in new_facts:
         old_fact = _current(facts, fact.kind)
         if old_fact is None:
-            is_new = fact.kind is FactKind.CONFIRMED and is_recently_confirmed(fact.since, today)
-            fact.consent_on = today if is_new else None
+            is_recent = fact.kind is FactKind.CONFIRMED and is_recently_confirmed(fact.since, today)
+            fact.consent_on = today if is_recent else None
         elif old_fact not in superseded:
             superseded.append(old_fact)
             fact.replaces_id = old_fact.id
             fact.consent_on = old_fact.consent_on
             fact.approval_on = old_fact.approval_on
-    return new, superseded
+    return new_facts, superseded
 
 
 def _regrouped(facts: Sequence[Fact], group_id: int, since: date) -> list[Fact]:
-    """Return the facts that move a member to another group from that day, or from joining the branch."""
-    home = _current(facts, FactKind.AFFILIATION)
+    """Return the facts that move a member to another group from `since`, or from the start of a later stay."""
+    affiliation = _current(facts, FactKind.AFFILIATION)
     group = _current(facts, FactKind.GROUP)
-    since = max([since, *(fact.since for fact in (home, group) if fact)])
-    new = [Fact(kind=FactKind.GROUP, since=since, unit_id=group_id)]
+    since = max([since, *(fact.since for fact in (affiliation, group) if fact)])
+    new_facts = [Fact(kind=FactKind.GROUP, since=since, unit_id=group_id)]
     if group and group.since < since:
         former_stay = Fact(kind=FactKind.GROUP, since=group.since, unit_id=group.unit_id, is_rough=group.is_rough)
         former_stay.until = eve(since)
-        new.insert(0, former_stay)
-    return new
+        new_facts.insert(0, former_stay)
+    return new_facts
 
 
 def _current(facts: Sequence[Fact], kind: FactKind) -> Fact | None:
@@ -95,12 +95,12 @@ def _current(facts: Sequence[Fact], kind: FactKind) -> Fact | None:
 
 
 def people_with_facts(outcomes: Sequence[RowOutcome]) -> dict[int, tuple[Member, list[Fact]]]:
-    """Load the known members with all their facts, outside the session: no flush saves their changes."""
+    """Load the members to update with all their facts, by id. They are detached, so that no flush saves changes."""
     member_ids = [outcome.target_id or 0 for outcome in outcomes if outcome.action is Action.UPDATE]
     facts = facts_by_member(member_ids)
     members = list[Member]()
-    for some_ids in split_keys(member_ids):
-        members += db.session.scalars(select(Member).where(Member.id.in_(some_ids)))
+    for id_chunk in split_keys(member_ids):
+        members += db.session.scalars(select(Member).where(Member.id.in_(id_chunk)))
     people = {member.id: (member, facts[member.id]) for member in members}
     for member, facts_of_member in people.values():
         for record in (member, *facts_of_member):
@@ -113,16 +113,16 @@ def checked_outcome(outcome: RowOutcome, people: dict[int, tuple[Member, list[Fa
     if outcome.action is not Action.UPDATE:
         return outcome
     member, facts = people[outcome.target_id or 0]
-    new, superseded = corrections(facts, outcome.plan, today=date.max)  # no contradiction depends on the day
+    new_facts, superseded = corrections(facts, outcome.plan, today=date.max)  # no contradiction depends on the day
     birth = parse_date(outcome.plan["new"].get("birth")) or member.birth
-    corrected_facts = [*(fact for fact in facts if fact not in superseded), *new]
+    corrected_facts = [*(fact for fact in facts if fact not in superseded), *new_facts]
     if reason := why_worse(contradictions(facts, member.birth), contradictions(corrected_facts, birth)):
         return replace(outcome, action=Action.CONFLICT, changes={}, plan={}, reason=reason)
     return outcome
 
 
 class RosterWriting:
-    """Members and facts of one batch. They are prepared before the database is locked, for `write` alone."""
+    """Members and facts of one batch. They are prepared in advance, so that only `write` needs the write lock."""
 
     def __init__(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> None:
         self.confirmed = confirmed
@@ -141,10 +141,10 @@ class RosterWriting:
             if outcome.action is Action.NEW:
                 member = Member(name=plan["name"], note=plan["note"], version=1)
                 self.traces.append({"title": outcome.title})
-                self._enter(member, [], facts_planned(plan), plan)
+                self._prepare(member, plan, old_facts=[], new_facts=facts_planned(plan))
             else:
                 member, facts = people[outcome.target_id or 0]
-                new, superseded = corrections(facts, plan, local(confirmed.at).date())
+                new_facts, superseded = corrections(facts, plan, local(confirmed.at).date())
                 self.traces.append(
                     {"title": outcome.title, "old": plan["old"], "superseded": [fact.id for fact in superseded]}
                 )
@@ -153,29 +153,31 @@ class RosterWriting:
                     fact.superseded_reason = confirmed.basis
                 self.superseded += superseded
                 member.bump()
-                self._enter(member, facts, new, plan)
+                self._prepare(member, plan, old_facts=facts, new_facts=new_facts)
 
-    def _enter(self, member: Member, facts: Sequence[Fact], new: Sequence[Fact], plan: dict[str, Any]) -> None:
-        """Prepare a member with the new facts, beside those that the register has."""
+    def _prepare(
+        self, member: Member, plan: dict[str, Any], *, old_facts: Sequence[Fact], new_facts: Sequence[Fact]
+    ) -> None:
+        """Apply a plan to a member in memory, and queue the member and the new facts for `write`."""
         _set_identity(member, plan["new"])
-        for fact in new:
+        for fact in new_facts:
             fact.basis = f"{self.confirmed.basis}{fact.basis or ''}"
             fact.batch_id = self.confirmed.batch_id
             fact.entered_at = self.confirmed.at
             fact.entered_by_name = self.confirmed.by.name
             self.new_facts.append((member, fact))
-        update_derived_columns(member, [*facts, *new], local(self.confirmed.at).date())
+        update_derived_columns(member, [*old_facts, *new_facts], local(self.confirmed.at).date())
         self.members.append(member)
 
     def write(self) -> list[dict[str, Any]]:
-        """Enter all in the current transaction; return the traces."""
+        """Save the members and facts in the current transaction, and return the traces."""
         group_ids = self._found_groups()
         save = db.session().bulk_save_objects
         save(self.superseded)  # before the new facts: the database allows one open group for each member
         save(self.members, return_defaults=True, preserve_order=False)
         for member, fact in self.new_facts:
             fact.member_id = member.id
-        for kind in FactKind:  # each in one statement
+        for kind in FactKind:  # facts of one kind fill the same columns, so they go into one statement
             save([fact for _, fact in self.new_facts if fact.kind is kind])
         traces = [
             {"id": member.id, "version": member.version, **trace}
@@ -186,7 +188,7 @@ class RosterWriting:
         return traces
 
     def _found_groups(self) -> list[int]:
-        """Make the new groups, put their ids into the new facts, and return them."""
+        """Create the new groups, replace their temporary ids in facts and members, and return the real ids."""
         stored_ids = dict[int | None, int]()
         for temporary_id, group in self.groups.items():
             unit = create_unit(
@@ -204,7 +206,7 @@ class RosterWriting:
 
 
 def restore_facts(member: Member, facts: Sequence[Fact], trace: dict[str, Any], confirmed: Confirmed) -> list[Fact]:
-    """Undo a correction: supersede what the batch entered, and return copies of what it superseded."""
+    """Undo the update of a member: supersede the facts of the batch, and return copies of those it replaced."""
     replacements = {fact.replaces_id: fact.id for fact in facts if fact.batch_id == confirmed.batch_id}
     for fact in facts:
         if fact.batch_id == confirmed.batch_id and fact.superseded_at is None:

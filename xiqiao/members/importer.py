@@ -43,13 +43,14 @@ STANDINGS = {"正式": "full", "预备": "probationary"}
 #: Words in the column 人员类别 for people who are no members any more, or not yet.
 NO_MEMBER = re.compile(r"转出|去世|死亡|已故|逝世|病故|停止|出党|退党|除名|开除|脱党|申请")
 BRANCH_WORDS = also("支部 所属支部 所在党支部 党支部 所在党组织 组织关系所在支部 党组织")
-#: 所属组织, 支部（村）; not 支部书记, 工作单位, 转入支部日期, 入党时所在支部.
+#: Words in headers that do not mean the member's branch: 支部书记, 工作单位, 转入支部日期, 入党时所在支部.
 NO_BRANCH = "书记|委员|电话|联系|介绍|原|曾|转|入党|职|代码|编号|类|人数|日期|时间|工作|是否"
+#: Headers that may mean the branch: 所属组织, 支部（村）.
 LIKE_BRANCH = rf"^(?!.*({NO_BRANCH})).*(支部|组织|单位)"
 #: Headers of other dates, such as that of the application, match neither 入党日期 nor 转正日期.
 OTHER_DATES = r"^(?!.*(申请|介绍|积极|谈话|培训|宣誓|志愿|地点|党龄)).*"
-WHETHER = ("是否预备党员", "是否为预备党员", "是否正式党员", "是否为正式党员", "是否转正")
-STANDING_WORDS = ("党员类别", "类别", "党员类型", "身份", "政治面貌", "正式/预备", *WHETHER)
+YES_NO_HEADERS = ("是否预备党员", "是否为预备党员", "是否正式党员", "是否为正式党员", "是否转正")
+STANDING_WORDS = ("党员类别", "类别", "党员类型", "身份", "政治面貌", "正式/预备", *YES_NO_HEADERS)
 JOINED_WORDS = also("入党时间 加入党组织日期 入党年月 加入党组织时间 成为预备党员日期 入党")
 PHONE_WORDS = also("手机号 手机号码 联系电话 电话 联系方式")
 CONFIRMED_WORDS = also("转正时间 转为正式党员日期 转正年月 成为正式党员日期 转正")
@@ -135,12 +136,12 @@ class MembersImporter(ListImporter):
         roster = Roster(rows, day, today)
         outcomes = list[RowOutcome]()
         for row in rows:
-            roster.complete(row)
+            roster.drop_sex_question(row)
             if row.is_sound:
                 outcomes.append(roster.outcome(row))
             else:
                 roster.skip(row)
-        outcomes += roster.absent()
+        outcomes += roster.absent_outcomes()
         people = people_with_facts(outcomes)
         return [checked_outcome(outcome, people) for outcome in outcomes]
 
@@ -167,14 +168,14 @@ class MembersImporter(ListImporter):
         facts = facts_by_member([trace["id"] for trace in updates])
         copies = list[Fact]()
         for trace in updates:
-            copies += restore_facts(members[trace["id"]], facts[trace["id"]], trace, confirmed)
-        db.session.flush()  # first the superseded facts: the database allows one open group for each member
+            copies += restore_facts(members[trace["id"]], facts[trace["id"]], trace=trace, confirmed=confirmed)
+        db.session.flush()  # save the superseded facts first: the database allows one open group for each member
         db.session.add_all(copies)
         today = local(confirmed.at).date()
         founded_ids = [group_id for trace in traces for group_id in trace.get("founded", ())]
         for group_id in founded_ids:
             group = db.session.get_one(Unit, group_id)
-            # Facts of members who were known before the import stay, and so does their group.
+            # Superseded facts of older members may still refer to the group. Then it is ended, not deleted.
             if db.session.scalar(select(Fact.id).where(Fact.unit_id == group_id).limit(1)):
                 end_unit(group, successor=None, on=today, basis=confirmed.basis, by=confirmed.by)
             else:
@@ -188,9 +189,11 @@ def departures_to_enter(batch: Batch) -> Iterator[NextStep]:
         StagedRow.batch_id == batch.id, StagedRow.target_id.isnot(None)
     )
     member_ids = grouped_rows(db.session.execute(rows))
-    # Of the rows with an error, only these have a target (`Roster.skip`).
-    left_ids = {*member_ids[Action.ERROR]} - {*member_ids[Action.SAME], *member_ids[Action.UPDATE]}
-    members = select(Member).where(Member.id.in_([*left_ids][:KEYS_AT_ONCE]), Member.standing.in_(PRESENT))
+    # A row with an error has a target only if it says that the member has left (`Roster.skip`).
+    departed_ids = {*member_ids[Action.ERROR]} - {*member_ids[Action.SAME], *member_ids[Action.UPDATE]}
+    members = select(Member).where(Member.id.in_([*departed_ids][:KEYS_AT_ONCE]), Member.standing.in_(PRESENT))
     for member in db.session.scalars(members.order_by(Member.id).limit(NAMED)):
         url = url_for("member_fact.choose", member_id=member.id)
-        yield NextStep(f"登记{member.name}的变动", url, "登记", "名册里写着已经不在或不是党员，系统里还在册")
+        yield NextStep(
+            f"登记{member.name}的变动", url, action="登记", detail="名册里写着已经不在或不是党员，系统里还在册"
+        )

@@ -33,15 +33,17 @@ from xiqiao.organisation.models import UnitForm
 from xiqiao.organisation.views import unit_or_404
 from xiqiao.rulebook.queries import in_force
 
-#: Forms of units whose rolls show figures by the units below, and names only if they fit on a page.
+#: Value of the filter's choice for all visible units. No unit has this id.
+ALL_UNITS = 0
+#: The roll of such a unit shows totals for each unit below it. It lists names only if they fit on one page.
 ABOVE_BRANCHES = (UnitForm.COMMITTEE, UnitForm.GENERAL_BRANCH)
 
 
 class ListFilter(QueryForm):
-    """Filter of these lists: the unit, 0 for all that the person sees."""
+    """Filter by unit, which all of these lists share."""
 
     number = page_number()
-    unit = SelectField("单位", coerce=int, validate_choice=False, default=0)
+    unit = SelectField("单位", coerce=int, validate_choice=False, default=ALL_UNITS)
 
 
 class FiftyFilter(ListFilter):
@@ -78,11 +80,13 @@ def index() -> Response:
 
 
 def members_for(form: ListFilter) -> Select[Member]:
-    """Select the members that this person may see, in the unit of the filter; fill the choices of the filter."""
+    """Fill the unit choices of the filter, and select the members of the chosen unit that the user may see."""
     units = units_to_choose(current_user, form.unit.data)
     if form.unit.data not in units:
-        form.unit.data = 0
-    form.unit.choices = choices([(0, "我能看到的全部"), *((unit.id, unit.short_name) for unit in units.values())])
+        form.unit.data = ALL_UNITS
+    form.unit.choices = choices(
+        [(ALL_UNITS, "我能看到的全部"), *((unit.id, unit.short_name) for unit in units.values())]
+    )
     return filtered_members(current_user, units.get(form.unit.data), standing="all")
 
 
@@ -90,8 +94,8 @@ def members_for(form: ListFilter) -> Select[Member]:
 def probation() -> Response:
     require("list_members")
     form = ListFilter.read()
-    ending = probations_ending(on_probation(members_for(form)), today())
-    probations = slice_of(ending, form.number.data, LONG_PAGE)
+    all_probations = probations_ending(on_probation(members_for(form)), today())
+    probations = slice_of(all_probations, form.number.data, LONG_PAGE)
     return page("members/probation.html", form=form, listing=probations, today=today(), days=in_force(PROBATION_NOTICE))
 
 
@@ -150,10 +154,10 @@ def show(unit_id: int) -> Response:
 
 @rolls.route("/roster", endpoint="ask", methods=["GET", "POST"])
 def export_roster(unit_id: int) -> Response:
-    """Print or export the roster. The log keeps each export with its reason.
+    """Print or export the roster, and log the export with its reason.
 
-    Writing thousands of people takes seconds, so they are read outside the transaction that writes the log entry. If
-    that cannot be written, nothing is handed out.
+    A workbook of thousands of people takes seconds, so it is built outside the transaction that writes the log entry.
+    If the entry cannot be written, the response is not sent.
     """
     unit = unit_or_404(unit_id)
     require("export_roster", unit)
@@ -173,7 +177,7 @@ def export_roster(unit_id: int) -> Response:
     footer = (
         f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，用途：{form.reason.data}。含个人信息，用后妥善保管。"
     )
-    # A 功能型 branch has participants from other branches, whom its staff may not see.
+    # Only visible members are exported: the staff of a 功能型 branch may not see participants from other branches.
     members = filtered_members(current_user, unit)
     with reading_aside():
         people = list(db.session.scalars(members))

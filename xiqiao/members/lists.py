@@ -21,9 +21,10 @@ from xiqiao.rulebook.queries import in_force
 
 
 def filtered_members(person: Person, unit: Unit | None, *, words: str = "", standing: str = "") -> Select[Member]:
-    """Select the members whom the person may see: all, or those of a unit and below.
+    """Select the members whom the person may see, optionally only those of a unit and the units below it.
 
-    `standing`: the value of a `Standing`, "all", "" for present members, or "no_phone" for those of them without one.
+    By default only present members are selected. `standing` may also be the value of a `Standing`, "all", or "no_phone"
+    for present members without a phone.
     """
     members = visible_members(person)
     if unit:
@@ -38,8 +39,8 @@ def filtered_members(person: Person, unit: Unit | None, *, words: str = "", stan
 
 
 def units_to_choose(person: Person, chosen_id: int) -> dict[int, Unit]:
-    """Return the units that narrow a list: below the person's own and below the chosen one, level by level."""
-    key = chosen_id if chosen_id <= LARGEST_ID else 0
+    """Return the units for the filter of a list, by id: the chosen one, its children, and those of the person's own."""
+    unit_id = chosen_id if chosen_id <= LARGEST_ID else 0
     if holds_any(person, OFFICE):
         is_top = Unit.parent_id.is_(None)
         is_visible: ColumnElement[bool] = true()
@@ -47,13 +48,13 @@ def units_to_choose(person: Person, chosen_id: int) -> dict[int, Unit]:
         paths = person.reach(*LOCAL)
         is_top = Unit.path.in_(paths)
         is_visible = is_inside(paths)
-    is_offered = or_(Unit.parent_id.in_(select(Unit.id).where(is_top)), Unit.id == key, Unit.parent_id == key)
+    is_offered = or_(Unit.parent_id.in_(select(Unit.id).where(is_top)), Unit.id == unit_id, Unit.parent_id == unit_id)
     units = all_units().where(is_visible, is_offered, Unit.form.not_in((UnitForm.GROUP, UnitForm.OFFICE)))
     return {unit.id: unit for unit in db.session.scalars(units)}
 
 
 class Probation(NamedTuple):
-    """A 预备党员 and the last day of 预备期; None without a date of joining."""
+    """A 预备党员 and the last day of 预备期, which is None if the date of joining is unknown."""
 
     member: Member
     ends: date | None
@@ -74,9 +75,10 @@ def on_probation(members: Select[Member]) -> Select[Member]:
 
 
 def fifty_years(members: Select[Member], year: int, *, with_earlier: bool) -> Select[Member]:
-    """Select the candidates on 1 July of that year, the longest in the Party first, present on that day.
+    """Select the candidates for 光荣在党50年 on 1 July of a year, the longest in the Party first.
 
-    They completed fifty years since the 1 July before. `with_earlier`: or at any time before.
+    These are the members who completed fifty years since the previous 1 July. `with_earlier` adds those who completed
+    them before that.
     """
     on = date(year, 7, 1)
     has_fifty_years = is_years_ago(Member.party_age_from, MEDAL_YEARS, on)
@@ -87,8 +89,8 @@ def fifty_years(members: Select[Member], year: int, *, with_earlier: bool) -> Se
 
 
 def party_birthdays(members: Select[Member], month: int) -> Select[Member]:
-    """Select the members who joined in that month, by day; last those without a known day."""
+    """Select the members who joined in that month, ordered by day. Members whose day is unknown come last."""
     joined_text = type_coerce(Member.joined, String)  # 1986-07-15 or 1986-07
-    is_rough = case((func.length(joined_text) == 7, 1), else_=0)
+    is_rough = case((func.length(joined_text) == len("1986-07"), 1), else_=0)
     joiners = members.where(Member.standing.in_(PRESENT), func.substr(joined_text, 6, 2) == f"{month:02}")
     return joiners.order_by(None).order_by(is_rough, func.substr(joined_text, 9, 2), *name_order())

@@ -1,4 +1,4 @@
-"""Member, the dated facts about each, posts and visits."""
+"""Tables of members, their dated facts, posts and visits."""
 
 from datetime import date, datetime
 
@@ -35,10 +35,10 @@ PRESENT = (Standing.FULL, Standing.PROBATIONARY)
 
 
 class Member(Model, Named, Versioned):
-    """A person (docs/rules.md#member-data: no ID number, no address), with columns derived from the facts.
+    """Party member. No ID number and no address is stored (docs/rules.md#member-data).
 
-    The columns from `standing` on repeat today's facts for lists (`derived_columns`). `branch_id` is
-    where the person belongs or takes part, or belonged last.
+    The columns from `standing` on are derived from today's facts (`derived_columns`). `branch_id` is the branch to
+    which the member belongs, or belonged last, or at which a guest takes part.
     """
 
     __table_args__ = (
@@ -106,7 +106,7 @@ class Fact(Model):
         Index("ix_member_fact_member", "member_id", "kind"),
         Index("ix_member_fact_unit", "unit_id", "kind", "since"),
         Index("ix_member_fact_batch", "batch_id"),
-        # 组织关系 is at one place at a time; so is the group. (The actions refuse overlaps; this stops the worst.)
+        # A member has at most one open 组织关系 and one open 党小组. The actions refuse all other overlaps.
         Index(
             "ix_member_fact_one_open",
             "member_id",
@@ -135,7 +135,7 @@ class Fact(Model):
     consent_on: Mapped[date | None]
     approval_on: Mapped[date | None]
     basis: Mapped[str] = mapped_column(String(200), default="")
-    #: Paper with which the 组织关系 left the town. After a transfer within the town it is the basis of the next fact.
+    #: Document of a transfer out of the town. A transfer within the town stores it as `basis` of the next fact.
     left_basis: Mapped[str] = mapped_column(String(200), default="")
     entered_at: Mapped[datetime]
     entered_by_name: Mapped[str] = mapped_column(String(64))
@@ -162,7 +162,7 @@ COMMITTEE = tuple(kind for kind in PostKind if kind is not PostKind.GROUP_LEADER
 
 
 class Post(Model):
-    """职务: held by a member in a unit from a day to a day."""
+    """职务 that a member holds in a unit for a period."""
 
     __table_args__ = (
         Index("ix_post_unit", "unit_id", "until"),
@@ -179,7 +179,7 @@ class Post(Model):
     until: Mapped[date | None]
     basis: Mapped[str] = mapped_column(String(200), default="")
     left_basis: Mapped[str] = mapped_column(String(200), default="")
-    #: Reason for which the holder needs neither the role nor an account; empty if nobody gave one.
+    #: Reason why the holder may stay without the matching role or account; empty if none was given.
     accepted: Mapped[str] = mapped_column(String(60), default="")
     batch_id: Mapped[int | None]
 
@@ -197,10 +197,7 @@ class Post(Model):
 
 
 class Visit(Model, Versioned):
-    """走访慰问 of a member, which is planned before it is made; or the visit of a team to its village.
-
-    The note is for those concerned only.
-    """
+    """走访慰问 of a member, planned or made; or the visit of a team to its village."""
 
     __table_args__ = (
         Index("ix_visit_member", "member_id"),
@@ -220,7 +217,7 @@ class Visit(Model, Versioned):
     planned_for: Mapped[date] = described("计划日期", if_empty="请填写计划日期。")
     planned_by_name: Mapped[str] = mapped_column(String(64))
     made_on: Mapped[date | None] = described("走访日期", if_empty="请填写走访日期。", is_past=True)
-    #: People who went, in words: 梁彩霞、冯月好.
+    #: Typed names of the visitors, such as 梁彩霞、冯月好.
     made_by: Mapped[str | None] = described("走访人", String(100), if_empty="请填写走访人。")
     note: Mapped[str] = described(
         "情况", Text, hint="党建办、本支部和所在村（社区）的书记、文书、审核人看得到", most=2000, default=""

@@ -1,6 +1,6 @@
-"""党龄: since when it counts depends on the 党章 of the time of joining (docs/rules.md#party-age).
+"""党龄 (party age). Its start depends on the 党章 in force when the member joined (docs/rules.md#party-age).
 
-A month without its day counts from its first day, and what is computed from it is shown with 约.
+If only a month is known, it counts from its first day, and the results are shown with 约.
 """
 
 from dataclasses import dataclass
@@ -14,11 +14,12 @@ from xiqiao.members.settings import MEDAL_YEARS
 
 @dataclass(frozen=True)
 class JoiningPeriod:
-    """Rules for people who joined from `since` to `until`. `probation_years`: None where it differed by class."""
+    """Rules for people who joined from `since` to `until`."""
 
     since: date
     until: date
     has_probation: bool
+    #: None if the length of probation depended on the member's social class.
     probation_years: int | None
     source: str
 
@@ -32,26 +33,56 @@ Period = JoiningPeriod  # the name under which external programs import it
 
 PERIODS = (
     JoiningPeriod(
-        date(1900, 1, 1), date(1945, 4, 22), True, None, "党的七大以前：候补期无、三个月或六个月，党龄从转正之日算起"
+        since=date(1900, 1, 1),
+        until=date(1945, 4, 22),
+        has_probation=True,
+        probation_years=None,
+        source="党的七大以前：候补期无、三个月或六个月，党龄从转正之日算起",
     ),
     JoiningPeriod(
-        date(1945, 4, 23), date(1956, 9, 14), True, None, "七大党章：候补期六个月、一年或两年，党龄从转正之日算起"
+        since=date(1945, 4, 23),
+        until=date(1956, 9, 14),
+        has_probation=True,
+        probation_years=None,
+        source="七大党章：候补期六个月、一年或两年，党龄从转正之日算起",
     ),
-    JoiningPeriod(date(1956, 9, 15), date(1969, 3, 31), True, 1, "八大党章：预备期一年，党龄从转正之日算起"),
     JoiningPeriod(
-        date(1969, 4, 1), date(1977, 8, 11), False, 0, "九大、十大党章：没有预备期，党龄从上级党委批准之日算起"
+        since=date(1956, 9, 15),
+        until=date(1969, 3, 31),
+        has_probation=True,
+        probation_years=1,
+        source="八大党章：预备期一年，党龄从转正之日算起",
     ),
-    JoiningPeriod(date(1977, 8, 12), date(1982, 9, 5), True, 1, "十一大党章：预备期一年，党龄从转正之日算起"),
-    JoiningPeriod(date(1982, 9, 6), date(2200, 12, 31), True, 1, "十二大以来的党章：预备期一年，党龄从转正之日算起"),
+    JoiningPeriod(
+        since=date(1969, 4, 1),
+        until=date(1977, 8, 11),
+        has_probation=False,
+        probation_years=0,
+        source="九大、十大党章：没有预备期，党龄从上级党委批准之日算起",
+    ),
+    JoiningPeriod(
+        since=date(1977, 8, 12),
+        until=date(1982, 9, 5),
+        has_probation=True,
+        probation_years=1,
+        source="十一大党章：预备期一年，党龄从转正之日算起",
+    ),
+    JoiningPeriod(
+        since=date(1982, 9, 6),
+        until=date(2200, 12, 31),
+        has_probation=True,
+        probation_years=1,
+        source="十二大以来的党章：预备期一年，党龄从转正之日算起",
+    ),
 )
 
 
 @lru_cache(maxsize=5000)  # asked several times for each member of a long list
 def period_of(joined: PartialDate) -> JoiningPeriod:
-    """Return the rules under which somebody joined.
+    """Return the rules under which a member joined.
 
-    A rough month counts from its first day. So 1977年8月 is in the period without probation, and
-    `joining_warnings` tells people so.
+    A month without a day counts from its first day. So 1977年8月 falls in the period without probation, and
+    `joining_warnings` asks for the exact day.
     """
     return next(period for period in PERIODS if period.since <= joined.first <= period.until)
 
@@ -59,7 +90,7 @@ def period_of(joined: PartialDate) -> JoiningPeriod:
 def party_age_start(joined: PartialDate | None, confirmed: PartialDate | None) -> PartialDate | None:
     """Return the start of 党龄: 转正, or 入党 in the period without probation; None for 预备党员.
 
-    In the period without probation 入党 decides even where a file names a later 转正 (they were the same day).
+    In the period without probation 入党 counts, even if the personal file names a later 转正.
     """
     if joined is None or period_of(joined).has_probation:
         return confirmed
@@ -67,7 +98,7 @@ def party_age_start(joined: PartialDate | None, confirmed: PartialDate | None) -
 
 
 def _is_split_month(joined: PartialDate) -> bool:
-    """Return whether somebody joined in 1977年8月, of which only the day would tell the period."""
+    """Return whether the date is 1977年8月 without a day. The rules changed in the middle of that month."""
     return joined.is_rough and (joined.year, joined.month) == (1977, 8)
 
 
@@ -109,8 +140,8 @@ def how_counted(joined: PartialDate | None, confirmed: PartialDate | None) -> st
     if joined is None:
         return f"没有入党日期，按{circa}{start}转正算"
     period = period_of(joined)
-    word = "入党" if start == joined and not period.has_probation else "转正"
-    return f"{circa}{start}{word}（{period.charter}）"
+    step = "入党" if start == joined and not period.has_probation else "转正"
+    return f"{circa}{start}{step}（{period.charter}）"
 
 
 def probation_ends(joined: PartialDate | None, extended_until: date | None) -> date | None:
@@ -143,7 +174,7 @@ def joining_warnings(joined: PartialDate | None, confirmed: PartialDate | None) 
         warnings.append("1969年4月至1977年8月11日入党的没有预备期，党龄从入党之日算起，请核对转正日期。")
     if confirmed is not None and confirmed.first < joined.first and not confirmed.is_rough:
         warnings.append("转正日期早于入党日期。")
-    due = probation_ends(joined, extended_until=None)
-    if due is not None and confirmed is not None and confirmed.iso[:7] < due.isoformat()[:7]:
-        warnings.append(f"预备期应到{day(due)}满一年，转正日期早了，请核对。")
+    probation_end = probation_ends(joined, extended_until=None)
+    if probation_end is not None and confirmed is not None and confirmed.iso[:7] < probation_end.isoformat()[:7]:
+        warnings.append(f"预备期应到{day(probation_end)}满一年，转正日期早了，请核对。")
     return warnings

@@ -24,6 +24,7 @@ from xiqiao.organisation.queries import unit_ids_below
 
 #: Posts from the highest to the lowest.
 RANKS = list(PostKind)
+#: All posts, loaded with holder and unit.
 WHOLE_POSTS = select(Post).options(joinedload(Post.member), joinedload(Post.unit))
 
 
@@ -56,42 +57,43 @@ def people_to_offer(unit: Unit, typed_name: str, *, chosen_id: int | None, limit
     If there are more than `limit`, only the chosen member and those who match `typed_name` are returned.
     """
     eligible = eligible_members(unit)
-    first_people = first_rows(eligible, size=limit)
-    if not first_people.has_more:
-        return first_people.rows, False
+    first_page = first_rows(eligible, size=limit)
+    if not first_page.has_more:
+        return first_page.rows, False
     matches = first_rows(eligible.where(matches_name(typed_name)), size=limit).rows if typed_name else []
     chosen = db.session.scalars(eligible.where(Member.id == min(chosen_id or 0, LARGEST_ID)))
     return [*chosen, *matches], True
 
 
 def why_not_in_office(unit: Unit, posts: Iterable[Post], on: date) -> dict[int, str]:
-    """Return member id → why the holder cannot act at a meeting of that day, although no 免职 was entered.
+    """Return, by member id, why a holder cannot act at a meeting of that day although no 免职 was entered.
 
-    Reasons are death, leaving the Party, a transfer, and 留党察看, which ends every post within the Party
+    The reasons are death, leaving the Party, a transfer, and 留党察看, which ends every post within the Party
     (《中国共产党纪律处分条例》：党内职务自然撤销).
     """
     elected_on = grouped_rows((post.member_id, post.since) for post in posts)
     branch_ids = {unit.parent_id} if unit.kind is UnitKind.PARTY_GROUP else set(unit_ids_below(unit, on))
     reasons = {
-        member_id: _why_not_in_office(unit, facts, branch_ids, on)
-        or _dismissal_text(facts, max(elected_on[member_id]), on)
+        member_id: _why_not_eligible(unit, facts, branch_ids=branch_ids, on=on)
+        or _dismissal_text(facts, elected_on=max(elected_on[member_id]), on=on)
         for member_id, facts in facts_by_member(elected_on).items()
     }
     return {member_id: reason for member_id, reason in reasons.items() if reason}
 
 
-def _why_not_in_office(unit: Unit, facts: list[Fact], branch_ids: Collection[int | None], on: date) -> str:
-    """Return why somebody cannot act; `branch_ids`: where their 组织关系 has to be."""
+def _why_not_eligible(unit: Unit, facts: list[Fact], branch_ids: Collection[int | None], on: date) -> str:
+    """Return why a holder has no vote, or has no 组织关系 at one of the branches; "" if neither is the case."""
     # The register does not know when a guest joined the Party.
     is_guest = unit.is_functional and not any(fact.kind is FactKind.AFFILIATION for fact in facts)
-    if sentence := why_no_vote(facts, on, eve(on), is_guest=is_guest):
+    if sentence := why_no_vote(facts, on=on, decided_by=eve(on), is_guest=is_guest):
         return sentence
-    is_here = (fact.unit_id in branch_ids for fact in valid_facts(facts, FactKind.AFFILIATION) if is_in_force(fact, on))
-    return "" if unit.is_functional or any(is_here) else "这一天组织关系不在这里。"
+    affiliations = valid_facts(facts, FactKind.AFFILIATION)
+    is_here = any(fact.unit_id in branch_ids and is_in_force(fact, on) for fact in affiliations)
+    return "" if unit.is_functional or is_here else "这一天组织关系不在这里。"
 
 
 def _dismissal_text(facts: list[Fact], elected_on: date, on: date) -> str:
-    """Return the sentence about a 留党察看 after the election, also when it is over."""
+    """Return the sentence about a 留党察看 after the election, even if it has ended; "" without one."""
     for fact in valid_facts(facts, FactKind.DISCIPLINARY_PROBATION):
         if fact.since <= on and not is_pending(fact, on, eve(on)) and (decided_on(fact) or fact.since) >= elected_on:
             return f"{day(fact.since)}受留党察看处分，党内职务自然撤销。"
@@ -118,9 +120,10 @@ def has_committee(posts: Iterable[Post]) -> bool:
 
 
 def proposed_committee(unit: Unit, elected: str) -> dict[str, str]:
-    """Return the names for each post, to fill the form of 换届: today's committee, or the `elected`.
+    """Return the default names for the form of 换届, by kind of post.
 
-    Elected members who have a post today keep it; the others become 委员.
+    `elected` has the names from the minutes, joined by 、. Those who hold a post today keep it, and the others become
+    委员. If `elected` is empty, today's committee is proposed.
     """
     present_posts = posts_held(unit.id, today())
     elected_names = elected.split("、") if elected else []

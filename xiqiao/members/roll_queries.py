@@ -20,22 +20,22 @@ from xiqiao.organisation.queries import states_below
 
 
 def roll(unit: Unit, on: date, *, at_meeting: bool = False) -> list[RollLine]:
-    """Return the lines of a roll: members, guests, and people who left within `REMEMBERED`, each with the reason.
+    """Return the lines of a roll: members, guests, and people who left within `REMEMBERED`.
 
-    Count people with `totals`. The roll of a 总支 has the members of all branches that were below it on that day.
-    `at_meeting`: for a meeting of that day, before its own decisions. 《支部工作条例》第十一条; docs/rules.md#roll.
+    Count people with `totals`, not with `len`. The roll of a 总支 has the members of all branches that were below it on
+    that day. With `at_meeting`, decisions of that day do not count yet (《支部工作条例》第十一条; docs/rules.md#roll).
     """
     is_group = unit.kind is UnitKind.PARTY_GROUP
     states = states_below(unit, on)
-    unit_ids = [state.unit_id for state in states] or [unit.id]  # the unit did not exist on that day
+    unit_ids = [state.unit_id for state in states] or [unit.id]  # there are no states before the unit's first day
     functional_ids = {state.unit_id for state in states if state.is_functional}
     people = _load_people(unit_ids, (FactKind.GROUP,) if is_group else ON_ROLL, on)
     lines = (
         roll_line(
-            member.id,
-            member.name,
-            facts,
-            on,
+            member_id=member.id,
+            name=member.name,
+            facts=facts,
+            on=on,
             unit_ids=unit_ids,
             functional_ids=functional_ids,
             by=FactKind.GROUP if is_group else FactKind.AFFILIATION,
@@ -58,7 +58,7 @@ def distinguish_namesakes(lines: list[RollLine]) -> list[RollLine]:
 
 
 def _load_people(unit_ids: Sequence[int], kinds: tuple[FactKind, ...], on: date) -> list[tuple[Member, list[Fact]]]:
-    """Load the people who were at these units within `REMEMBERED`, by name, with all their facts, in two queries."""
+    """Load the people who were at these units within `REMEMBERED`, each with all facts, ordered by name."""
     member_ids = select(Fact.member_id).where(
         Fact.unit_id.in_(unit_ids),
         Fact.kind.in_(kinds),

@@ -1,4 +1,4 @@
-"""党员名册 as a workbook; the import of members reads it again."""
+"""党员名册 as a workbook, in a layout that the import of members can read."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,4 @@
-"""The office's settings of 党员名单: when a 预备期 is announced, and whom to visit."""
+"""Settings about members: rules that the office can change, and fixed limits."""
 
 from datetime import timedelta
 
@@ -50,11 +50,11 @@ VISIT_NOTICE = declare(
 MEDAL_YEARS = 50
 #: Least number of people in a 支委会.
 COMMITTEE_LEAST = 3
-#: Time for which the roll names people who left, with the reason.
+#: Time for which the roll still lists people who left.
 REMEMBERED = timedelta(days=365)
 #: Time for which the nightly job looks back for facts that began or ended, in case it did not run for a while.
 LOOKED_BACK = timedelta(days=366)
 #: Least age for joining the Party (党章第一条).
 OF_AGE = 18
-#: A 转正 longer ago than this is entered late: it was not approved just now.
+#: A 转正 within this time is assumed to be approved on the day it is entered. An older one is a late entry.
 NEWLY_CONFIRMED = timedelta(days=366)

@@ -1,4 +1,4 @@
-"""Members as people name them in a form: one a line, with 、 between them, or pasted from a group chat (接龙, @)."""
+"""Find members by names typed into a form: one a line, separated by 、, or pasted from a group chat (接龙, @)."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -14,23 +14,23 @@ from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.members.name_conditions import comparable, has_name
 
 HAN = "[\u4e00-\u9fff]"
-#: 陈立民、何秀英, or as a chat has them: 陈立民 何秀英
+#: Separators of names: 陈立民、何秀英, or 陈立民 何秀英 as in a chat.
 BETWEEN_NAMES = re.compile(rf"[、，,；;@\n]|(?<={HAN})[。.](?=\s|$)|(?<={HAN}{HAN})[^\S\n]+(?={HAN}{HAN})")
-#: 接龙, as a group chat has it: a heading, then 1. 麦小苗 ⏎ 2. 冯月好（东一）
+#: Heading of a 接龙 from a group chat, up to its first numbered line, such as 1. 麦小苗.
 HEADING = re.compile(r"^\s*#?\s*接龙.*?(?=(?<!\d)1\s*[.．、])", re.DOTALL)
 NUMBERED = re.compile(r"(?:^|(?<=[\s、，,；;]))[(（]?\d{1,3}\s*[.．。、)）:：](?!\d)")
 REMARK = re.compile(r"[(（][^()（）\d]*[)）]|同志")
 #: A name with its month of birth: 黄国权 1980-05, or 黄国权（1980-05生） as `Member.display_name` has it.
-NAMED = re.compile(r"(\S+?)[\s(（]+(\d{4}\s*[-./。年]\s*\d{1,2})\s*月?生?[)）]?")
+NAME_WITH_BIRTH = re.compile(r"(\S+?)[\s(（]+(\d{4}\s*[-./。年]\s*\d{1,2})\s*月?生?[)）]?")
 
 
 def members_named(
     text: str, field: str, former_members: Iterable[Member] = (), condition: ColumnElement[bool] | None = None
 ) -> list[Member]:
-    """Find the members whom the text names.
+    """Find the members whom the text names. Raises RuleBroken at `field` for an unknown or ambiguous name.
 
-    `former_members` stood in the field before, and are accepted even if they left or died since. Everybody else must
-    fulfil `condition`, or by default be a present member or guest. Raises RuleBroken for an unknown or ambiguous name.
+    `former_members` are the previous values of the field; they are accepted even if they have left or died. Everybody
+    else must fulfil `condition`, which by default accepts present members and guests.
     """
     is_candidate = _is_candidate(former_members, condition)
     # The register tells some namesakes apart by a note in brackets, which must not be dropped as a remark.
@@ -62,7 +62,7 @@ def _is_candidate(members: Iterable[Member], condition: ColumnElement[bool] | No
 
 def _people_named(line: str, is_candidate: ColumnElement[bool]) -> Iterator[Member]:
     line = plain_name(line)
-    match = NAMED.fullmatch(line)
+    match = NAME_WITH_BIRTH.fullmatch(line)
     name = match[1] if match else line
     try:
         birth = PartialDate.parse(re.sub(r"\s", "", match[2])) if match else None
@@ -75,7 +75,7 @@ def _people_named(line: str, is_candidate: ColumnElement[bool]) -> Iterator[Memb
 
 
 def names_of(members: Iterable[Member]) -> str:
-    """Return the names for `members_named`, one a line; namesakes with their month of birth."""
+    """Return the names one a line, as `members_named` reads them. Namesakes get their month of birth."""
     names = {member: unspaced(member.name) for member in members}
     members_with_these_names = select(Member.id, comparable(Member.name)).where(
         comparable(Member.name).in_(names.values()), _is_candidate(names)
@@ -83,7 +83,7 @@ def names_of(members: Iterable[Member]) -> str:
     same_names = db.session.execute(members_with_these_names).all() if names else []
 
     def line_for(member: Member) -> str:
-        has_namesake = any(key != member.id and name == names[member] for key, name in same_names)
+        has_namesake = any(other_id != member.id and name == names[member] for other_id, name in same_names)
         return f"{member.name} {member.birth.iso[:7]}" if has_namesake and member.birth else member.name
 
     return "\n".join(map(line_for, names))

@@ -38,7 +38,7 @@ class MembersOnUnits(UnitHooks):
         members = select(Member).where(_is_placed(unit, on, PLACING), ~has_fact(on, *OVER))
         for member in db.session.scalars(members).all():
             try:
-                _hand_on_facts(member, unit, successor, on=on, reason=reason, by=by, at=at)
+                _hand_on_facts(member, unit=unit, successor=successor, on=on, reason=reason, by=by, at=at)
             except RuleBroken as broken:
                 raise RuleBroken(f"{member.name}：{broken.sentence}", "on") from broken
         posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until > today()))
@@ -53,8 +53,8 @@ class MembersOnUnits(UnitHooks):
 
 def _is_placed(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> ColumnElement[bool]:
     """SQL: members with a fact of these kinds at the unit on that day or later."""
-    reaches = and_(Fact.superseded_at.is_(None), or_(Fact.until.is_(None), Fact.until >= on))
-    return Member.id.in_(select(Fact.member_id).where(Fact.unit_id == unit.id, Fact.kind.in_(kinds), reaches))
+    is_not_over = and_(Fact.superseded_at.is_(None), or_(Fact.until.is_(None), Fact.until >= on))
+    return Member.id.in_(select(Fact.member_id).where(Fact.unit_id == unit.id, Fact.kind.in_(kinds), is_not_over))
 
 
 def _count_members(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> int:
@@ -65,7 +65,7 @@ def _count_members(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> int:
 def _hand_on_facts(
     member: Member, unit: Unit, successor: Unit, *, on: date, reason: str, by: Person, at: datetime
 ) -> None:
-    """Move the places of a member. Raises RuleBroken for a guest who is at both units."""
+    """Move the stays of a member from the unit to its successor. Raises RuleBroken for a guest of both units."""
     facts = valid_facts(facts_of(member.id), *PLACING)
     stays = [fact for fact in facts if fact.unit_id == unit.id and (fact.until is None or fact.until >= on)]
     with checked_change(member, by=by, at=at):
