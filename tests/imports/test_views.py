@@ -14,7 +14,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
-from xiqiao.imports.earlier_answers import earlier_column_answers
+from xiqiao.imports.answers import earlier_column_answers
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.staging import read_batch

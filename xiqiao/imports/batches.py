@@ -1,8 +1,7 @@
 """Actions on a batch. Confirming writes exactly the changes of the preview, or nothing.
 
-Comparing a workbook with the register takes seconds, so it runs in a transaction that only reads. Before anything is
-written, the compared rows are read again in a transaction that may write, and their digest must be the same. This takes
-a tenth of the time, and does not depend on versions of records.
+Comparing a workbook with the register takes seconds, so it runs in a read-only transaction. The writing transaction
+then only checks that the digest of the compared data is unchanged, which is ten times faster.
 """
 
 import hashlib
@@ -21,11 +20,12 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
+from xiqiao.imports.answers import names_of_list
 from xiqiao.imports.importers import WRITTEN, Action, Confirmed, Importer, RowOutcome, Write, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import Row
 from xiqiao.imports.settings import KEPT_DAYS
-from xiqiao.imports.staging import READ, compare_rows, delete_files, folder, names_of_list, refuse_unless, upload_path
+from xiqiao.imports.staging import READ_JOB, compare_rows, delete_files, folder, refuse_unless, upload_path
 from xiqiao.imports.workbook import refuse_unsuitable_file
 from xiqiao.jobs.worker import queue_job
 
@@ -64,14 +64,20 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
     db.session.add(batch)
     db.session.flush()
     folder().mkdir(exist_ok=True)
-    upload_path(batch.id).write_bytes(content)  # before the commit, since a row needs its file
-    queue_job(READ, at, batch_id=batch.id)
+    upload_path(batch.id).write_bytes(content)  # before the commit, so that the job always finds the file
+    queue_job(READ_JOB, at, batch_id=batch.id)
     record("import.received", by=by, about=batch.reference, kind=importer.title, digest=batch.digest)
     return batch
 
 
 class RegisterChanged(RuleBroken):
     """Error if the register has changed since the list was compared with it."""
+
+
+def refuse_stale_preview(batch: Batch, drawn_from: str | None) -> None:
+    """Refuse a form that carries the fingerprint of an earlier preview."""
+    if drawn_from not in (None, batch.fingerprint):
+        raise RuleBroken("预览已经更新，请看过新的再办。")
 
 
 def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
@@ -100,8 +106,15 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
     return counts
 
 
+def roll_back_obstacles(batch: Batch, traces: Sequence[dict[str, Any]]) -> list[str]:
+    """Return a sentence for each reason why the batch cannot be rolled back."""
+    if batch.state is not BatchState.CONFIRMED:
+        return ["这份名单没有导入，或者已经撤回。"]
+    return importers()[batch.kind].why_not_undo(traces)
+
+
 def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
-    """Undo the whole batch. Raises RuleBroken if something was changed since, or refers to it."""
+    """Undo the whole batch. Raises RuleBroken if its records were changed since, or other records refer to them."""
     refuse_unless(batch, BatchState.CONFIRMED, sentence="只有已导入的批次可以撤回。")
     importer = importers()[batch.kind]
     traces = traces_of(batch)
@@ -143,13 +156,13 @@ def visible_batches(person: Person) -> Select[Batch]:
 
 
 def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:
-    """Return the latest batches that the person may see: those that are left behind, or the others."""
+    """Return the latest batches that the person may see, filtered by `is_left_behind`."""
     condition = is_left_behind() if are_left_behind else ~is_left_behind()
     return db.session.scalars(visible_batches(person).where(condition).limit(BATCHES_SHOWN)).all()
 
 
 def is_left_behind() -> ColumnElement[bool]:
-    """Return the condition for batches that led to nothing, or were replaced by a later upload of the same name."""
+    """SQL: batches that failed or were discarded, and unconfirmed ones that a later upload replaced."""
     later_batch = aliased(Batch)
     useless_states = (BatchState.DISCARDED, BatchState.FAILED)
     is_replaced = exists().where(
@@ -163,9 +176,9 @@ def is_left_behind() -> ColumnElement[bool]:
 
 
 def _renew_earlier_traces(batch: Batch, traces: Sequence[dict[str, Any]]) -> None:
-    """Adapt the traces of earlier batches to the new versions of records, so that they can be rolled back too.
+    """Update the record versions in the traces of earlier batches, so that those can be rolled back too.
 
-    Both the batch and its undoing gave each changed record a new version.
+    The version of each updated record rose by two: once by this batch, and once by its roll-back.
     """
     old_versions = {trace["id"]: trace["version"] - 1 for trace in traces if "old" in trace}
     if not old_versions:
@@ -191,10 +204,10 @@ def traces_of(batch: Batch) -> list[dict[str, Any]]:
 
 
 def _prepare_for_writing(batch: Batch, confirmation: Confirmed) -> tuple[list[RowOutcome], Write]:
-    """Compare and prepare a batch in a transaction that only reads. Return the outcomes to write, and how.
+    """Compare and prepare a batch without the write lock. Return the outcomes to write, and the function for it.
 
-    Afterwards a transaction is open that may write, and the register is unchanged. Raises RuleBroken if the batch is
-    not ready any more, or if other people keep changing the register.
+    On return, a writing transaction is open and the register is still as it was compared. Raises RuleBroken if the
+    batch is no longer ready, or if other people keep changing the register.
     """
     for _ in range(ATTEMPTS):
         with reading_aside():
@@ -231,7 +244,7 @@ def _compare(batch: Batch, today: date) -> list[RowOutcome]:
 
 
 def _sources(batch: Batch) -> list[Select[Any]]:
-    """Return queries for all that the comparison reads, in the batch and in the register."""
+    """Return queries for all data that the comparison reads, from the batch and from the register."""
     return [
         select(Batch.kind, Batch.day, Batch.state, Batch.fingerprint, Batch.answers).where(Batch.id == batch.id),
         staged_rows(batch).with_only_columns(StagedRow.id, StagedRow.sheet, StagedRow.number, StagedRow.cells),
@@ -240,7 +253,7 @@ def _sources(batch: Batch) -> list[Select[Any]]:
 
 
 def staged_rows(batch: Batch) -> Select[StagedRow]:
-    """Select the rows of the workbook in its order, then those that only the register has."""
+    """Select the rows of the list in their order, followed by the records that only the register has."""
     rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_not(None))
     return rows.order_by(StagedRow.id)
 
@@ -249,7 +262,7 @@ def digest_of_rows(statements: Iterable[Select[Any]]) -> str:
     """Return a digest of the rows that these statements select now."""
     digest = hashlib.sha256()
     for statement in statements:
-        # Without types no value is converted, which takes most of the time.
+        # NullType skips the conversion of values, which would take most of the time.
         raw_columns = [type_coerce(column, NullType()) for column in statement.selected_columns]
         for rows in db.session.execute(statement.with_only_columns(*raw_columns)).partitions(ROWS_PER_FETCH):
             digest.update(repr(rows).encode())

@@ -25,11 +25,11 @@ FIRST_SERIAL = 61
 LAST_SERIAL = 80_000
 FROM_1900_TO_1904 = 1462
 NO_DATE = "读不出日期，请写成 1986-7-1；只知道年月的写成 1986-7。"
-#: Moments as web pages write them, in UTC: 2026-06-30T16:00:00.000Z is the beginning of 1 July.
+#: Timestamps in UTC, as web systems export them: 2026-06-30T16:00:00.000Z is the beginning of 1 July.
 UTC_MOMENT = re.compile(r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?Z", re.ASCII)
 #: Excel's number of a day, as text.
 SERIAL_TEXT = re.compile(r"[1-7]\d{4}", re.ASCII)
-#: Number that Excel means as a day, and a person may mean as a month: 19867.
+#: Number that is the serial number of a day in Excel, but may mean a month: 19867.
 MONTH_WITHOUT_ZERO = re.compile(r"(19\d\d|20[0-2]\d)([1-9])", re.ASCII)
 #: Number of digits that Excel keeps.
 EXACT_DIGITS = 15
@@ -41,28 +41,27 @@ WHOLE_WITH_POINT = re.compile(r"(\d+)\.0", re.ASCII)
 LATE_EVENING = re.compile(r"(\S+) 23:59:(?!00)\d\d", re.ASCII)
 YEAR_MONTH = re.compile(r"(19|20)\d\d\.(\d{1,2})")
 MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
-#: 5-Mar-26 and March 5, 2026; Jul-05 is 2005-7 in a .csv from Excel or WPS.
+#: English dates: 5-Mar-26 and March 5, 2026. Excel and WPS write 2005-7 as Jul-05 in a .csv.
 ENGLISH_DATE = re.compile(
     rf"(?:(\d{{1,2}})[-\s]+)?({'|'.join(MONTHS)})[a-z]*(?:[-\s]+(\d{{1,2}}))?[-,\s]+(\d{{4}}|\d\d)",
     re.IGNORECASE | re.ASCII,
 )
-#: The year in 75年7月 and 75.7.1; and in 85.7 and 85/7/1, since no day has such a number.
+#: Two-digit year, as in 75年7月 and 75.7.1. In 85.7 and 85/7/1 it must be above 31, so that it cannot be a day.
 SHORT_YEAR = re.compile(r"\d\d(?=年\d|\.\d{1,2}\.\d{1,2}$)|(?:3[2-9]|[4-9]\d)(?=(?:[./-]\d{1,2}){1,2}$)", re.ASCII)
 #: Short years from this one on are of the last century.
 FIRST_YEAR_OF_1900S = 30
-#: 2005年7月1日（支部大会）, 1962年8月（64岁）, 2006.7.1转正; 1986年7月1日星期二, as a long date is shown.
+#: Remark after a date: 2005年7月1日（支部大会）, 1962年8月（64岁）, 2006.7.1转正, 1986年7月1日星期二.
 REMARK_AFTER_DATE = re.compile(r"\s*(\(([^()\d]*|\d+周?岁)\)|入党|转正|批准|(?<=[日\d])\s*星期[一二三四五六日天])$")
-#: Two mobiles in one cell, apart or run together; or a mobile, and behind a sign a short or a fixed number.
+#: Mobile number that is followed by a second mobile, a short number or a landline.
 SEVERAL_PHONES = re.compile(r"(1[3-9]\d{9})([,;/、和或]*1[3-9]\d{9}|[,;/、和或(]+(0\d{2,3})?\d{3,8}\)?)", re.ASCII)
 DASHES = ("-", "--", "—", "——", "/")
-#: Texts for an empty cell.
+#: Texts that people write for "none", and for a vacant post.
 NOTHING = ("无", "暂无", "没有", *DASHES)
 NOBODY = ("待定", "空缺", "暂缺", "暂无", "无")
-#: Texts for an empty cell in any column, by people and by programs.
+#: Texts that mean an empty cell in any column.
 UNFILLED = frozenset((*DASHES, "NULL", "null", "(null)", "None", "nan", "NaN", "N/A", "undefined"))
-#: 2003, 2003年.
 YEAR_ALONE = re.compile(r"((?:19|20)\d\d)年?", re.ASCII)
-#: The day that office programs show for a formula that leads to an empty cell.
+#: Dates that office programs show for a formula that refers to an empty cell.
 EMPTY_DATE = re.compile(r"1900\D0?1\D0?0\D?|1899\D12\D30\D?|0?0:00(:00)?", re.ASCII)
 #: Text after a name without brackets: a mark, or a role.
 MARK_AFTER_NAME = re.compile(
@@ -71,10 +70,11 @@ MARK_AFTER_NAME = re.compile(
 NAME = re.compile(r"[^\W\d_]+(?:·[^\W\d_]+)*(?:（[^（）]{1,10}）)?")
 #: Most characters of a text whose reading is cached. Long texts seldom repeat, and would fill the memory.
 LONGEST_CACHED = 100
-#: 2024.7-2027.7, 2024年7月至今, 2021-2026: a term of office, of which the first day counts; 五年 has none.
+#: Term of office, whose start is captured: 2024.7-2027.7, 2024年7月至今, 2021-2026.
 TERM = re.compile(
     r"(20\d\d(?:[年./]\d{1,2}(?:[月./]\d{1,2}日?|月)?|年)?)(?:[-—–~至到]+)(?:20\d\d.*|今|现在)?", re.ASCII
 )
+#: Term of office without a start: 五年.
 TERM_LENGTH = re.compile(r"[3-5三四五]年?")
 
 
@@ -91,10 +91,10 @@ class CellFault(ValueError):
 
 
 class CellInDoubt(ValueError):
-    """Error for a cell with several possible meanings, of which a person chooses one.
+    """Error for a cell with several possible meanings, from which the user chooses.
 
-    `column_question`: about all cells of the column, to follow its label; `row_question`: about this cell alone.
-    `answers`: text of the cell by answer.
+    `column_question` is appended to the column's label to ask about all its cells, and `row_question` asks about one
+    cell. `answers` maps each possible answer to the text that then replaces the cell.
     """
 
     def __init__(self, sentence: str, column_question: str, row_question: str, answers: dict[str, str]) -> None:
@@ -109,7 +109,7 @@ class Of1904(float):
 
 
 class Mended(str):
-    """Value that was corrected. `remark`: sentence with the original text."""
+    """Value that was corrected while reading. Its `remark` tells the user what the cell contained."""
 
     remark: str
 
@@ -135,7 +135,7 @@ def text_of(cell: Any) -> str:
         if abs(cell) >= 10**EXACT_DIGITS:
             raise ValueError("数字超过15位，Excel 已把末尾变成0，请按原件以文本重新填写。")
         return str(int(cell)) if cell == int(cell) else repr(cell)
-    return _line(str(cell))
+    return _as_line(str(cell))
 
 
 def cached_for_short_texts(read: Callable[[str], str]) -> Callable[[str], str]:
@@ -150,7 +150,7 @@ def cached_for_short_texts(read: Callable[[str], str]) -> Callable[[str], str]:
 
 
 @cached_for_short_texts
-def _line(text: str) -> str:
+def _as_line(text: str) -> str:
     """Return a text as one line. Raises ValueError for a moment in UTC, and for a number that was cut off."""
     line = " ".join(str(clean_text(text)).split())
     if UTC_MOMENT.fullmatch(line):
@@ -169,7 +169,7 @@ def shown_text(cell: Any) -> str:
 
 
 def lenient(read: Reader) -> Reader:
-    """Change a reader so that a faulty cell is left out, and not its whole row. Used for phones and remarks."""
+    """Wrap a reader so that an error drops only the cell, and not its whole row. Used for phones and remarks."""
 
     @wraps(read)
     def read_leniently(cell: Any) -> Value:
@@ -185,14 +185,14 @@ def text(longest: int, keeps_lines: bool = False) -> Reader:
     """Return a reader for texts of at most that many characters."""
 
     def read(cell: Any) -> Value:
-        words = text_of(cell)
+        value = text_of(cell)
         if keeps_lines and isinstance(cell, str):
-            words = str(clean_text(cell))
-        if words == "0" and not isinstance(cell, str):  # a formula that leads to an empty cell
+            value = str(clean_text(cell))
+        if value == "0" and not isinstance(cell, str):  # a formula that refers to an empty cell
             return None
-        if fault := too_long(words, longest):
+        if fault := too_long(value, longest):
             raise ValueError(fault)
-        return words or None
+        return value or None
 
     return read
 
@@ -202,18 +202,18 @@ paragraphs = partial(text, keeps_lines=True)
 
 
 def title(longest: int) -> Reader:
-    """Return a reader of titles, which narrow columns break into lines in the middle of a word."""
+    """Return a reader for titles. It removes the breaks that narrow columns put between Chinese characters."""
     read = text(longest)
 
     def read_title(cell: Any) -> Value:
-        words = re.sub(r"(?<=[^\x00-\xff]) (?=[^\x00-\xff])", "", str(read(cell) or ""))
-        return words if words not in ("", *NOTHING) else None
+        value = re.sub(r"(?<=[^\x00-\xff]) (?=[^\x00-\xff])", "", str(read(cell) or ""))
+        return value if value not in ("", *NOTHING) else None
 
     return read_title
 
 
 def person_name(cell: Any) -> Value:
-    """Read the name of a person: 王明 for 王 明. Digits and signs are no name, but · joins parts of minority names."""
+    """Read the name of a person: 王明 for 王 明. Only letters are allowed, and the · within minority names."""
     name = registered_name(MARK_AFTER_NAME.sub("", text_of(cell)))
     if not name:
         return None
@@ -248,13 +248,13 @@ def partial_date(cell: Any) -> Value:
 
 
 def date_or_year(cell: Any) -> Value:
-    """Read a day, a month, or a year alone, which is all that some lists know of long ago."""
+    """Read a day, a month, or a bare year."""
     year = YEAR_ALONE.fullmatch(re.sub(r"\s", "", plain_signs(shown_text(cell))))
     return year[1] if year else partial_date(cell)
 
 
 def birth(cell: Any) -> Value:
-    """Read a day or month of birth. A year alone does not tell people of one name apart."""
+    """Read a day or month of birth. A bare year is dropped, because it does not tell namesakes apart."""
     day = date_or_year(cell)
     if YEAR_ALONE.fullmatch(str(day)):
         raise LeftOut("只写了年份，月份请以后补上。")
@@ -262,7 +262,7 @@ def birth(cell: Any) -> Value:
 
 
 def first_day(cell: Any) -> Value:
-    """Read a day, or the first day of a term; for a year its first month."""
+    """Read a date, or the start of a term of office. A bare year gives its January."""
     text = re.sub(r"\s", "", plain_signs(shown_text(cell)))
     if TERM_LENGTH.fullmatch(text):
         return None
@@ -322,13 +322,13 @@ def _number_as_month(cell: float) -> str:
 def whole_date(cell: Any) -> Value:
     """Read a day, not only a month."""
     day = partial_date(cell)
-    if isinstance(day, str) and len(day) == 7:
+    if isinstance(day, str) and len(day) == len("2026-07"):
         raise ValueError("要写到哪一天，例如 2026-7-1。")
     return day
 
 
 def phone(cell: Any) -> Value:
-    """Read a phone; of several numbers the first mobile, or else the first number."""
+    """Read a phone number. Of several numbers, take the first mobile, or else the first number."""
     cell_text = text_of(cell)
     numbers = [number for part in re.split(r"[\n/]", str(cell)) if (number := phone_digits(part))]
     if len(numbers) > 1:
@@ -351,28 +351,28 @@ def phone(cell: Any) -> Value:
 
 
 class ChoiceCell:
-    """Reader for cells with one of a few words. `words`: stored value by word, the usual word for each first."""
+    """Reader for cells with a fixed choice of labels. Of several labels for one value, the first is the usual one."""
 
-    def __init__(self, words: Mapping[str, Value]) -> None:
-        self.words = {_normalised(word): value for word, value in words.items()}
-        usual_words = dict[Value, str]()
-        for word, value in words.items():
-            usual_words.setdefault(value, word)
-        #: Values that a template offers.
-        self.choices = tuple(usual_words.values())
+    def __init__(self, value_by_label: Mapping[str, Value]) -> None:
+        self.value_by_label = {_normalised(label): value for label, value in value_by_label.items()}
+        usual_labels = dict[Value, str]()
+        for label, value in value_by_label.items():
+            usual_labels.setdefault(value, label)
+        #: Labels that an empty workbook offers.
+        self.choices = tuple(usual_labels.values())
 
     def __call__(self, cell: Any) -> Value:
-        word = _normalised(text_of(cell))
-        if not word:
+        label = _normalised(text_of(cell))
+        if not label:
             return None
-        if word not in self.words:
-            raise ValueError(f"“{word[:20]}”不在可填的内容里，可填：{'、'.join([*self.words][:12])}。")
-        return self.words[word]
+        if label not in self.value_by_label:
+            raise ValueError(f"“{label[:20]}”不在可填的内容里，可填：{'、'.join([*self.value_by_label][:12])}。")
+        return self.value_by_label[label]
 
 
 def _normalised(word: str) -> str:
     return unicodedata.normalize("NFKC", word).replace(" ", "")
 
 
-choice = ChoiceCell  # called as the other readers are
+choice = ChoiceCell  # lower case, like the other factories of readers
 yes_no = choice({"是": "yes", "否": "no", "有": "yes", "无": "no", "√": "yes", "×": "no"})

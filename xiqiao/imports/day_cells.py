@@ -1,4 +1,4 @@
-"""Readers for days in plans: with hours, several in a row, or without a year. They work like those in `cells`."""
+"""Readers for dates in plans: with hours, as a range of days, or without a year. They work like those in `cells`."""
 
 import re
 from datetime import date
@@ -9,9 +9,9 @@ from xiqiao.core.dates import WEEKDAYS, PartialDate
 from xiqiao.core.times_of_day import MINUTES_PER_DAY, clock_of, minutes_of
 from xiqiao.imports.cells import Mended, Value, text_of, whole_date
 
-#: Hours are written 9:00, 9：30, 上午9时, 下午2点半, 14:30-16:00; a day may carry its weekday and its hours.
+#: Separator between the start and the end of hours: 14:30-16:00, 上午9时至11时.
 UNTIL = re.compile(r"[-~—–−至到]+")
-HOW_HOURS = "读不出时间，请写成 9:00 或 14:30-16:00。"
+UNREADABLE_HOURS = "读不出时间，请写成 9:00 或 14:30-16:00。"
 PART_OF_DAY = re.compile(r"\(?(早上?|上午|中午|下午|晚上?)\)?")
 WEEKDAY = re.compile(r"[(\[]?(?:星期|周|礼拜)([一二三四五六日天])[)\]]?")
 DAY_AND_REST = re.compile(r"(\d{4}[-/.年]\d{1,2}[-/.月]\d{1,2}(?:[日号]|(?!\d))|\d{8}(?!\d))(.*)", re.ASCII)
@@ -24,23 +24,23 @@ SEVERAL_DAYS = re.compile(
     r"(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?(?:[~—–−至到]+|-+)(?:(?:(\d{4})[-/.年])?(\d{1,2})[-/.月])?(\d{1,2})[日号]?",
     re.ASCII,
 )
-#: Feasts by which plans name a day: “七一”前后, 春节前.
+#: Holidays by which plans name a day: “七一”前后, 春节前.
 FEASTS = (
     "元旦|春节|元宵|学雷锋|三八|妇女|植树|清明|五一|劳动|五四|青年|六一|儿童|端午|七一|建党|八一|建军"
     "|教师|中秋|国庆|重阳|宪法|暑假|暑期|寒假"
 )
-#: A day, a month or more of a year without it: 3月5日, 3.5-3.7, 1月份, 1-3月, 第三季度, 国庆期间.
+#: Date or period without a year: 3月5日, 3.5-3.7, 1月份, 1-3月, 第三季度, 国庆期间.
 YEARLESS = re.compile(
     r"\d{1,2}([-~至到]+\d{1,2})?月|\d{1,2}[./]\d{1,2}(?!\d|[./年月]\d)|第?[一二三四1-4]季度|[上下]半年|年[初中底末]"
     rf"|[“‘\"']?(国[家际])?({FEASTS})",
     re.ASCII,
 )
 DAY_AS_NUMBER = re.compile(r"\d{1,2}\.(?!0$)\d{1,2}", re.ASCII)
-#: 三月, 十二月份.
+#: Month in Chinese numerals: 三月, 十二月份.
 MONTH_IN_WORDS = re.compile(r"^(十[一二]?|[一二三四五六七八九])(?=月)")
-#: 2027年, 2027年1月, 2027计划, 2027年3月1日至7日; not 〔2026〕12号 nor 2026年12月1日.
+#: Year in a title: 2027年1月, 2027计划, 2027年3月1日至7日. File numbers (〔2026〕12号) and single days do not match.
 YEAR = re.compile(r"(?<!\d)(20\d\d)(?!\d|[〕\])]\d*号|[-./]\d\d?(?!\d)|年\d+月\d+日?(?![-~至到\d日]))", re.ASCII)
-#: 二〇二七; in 东二2027年 the first sign is none of the year.
+#: Year in Chinese numerals: 二〇二七.
 YEAR_IN_WORDS = re.compile("二[〇○零一二三四五六七八九]{3}")
 FIGURES = str.maketrans("〇○零一二三四五六七八九", "000123456789")
 
@@ -56,7 +56,7 @@ def hours(cell: Any) -> Value:
         return None
     ends = UNTIL.split(text)
     if len(ends) > 2 or isinstance(cell, int | float | bool):
-        raise ValueError(HOW_HOURS)
+        raise ValueError(UNREADABLE_HOURS)
     if len(ends) == 2 and ends[0][-1:].isdigit() and ":" not in text:  # 上午9-11时
         ends[0] += "时"
     start = minutes_of(ends[0])
@@ -70,7 +70,7 @@ def hours(cell: Any) -> Value:
 
 def _clock_text(minutes: int) -> str:
     if minutes >= MINUTES_PER_DAY:
-        raise ValueError(HOW_HOURS)
+        raise ValueError(UNREADABLE_HOURS)
     return clock_of(minutes)
 
 
@@ -114,7 +114,7 @@ def day_by_weekday(cell: Any) -> Value:
 
 
 def days_and_hours(cell: Any) -> Value:
-    """Read a cell as `day_and_hours`, or several days as "2027-09-10/2027-09-12"."""
+    """Read a cell as `day_and_hours` does, or a range of days as "2027-09-10/2027-09-12"."""
     text = re.sub(r"\s", "", plain_signs(cell)) if isinstance(cell, str) else ""
     days = SEVERAL_DAYS.fullmatch(WEEKDAY.sub("", text))
     if days is None:
@@ -149,7 +149,7 @@ def lacks_year(cell: Any) -> bool:
 
 
 def with_year(cell: Any, year: int) -> Any:
-    """Return the same day in that year."""
+    """Return the cell with this year. Raises ValueError for a number such as 3.1, which may be 3.10."""
     if isinstance(cell, dict):
         return cell | {"d": PartialDate.parse(f"{year}{cell['d'][4:]}").iso}
     if isinstance(cell, float):

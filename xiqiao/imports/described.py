@@ -1,4 +1,4 @@
-"""Columns of lists for attributes that are `described` (core/db.py), with the labels and limits of the forms."""
+"""Build list columns from model attributes that are `described` (core/db.py), and convert their values."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -16,30 +16,29 @@ from xiqiao.imports.columns import Column
 
 
 def column_of(model: Any, name: str, *, read: cells.Reader | None = None, **options: Any) -> Column:
-    """Return the column of a list for a `described` attribute. `options`: further arguments of `Column`."""
+    """Return the list column for a `described` attribute. Further keyword arguments are passed to `Column`."""
     description = description_of(model, name)
     columns = model.__table__.columns
     is_telling = name in columns and isinstance(columns[name].type, Enum | Boolean | Date | PartialDateColumn | Integer)
     options = {"hint": description.hint, "is_telling": is_telling, **options}
-    return Column(
-        name, description.label, read or cells.lenient(_reader_of(columns[name].type, description)), **options
-    )
+    read = read or cells.lenient(_reader_of(columns[name].type, description))
+    return Column(key=name, label=description.label, read=read, **options)
 
 
-def _reader_of(kind: Any, description: Description) -> cells.Reader:
+def _reader_of(column_type: Any, description: Description) -> cells.Reader:
     """Return the reader for a type of database column."""
-    if isinstance(kind, Enum):
-        members: Any = kind.enum_class  # all of ours are Labelled
+    if isinstance(column_type, Enum):
+        members: Any = column_type.enum_class  # every enum column of this project is Labelled
         return cells.choice({member.label: member.value for member in members})
-    if isinstance(kind, Boolean):
-        return cells.choice({word: value == "yes" for word, value in cells.yes_no.words.items()})
-    if isinstance(kind, PartialDateColumn):
+    if isinstance(column_type, Boolean):
+        return cells.choice({label: value == "yes" for label, value in cells.yes_no.value_by_label.items()})
+    if isinstance(column_type, PartialDateColumn):
         return cells.partial_date
-    if isinstance(kind, Date):
+    if isinstance(column_type, Date):
         return cells.whole_date
-    if isinstance(kind, Integer):
+    if isinstance(column_type, Integer):
         return lambda cell: _number(cell, description)
-    return cells.text(kind.length or description.most)
+    return cells.text(column_type.length or description.most)
 
 
 def _number(cell: Any, description: Description) -> cells.Value:
@@ -52,7 +51,7 @@ def _number(cell: Any, description: Description) -> cells.Value:
 
 
 def values_of(record: Any, names: Iterable[str]) -> dict[str, Any]:
-    """Return attributes as JSON values, the same as `column_of` reads from a list."""
+    """Return attributes as JSON values, in the form that the readers of `column_of` produce."""
     return {name: _as_json(getattr(record, name)) for name in names}
 
 
@@ -67,7 +66,7 @@ def attributes_of(model: Any, values: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def changes_between(model: Any, old_values: Mapping[str, Any], new_values: Mapping[str, Any]) -> Changes:
-    """Return the attributes that change, with their old and new values as people read them."""
+    """Return old and new value of each changed attribute, by label. A new record has empty `old_values`."""
     return {
         description_of(model, name).label: (log_text(old_values[name]) if old_values else "", log_text(new))
         for name, new in new_values.items()
@@ -75,11 +74,11 @@ def changes_between(model: Any, old_values: Mapping[str, Any], new_values: Mappi
     }
 
 
-def _as_attribute(kind: Any, value: Any) -> Any:
+def _as_attribute(column_type: Any, value: Any) -> Any:
     if value is None:
         return None
-    if isinstance(kind, Enum) and kind.enum_class:
-        return kind.enum_class(value)
-    if isinstance(kind, PartialDateColumn):
+    if isinstance(column_type, Enum) and column_type.enum_class:
+        return column_type.enum_class(value)
+    if isinstance(column_type, PartialDateColumn):
         return PartialDate.parse(value)
-    return date.fromisoformat(value) if isinstance(kind, Date) else value
+    return date.fromisoformat(value) if isinstance(column_type, Date) else value

@@ -18,8 +18,8 @@ T = TypeVar("T")
 M = TypeVar("M", bound=Any)
 #: Most keys in one statement, since databases limit the number of parameters.
 KEYS_AT_ONCE = 1000
-#: Keys in the changes of a row that are no columns. They are stored with each row, and must not be reworded.
-#: An importer sets `DOUBT` to have the person check a row; the others are added when the row is stored.
+#: Special keys in the changes of a row. They are stored, so do not reword them.
+#: An importer sets `DOUBT` to have the user check a row. Staging adds the other two.
 DOUBT = "请核对"
 REASON = "原因"
 ASKS = "asks"
@@ -40,20 +40,21 @@ WRITTEN = (Action.NEW, Action.UPDATE)
 
 @dataclass(frozen=True)
 class RowOutcome:
-    """Result of comparing one row. `row`: None for a record that the list does not have.
-
-    `changes`: old and new value as people read them, by label. `plan`: data for `Importer.prepare`, as plain JSON.
-    `reason`: why it conflicts. `asks`: questions with their answers. A `UnitWord` asks which unit a word means.
-    """
+    """Result of comparing one row with the register."""
 
     action: Action
     title: str
+    #: None for a record of the register that the list does not have.
     row: Row | None = None
     _: KW_ONLY
     target_id: int | None = None
+    #: Old and new value by label, as the preview shows them.
     changes: dict[str, tuple[str, str]] = field(default_factory=dict)
+    #: Plain JSON data for `Importer.prepare`.
     plan: dict[str, Any] = field(default_factory=dict)
+    #: Explanation of a conflict.
     reason: str = ""
+    #: Questions for the user, each with the answers to choose from. A `UnitWord` asks which unit a name means.
     asks: dict[str, list[str]] = field(default_factory=dict)
 
 
@@ -64,7 +65,7 @@ def conflict(row: Row, reason: str, asks: dict[str, list[str]] | None = None) ->
 
 @dataclass(frozen=True)
 class Confirmed:
-    """Confirmation of a batch by a person, or of its undoing. Everything that is written refers to it."""
+    """Batch, user, time and basis with which an import or its undoing is recorded."""
 
     batch_id: int
     by: Person
@@ -72,7 +73,7 @@ class Confirmed:
     basis: str
 
 
-#: Function that writes what was prepared, and returns a trace for each outcome, which `undo` needs.
+#: Function that writes the prepared records. For each outcome it returns a trace: the data that `undo` needs.
 Write = Callable[[], list[dict[str, Any]]]
 
 
@@ -82,7 +83,7 @@ def split_keys(keys: Sequence[T], size: int = KEYS_AT_ONCE) -> Iterator[Sequence
 
 
 def load_records(traces: Sequence[dict[str, Any]], query: Select[M]) -> dict[int, M]:
-    """Return the records of an import that still exist, by id. `query`: selects all records of their kind."""
+    """Return, by id, the records of `query` that the traces refer to."""
     model = query.column_descriptions[0]["entity"]
     records = dict[int, M]()
     for ids in split_keys([trace["id"] for trace in traces]):
@@ -98,24 +99,23 @@ def find_changes(traces: Sequence[dict[str, Any]], records: Mapping[int, Version
 
 @dataclass(frozen=True)
 class OtherFile:
-    """File type that an importer takes besides workbooks, such as a calendar's .ics.
-
-    `is_mine`: tells by content and name whether a file is of this type.
-    `refuse`: checks the file during the upload; raises RuleBroken.
-    `read`: run by the worker; returns the same rows as a table would. It must limit its own time and memory.
-    """
+    """File type that an importer takes besides workbooks, such as a calendar's .ics."""
 
     suffix: str
+    #: Tells from the content and the name whether a file has this type.
     is_mine: Callable[[bytes, str], bool]
+    #: Checks the file during the upload, and raises RuleBroken if it is unsuitable.
     refuse: Callable[[bytes], None]
+    #: Reads the rows in the worker. It must limit its own time and memory.
     read: Callable[[bytes], tuple[list[Row], list[RowFinding]]]
 
 
 class Importer(Protocol):
-    """Importer for a kind of list. `rule`: name of the rule that says who may use it."""
+    """Importer for one kind of list."""
 
     kind: str
     title: str
+    #: Name of the rule that says who may use this importer.
     rule: str
     explanation: str
     #: Label of the day that the upload asks for; "" if it asks for none.
@@ -129,32 +129,32 @@ class Importer(Protocol):
     page_endpoint: str = ""
 
     def likely_year(self, today: date) -> int | None:
-        """Return the usual year of such a list, if its days have none."""
+        """Return the default year of a yearly list; None for other lists."""
         return None
 
     @property
     def columns(self) -> Sequence[Column]: ...
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        """Return the present data of such a list, to be downloaded. Importing it again changes nothing.
+        """Return the records for a download, as far as `by` may read them. Importing them again changes nothing.
 
-        They are objects with an attribute for each column, or mappings by column. `day`: as of the upload. `by`: the
-        person who downloads them, and gets only what this person may read.
+        Each record is a mapping by column key, or an object with such attributes. `day` has the same meaning as in
+        `compare`.
         """
         return ()
 
     def download_page(self) -> str:
-        """Return the address of the page for downloading such a list, if it has its own rules; else ""."""
+        """Return the address of a special download page for this list; "" to use the usual download."""
         return ""
 
     def sources(self) -> Sequence[Select[Any]]:
-        """Return queries for all that `compare` and `prepare` read. If their rows are unchanged, so is the preview."""
+        """Return queries for all data that `compare` and `prepare` read, to detect changes before writing."""
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
-        """Compare the valid rows with the register, and return their outcomes in order. Reads only.
+        """Compare the valid rows with the register, and return their outcomes in order. Must not write.
 
-        `day`: that of the upload (`day_label`). `rows` has the faulty rows as well, so that their people do not count
-        as missing. Records that no row has are outcomes too.
+        `day` is the day entered at the upload (`day_label`). `rows` includes faulty rows, so that their people are not
+        reported as missing. Records that are in no row may be returned as further outcomes.
         """
 
     def list_warnings(self, outcomes: Sequence[RowOutcome]) -> Iterable[tuple[str, str]]:
@@ -162,7 +162,7 @@ class Importer(Protocol):
         return ()
 
     def prepare(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> Write:
-        """Prepare the new and updated records before the transaction that writes them. Reads only."""
+        """Prepare the new and updated records without writing, and return the function that writes them."""
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         """Return a sentence for each record that prevents the undoing of the batch."""
@@ -175,7 +175,7 @@ _importers: dict[str, Importer] = {}
 
 
 def register(importer: Importer, other_file: OtherFile | None = None) -> None:
-    """Register an importer. `other_file`: file type that it takes besides workbooks."""
+    """Register an importer, optionally with a further file type."""
     importer.other_file = other_file
     _importers[importer.kind] = importer
 
@@ -185,8 +185,19 @@ def importers() -> dict[str, Importer]:
     return dict(_importers)
 
 
+def yearly_records(
+    importer: Importer, likely_year: int, *, chosen_year: date | None, by: Person
+) -> tuple[int, list[Any]]:
+    """Return a year and its records: the chosen year, else the first year around `likely_year` that has any."""
+    years = [chosen_year.year] if chosen_year else [likely_year, likely_year - 1, likely_year + 1]
+    for year in years:
+        if records := list(importer.current_records(date(year, 1, 1), by)):
+            return year, records
+    return years[0], []
+
+
 def fingerprint(outcomes: Sequence[RowOutcome]) -> str:
-    """Return a digest of all that would be written."""
+    """Return a digest of the outcomes, to detect that a preview is stale."""
     content = [
         [
             outcome.action.value,

@@ -42,9 +42,9 @@ class Batch(Model):
     fault: Mapped[str | None] = mapped_column(String(300))
     #: Meaning of each column, as `ColumnHeading`.
     headings: Mapped[list[Any]] = mapped_column(JsonText, default=list)
-    #: Open questions (`staging.stage`).
+    #: Open questions, and the unit names among them; written by `staging.stage`.
     unclear: Mapped[dict[str, Any]] = mapped_column(JsonText, default=dict)
-    #: Answers of a person (`answers_about`).
+    #: Answers of the user, by subject; see `answers_about`.
     answers: Mapped[dict[str, dict[str, str]]] = mapped_column(JsonText, default=dict)
     by_id: Mapped[int]
     by_name: Mapped[str] = mapped_column(String(64))
@@ -61,21 +61,25 @@ class Batch(Model):
         return [ColumnHeading(*heading) for heading in self.headings]
 
     def answers_about(self, subject: str) -> dict[str, str]:
-        """Return the answers about "columns", single "rows", or "units", which has all other questions too.
+        """Return the stored answers on one subject.
 
-        The same column stores the "titles" of the sheets, and the units that are "known" from earlier lists.
+        - "columns" has the key for each header.
+        - "rows" has the invalid rows that are included anyway.
+        - "units" has the unit for each unclear name, and the answers to all other questions.
+        - "titles" has the title of each sheet.
+        - "known" has the units that were chosen in earlier lists.
         """
         return self.answers.get(subject, {})
 
     @property
     def questions(self) -> dict[str, list[str]]:
-        """Return the open questions besides those about columns, each with the answers offered."""
-        questions: dict[str, list[str]] = self.unclear.get("questions", self.unclear)  # an older format has only them
+        """Return the open questions, except those about columns, each with the answers to choose from."""
+        questions: dict[str, list[str]] = self.unclear.get("questions", self.unclear)  # old batches have no such key
         return questions
 
     @property
     def lacked_units(self) -> bool:
-        """Return whether the list named units that were missing when it was first read."""
+        """Return whether the list named unknown units, at the last reading or the one before."""
         return bool(self.unclear.get("units") or self.unclear.get("units_before"))
 
     @property
@@ -85,13 +89,13 @@ class Batch(Model):
 
     @property
     def known_words(self) -> dict[str, str]:
-        """Return the units that words of earlier lists meant, without words that were asked about again."""
+        """Return the units that were chosen in earlier lists, by name, unless the user reopened the question."""
         answers = self.answers_about("units")
         return {word: name for word, name in self.answers_about("known").items() if word not in answers}
 
 
 class StagedRow(Model):
-    """Row of an import. `action` None: finding about a whole sheet. `trace`: what was written (`Importer.prepare`)."""
+    """Row of an uploaded list, with the result of comparing it."""
 
     __tablename__ = "import_row"
     __table_args__ = (Index("ix_import_row_batch_action", "batch_id", "action", "id"),)
@@ -99,6 +103,7 @@ class StagedRow(Model):
     batch_id: Mapped[int] = mapped_column(ForeignKey("import_batch.id"))
     sheet: Mapped[str] = mapped_column(String(40))
     number: Mapped[int]
+    #: None if this is no row of the list, but a finding about a whole sheet.
     action: Mapped[Action | None]
     title: Mapped[str] = mapped_column(String(120))
     target_id: Mapped[int | None]
@@ -106,6 +111,7 @@ class StagedRow(Model):
     #: Old and new value by label; also `DOUBT`, `REASON` and `ASKS`.
     changed: Mapped[dict[str, list[str]]] = mapped_column("changes", JsonText, default=dict)
     findings: Mapped[list[Any]] = mapped_column(JsonText, default=list)
+    #: Data for undoing the import of this row.
     trace: Mapped[dict[str, Any] | None] = mapped_column(JsonText)
 
     @property

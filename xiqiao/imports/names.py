@@ -1,4 +1,4 @@
-"""Names of people as lists write them: 凤小兰（书记） is 凤小兰."""
+"""Compare, split and clean names as lists write them, such as 凤小兰（书记） for 凤小兰."""
 
 import re
 from collections import defaultdict
@@ -22,9 +22,13 @@ def name_alone(name: Any) -> str:
 def split_people(text: str) -> list[str]:
     """Split a cell with several names: 陈二、陈三, or 陈小二 陈小三. Remarks in brackets stay with their name."""
     parts = [part.strip() for part in re.split(r"[、，,;；/](?![^(（]*[)）])", text) if part.strip()]
-    words = text.split()
-    if len(words) > 1 and len("".join(words)) > LONGEST_NAME and all(1 < len(word) < LONGEST_NAME for word in words):
-        return words  # but 陈 二 is one name
+    spaced_names = text.split()
+    if (
+        len(spaced_names) > 1
+        and len("".join(spaced_names)) > LONGEST_NAME
+        and all(1 < len(word) < LONGEST_NAME for word in spaced_names)
+    ):
+        return spaced_names  # but 陈 二 is one name
     return parts if len(parts) > 1 and all(1 < len(name_alone(part)) <= LONGEST_NAME for part in parts) else [text]
 
 
@@ -35,7 +39,10 @@ def is_called(name: str, other_name: str) -> bool:
 
 
 def is_within(word: str, name: str) -> bool:
-    """Return whether a name has all characters of the word in order: 联达纺织支部 in 南海联达纺织有限公司党支部."""
+    """Return whether the name has all characters of the word in order, such as 联达纺织 in 南海联达纺织有限公司.
+
+    Parts that are `COMMON` to many organisations are ignored.
+    """
     characters = COMMON.sub("", word)
     position = 0
     for character in characters:
@@ -46,7 +53,10 @@ def is_within(word: str, name: str) -> bool:
 
 
 def remove_remarks(rows: Sequence[Row], place_of: Callable[[Row], Hashable]) -> None:
-    """Remove remarks in brackets from names, unless they tell two people of one place apart."""
+    """Remove remarks in brackets from the names of rows, unless only the remark tells two people apart.
+
+    `place_of` returns the unit of a row. Only people of the same unit need to be told apart.
+    """
     noted_names = {name_alone(row.values["name"]) for row in rows if "（" in str(row.values.get("name"))}
     namesakes = defaultdict[Hashable, list[Row]](list)
     for row in rows:
@@ -54,9 +64,14 @@ def remove_remarks(rows: Sequence[Row], place_of: Callable[[Row], Hashable]) -> 
         if name in noted_names:
             namesakes[place_of(row), name].append(row)
     for group in namesakes.values():
-        people = [(str(row.values["name"]), str(row.values.get("birth") or "")[:7]) for row in group]
+        people = [(str(row.values["name"]), _birth_month(row)) for row in group]
         for row, (name, birth) in zip(group, people, strict=True):
             other_births = {other_birth for other, other_birth in people if unspaced(other) != unspaced(name)}
-            are_told_apart = not other_births or (birth and other_births.isdisjoint(("", birth)))
-            if are_told_apart:
+            is_remark_needless = not other_births or (birth and other_births.isdisjoint(("", birth)))
+            if is_remark_needless:
                 row.values["name"] = name.partition("（")[0]
+
+
+def _birth_month(row: Row) -> str:
+    """Return the month of birth as 1986-07; "" if it is unknown."""
+    return str(row.values.get("birth") or "")[: len("1986-07")]

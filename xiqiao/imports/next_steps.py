@@ -1,7 +1,8 @@
-"""接下来: next steps after an import. They follow from the present data, so that a step disappears once it is done."""
+"""接下来: next steps after an import. They are computed from the present data, so a finished step disappears."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from datetime import datetime
 
 from flask import url_for
 from sqlalchemy import select
@@ -10,18 +11,21 @@ from xiqiao.core.db import db
 from xiqiao.imports.batches import is_left_behind
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
+from xiqiao.imports.staging import read_again
 
-#: Most names in a step.
+#: Most names in one step, and most steps of one kind.
 NAMED = 5
 
 
 @dataclass(frozen=True)
 class NextStep:
-    """Next step after an import. `detail`: people or things that it is about; `action`: label of its link."""
+    """Next step after an import."""
 
     title: str
     url: str
+    #: Label of the link.
     action: str
+    #: Explanation, such as the names of the people concerned.
     detail: str = ""
 
 
@@ -41,8 +45,8 @@ def steps_after(*kinds: str) -> Callable[[FindSteps], FindSteps]:
     return register
 
 
-def waiting_lists(batch: Batch) -> list[Batch]:
-    """Return the lists of this person that waited for the units of the batch, the newest first."""
+def _waiting_lists(batch: Batch) -> list[Batch]:
+    """After an import of units, return the same user's open lists that named missing units, the newest first."""
     if batch.kind != "units":
         return []
     is_open = Batch.state.in_((BatchState.READY, BatchState.READING))
@@ -50,15 +54,21 @@ def waiting_lists(batch: Batch) -> list[Batch]:
     return [open_list for open_list in db.session.scalars(query.order_by(Batch.id.desc())) if open_list.lacked_units]
 
 
+def read_waiting_lists_again(batch: Batch, *, at: datetime) -> None:
+    """Have the lists that waited for this batch read again, so that they find its units."""
+    for waiting_list in _waiting_lists(batch):
+        read_again(waiting_list, {}, at=at)
+
+
 def next_steps(batch: Batch) -> list[NextStep]:
     """Return the steps that follow this batch; if there are none, a link to the imported things."""
     steps = [
-        NextStep(f"接着导入{waiting_list.name}", url_for("imports.show", batch_id=waiting_list.id), "继续")
-        for waiting_list in waiting_lists(batch)[:NAMED]
+        NextStep(f"接着导入{waiting_list.name}", url_for("imports.show", batch_id=waiting_list.id), action="继续")
+        for waiting_list in _waiting_lists(batch)[:NAMED]
     ]
     for find in _finders.get(batch.kind, ()):
         steps += find(batch)
     importer = importers()[batch.kind]
     if not steps and importer.page_endpoint:
-        steps.append(NextStep(f"看{importer.title}", url_for(importer.page_endpoint), "查看"))
+        steps.append(NextStep(f"看{importer.title}", url_for(importer.page_endpoint), action="查看"))
     return steps

@@ -15,7 +15,7 @@ from xiqiao.imports.models import Batch, StagedRow
 from xiqiao.imports.rows import ERROR, WARNING, RowFinding
 from xiqiao.imports.sentences import FindingKind
 
-#: Title of each group of rows, and whether its rows are shown at first; in the order of the page.
+#: Groups of rows in the order of the page, each with its title and whether it is open at first.
 GROUPS = {
     "look": ("请核对", True),
     "update": ("有变", True),
@@ -25,26 +25,30 @@ GROUPS = {
 }
 #: Most rows of a group on the page. A link leads to all.
 ROWS_SHOWN = 50
-#: Most new rows that are shown at first.
+#: Up to this number of new rows, their group is open at first.
 FEW_ROWS = 15
 #: Most findings about sheets as a whole.
 FINDINGS_SHOWN = 100
 
 
 class PreviewLine(NamedTuple):
-    """Row of the preview. `values`: value and remark by label; `remarks`: about the row as a whole."""
+    """Row of the preview."""
 
     row: StagedRow
+    #: Value and remark of each column, by label.
     values: dict[str, tuple[str, str]]
+    #: Remarks about the whole row.
     remarks: list[str]
 
 
 class RowGroup(NamedTuple):
-    """Group of rows with the same outcome. `labels`: of the columns that they fill; `lines`: the first rows."""
+    """Group of rows with the same outcome."""
 
     key: str
     size: int
+    #: Labels of the columns in which the shown rows have values.
     labels: list[str]
+    #: The first `ROWS_SHOWN` rows.
     lines: list[PreviewLine]
     is_open: bool
 
@@ -59,9 +63,10 @@ def _has_change(key: str) -> ColumnElement[bool]:
 
 
 def _group_key() -> ColumnElement[str]:
-    """Return the SQL expression for the group of a row: a key of `GROUPS`, "asked", "out" or "wrong".
+    """SQL: the group of a row, which is a key of `GROUPS` or one of three groups that are not imported.
 
-    "asked": the row waits for an answer. "out": the list says that the row is not valid.
+    Rows in "asked" wait for an answer, rows in "out" are marked as invalid by the list itself, and rows in "wrong" have
+    an error or a conflict. The findings are searched as JSON text, which works on both databases.
     """
     findings = type_coerce(StagedRow.findings, Text)
     is_left_out = [findings.contains(f'"{kind}"') for kind in (FindingKind.LEFT_OUT, FindingKind.CANDIDATE)]
@@ -92,6 +97,17 @@ def count_groups(batch: Batch) -> Counter[str]:
     return Counter(dict(db.session.execute(query).all()))
 
 
+def count_to_write(counts: Counter[str]) -> int:
+    """Return the number of rows that confirming would write."""
+    return counts["look"] + counts["new"] + counts["update"]
+
+
+def has_unclear_columns(batch: Batch) -> bool:
+    """Return whether the user has to explain the columns first: no row was read, or a header is doubtful."""
+    has_rows = db.session.scalar(staged_rows(batch).limit(1)) is not None
+    return not has_rows or any(heading.is_doubtful for heading in batch.columns_read)
+
+
 def groups(batch: Batch, counts: Counter[str]) -> list[RowGroup]:
     """Return the groups of valid rows, each with its first rows."""
     has_few_new_rows = counts["new"] <= FEW_ROWS and not counts.keys() - {"new", "same", "absent"}
@@ -105,7 +121,7 @@ def groups(batch: Batch, counts: Counter[str]) -> list[RowGroup]:
 
 
 def lines_of(rows: Iterable[StagedRow]) -> tuple[list[str], list[PreviewLine]]:
-    """Return the labels of the columns that these rows fill, and the rows."""
+    """Return the labels of the columns that these rows fill, and a preview line for each row."""
     lines = [_line(row) for row in rows]
     return list(dict.fromkeys(label for line in lines for label in line.values)), lines
 
@@ -114,7 +130,7 @@ def _line(row: StagedRow) -> PreviewLine:
     source = "系统里是" if row.action is Action.UPDATE else "表里是"
     changes = {label: change for label, change in row.changed.items() if label not in (DOUBT, REASON, ASKS)}
     values = {label: (new, f"{source} {old}" if old else "") for label, (old, new) in changes.items()}
-    remarks = [row.changed[word][1] for word in (DOUBT, REASON) if word in row.changed]
+    remarks = [row.changed[key][1] for key in (DOUBT, REASON) if key in row.changed]
     for finding in row.row_findings:
         if finding.label and finding.level is not ERROR and row.action in WRITTEN:
             value, _ = values.get(finding.label, ("—", ""))
@@ -125,7 +141,7 @@ def _line(row: StagedRow) -> PreviewLine:
 
 
 def _remark(finding: RowFinding) -> str:
-    """Return the sentence of a finding, after the text of its cell if the sentence does not quote it."""
+    """Return the sentence of a finding. The text of the cell is put in front unless the sentence quotes it."""
     is_quoted = spaceless(finding.cell_text) in spaceless(finding.sentence)
     return finding.sentence if is_quoted else f"{finding.cell}“{finding.cell_text}” {finding.sentence}"
 

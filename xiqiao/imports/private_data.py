@@ -21,24 +21,24 @@ TWO_PHONES = re.compile(r"(?<!\d)(1[3-9]\d{9})(1[3-9]\d{9})(?!\d)")
 
 
 def without_private_data(sheet: RawSheet, headers: Headers) -> RawSheet:
-    """Remove the columns that are never read, and ID numbers wherever they stand.
+    """Empty the columns of ID numbers and addresses, and remove ID numbers from all other cells.
 
-    The header of such a column stays, so that the preview can say why the column is not read.
+    The header of such a column is kept, so that the preview can say why the column is not read.
     """
     header = find_header(sheet, headers)
     has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
     forbidden_indexes = _forbidden_indexes(sheet, header)
 
-    def kept_value(number: int, index: int, cell: Any) -> Any:
-        if has_cards:  # an address may stand anywhere, so only the labels are kept
+    def cleaned_cell(number: int, index: int, cell: Any) -> Any:
+        if has_cards:  # an address may be in any cell, so only the labels are kept
             return cell if plain_header(shown_text(cell)) in headers.by_header else None
         is_in_header = header is not None and header.first <= number <= header.last
         if index in forbidden_indexes and not is_in_header:
-            return forbidden_word(shown_text(cell))  # a person may yet choose this row as the header
+            return forbidden_word(shown_text(cell))  # keep only a word like 住址: the user may make this row the header
         return _without_id_number(cell)
 
     rows = [
-        (number, is_hidden, [kept_value(number, index, cell) for index, cell in enumerate(cells)])
+        (number, is_hidden, [cleaned_cell(number, index, cell) for index, cell in enumerate(cells)])
         for number, is_hidden, cells in sheet.rows
     ]
     return replace(sheet, rows=rows)

@@ -1,8 +1,7 @@
-"""Find remarks that may say, in unforeseen words, that a member has died or left: 上山了.
+"""Find unusual remarks, such as 上山了, which may say that a member has died or left.
 
-Plain words for it keep the row out (`row_states`). Any other remark is shown to the person, unless it is ordinary: each
-of its parts has a usual word for present members, and no word of leaving. In columns that are not read, only words of
-leaving count.
+Clear words for this keep the row out (`row_states`). Any other remark is shown to the user unless it is ordinary, that
+is, unless each of its parts has one of `ORDINARY_WORDS` and no word of leaving.
 """
 
 import re
@@ -10,8 +9,8 @@ from functools import lru_cache
 
 from xiqiao.core.characters import plain_signs
 
-#: Headers of remarks. A column without a header has remarks too.
-OF_REMARKS = re.compile(
+#: Headers of columns with remarks. The empty header matches too.
+REMARK_HEADER = re.compile(
     r"备注|附注|^注$|说明|去向|动[向态]|变[动化更]|现状|近况|^((其[他它]|有关|特殊|人员|党员|基本)?情况)?$"
 )
 #: Remarks on present members: roles, work, living conditions, contacts.
@@ -43,10 +42,10 @@ LONGEST_NAME = 4
 
 
 def find_doubtful_remark(cell: str, *, is_remark: bool, is_name: bool = False) -> str:
-    """Return the remark that may say that somebody left, or "".
+    """Return the remark in a cell if it may say that the member has left; else "".
 
-    `is_name`: the cell is a name, and only the text after it is a remark. `is_remark`: the cell is in a column of
-    remarks or names; elsewhere only words of leaving count.
+    If the cell `is_name`, only the text after the name is a remark. If it `is_remark`, any unusual text is doubtful; in
+    other columns only words of leaving are.
     """
     if is_name and len(cell) < LONGEST_NAME:
         return ""

@@ -11,14 +11,14 @@ from xiqiao.imports.sheet_table import SheetTable
 
 
 def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any]]:
-    """Return the row once for each value where a cell holds several: 支委会、党员大会."""
+    """Return one row for each value of a cell such as 支委会、党员大会; no row if the counts of two cells conflict."""
     rows = [cells]
     for index, column in table.columns.items():
         cell = cells[index] if index < len(cells) else None
         if not isinstance(cell, str) or not (column.separator or column.split):
             continue
         values = [*column.split(cell)] if column.split else _split_by(column, cell)
-        if len(values) == len(rows):  # 书记、组织委员 beside their two names
+        if len(values) == len(rows):  # pair them up, such as two posts with two names
             rows = [_with_cell(row, index, value) for row, value in zip(rows, values, strict=True)]
         elif len(rows) == 1 or column.year_above:
             rows = [_with_cell(row, index, value) for row in rows for value in values]
@@ -32,10 +32,9 @@ def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any
 
 
 def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows: Sequence[list[Any]]) -> None:
-    """Give each of several people in one row their own phone and line of text.
+    """Distribute the phones, and the lines of other cells, among the people of a split row.
 
-    If there is one phone for several people, nobody gets it. Somebody with two posts is one person, whose phone
-    both rows keep.
+    A single phone beside several people is dropped. A single person with two posts keeps it in both rows.
     """
     name_indexes = [index for index, column in table.columns.items() if column.read is person_name]
     names = {shown_text(table.cell(number, index, row)) for index in name_indexes for row in rows}
@@ -60,8 +59,11 @@ def _with_cell(cells: Sequence[Any], index: int, value: Any) -> list[Any]:
 
 
 def _split_by(column: Column, cell: str) -> list[str]:
-    """Return the values of a cell. Names are split if they begin or end alike: 新河东、新河西; not 书屋、会议室."""
-    if re.fullmatch(r"\w(\s+\w){1,3}", cell.strip()):  # 书 记, drawn out to the width of the others
+    """Return the values of a cell. Free text is split only if its parts begin or end alike.
+
+    So 新河东、新河西 are two values, but 书屋、会议室 is one.
+    """
+    if re.fullmatch(r"\w(\s+\w){1,3}", cell.strip()):  # one word that is padded with spaces: 书 记
         return ["".join(cell.split())]
     parts = [part.strip() for part in re.split(column.separator, cell) if re.search(r"\w", part)]
     begin_alike = len({part[:2] for part in parts}) == 1

@@ -1,6 +1,6 @@
 """Recognise rows of a list that are no longer valid, by a column of states or by words in any cell.
 
-People who left or died must not be imported as members again, nor void records as records.
+People who left or died must not be imported as members, and cancelled events not as events.
 """
 
 import re
@@ -8,8 +8,9 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-#: Answer to the question about an unknown column: it tells whether a row is still valid.
+#: Key for a column of states, which says whether a row is still valid.
 ROW_STATE = "row_state"
+#: Headers of columns of states: 状态, 是否有效.
 STATE = re.compile(
     r"(?<!婚姻)(?<!健康)(?<!就业)(?<!工作)(?<!政治)状态|党籍$|是否有效|^有效(性|否)?$|(在世|健在|在[册籍])(情况|与否)?$"
 )
@@ -19,18 +20,20 @@ _ENDS = (
 )
 _IS_VOID = r"作废|注销|停用|撤销|删除|取消"
 _LEAVES = r"任职结束|离任|卸任|免职|离职"  # of people who held a post
+#: Headers of columns of states that are filled in when something has ended: 是否转出, 去世日期.
 ENDED = re.compile(rf"是否.*({_ENDS}|{_IS_VOID})|({_ENDS}|{_LEAVES}|停用|注销|作废|撤销)(时间|日期|年月日?|原因|情况)$")
 #: People who are no members yet, and so have not left: 入党积极分子.
 CANDIDATES = re.compile(r"积极分子|发展对象|申请(入党)?人|入党申请|群众|团员")
-#: Words of valid rows in such a column. A row with any other word is asked about.
+#: Values below a `STATE` header that leave the row valid.
 VALID_STATE = re.compile(
     r"(党籍)?(状态)?(正常|有效|在用|(正常)?(开放|运行|运营|使用)中?|正在使用|使用中|已?启用|在[册籍世]|健在|已定稿|已归档"
     r"|已完成|已召开|已开展|已举行|已?结束|已发布|是|√|正式(党员)?|预备(党员)?"
     r"|已?(审核|审批|审定)?(已|合格|予以)?通过(审核|审批)?|已(审核|审批|审定|上报|录入|归档))"
 )
+#: Values below an `ENDED` header that leave the row valid.
 VALID_END = re.compile(rf"否|无|没有|暂无|×|[-—/]+|在[册籍世任]|健在|正常|至今|现任|未({_ENDS}|{_IS_VOID})")
 
-#: Papers that leave with a member: 档案已转桂城, 关系不在本支部.
+#: Remarks that a member's papers were sent away: 档案已转桂城, 关系不在本支部.
 _PAPERS_LEFT = (
     r"(关系|档案|党籍|材料)[^,，。;；、\n未没拟待无非不]{0,8}?"
     r"([转迁移](?![入来进回正接业]|[至到]?[本我])|寄[往到]|[提拿带调]?走|不在)"
@@ -41,7 +44,7 @@ _LEFT = (
     r"(^|[\d年月日号底初(,，。;；、])(人|本人|全家|举家|已经?|早[已就]|现已?|都|也)*"
     r"((故|亡|殁|死|走|离开|搬走|过身|作古|归西|仙游|往生)[了啦]?|[去没][了啦]|不在[了啦]|(?<=[人已经])不在)" + _WHOLE
 )
-#: Words for people who left the branch, without plans and without words about their relatives.
+#: Words for people who left the branch. Mere plans, such as 拟转出, do not match.
 HAS_LEFT = re.compile(
     r"(?<![未拟待无非])(转(出|往|走|离|去|[至到](?!本|我)|(?![入来正业到至本我为接干制型])[^,，。;；、\n]{1,8}(镇|街道|市|省|县|支部|党委))"
     r"|(去世|逝世|逝(?!世)|已故|过世|离世|辞世)(?!老|的|革命|党员.|烈士|先烈|同志.|战友)|死亡|身故|亡故|卒于|病故|病逝|停止党籍|[退脱]党"
@@ -59,7 +62,7 @@ _RETIRES = (
     r"|(不再|停止|终止)(继续)?(担?任|兼任?|履职|聘[任用]?|从事)|(任期|聘期|合同)(已经?)?(届满|到期|结束)"
 )
 HAS_RETIRED = re.compile(rf"(?<=.)\([现已]*({_RETIRES})\)$|^[现已]+(退出|停用|注销|解聘)$", re.MULTILINE)
-#: The same in a list of office holders, where a part of the cell is enough.
+#: Words for a former or future office in a list of office holders. A part of the cell is enough there.
 NOT_IN_OFFICE = re.compile(
     rf"(?<![未拟非])(?<!接替)({_RETIRES})了?([^\W\d]{{0,6}}(书记|委员|组长|讲师))?(一?职务?)?(?=$|[),，。;；、])|(^|[\d年月日底初已被])免(?=$|[),，。;；、])"
     r"|^\(?([拟待候]任|拟(提名|聘|任命|免)|待(任命|批复?|聘|选举)|提名|候选|人选)|^[原前]任?[^,，。;；、]{0,8}(书记|委员|组长)$",
@@ -79,9 +82,9 @@ VOID = re.compile(
     rf"|\(?{_SINCE}?已?经?(被|整体)?(合并[到至入]|并[入到至])[^,;。]{{1,30}}{_NOTED}"
     rf"|\(?{_SINCE}?已经?[与和同][^,;。]{{1,20}}合并{_NOTED}"
 )
-#: Such words may also stand in brackets behind a name.
+#: Text in brackets after a name, which is tested like a whole cell.
 IN_BRACKETS = re.compile(r"(?<=.)\(([^()]+)\)$")
-#: To another day: 延期至5月, 改到12月补课, 推迟.
+#: Postponement: 延期至5月, 改到12月补课, 推迟.
 _LATER = (
     r"(已|暂|临时|会议|活动)*((延期|延后|推迟|顺延|改期|缓[开办]|另行?(择期|安排|通知))(召开|举行|开展|进行)?"
     r"|(延期|延后|推迟|顺延|改期|改|延|推|挪)[到至在为]?(\d|[一二三四五六七八九十]+月|[下次本明]|[春暑国节假]|年[后底]|另行|择期|待定)[^,;。]{0,12})"
@@ -107,10 +110,10 @@ def is_invalid_state(header: str, word: str) -> bool:
 
 
 def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool = True) -> Iterator[tuple[int, str]]:
-    """Yield index and words of each cell that makes the row invalid, under whatever header.
+    """Yield the index and the matching text of each cell that makes the row invalid, whatever its header.
 
-    In a list of people a part of the cell is enough. Elsewhere only a whole cell counts, since 慰问已故老党员家属 is an
-    event. `of_members`: false for a list of office holders, who may have left the office.
+    In a list of people a part of the cell is enough. Elsewhere the whole cell has to match, because 慰问已故老党员家属
+    is a valid event. A list of people that is not `of_members` has office holders, so leaving the office counts too.
     """
     if not of_people:
         yield from _void_cells(cells)

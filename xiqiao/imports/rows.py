@@ -25,53 +25,59 @@ NOTE = FindingLevel.NOTE
 
 
 class RowFinding(NamedTuple):
-    """Irregularity at a place of the list, with a sentence on what to do. A row with an error is not imported.
+    """Problem or note at a place of the list. A row with an error is not imported.
 
-    `row`: 0 for a finding about the whole sheet. `cell`: address such as C2; `cell_text`: its text.
-    `label`: of the column, if there is one. `kind`: a `FindingKind`, or "". Findings are stored as lists in this order.
+    Findings are stored as JSON lists, so the order of the fields must not change.
     """
 
     level: FindingLevel
     sheet: str
+    #: Number of the row; 0 for a finding about the whole sheet.
     row: int = 0
+    #: Address of the cell, such as C2.
     cell: str = ""
     cell_text: str = ""
     sentence: str = ""
+    #: Label of the column, if the finding is about one.
     label: str = ""
+    #: A `FindingKind`, or "" for an ordinary finding.
     kind: str = ""
 
 
 @dataclass
 class Row:
-    """Row of a list. `number`: as Excel shows it; `values`: by the key of the column.
-
-    `answers`: of a person to questions; a word that may mean several units is a question too. `earlier_units`: such
-    answers from earlier lists.
-    `key`: id of its `StagedRow`. `continued`: columns whose cell is merged with the one above.
-    `asks`: open questions with the answers offered; `missing`: questions on values that no column has, by column.
-    `list_names`: title, sheet and file name. `target_id`: person or thing that a skipped row is about.
-    """
+    """Row of a list."""
 
     sheet: str
+    #: Number of the row as Excel shows it.
     number: int
+    #: Values by column key.
     values: dict[str, Value]
     findings: list[RowFinding] = field(default_factory=list)
+    #: The user's answers, by question. An unclear name of a unit is its own question.
     answers: Mapping[str, str] = field(default_factory=dict)
+    #: Id of the `StagedRow`; 0 before the row is staged.
     key: int = 0
+    #: Keys of the columns whose cell is merged with the one above.
     continued: set[str] = field(default_factory=set)
+    #: Open questions, each with the answers to choose from.
     asks: dict[str, list[str]] = field(default_factory=dict)
+    #: Title, sheet name and file name of the list.
     list_names: tuple[str, ...] = ()
+    #: Units that were chosen in earlier lists, by unclear name.
     earlier_units: Mapping[str, str] = field(default_factory=dict)
+    #: Id of the record that a faulty row is about.
     target_id: int | None = None
+    #: Question for each required value that the list lacks, by column key.
     missing: dict[str, str] = field(default_factory=dict)
 
     def chosen_unit(self, word: str) -> str:
-        """Return the unit that a person chose for this word; else the word."""
+        """Return the unit that the user chose for an unclear name; else the name itself."""
         return self.answers.get(word, word)
 
     @property
     def title(self) -> str:
-        """Return the name of the row, else its unit or the cell that is not understood."""
+        """Return a title for the preview: the name in the row, else its unit, a faulty cell, or its number."""
         names = [self.values.get(key) for key in ("name", "short_name", "title", "unit")]
         faulty_cells = [finding.cell_text for finding in self.findings]
         return str(next(filter(None, (*names, *faulty_cells)), f"第{self.number}行"))
@@ -90,12 +96,12 @@ class Row:
 
 @dataclass
 class Tables:
-    """Rows of all sheets. `findings`: about sheets as a whole; `headings`: meaning of each column, by header.
-
-    `titles`: text above the header, by sheet.
-    """
+    """Result of reading all sheets of a file."""
 
     rows: list[Row] = field(default_factory=list)
+    #: Findings about whole sheets.
     findings: list[RowFinding] = field(default_factory=list)
+    #: Meaning of each column, by header.
     headings: dict[str, ColumnHeading] = field(default_factory=dict)
+    #: Text above the header, by sheet name.
     titles: dict[str, str] = field(default_factory=dict)

@@ -1,9 +1,12 @@
 """Find the lines between the rows of a table: headings of sections, totals and signatures."""
 
 import re
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
 
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import Column, Header, Headers, spaceless
+from xiqiao.imports.remarks import LONGEST_NAME
 from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.workbook import RawSheet
 
@@ -16,7 +19,7 @@ NO_ROW = re.compile(
     r"|(制表|填表|填报)(人|单位|日期|时间)|(备注|说明|填表说明|注):.*"
     r"|.{0,12}(签名|签字|签章|盖章)[:)].*|(总分|满分)[:\d.分]*"
 )
-#: The same for the only cell of a row: a day, or a signature.
+#: Further texts that do not belong to the list if they are alone in their row: a date, or a signature.
 NO_ROW_ALONE = re.compile(r"\d{4}[-./年]\d{1,2}[-./月]\d{1,2}日?|以下空白|.*(签名|签字|签章|盖章)")
 #: Text around a heading: 一、东一党支部党员名册（12人）：, 支部：东二 书记：谭永福, 东二党支部 共2人.
 AROUND_HEADING = re.compile(
@@ -38,47 +41,21 @@ WITHIN_UNIT = re.compile(r"(正式|预备|在册)党员")
 NO_UNIT = re.compile(rf"党员|人员|干部|班子|领导|退休|在职|名[单册]|类|^其[他它余]|{TIME.pattern}")
 
 
-def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[int, tuple[Column, str]]:
-    """Return the headings between the rows of a table, by row number: a column, and its value for the rows below.
+class LoneCell(NamedTuple):
+    """The only filled cell of a row, which may be a heading."""
 
-    A merged cell that names no unit ends the current section, so the import asks for the unit of the rows below. In a
-    list of people, a lone cell that is not a name does the same.
-    """
-    section_columns = [column for column in headers.by_key.values() if column.heading_pattern]
-    if not section_columns:
-        return {}
-    unit_column = section_columns[0]
-    unit = ""
-    headings = dict[int, tuple[Column, str]]()
-    wide_cells = {(top, left - 1) for top, left, _, right in sheet.merged if right > left}
-    single_cells = {number: cells for number, _, cells in sheet.rows if sum(cell is not None for cell in cells) == 1}
-    last_data_row = max((number for number, *_ in sheet.rows if number not in single_cells), default=0)
-    keys_in_table = {column.key for column in header.columns.values()}
-    for number, cells in single_cells.items():
-        index = next(index for index, cell in enumerate(cells) if cell is not None)
-        cell_text = spaceless(shown_text(cells[index]))
-        word = AROUND_HEADING.sub("", cell_text)
-        if not word or header.first <= number <= header.last or NO_ROW.fullmatch(cell_text):
-            continue
-        is_name = word == cell_text and len(word) <= 4 and index in header.columns and not NO_UNIT.search(word)
-        spans_table = (number, index) in wide_cells or (
-            headers.is_of_people and len(header.columns) > 1 and not is_name
-        )
-        matching = [
-            column for column in section_columns if re.search(column.heading_pattern, word) and column.reads(word)
-        ]
-        is_part_of_unit = WITHIN_UNIT.fullmatch(word) or (TIME.search(word) and not headers.is_of_people)
-        if headers.is_of_people and (spans_table or word != cell_text) and NO_MEMBERS.search(word):
-            headings[number] = (Column(ROW_STATE, "情况", str), word)  # 三、已转出党员
-        elif matching and (spans_table or headers.is_of_people or matching[0].key not in keys_in_table):
-            headings[number] = (matching[0], word)  # 东一党支部
-            if matching[0] is unit_column:
-                unit = word
-        elif spans_table and not NO_UNIT.search(word) and number > header.last and unit_column.key not in keys_in_table:
-            headings[number] = (unit_column, word)  # 东一, in a table without a column for units
-            unit = word
-        elif unit and spans_table and number < last_data_row and not is_part_of_unit:
-            headings[number] = (unit_column, f"{unit} {word}")  # 其他人员: not of the unit above
+    number: int
+    #: Text without `AROUND_HEADING`.
+    text: str
+    #: Whether the cell had such additions, for example a number in front.
+    is_decorated: bool
+    #: Whether the cell is merged across columns, or otherwise cannot be a row of the list.
+    spans_table: bool
+
+
+def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[int, tuple[Column, str]]:
+    """Return the headings between the rows of a table, by row number: a column, and its value for the rows below."""
+    headings = dict(_find_headings(sheet, headers, header))
     headings_below = sum(number > header.last for number in headings)
     rows_below = sum(number > header.last for number, *_ in sheet.rows)
     are_rows = headings_below * 2 > rows_below and not headers.is_of_people  # a list of units has one cell in most rows
@@ -86,3 +63,61 @@ def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[
         return {}
     row_above_header = max((number for number, *_ in sheet.rows if number < header.first), default=0)
     return {number: heading for number, heading in headings.items() if number >= row_above_header}
+
+
+def _find_headings(sheet: RawSheet, headers: Headers, header: Header) -> Iterator[tuple[int, tuple[Column, str]]]:
+    """Yield the row number, the column and the value of each heading.
+
+    A heading that names no unit, such as 其他人员, is appended to the unit above it. No unit has that name, so the
+    import asks for the unit of the rows below.
+    """
+    section_columns = [column for column in headers.by_key.values() if column.heading_pattern]
+    if not section_columns:
+        return
+    unit_column = section_columns[0]
+    keys_in_table = {column.key for column in header.columns.values()}
+    last_data_row = max((number for number, _, cells in sheet.rows if len(_filled_indexes(cells)) != 1), default=0)
+    current_unit = ""
+    for number, text, is_decorated, spans_table in _lone_cells(sheet, headers, header):
+        matching = [
+            column for column in section_columns if re.search(column.heading_pattern, text) and column.can_read(text)
+        ]
+        may_be_unit = number > header.last and unit_column.key not in keys_in_table and not NO_UNIT.search(text)
+        is_part_of_unit = WITHIN_UNIT.fullmatch(text) or (TIME.search(text) and not headers.is_of_people)
+        if headers.is_of_people and (spans_table or is_decorated) and NO_MEMBERS.search(text):
+            yield number, (Column(ROW_STATE, "情况", read=str), text)  # 三、已转出党员
+        elif matching and (spans_table or headers.is_of_people or matching[0].key not in keys_in_table):
+            yield number, (matching[0], text)  # 东一党支部
+            if matching[0] is unit_column:
+                current_unit = text
+        elif spans_table and may_be_unit:
+            yield number, (unit_column, text)  # 东一
+            current_unit = text
+        elif current_unit and spans_table and number < last_data_row and not is_part_of_unit:
+            yield number, (unit_column, f"{current_unit} {text}")
+
+
+def _lone_cells(sheet: RawSheet, headers: Headers, header: Header) -> Iterator[LoneCell]:
+    """Yield the cells that are alone in their row, except in the header, totals and signatures."""
+    wide_cells = {(top, left - 1) for top, left, _, right in sheet.merged if right > left}
+    for number, _, cells in sheet.rows:
+        indexes = _filled_indexes(cells)
+        if len(indexes) != 1 or header.first <= number <= header.last:
+            continue
+        (index,) = indexes
+        full_text = spaceless(shown_text(cells[index]))
+        text = AROUND_HEADING.sub("", full_text)
+        if not text or NO_ROW.fullmatch(full_text):
+            continue
+        is_decorated = text != full_text
+        is_name = (
+            not is_decorated and len(text) <= LONGEST_NAME and index in header.columns and not NO_UNIT.search(text)
+        )
+        is_no_person = headers.is_of_people and len(header.columns) > 1 and not is_name
+        yield LoneCell(
+            number, text, is_decorated=is_decorated, spans_table=(number, index) in wide_cells or is_no_person
+        )
+
+
+def _filled_indexes(cells: Sequence[Any]) -> list[int]:
+    return [index for index, cell in enumerate(cells) if cell is not None]

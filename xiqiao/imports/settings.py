@@ -1,5 +1,8 @@
-"""Limits: size of a list, and days that an open one is kept."""
+"""Limits of uploaded lists."""
 
-LARGEST = 10 * 1024 * 1024
+MEGABYTE = 1024 * 1024
+#: Greatest size of an uploaded file.
+LARGEST_MEGABYTES = 10
+LARGEST = LARGEST_MEGABYTES * MEGABYTE
 #: Days for which a list waits for answers and confirmation.
 KEPT_DAYS = 30

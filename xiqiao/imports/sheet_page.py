@@ -11,15 +11,14 @@ from xiqiao.imports.forms import AnswersForm
 from xiqiao.imports.headings import ColumnHeading
 from xiqiao.imports.workbook import RawSheet
 
-#: Rows of the list below its header.
+#: Limits of the grid: rows below the header, columns, and characters of a cell.
 ROWS_BELOW_HEADER = 4
 COLUMNS_MOST = 30
-#: Most characters of a cell.
 CELL_MOST = 40
 
 
 class SheetColumn(NamedTuple):
-    """Column of the grid. `field`: to choose its meaning. Both are None for an empty column."""
+    """Column of the grid, with the form field that chooses its meaning. Both are None for an empty column."""
 
     heading: ColumnHeading | None
     field: Any
@@ -32,13 +31,14 @@ class SheetRow(NamedTuple):
 
 
 class SheetGrid(NamedTuple):
-    """Grid of a sheet. `header_field`: name of the field for the header's row. `rows_left`: rows not shown."""
+    """First rows of one sheet."""
 
     name: str
+    #: Name of the form field that chooses the header row.
     header_field: str
     columns: list[SheetColumn]
     rows: list[SheetRow]
-    rows_left: int
+    omitted_rows: int
 
 
 def sheet_grids(form: AnswersForm, headings: Sequence[ColumnHeading]) -> list[SheetGrid]:
@@ -56,7 +56,7 @@ def sheet_grids(form: AnswersForm, headings: Sequence[ColumnHeading]) -> list[Sh
 
 
 def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHeading, Any]]) -> SheetGrid:
-    """Return the grid of a sheet. `fields`: heading and field of each column, by its letter."""
+    """Return the grid of a sheet. `fields` maps the letter of each column to its heading and its form field."""
     header_row = max((heading.row for heading, _ in fields.values()), default=0)
     rows_to_header = sum(number <= header_row for number, _, _ in sheet.rows)
     first_rows = sheet.rows[: rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN]
@@ -67,5 +67,5 @@ def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHead
         texts += [""] * (width - len(texts))
         rows.append(SheetRow(number, is_header=number == header_row, cells=texts))
     columns = [SheetColumn(*fields.get(get_column_letter(number), (None, None))) for number in range(1, width + 1)]
-    rows_left = len(sheet.rows) - len(rows)
-    return SheetGrid(sheet.name, header_field, columns=columns, rows=rows, rows_left=rows_left)
+    omitted_rows = len(sheet.rows) - len(rows)
+    return SheetGrid(sheet.name, header_field, columns=columns, rows=rows, omitted_rows=omitted_rows)

@@ -22,13 +22,13 @@ from xiqiao.imports.unpacking import ROWS_MOST
 from xiqiao.imports.workbook import RawSheet
 
 #: Header of a column with months.
-OF_MONTHS = re.compile(r".*(?<!年)月份?")
+MONTH_HEADER = re.compile(r".*(?<!年)月份?")
 
 
 class SheetTable:
-    """Table on one sheet. `file`: name of the file. Rows have numbers from 1, and columns indexes from 0.
+    """Table on one sheet of the file named `file`. Row numbers start at 1, and column indexes at 0.
 
-    After `read_header`, `findings` holds findings about the sheet as a whole, and `headings` how each column is read.
+    Call `read_header` first, which fills the attributes.
     """
 
     def __init__(self, sheet: RawSheet, headers: Headers, file: str) -> None:
@@ -36,11 +36,12 @@ class SheetTable:
         self.headers = headers
         self.file = file
         self.title = ""
+        #: Findings about the whole sheet.
         self.findings = list[RowFinding]()
         self.headings = list[ColumnHeading]()
-        self.header = Header(first=0, last=0, words={})
+        self.header = Header(first=0, last=0, levels={})
         #: Header of each index as one text.
-        self.header_words = dict[int, str]()
+        self.header_texts = dict[int, str]()
         #: Columns that are read, by index.
         self.columns = dict[int, Column]()
         #: Further indexes whose cells belong to a column, by the index of that column.
@@ -108,14 +109,14 @@ class SheetTable:
             self.note(WARNING, sentence, kind=FindingKind.NO_HEADER)
             return
         self.header = header
-        self.header_words = {index: header.word(index) for index in header.words}
+        self.header_texts = {index: header.text(index) for index in header.levels}
         self.sections = section_headings(self.sheet, self.headers, header)
         self._read_titles()
         columns = self._columns_with_readers()
         self._classify_columns(columns)
         proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
         for column in self.missing:
-            can_be_asked = column.fixed_values or column.is_shared  # for one value for all rows
+            can_be_asked = column.fixed_values or column.is_shared  # the user can give one value for all rows
             if column.key in proposed_keys or not can_be_asked:
                 self._refuse_header()
                 return
@@ -124,7 +125,8 @@ class SheetTable:
             self.note(WARNING, "这张工作表是隐藏的，也读入了，请核对是否该导入。")
         if self.sheet.is_cut:
             self.note(WARNING, f"第 {ROWS_MOST} 行以后的没有读入；名单更长的请分几份导入。")
-        self.merged_values = dict(self._merged_down(header.last))
+        fill_down = self._merged_down if self.sheet.merged else self._carried_down
+        self.merged_values = dict(fill_down(header.last))
 
     def _read_titles(self) -> None:
         """Take values of missing columns from the texts above the table, and find the columns that are in doubt."""
@@ -148,12 +150,12 @@ class SheetTable:
         self.missing = [column for column in missing if column.key not in known_keys]
 
     def _columns_with_readers(self) -> dict[int, Column]:
-        """Return the columns by index, each with the reader for its header. The title may name the measure of sums."""
-        measure = currency_unit_in(self.title)
+        """Return the columns by index, each with the reader for its header. The title may supply 万元 for amounts."""
+        currency_unit = currency_unit_in(self.title)
         columns = {}
         for index, column in self.header.columns.items():
-            word = self.header_words[index]
-            columns[index] = column.for_header(word if "元" in word else f"{word}{measure}")
+            text = self.header_texts[index]
+            columns[index] = column.for_header(text if "元" in text else f"{text}{currency_unit}")
         return columns
 
     def _refuse_layout(self, layout: UnreadLayout) -> None:
@@ -163,7 +165,7 @@ class SheetTable:
     def _refuse_header(self) -> None:
         """Note why the sheet is not read: its header lacks columns."""
         self.findings = []
-        if sum(MONTH.fullmatch(plain_header(word)) is not None for word in self.header_words.values()) > 1:
+        if sum(MONTH.fullmatch(plain_header(word)) is not None for word in self.header_texts.values()) > 1:
             self.headings = []  # no choice of columns could help
             self._refuse_layout(UnreadLayout.BY_MONTH)
             return
@@ -175,24 +177,24 @@ class SheetTable:
         """Decide how each column is read, and note why some are not."""
         header = self.header
         width = max(len(cells) for _, _, cells in self.sheet.rows)
-        for index in {*range(width)} - self.header_words.keys():
+        for index in {*range(width)} - self.header_texts.keys():
             samples = self.sheet.samples(index, header.last)
             if len(samples) > 1:  # a single cell is a remark
                 self.note(
                     WARNING, "这一列没有表头，没有读入。", number=header.last, index=index, cell="、".join(samples)
                 )
-        for index, word in self.header_words.items():
-            note = partial(self.note, number=header.last, index=index, cell=word)
+        for index, text in self.header_texts.items():
+            note = partial(self.note, number=header.last, index=index, cell=text)
             key = ""
             if index in columns:
                 key = columns[index].key
-            elif forbidden_word(word):
+            elif forbidden_word(text):
                 note(NOTE, "本系统不收身份证号和住址，这一列没有读入。", kind=FindingKind.PRIVATE)
                 continue
-            elif not self.sheet.samples(index, header.last) or LINE_NUMBER.fullmatch(plain_header(word)):
+            elif not self.sheet.samples(index, header.last) or LINE_NUMBER.fullmatch(plain_header(text)):
                 continue
-            elif self.headers.is_state(word):
-                self.state_headers[index] = plain_header(word)
+            elif self.headers.is_state(text):
+                self.state_headers[index] = plain_header(text)
                 key = ROW_STATE
             self.headings.append(heading_of(self.sheet, header, index, doubts=self.doubts, key=key))
             if key:
@@ -203,7 +205,7 @@ class SheetTable:
             elif (first := self._first_of_group(index, columns)) is not None:
                 self.joined_indexes.setdefault(first, []).append(index)
                 note(NOTE, "和左边的一列同一个表头，一起读入。")
-            elif OF_MONTHS.fullmatch(plain_header(word)) and any(column.year_above for column in columns.values()):
+            elif MONTH_HEADER.fullmatch(plain_header(text)) and any(column.year_above for column in columns.values()):
                 self.month_index = index
             else:
                 note(NOTE, "这一列不认识，没有读入。", kind=FindingKind.UNREAD)
@@ -212,7 +214,7 @@ class SheetTable:
         """Return the index of the column further left that has the same header, with nothing else between."""
 
         def levels(column_index: int) -> list[str]:
-            return [WHICH_ONE.sub("", spaceless(word)) for word in self.header.words[column_index]]
+            return [WHICH_ONE.sub("", spaceless(word)) for word in self.header.levels[column_index]]
 
         columns_to_the_left = {first_index: column for first_index, column in columns.items() if first_index < index}
         for first_index, column in columns_to_the_left.items():
@@ -225,46 +227,47 @@ class SheetTable:
         return None
 
     def cell(self, number: int, index: int, cells: Sequence[Any]) -> Any:
-        """Return a cell, or the value of its merged cells. Return None for signs of an empty cell."""
+        """Return a cell, or the value of the merged range it is in. Placeholders such as — and NULL give None."""
         cell = cells[index] if index < len(cells) else None
         if cell is None:
             cell = self.merged_values.get((number, index))
         if isinstance(cell, str) and (sign := cell.strip()) in UNFILLED:
             column = self.columns.get(index)
-            is_value = sign in NOTHING and column and column.reads(sign) and column.read(sign) != sign
-            return cell if is_value else None  # 分值 of — is 0
+            is_value = sign in NOTHING and column and column.can_read(sign) and column.read(sign) != sign
+            return cell if is_value else None  # a column of points reads — as 0
         if not self.sheet.is_of_1904 or cell is None or isinstance(cell, dict | bool):
             return cell
         is_text = isinstance(cell, str) and not SERIAL_TEXT.fullmatch(plain_signs(cell))
         return cell if is_text else Of1904(cell)
 
     def joined_cell(self, number: int, index: int, cells: Sequence[Any]) -> Any:
-        """Return a cell together with those below the same header: 3月 and 5日, two phones, two lines of text."""
+        """Return a cell joined with the other cells below the same header, such as 3月 and 5日, or two phones."""
         if index not in self.joined_indexes:
             return self.cell(number, index, cells)
         parts = [self.cell(number, part_index, cells) for part_index in (index, *self.joined_indexes[index])]
-        words = list(dict.fromkeys(shown_text(part) for part in parts if part is not None))
-        if len(words) < 2:
+        texts = list(dict.fromkeys(shown_text(part) for part in parts if part is not None))
+        if len(texts) < 2:
             return next((part for part in parts if part is not None), None)
         column = self.columns[index]
-        if self.headers.is_progress(column):  # quarter by quarter: the last one holds
-            return words[-1]
-        if "起" in self.header_words[index]:  # 起止时间 above the first and the last day
-            return "至".join(words)
+        if self.headers.is_progress(column):  # there is a column for each quarter, and the latest counts
+            return texts[-1]
+        if "起" in self.header_texts[index]:  # 起止时间 above the first and the last day
+            return "至".join(texts)
         if column.year_above:
-            return "".join(words)
-        return ("/" if column.is_telling else "\n").join(words)
+            return "".join(texts)
+        return ("/" if column.is_telling else "\n").join(texts)
 
     def _merged_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
-        """Yield the value of cells that are merged with the one above them, as 所在支部 over its people."""
+        """Yield position and value of each cell that is merged with the one above, such as a branch's name."""
         last = self.sheet.rows[-1][0]
-        for top, bottom, index, value in self.sheet.merged_down(self.header_words, header_row):
+        for top, bottom, index, value in self.sheet.merged_down(self.header_texts, header_row):
             if index in self.columns or index in self.state_headers:
                 sentence = f"合并的单元格，{top}到{bottom}行都按“{shown_text(value)}”读入。"
                 self.note(NOTE, sentence, number=top, index=index, cell=shown_text(value))
             yield from (((number, index), value) for number in range(top + 1, min(bottom, last) + 1))
-        if self.sheet.merged:
-            return
+
+    def _carried_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
+        """Yield position and value of empty unit cells that repeat the cell above, in a sheet without merged cells."""
         for index, column in self.columns.items():
             is_unit = column.heading_pattern == UNIT or (column.heading_pattern and not column.is_telling)
             # In other lists an empty cell means something: an event without 承办单位.
@@ -274,5 +277,5 @@ class SheetTable:
             other_indexes = self.columns.keys() - {index}
             if carried_cells := [*self.sheet.carried_down(index, other_indexes, header_row)]:
                 sentence = f"空着的格按上面一行的{column.label}读入。"
-                self.note(NOTE, sentence, number=header_row, index=index, cell=self.header_words[index])
+                self.note(NOTE, sentence, number=header_row, index=index, cell=self.header_texts[index])
                 yield from carried_cells

@@ -1,15 +1,14 @@
-"""Unpack the tables of a file (.xlsx, .xls, .ods, .docx) in a process of its own.
+"""Unpack the tables of a file (.xlsx, .xls, .ods, .docx): `python -I unpacking.py book.xlsx` prints them as JSON.
 
-`python -I unpacking.py book.xlsx` prints them as JSON.
-
-A forged file may take any time and memory, so the system limits this process, and it loads nothing of the program.
+A forged file may take any time and memory, so this script runs in a process of its own, with limits. It must not import
+anything from `xiqiao`, which is why all four formats are in this one file.
 
 A cell is text, a number, true/false, null, {"e": "#REF!"} for an error, or {"d": "2026-07-01"} for a date. A date may
 have further keys:
-- "t": its time, such as "09:30".
-- "yearless": true if it is shown as 7月1日. Excel then stores the year in which it was typed.
-- "dayless": true if it is shown as 2026年7月. It is the first of the month.
-- "was": the stored moment, if the day was corrected.
+- "t" is its time, such as "09:30".
+- "yearless" is true if the date is shown as 7月1日. Excel then stores the year in which it was typed.
+- "dayless" is true if the date is the first of a month and is shown as 2026年7月.
+- "was" is the stored timestamp, if the day was corrected.
 """
 
 import json
@@ -32,8 +31,9 @@ MEMORY = 1024 * 1024 * 1024
 ROWS_MOST = 20_000
 COLUMNS_MOST = 60
 SHEETS_MOST = 60
-#: Most characters of a cell. No column takes as many, so that its reader refuses the text as too long.
+#: Longer cells are cut to this length. No column accepts so long a text, so a cut text is never imported.
 LONGEST_TEXT = 5_000
+#: Most bytes of one file in the archive.
 PART_MOST = 60 * 1024 * 1024
 #: Most XML elements of sheets and their texts.
 SHEET_ELEMENTS_MOST = 1_500_000
@@ -57,16 +57,16 @@ WORD_PART = "word/document.xml"
 #: Excel writes a character that XML cannot hold, or a line end that was pasted, by its number.
 CHARACTER_CODE = re.compile(r"_x([0-9A-Fa-f]{4})_")
 
-#: Formats of days that a Chinese Excel stores by number alone.
+#: Date formats that Chinese Excel refers to only by their number.
 CHINESE_DATE_FORMATS = {
     **dict.fromkeys((27, 36, 50, 52, 57), "yyyy年m月"),
     **dict.fromkeys((28, 29, 51, 53, 54, 58), "m月d日"),
     31: "yyyy年m月d日",
 }
-#: Text in a format that is no pattern: "年", [$-804], \\.
+#: Literal text in a number format: "年", [$-804], \\.
 LITERAL_PART = re.compile(r'"[^"]*"|\[[^\]]*\]|\\.')
-#: Elements that stand for signs.
-SIGNS_BY_TAG = {"p": "\n", "br": "\n", "cr": "\n", "line-break": "\n", "tab": " ", "s": " "}
+#: Elements that represent white space.
+SPACE_BY_TAG = {"p": "\n", "br": "\n", "cr": "\n", "line-break": "\n", "tab": " ", "s": " "}
 
 
 class Unreadable(Exception):
@@ -115,7 +115,7 @@ class Marks:
             self._row = _number(attributes.get("r"), self._row + 1)
             if attributes.get("hidden") in ("1", "true"):
                 self.hidden_rows.add(self._row)
-        elif name in ("v", "is"):  # a value, or a text of its own
+        elif name in ("v", "is"):  # a value, or an inline string
             self.last_row = max(self.last_row, self._row)
         elif name == "col" and attributes.get("hidden") in ("1", "true"):
             self.hidden_columns.append((_number(attributes.get("min"), 1), _number(attributes.get("max"), 1)))
@@ -138,7 +138,7 @@ def _column(letters: str) -> int:
     """Return 28 for column AB."""
     number = 0
     for letter in letters:
-        number = number * 26 + ord(letter) - 64
+        number = number * 26 + ord(letter) - ord("A") + 1
     return number
 
 
@@ -191,7 +191,7 @@ def _unpack_xlsx(path: str) -> list[dict[str, Any]]:
     BUILTIN_FORMATS.update(CHINESE_DATE_FORMATS)
     with zipfile.ZipFile(path) as archive:
         book_part = archive.read("xl/workbook.xml")
-        if len(SHEET.findall(book_part)) > SHEETS_MOST:  # each is opened, even if all of them are one part
+        if len(SHEET.findall(book_part)) > SHEETS_MOST:  # openpyxl opens each, even if all share one part
             raise Unreadable(TOO_MANY_SHEETS)
         marks = scan(archive)
         if STRICT_MARK in book_part[:2000]:
@@ -200,16 +200,16 @@ def _unpack_xlsx(path: str) -> list[dict[str, Any]]:
     no_marks = Marks(Budget(0))
     is_of_1904 = book.epoch.year == 1904
     return [
-        _sheet(sheet, marks.get(str(sheet._worksheet_path).lstrip("/"), no_marks)) | {"is_of_1904": is_of_1904}
+        _xlsx_sheet(sheet, marks.get(str(sheet._worksheet_path).lstrip("/"), no_marks)) | {"is_of_1904": is_of_1904}
         for sheet in book.worksheets
     ]
 
 
-def _sheet(sheet: Any, marks: Marks) -> dict[str, Any]:
+def _xlsx_sheet(sheet: Any, marks: Marks) -> dict[str, Any]:
     from openpyxl.cell.read_only import EMPTY_CELL
 
     def value(cell: Any) -> Any:
-        if cell is EMPTY_CELL:  # each row is as long as the longest may be
+        if cell is EMPTY_CELL:  # openpyxl pads each row to `max_col`
             return None
         if cell.value is None and marks.uncomputed and getattr(cell, "coordinate", None) in marks.uncomputed:
             return {"e": "没有结果"}
@@ -255,6 +255,12 @@ def _unpack_xls(path: str) -> list[dict[str, Any]]:
     if book.nsheets > SHEETS_MOST:
         raise Unreadable(TOO_MANY_SHEETS)
 
+    return [_xls_sheet(book, sheet) for sheet in book.sheets()]
+
+
+def _xls_sheet(book: Any, sheet: Any) -> dict[str, Any]:
+    import xlrd
+
     def value(cell: Any) -> Any:
         if cell.ctype == xlrd.XL_CELL_ERROR:
             return {"e": xlrd.error_text_from_code[cell.value]}
@@ -265,33 +271,28 @@ def _unpack_xls(path: str) -> list[dict[str, Any]]:
             return _mark_format(_as_json(moment), pattern) if cell.value >= 1 else _as_json(moment.time())
         return bool(cell.value) if cell.ctype == xlrd.XL_CELL_BOOLEAN else _as_json(cell.value)
 
-    def read(sheet: Any) -> dict[str, Any]:
-        hidden_rows = {number for number, row in sheet.rowinfo_map.items() if row.hidden}
-        hidden_columns = {index + 1 for index, column in sheet.colinfo_map.items() if column.hidden}
-        merged = [(top + 1, left + 1, bottom, right) for top, bottom, left, right in sheet.merged_cells]
-        numbers = range(min(sheet.nrows, ROWS_MOST))
-        struck_styles = {
-            number for number, style in enumerate(book.xf_list) if book.font_list[style.font_index].struck_out
-        }
-        return {
-            "name": sheet.name,
-            "is_hidden": sheet.visibility != 0,
-            "rows": _non_empty_rows(
-                (number in hidden_rows, map(value, sheet.row(number)[:COLUMNS_MOST])) for number in numbers
-            ),
-            "merged": merged,
-            "hidden_columns": sorted(column for column in hidden_columns if column <= COLUMNS_MOST),
-            "is_cut": sheet.nrows > ROWS_MOST,
-            "is_of_1904": book.datemode == 1,
-            "struck": [
-                (number + 1, index)
-                for number in (numbers if struck_styles else ())
-                for index, cell in enumerate(sheet.row(number)[:COLUMNS_MOST])
-                if cell.xf_index in struck_styles and cell.value != ""
-            ],
-        }
-
-    return [read(sheet) for sheet in book.sheets()]
+    hidden_rows = {number for number, row in sheet.rowinfo_map.items() if row.hidden}
+    hidden_columns = {index + 1 for index, column in sheet.colinfo_map.items() if column.hidden}
+    merged = [(top + 1, left + 1, bottom, right) for top, bottom, left, right in sheet.merged_cells]
+    numbers = range(min(sheet.nrows, ROWS_MOST))
+    struck_styles = {number for number, style in enumerate(book.xf_list) if book.font_list[style.font_index].struck_out}
+    return {
+        "name": sheet.name,
+        "is_hidden": sheet.visibility != 0,
+        "rows": _non_empty_rows(
+            (number in hidden_rows, map(value, sheet.row(number)[:COLUMNS_MOST])) for number in numbers
+        ),
+        "merged": merged,
+        "hidden_columns": sorted(column for column in hidden_columns if column <= COLUMNS_MOST),
+        "is_cut": sheet.nrows > ROWS_MOST,
+        "is_of_1904": book.datemode == 1,
+        "struck": [
+            (number + 1, index)
+            for number in (numbers if struck_styles else ())
+            for index, cell in enumerate(sheet.row(number)[:COLUMNS_MOST])
+            if cell.xf_index in struck_styles and cell.value != ""
+        ],
+    }
 
 
 def _tree(archive: zipfile.ZipFile, part: str) -> Element:
@@ -410,7 +411,7 @@ class OpenDocument:
 def _text(node: Element) -> str:
     """Return the text of an .ods cell without the remark that is pinned to it."""
     inner_texts = (("" if child.tag == "annotation" else _text(child)) + (child.tail or "") for child in node)
-    return SIGNS_BY_TAG.get(node.tag, "") + (node.text or "") + "".join(inner_texts)
+    return SPACE_BY_TAG.get(node.tag, "") + (node.text or "") + "".join(inner_texts)
 
 
 def _unpack_docx(archive: zipfile.ZipFile) -> list[dict[str, Any]]:
@@ -444,11 +445,11 @@ def _unpack_docx(archive: zipfile.ZipFile) -> list[dict[str, Any]]:
 def _add_table(sheet: dict[str, Any], titles: Sequence[str], table: Element, width: int) -> None:
     """Add a table of Word below the rows of a sheet, with the titles above it."""
     last = sheet["rows"][-1][0] if sheet["rows"] else 0
-    for words in titles:
+    for title in titles:
         last += 1
-        sheet["rows"].append([last, False, [words]])
+        sheet["rows"].append([last, False, [title]])
         sheet["merged"].append([last, 1, last, width])
-    merged = dict[int, list[int]]()  # by index, while cells below may belong to it
+    merged = dict[int, list[int]]()  # the latest range in each column, which cells below may extend
     for number, row in enumerate(_nearest(table, "tr"), last + 1):
         cells: list[Any] = [None] * min(_setting(row, "gridBefore", 0), COLUMNS_MOST)
         for cell in _nearest(row, "tc"):
@@ -483,7 +484,7 @@ def _is_struck(run: Element) -> bool:
 
 def _word_text(node: Element) -> str:
     """Return the text of a paragraph or cell in Word."""
-    text = "".join((part.text or "") if part.tag == "t" else SIGNS_BY_TAG.get(part.tag, "") for part in node.iter())
+    text = "".join((part.text or "") if part.tag == "t" else SPACE_BY_TAG.get(part.tag, "") for part in node.iter())
     return "\n".join(filter(None, map(str.strip, text.split("\n"))))[:LONGEST_TEXT]
 
 
@@ -520,7 +521,8 @@ def _as_json(value: Any) -> Any:
         number = float(f"{value:.15g}")  # as Excel shows it: sums of fractions end in 0000000001
         return int(number) if number.is_integer() else number
     if isinstance(value, datetime):
-        if value.time() > time(23, 59):  # web pages write a day as 43 seconds before it began, by Shanghai's old clock
+        # Web systems export midnight 43 seconds early, because they use Shanghai's time zone of 1900.
+        if value.time() > time(23, 59):
             return {"d": (value.date() + timedelta(days=1)).isoformat(), "was": f"{value:%Y-%m-%d %H:%M}"}
         day = {"d": value.date().isoformat()}
         rounded = value + timedelta(seconds=30)  # Excel counts in fractions of a day
@@ -544,11 +546,11 @@ def text_cell(text: str) -> Any:
     return text[:LONGEST_TEXT] or None
 
 
-def limit() -> None:
+def _limit_resources() -> None:
     """Limit time and memory of this process."""
     try:
         import resource
-    except ImportError:  # Windows: the parent's patience is the only limit there
+    except ImportError:  # on Windows, only the timeout of the parent process applies
         return
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS))
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
@@ -563,12 +565,12 @@ def answer(path: str) -> dict[str, Any]:
         return {"sheets": sheets}
     except Unreadable as error:
         return {"fault": str(error)}
-    except Exception:  # a broken workbook breaks the parser in any way
+    except Exception:  # the parsers raise all kinds of errors for a damaged file
         return {"fault": "表格已损坏，打不开。请在 Excel 或 WPS 里打开后另存为 .xlsx 再传。"}
 
 
 def main() -> None:
-    limit()
+    _limit_resources()
     warnings.simplefilter("ignore")
     sys.stdout.write(json.dumps(answer(sys.argv[1])))
 

@@ -14,7 +14,7 @@ from xiqiao.core.fields import DayField, choices, text_field
 from xiqiao.core.forms import Form, QueryForm, page_number
 from xiqiao.core.pages import page
 from xiqiao.core.paging import LONG_PAGE, first_rows, slice_of
-from xiqiao.imports.exports import as_download
+from xiqiao.imports.downloads import as_download
 from xiqiao.members.lists import (
     fifty_years,
     filtered_members,

@@ -1,0 +1,139 @@
+"""Apply to a list what is known besides its cells: the user's answers, those for earlier lists, and its year.
+
+The functions change `answers` and `day` of a detached batch. `staging.stage` stores both.
+"""
+
+from collections.abc import Collection, Sequence
+from datetime import date
+from functools import partial
+from pathlib import PurePath
+
+from sqlalchemy import select
+
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.imports.day_cells import year_in
+from xiqiao.imports.importers import Importer
+from xiqiao.imports.models import Batch, BatchState
+from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row, RowFinding, Tables
+from xiqiao.imports.sentences import (
+    IS_READ,
+    LEFT_OUT_SENTENCES,
+    READ_ANYWAY_SENTENCES,
+    WHETHER_STRUCK,
+    WHICH_YEAR,
+    FindingKind,
+)
+from xiqiao.imports.tables import read_workbook
+from xiqiao.imports.workbook import RawSheet
+
+#: Number of earlier batches that are searched.
+BATCHES_SEARCHED = 40
+
+
+def earlier_column_answers(kind: str, headers: Collection[str]) -> dict[str, str]:
+    """Return the column answers of the latest imported list that has this kind and exactly these headers."""
+    query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED)
+    for batch in db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)):
+        answers = batch.answers_about("columns")
+        if answers and {column.word for column in batch.columns_read} == {*headers}:
+            return answers
+    return {}
+
+
+def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
+    """Return the units that were chosen in earlier lists for unclear names. The latest answer counts.
+
+    Names that occur nowhere in these rows are dropped, so that the preview does not list them.
+    """
+    is_read = Batch.state.in_([BatchState.READY, BatchState.CONFIRMED])
+    query = select(Batch.answers).where(is_read).order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)
+    units = dict[str, str]()
+    for answers in reversed(db.session.scalars(query).all()):
+        units |= {word: name for word, name in answers.get("units", {}).items() if name}
+    if not units:
+        return {}
+    text = "\n".join({str(value) for row in rows for value in (*row.values.values(), *row.list_names)})
+    return {word: name for word, name in units.items() if word in text}
+
+
+def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) -> Tables:
+    """Read the rows with the answers for this list. Without any, reuse those for a list with the same headers."""
+    answers = batch.given_answers
+    default_year = batch.day.year if _is_yearly(importer) else None
+    read = partial(
+        read_workbook,
+        sheets,
+        importer.columns,
+        answers=answers,
+        year=year_in(answers.get(WHICH_YEAR) or batch.name) or default_year,
+        file=PurePath(batch.name).stem,
+    )
+    tables = read(batch.answers_about("columns"))
+    if not batch.answers and (earlier_answers := earlier_column_answers(batch.kind, tables.headings)):
+        batch.answers = {"columns": earlier_answers}
+        tables = read(earlier_answers)
+        sentence = "表头和上次导入的一样，按上次的说明读入。"
+        tables.findings.append(RowFinding(NOTE, "各列", sentence=sentence))
+    return tables
+
+
+def apply_answers(batch: Batch, importer: Importer, tables: Tables) -> None:
+    """Give each row the answers and the names of its list, and settle the findings that were answered."""
+    batch.answers = batch.answers | {"titles": tables.titles}
+    for row in tables.rows:
+        row.list_names = names_of_list(batch, row.sheet)
+    batch.answers = batch.answers | {"known": _earlier_unit_answers(tables.rows)}
+    answers = batch.given_answers
+    earlier_units = batch.known_words
+    struck_answer = answers.get(WHETHER_STRUCK, "")
+    included_rows = batch.answers_about("rows")
+    for row in tables.rows:
+        row.answers = answers
+        row.earlier_units = earlier_units
+        is_included = f"{row.sheet} {row.number}" in included_rows
+        row.findings = [
+            _settled_finding(finding, struck_answer=struck_answer, is_included=is_included) for finding in row.findings
+        ]
+    if _is_yearly(importer):
+        _apply_year(batch, importer, tables)
+
+
+def _is_yearly(importer: Importer) -> bool:
+    return importer.day_label != "" and importer.likely_year(today()) is not None
+
+
+def names_of_list(batch: Batch, sheet: str) -> tuple[str, ...]:
+    """Return all texts that may name the unit of a sheet: its title, the sheet's name and the file's name."""
+    title = batch.answers_about("titles").get(sheet)
+    return tuple(filter(None, (title, sheet, PurePath(batch.name).stem)))
+
+
+def _settled_finding(finding: RowFinding, *, struck_answer: str, is_included: bool) -> RowFinding:
+    """Turn an error into a warning if the user included this row, or all rows that are struck out."""
+    is_struck = finding.kind == FindingKind.STRUCK
+    is_left_out = finding.kind in LEFT_OUT_SENTENCES
+    if is_left_out and (is_included or (is_struck and struck_answer == IS_READ)):
+        return finding._replace(level=WARNING, sentence=READ_ANYWAY_SENTENCES[finding.kind], kind="")
+    return finding._replace(kind=FindingKind.LEFT_OUT) if is_struck and struck_answer else finding
+
+
+def _apply_year(batch: Batch, importer: Importer, tables: Tables) -> None:
+    """Set the year of a yearly list from its titles, sheet names or file name; else keep the year of the upload."""
+    years = {row.sheet: next(filter(None, map(year_in, row.list_names)), None) for row in tables.rows}
+    named_years = {year for year in years.values() if year}
+    if len(named_years) == 1:
+        (year,) = named_years
+        if year != batch.day.year:
+            batch.day = date(year, 1, 1)
+            sentence = f"表里写的是{year}年，按{year}年的读入。"
+            tables.findings.append(RowFinding(WARNING, "年份", sentence=sentence))
+        return
+    column = next((column for column in importer.columns if column.key == "year"), None)
+    for row in tables.rows:
+        year = years[row.sheet] or batch.day.year
+        if column:
+            row.values["year"] = row.values.get("year") or column.read(str(year))
+        elif year != batch.day.year:
+            sentence = f"这张工作表是{year}年的，这一批是{batch.day.year}年的。请每年各上传一次。"
+            row.findings.append(RowFinding(ERROR, row.sheet, row.number, sentence=sentence))
