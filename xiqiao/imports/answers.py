@@ -1,4 +1,4 @@
-"""Apply to a list what is known besides its cells: the user's answers, those for earlier lists, and its year.
+"""Apply the user's answers to a list, including the answers for earlier lists, and determine its year.
 
 The functions change `answers` and `day` of a detached batch. `staging.stage` stores both.
 """

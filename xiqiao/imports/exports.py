@@ -27,9 +27,10 @@ from xiqiao.imports.tables import HELP_SHEET
 
 #: Characters that Excel refuses in the name of a sheet.
 NOT_IN_NAMES = re.compile(r"[\[\]:*?/\\']")
+#: Code point from which characters are twice as wide as a digit.
 FIRST_WIDE_CHARACTER = 0x2E80
+#: Most characters of a cell, a little below Excel's limit.
 LONGEST_CELL = 32_000
-WIDEST_COLUMN = 40
 #: Height of a line in points, and the greatest height of a row in Excel.
 LINE_HEIGHT = 16
 HIGHEST_ROW = 409
@@ -44,6 +45,7 @@ LINES_WITH_CHOICES = 2000
 #: Widths in Excel's unit, which is about one digit.
 PAGE_WIDTH = 240
 NARROWEST_COLUMN = 12
+WIDEST_COLUMN = 40
 #: Most characters of the list of values that Excel accepts for a cell.
 LONGEST_CHOICES = 255
 

@@ -86,6 +86,7 @@ def enrol_member(
 
 
 def _refuse_future_dates(today: date, **dates_by_field: PartialDate | None) -> None:
+    """Refuse a date after today, at the form field that is named like its keyword."""
     for field, value in dates_by_field.items():
         if value and value.first > today:
             raise RuleBroken("日期不能在今天以后。", field)

@@ -20,7 +20,7 @@ from xiqiao.organisation.queries import all_units, is_inside
 from xiqiao.rulebook.queries import in_force
 
 
-def filtered_members(person: Person, unit: Unit | None, *, words: str = "", standing: str = "") -> Select[Member]:
+def filtered_members(person: Person, unit: Unit | None, *, query: str = "", standing: str = "") -> Select[Member]:
     """Select the members whom the person may see, optionally only those of a unit and the units below it.
 
     By default only present members are selected. `standing` may also be the value of a `Standing`, "all", or "no_phone"
@@ -29,8 +29,8 @@ def filtered_members(person: Person, unit: Unit | None, *, words: str = "", stan
     members = visible_members(person)
     if unit:
         members = members.where(is_at(unit))
-    if words:
-        members = matching_members(members, words)
+    if query:
+        members = matching_members(members, query)
     if standing == "no_phone":
         members = members.where(Member.phone.is_(None))
     if standing in ("", "no_phone"):

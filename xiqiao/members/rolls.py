@@ -195,11 +195,11 @@ def _line(
     facts = [fact for fact in facts if fact not in pending or fact.kind is FactKind.JOINED]
     if _is_forgotten(facts, on):
         return None
-    stay = fact_in_force(facts, by, on, unit_ids)
+    stay = fact_in_force(facts, by, on, unit_ids=unit_ids)
     why_ended = ended_membership_text(facts, on)
     if stay is None:
         for kind, (reason, standing) in GUESTS.items():
-            if not why_ended and fact_in_force(facts, kind, on, unit_ids):
+            if not why_ended and fact_in_force(facts, kind, on, unit_ids=unit_ids):
                 return _uncounted_line(blank, reason, standing=standing)
         return _former_line(blank, facts, on=on, unit_ids=unit_ids, by=by)
     if stay.unit_id in functional_ids:

@@ -109,7 +109,7 @@ def index() -> Response:
     require("list_members")
     form = MemberFilter.read()
     unit = db.session.get(Unit, form.unit.data) if form.unit.data else None
-    matches = filtered_members(current_user, unit, words=form.words.data, standing=form.standing.data)
+    matches = filtered_members(current_user, unit, query=form.words.data, standing=form.standing.data)
     own_unit_ids = list(current_user.own_units(*BRANCH))
     enrols_at = unit or (
         db.session.get(Unit, own_unit_ids[0]) if len(own_unit_ids) == 1 else None
