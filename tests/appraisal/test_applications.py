@@ -22,7 +22,8 @@ from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
-from xiqiao.appraisal.stations import headings_of, move_many, move_station, self_totals, visible_stations, write_note
+from xiqiao.appraisal.self_scores import headings_of, self_totals
+from xiqiao.appraisal.stations import move_many, move_station, visible_stations, write_note
 from xiqiao.core.db import db
 
 

@@ -9,7 +9,7 @@ from tests.appraisal.rounds import add_past_star, office, place_of, refused, sco
 from tests.batches import actions, confirmed
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
-from xiqiao.appraisal.importers import read_star
+from xiqiao.appraisal.import_cells import read_star
 from xiqiao.appraisal.models import PastStar
 from xiqiao.appraisal.rounds.lifecycle import stop_round
 from xiqiao.core.clock import now, today

@@ -7,7 +7,8 @@ import pytest
 from tests.appraisal.practice import tried, written
 from tests.appraisal.rounds import account, count_of, judge_of, moved_to, planned, refused
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
-from xiqiao.appraisal.practice import compare_marks, disagreements_of, own_tries, remove_sample
+from xiqiao.appraisal.practice import own_tries, remove_sample
+from xiqiao.appraisal.practice_comparison import compare_marks, disagreements_of
 from xiqiao.appraisal.rounds.stages import Stage
 
 pytestmark = pytest.mark.usefixtures("context")

@@ -13,7 +13,8 @@ from xiqiao.appraisal.models import ChangeKind, Station
 from xiqiao.appraisal.results.sign_offs import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rules_in_words import short_title
-from xiqiao.appraisal.stars import change_star, confirm_change, last_day, present_record
+from xiqiao.appraisal.star_record import last_day
+from xiqiao.appraisal.stars import change_star, confirm_change, present_record
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.resources.models import Place
@@ -36,7 +37,7 @@ def settled(station, kind, after=0, **more):
 
 
 def signs(station, day):
-    return [sign.text for sign in present_record(station).signs(day)]
+    return [reminder.text for reminder in present_record(station).reminders(day)]
 
 
 class TestAStar:

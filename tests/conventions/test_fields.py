@@ -87,7 +87,7 @@ def test_what_is_too_long_says_by_how_much(app):
 
 
 #: What is wanted in the end but may be missing when it is saved; and 开始, which `lacks` asks for but of a whole day.
-FLAGGED_BY_HAND = {"appraisal/practice_views.py", "calendar/forms.py"}
+FLAGGED_BY_HAND = {"appraisal/sample_views.py", "calendar/forms.py"}
 
 
 def test_what_a_page_shows_as_needed_is_asked_with_all_the_rest(app):

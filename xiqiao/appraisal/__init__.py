@@ -1,12 +1,11 @@
-"""星级评定: stations apply, judges score on the spot, the panel's marks become a result that anyone can recount.
+"""星级评定: stations apply, judges score them on site, and the marks become a result that anyone can recompute.
 
-A Place that takes part in a Round is a Station. It is scored by one RubricVersion, which never changes. Places and
-stars follow from the scores by the rules of the round (`results/scoring.py`, pure). If the review meeting decides
-otherwise, it gives a reason and a minute.
+A Place that takes part in a Round is a Station. It is scored against one immutable RubricVersion. Ranks and stars
+follow from the scores by the rules of the round (`results/scoring.py`). A review meeting may decide on another star if
+it gives a reason and the number of its minutes.
 
-Nobody sees the marks of others until the scoring of the round closes.
+Judges cannot see each other's marks until scoring closes.
 
-In the order of a round: `rubrics` are the tables of indicators, `rounds` the rules and the panel, `stations` who takes
-part, `sheets` the marks, and `results` their computation, decision and publication. `practice` belongs before the
-visits, `stars` after the round.
+The subpackages follow the course of a round: `rubrics` (tables of indicators), `rounds` (rules, stages and panel),
+`sheets` (marks) and `results` (computation, decision and publication).
 """

@@ -13,7 +13,7 @@ from xiqiao.core.forms import Form
 
 
 class PointsField(ParsedField):
-    """Field for points with at most two places. An empty field is None."""
+    """Field for points with at most two decimal places."""
 
     keyboard = "decimal"
 
@@ -24,13 +24,13 @@ class PointsField(ParsedField):
         return points_text(value)
 
 
-def points_field(label: str, needed: str = "") -> PointsField:
+def points_field(label: str, if_empty: str = "") -> PointsField:
     bounds = NumberRange(0, 100, "请填 0 到 100 之间的数。")
-    return PointsField(label, [not_blank(needed) if needed else Optional(), bounds])
+    return PointsField(label, [not_blank(if_empty) if if_empty else Optional(), bounds])
 
 
 class EntryField(StringField):
-    """Entry of an indicator. Its control may send several figures with the same name."""
+    """Field for a judge's entry. A survey sends one figure for each answer, all under the same name."""
 
     data: Any
 
@@ -39,30 +39,29 @@ class EntryField(StringField):
 
 
 def join_figures(parts: Iterable[str]) -> str:
-    """Join the figures of a mark into one entry; "" without any figure."""
+    """Join the figures of a mark with commas. Return "" if all of them are empty."""
     cleaned = [str(clean_text(part)) for part in parts]
     return ",".join(cleaned) if any(cleaned) else ""
 
 
-def checked_by(parse: Callable[[str], Any], prefix: str = "") -> Callable[[Any, StringField], None]:
-    """Return a validator from a reader that raises ValueError. An empty field is valid. `prefix`: begins the error."""
+def checked_by(parse: Callable[[str], Any], error_prefix: str = "") -> Callable[[Any, StringField], None]:
+    """Return a validator that shows the ValueError of `parse` as the error of a non-empty field."""
 
     def check(_form: Any, field: StringField) -> None:
         try:
             if field.data:
                 parse(field.data)
         except ValueError as error:
-            raise ValidationError(f"{prefix}{error}") from error
+            raise ValidationError(f"{error_prefix}{error}") from error
 
     return check
 
 
 def minute_field(label: str = "评审会会议纪要编号") -> StringField:
-    """Return the field for the number of the minutes."""
-    return text_field(label, 60, "请写明会议纪要编号。")
+    return text_field(label, 60, if_empty="请写明会议纪要编号。")
 
 
 def offer_choices(form: Form, **records_by_field: Iterable[Any]) -> None:
-    """Set the choices of select fields. Each argument has the name of a field and its records."""
+    """Offer the given records as the choices of the select field that each keyword names."""
     for field, records in records_by_field.items():
         form[field].choices = choices((record.id, record.name) for record in records)

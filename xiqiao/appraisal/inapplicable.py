@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 
 
 def why_not_change_inapplicable(round_: Round) -> str | None:
-    """Return why 不适用 cannot be declared or withdrawn; None from the first application until the final stars."""
+    """Return a refusal unless the round is between its first application and the decision on its stars."""
     switches = round_.switches
     return round_.why_not("不适用不能再改", unless=switches.screens or switches.scores or switches.corrects)
 
@@ -31,10 +31,10 @@ def why_not_change_inapplicable(round_: Round) -> str | None:
 def declare_inapplicable(
     station: Station, indicator: Indicator, reason: str, *, minute: str = "", by: Person, at: datetime
 ) -> None:
-    """Declare an indicator 不适用 for the station, so that judges do not mark it. Raises RuleBroken.
+    """Declare an indicator 不适用 for the station, so that judges do not mark it.
 
-    `minute`: number of the review meeting's minutes, needed once scoring has closed. The declaration then counts in the
-    next computation.
+    After scoring has closed, `minute` is the number of the review meeting's minutes, and the declaration takes effect
+    in the next computation.
     """
     refuse(why_not_change_inapplicable(station.round))
     station.recount_since = at
@@ -46,7 +46,7 @@ def declare_inapplicable(
 
 
 def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person, at: datetime) -> None:
-    """Withdraw a declaration of 不适用. Raises RuleBroken, also if marks are missing for it."""
+    """Withdraw a declaration of 不适用."""
     refuse(why_not_change_inapplicable(station.round))
     if indicator.id not in station.inapplicable:
         raise RuleBroken(f"“{indicator.title}”没有登记为不适用。")
@@ -58,11 +58,11 @@ def apply_indicator_again(station: Station, indicator: Indicator, *, by: Person,
 
 
 def why_not_apply_again(station: Station, indicator: Indicator) -> str | None:
-    """Return why a declaration of 不适用 cannot be withdrawn: a mark would be missing. None if it can."""
-    marks_for_all = shared_marks(station.id)
-    if not is_for_judges(indicator, marks_for_all):
-        is_late = station.round.switches.corrects and indicator.id not in marks_for_all
-        return f"“{indicator.title}”没有采集过，评分结束以后不能撤销不适用。" if is_late else None
+    """Return a refusal if the station would lack a mark for the indicator once it applies again."""
+    collected_marks = shared_marks(station.id)
+    if not is_for_judges(indicator, collected_marks):
+        is_too_late_to_collect = station.round.switches.corrects and indicator.id not in collected_marks
+        return f"“{indicator.title}”没有采集过，评分结束以后不能撤销不适用。" if is_too_late_to_collect else None
     sheets = select(ScoreSheet.id).where(ScoreSheet.station_id == station.id, is_counted(), ~has_mark_of(indicator.id))
     if db.session.scalars(sheets.limit(1)).first() is None:
         return None
@@ -72,5 +72,5 @@ def why_not_apply_again(station: Station, indicator: Indicator) -> str | None:
 def optional_indicators(station: Station) -> list[Indicator]:
     """Return the indicators that can still be declared 不适用."""
     indicators = judged_indicators(station.round)
-    declared = inapplicable_ids(station.id)
-    return [indicator for indicator in indicators if indicator.is_optional and indicator.id not in declared]
+    declared_ids = inapplicable_ids(station.id)
+    return [indicator for indicator in indicators if indicator.is_optional and indicator.id not in declared_ids]

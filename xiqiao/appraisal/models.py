@@ -1,7 +1,6 @@
-"""Tables of rounds, judges, stations, samples for practice, and later changes of stars.
+"""Tables of rounds, judges, stations, practice samples, and later changes of stars.
 
-Marks on samples (`PracticeSheet`, `PracticeMark`) are separate from score sheets: no result, ledger, log or export
-reads them. A `PastStar` is from a year before rounds were held in this program.
+Practice marks have tables of their own, so that they never reach a result, ledger, log or export.
 """
 
 import json
@@ -14,7 +13,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, UniqueC
 from sqlalchemy.orm import Mapped, attribute_keyed_dict, mapped_column, relationship
 
 from xiqiao.accounts.models import Account
-from xiqiao.appraisal.rounds.rules import LEVELS, RoundRules, as_plain, rules_from
+from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, RoundRules, as_plain, rules_from
 from xiqiao.appraisal.rounds.stages import SWITCHES, Stage, Switches
 from xiqiao.appraisal.rubrics.indicators import LONGEST_ENTRY
 from xiqiao.appraisal.rubrics.models import Category, Indicator, Points, RubricVersion
@@ -35,10 +34,7 @@ class EnteredBy:
 
 
 class Round(Model, Versioned):
-    """一轮评定. Its rules and rubric are fixed once it has opened. `since`, `until`: the period that is judged.
-
-    `salt`: for the digests of marks in the log, so that nobody can guess the marks.
-    """
+    """一轮评定. Its rules and rubric are fixed once it has opened."""
 
     __tablename__ = "appraisal_round"
     __table_args__ = (
@@ -61,27 +57,29 @@ class Round(Model, Versioned):
     stage: Mapped[Stage] = mapped_column(default=Stage.PREPARING)
     rubric_id: Mapped[int | None] = mapped_column(ForeignKey("rubric_version.id"))
     rules_json: Mapped[str] = mapped_column(Text)
-    #: Reasons for a veto (一票否决), one a line.
+    #: Reasons for a veto (一票否决), one per line.
     vetoes: Mapped[str] = mapped_column(Text, default="")
     days_json: Mapped[str] = mapped_column(Text, default="{}")
-    #: Words of the table that were corrected after somebody had marked by it.
+    #: Titles and criteria that were corrected after the first mark; see `wording`.
     wording_json: Mapped[str] = mapped_column(Text, default="{}")
+    #: First day of the appraised period; `until` is the last.
     since: Mapped[date]
     until: Mapped[date]
+    #: Salt for the digests of marks in the log, so that the marks cannot be guessed.
     salt: Mapped[str] = mapped_column(String(32))
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))
     stage_since: Mapped[datetime]
-    #: Stage in which a round was stopped. What people could see there stays visible.
+    #: Stage in which the round was stopped.
     stopped_in: Mapped[str | None] = mapped_column(String(32))
-    #: 直接评分: without applications. It ends with a list that is signed on paper.
+    #: 直接评分: a short round has no applications, and ends with a list that is signed on paper.
     is_short: Mapped[bool] = mapped_column(default=False)
-    #: Day on the signed list (签好了). Its stars are only visible to the office and the stations, without a 公示.
+    #: Date of the signed list (签好了). Without a 公示, only the office and the stations see its stars.
     signed_on: Mapped[date | None]
     signed_by_name: Mapped[str | None] = mapped_column(String(64))
-    #: Number of the computation with the stars of the signed list.
+    #: Number of the result set that the signed list shows.
     signed_number: Mapped[int | None]
-    #: Least number of judges for each station, if they go in teams (`Assignment`); None: all judges score all.
+    #: Minimum number of judges per station if the panel is divided into teams, else None.
     judges_each: Mapped[int | None]
 
     rubric: Mapped[RubricVersion | None] = relationship(lazy="raise_on_sql")
@@ -101,7 +99,7 @@ class Round(Model, Versioned):
 
     @property
     def days(self) -> Mapping[Stage, int]:
-        """Return the working days for each stage."""
+        """Return the planned number of working days for each stage."""
         return {Stage(stage): days for stage, days in json.loads(self.days_json).items()}
 
     @days.setter
@@ -128,7 +126,7 @@ class Round(Model, Versioned):
 
     @property
     def can_resume(self) -> bool:
-        """Return whether a stopped round can be resumed. After its notice it cannot."""
+        """Return whether the round is stopped and can be resumed, which is only possible before its 公示."""
         return self.stage is Stage.STOPPED and self.reached is not Stage.NOTICE
 
     @property
@@ -142,12 +140,12 @@ class Round(Model, Versioned):
 
     @property
     def switches(self) -> Switches:
-        """Return what can be done now. A stopped round shows its results if they were visible before."""
+        """Return the actions that the stage allows. A stopped round keeps showing results that were visible."""
         return replace(SWITCHES[self.stage], shows_results=SWITCHES[self.reached].shows_results)
 
     @property
     def next_stage(self) -> Stage | None:
-        """Return the stage that follows. A round without applications is scored at once."""
+        """Return the next stage. A short round goes from preparation straight to scoring."""
         return Stage.SCORING if self.is_short and self.stage is Stage.PREPARING else self.stage.next
 
     @property
@@ -157,16 +155,15 @@ class Round(Model, Versioned):
 
     @property
     def takes_stations(self) -> bool:
-        """Return whether stations can be entered now."""
         return self.switches.applies or self.admits_directly
 
     def why_not(self, refusal: str, *, unless: bool) -> str | None:
-        """Return the refusal with the name of the stage; None if the action is allowed."""
+        """Return the refusal, prefixed with the name of the stage, or None if `unless` is true."""
         return None if unless else f"这一轮在“{self.stage.label}”阶段，{refusal}。"
 
 
 class StationState(Labelled):
-    """State of an application: 申报, then 村审核, then 镇初审. 退出参评: the station left while judges scored."""
+    """State of an application, which the village reviews first and the town second."""
 
     DRAFT = "draft", "申报草稿"
     APPLIED = "applied", "待村审核"
@@ -183,10 +180,7 @@ station_to_file = link_table("station_to_file", station_id="station.id", file_id
 
 
 class Judge(Model):
-    """评委. `letter`: shown to people who may not see the name; drawn by lot when scoring begins.
-
-    `left_at`: when the judge left the panel. Submitted sheets still count.
-    """
+    """评委: a member of the panel of one round."""
 
     __table_args__ = (
         UniqueConstraint("round_id", "account_id"),
@@ -201,8 +195,10 @@ class Judge(Model):
     name: Mapped[str] = mapped_column(String(40))
     #: Group that the judge represents: 党代表, 驻点领导, 群众代表.
     background: Mapped[str] = mapped_column(String(40), default="")
+    #: Pseudonym for readers who may not see the name. It is drawn by lot when scoring begins.
     letter: Mapped[str | None] = mapped_column(String(2))
     is_chair: Mapped[bool] = mapped_column(default=False)
+    #: When the judge left the panel. Submitted sheets still count.
     left_at: Mapped[datetime | None]
     left_reason: Mapped[str | None] = mapped_column(String(200))
 
@@ -219,11 +215,7 @@ class Judge(Model):
 
 
 class Station(Model, Versioned):
-    """参评站点, with name and unit of the place when it was entered.
-
-    `self_total`: total of the self-score from a list without single marks. `recount_since`: last change of 回避 or
-    不适用; earlier results are outdated.
-    """
+    """参评站点: a place in one round. Name and unit are copied from the place when it is entered."""
 
     __table_args__ = (
         UniqueConstraint("round_id", "place_id"),
@@ -240,13 +232,15 @@ class Station(Model, Versioned):
     unit_name: Mapped[str] = mapped_column(String(100))
     state: Mapped[StationState] = mapped_column(default=StationState.DRAFT)
     note: Mapped[str] = mapped_column(Text, default="")
+    #: Total self-score from an imported list, which has no single marks.
     self_total: Mapped[Decimal | None] = mapped_column(Points)
+    #: Time of the last change to a recusal or to 不适用. Results computed earlier are outdated.
     recount_since: Mapped[datetime | None]
 
     round: Mapped[Round] = relationship(lazy="raise_on_sql")
     place: Mapped[Place] = relationship(lazy="raise_on_sql")
     unit: Mapped[Unit] = relationship(lazy="raise_on_sql")
-    #: Both by the id of the indicator.
+    #: This and `inapplicable` are keyed by indicator id.
     self_marks: Mapped[dict[int, "SelfMark"]] = relationship(
         lazy="raise_on_sql", collection_class=attribute_keyed_dict("indicator_id"), cascade="all, delete-orphan"
     )
@@ -275,14 +269,12 @@ class SelfMark(Base):
 
 
 class Inapplicable(Base, EnteredBy):
-    """不适用: the indicator does not apply to the station. The weights of the others grow in proportion.
-
-    `minute`: number of the review meeting's minutes, if scoring had closed.
-    """
+    """不适用: an indicator that does not apply to a station. The other weights grow in proportion."""
 
     station_id: Mapped[int] = mapped_column(ForeignKey("station.id", ondelete="CASCADE"), primary_key=True)
     indicator_id: Mapped[int] = mapped_column(ForeignKey("indicator.id"), primary_key=True)
     reason: Mapped[str] = mapped_column(String(200))
+    #: Number of the review meeting's minutes, for a declaration after scoring has closed.
     minute: Mapped[str] = mapped_column(String(60), default="")
 
     indicator: Mapped[Indicator] = relationship(lazy="raise_on_sql")
@@ -303,10 +295,7 @@ sample_to_file = link_table("drill_sample_to_file", sample_id="drill_sample.id",
 
 
 class Sample(Model, Versioned):
-    """样例站点 for practice. `lacking`: number of incomplete indicators; judges see the sample when it is 0.
-
-    `edited_at`: judges who tried the sample before are told that it has changed.
-    """
+    """样例站点: a fictitious station on which judges practise."""
 
     __tablename__ = "drill_sample"
     __table_args__ = (UniqueConstraint("round_id", "name"), CheckConstraint("lacking >= 0", name="lacking_counted"))
@@ -314,7 +303,9 @@ class Sample(Model, Versioned):
     round_id: Mapped[int] = mapped_column(ForeignKey("appraisal_round.id"))
     name: Mapped[str] = mapped_column(String(60))
     text: Mapped[str] = mapped_column(Text, default="")
+    #: Number of indicators whose evidence is incomplete. Judges only see complete samples.
     lacking: Mapped[int]
+    #: Time of the last edit. Judges who practised earlier see a notice that the sample has changed.
     edited_at: Mapped[datetime]
 
     round: Mapped[Round] = relationship(lazy="raise_on_sql")
@@ -333,7 +324,7 @@ class Sample(Model, Versioned):
 
 
 class Evidence(Base):
-    """Description of one indicator at a sample (`text`), and the mark that the office would give, with its reason."""
+    """Description of one indicator at a sample, with the office's reference mark and its reason."""
 
     __tablename__ = "drill_scene"
     __table_args__ = (CheckConstraint("(points IS NULL) = (length(entry) = 0)", name="entry_with_points"),)
@@ -353,7 +344,7 @@ class Evidence(Base):
 
 
 class PracticeSheet(Model):
-    """Practice sheet of a judge for a sample. `number`: 1 for the first try."""
+    """A judge's attempt at a sample. Attempts are numbered from 1."""
 
     __tablename__ = "drill_sheet"
     __table_args__ = (UniqueConstraint("sample_id", "judge_id", "number"), Index("ix_drill_sheet_judge", "judge_id"))
@@ -388,27 +379,26 @@ class ChangeKind(Labelled):
 
 
 class StarChange(Model, EnteredBy):
-    """Change of a station's star. `star`: the star from `since` on.
-
-    `deadline`: only for a rectification. A withdrawal cancels the last valid change; both stay readable.
-    `takes_two`: the change is valid once a second person confirmed it.
-    """
+    """Change of a station's star. Rows are never deleted: a withdrawal is a new row that cancels the last one."""
 
     __table_args__ = (
         Index("ix_star_change_station", "station_id", "since"),
         CheckConstraint("length(reason) > 0", name="explained"),
-        CheckConstraint(f"star BETWEEN 0 AND {LEVELS[0]}", name="star_possible"),
+        CheckConstraint(f"star BETWEEN 0 AND {HIGHEST_STAR}", name="star_possible"),
         CheckConstraint("(kind = 'rectify') = (deadline IS NOT NULL)", name="rectified_until"),
         CheckConstraint("confirmed_by_id <> by_id", name="two_persons"),
     )
 
     station_id: Mapped[int] = mapped_column(ForeignKey("station.id"))
     kind: Mapped[ChangeKind]
+    #: Star after the change.
     star: Mapped[int]
     since: Mapped[date]
+    #: Last day of a rectification; None for all other kinds.
     deadline: Mapped[date | None]
     reason: Mapped[str] = mapped_column(String(200))
     minute: Mapped[str] = mapped_column(String(60), default="")
+    #: Whether the change only takes effect when a second person confirms it.
     takes_two: Mapped[bool] = mapped_column(default=False)
     by_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
     confirmed_by_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
@@ -417,23 +407,25 @@ class StarChange(Model, EnteredBy):
 
     @property
     def is_waiting(self) -> bool:
-        """Return whether a second person has still to confirm the change; until then it is not in force."""
+        """Return whether the change still needs the confirmation of a second person."""
         return self.takes_two and self.confirmed_at is None
 
 
 class PastStar(Model, Versioned):
-    """往年星级. `star`: 0 if the place took part without getting one. `source`: decision or list that names it."""
+    """往年星级: an imported star from a year before rounds were held in this program."""
 
     __tablename__ = "star_history"
     __table_args__ = (
         UniqueConstraint("place_id", "year"),
-        CheckConstraint(f"star BETWEEN 0 AND {LEVELS[0]}", name="star_possible"),
+        CheckConstraint(f"star BETWEEN 0 AND {HIGHEST_STAR}", name="star_possible"),
         Index("ix_star_history_year", "year", "star"),
     )
 
     place_id: Mapped[int] = mapped_column(ForeignKey("place.id"))
     year: Mapped[int]
+    #: Star level; 0 if the place took part but got no star.
     star: Mapped[int]
+    #: Decision or list in which the star was announced.
     source: Mapped[str] = mapped_column(String(200))
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))

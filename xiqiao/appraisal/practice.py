@@ -1,36 +1,30 @@
-"""试评: judges practise on samples (样例站点) before the visits. Tries do not count and are not logged.
+"""试评: judges practise on samples (样例站点) before the visits. Attempts do not count and are not logged.
 
-The office describes the samples, with its own marks and reasons as a reference.
+The office describes the samples, and gives its own marks and reasons as a reference.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
-from decimal import Decimal
-from fractions import Fraction
 
 from sqlalchemy import Select, delete, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Evidence, Judge, PracticeMark, PracticeSheet, Round, Sample
-from xiqiao.appraisal.rubrics.indicators import normal_entry, points_text
+from xiqiao.appraisal.rubrics.indicators import normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.entries import check_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, points_for
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 
 MOST_SAMPLES = 3
 MOST_SAMPLE_FILES = 6
-#: Fields of each indicator: its description, the mark of the office, and the reason.
+#: Form fields for each indicator: description, reference mark and reason.
 EVIDENCE_FIELDS = ("text", "entry", "reason")
-#: Share of the full points above which a spread is worth a discussion.
-LEAST_SPREAD = Fraction(1, 5)
 
 
 def indicators_for_judges(round_: Round) -> list[Indicator]:
@@ -51,22 +45,22 @@ def ready_samples() -> Select[Sample]:
 
 
 def samples_to_copy(round_: Round) -> Sequence[Sample]:
-    """Return complete samples of other rounds with the same table, without those that have been copied."""
+    """Return the complete samples of other rounds with the same table, unless this round has their name."""
     present_names = select(Sample.name).where(Sample.round_id == round_.id)
     query = ready_samples().join(Sample.round).where(Round.rubric_id == round_.rubric_id, Round.id != round_.id)
     return db.session.scalars(query.where(Sample.name.not_in(present_names))).all()
 
 
-def refuse_after_practice(round_: Round) -> None:
-    """Refuse practice before the table is fixed, and once it has ended."""
+def refuse_outside_practice(round_: Round) -> None:
+    """Refuse before the table is fixed, and after scoring has closed."""
     if round_.switches.sets_up:
         raise RuleBroken("进入申报阶段、指标表确定以后，才能准备试评。")
     refuse(round_.why_not("试评已经结束", unless=round_.switches.practises))
 
 
 def prepare_sample(round_: Round, texts: Mapping[str, str], *, by: Person, at: datetime) -> Sample:
-    """Add a sample, which may be incomplete. `texts`: by field, as in `texts_of`."""
-    refuse_after_practice(round_)
+    """Add a sample, which may be incomplete. The keys of `texts` are field names, as in `texts_of`."""
+    refuse_outside_practice(round_)
     if len(samples_in(round_)) >= MOST_SAMPLES:
         raise RuleBroken(f"一轮最多准备 {MOST_SAMPLES} 个样例站点。")
     sample = Sample(round=round_, version=1, evidence=[], files=[])
@@ -80,7 +74,7 @@ def prepare_sample(round_: Round, texts: Mapping[str, str], *, by: Person, at: d
 def edit_sample(sample: Sample, texts: Mapping[str, str], *, drawn_from: int | None, by: Person, at: datetime) -> None:
     """Change a sample, also after judges have tried it. Raises Outdated, RuleBroken."""
     sample.check_version(drawn_from)
-    refuse_after_practice(sample.round)
+    refuse_outside_practice(sample.round)
     if texts == texts_of(sample):
         return
     _write_texts(sample, texts, at)
@@ -89,7 +83,7 @@ def edit_sample(sample: Sample, texts: Mapping[str, str], *, drawn_from: int | N
 
 
 def texts_of(sample: Sample) -> dict[str, str]:
-    """Return the texts of a sample by field of its form: `entry_7` is the reference for indicator 7."""
+    """Return the texts of a sample by field name. For example, `entry_7` is the reference mark of indicator 7."""
     texts = {"name": sample.name, "text": sample.text}
     for piece in sample.evidence:
         key = piece.indicator_id
@@ -98,10 +92,9 @@ def texts_of(sample: Sample) -> dict[str, str]:
 
 
 def _write_texts(sample: Sample, texts: Mapping[str, str], at: datetime) -> None:
-    """Write the texts into the sample. Raises RuleBroken for a name that another one has."""
     same_name = select(Sample.id).where(Sample.round_id == sample.round.id, Sample.name == texts["name"])
     with db.session.no_autoflush:
-        if db.session.scalars(same_name.where(Sample.id != (sample.id or 0))).first():
+        if db.session.scalar(same_name) not in (None, sample.id):
             raise RuleBroken("已经有叫这个名字的样例。", "name")
     sample.name = texts["name"]
     sample.text = texts["text"]
@@ -111,7 +104,6 @@ def _write_texts(sample: Sample, texts: Mapping[str, str], at: datetime) -> None
 
 
 def _evidence(indicator: Indicator, texts: Mapping[str, str]) -> Evidence:
-    """Return the description of an indicator with its reference, if there is one."""
     entry = texts.get(f"entry_{indicator.id}", "")
     return Evidence(
         indicator=indicator,
@@ -133,8 +125,8 @@ def copy_sample(sample_id: int, round_: Round, *, by: Person, at: datetime) -> S
 
 
 def remove_sample(sample: Sample, *, by: Person) -> None:
-    """Delete a sample with all tries. Its files stay, since a copied sample may have them too."""
-    refuse_after_practice(sample.round)
+    """Delete a sample with all attempts. Its files are kept, since a copy of the sample may share them."""
+    refuse_outside_practice(sample.round)
     record("sample.removed", by=by, about=sample.reference)
     db.session.execute(delete(Sample).where(Sample.id == sample.id))
 
@@ -144,7 +136,7 @@ def samples_in(round_: Round) -> Sequence[Sample]:
 
 
 def own_tries(judge: Judge) -> dict[int, PracticeSheet]:
-    """Return the latest try of this judge by sample."""
+    """Return the judge's latest attempt at each sample, by sample id."""
     query = select(PracticeSheet).where(PracticeSheet.judge_id == judge.id).options(selectinload(PracticeSheet.marks))
     return {sheet.sample_id: sheet for sheet in db.session.scalars(query.order_by(PracticeSheet.number))}
 
@@ -152,13 +144,13 @@ def own_tries(judge: Judge) -> dict[int, PracticeSheet]:
 def hand_in_practice(
     sample: Sample, judge: Judge, entries: Mapping[int, MarkEntry], *, at: datetime
 ) -> dict[int, MarkRefusal]:
-    """Store a try. Return errors by indicator id; then nothing is stored."""
-    refuse_after_practice(sample.round)
+    """Store an attempt if all entries are valid. Otherwise return the errors by indicator id."""
+    refuse_outside_practice(sample.round)
     marks, refusals = read_marks(sample, entries)
     if refusals:
         return refusals
-    last_try = own_tries(judge).get(sample.id)
-    number = last_try.number + 1 if last_try else 1
+    last_attempt = own_tries(judge).get(sample.id)
+    number = last_attempt.number + 1 if last_attempt else 1
     db.session.add(
         PracticeSheet(sample_id=sample.id, judge_id=judge.id, number=number, at=at, marks=list(marks.values()))
     )
@@ -169,7 +161,7 @@ def hand_in_practice(
 def read_marks(
     sample: Sample, entries: Mapping[int, MarkEntry]
 ) -> tuple[dict[int, PracticeMark], dict[int, MarkRefusal]]:
-    """Return marks and errors of these entries, both by indicator id."""
+    """Return the marks of the valid entries and the errors of the others, both by indicator id."""
     indicators = [piece.indicator for piece in sample.evidence]
     points, refusals = check_entries(indicators, entries, unmarked="这一项还没评。", unexplained="扣分要写明原因。")
     marks = {
@@ -183,57 +175,3 @@ def read_marks(
         if indicator.id in points
     }
     return marks, refusals
-
-
-@dataclass(frozen=True)
-class ComparedMark:
-    """Mark of a judge beside the reference."""
-
-    evidence: Evidence
-    mark: PracticeMark
-
-    @property
-    def deviation(self) -> Decimal:
-        return self.mark.points - (self.evidence.points or Decimal(0))
-
-    @property
-    def deviation_text(self) -> str:
-        if not self.deviation:
-            return "一致"
-        return f"{'多' if self.deviation > 0 else '少'} {points_text(abs(self.deviation))} 分"
-
-
-def compare_marks(sample: Sample, sheet: PracticeSheet) -> list[ComparedMark]:
-    """Return the marks of a try, those that differ from the reference first."""
-    marks = {mark.indicator_id: mark for mark in sheet.marks}
-    lines = [ComparedMark(piece, marks[piece.indicator_id]) for piece in sample.evidence]
-    return sorted(lines, key=lambda line: not line.deviation)
-
-
-@dataclass(frozen=True)
-class PracticeDisagreement:
-    """Indicator that judges read differently. `spread`: between the highest and the lowest mark."""
-
-    evidence: Evidence
-    spread: Decimal
-
-
-def disagreements_of(sample: Sample) -> list[PracticeDisagreement] | None:
-    """Return the indicators that judges read differently, the widest spread first; None with too few judges.
-
-    Only first tries are compared, since a judge sees the reference after the first try.
-    """
-    first_tries = select(PracticeSheet.id).where(PracticeSheet.sample_id == sample.id, PracticeSheet.number == 1)
-    marks = select(PracticeMark.indicator_id, PracticeMark.points).where(PracticeMark.sheet_id.in_(first_tries))
-    by_indicator = grouped_rows(db.session.execute(marks))
-    shares = {}
-    for piece in sample.evidence:
-        points = by_indicator[piece.indicator_id]
-        if len(points) < LEAST_JUDGES:
-            return None
-        spread = max(points) - min(points)
-        shares[PracticeDisagreement(piece, spread)] = Fraction(spread) / Fraction(piece.indicator.most)
-    return sorted(
-        (disagreement for disagreement, share in shares.items() if share > LEAST_SPREAD),
-        key=lambda disagreement: -shares[disagreement],
-    )

@@ -1,4 +1,4 @@
-"""Texts for entries of judges and for the rules of a round, on pages and in the log."""
+"""Chinese texts for a round's title, its rules and its marks, as pages and the log show them."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -6,7 +6,17 @@ from decimal import Decimal
 
 from flask import Flask
 
-from xiqiao.appraisal.rounds.rules import DROPPED, DROPPED_WORDS, STARS, AtTheEdge, Averaging, RoundRules, Star, TieStep
+from xiqiao.appraisal.rounds.rules import (
+    DROPPED,
+    DROPPED_WORDS,
+    STARS,
+    AtTheEdge,
+    Averaging,
+    Basis,
+    RoundRules,
+    Star,
+    TieStep,
+)
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, points_text
 from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.core.text import numeral
@@ -27,7 +37,10 @@ def short_title(title: str) -> str:
 
 
 def entry_words(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> str:
-    """Return an entry in words: 满意 8、基本满意 1 for 8,1 in a survey; with its `kind` also 扣 0.5 and 3 次."""
+    """Return an entry as text: a survey's "8,1" becomes 满意 8、基本满意 1.
+
+    Deductions and counts get their unit (扣 0.5, 3 次) only if `kind` is given.
+    """
     if kind is IndicatorKind.DEDUCT:
         return f"扣 {points_text(Decimal(entry))}" if Decimal(entry) else "不扣"
     if kind is IndicatorKind.COUNT:
@@ -36,13 +49,15 @@ def entry_words(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> 
     if not scale.answers or len(counts) != len(scale.answers):
         return entry
     answers_text = "、".join(f"{answer.label} {count}" for answer, count in zip(scale.answers, counts, strict=True))
-    return answers_text if scale.people in (None, sum(map(int, counts))) else f"{answers_text}，访问 {scale.people} 人"
+    if scale.people is None or scale.people == sum(map(int, counts)):
+        return answers_text
+    return f"{answers_text}，访问 {scale.people} 人"
 
 
 def shared_words(mark: SharedMark, scale: Scale, kind: IndicatorKind | None = None) -> str:
-    """Return the basis of a mark for all judges: the answers of a survey, and the note."""
-    counts = entry_words(mark.entry, scale) if scale.answers else ""
-    return "；".join(filter(None, [counts, mark.note])) or entry_words(mark.entry, scale, kind)
+    """Return the survey answers and the note of a shared mark, or its entry if it has neither."""
+    answers_text = entry_words(mark.entry, scale) if scale.answers else ""
+    return "；".join(filter(None, [answers_text, mark.note])) or entry_words(mark.entry, scale, kind)
 
 
 def with_minute(reason: str, minute: str) -> str:
@@ -57,9 +72,9 @@ def rule_sections(rules: RoundRules, vetoes: str) -> dict[str, Sequence[str]]:
         "星级": list(_star_sentences(rules)),
         "并列": list(_tie_sentences(rules)),
     }
-    vetoed_cases = [case for case in vetoes.splitlines() if case.strip()]
-    if vetoed_cases:
-        sentences = [*(f"{case}；" for case in vetoed_cases[:-1]), f"{vetoed_cases[-1]}。"]
+    veto_reasons = [reason for reason in vetoes.splitlines() if reason.strip()]
+    if veto_reasons:
+        sentences = [*(f"{reason}；" for reason in veto_reasons[:-1]), f"{veto_reasons[-1]}。"]
         sections["一票否决"] = ["有下列情形之一的，由评审会议认定，本年不评星级：", *sentences]
     return sections
 
@@ -84,10 +99,10 @@ def _adjustment_sentences(rules: RoundRules) -> Iterator[str]:
 
 def _star_sentences(rules: RoundRules) -> Iterator[str]:
     yield {
-        "threshold": "得分达到分数线的，评为相应的星级。",
-        "quota": "按得分从高到低，在名额内评星级。",
-        "both": "得分达到分数线、又排在名额以内的，评为相应的星级。",
-    }[rules.basis.value]
+        Basis.THRESHOLD: "得分达到分数线的，评为相应的星级。",
+        Basis.QUOTA: "按得分从高到低，在名额内评星级。",
+        Basis.BOTH: "得分达到分数线、又排在名额以内的，评为相应的星级。",
+    }[rules.basis]
     yield "；".join(star_words(star, rules) for star in rules.stars) + "。"
     if rules.most is not None:
         yield f"全部星级合起来最多 {rules.most} 个。这是上限，不是任务，达不到的不凑数。"

@@ -26,23 +26,26 @@ def _rounds() -> Catalogue[Any]:
 
 
 @finds("评定", "list_rounds")
-def find_rounds(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for round_id, title, stage in _rounds().first(words):
-        yield Hit(title, url_for("round.show", round_id=round_id), stage.label, folded(short_title(title)))
+def find_rounds(_person: Person, search_terms: Sequence[str]) -> Iterator[Hit]:
+    for round_id, title, stage in _rounds().first(search_terms):
+        yield Hit(
+            title, url=url_for("round.show", round_id=round_id), note=stage.label, names=folded(short_title(title))
+        )
 
 
 @cached(Judge, Account, Round)
 def _judges() -> Catalogue[Any]:
-    """Return each judge with the round where they judged last."""
-    last = select(func.max(Judge.id)).group_by(Judge.account_id)
+    """Return each judge with their latest round."""
+    latest_ids = select(func.max(Judge.id)).group_by(Judge.account_id)
     query = select(Account.name, Account.name_pinyin, Round.id, Round.title).select_from(Judge)
-    query = query.join(Judge.account).join(Judge.round).where(Judge.id.in_(last)).order_by(Account.name_pinyin)
+    query = query.join(Judge.account).join(Judge.round).where(Judge.id.in_(latest_ids)).order_by(Account.name_pinyin)
     return Catalogue((row, f"{folded(row.name)} {spellings(row.name_pinyin)}") for row in db.session.execute(query))
 
 
 @finds("人", "list_rounds")
-def find_judges(person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    """Find judges, for those who read the panel of every round."""
+def find_judges(person: Person, search_terms: Sequence[str]) -> Iterator[Hit]:
+    """Find judges by name, if this person may read the panels of all rounds."""
     if holds_any(person, (*OFFICE, *READERS)):
-        for name, pinyin, round_id, title in _judges().first(words):
-            yield Hit(name, url_for("panel.show", round_id=round_id), f"评委，{short_title(title)}", spellings(pinyin))
+        for name, pinyin, round_id, title in _judges().first(search_terms):
+            url = url_for("panel.show", round_id=round_id)
+            yield Hit(name, url=url, note=f"评委，{short_title(title)}", names=spellings(pinyin))

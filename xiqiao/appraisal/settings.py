@@ -1,4 +1,4 @@
-"""The office's settings of the appraisal. A change has no effect on rounds that are already planned."""
+"""Settings of the appraisal. A round copies its scoring rules and stage lengths when it is planned."""
 
 from datetime import timedelta
 
@@ -7,18 +7,19 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.rulebook.definitions import Definition, First, Lines, Number, Steps, Wording, also_known_as, declare
 
-#: Heading of these rules. The office can rename the appraisal, but not this heading.
+#: Heading of these settings on the page 规则.
 GROUP = "评定"
-POINTS = Number("分", 0, 100)
-PLAN = "“百十一”计划：100 个经济社党群服务站、10 个村级党群服务中心、至少 1 个党建主题园区"
-CUSTOM = "通行做法，没有统一文件规定，由党建办定"
-HABIT = "没有统一规定，由党建办按评定办法设置"
+POINTS = Number("分", least=0, most=100)
+#: Sources that the page 规则 cites for the default values.
+SOURCE_PLAN = "“百十一”计划：100 个经济社党群服务站、10 个村级党群服务中心、至少 1 个党建主题园区"
+SOURCE_COMMON_PRACTICE = "通行做法，没有统一文件规定，由党建办定"
+SOURCE_OFFICE = "没有统一规定，由党建办按评定办法设置"
 
 THRESHOLDS: Definition[list[int]] = declare(
     "appraisal.thresholds",
     "分数线",
     group=GROUP,
-    kind=Steps("分", 1, 100),
+    kind=Steps("分", least=1, most=100),
     first=[First([70, 80, 90], "通行做法：90 分以上五星，80–89 分四星，70–79 分三星")],
     explanation="新筹备一轮评定时带入的分数线，从低到高。最后一个是五星的，前面一个是四星的，依次类推。",
 )
@@ -27,28 +28,28 @@ CAPS = {
         f"appraisal.cap_{category.value}",
         f"星级总数上限：{category.label}",
         group=GROUP,
-        kind=Number("个", 0, 1000),
-        first=[First(limit, PLAN)],
+        kind=Number("个", least=0, most=1000),
+        first=[First(limit, SOURCE_PLAN)],
         explanation="一轮最多评出多少个星级，0 是不限。是上限，不是任务，评不满不凑数。新筹备一轮评定时带入，可以改。",
     )
     for category, limit in ((Category.STATION, 100), (Category.CENTRE, 10), (Category.PARK, 0))
 }
-#: Key of a former rule about the number of parks.
+# Values that earlier releases stored under this key still apply.
 also_known_as("appraisal.least_parks", CAPS[Category.PARK])
 SMALLEST_PANEL = declare(
     "appraisal.smallest_panel",
     "最少评委数",
     group=GROUP,
-    kind=Number("人", 1, 15),
-    first=[First(3, CUSTOM)],
+    kind=Number("人", least=1, most=15),
+    first=[First(3, SOURCE_COMMON_PRACTICE)],
     explanation="一个站点的有效评分表少于这个数，不出分，显示评委不足。",
 )
 TRIM_FROM = declare(
     "appraisal.trim_from",
     "去掉最高最低分的评委数",
     group=GROUP,
-    kind=Number("人", 3, 30),
-    first=[First(5, CUSTOM)],
+    kind=Number("人", least=3, most=30),
+    first=[First(5, SOURCE_COMMON_PRACTICE)],
     explanation=f"有效评分表达到这个数，{DROPPED_WORDS}；不到的全部平均。",
 )
 BONUS_CAP = declare(
@@ -56,7 +57,7 @@ BONUS_CAP = declare(
     "加分上限",
     group=GROUP,
     kind=POINTS,
-    first=[First(5, CUSTOM)],
+    first=[First(5, SOURCE_COMMON_PRACTICE)],
     explanation="一个站点加分项合计最多加几分。",
 )
 MALUS_CAP = declare(
@@ -64,14 +65,14 @@ MALUS_CAP = declare(
     "减分上限",
     group=GROUP,
     kind=POINTS,
-    first=[First(5, CUSTOM)],
+    first=[First(5, SOURCE_COMMON_PRACTICE)],
     explanation="一个站点减分项合计最多减几分。",
 )
 VETOES: Definition[list[str]] = declare(
     "appraisal.vetoes",
     "一票否决的情形",
     group=GROUP,
-    kind=Lines(100, 20),
+    kind=Lines(longest=100, most=20),
     first=[
         First(
             [
@@ -82,7 +83,7 @@ VETOES: Definition[list[str]] = declare(
                 "软弱涣散党组织尚未整顿到位",
                 "群体性事件处置不力",
             ],
-            CUSTOM,
+            SOURCE_COMMON_PRACTICE,
         )
     ],
     explanation="出现其中之一，当年不评星级，由评审会议认定。新筹备一轮评定时带入，可以改。",
@@ -97,8 +98,8 @@ STAGE_DAYS = {
         f"appraisal.days_{stage.value}",
         f"“{stage.label}”几个工作日",
         group=GROUP,
-        kind=Number("个工作日", 1, 250),
-        first=[First(days, "通行做法：公示 5 或 7 个工作日" if stage is Stage.NOTICE else CUSTOM)],
+        kind=Number("个工作日", least=1, most=250),
+        first=[First(days, "通行做法：公示 5 或 7 个工作日" if stage is Stage.NOTICE else SOURCE_COMMON_PRACTICE)],
         explanation="新筹备一轮评定时带入，可以改。"
         + ("从公示当天的下一个工作日算起。" if stage is Stage.NOTICE else "计划日期按放假安排推算。"),
     )
@@ -110,8 +111,8 @@ REPLY_DAYS = declare(
     "appraisal.reply_days",
     "答复异议的工作日",
     group=GROUP,
-    kind=Number("个工作日", 1, 60),
-    first=[First(5, HABIT)],
+    kind=Number("个工作日", least=1, most=60),
+    first=[First(5, SOURCE_OFFICE)],
     explanation="收到异议后几个工作日内答复。已收到的异议按收到时的规定。",
 )
 CONTACT = declare(
@@ -119,14 +120,14 @@ CONTACT = declare(
     "公示的联系方式",
     group=GROUP,
     kind=Wording(100),
-    first=[First("西樵镇党建工作办公室", HABIT)],
+    first=[First("西樵镇党建工作办公室", SOURCE_OFFICE)],
     explanation="写在公示里：对结果有异议的，向谁反映。可以写上电话和地址。",
 )
 VALID_YEARS = declare(
     "appraisal.valid_years",
     "星级的有效期",
     group=GROUP,
-    kind=Number("年", 1, 10),
+    kind=Number("年", least=1, most=10),
     first=[First(3, "通行做法：2 至 3 年，由党建办按评定办法设置")],
     explanation="从定级当天算起几年有效，其间每年复核一次。已定级的按定级时的规定。",
 )
@@ -134,15 +135,15 @@ TOLERANCE = declare(
     "appraisal.tolerance",
     "评委分差提示",
     group=GROUP,
-    kind=Number("分", 1, 50),
-    first=[First(10, HABIT)],
+    kind=Number("分", least=1, most=50),
+    first=[First(10, SOURCE_OFFICE)],
     explanation="某位评委的总分与各评委中位数相差超过几分时，在评委诊断里列出来，供评审会参考。不影响得分。",
 )
 REASON_PHRASES: Definition[list[str]] = declare(
     "appraisal.reason_phrases",
     "扣分原因常用语",
     group=GROUP,
-    kind=Lines(12, 20),
+    kind=Lines(longest=12, most=20),
     first=[
         First(
             ["没有设置", "不规范", "内容过期", "资料不全", "现场无人", "不整洁"],
@@ -151,22 +152,22 @@ REASON_PHRASES: Definition[list[str]] = declare(
     ],
     explanation="评委打分时一按就填入“原因”的常用语。只是方便填写，评委可以改写。",
 )
-#: Few photographs are enough to explain a mark, and all of them are in each backup.
+#: The limit is low because every backup contains all photographs.
 MOST_PHOTOGRAPHS = declare(
     "appraisal.most_photographs",
     "一项评分最多几张照片",
     group=GROUP,
-    kind=Number("张", 1, 20),
-    first=[First(5, HABIT)],
+    kind=Number("张", least=1, most=20),
+    first=[First(5, SOURCE_OFFICE)],
     explanation="评委打分时，每一项可以附几张照片说明。",
 )
-#: Least number of judges for a mean. With fewer it would reveal single marks.
+#: Minimum number of judges for showing a mean or spread. With fewer, single marks could be inferred.
 LEAST_JUDGES = 3
-#: Most documents of an application.
+#: Maximum number of documents in an application.
 MOST_FILES = 10
-#: Time for which the desk of a unit shows new stars.
+#: How long a unit's desk shows new stars.
 STATION_NEWS = timedelta(days=14)
-#: Missing sheets are highlighted so long before the deadline.
+#: Missing sheets are highlighted this long before the deadline.
 OWED_SOON = timedelta(days=3)
-#: Most stations that one panel can visit. With more it should be divided into teams.
+#: Above this number of stations, the pages suggest dividing the panel into teams.
 MOST_STATIONS = 30

@@ -10,16 +10,14 @@ from wtforms.validators import NumberRange, Optional
 
 from xiqiao.appraisal.models import ChangeKind, StarChange
 from xiqiao.appraisal.rounds.queries import station_for
-from xiqiao.appraisal.rounds.rules import LEVELS, STARS
-from xiqiao.appraisal.star_list import present_stars
+from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.star_list import past_stars_in, past_years, present_stars, town_table
+from xiqiao.appraisal.star_record import StarRecord
 from xiqiao.appraisal.stars import (
-    MINUTED,
-    StarRecord,
+    LEVEL_CHANGES,
     change_star,
     confirm_change,
-    past_stars_in,
     past_stars_of,
-    past_years,
     present_record,
     star_records,
 )
@@ -30,13 +28,11 @@ from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_f
 from xiqiao.core.forms import EditForm, QueryForm, ask, page_number
 from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.core.paging import first_rows
-from xiqiao.core.paper import Paper, Table
+from xiqiao.core.paper import Paper
 from xiqiao.imports.exports import Sheet, papers_at, papers_page, write_workbook
 
 
 class YearFilter(QueryForm):
-    """Filter by year. An unknown year is replaced by the latest one."""
-
     number = page_number()
     year = IntegerField("年度", [Optional(), NumberRange(1900, 2200)], default=0)
 
@@ -51,21 +47,20 @@ class StarChangeForm(EditForm):
     star = ChosenField("新的星级", coerce=int)
     since = DayField("日期", [not_blank("请填写日期。")], is_past=True)
     deadline = DayField("整改期限", [not_blank("请写明整改期限。")], is_planned=True)
-    reason = text_field("事由", 200, "请写明事由。")
-    minute = text_field("会议纪要编号", 60, "请写明会议纪要编号。", hint="登记以后，由复核人或镇领导确认才生效。")
+    reason = text_field("事由", 200, if_empty="请写明事由。")
+    minute = text_field(
+        "会议纪要编号", 60, if_empty="请写明会议纪要编号。", hint="登记以后，由复核人或镇领导确认才生效。"
+    )
 
     @classmethod
     def for_kind(cls, kind: ChangeKind, star_record: StarRecord) -> Self:
-        """Return the form for this kind of change."""
-        star = star_record.star
         form = cls(data={"kind": kind.value, "since": today(), "version": star_record.version})
-        levels = [level for level in LEVELS if level < star or (kind is ChangeKind.CORRECTION and level > star)]
-        form.star.choices = choices((level, STARS[level]) for level in levels)
+        form.star.choices = choices((level, STARS[level]) for level in star_record.possible_levels(kind))
         if kind not in (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION):
             form.drop("star")
         if kind is not ChangeKind.RECTIFY:
             form.drop("deadline")
-        if kind not in MINUTED:
+        if kind not in LEVEL_CHANGES:
             form.drop("minute")
         return form
 
@@ -74,7 +69,7 @@ class StarChangeForm(EditForm):
 def index() -> Response:
     """List the present star of each place, by village."""
     require("list_rounds")
-    return page("appraisal/stars.html", lines=present_stars(today()))
+    return page("appraisal/stars.html", present_stars=present_stars(today()))
 
 
 @papers_at(stars, "/list", "xlsx")
@@ -82,27 +77,22 @@ def town_list(form: str) -> Response:
     """Print 全镇星级名单, or send it as a workbook."""
     require("list_rounds")
     name = "全镇星级名单"
-    heads = ("序号", "村（社区）", "站点", "星级", "评定")
-    rows = [
-        (str(number), line.village, line.name, STARS[line.star], line.source)
-        for number, line in enumerate(present_stars(today()), 1)
-    ]
-    paper = Paper(name, [Table(heads, rows, widths=(14, 28, 56, 22, 46), left=(1, 2, 4), size=12)])
+    table = town_table(today())
     return papers_page(
         form,
         name,
-        papers=[paper] if rows else [],
+        papers=[Paper(name, [table])] if table.rows else [],
         file_name=f"{name} {today()}",
         labels={"xlsx": "下载 Excel"},
         back=(url_for("star.index"), "现有星级"),
-        workbook=lambda: write_workbook([Sheet(name, heads, rows, title=name)]),
+        workbook=lambda: write_workbook([Sheet(name, table.heads, table.rows, title=name)]),
         empty_text="还没有星级。",
     )
 
 
 @stars.get("/<int:station_id>")
 def show(station_id: int) -> Response:
-    """Show the stars of all years. People who may read how the star came about find them on its page."""
+    """Show a station's stars of all years, or redirect to its derivation page, which also lists them."""
     station = station_for(station_id, "read_star_history")
     if may("read_derivation", station):
         return go("station_star.show", station_id=station_id, _anchor="years")
@@ -117,7 +107,7 @@ def show(station_id: int) -> Response:
 
 @stars.route("/<int:station_id>/changes/new", methods=["GET", "POST"])
 def change(station_id: int) -> Response:
-    """Register a change of the kind that the address names."""
+    """Register a change of the kind that the query argument `kind` names."""
     station = station_for(station_id, "read_star_history")
     require("keep_rounds")
     star_record = present_record(station)
@@ -127,7 +117,7 @@ def change(station_id: int) -> Response:
         return go_to(back_url)
     form = StarChangeForm.for_kind(kind, star_record)
     changes = star_record.remaining_changes
-    last_change = f"上一次登记的是{changes[-1].kind.label}：{changes[-1].reason}" if changes else ""
+    last_change_text = f"上一次登记的是{changes[-1].kind.label}：{changes[-1].reason}" if changes else ""
 
     def save_change() -> StarChange:
         if form.version.data != star_record.version:
@@ -147,12 +137,12 @@ def change(station_id: int) -> Response:
     return ask(
         form,
         save_change,
-        lambda made: "已登记。请复核人或镇领导确认后生效。" if made.is_waiting else "已登记。",
+        lambda new_change: "已登记。请复核人或镇领导确认后生效。" if new_change.is_waiting else "已登记。",
         back=(back_url, "现有和往年星级"),
         record=SimpleNamespace(version=star_record.version),  # a new change has no fields to compare
         heading=f"{kind.label}：{station.name}",
         submit="登记",
-        intro=f"{station.round.title}，现为{STARS[star_record.star]}。{last_change}",
+        intro=f"{station.round.title}，现为{STARS[star_record.star]}。{last_change_text}",
     )
 
 
@@ -170,11 +160,11 @@ star_history = Blueprint("star_history", __name__, url_prefix="/rounds/history")
 
 @star_history.get("", endpoint="index")
 def show_history() -> Response:
-    """List the imported stars of a year."""
+    """List the imported stars of the chosen year, by default the latest one."""
     require("list_rounds")
     years = past_years()
     form = YearFilter.read()
-    if form.year.data not in years:
-        form.year.data = years[0] if years else 0
+    if years and form.year.data not in years:
+        form.year.data = years[0]
     rows = first_rows(past_stars_in(form.year.data), form.number.data)
     return page("appraisal/history.html", form=form, past_stars=rows, years=years)

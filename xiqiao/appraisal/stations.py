@@ -1,81 +1,30 @@
-"""Stations of a round: enter places, and fill in and review their applications (申报)."""
+"""Actions on the stations of a round, and queries for the stations that a person may see."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import datetime
-from decimal import Decimal
-from typing import Any, NamedTuple
 
-from sqlalchemy import Select, false, func, or_, select
+from sqlalchemy import Select, false, or_, select
 from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.appraisal.models import Inapplicable, Judge, Round, SelfMark, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.queries import judged_indicators
+from xiqiao.appraisal.self_scores import SelfScore, self_score
 from xiqiao.appraisal.sheets.shared_marks import draw_figures
+from xiqiao.appraisal.station_moves import MOVES, OPEN, PASSES, is_waiting_for_me, moves_from
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person, holds_any, may, person_here, verdict
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.authority import Person, holds_any, may, person_here, require, verdict
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.fields import too_long
+from xiqiao.core.paging import ticked_rows
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 from xiqiao.resources.queries import places
 
 LONGEST_OPINION = 300
-#: Short names for the table of `MOVES`, in the order of the enum.
-DRAFT, APPLIED, REVIEWED, RETURNED, QUALIFIED, REJECTED, WITHDRAWN, LEFT = StationState
-#: States in which the unit can change its application.
-OPEN = (DRAFT, RETURNED)
-#: States of stations that do not take part.
-OUT = (LEFT, REJECTED, WITHDRAWN)
-
-
-class Move(NamedTuple):
-    """Step from one state of an application to another. `act`: value of its button; `rule`: right that it needs.
-
-    `needs_opinion`: the opinion cannot be empty. `while_scoring`: possible while judges score, and while a round
-    without applications is prepared. Sheets of a station that leaves are kept, and count again if it returns.
-    """
-
-    act: str
-    label: str
-    kind: str
-    origins: tuple[StationState, ...]
-    to: StationState
-    rule: str
-    needs_opinion: bool = False
-    while_scoring: bool = False
-
-    def is_in_time(self, station: Station) -> bool:
-        """Return whether the stage of the round allows the move."""
-        round_ = station.round
-        if self.act == "admit":
-            return round_.takes_stations
-        return round_.admits_directly if self.while_scoring else round_.switches.screens
-
-
-#: An application is returned by the village, or by the town after the village has passed it.
-MOVES = (
-    Move("apply", "提交申报", "primary", (DRAFT, RETURNED), APPLIED, "apply_for_unit"),
-    Move("review", "通过，报镇初审", "primary", (APPLIED,), REVIEWED, "review_station"),
-    Move("qualify", "通过，参评", "primary", (REVIEWED,), QUALIFIED, "screen_station"),
-    Move("return", "退回补正", "plain", (APPLIED,), RETURNED, "review_station", needs_opinion=True),
-    Move("return", "退回补正", "plain", (REVIEWED,), RETURNED, "screen_station", needs_opinion=True),
-    Move("reject", "不予参评", "danger", (REVIEWED,), REJECTED, "screen_station", needs_opinion=True),
-    Move(
-        "recall", "撤销决定，重新初审", "plain", (QUALIFIED, REJECTED), REVIEWED, "screen_station", needs_opinion=True
-    ),
-    Move("leave", "退出参评", "danger", (QUALIFIED,), LEFT, "screen_station", needs_opinion=True, while_scoring=True),
-    Move("return_to", "恢复参评", "plain", OUT, QUALIFIED, "screen_station", needs_opinion=True, while_scoring=True),
-    Move("admit", "直接参评", "plain", (DRAFT,), QUALIFIED, "screen_station"),
-    Move("withdraw", "撤回申报", "plain", (DRAFT, APPLIED, RETURNED), WITHDRAWN, "apply_for_unit"),
-    Move("again", "重新申报", "plain", (WITHDRAWN,), DRAFT, "apply_for_unit"),
-)
-#: States under review, with the state after the application is passed.
-PASSES = {APPLIED: REVIEWED, REVIEWED: QUALIFIED}
+MOST_TICKED = 500
 
 
 def enter_station(round_: Round, place: Place, *, by: Person, at: datetime) -> Station:
@@ -106,7 +55,7 @@ def admit_places(round_: Round, places: Sequence[Place], *, by: Person, at: date
     """Let places take part without an application. Raises RuleBroken."""
     stations = [enter_station(round_, place, by=by, at=at) for place in places]
     for station in stations:
-        _move(station, QUALIFIED, "党建办列入", by=by, at=at)
+        _move(station, StationState.QUALIFIED, opinion="党建办列入", by=by, at=at)
     _prepare_admitted(round_, by=by, at=at)
     return stations
 
@@ -116,10 +65,6 @@ def places_to_enter(round_: Round) -> Sequence[Place]:
     entered_ids = select(Station.place_id).where(Station.round_id == round_.id)
     query = places().where(Place.kind == round_.category.place_kind, Place.id.not_in(entered_ids))
     return db.session.scalars(query).all()
-
-
-#: Points and note for an indicator. None: not filled in yet.
-SelfScore = tuple[Decimal | None, str]
 
 
 def save_self_marks(
@@ -139,11 +84,6 @@ def save_self_marks(
         station.bump()
         headings = "、".join(dict.fromkeys(indicator.heading for indicator in changed_scores))
         record("station.self_marked", by=by, about=station, heading=headings)
-
-
-def self_score(station: Station, indicator: Indicator) -> SelfScore:
-    mark = station.self_marks.get(indicator.id)
-    return (mark.points, mark.note) if mark else (None, "")
 
 
 def write_note(station: Station, note: str, *, drawn_from: int | None, by: Person) -> None:
@@ -172,7 +112,8 @@ def refuse_settled_application(station: Station) -> None:
 def visible_stations(person: Person) -> Select[Station]:
     """Select the stations that this person may see.
 
-    The office and supervisors see all, units their own and those below, judges the stations of their rounds.
+    The office and supervisors see all stations. Units see their own and those of their subunits. Judges see the
+    stations that take part in their rounds.
     """
     query = select(Station).join(Station.unit).order_by(Unit.path, Station.id)
     query = query.options(contains_eager(Station.unit), joinedload(Station.round))
@@ -189,8 +130,23 @@ def visible_stations_in(round_: Round) -> Select[Station]:
     return visible_stations(person_here()).where(Station.round_id == round_.id)
 
 
-def stations_under_review(round_: Round) -> Select[Station]:
-    return visible_stations_in(round_).where(Station.state.in_(PASSES))
+def ticked_applications(round_: Round, *, expected_count: int | None) -> list[Station]:
+    """Return the ticked applications under review, after checking that this person may review each of them.
+
+    The button 全部通过 ticks nothing and sends `expected_count` instead. Then all applications that await this person
+    are returned, unless their number has changed since the page was shown.
+    """
+    under_review = visible_stations_in(round_).where(Station.state.in_(PASSES))
+    stations = ticked_rows(under_review, Station.id, MOST_TICKED)
+    if expected_count:
+        stations = [station for station in stations if is_waiting_for_me(station)]
+        if len(stations) != expected_count:
+            raise RuleBroken("等您审核的申报有变动，请看过再办。")
+    if not stations:
+        raise RuleBroken("没有勾选站点。")
+    for station in stations:
+        require("screen_station" if station.state is StationState.REVIEWED else "review_station", station)
+    return stations
 
 
 def whole_stations(person: Person) -> Select[Station]:
@@ -204,121 +160,51 @@ def whole_stations(person: Person) -> Select[Station]:
     )
 
 
-def self_totals(stations: Sequence[Station]) -> Mapping[int, Any]:
-    """Return sum (`total`) and number (`filled`) of the self-scores by station id."""
-    inapplicable = select(Inapplicable.station_id).where(
-        Inapplicable.station_id == SelfMark.station_id, Inapplicable.indicator_id == SelfMark.indicator_id
-    )
-    totals = (
-        select(SelfMark.station_id, func.count().label("filled"), func.sum(SelfMark.points).label("total"))
-        .where(
-            SelfMark.station_id.in_([station.id for station in stations]),
-            SelfMark.points.is_not(None),
-            ~inapplicable.exists(),
-        )
-        .group_by(SelfMark.station_id)
-    )
-    return {row.station_id: row for row in db.session.execute(totals)}
-
-
-@dataclass(frozen=True)
-class ApplicationHeading:
-    """一级指标. `filled`, `missing`: number of indicators with and without a self-score."""
-
-    number: int
-    title: str
-    indicators: list[Indicator]
-    filled: int
-    missing: int
-    total: Decimal
-
-
-def headings_of(station: Station) -> list[ApplicationHeading]:
-    """Return the headings of the table with the self-scores of the station."""
-    points = {key: mark.points for key, mark in station.self_marks.items() if mark.points is not None}
-    groups = grouped_rows((indicator.heading, indicator) for indicator in judged_indicators(station.round))
-    headings = []
-    for number, (title, indicators) in enumerate(groups.items(), 1):
-        applicable_ids = [indicator.id for indicator in indicators if indicator.id not in station.inapplicable]
-        filled_points = [points[key] for key in applicable_ids if key in points]
-        heading = ApplicationHeading(
-            number=number,
-            title=title,
-            indicators=indicators,
-            filled=len(filled_points),
-            missing=len(applicable_ids) - len(filled_points),
-            total=sum(filled_points, Decimal(0)),
-        )
-        headings.append(heading)
-    return headings
-
-
 def move_station(
     station: Station, to: StationState, *, opinion: str = "", vetoes: Sequence[str] = (), by: Person, at: datetime
 ) -> None:
-    """Change the state of an application by one of the `MOVES`. Raises RuleBroken.
-
-    `vetoes`: reasons for a veto, which are put before the opinion.
-    """
+    """Change the state of an application by one of the `MOVES`. Any `vetoes` are stored before the opinion."""
     _move(station, to, opinion=opinion, vetoes=vetoes, by=by, at=at)
     if station.is_qualified:
         _prepare_admitted(station.round, by=by, at=at)
 
 
 def _prepare_admitted(round_: Round, *, by: Person, at: datetime) -> None:
-    """Register recusals for new stations, and draw their system data if judges already score."""
+    """Register the recusals at newly admitted stations, and fetch their system data if scoring has begun."""
     propose_recusals(round_, by=by, at=at)
     if round_.switches.scores:
         draw_figures(round_, by=by, at=at)
 
 
 def _move(
-    station: Station, to: StationState, opinion: str, *, vetoes: Sequence[str] = (), by: Person, at: datetime
+    station: Station, to: StationState, *, opinion: str, vetoes: Sequence[str] = (), by: Person, at: datetime
 ) -> None:
     opinion = "；".join(filter(None, [*vetoes, opinion.strip()]))
     refuse(too_long(opinion, LONGEST_OPINION, f"情形和意见合起来最多 {LONGEST_OPINION} 个字。"), "opinion")
     move = next((move for move in moves_from(station) if move.to is to), None)
     if move is None:
         raise RuleBroken(f"{station.name}现在是“{station.state.label}”，不能改为“{to.label}”。")
-    refuse(station.round.why_not(f"不能改为“{to.label}”", unless=move.is_in_time(station)))
+    refuse(station.round.why_not(f"不能改为“{to.label}”", unless=move.is_allowed_in(station.round)))
     if move.needs_opinion and not opinion:
         raise RuleBroken("请写明理由，站点会看到。", "opinion")
-    old = station.state
+    old_state = station.state
     station.state = to
     station.bump()
     db.session.add(StationStep(station_id=station.id, state=to, opinion=opinion, by_name=by.name, at=at))
-    record("station.moved", by=by, about=station, old=old.label, new=to.label, opinion=opinion)
-
-
-def moves_from(station: Station) -> list[Move]:
-    return [move for move in MOVES if station.state in move.origins]
+    record("station.moved", by=by, about=station, old=old_state.label, new=to.label, opinion=opinion)
 
 
 def move_many(stations: Sequence[Station], *, is_pass: bool, opinion: str, by: Person, at: datetime) -> str:
-    """Pass applications under review as far as this person may, or send them back. Return a message."""
+    """Approve or return applications under review, and return the message for the page.
+
+    An approval by the office counts for both the village and the town.
+    """
     for station in stations:
-        _move(station, PASSES[station.state] if is_pass else RETURNED, opinion, by=by, at=at)
-        if station.state is REVIEWED and verdict("screen_station", by, station):
-            _move(station, QUALIFIED, opinion, by=by, at=at)
+        next_state = PASSES[station.state] if is_pass else StationState.RETURNED
+        _move(station, next_state, opinion=opinion, by=by, at=at)
+        if station.state is StationState.REVIEWED and verdict("screen_station", by, station):
+            _move(station, StationState.QUALIFIED, opinion=opinion, by=by, at=at)
     if any(station.is_qualified for station in stations):
         _prepare_admitted(stations[0].round, by=by, at=at)
     label = next(move.label for move in MOVES if move.to is stations[0].state)
     return f"{len(stations)} 个站点已{label}。"
-
-
-def subject_of(move: Move, station: Station) -> object:
-    """Return the subject of the right that the move needs: the unit or the station."""
-    return station.unit if move.rule == "apply_for_unit" else station
-
-
-def moves_now(station: Station) -> list[Move]:
-    """Return the moves that this person may make now."""
-    return [
-        move for move in moves_from(station) if move.is_in_time(station) and may(move.rule, subject_of(move, station))
-    ]
-
-
-def is_waiting_for_me(station: Station) -> bool:
-    """Return whether the application waits for a review by this person. The office need not review for a village."""
-    is_for_village = station.state is StationState.APPLIED and may("screen_station", station)
-    return not is_for_village and any(move.to is PASSES.get(station.state) for move in moves_now(station))

@@ -28,10 +28,12 @@ from xiqiao.appraisal.rounds.next_steps import next_step, rare_acts
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import AFTERWARDS
 from xiqiao.appraisal.rules_in_words import rule_sections
+from xiqiao.appraisal.self_scores import self_totals
 from xiqiao.appraisal.settings import OWED_SOON
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
 from xiqiao.appraisal.sheets.queries import indicators_of
-from xiqiao.appraisal.stations import LONGEST_OPINION, is_waiting_for_me, self_totals, visible_stations_in
+from xiqiao.appraisal.station_moves import is_waiting_for_me
+from xiqiao.appraisal.stations import LONGEST_OPINION, visible_stations_in
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -1,0 +1,104 @@
+"""Queries behind the desk items of the appraisal."""
+
+from datetime import date
+
+from sqlalchemy import Select, and_, or_, select
+from sqlalchemy.orm import selectinload
+
+from xiqiao.accounts.roles import LOCAL
+from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
+from xiqiao.appraisal.rounds.models import Recusal
+from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_to_settle
+from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
+from xiqiao.appraisal.settings import STATION_NEWS
+from xiqiao.appraisal.sheets.models import ScoreSheet
+from xiqiao.appraisal.sheets.queries import is_handed_in, is_to_score
+from xiqiao.appraisal.station_moves import OPEN
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import start_of_day
+from xiqiao.core.statements import Rows
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import is_inside
+from xiqiao.resources.models import Place
+
+
+def owed_sheets(account_id: int) -> Rows:
+    """Select the stations for which a judge owes a sheet, each with its round and the draft, if there is one."""
+    is_own_sheet = and_(ScoreSheet.judge_id == Judge.id, ScoreSheet.station_id == Station.id, ScoreSheet.is_effective)
+    return (
+        select(Round, Station.id, Station.name, ScoreSheet)
+        .join(Judge, Judge.round_id == Round.id)
+        .join(Station, Station.round_id == Round.id)
+        .outerjoin(ScoreSheet, is_own_sheet)
+        .where(
+            Judge.account_id == account_id,
+            Judge.left_at.is_(None),
+            Round.stage.in_(MARKING),
+            is_to_score(),
+            ~is_handed_in(),
+        )
+        .order_by(Round.id, Station.unit_path, Station.id)
+    )
+
+
+def undecided_recusals() -> Rows:
+    """Select the round and the judge of each undecided recusal."""
+    return (
+        select(Round, Judge)
+        .join(Judge, Judge.round_id == Round.id)
+        .join(Recusal, Recusal.judge_id == Judge.id)
+        .join(Recusal.station)
+        .where(Round.stage.in_(UNTIL_CLOSE), is_to_settle())
+        .order_by(Round.id, Recusal.id)
+        .options(selectinload(Round.judges))
+    )
+
+
+def open_applications(account: Person) -> Rows:
+    """Select the applications that this person has to complete or to review."""
+    own_unit_ids = account.own_units(*LOCAL)
+    is_reviewer = is_inside(account.reach("village_reviewer", "secretary"))
+    opinion = select(StationStep.opinion).where(StationStep.station_id == Station.id).order_by(StationStep.id.desc())
+    return (
+        select(
+            Round,
+            Station.id.label("station_id"),
+            Station.name,
+            Station.state,
+            opinion.limit(1).scalar_subquery().label("opinion"),
+        )
+        .join(Station, Station.round_id == Round.id)
+        .join(Station.unit)
+        .where(
+            Round.stage.in_(SCREENING),
+            or_(
+                and_(Station.state.in_(OPEN), Station.unit_id.in_(own_unit_ids)),
+                and_(Station.state == StationState.APPLIED, is_reviewer),
+            ),
+        )
+        .order_by(Round.id, Unit.path, Station.id)
+    )
+
+
+def rounds_with_news(account: Person, on: date) -> Select[Round]:
+    """Select the rounds that are open to this person's places, or that recently published their stars."""
+    since = start_of_day(on - STATION_NEWS)
+    is_own = is_inside(account.reach(*LOCAL))
+    entered_places = select(Station.place_id).where(Station.round_id == Round.id)
+    places = select(Place.id).join(Place.unit).where(is_own, Place.id.not_in(entered_places))
+    stations = entered_places.join(Station.unit).where(is_own, Station.state == StationState.QUALIFIED)
+    is_published = or_(
+        Round.stage == Stage.NOTICE,
+        and_(Round.stage == Stage.DECIDED, Round.stage_since >= since),
+        and_(Round.stage == Stage.DELIBERATING, Round.signed_on >= on - STATION_NEWS),
+    )
+    has_news = or_(and_(Round.stage == Stage.APPLYING, places.exists()), and_(is_published, stations.exists()))
+    return select(Round).where(has_news).order_by(Round.id)
+
+
+def places_with_star_news(account: Person, on: date) -> Select[int]:
+    """Select the ids of places with a recent change of their star, or a deadline for rectification."""
+    since = start_of_day(on - STATION_NEWS)
+    places = select(Station.place_id).join(Station.unit).join(StarChange, StarChange.station_id == Station.id)
+    is_news = or_(StarChange.deadline.is_not(None), StarChange.confirmed_at >= since)
+    return places.where(is_inside(account.reach(*LOCAL)), is_news).distinct().order_by(Station.place_id)

@@ -1,0 +1,71 @@
+"""Readers for the cells of imported lists: self-scores, years and stars."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, ONE_TO_FIVE, STARS
+from xiqiao.appraisal.rubrics.indicators import decimal_of, points_text
+from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
+from xiqiao.core.characters import folded, plain_signs
+from xiqiao.imports import cells
+
+#: Star levels by Chinese numeral.
+NUMERALS = {name[0]: level for level, name in enumerate(STARS) if level} | {"零": 0, "无": 0, "两": 2}
+#: Spellings for places without a star.
+NO_STAR = (
+    "不评星",
+    "未评",
+    "未评星",
+    "未定星",
+    "不定星",
+    "未定级",
+    "不定级",
+    "不予评定",
+    "不予评星",
+    "未达标",
+    STARS[0],
+)
+#: Pattern of the words that may follow a star, as in 五星级党群服务站.
+STATIONS_SUFFIX = "(党群服务|站点|名单|单位|[站点])*"
+#: Pattern of a subheading that gives the star of all stations below it.
+STAR_HEADING = f"^[0-5{''.join(NUMERALS)}]颗?星级?{STATIONS_SUFFIX}$"
+
+
+def read_total(cell: Any) -> cells.Value:
+    """Read the total of a self-score: 92, 92.5, 92.5分."""
+    text = folded(cells.text_of(cell)).removesuffix("分")
+    if not text:
+        return None
+    points = decimal_of(text)
+    if points > FULL_WEIGHT:
+        raise ValueError(f"自评总分最多 {FULL_WEIGHT} 分。")
+    return points_text(points)
+
+
+def read_year(cell: Any) -> cells.Value:
+    """Read a year: 2025, 2025年, 2025年度, 2025.0."""
+    text = re.sub(r"\s|年度?$|\.0$", "", plain_signs(cells.text_of(cell)))
+    if text and not re.fullmatch(r"20\d\d", text):
+        raise ValueError("请写成 2025。")
+    return int(text) if text else None
+
+
+def read_star(cell: Any) -> cells.Value:
+    """Read a star: 五星, 5星级, 5, ★★★★★; 0 for 不评星, 未评, 无."""
+    text = re.sub(rf"\s|\(.*\)$|{STATIONS_SUFFIX}$", "", plain_signs(cells.text_of(cell)))
+    if not text:
+        return None
+    if re.fullmatch(rf"[★☆⭐]{{1,{HIGHEST_STAR}}}", text) and text.strip("☆"):  # ☆☆☆ may mean three or none
+        return len(text.replace("☆", ""))
+    if text in NO_STAR:
+        return 0
+    match = re.fullmatch(rf"([0-{HIGHEST_STAR}{''.join(NUMERALS)}])(?:颗?星级?)?", text)
+    if match is None:
+        raise ValueError(f"请填{ONE_TO_FIVE}；没有评上的填“无”。")
+    return NUMERALS[match[1]] if match[1] in NUMERALS else int(match[1])
+
+
+def star_texts(text: str) -> Sequence[str]:
+    """Split a cell into its values: none if the station did not take part that year, else the text itself."""
+    return [] if re.sub(r"\s", "", text) in ("未参评", "未参加", "未申报", *cells.DASHES) else [text]

@@ -1,0 +1,132 @@
+"""State of one star, derived from the decision of its round and from its later changes."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from xiqiao.appraisal.models import ChangeKind, StarChange, Station
+from xiqiao.appraisal.results.models import Decision
+from xiqiao.appraisal.rounds.rules import LEVELS, LOWEST_STAR
+from xiqiao.core.dates import later
+
+TO_RECHECK = "待年度复核"
+OVERDUE = "整改已逾期"
+#: Changes that begin or end a rectification.
+RECTIFICATION_CHANGES = (ChangeKind.RECTIFY, ChangeKind.RECTIFIED, ChangeKind.DOWNGRADE, ChangeKind.REMOVAL)
+
+
+class StarReminder(NamedTuple):
+    text: str
+    badge_style: str = "warn"
+    deadline: date | None = None
+
+
+@dataclass(frozen=True)
+class StarRecord:
+    """Star of a place from one round, with its later changes in chronological order."""
+
+    station: Station
+    decision: Decision
+    changes: Sequence[StarChange]
+    decided_on: date
+    valid_until: date
+    #: Day on which a later round gave the place a new star; None for the latest record.
+    replaced_on: date | None = None
+
+    @property
+    def version(self) -> int:
+        """Return the version for forms, which grows with each change."""
+        return len(self.changes) + 1
+
+    @property
+    def remaining_changes(self) -> Sequence[StarChange]:
+        """Return the changes that were not withdrawn. Only the last one may still wait for its confirmation."""
+        changes: list[StarChange] = []
+        for change in self.changes:
+            if change.kind is ChangeKind.WITHDRAWAL and not change.is_waiting:
+                changes.pop()
+            else:
+                changes.append(change)
+        return changes
+
+    @property
+    def valid_changes(self) -> Sequence[StarChange]:
+        """Return the changes in force."""
+        return [change for change in self.remaining_changes if not change.is_waiting]
+
+    @property
+    def unconfirmed_change(self) -> StarChange | None:
+        return next((change for change in self.remaining_changes if change.is_waiting), None)
+
+    @property
+    def star(self) -> int:
+        """Return the present star."""
+        return self.valid_changes[-1].star if self.valid_changes else self.decision.decided_star
+
+    def is_held(self, today: date) -> bool:
+        """Return whether there is a valid star, at a place that is in use."""
+        return bool(self.star) and today <= self.valid_until and self.station.place.is_in_use(today)
+
+    @property
+    def deadline(self) -> date | None:
+        """Return the deadline of the open rectification, if there is one."""
+        changes = [change for change in self.valid_changes if change.kind in RECTIFICATION_CHANGES]
+        return changes[-1].deadline if changes else None
+
+    @property
+    def possible_kinds(self) -> list[ChangeKind]:
+        """Return the kinds of changes that can be registered now."""
+        if self.unconfirmed_change:
+            return [ChangeKind.WITHDRAWAL]
+        is_excluded = {
+            ChangeKind.RECTIFIED: not self.deadline,
+            ChangeKind.DOWNGRADE: self.star == LOWEST_STAR,
+            ChangeKind.WITHDRAWAL: not self.remaining_changes,
+        }
+        kinds = ChangeKind if self.star else (ChangeKind.CORRECTION, ChangeKind.WITHDRAWAL)
+        return [kind for kind in kinds if not is_excluded.get(kind)]
+
+    def possible_levels(self, kind: ChangeKind) -> list[int]:
+        """Return the levels that can be chosen: any other one for a correction, else the lower ones."""
+        if kind is ChangeKind.CORRECTION:
+            return [level for level in LEVELS if level != self.star]
+        return [level for level in LEVELS if level < self.star]
+
+    def due_change(self, today: date) -> ChangeKind | None:
+        """Return the change that the office should register now."""
+        if self.deadline:
+            return ChangeKind.RECTIFIED
+        return ChangeKind.RECHECK if self.is_recheck_due(today) else None
+
+    def is_recheck_due(self, today: date) -> bool:
+        """Return whether a valid star was last checked, or else decided, more than a year ago."""
+        if not self.star or self.replaced_on or today > self.valid_until:
+            return False
+        rechecks = [change.since for change in self.valid_changes if change.kind is ChangeKind.RECHECK]
+        return today > last_day(max(rechecks, default=self.decided_on), years=1)
+
+    def is_overdue(self, today: date) -> bool:
+        return self.deadline is not None and self.deadline < today
+
+    def reminders(self, today: date) -> Iterator[StarReminder]:
+        if self.replaced_on:
+            return
+        if self.unconfirmed_change:
+            yield StarReminder(f"{self.unconfirmed_change.kind.label}待复核")
+        if not self.star:
+            return
+        if today > self.valid_until:
+            yield StarReminder("已过有效期")
+        if self.is_recheck_due(today):
+            yield StarReminder(TO_RECHECK)
+        if self.is_overdue(today):
+            yield StarReminder(OVERDUE, badge_style="bad", deadline=self.deadline)
+        elif self.deadline:
+            yield StarReminder("正在整改", deadline=self.deadline)
+
+
+def last_day(since: date, *, years: int) -> date:
+    """Return the last day of a period of years. A period from 29 February lasts until the end of February."""
+    same_day = later(since, years=years)
+    return same_day if same_day.day < since.day else same_day - timedelta(days=1)

@@ -1,0 +1,83 @@
+"""State machine of an application (申报): its transitions, and who may make them in which stage."""
+
+from typing import NamedTuple
+
+from xiqiao.appraisal.models import Round, Station, StationState
+from xiqiao.core.authority import may
+from xiqiao.organisation.models import Unit
+
+#: Short names for the table of `MOVES`, in the order of the enum.
+DRAFT, APPLIED, REVIEWED, RETURNED, QUALIFIED, REJECTED, WITHDRAWN, LEFT = StationState
+#: States in which the unit can change its application.
+OPEN = (DRAFT, RETURNED)
+#: States of stations that do not take part.
+OUT = (LEFT, REJECTED, WITHDRAWN)
+
+
+class Move(NamedTuple):
+    """Transition from one state of an application to another."""
+
+    #: Value that its button posts.
+    act: str
+    label: str
+    button_style: str
+    origins: tuple[StationState, ...]
+    to: StationState
+    #: Name of the authorisation rule.
+    rule: str
+    needs_opinion: bool = False
+    #: Whether the move belongs to the stages without applications (`Round.admits_directly`).
+    while_scoring: bool = False
+
+    def is_allowed_in(self, round_: Round) -> bool:
+        """Return whether the stage of the round allows the move."""
+        if self.act == "admit":
+            return round_.takes_stations
+        return round_.admits_directly if self.while_scoring else round_.switches.screens
+
+    def subject(self, station: Station) -> Unit | Station:
+        """Return the object that the authorisation rule checks."""
+        return station.unit if self.rule == "apply_for_unit" else station
+
+
+#: "return" occurs twice, because the village and the town need different rights for it.
+MOVES = (
+    Move("apply", "提交申报", "primary", (DRAFT, RETURNED), APPLIED, "apply_for_unit"),
+    Move("review", "通过，报镇初审", "primary", (APPLIED,), REVIEWED, "review_station"),
+    Move("qualify", "通过，参评", "primary", (REVIEWED,), QUALIFIED, "screen_station"),
+    Move("return", "退回补正", "plain", (APPLIED,), RETURNED, "review_station", needs_opinion=True),
+    Move("return", "退回补正", "plain", (REVIEWED,), RETURNED, "screen_station", needs_opinion=True),
+    Move("reject", "不予参评", "danger", (REVIEWED,), REJECTED, "screen_station", needs_opinion=True),
+    Move(
+        "recall", "撤销决定，重新初审", "plain", (QUALIFIED, REJECTED), REVIEWED, "screen_station", needs_opinion=True
+    ),
+    Move("leave", "退出参评", "danger", (QUALIFIED,), LEFT, "screen_station", needs_opinion=True, while_scoring=True),
+    Move("return_to", "恢复参评", "plain", OUT, QUALIFIED, "screen_station", needs_opinion=True, while_scoring=True),
+    Move("admit", "直接参评", "plain", (DRAFT,), QUALIFIED, "screen_station"),
+    Move("withdraw", "撤回申报", "plain", (DRAFT, APPLIED, RETURNED), WITHDRAWN, "apply_for_unit"),
+    Move("again", "重新申报", "plain", (WITHDRAWN,), DRAFT, "apply_for_unit"),
+)
+#: Next state of an application under review when the reviewer approves it.
+PASSES = {APPLIED: REVIEWED, REVIEWED: QUALIFIED}
+
+
+def moves_from(station: Station) -> list[Move]:
+    return [move for move in MOVES if station.state in move.origins]
+
+
+def moves_now(station: Station) -> list[Move]:
+    """Return the moves that this person may make now."""
+    return [
+        move
+        for move in moves_from(station)
+        if move.is_allowed_in(station.round) and may(move.rule, move.subject(station))
+    ]
+
+
+def is_waiting_for_me(station: Station) -> bool:
+    """Return whether the application awaits this person's review.
+
+    The office may review in place of a village, but is not expected to.
+    """
+    is_for_village = station.state is StationState.APPLIED and may("screen_station", station)
+    return not is_for_village and any(move.to is PASSES.get(station.state) for move in moves_now(station))
