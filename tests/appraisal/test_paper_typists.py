@@ -9,7 +9,7 @@ from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge, dismiss_judge, reinstate_judge
-from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
+from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal, take_back_absence
 from xiqiao.appraisal.sheets.paper_sheets import sheets_under_way
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
@@ -54,6 +54,9 @@ def test_each_action_about_that_judge_is_for_another_person(round_, stations):
     ):
         with refused("您录入过评委b的纸质评分表，这件事要由另一个人办理"):
             action()
+    note_absence(judge, second, "没有到", **office(A))
+    with refused("另一个人"):
+        take_back_absence(judge, second, by=account("lin"))
     again = reopen_sheet(sheet, "看不清", **office(A))
     assert sheets_under_way(round_) == [], "its copies belong to the former sheet"
     with refused("另一个人"):

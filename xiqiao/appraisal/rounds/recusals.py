@@ -205,5 +205,6 @@ def take_back_absence(judge: Judge, station: Station, *, by: Person) -> None:
     absence = db.session.get(Absence, (judge.id, station.id))
     if absence is None:
         raise RuleBroken(f"{judge.name}在{station.name}没有登记未到站。")
+    refuse_typist(judge, by)
     db.session.delete(absence)
     record("judge.present", by=by, about=judge.reference, unit_path=station.unit_path, station=station.name)
