@@ -184,3 +184,10 @@ def test_teams_are_made_again_without_a_judge_who_was_recused_since(context):
     assert "请重新分组" in "".join(blockers(round_))
     assign_teams(round_, judged_stations(round_), 3, **office())
     assert blockers(round_) == []
+
+
+def test_nobody_is_added_to_a_team_after_the_teams_were_dissolved(context):
+    round_, (first, *_) = divided(Stage.SCREENING)
+    dissolve_teams(round_, **office())
+    with refused("本来就评"):
+        add_to_team(round_.judges[0], first, "一人生病", **office())

@@ -111,7 +111,7 @@ def dissolve_teams(round_: Round, *, by: Person, at: datetime) -> None:
 def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: datetime) -> None:
     """Add a judge to the team of a station, for example in place of one who left."""
     refuse_late(judge.round)
-    if db.session.get(Assignment, (judge.id, station.id)):
+    if judge.round.judges_each is None or db.session.get(Assignment, (judge.id, station.id)):
         raise RuleBroken(f"{judge.name}本来就评{station.name}。", "judge_id")
     if reason_aside := reasons_aside(judge.round).get(station.id, {}).get(judge.id):
         raise RuleBroken(f"{judge.name}在{station.name}{ASIDE[reason_aside]}，不能加派。", "judge_id")
