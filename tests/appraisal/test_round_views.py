@@ -87,6 +87,12 @@ class TestPlanning:
         assert "安全责任事故" in round_.vetoes
         assert round_.title == f"{year_to_judge(today())}年经济社党群服务站星级评定"
 
+    @pytest.mark.parametrize("title", ["二〇二三年度星级评定", "落实〔2019〕3号文2023年评定"])
+    def test_takes_the_year_from_the_title(self, lin, in_db, title):
+        assert new_round(lin, title=title, since="", until="").status == 303
+        round_ = stored(in_db)
+        assert (round_.year, str(round_.until)) == (2023, "2023-12-31")
+
     def test_takes_stars_quotas_and_ties_as_rows(self, lin, in_db):
         in_db(lambda: rubric_made().id)
         assert "“99”不在指标表里" in new_round(lin, tie_1="indicators", numbers_1="99")

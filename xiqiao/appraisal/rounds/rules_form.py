@@ -16,6 +16,7 @@ from xiqiao.appraisal.rounds.rules import LEVELS, STARS, AtTheEdge, Averaging, B
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.fields import DayField, LinesField, choices, enum_field, number_field, text_field
 from xiqiao.core.forms import Form
+from xiqiao.imports.day_cells import year_in
 
 #: Tie-breaking steps in the form.
 STEPS = (1, 2, 3, 4)
@@ -59,9 +60,8 @@ class RulesForm(Form):
         return any(self[field.short_name].errors for field in RulesForm(formdata=None))
 
     def write_into(self, round_: Round) -> None:
-        """Set title, period and rules of the round. Its year stays if the title names none."""
-        if match := re.search(r"20\d\d", self.title.data):
-            round_.year = int(match[0])
+        """Set the title, period and rules of the round, and its year if the title names exactly one."""
+        round_.year = year_in(self.title.data) or round_.year
         round_.title = self.title.data
         round_.is_short = not self.applies.data
         round_.since = self.since.data or date(round_.year, 1, 1)
