@@ -21,8 +21,9 @@ from tests.appraisal.rounds import (
 )
 from tests.once import told_once
 from xiqiao.appraisal.rounds.panel import appoint_judge, dismiss_judge, name_chair, reinstate_judge
-from xiqiao.appraisal.rounds.queries import appointable, seats_of
+from xiqiao.appraisal.rounds.queries import appointable_accounts
 from xiqiao.appraisal.rounds.recusals import note_absence, take_back_absence
+from xiqiao.appraisal.rounds.seats import seats_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back
 from xiqiao.core.clock import now, today
@@ -52,11 +53,11 @@ class TestAppointing:
 
     def test_offers_those_who_hold_it_and_sit_not_yet(self, context):
         round_ = planned()
-        assert [account.login for account in appointable(round_, today())] == ["gu"]
-        assert appointable(round_, today() - timedelta(days=4000)) == []
+        assert [account.login for account in appointable_accounts(round_, today())] == ["gu"]
+        assert appointable_accounts(round_, today() - timedelta(days=4000)) == []
         gu = account("gu")
         gu.disabled_at, gu.disabled_reason = now(), "调离"
-        assert appointable(round_, today()) == []
+        assert appointable_accounts(round_, today()) == []
 
     def test_a_new_chair_follows_the_old_one(self, context):
         round_ = planned()

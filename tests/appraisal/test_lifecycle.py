@@ -27,16 +27,9 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from xiqiao.appraisal.models import StationState
+from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
-from xiqiao.appraisal.rounds.lifecycle import (
-    advance,
-    go_back,
-    new_round,
-    plan_round,
-    resume_round,
-    stop_round,
-    year_to_judge,
-)
+from xiqiao.appraisal.rounds.lifecycle import advance, go_back, new_round, plan_round, resume_round, stop_round
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric, table_warnings

@@ -25,10 +25,11 @@ from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.rounds.judge_relations import Relation, relation_to
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
-from xiqiao.appraisal.rounds.queries import Seats, seats_of
-from xiqiao.appraisal.rounds.recusals import Relation, propose_recusals, relation_to
+from xiqiao.appraisal.rounds.recusals import propose_recusals
+from xiqiao.appraisal.rounds.seats import Seats, seats_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -20,7 +20,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.rounds.lifecycle import year_to_judge
+from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.rules import Basis, Tie, TieStep
 from xiqiao.appraisal.rounds.stages import Stage

@@ -11,7 +11,7 @@ from tests.appraisal.short import TABLE, chosen, file_of, hand_in, last_round, p
 from tests.visitor import Answer
 from xiqiao.appraisal.models import Judge, Station, StationState
 from xiqiao.appraisal.rounds import begin_page, next_steps
-from xiqiao.appraisal.rounds.lifecycle import last_choice, year_to_judge
+from xiqiao.appraisal.rounds.begin_defaults import last_choice, year_to_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind

@@ -24,7 +24,8 @@ from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.panel import appoint_judge
-from xiqiao.appraisal.rounds.queries import Seats, judged_stations, seats_of, teams_of
+from xiqiao.appraisal.rounds.queries import judged_stations, teams_of
+from xiqiao.appraisal.rounds.seats import Seats, seats_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.teams import add_to_team, assign_teams, dissolve_teams, is_connected, make_teams
 from xiqiao.appraisal.sheets.progress import progress_of

@@ -41,7 +41,7 @@ def self_marks_form(indicators: Sequence[Indicator], stored_values: SimpleNamesp
 
 
 def stored_self_marks(station: Station, indicators: Sequence[Indicator]) -> SimpleNamespace:
-    """Return the stored self-scores by the fields of the form."""
+    """Return the stored self-scores as an object whose attributes are named like the form fields."""
     values: dict[str, Any] = {"version": station.version}
     for indicator in indicators:
         points, note = self_score(station, indicator)

@@ -134,7 +134,7 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
     """Yield the rounds that this person's places can still enter, and those that recently gave them stars."""
     unit_paths = tuple(account.reach(*LOCAL))
     for round_ in db.session.scalars(rounds_with_news(account, today())).all():
-        title = short_title(round_.title)
+        round_title = short_title(round_.title)
         until = planned_end(round_)
         if round_.stage is Stage.APPLYING:
             names = [place.name for place in places_to_enter(round_) if place.unit.path.startswith(unit_paths)]
@@ -143,11 +143,10 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
                 url = url_for("station.enter", round_id=round_.id)
                 yield appraisal_todo(subject, detail=_round_text(round_, names), action="去申报", url=url, due=until)
         elif round_.stage is not Stage.NOTICE:
-            yield appraisal_todo(
-                "星级评好了", detail=title, action="看星级", url=url_for("round.show", round_id=round_.id)
-            )
+            url = url_for("round.show", round_id=round_.id)
+            yield appraisal_todo("星级评好了", detail=round_title, action="看星级", url=url)
         elif until and until >= today():
-            detail = f"{title}。有异议的在{short_day(until)}前提出"
+            detail = f"{round_title}。有异议的在{short_day(until)}前提出"
             url = url_for("publication.show", round_id=round_.id)
             yield appraisal_todo("星级正在公示", detail=detail, action="去查看", url=url, due=until)
 
@@ -208,8 +207,8 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
 
 def _signature_items(account: Account) -> Iterator[TodoItem]:
     """Yield the signatures and changes of stars to confirm, except those that this person prepared."""
-    prepared = select(SignOff.round_id).where(SignOff.confirmed_at.is_(None))
-    rounds = select(Round).where(Round.stage.in_(REVIEWING), Round.id.in_(prepared)).order_by(Round.id)
+    prepared_round_ids = select(SignOff.round_id).where(SignOff.confirmed_at.is_(None))
+    rounds = select(Round).where(Round.stage.in_(REVIEWING), Round.id.in_(prepared_round_ids)).order_by(Round.id)
     for round_ in db.session.scalars(rounds):
         for step in MEETINGS:
             sign_off = waiting_sign_off(round_, step)

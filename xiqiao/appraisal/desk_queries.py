@@ -8,7 +8,7 @@ from sqlalchemy.orm import selectinload
 from xiqiao.accounts.roles import LOCAL
 from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.models import Recusal
-from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_to_settle
+from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_undecided_recusal
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sheets.models import ScoreSheet
@@ -48,7 +48,7 @@ def undecided_recusals() -> Rows:
         .join(Judge, Judge.round_id == Round.id)
         .join(Recusal, Recusal.judge_id == Judge.id)
         .join(Recusal.station)
-        .where(Round.stage.in_(UNTIL_CLOSE), is_to_settle())
+        .where(Round.stage.in_(UNTIL_CLOSE), is_undecided_recusal())
         .order_by(Round.id, Recusal.id)
         .options(selectinload(Round.judges))
     )

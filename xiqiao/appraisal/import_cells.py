@@ -33,7 +33,7 @@ STAR_HEADING = f"^[0-5{''.join(NUMERALS)}]颗?星级?{STATIONS_SUFFIX}$"
 
 
 def read_total(cell: Any) -> cells.Value:
-    """Read the total of a self-score: 92, 92.5, 92.5分."""
+    """Read a total self-score, written as 92, 92.5 or 92.5分."""
     text = folded(cells.text_of(cell)).removesuffix("分")
     if not text:
         return None
@@ -44,7 +44,7 @@ def read_total(cell: Any) -> cells.Value:
 
 
 def read_year(cell: Any) -> cells.Value:
-    """Read a year: 2025, 2025年, 2025年度, 2025.0."""
+    """Read a year, written as 2025, 2025年, 2025年度 or 2025.0."""
     text = re.sub(r"\s|年度?$|\.0$", "", plain_signs(cells.text_of(cell)))
     if text and not re.fullmatch(r"20\d\d", text):
         raise ValueError("请写成 2025。")
@@ -52,7 +52,7 @@ def read_year(cell: Any) -> cells.Value:
 
 
 def read_star(cell: Any) -> cells.Value:
-    """Read a star: 五星, 5星级, 5, ★★★★★; 0 for 不评星, 未评, 无."""
+    """Read a star level, written as 五星, 5星级, 5 or ★★★★★. Texts such as 未评 and 无 give level 0."""
     text = re.sub(rf"\s|\(.*\)$|{STATIONS_SUFFIX}$", "", plain_signs(cells.text_of(cell)))
     if not text:
         return None

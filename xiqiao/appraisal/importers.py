@@ -107,7 +107,7 @@ class StarHistoryImporter(ModelImporter):
     )  # fmt: skip
 
     def likely_year(self, today: date) -> int:
-        """Return last year, since rounds of this year are held in this program."""
+        """Propose last year, since this year's stars come from rounds in this program."""
         return today.year - 1
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Mapped, attribute_keyed_dict, mapped_column, relation
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, RoundRules, as_plain, rules_from
-from xiqiao.appraisal.rounds.stages import SWITCHES, Stage, Switches
+from xiqiao.appraisal.rounds.stages import FINISHED, SWITCHES, Stage, Switches
 from xiqiao.appraisal.rubrics.indicators import LONGEST_ENTRY
 from xiqiao.appraisal.rubrics.models import Category, Indicator, Points, RubricVersion
 from xiqiao.core.db import NUMBERS_ONCE, Base, Labelled, Model, Reference, Versioned, link_table
@@ -22,7 +22,7 @@ from xiqiao.files.models import File
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
-#: Condition of the unique index of titles: a new round may take the title of a stopped one.
+#: Titles are only unique among rounds that are not stopped.
 IS_NOT_STOPPED = text("stage <> 'stopped'")
 
 
@@ -121,7 +121,7 @@ class Round(Model, Versioned):
 
     @property
     def reached(self) -> Stage:
-        """Return the present stage, or the last one before the round was stopped."""
+        """Return the current stage or, for a stopped round, the stage in which it was stopped."""
         return Stage(self.stopped_in) if self.stopped_in else self.stage
 
     @property
@@ -137,6 +137,10 @@ class Round(Model, Versioned):
     def is_signed(self) -> bool:
         """Return whether the round ended with a signed list, without a 公示."""
         return self.signed_on is not None and self.stage is Stage.DELIBERATING
+
+    @property
+    def is_finished(self) -> bool:
+        return self.stage in FINISHED or self.is_signed
 
     @property
     def switches(self) -> Switches:

@@ -31,7 +31,7 @@ def init_appraisal(app: Flask) -> None:
 
 
 def short_title(title: str) -> str:
-    """Shorten a title: 2026年经济社站 for 2026年经济社党群服务站星级评定."""
+    """Shorten a title, for example 2026年经济社党群服务站星级评定 to 2026年经济社站."""
     shortened = re.sub("党群服务|星级评定|党建(?=主题园区)", "", title)
     return shortened if shortened.strip("0123456789年") else title
 
@@ -111,7 +111,7 @@ def _star_sentences(rules: RoundRules) -> Iterator[str]:
 
 
 def star_words(star: Star, rules: RoundRules) -> str:
-    """Return the conditions of a star: 五星：90 分以上，名额 2 个."""
+    """Return the conditions of a star level as text, for example "五星：90 分以上，名额 2 个"."""
     conditions = []
     if rules.asks_threshold and star.threshold is not None:
         conditions.append(f"{points_text(star.threshold)} 分以上")

@@ -61,11 +61,10 @@ class StarRecord:
 
     @property
     def star(self) -> int:
-        """Return the present star."""
         return self.valid_changes[-1].star if self.valid_changes else self.decision.decided_star
 
     def is_held(self, today: date) -> bool:
-        """Return whether there is a valid star, at a place that is in use."""
+        """Return whether the place has a star that has not expired, and is still in use."""
         return bool(self.star) and today <= self.valid_until and self.station.place.is_in_use(today)
 
     @property

@@ -74,7 +74,7 @@ def index() -> Response:
 
 @papers_at(stars, "/list", "xlsx")
 def town_list(form: str) -> Response:
-    """Print 全镇星级名单, or send it as a workbook."""
+    """Show 全镇星级名单 for printing, or send it as a workbook if `form` is "xlsx"."""
     require("list_rounds")
     name = "全镇星级名单"
     table = town_table(today())

@@ -77,7 +77,7 @@ def _last_decisions(station_ids: Sequence[int]) -> dict[int, Decision]:
 
 
 def _decided_on(round_: Round) -> date:
-    """Return the day of the decision, or of the signatures if a short round had no notice."""
+    """Return the day on which the stars took effect: that of the decision, else that of the signed list."""
     if round_.signed_on and round_.stage is not Stage.DECIDED:
         return round_.signed_on
     return local(round_.stage_since).date()
@@ -182,10 +182,7 @@ def confirm_change(station: Station, change_id: int, *, by: Person, at: datetime
 
 
 def present_record(station: Station) -> StarRecord:
-    """Return the star of a station if it can still change.
-
-    Raises RuleBroken if its round is not decided, or a later round replaced the star.
-    """
+    """Return the star record of a station. Raises RuleBroken if there is none, or a later round replaced it."""
     star_record = next((record for record in star_records(station.place_id) if record.station.id == station.id), None)
     if star_record is None:
         raise RuleBroken("这一轮还没有定级。")

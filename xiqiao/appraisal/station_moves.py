@@ -6,8 +6,15 @@ from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.core.authority import may
 from xiqiao.organisation.models import Unit
 
-#: Short names for the table of `MOVES`, in the order of the enum.
-DRAFT, APPLIED, REVIEWED, RETURNED, QUALIFIED, REJECTED, WITHDRAWN, LEFT = StationState
+DRAFT = StationState.DRAFT
+APPLIED = StationState.APPLIED
+REVIEWED = StationState.REVIEWED
+RETURNED = StationState.RETURNED
+QUALIFIED = StationState.QUALIFIED
+REJECTED = StationState.REJECTED
+WITHDRAWN = StationState.WITHDRAWN
+LEFT = StationState.LEFT
+
 #: States in which the unit can change its application.
 OPEN = (DRAFT, RETURNED)
 #: States of stations that do not take part.
@@ -79,5 +86,5 @@ def is_waiting_for_me(station: Station) -> bool:
 
     The office may review in place of a village, but is not expected to.
     """
-    is_for_village = station.state is StationState.APPLIED and may("screen_station", station)
+    is_for_village = station.state is APPLIED and may("screen_station", station)
     return not is_for_village and any(move.to is PASSES.get(station.state) for move in moves_now(station))

@@ -1,1 +1,1 @@
-"""一轮评定: how it counts, the stages it goes through, and what each stage allows."""
+"""一轮评定: the rules, stages and panel of a round."""

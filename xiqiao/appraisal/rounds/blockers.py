@@ -8,7 +8,8 @@ from sqlalchemy import exists, func, select
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.results.sign_offs import content_blockers, signing_blockers, step_to_sign
 from xiqiao.appraisal.rounds.models import Recusal
-from xiqiao.appraisal.rounds.queries import is_to_settle, thin_stations
+from xiqiao.appraisal.rounds.queries import is_undecided_recusal
+from xiqiao.appraisal.rounds.seats import understaffed_stations
 from xiqiao.appraisal.rounds.stages import Blocker, Stage
 from xiqiao.appraisal.sheets.progress import incomplete_sheets, progress_of
 from xiqiao.core import clock
@@ -17,7 +18,7 @@ from xiqiao.core.text import first_names
 
 
 def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
-    """Return what has to be done before the next stage."""
+    """Return the reasons why the next stage cannot begin yet."""
     if step := step_to_sign(round_):
         return [*content_blockers(round_, today or clock.today()), *signing_blockers(round_, step)]
     check = {
@@ -30,67 +31,66 @@ def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
 
 
 def warnings(round_: Round) -> list[str]:
-    """Warn of stations that would get no score. Once the next stage has begun, it is too late for them."""
+    """Warn about stations that will get no score if the next stage begins now."""
     sentences = []
     if round_.stage is Stage.SCREENING:
         drafts = select(Station.name).where(Station.round_id == round_.id, Station.state == StationState.DRAFT)
         if names := db.session.scalars(drafts.order_by(Station.unit_path, Station.id)).all():
             sentences.append(f"{first_names(names)}的申报还是草稿，评分开始以前没有提交的不参评。")
     least = round_.rules.smallest_panel
-    if Stage.SCORING in (round_.stage, round_.next_stage) and (thin := thin_stations(round_, least)):
-        sentences.append(f"{first_names(thin)}的评委不足 {least} 名，不出分。可以聘请或者加派评委。")
+    if Stage.SCORING in (round_.stage, round_.next_stage) and (names := understaffed_stations(round_, least)):
+        sentences.append(f"{first_names(names)}的评委不足 {least} 名，不出分。可以聘请或者加派评委。")
     return sentences
 
 
 def _opening_blockers(round_: Round) -> Iterator[Blocker]:
-    """Yield that the table is missing. A short round also needs its stations and judges."""
     if round_.is_short:
         yield from _scoring_blockers(round_)
     if round_.rubric_id is None:
-        yield Blocker("还没有选指标表。", "rules")
+        yield Blocker("还没有选指标表。", part="rules")
 
 
 def _screening_blockers(round_: Round) -> Iterator[Blocker]:
-    applied = exists().where(Station.round_id == round_.id, Station.state != StationState.WITHDRAWN)
-    if not db.session.scalar(select(applied)):
-        yield Blocker("还没有站点申报。", "stations")
+    has_application = exists().where(Station.round_id == round_.id, Station.state != StationState.WITHDRAWN)
+    if not db.session.scalar(select(has_application)):
+        yield Blocker("还没有站点申报。", part="stations")
 
 
 def _scoring_blockers(round_: Round) -> Iterator[Blocker]:
-    """Yield missing stations and judges, and open applications and recusals."""
     query = select(Station.state, func.count()).where(Station.round_id == round_.id).group_by(Station.state)
     counts = dict(db.session.execute(query).all())
     if not counts.get(StationState.QUALIFIED):
-        yield Blocker("还没有参评的站点。", "stations")
+        yield Blocker("还没有参评的站点。", part="stations")
     for state in (StationState.APPLIED, StationState.REVIEWED, StationState.RETURNED):
         if count := counts.get(state):
-            yield Blocker(f"还有 {count} 个站点的申报在“{state.label}”。", "stations")
+            yield Blocker(f"还有 {count} 个站点的申报在“{state.label}”。", part="stations")
     judges = round_.active_judges
     if len(judges) < round_.rules.smallest_panel:
-        yield Blocker(f"评委有 {len(judges)} 人，至少要 {round_.rules.smallest_panel} 人。", "panel")
-    if round_.judges_each and (thin := thin_stations(round_, round_.judges_each)):
-        shortage = f"{first_names(thin)}的评委不足 {round_.judges_each} 名"
-        yield Blocker(f"分组以后站点、评委或回避有了变化，{shortage}，请重新分组。", "teams")
+        yield Blocker(f"评委有 {len(judges)} 人，至少要 {round_.rules.smallest_panel} 人。", part="panel")
+    if round_.judges_each and (names := understaffed_stations(round_, round_.judges_each)):
+        shortage = f"{first_names(names)}的评委不足 {round_.judges_each} 名"
+        yield Blocker(f"分组以后站点、评委或回避有了变化，{shortage}，请重新分组。", part="teams")
     yield from _open_recusals(round_)
 
 
 def _open_recusals(round_: Round) -> Iterator[Blocker]:
     query = select(func.count()).select_from(Recusal).join(Recusal.judge).join(Recusal.station)
-    if count := db.session.scalar(query.where(Judge.round_id == round_.id, is_to_settle())):
-        yield Blocker(f"还有 {count} 项回避没有认定。", "panel")
+    if count := db.session.scalar(query.where(Judge.round_id == round_.id, is_undecided_recusal())):
+        yield Blocker(f"还有 {count} 项回避没有认定。", part="panel")
 
 
 def _closing_blockers(round_: Round) -> Iterator[Blocker]:
-    """Yield missing and incomplete sheets, missing shared marks and open recusals."""
     progress = progress_of(round_)
     if progress.owed:
-        people = "、".join(f"{judge.name} {len(stations)}" for judge, stations in progress.owed)
-        yield Blocker(f"还差 {progress.missing} 张评分表：{people}。没有到站的请登记未到站。", "sheets")
+        owed_text = "、".join(f"{judge.name} {len(stations)}" for judge, stations in progress.owed)
+        yield Blocker(f"还差 {progress.missing} 张评分表：{owed_text}。没有到站的请登记未到站。", part="sheets")
     for fault in incomplete_sheets(round_):
-        yield Blocker(fault, "sheets")
+        yield Blocker(fault, part="sheets")
     if progress.uncollected:
-        names = "、".join(f"{station.name} {count}" for station, count in progress.uncollected.items())
-        yield Blocker(f"还差 {sum(progress.uncollected.values())} 项集体采集：{names}。", "shared_marks")
+        uncollected_text = "、".join(f"{station.name} {count}" for station, count in progress.uncollected.items())
+        yield Blocker(
+            f"还差 {sum(progress.uncollected.values())} 项集体采集：{uncollected_text}。", part="shared_marks"
+        )
     if progress.undrawn:
-        yield Blocker("系统数据还没有提取。", "shared_marks")
+        yield Blocker("系统数据还没有提取。", part="shared_marks")
     yield from _open_recusals(round_)

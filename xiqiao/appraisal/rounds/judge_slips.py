@@ -1,10 +1,11 @@
-"""评委条: a code with which a judge without an account opens the sheets of one round, and nothing else.
+"""评委条: a code with which a judge without an account opens the sheets of one round.
 
-The judge gets a guest account without role and password. The code works on one device. It ends with the round, unless a
-sheet is returned, and when the judge leaves or the slip is voided.
+The judge gets a guest account without role or password. The code works on one device, until the slip is voided, the
+judge leaves, or the round no longer accepts marks from the judge.
 """
 
 import secrets
+from collections.abc import Sequence
 from datetime import datetime
 
 from sqlalchemy import select
@@ -30,7 +31,7 @@ PURPOSE = "judge-slip"
 
 
 def appoint_guest(round_: Round, name: str, unit: Unit | None, *, reason: str = "", by: Person, at: datetime) -> Judge:
-    """Appoint a judge without an account. `unit`: the judge belongs there, and does not score its stations."""
+    """Appoint a judge without an account. Two judges may only share a name if their units differ."""
     namesake = next((judge for judge in round_.active_judges if judge.name == name), None)
     if namesake and (unit is None or namesake.account.unit in (None, unit)):
         raise RuleBroken(f"{name}已经在评委里了。")
@@ -39,7 +40,7 @@ def appoint_guest(round_: Round, name: str, unit: Unit | None, *, reason: str = 
 
 
 def slips_of(round_: Round) -> dict[int, JudgeSlip | None]:
-    """Return the valid slip of each judge who needs one, by judge id; None if it is missing."""
+    """Map the id of each active guest judge to their valid slip, or to None if they have none."""
     judge_ids = [judge.id for judge in round_.active_judges if judge.account.is_guest]
     query = select(JudgeSlip).where(JudgeSlip.judge_id.in_(judge_ids), JudgeSlip.void_at.is_(None))
     slips = {slip.judge_id: slip for slip in db.session.scalars(query.order_by(JudgeSlip.id))}
@@ -55,7 +56,7 @@ def issue_slip(judge: Judge, *, by: Person, at: datetime) -> JudgeSlip:
     if not judge.account.is_guest:
         raise RuleBroken(f"{judge.name}用自己的账号登录，不用评委条。")
     refuse(why_expired(judge))
-    _void(judge, "换发新的", at=at)
+    _void_slips(judge, "换发新的", at=at)
     slip = JudgeSlip(judge_id=judge.id, nonce=new_nonce(), issued_at=at, issued_by_name=by.name)
     db.session.add(slip)
     db.session.flush()
@@ -64,24 +65,27 @@ def issue_slip(judge: Judge, *, by: Person, at: datetime) -> JudgeSlip:
 
 
 def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
-    """Void a slip and end its session. Marks stay."""
-    if not _void(judge, reason, at=at):
+    """Void the judge's slip and sign the judge out. Marks are kept."""
+    if not _valid_slips(judge):
         raise RuleBroken(f"{judge.name}现在没有有效的评委条。")
+    _void_slips(judge, reason, at=at)
     record("judge.slip_voided", by=by, about=judge.reference, round=judge.round.title, reason=reason)
 
 
-def _void(judge: Judge, reason: str, *, at: datetime) -> bool:
+def _valid_slips(judge: Judge) -> Sequence[JudgeSlip]:
     query = select(JudgeSlip).where(JudgeSlip.judge_id == judge.id, JudgeSlip.void_at.is_(None))
-    slips = db.session.scalars(query).all()
-    for slip in slips:
+    return db.session.scalars(query).all()
+
+
+def _void_slips(judge: Judge, reason: str, *, at: datetime) -> None:
+    for slip in _valid_slips(judge):
         slip.void_at = at
         slip.void_reason = reason
     end_sessions(judge.account_id, at)
-    return bool(slips)
 
 
 def why_expired(judge: Judge) -> str | None:
-    """Return why the slips of this judge no longer open any sheet; None while they do."""
+    """Return a refusal if this judge's slips no longer open any sheet."""
     round_ = judge.round
     if not judge.is_active or not judge.account.is_active:
         return "这张评委条已经停用，请问党建办。"
@@ -98,16 +102,16 @@ def _has_returned_sheet(judge: Judge) -> bool:
     return db.session.scalars(query.limit(1)).first() is not None
 
 
-def slip_of(code: str) -> JudgeSlip | None:
+def slip_for_code(code: str) -> JudgeSlip | None:
     slip_id = id_in(code)
-    judge = joinedload(JudgeSlip.judge)
-    related = (judge.joinedload(Judge.account).joinedload(Account.unit), judge.joinedload(Judge.round))
-    slip = db.session.get(JudgeSlip, slip_id, options=related) if slip_id else None
-    return slip if slip and is_proved(code, PURPOSE, slip.id, slip.nonce) else None
+    with_judge = joinedload(JudgeSlip.judge)
+    options = (with_judge.joinedload(Judge.account).joinedload(Account.unit), with_judge.joinedload(Judge.round))
+    slip = db.session.get(JudgeSlip, slip_id, options=options) if slip_id else None
+    return slip if slip and is_proved(code, purpose=PURPOSE, key=slip.id, nonce=slip.nonce) else None
 
 
 def why_not_use(slip: JudgeSlip | None) -> str | None:
-    """Return why the slip does not open the sheets on this device; None if it does."""
+    """Return a refusal if the slip cannot open the sheets on this device."""
     if slip is None or slip.void_at:
         return "这张评委条已经作废，请用新的一张，或者问党建办。"
     if slip.used_at and known_device(slip.judge.account) is None:
@@ -116,14 +120,7 @@ def why_not_use(slip: JudgeSlip | None) -> str | None:
 
 
 def use_slip(slip: JudgeSlip, *, at: datetime) -> None:
-    """Log the use of a slip that `why_not_use` accepts."""
+    """Record that a slip was used. The caller has checked it with `why_not_use`."""
     judge = slip.judge
     slip.used_at = slip.used_at or at
     record("judge.slip_used", by=judge.account, about=judge.reference, round=judge.round.title, device=device_label())
-
-
-def why_guest_expired(account_id: int) -> str | None:
-    """Return why the guest with this account can no longer open any sheet; None while they can."""
-    seats = select(Judge).where(Judge.account_id == account_id)
-    judge = db.session.scalars(seats.options(joinedload(Judge.round), joinedload(Judge.account))).first()
-    return why_expired(judge) if judge else "您不是评委。"

@@ -1,6 +1,6 @@
 """评审组: appoint and dismiss judges, and name their chair.
 
-The invitations to coming visits follow the panel.
+Each change also updates the invitations to coming visits.
 """
 
 import secrets
@@ -30,6 +30,7 @@ from xiqiao.members.models import Member
 
 #: Stages in which the panel changes freely. While judges score, the pages ask for a reason.
 BEFORE_SCORING = (Stage.PREPARING, Stage.APPLYING, Stage.SCREENING)
+#: Each judge needs a letter as a pseudonym.
 MOST_JUDGES = len(ascii_uppercase)
 
 
@@ -42,32 +43,31 @@ def judges_for(round_: Round, stations: Sequence[Station]) -> list[Judge]:
     return [judge for judge in round_.active_judges if judge.id in judge_ids]
 
 
-def members_for(round_: Round, stations: Sequence[Station], guests: Sequence[int] = ()) -> Sequence[Member]:
-    """Return the members to invite: `guests`, and the judges of these stations who are members."""
-    judges = [judge.account.member_id for judge in judges_for(round_, stations) if judge.account.member_id]
-    members = select(Member).where(Member.id.in_([*guests, *judges]))
-    return db.session.scalars(members.order_by(Member.id)).all()
+def members_for(round_: Round, stations: Sequence[Station], other_member_ids: Sequence[int] = ()) -> Sequence[Member]:
+    """Return the members to invite to a visit: the judges of these stations who are members, and any others."""
+    member_ids = [judge.account.member_id for judge in judges_for(round_, stations) if judge.account.member_id]
+    query = select(Member).where(Member.id.in_([*member_ids, *other_member_ids]))
+    return db.session.scalars(query.order_by(Member.id)).all()
 
 
 def invite_panel_anew(round_: Round, *, by: Person, at: datetime) -> None:
-    """Invite the present judges to each coming day of visits. Other guests stay invited."""
-    judges = {judge.account.member_id for judge in round_.judges}
+    """Invite the present judges to each coming day of visits. Other invitees stay invited."""
+    panel_member_ids = {judge.account.member_id for judge in round_.judges}
     query = visit_days(round_).where(Event.day >= local(at).date(), Event.state != EventState.HELD)
     for day in db.session.scalars(query).unique().all():
-        guests = [guest.id for guest in day.event.invitees if guest.id not in judges]
-        invitees = members_for(round_, [visit.station for visit in day.visits], guests)
+        other_ids = [member.id for member in day.event.invitees if member.id not in panel_member_ids]
+        invitees = members_for(round_, [visit.station for visit in day.visits], other_member_ids=other_ids)
         invite_anew(day.event, invitees, by=by, at=at)
 
 
 def appoint_judge(
     round_: Round, account: Account, *, background: str, is_chair: bool, reason: str = "", by: Person, at: datetime
 ) -> Judge:
-    """Add a judge to the panel. Raises RuleBroken."""
     if any(judge.account_id == account.id for judge in round_.judges):
         raise RuleBroken(f"{account.name}已经是这一轮的评委。", "accounts")
     if len(round_.judges) >= MOST_JUDGES:
         raise RuleBroken(f"评委最多 {MOST_JUDGES} 人。")
-    refuse_late(round_)
+    refuse_after_scoring(round_)
     _refuse_without_role(account, at)
     if has_typed(account.id, round_.judges):
         raise RuleBroken(f"{account.name}录入过这一轮的纸质评分表，看过别人的分数，不能担任评委。", "accounts")
@@ -91,10 +91,10 @@ def _refuse_without_role(account: Account, at: datetime) -> None:
 
 
 def dismiss_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
-    """End the part of a judge. Submitted sheets still count."""
+    """Remove a judge from the panel. Submitted sheets still count."""
     if not judge.is_active:
         raise RuleBroken(f"{judge.name}已经不在评审组里。")
-    refuse_late(judge.round)
+    refuse_after_scoring(judge.round)
     refuse_typist(judge, by)
     judge.left_at = at
     judge.left_reason = reason
@@ -107,7 +107,7 @@ def reinstate_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> N
     round_ = judge.round
     if judge.is_active:
         raise RuleBroken(f"{judge.name}还在评审组里。")
-    refuse_late(round_)
+    refuse_after_scoring(round_)
     refuse_typist(judge, by)
     _refuse_without_role(judge.account, at)
     judge.is_chair = judge.is_chair and not round_.has_chair
@@ -124,19 +124,18 @@ def name_chair(judge: Judge, reason: str = "", *, by: Person) -> None:
     """Make a judge the chair in place of the present one."""
     if not judge.is_active:
         raise RuleBroken(f"{judge.name}已经不在评审组里。")
-    refuse_late(judge.round)
+    refuse_after_scoring(judge.round)
     for panel_judge in judge.round.judges:
         panel_judge.is_chair = panel_judge is judge
     record("judge.chairs", by=by, about=judge.reference, round=judge.round.title, reason=reason)
 
 
-def refuse_late(round_: Round) -> None:
-    """Refuse changes of the panel once results are out."""
+def refuse_after_scoring(round_: Round) -> None:
     refuse(round_.why_not("评审组不能再变", unless=round_.stage in UNTIL_CLOSE))
 
 
 def draw_letters(judges: Sequence[Judge]) -> None:
-    """Draw letters by lot for active judges without one, so that they do not tell the order of appointment."""
+    """Give a letter to each active judge without one, by lot, so that it does not reveal the order of appointment."""
     new_judges = [judge for judge in judges if judge.letter is None and judge.is_active]
     used_letters = {judge.letter for judge in judges}
     letters = [letter for letter in ascii_uppercase if letter not in used_letters][: len(new_judges)]

@@ -1,82 +1,34 @@
-"""回避 and 未到站: stations that a judge does not score.
+"""回避 and 未到站: register the stations that a judge does not score."""
 
-The register of members proposes a recusal for judges who belong to the village, hold a post there or visit it with a
-team (驻点直联). Judges declare relatives themselves.
-"""
-
-from collections import defaultdict
-from collections.abc import Collection, Sequence
-from datetime import date, datetime
+from datetime import datetime
 from itertools import product
-from typing import NamedTuple
 
-from sqlalchemy import Row, and_, or_, select
+from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.appraisal.rounds.judge_relations import relation_to, relations_of
 from xiqiao.appraisal.rounds.models import Absence, Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rules_in_words import with_minute
 from xiqiao.appraisal.sheets.queries import effective_sheet, refuse_typist
 from xiqiao.appraisal.sheets.submissions import missing_on
 from xiqiao.audit.record import actor_name, record
-from xiqiao.calendar.models import OUTREACH, Kind
-from xiqiao.calendar.series import Series
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
-from xiqiao.members.models import Member, Post
-from xiqiao.members.queries import posts_on
-from xiqiao.organisation.models import Unit, first_level_of
+from xiqiao.core.text import shortened
 
-
-class Relation(NamedTuple):
-    """Relation of a judge to a unit. `kind`: of the recusal that follows from it; `reason`: in words."""
-
-    unit_path: str
-    reason: str
-    kind: RecusalKind
-
-
-def relations_of(judges: Sequence[Judge], on: date) -> dict[int, list[Relation]]:
-    """Return the units where judges belong, hold a post or visit with a team on that day, by judge id."""
-    relations: dict[int, list[Relation]] = defaultdict(list)
-    judge_ids = {judge.account.member_id: judge.id for judge in judges if judge.account.member_id is not None}
-    for judge in judges:
-        if unit := judge.account.unit:
-            relations[judge.id].append(Relation(unit.path, f"所在单位是{unit.short_name}", RecusalKind.OWN_VILLAGE))
-    branches = select(Member.id, Unit.path, Unit.short_name).join(Member.branch).where(Member.id.in_(judge_ids))
-    for member_id, path, name in db.session.execute(branches):
-        relations[judge_ids[member_id]].append(Relation(path, f"组织关系在{name}", RecusalKind.OWN_VILLAGE))
-    for post in db.session.scalars(posts_on(on).options(joinedload(Post.unit)).where(Post.member_id.in_(judge_ids))):
-        reason = f"任{post.unit.short_name}{post.kind.label}"
-        relations[judge_ids[post.member_id]].append(Relation(post.unit.path, reason, RecusalKind.POSTING))
-    for member_id, path, name in _visited_villages(judge_ids, on):
-        relations[judge_ids[member_id]].append(Relation(path, f"在{name}驻点直联", RecusalKind.POSTING))
-    return relations
-
-
-def _visited_villages(member_ids: Collection[int], on: date) -> Sequence[Row[int, str, str]]:
-    """Return the villages that members visit regularly with a team: id of the member, path and name of the village."""
-    teams = select(Member.id, Unit.path, Unit.short_name).join_from(Series, Series.invitees).join(Series.unit)
-    goes_on = or_(Series.until.is_(None), and_(Series.until >= on, Series.until >= Series.since))
-    visiting = teams.where(Member.id.in_(member_ids), Series.kinds.any(Kind.key == OUTREACH), goes_on)
-    return db.session.execute(visiting).all()
-
-
-def relation_to(station: Station, relations: Sequence[Relation]) -> Relation | None:
-    """Return the first relation to the village of the station."""
-    village = first_level_of(station.unit.path)
-    return next((relation for relation in relations if village and first_level_of(relation.unit_path) == village), None)
+LONGEST_REASON = 200
 
 
 def propose_recusals(round_: Round, *, by: Person | None, at: datetime) -> int:
-    """Register recusals that follow from the register of members, and return how many are new.
+    """Register the recusals that follow from the judges' ties to villages, and return how many are new.
 
-    A recusal is valid at once, and the chair may dismiss it. If the judge has begun a sheet for the station, the chair
-    decides first.
+    Such a recusal takes effect at once, in the name of the system, and the chair may dismiss it. If the judge has
+    already begun a sheet for the station, it is only proposed, and the chair decides.
     """
     panel = select(Judge).where(Judge.round_id == round_.id, Judge.left_at.is_(None))
     judges = db.session.scalars(panel.options(joinedload(Judge.account).joinedload(Account.unit))).all()
@@ -115,12 +67,12 @@ def settle_recusal(
     by: Person | None,
     at: datetime,
 ) -> Recusal:
-    """Propose, declare or decide a recusal. Raises RuleBroken.
+    """Create or change the recusal of a judge at a station. Raises RuleBroken.
 
-    `is_pinned`: the chair decides it, and the judge cannot change it any more. `minute`: of the review meeting, needed
-    once scoring has closed; the recusal then counts in the next computation.
+    A pinned recusal can only be changed by another pinned one, which keeps judges from overruling the chair. After
+    scoring has closed, `minute` is the number of the review meeting's minutes.
     """
-    _refuse_settling(judge, station, state, is_pinned=is_pinned, by=by)
+    _refuse_settling(judge, station, state=state, is_pinned=is_pinned, by=by)
     query = select(Recusal).where(Recusal.judge_id == judge.id, Recusal.station_id == station.id)
     recusal = db.session.scalars(query).first() or Recusal(judge_id=judge.id, station_id=station.id, is_pinned=False)
     if recusal.is_pinned and not is_pinned:
@@ -149,13 +101,21 @@ def settle_recusal(
     return recusal
 
 
+def withdraw_recusal(recusal: Recusal, *, by: Person, at: datetime) -> None:
+    """Withdraw a recusal that the judge declared by mistake, which leaves the decision to the chair."""
+    reason = shortened(f"本人撤回：{recusal.reason}", LONGEST_REASON)
+    settle_recusal(
+        recusal.judge, recusal.station, kind=recusal.kind, reason=reason, state=RecusalState.PROPOSED, by=by, at=at
+    )
+
+
 def _refuse_settling(
     judge: Judge, station: Station, state: RecusalState, *, is_pinned: bool, by: Person | None
 ) -> None:
     """Refuse a recusal in the wrong stage, or by a person who may not decide it."""
     round_ = station.round
     if round_.switches.corrects:
-        _refuse_closed(judge, station, state, is_pinned=is_pinned)
+        _refuse_closed(judge, station, state=state, is_pinned=is_pinned)
     else:
         refuse(round_.why_not("不能再登记回避", unless=round_.switches.screens or round_.admits_directly))
     if by is None:
@@ -168,7 +128,10 @@ def _refuse_settling(
 
 
 def _refuse_closed(judge: Judge, station: Station, state: RecusalState, *, is_pinned: bool) -> None:
-    """Refuse changes after the close of scoring that would leave a sheet missing or without a total."""
+    """After scoring has closed, allow only decisions of the chair about submitted sheets.
+
+    A sheet with unmarked indicators cannot be made to count.
+    """
     if not is_pinned:
         raise RuleBroken("评分已经结束，回避由组长按评审会会议纪要登记。")
     sheet = effective_sheet(station, judge)
@@ -180,16 +143,17 @@ def _refuse_closed(judge: Judge, station: Station, state: RecusalState, *, is_pi
 
 
 def note_absence(judge: Judge, station: Station, reason: str, *, by: Person, at: datetime) -> None:
-    """Register 未到站: the judge does not score this station. Raises RuleBroken.
+    """Register 未到站: the judge does not score this station.
 
-    A judge who handed in a sheet for the wrong station gets it back from the chair first; its draft does not count.
+    If the judge has submitted a sheet for it by mistake, the chair has to return that sheet first.
     """
     if not station.round.switches.scores:
         raise RuleBroken("只在评分阶段登记未到站。")
     if db.session.get(Absence, (judge.id, station.id)):
         return
     sheet = effective_sheet(station, judge)
-    if sheet is not None and not sheet.is_returned and (sheet.is_replacement or not sheet.is_draft):
+    was_submitted = sheet is not None and not sheet.is_returned and (sheet.is_replacement or not sheet.is_draft)
+    if was_submitted:
         raise RuleBroken(f"{judge.name}提交过{station.name}的评分表。交错了站点的，请组长退回以后，再登记未到站。")
     refuse_typist(judge, by)
     db.session.add(Absence(judge_id=judge.id, station_id=station.id, reason=reason, by_name=by.name, at=at))

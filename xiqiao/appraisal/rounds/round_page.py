@@ -7,6 +7,7 @@ from flask import Response
 
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.explanation import next_star_text
+from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.publications import notice_paper
 from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outdated
 from xiqiao.appraisal.results.result_papers import lines_by_station, signed_list
@@ -24,7 +25,8 @@ from xiqiao.appraisal.results.sign_offs import (
 from xiqiao.appraisal.results.station_star import public_stars
 from xiqiao.appraisal.rounds.blockers import warnings
 from xiqiao.appraisal.rounds.lifecycle import steps_of
-from xiqiao.appraisal.rounds.next_steps import next_step, rare_acts
+from xiqiao.appraisal.rounds.next_steps import next_step
+from xiqiao.appraisal.rounds.round_acts import rare_acts
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import AFTERWARDS
 from xiqiao.appraisal.rules_in_words import rule_sections
@@ -54,9 +56,9 @@ def round_page(
     signing: SignForm | None = None,
     votes: Mapping[frozenset[int], Form] | None = None,
 ) -> Response:
-    """Show the round. `opinion`, `signing`, `votes`: forms of this page that were refused."""
+    """Show the round. A view whose form was refused passes that form, so that the page shows its errors."""
     opinion = opinion or OpinionForm(formdata=None)
-    signing = signing or SignForm(data={"met_on": today(), "minute": proposed_minute(round_)}, formdata=None)
+    signing = signing or SignForm(data={"met_on": today(), "minute": _default_minute(round_)}, formdata=None)
     votes = votes or {}
     shows_progress = round_.switches.scores and may("read_progress", round_)
     shows_results = may("read_results", round_)
@@ -68,7 +70,7 @@ def round_page(
     if shows_progress:
         details |= _progress_values(round_)
     elif shows_results:
-        details |= _review_values(round_, signing, votes)
+        details |= _review_values(round_, signing, vote_forms=votes)
     return page(
         "appraisal/round.html",
         max(form.status for form in (opinion, signing, *votes.values())),
@@ -82,74 +84,83 @@ def round_page(
         totals=self_totals(stations) if round_.switches.screens else {},
         opinion=opinion,
         rule_sections=rule_sections(round_.rules, round_.vetoes),
-        doubts=[*_title_warnings(round_), *warnings(round_)] if may("keep_rounds") else [],
+        office_warnings=[*_title_warnings(round_), *warnings(round_)] if may("keep_rounds") else [],
         **details,
     )
 
 
 def _readable_stars(round_: Round, stations: Sequence[Station]) -> dict[int, int]:
-    """Return the stars by station id that people who cannot read the results may see."""
+    """Return the stars of these stations that this person may read, by station id."""
     is_public = may("read_stars", round_)
-    readable = {
+    readable_ids = {
         station.id for station in stations if station.is_qualified and (is_public or may("read_derivation", station))
     }
-    if not readable:
+    if not readable_ids:
         return {}
-    return {station_id: star for station_id, star in public_stars(round_).items() if station_id in readable}
+    return {station_id: star for station_id, star in public_stars(round_).items() if station_id in readable_ids}
 
 
 def _title_warnings(round_: Round) -> list[str]:
-    """Return warnings about words in the titles of round and table."""
+    """Warn of words in the titles of the round and its table that a township may not use for an appraisal."""
     rubric_warnings = campaign_doubts(round_.rubric.name, "指标表的名称") if round_.rubric else []
     return [*campaign_doubts(round_.title), *rubric_warnings]
 
 
 def _progress_values(round_: Round) -> dict[str, Any]:
-    """Return the table of handed-in and missing sheets, and their deadline."""
+    """Return the template values for the grid of submitted and missing sheets."""
     progress = progress_of(round_)
     until = next(step.until for step in steps_of(round_) if step.stage is round_.stage)
     return {
         "progress": progress,
         "grid": grid_of(round_, progress),
         "until": until,
-        "is_soon": until and until.day <= today() + OWED_SOON,
+        "is_due_soon": until and until.day <= today() + OWED_SOON,
     }
 
 
-def proposed_minute(round_: Round) -> str:
-    """Return the latest minute of the review meeting for a list that goes on to its notice; else ""."""
-    return "" if round_.is_short or round_.stage is not Stage.DELIBERATING else latest_minute(round_)
+def _default_minute(round_: Round) -> str:
+    """Return the number of the review meeting's latest minutes, if the signature leads to a 公示."""
+    is_before_notice = round_.stage is Stage.DELIBERATING and not round_.is_short
+    return latest_minute(round_) if is_before_notice else ""
 
 
-def _review_values(round_: Round, form: SignForm, votes: Mapping[frozenset[int], Form]) -> dict[str, Any]:
-    """Return the stars, the form to sign them, and all that belongs to the review meeting."""
+def _review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[int], Form]) -> dict[str, Any]:
+    """Return the template values for the list of stars and for the work of the review meeting."""
     results = valid_set(round_)
-    step = step_to_sign(round_)
     if results is None:
         return {}
-    form.seal.data = form_seal(round_)
-    form.minute.flags.required = not (round_.is_short and round_.stage is Stage.DELIBERATING)
-    is_outdated = bool(why_outdated(results))
+    step = step_to_sign(round_)
+    is_current = not why_outdated(results)
     is_review = round_.stage is Stage.DELIBERATING
     may_keep = bool(step and may("keep_review", round_))
-    sign_off = waiting_sign_off(round_, step) if step else None
-    is_signed = round_.is_signed and not has_outdated_signature(round_, results)
-    lines = lines_by_station(results)
     minute = latest_minute(round_)
-    groups = tied_groups(round_) if may_keep and not is_outdated else []
+    ties = tied_groups(round_) if may_keep and is_current else []
+    lines = lines_by_station(results)
     return {
         "results": results,
         "lines": [(line, next_star_text(line.result.derivation, round_.rules)) for line in lines],
         "may_keep": may_keep,
         "is_review": is_review,
-        "is_signed": is_signed or sign_off is not None,
-        "can_sign": may_keep and not is_outdated and (is_review or not content_blockers(round_, today())),
-        "groups": [(group, votes.get(group.keys) or votes_form(group, minute)) for group in groups],
+        "can_sign": may_keep and is_current and (is_review or not content_blockers(round_, today())),
+        "ties": [(group, vote_forms.get(group.keys) or votes_form(group, minute)) for group in ties],
         "unjudged_lines": [line for line in indicators_of(round_) if line.kind in AFTERWARDS] if is_review else [],
         "adjustments": adjustments_of(round_.id),
         "adjustment_minute": SIGNED_LIST,
-        "paper": signed_list(round_, results) if is_review and not is_outdated else None,
+        "paper": signed_list(round_, results) if is_review and is_current else None,
+        **_signature_values(round_, results, form),
+    }
+
+
+def _signature_values(round_: Round, results: ResultSet, form: SignForm) -> dict[str, Any]:
+    """Return the template values for signing the list, and for checking a first signature."""
+    step = step_to_sign(round_)
+    sign_off = waiting_sign_off(round_, step) if step else None
+    has_valid_signature = round_.is_signed and not has_outdated_signature(round_, results)
+    form.seal.data = form_seal(round_)
+    form.minute.flags.required = not (round_.is_short and round_.stage is Stage.DELIBERATING)
+    return {
         "form": form,
+        "is_signed": has_valid_signature or sign_off is not None,
         "to_publish": notice_paper(round_, today(), step) if step and sign_off else None,
         "sign_offs": sign_offs_of(round_.id),
         "warnings": list(phone_warnings(step)) if step and (sign_off or not round_.is_short) else [],

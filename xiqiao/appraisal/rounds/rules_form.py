@@ -1,10 +1,10 @@
-"""Form fields for how a round counts, how it ends and how long its stages last."""
+"""Form fields for the rules of a round and the lengths of its stages."""
 
 import re
 from collections.abc import Iterator
 from datetime import date
 from itertools import zip_longest
-from typing import Any
+from typing import Any, NamedTuple
 
 from wtforms import BooleanField, Field, SelectField
 from wtforms.validators import Optional
@@ -18,15 +18,20 @@ from xiqiao.core.fields import DayField, LinesField, choices, enum_field, number
 from xiqiao.core.forms import Form
 from xiqiao.imports.day_cells import year_in
 
-#: Tie-breaking steps in the form.
-STEPS = (1, 2, 3, 4)
-TIES = choices([("", "不再比较"), *((step.value, step.label) for step in TieStep)])
+TIE_ROWS = (1, 2, 3, 4)
+TIE_CHOICES = choices([("", "不再比较"), *((step.value, step.label) for step in TieStep)])
+
+
+class StarRow(NamedTuple):
+    name: str
+    threshold: Field
+    quota: Field
 
 
 class RulesForm(Form):
     """Base of the forms that begin and change a round. The rows of stars, ties and days are added below the class."""
 
-    title = text_field("名称", 60, "请填写名称。", "名称里的年份就是考核的年度", autocomplete="off")
+    title = text_field("名称", 60, if_empty="请填写名称。", hint="名称里的年份就是考核的年度", autocomplete="off")
     applies = BooleanField(
         "站点先申报，公示以后由镇党委定级",
         description="站点自己申报，不用在这里勾选。不选这项就直接评分，评委签字后生效，以后也能再公示。",
@@ -39,19 +44,21 @@ class RulesForm(Form):
     averaging = enum_field("怎样平均", Averaging)
     trim_from = number_field("去掉最高最低分的评委数", least=3, most=30, if_empty="请填写人数。")
     smallest_panel = number_field("最少评委数", least=1, most=15, if_empty="请填写人数。")
-    bonus_cap = points_field("加分上限", "请填写加分上限。")
-    malus_cap = points_field("减分上限", "请填写减分上限。")
+    bonus_cap = points_field("加分上限", if_empty="请填写加分上限。")
+    malus_cap = points_field("减分上限", if_empty="请填写减分上限。")
     at_the_edge = enum_field(
         "名额最后一名有并列的", AtTheEdge, description="名额少又选“并列的都不入围”的，前两名并列就可能谁都评不上星级。"
     )
     vetoes = LinesField("一票否决的情形", longest=100, most_lines=20, description="每行一种情形；由评审会议认定")
 
-    def star_fields(self) -> list[tuple[str, Field, Field]]:
-        """Return for each level its name and its fields for threshold and quota."""
-        return [(STARS[level], self[f"threshold_{level}"], self[f"quota_{level}"]) for level in LEVELS]
+    def star_fields(self) -> list[StarRow]:
+        return [
+            StarRow(STARS[level], threshold=self[f"threshold_{level}"], quota=self[f"quota_{level}"])
+            for level in LEVELS
+        ]
 
     def tie_fields(self) -> list[tuple[Field, Field]]:
-        return [(self[f"tie_{step}"], self[f"numbers_{step}"]) for step in STEPS]
+        return [(self[f"tie_{step}"], self[f"numbers_{step}"]) for step in TIE_ROWS]
 
     def length_fields(self) -> list[tuple[Stage, Field]]:
         return [(stage, self[f"days_{stage.value}"]) for stage in settings.PLANNED]
@@ -102,15 +109,15 @@ class RulesForm(Form):
 for _level in LEVELS:
     setattr(RulesForm, f"threshold_{_level}", points_field(f"{STARS[_level]}分数线"))
     setattr(RulesForm, f"quota_{_level}", number_field(f"{STARS[_level]}名额", least=0, most=1000))
-for _step in STEPS:
-    setattr(RulesForm, f"tie_{_step}", SelectField(f"第{_step}步", choices=TIES, default=""))
+for _step in TIE_ROWS:
+    setattr(RulesForm, f"tie_{_step}", SelectField(f"第{_step}步", choices=TIE_CHOICES, default=""))
     setattr(RulesForm, f"numbers_{_step}", text_field(f"第{_step}步的指标序号", 100))
 for _stage in settings.PLANNED:
     setattr(RulesForm, f"days_{_stage.value}", number_field(f"{_stage.label}（工作日）", least=1, most=250))
 
 
-def as_form(round_: Round) -> dict[str, Any]:
-    """Return the value of each field for this round. The period stays empty if it is the whole year."""
+def form_values(round_: Round) -> dict[str, Any]:
+    """Return the values of the form for this round. A period of exactly its year is left empty."""
     is_whole_year = (round_.since, round_.until) == (date(round_.year, 1, 1), date(round_.year, 12, 31))
     rules = round_.rules
     values: dict[str, Any] = {
@@ -134,7 +141,7 @@ def as_form(round_: Round) -> dict[str, Any]:
         star = stars.get(level, Star(level, threshold=None))
         values[f"threshold_{level}"] = star.threshold
         values[f"quota_{level}"] = star.quota
-    for step, tie in zip_longest(STEPS, rules.ties):
+    for step, tie in zip_longest(TIE_ROWS, rules.ties):
         values[f"tie_{step}"] = tie.step.value if tie else ""
         values[f"numbers_{step}"] = "、".join(tie.numbers) if tie else ""
     return values | {f"days_{stage.value}": round_.days.get(stage) for stage in settings.PLANNED}

@@ -38,20 +38,20 @@ def paper(round_id: int) -> Response:
 @signings.get("/review")
 @signings.get("/sign-off")
 def redirect_to_round(round_id: int) -> Response:
-    """Redirect two former addresses to the page of the round."""
+    """Redirect addresses of earlier releases to the page of the round."""
     round_for(round_id)
     return go("round.show", round_id=round_id)
 
 
 @signings.post("/review/stars")
 def ask_minute(round_id: int) -> Response:
-    """Answer a form of a former page, which decided stars, with the form that signs the whole list."""
+    """Show the form that signs the whole list when a page of an earlier release posts single stars."""
     return round_page(round_for(round_id, "keep_review", "read_results"), signing=SignForm())
 
 
-@signings.post("/signing", endpoint="sign")
-@signings.post("/sign-off")
-def note_signing(round_id: int) -> Response:
+@signings.post("/signing")
+@signings.post("/sign-off", endpoint="sign_at_former_address")
+def sign(round_id: int) -> Response:
     round_ = round_for(round_id, "keep_review", "read_results")
     form = SignForm()
 
@@ -74,7 +74,10 @@ def withdraw_signing(round_id: int) -> Response:
 
 @signings.post("/sign-off/confirmation")
 def confirm(round_id: int) -> Response:
-    """Give the second signature. If the form has the version of the round, begin the next stage too."""
+    """Give the second signature and begin the next stage.
+
+    Pages of earlier releases send no version; they only sign.
+    """
     round_ = round_for(round_id, "confirm_results", "read_results")
     confirm_sign_off(round_, request.form.get("sign_off", type=int), by=current_user, at=now())
     if "version" in request.form:
@@ -92,7 +95,7 @@ def vote(round_id: int) -> Response:
 
     def save_votes() -> None:
         votes = {station.id: form[f"votes-{station.id}"].data for station in group.stations}
-        record_votes(round_, votes, form["minute"].data, by=current_user, at=now())
+        record_votes(round_, votes, minute=form["minute"].data, by=current_user, at=now())
         recompute(round_, "评审会表决", by=current_user, at=now())
 
     if form.accepts(save_votes):

@@ -12,11 +12,11 @@ from xiqiao.appraisal.rounds.models import VisitDay
 from xiqiao.appraisal.rounds.panel import members_for
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.site_visits import (
-    TOURING,
+    VISITING,
+    cancel_day,
     days_of,
     plan_visit_day,
-    put_off_days,
-    take_out_day,
+    postpone_days,
     unplanned_stations,
 )
 from xiqiao.calendar.date_format import near_words
@@ -27,11 +27,10 @@ from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ReasonForm, ask
 from xiqiao.core.pages import page
 
-#: Usual beginning and end of a day, in minutes.
+#: Default start and end of a day, in minutes after midnight.
 MORNING = 9 * 60
 EVENING = 17 * 60
-#: Number of stations that is proposed for a day.
-USUAL_COUNT = 8
+STATIONS_PER_DAY = 8
 
 
 class VisitDayForm(Form):
@@ -40,25 +39,25 @@ class VisitDayForm(Form):
     day = DayField("日期", [not_blank("请填写日期。")], is_planned=True)
     starts = ClockField("开始", [not_blank("请填写开始时间。")], default=MORNING, description="例如 9:00")
     ends = ClockField("结束", [not_blank("请填写结束时间。")], default=EVENING, start_field="starts")
-    meeting_point = text_field("集合地点", 60, "请填写集合地点。")
+    meeting_point = text_field("集合地点", 60, if_empty="请填写集合地点。")
 
     def in_order(self, stations: Sequence[Station]) -> list[Station]:
         """Return the stations with a position, in that order."""
-        ordered = [station for station in stations if self[f"order_{station.id}"].data]
-        return sorted(ordered, key=lambda station: self[f"order_{station.id}"].data)
+        chosen_stations = [station for station in stations if self[f"order_{station.id}"].data]
+        return sorted(chosen_stations, key=lambda station: self[f"order_{station.id}"].data)
 
 
 def visit_day_form(stations: Sequence[Station]) -> VisitDayForm:
-    """Return the form for a day. It proposes the first stations of the list."""
+    """Return the form for a day, with the first stations of the list already numbered."""
     bounds = NumberRange(1, 99, "次序应在 1 到 99 之间。")
     fields = {f"order_{station.id}": IntegerField(station.name, [Optional(), bounds]) for station in stations}
-    order = {f"order_{station.id}": number for number, station in enumerate(stations[:USUAL_COUNT], 1)}
+    order = {f"order_{station.id}": number for number, station in enumerate(stations[:STATIONS_PER_DAY], 1)}
     form: VisitDayForm = type("OneVisitDayForm", (VisitDayForm,), fields)(data=order)
     return form
 
 
-class PutOffForm(EditForm):
-    """Form to postpone a day. `version`: that of its event, so that two people do not both postpone it."""
+class PostponeForm(EditForm):
+    """Form to postpone a day. It carries the version of the day's event, so that a day is not moved twice."""
 
     days = IntegerField(
         "推迟几天",
@@ -67,16 +66,10 @@ class PutOffForm(EditForm):
         description="提前的填负数",
     )
     with_following = BooleanField("后面各天也一起顺延", default=True)
-    reason = text_field("原因", 200, "请写明原因。", "评委会看到，例如：暴雨橙色预警", autocomplete="off")
+    reason = text_field("原因", 200, if_empty="请写明原因。", hint="评委会看到，例如：暴雨橙色预警", autocomplete="off")
 
 
 bp = Blueprint("site_visit", __name__, url_prefix="/rounds/<int:round_id>/tour")
-
-
-def day_to_change(round_id: int, day_id: int) -> tuple[Sequence[VisitDay], VisitDay]:
-    """Return all days of the round, and the one with this id."""
-    days = days_of(round_for(round_id, "read_panel", "keep_rounds"))
-    return days, find_or_404(days, day_id)
 
 
 def back_to(round_id: int) -> tuple[str, str]:
@@ -91,8 +84,8 @@ def index(round_id: int) -> Response:
         round_=round_,
         days=days_of(round_),
         unplanned=unplanned_stations(round_),
-        judges_to_tell=[judge for judge in round_.active_judges if judge.account.member_id is None],
-        may_plan=may("keep_rounds") and round_.stage in TOURING,
+        judges_without_calendar=[judge for judge in round_.active_judges if judge.account.member_id is None],
+        may_plan=may("keep_rounds") and round_.stage in VISITING,
     )
 
 
@@ -107,7 +100,7 @@ def plan(round_id: int) -> Response:
         return plan_visit_day(
             round_,
             stations,
-            members_for(round_, stations),
+            invitees=members_for(round_, stations),
             day=form.day.data,
             starts=form.starts.data,
             ends=form.ends.data,
@@ -129,13 +122,14 @@ def plan(round_id: int) -> Response:
 @bp.route("/days/<int:day_id>/putting-off", methods=["GET", "POST"])
 def put_off(round_id: int, day_id: int) -> Response:
     """Postpone this day alone, or together with all later ones."""
-    days, day = day_to_change(round_id, day_id)
-    form = PutOffForm(data={"version": day.event.version})
+    days = days_of(round_for(round_id, "read_panel", "keep_rounds"))
+    day = find_or_404(days, day_id)
+    form = PostponeForm(data={"version": day.event.version})
     days_to_move = days[days.index(day) :] if form.with_following.data else [day]
 
     def postpone() -> None:
         day.event.check_version(form.version.data)
-        put_off_days(days_to_move, by_days=form.days.data, reason=form.reason.data, by=current_user, at=now())
+        postpone_days(days_to_move, by_days=form.days.data, reason=form.reason.data, by=current_user, at=now())
 
     return ask(
         form,
@@ -151,11 +145,11 @@ def put_off(round_id: int, day_id: int) -> Response:
 
 @bp.route("/days/<int:day_id>/removal", methods=["GET", "POST"])
 def take_out(round_id: int, day_id: int) -> Response:
-    _, day = day_to_change(round_id, day_id)
+    day = find_or_404(days_of(round_for(round_id, "read_panel", "keep_rounds")), day_id)
     form = ReasonForm()
     return ask(
         form,
-        lambda: take_out_day(day, reason=form.reason.data, by=current_user, at=now()),
+        lambda: cancel_day(day, reason=form.reason.data, by=current_user, at=now()),
         "已取消这一天，站点可以另排。",
         back_to(round_id),
         heading="取消这一天",

@@ -26,10 +26,14 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.queries import town
 
 #: Stages in which visits are planned and made.
-TOURING = (Stage.APPLYING, Stage.SCREENING, Stage.SCORING)
-#: Theme and kind of the events. If the office has removed them, the first ones are used.
+VISITING = (Stage.APPLYING, Stage.SCREENING, Stage.SCORING)
+#: Theme and kind of the events. If the office has removed one, the first in its list is used instead.
 USUAL_THEME = "建红色阵地"
 USUAL_KIND = "activity"
+#: Texts are cut to these lengths so that they fit the columns of an event.
+LONGEST_ROUND_TITLE = 50
+LONGEST_CONTENT = 4000
+LONGEST_CONTACT = 20
 
 
 def plan_visit_day(
@@ -44,43 +48,44 @@ def plan_visit_day(
     by: Person,
     at: datetime,
 ) -> VisitDay:
-    """Plan a day on which `invitees` visit the stations in this order. Its event is published if it is complete."""
-    refuse(round_.why_not("不能安排实地评分", unless=round_.stage in TOURING))
+    """Plan a day of visits to the stations in this order. `starts` and `ends` are minutes after midnight."""
+    refuse(round_.why_not("不能安排实地评分", unless=round_.stage in VISITING))
     unit = town()
     if unit is None:
         raise RuleBroken("还没有登记镇党委。")
     if not stations:
         raise RuleBroken("请至少选一个站点，填上次序。")
-    _refuse_past(day, at, "day")
+    _refuse_past(day, at, field="day")
     midnight = start_of_day(day)
-    lines = [f"{number}. {station.name}（{station.unit_name}）" for number, station in enumerate(stations, 1)]
-    event = plan_event(
-        Plan(
-            title=f"{shortened(round_.title, 50)}实地评分",
-            theme=min(themes(), key=lambda theme: theme.name != USUAL_THEME),
-            unit=unit,
-            kinds=[min(kinds(), key=lambda kind: kind.key != USUAL_KIND)],
-            audience=Audience.INVITED,
-            audience_units=(),
-            starts_at=midnight + timedelta(minutes=starts),
-            ends_at=midnight + timedelta(minutes=ends),
-            invitees=invitees,
-            place_words=meeting_point,
-            content=shortened("\n".join(["依次到：", *lines]), 4000),
-            contact=shortened(by.name, 20),
-        ),
-        by=by,
-        at=at,
+    plan = Plan(
+        title=f"{shortened(round_.title, LONGEST_ROUND_TITLE)}实地评分",
+        theme=min(themes(), key=lambda theme: theme.name != USUAL_THEME),
+        unit=unit,
+        kinds=[min(kinds(), key=lambda kind: kind.key != USUAL_KIND)],
+        audience=Audience.INVITED,
+        audience_units=(),
+        starts_at=midnight + timedelta(minutes=starts),
+        ends_at=midnight + timedelta(minutes=ends),
+        invitees=invitees,
+        place_words=meeting_point,
+        content=_route_text(stations),
+        contact=shortened(by.name, LONGEST_CONTACT),
     )
+    event = plan_event(plan, by=by, at=at)
     visit_day = _store_visit_day(round_, event, stations)
     record("tour.planned", by=by, about=round_.reference, day=f"{day:%Y-%m-%d}", count=len(stations))
-    if next(unready(event), None) is None:
+    if not list(unready(event)):  # an incomplete event stays a draft
         publish_event(event, by=by, at=at)
     return visit_day
 
 
+def _route_text(stations: Sequence[Station]) -> str:
+    lines = [f"{number}. {station.name}（{station.unit_name}）" for number, station in enumerate(stations, 1)]
+    return shortened("\n".join(["依次到：", *lines]), LONGEST_CONTENT)
+
+
 def _store_visit_day(round_: Round, event: Event, stations: Sequence[Station]) -> VisitDay:
-    # If a day was cancelled in the calendar, its stations still belong to it.
+    # Cancelling a day in the calendar leaves its visits behind, so remove those first.
     station_ids = [station.id for station in stations]
     db.session.execute(delete(SiteVisit).where(SiteVisit.station_id.in_(station_ids)))
     visits = [SiteVisit(station=station, position=number) for number, station in enumerate(stations, 1)]
@@ -95,11 +100,11 @@ def _refuse_past(day: date, at: datetime, field: str) -> None:
         raise RuleBroken(f"{short_day(day)}已经过去了，请换一天。", field)
 
 
-def put_off_days(days: Sequence[VisitDay], by_days: int, reason: str, *, by: Person, at: datetime) -> None:
+def postpone_days(days: Sequence[VisitDay], by_days: int, reason: str, *, by: Person, at: datetime) -> None:
     """Postpone these days by the same number of days, for example because of rain."""
     delay = timedelta(days=by_days)
     for day in days:
-        _refuse_past(day.event.day + delay, at, "days")
+        _refuse_past(day.event.day + delay, at, field="days")
     for day in days:
         event = day.event
         starts_at = event.starts_at + delay
@@ -109,7 +114,7 @@ def put_off_days(days: Sequence[VisitDay], by_days: int, reason: str, *, by: Per
     record("tour.put_off", by=by, about=days[0].round.reference, count=len(days), days=by_days, reason=reason)
 
 
-def take_out_day(day: VisitDay, reason: str, *, by: Person, at: datetime) -> None:
+def cancel_day(day: VisitDay, reason: str, *, by: Person, at: datetime) -> None:
     """Cancel the day; its stations can be planned for another."""
     event = day.event
     record("tour.taken_out", by=by, about=day.round.reference, day=f"{event.day:%Y-%m-%d}", reason=reason)
@@ -144,14 +149,14 @@ def days_of(round_: Round) -> Sequence[VisitDay]:
 
 def unplanned_stations(round_: Round) -> Sequence[Station]:
     """Return the stations that take part and have no day yet."""
-    planned = {visit.station_id for day in days_of(round_) for visit in day.visits}
-    return [station for station in judged_stations(round_) if station.id not in planned]
+    planned_ids = {visit.station_id for day in days_of(round_) for visit in day.visits}
+    return [station for station in judged_stations(round_) if station.id not in planned_ids]
 
 
 def own_visits(account_id: int) -> Mapping[VisitDay, Sequence[Station]]:
-    """Return the coming days of this judge in their order, each with the stations that the judge scores.
+    """Return the judge's coming days of visits in order, each with the stations that the judge scores.
 
-    Drafts are included: an event for judges who are not members cannot be published.
+    Draft events are included, because an event cannot be published if none of its judges is a party member.
     """
     query = (
         select(VisitDay, Station)
@@ -164,7 +169,7 @@ def own_visits(account_id: int) -> Mapping[VisitDay, Sequence[Station]]:
             Judge.account_id == account_id,
             Judge.left_at.is_(None),
             is_to_score(),
-            Round.stage.in_(TOURING),
+            Round.stage.in_(VISITING),
             Event.state != EventState.CANCELLED,
             Event.day >= today(),
         )

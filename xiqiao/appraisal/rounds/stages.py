@@ -21,12 +21,11 @@ class Stage(Labelled):
 
     @property
     def next(self) -> "Stage | None":
-        """Return the next stage, or None at the end."""
         return dict(pairwise(ORDER)).get(self)
 
     @property
     def previous(self) -> "Stage | None":
-        """Return the stage that a round may go back to; None once judges have begun."""
+        """Return the stage that a round may go back to, which is only possible before scoring."""
         return {Stage.APPLYING: Stage.PREPARING, Stage.SCREENING: Stage.APPLYING}.get(self)
 
 
@@ -46,7 +45,7 @@ class Switches:
     scores: bool = False
     #: Returned sheets are filled in again, and figures corrected.
     corrects: bool = False
-    #: The office and those who check see the results.
+    #: The office and the supervisors can see the results.
     shows_results: bool = False
     #: The public may object.
     takes_objections: bool = False
@@ -69,21 +68,23 @@ SWITCHES = {
     Stage.DECIDED: Switches(shows_results=True, explanation="镇党委审定，结果生效。"),
     Stage.STOPPED: Switches(explanation="这一轮已终止，资料保留。"),
 }
-#: Stages in which nobody may learn what the judges do.
+#: Stages in which the judges' marks are secret.
 SCORING = tuple(stage for stage, switches in SWITCHES.items() if switches.scores)
-#: Stages in which the input of a computation may still change, and so may the stars.
+#: Stages after scoring in which marks and stars can still be corrected.
 REVIEWING = tuple(stage for stage, switches in SWITCHES.items() if switches.corrects)
 #: Stages until scoring closes, in which the panel can change.
 UNTIL_CLOSE = (Stage.PREPARING, Stage.APPLYING, Stage.SCREENING, Stage.SCORING)
-#: Order of the stages. A round can be stopped until it is decided.
+FINISHED = (Stage.DECIDED, Stage.STOPPED)
+#: Regular order of the stages.
 ORDER = (
     Stage.PREPARING, Stage.APPLYING, Stage.SCREENING, Stage.SCORING, Stage.DELIBERATING, Stage.NOTICE, Stage.DECIDED,
 )  # fmt: skip
 
 
 class Blocker(str):
-    """Reason against the next stage, as a sentence. `part`: part of the work where it is solved (`REMEDIES`)."""
+    """Sentence that says why the next stage cannot begin."""
 
+    #: Key of the page that resolves the blocker; see `next_steps.REMEDIES`.
     part: str
 
     def __new__(cls, sentence: str, part: str) -> "Blocker":
@@ -93,13 +94,13 @@ class Blocker(str):
 
     @property
     def subject(self) -> str:
-        """Return the sentence without its details after the colon."""
+        """Return the sentence up to its colon, without the details."""
         return self.partition("：")[0].removesuffix("。")
 
 
 @dataclass(frozen=True)
 class RoundStep:
-    """Stage of a round with its planned last day; None without a plan, or if the stage is over."""
+    """Stage of a round with its planned last day, which is None for past and unplanned stages."""
 
     stage: Stage
     until: Deadline | None = None
@@ -115,21 +116,22 @@ def time_line(
     today: date,
     published_end: date | None = None,
 ) -> Iterator[RoundStep]:
-    """Yield the stages with their planned last days. `since`: first day of the present stage.
+    """Yield all stages with their planned last days, given that the current `stage` began on `since`.
 
-    `lengths`: in working days. `published_end`: published last day of the present stage, which does not change with the
-    holidays.
+    The `lengths` are in working days. A `published_end` replaces the computed end of the current stage, because a
+    published date must not move when holidays change.
     """
     if stage is Stage.STOPPED:
         yield RoundStep(stage)
         return
-    begins: date | None = since
-    for step in ORDER:
-        if ORDER.index(step) < ORDER.index(stage):
-            yield RoundStep(step)
-            continue
-        until = add_working_days(begins, lengths[step], days) if begins and lengths.get(step) else None
-        if step is stage and published_end:
+    position = ORDER.index(stage)
+    yield from map(RoundStep, ORDER[:position])
+    start: date | None = since
+    for planned_stage in ORDER[position:]:
+        is_current = planned_stage is stage
+        length = lengths.get(planned_stage)
+        until = add_working_days(start, length, days) if start and length else None
+        if is_current and published_end:
             until = Deadline(published_end, is_provisional=False, reason="")
-        yield RoundStep(step, until, is_late=step is stage and until is not None and until.day < today)
-        begins = max(until.day, today) if until else None
+        yield RoundStep(planned_stage, until, is_late=is_current and until is not None and until.day < today)
+        start = max(until.day, today) if until else None

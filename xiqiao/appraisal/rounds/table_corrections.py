@@ -17,12 +17,12 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 
-#: Figures in the words of a table: 0.5, and 半 of 扣半分.
+#: Figures in the text of a table: digits, and Chinese numerals before 分, as in 扣半分.
 FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=分)")
 
 
 def why_not_change_figures(round_: Round) -> str | None:
-    """Return why figures of the table cannot be changed; None while nobody has used it."""
+    """Return a refusal if marks, self-scores or samples already depend on the figures of the table."""
     if refusal := why_not_reword(round_):
         return refusal
     stations = select(Station.id).where(Station.round_id == round_.id)
@@ -34,27 +34,40 @@ def why_not_change_figures(round_: Round) -> str | None:
 
 
 def why_not_reword(round_: Round) -> str | None:
-    """Return why the words of the table cannot be corrected any more; None until scoring ends."""
+    """Return a refusal unless the round has opened and its scoring has not closed."""
     return round_.why_not("指标表不能再改", unless=round_.switches.screens or round_.switches.scores)
 
 
-def last_corrected(rubric_id: int) -> Round | None:
-    """Return the last round that corrected words of this table. The next round takes them over."""
+def last_reworded_round(rubric_id: int) -> Round | None:
+    """Return the latest round that corrected the wording of this table."""
     corrected = select(Round).where(Round.rubric_id == rubric_id, Round.wording_json != "{}")
     return db.session.scalars(corrected.order_by(Round.id.desc()).limit(1)).first()
 
 
+def choose_rubric(round_: Round, rubric: RubricVersion | None) -> None:
+    """Set the table of a round in preparation, with the latest corrections of its wording."""
+    reworded_round = last_reworded_round(rubric.id) if rubric else None
+    round_.rubric = rubric
+    round_.wording = reworded_round.wording if reworded_round else {}
+
+
+def reworded_rubric(round_: Round) -> RubricVersion:
+    """Return the table of an open round, with the wording that was corrected in this round."""
+    rubric = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
+    apply_wording(round_, rubric.indicators)
+    return rubric
+
+
 def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, drawn_from: int | None, by: Person) -> None:
-    """Change the wording in this round alone, but no figures. `wording`: title and criteria by indicator id."""
+    """Store corrected titles and criteria, given by indicator id, for this round only. Figures must not change."""
     round_.check_version(drawn_from)
     refuse(why_not_reword(round_))
-    rubric = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
     changes = []
-    for indicator in apply_wording(round_, rubric.indicators):
+    for indicator in reworded_rubric(round_).indicators:
         title, text = wording[indicator.id]
-        for name, old_text, new_text in (("title", indicator.title, title), ("text", indicator.text, text)):
+        for field, old_text, new_text in (("title", indicator.title, title), ("text", indicator.text, text)):
             if FIGURES.findall(old_text) != FIGURES.findall(new_text):
-                raise RuleBroken("已经有人评分，这里的数字不能再改。", f"{name}_{indicator.position}")
+                raise RuleBroken("已经有人评分，这里的数字不能再改。", f"{field}_{indicator.position}")
             if old_text != new_text:
                 changes.append(f"“{old_text}”改为“{new_text}”")
     if changes:
@@ -69,11 +82,11 @@ def correct_table(
     """Give the round a corrected version of its table, if any line differs."""
     round_.check_version(drawn_from)
     refuse(why_not_change_figures(round_))
-    old = db.session.scalars(whole_rubrics().where(RubricVersion.id == round_.rubric_id)).one()
-    new = make_rubric(old.category, old.name, lines, source=old.source, by=by, at=at)
-    _, _, changes = difference(old.indicators, new.indicators)
+    old_rubric = reworded_rubric(round_)
+    new_rubric = make_rubric(old_rubric.category, old_rubric.name, lines, source=old_rubric.source, by=by, at=at)
+    _, _, changes = difference(old_rubric.indicators, new_rubric.indicators)
     if changes:
-        round_.rubric = new
+        round_.rubric = new_rubric
         round_.bump()
         names = "、".join(indicator.name for indicator in changes)
         record("round.table_mended", by=by, about=round_.reference, what=names)

@@ -3,65 +3,72 @@
 from types import SimpleNamespace
 from typing import Any
 
-from flask import Blueprint, Response, request
+from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.table_corrections import (
     correct_table,
     correct_words,
+    reworded_rubric,
     why_not_change_figures,
     why_not_reword,
 )
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form
 from xiqiao.appraisal.rubrics.drafts import lines_of
-from xiqiao.appraisal.rubrics.models import whole_rubrics
-from xiqiao.appraisal.sheets.queries import apply_wording
+from xiqiao.appraisal.rubrics.models import RubricVersion
 from xiqiao.core.clock import now
-from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.forms import EditForm
 from xiqiao.core.pages import go, page, say
+
+#: Prefixes of the fields that remain editable after the first mark.
+WORDING_FIELDS = ("title_", "text_", "version")
 
 bp = Blueprint("table", __name__)
 
 
 @bp.route("/rounds/<int:round_id>/table", methods=["GET", "POST"])
 def edit(round_id: int) -> Response:
-    """Correct errors in the table of an open round; once somebody has marked, only its words."""
+    """Correct the table of an open round. After the first mark only its wording can change."""
     round_ = round_for(round_id, "keep_rounds")
-    rubric = one_or_404(whole_rubrics(), round_.rubric_id or 0)
-    apply_wording(round_, rubric.indicators)
+    if round_.rubric_id is None:
+        abort(404)
+    rubric = reworded_rubric(round_)
     lines = lines_of(rubric)
-    is_marked = bool(why_not_change_figures(round_))
+    figures_refusal = why_not_change_figures(round_)
     form: Any = table_form(EditForm, lines, obj=None if request.method == "POST" else round_)
-    if is_marked:
-        form.drop(*[field.name for field in form if not field.name.startswith(("title_", "text_", "version"))])
+    if figures_refusal:
+        form.drop(*[field.name for field in form if not field.name.startswith(WORDING_FIELDS)])
 
     def save_table() -> None:
-        if is_marked:
-            if any(name.startswith("kind_") for name in request.form):  # the page was drawn before the first mark
-                refuse(why_not_change_figures(round_))
-            wording = {
-                indicator.id: (form[f"title_{indicator.position}"].data, form[f"text_{indicator.position}"].data)
-                for indicator in rubric.indicators
-            }
-            correct_words(round_, wording, drawn_from=form.version.data, by=current_user)
+        if any(name.startswith("kind_") for name in request.form):  # the page may be from before the first mark
+            refuse(figures_refusal)
+        if figures_refusal:
+            correct_words(round_, _typed_wording(form, rubric), drawn_from=form.version.data, by=current_user)
         else:
-            table = lines_to_store(changed_lines(form, lines), is_scaled=form.is_scaled.data)
-            correct_table(round_, table, drawn_from=form.version.data, by=current_user, at=now())
+            new_lines = lines_to_store(changed_lines(form, lines), is_scaled=form.is_scaled.data)
+            correct_table(round_, new_lines, drawn_from=form.version.data, by=current_user, at=now())
 
     stored_values = {field.name: field.data for field in table_form(EditForm, lines, formdata=None)}
-    if form.accepts(save_table, SimpleNamespace(**stored_values | {"version": round_.version})):
+    stored_values["version"] = round_.version
+    if form.accepts(save_table, SimpleNamespace(**stored_values)):
         say("指标表已改好。")
         return go("round.show", round_id=round_id)
-    why_not = why_not_reword(round_for(round_id))
     return page(
         "appraisal/correct_table.html",
         form.status,
         form=form,
-        round_=round_,
+        round_=round_for(round_id),  # reloaded, since a refused action is rolled back
         lines=lines,
-        why_not=why_not,
-        is_marked=is_marked,
+        why_not=why_not_reword(round_),
+        is_marked=bool(figures_refusal),
     )
+
+
+def _typed_wording(form: EditForm, rubric: RubricVersion) -> dict[int, tuple[str, str]]:
+    """Return the title and the criteria that the form has for each indicator, by indicator id."""
+    return {
+        indicator.id: (form[f"title_{indicator.position}"].data, form[f"text_{indicator.position}"].data)
+        for indicator in rubric.indicators
+    }

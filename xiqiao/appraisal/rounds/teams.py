@@ -8,8 +8,8 @@ from sqlalchemy import delete, select
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.models import Assignment, Recusal, RecusalState
-from xiqiao.appraisal.rounds.panel import BEFORE_SCORING, invite_panel_anew, refuse_late
-from xiqiao.appraisal.rounds.queries import reasons_aside
+from xiqiao.appraisal.rounds.panel import BEFORE_SCORING, invite_panel_anew, refuse_after_scoring
+from xiqiao.appraisal.rounds.queries import judged_stations, reasons_aside, teams_of
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.audit.record import record
@@ -25,53 +25,69 @@ Teams = Mapping[int, Collection[int]]
 def make_teams(
     judges: Sequence[Judge], stations: Sequence[Station], *, recused: Collection[tuple[int, int]], judges_each: int
 ) -> dict[int, set[int]]:
-    """Return the judges of each station, the same for neighbouring villages. Raises RuleBroken if it is impossible.
+    """Return the ids of each station's judges by station id. `recused` holds pairs of judge id and station id.
 
-    `recused`: pairs of judge id and station id. The judges take turns from village to village, so that all score about
-    as many stations.
-
-    Marks of different teams can only be compared if the teams have stations in common. So all judges score some
-    stations together, until the teams are connected.
+    The stations are ordered by village, and the team shifts along the list of judges, so that neighbouring stations
+    share a team and all judges score about equally many. Marks of different teams are only comparable if the teams
+    overlap, so some stations get all judges until every team is connected.
     """
-    by_village = sorted(stations, key=lambda station: first_level_of(station.unit_path))
-    largest_teams = {
-        station.id: [judge.id for judge in judges if (judge.id, station.id) not in recused] for station in by_village
+    sorted_stations = sorted(stations, key=lambda station: first_level_of(station.unit_path))
+    eligible_judges = {
+        station.id: [judge.id for judge in judges if (judge.id, station.id) not in recused]
+        for station in sorted_stations
     }
-    _refuse_impossible(stations, largest_teams, judges_each)
+    _refuse_impossible(stations, eligible_judges, judges_each=judges_each)
     teams = {}
-    for number, (station_id, largest_team) in enumerate(largest_teams.items()):
-        first = number * len(judges) // len(stations)
-        in_turn = [judge.id for judge in (*judges[first:], *judges[:first]) if judge.id in largest_team]
-        teams[station_id] = set(in_turn[:judges_each])
-    for station_id, largest_team in sorted(largest_teams.items(), key=lambda item: len(item[1]), reverse=True):
+    for number, (station_id, eligible_ids) in enumerate(eligible_judges.items()):
+        offset = number * len(judges) // len(stations)
+        rotated_ids = [judge.id for judge in (*judges[offset:], *judges[:offset]) if judge.id in eligible_ids]
+        teams[station_id] = set(rotated_ids[:judges_each])
+    for station_id, eligible_ids in sorted(eligible_judges.items(), key=lambda item: len(item[1]), reverse=True):
         if is_connected(teams):
             break
-        teams[station_id] = set(largest_team)
+        teams[station_id] = set(eligible_ids)
     return teams
 
 
-def _refuse_impossible(stations: Sequence[Station], largest_teams: Teams, judges_each: int) -> None:
+def _refuse_impossible(stations: Sequence[Station], eligible_judges: Teams, judges_each: int) -> None:
     """Refuse stations without enough judges, and judges who have no station in common with others."""
     if not stations:
         raise RuleBroken("还没有参评的站点。")
     for station in stations:
-        if (count := len(largest_teams[station.id])) < judges_each:
+        if (count := len(eligible_judges[station.id])) < judges_each:
             raise RuleBroken(f"{station.name}能评的评委只有 {count} 名，每站要 {judges_each} 名。")
-    if not is_connected(largest_teams):
+    if not is_connected(eligible_judges):
         raise RuleBroken("有的评委和其他评委没有一个站点能一起评，评分无法比较。")
 
 
 def is_connected(teams: Teams) -> bool:
-    """Return whether all teams are linked by judges that they have in common."""
+    """Return whether every team is linked to every other one through shared judges."""
     groups: list[set[int]] = []
     for team in map(set, teams.values()):
-        linked = [group for group in groups if group & team]
-        groups = [group for group in groups if not group & team] + [team.union(*linked)]
+        overlapping = [group for group in groups if group & team]
+        groups = [group for group in groups if not group & team] + [team.union(*overlapping)]
     return len(groups) <= 1
 
 
+def default_team_size(round_: Round) -> int:
+    """Return the team size to propose: enough for a trimmed mean if possible, but less than the whole panel."""
+    rules = round_.rules
+    return max(rules.smallest_panel, min(rules.trim_from, len(round_.active_judges) - 1))
+
+
+def judges_by_station(round_: Round) -> dict[Station, list[Judge]]:
+    """Return the active judges that are assigned to each station; empty if the round has no teams."""
+    teams = teams_of(round_)
+    if teams is None:
+        return {}
+    return {
+        station: [judge for judge in round_.active_judges if judge.id in teams[station.id]]
+        for station in judged_stations(round_)
+    }
+
+
 def assign_teams(round_: Round, stations: Sequence[Station], judges_each: int, *, by: Person, at: datetime) -> None:
-    """Divide the panel into teams, with at least `judges_each` judges for every station. Raises RuleBroken."""
+    """Divide the panel into teams, with at least `judges_each` judges for every station."""
     _refuse_marked(round_)
     judges = round_.active_judges
     if judges_each < round_.rules.smallest_panel:
@@ -110,8 +126,9 @@ def dissolve_teams(round_: Round, *, by: Person, at: datetime) -> None:
 
 def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: datetime) -> None:
     """Add a judge to the team of a station, for example in place of one who left."""
-    refuse_late(judge.round)
-    if judge.round.judges_each is None or db.session.get(Assignment, (judge.id, station.id)):
+    refuse_after_scoring(judge.round)
+    assignment = db.session.get(Assignment, (judge.id, station.id))
+    if assignment or judge.round.judges_each is None:  # without teams, every judge scores every station
         raise RuleBroken(f"{judge.name}本来就评{station.name}。", "judge_id")
     if reason_aside := reasons_aside(judge.round).get(station.id, {}).get(judge.id):
         raise RuleBroken(f"{judge.name}在{station.name}{ASIDE[reason_aside]}，不能加派。", "judge_id")

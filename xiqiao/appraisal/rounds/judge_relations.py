@@ -1,0 +1,65 @@
+"""Ties of judges to villages: membership, posts and 驻点直联. Each tie is a reason for a recusal."""
+
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from sqlalchemy import Row, and_, or_, select
+from sqlalchemy.orm import joinedload
+
+from xiqiao.appraisal.models import Judge, Station
+from xiqiao.appraisal.rounds.models import RecusalKind
+from xiqiao.calendar.models import OUTREACH, Kind
+from xiqiao.calendar.series import Series
+from xiqiao.core.db import db, grouped_rows
+from xiqiao.members.models import Member, Post
+from xiqiao.members.queries import posts_on
+from xiqiao.organisation.models import Unit, first_level_of
+
+
+class Relation(NamedTuple):
+    """Tie of a judge to a unit, with the reason and kind of the recusal that follows from it."""
+
+    unit_path: str
+    reason: str
+    kind: RecusalKind
+
+
+def relations_of(judges: Sequence[Judge], on: date) -> dict[int, list[Relation]]:
+    """Return, by judge id, the units where each judge belongs, holds a post or visits with a team on that day."""
+    member_ids = [judge.account.member_id for judge in judges if judge.account.member_id is not None]
+    relations_by_member = grouped_rows(_member_relations(member_ids, on))
+    relations: dict[int, list[Relation]] = {}
+    for judge in judges:
+        relations[judge.id] = []
+        if unit := judge.account.unit:
+            relation = Relation(unit.path, reason=f"所在单位是{unit.short_name}", kind=RecusalKind.OWN_VILLAGE)
+            relations[judge.id].append(relation)
+        relations[judge.id] += relations_by_member[judge.account.member_id]
+    return relations
+
+
+def _member_relations(member_ids: Collection[int], on: date) -> Iterator[tuple[int, Relation]]:
+    """Yield pairs of member id and relation from the member register and the calendar."""
+    branches = select(Member.id, Unit.path, Unit.short_name).join(Member.branch).where(Member.id.in_(member_ids))
+    for member_id, path, name in db.session.execute(branches):
+        yield member_id, Relation(path, reason=f"组织关系在{name}", kind=RecusalKind.OWN_VILLAGE)
+    for post in db.session.scalars(posts_on(on).options(joinedload(Post.unit)).where(Post.member_id.in_(member_ids))):
+        reason = f"任{post.unit.short_name}{post.kind.label}"
+        yield post.member_id, Relation(post.unit.path, reason=reason, kind=RecusalKind.POSTING)
+    for member_id, path, name in _visited_villages(member_ids, on):
+        yield member_id, Relation(path, reason=f"在{name}驻点直联", kind=RecusalKind.POSTING)
+
+
+def _visited_villages(member_ids: Collection[int], on: date) -> Sequence[Row[int, str, str]]:
+    """Return member id, path and name for each village that these members visit regularly with a team."""
+    query = select(Member.id, Unit.path, Unit.short_name).join_from(Series, Series.invitees).join(Series.unit)
+    is_running = or_(Series.until.is_(None), and_(Series.until >= on, Series.until >= Series.since))
+    query = query.where(Member.id.in_(member_ids), Series.kinds.any(Kind.key == OUTREACH), is_running)
+    return db.session.execute(query).all()
+
+
+def relation_to(station: Station, relations: Sequence[Relation]) -> Relation | None:
+    """Return the first relation to the village of the station."""
+    village = first_level_of(station.unit.path)
+    return next((relation for relation in relations if village and first_level_of(relation.unit_path) == village), None)
