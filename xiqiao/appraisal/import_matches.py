@@ -29,7 +29,7 @@ class PlaceRegister(Register):
     def __init__(self, today: date, places: Iterable[Place]) -> None:
         super().__init__(today)
         self.places = PlaceFinder(places, self.units)
-        #: Round id or year, and place id, of each earlier row. A list may name a place only once.
+        #: Keys of the earlier rows, to detect duplicates: (round id, place id) or (year, place id).
         self.listed_keys = set[tuple[int, int]]()
 
     def outcome(self, row: Row) -> RowOutcome:

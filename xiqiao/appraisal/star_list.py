@@ -42,7 +42,7 @@ class PresentStar:
 def present_stars(day: date) -> list[PresentStar]:
     """Return each place's latest star that this person may read, if it is still valid.
 
-    A place whose latest star was removed is omitted: an older star never takes its place.
+    If the latest round left a place without a star, the place is omitted for everybody: an older star does not return.
     """
     villages = village_names()
     stars: list[PresentStar] = []
