@@ -5,11 +5,13 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.rounds import table_read
+from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, line_as_plain, line_from
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.config import ROOT
+from xiqiao.core.forms import Form
 
 SOURCES = {"test.rate": "三会一课完成率"}
 
@@ -62,3 +64,18 @@ def test_criteria_without_a_name_are_called_by_their_first_clause():
 )
 def test_the_category_is_guessed_from_the_title(name, category):
     assert category_of(RubricDraft(name=name)) is category
+
+
+def test_a_line_without_weight_gets_none_when_the_table_is_scaled():
+    lines = read_text("一级指标,二级指标,分值,权重\n阵地,标识,10,20\n阵地,场地,10,30\n阵地,台账,5,0\n").lines
+    assert [line.weight for line in lines_to_store(lines, is_scaled=True)] == [40, 60, 0]
+
+
+def test_the_points_for_each_time_of_a_bonus_can_be_corrected(app):
+    lines = read_text("一级指标,二级指标,评分标准,分值\n加分项,获奖,每次加1分,6\n").lines
+    with app.test_request_context():
+        form = table_form(Form, lines)
+        field = form[f"figure_{lines[0].row}"]
+        assert field.data == "1"
+        field.data = "3"
+        assert changed_lines(form, lines)[0].scale.per == 3

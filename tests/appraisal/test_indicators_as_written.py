@@ -29,7 +29,7 @@ def test_points_are_read_in_any_spelling(text, points):
     assert str(points_from(text)) == points
 
 
-@pytest.mark.parametrize("text", ["", "-1", "1e3", "0.125", "约5", "1001", "５０００", "NaN", "1,5"])
+@pytest.mark.parametrize("text", ["", "-1", "1e3", "0.125", "约5", "1001", "５０００", "NaN", "1,5", "1.5.0"])
 def test_what_is_no_number_of_points_is_refused(text):
     with pytest.raises(ValueError, match="。"):
         points_from(text)

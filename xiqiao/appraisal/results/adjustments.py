@@ -1,4 +1,4 @@
-"""加分, 减分 and 一票否决 of the review meeting. They count from the next computation on."""
+"""加分, 减分 and 一票否决 of the review meeting. They take effect in the next computation."""
 
 from datetime import datetime
 from decimal import Decimal
@@ -8,7 +8,7 @@ from sqlalchemy import select
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind
 from xiqiao.appraisal.results.review import refuse_unreviewable
-from xiqiao.appraisal.rubrics.indicators import points_text, refuse_between
+from xiqiao.appraisal.rubrics.indicators import points_text, refuse_off_step
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -27,17 +27,14 @@ def make_adjustment(
     by: Person,
     at: datetime,
 ) -> Adjustment:
-    """Register 加分, 减分 or 一票否决. Raises RuleBroken.
-
-    `points`: before the cap of the round, None for a veto. `indicator`: the line of the table that it follows.
-    """
+    """Register 加分, 减分 or 一票否决, optionally under an indicator of the rubric. Raises RuleBroken."""
     refuse_unreviewable(station.round)
     if kind is AdjustmentKind.VETO:
         points = Decimal(0)
     elif not points:
         raise RuleBroken("分值要大于 0。", "points")
     if points and indicator:
-        _refuse_excess(points, kind, station=station, line=indicator)
+        _refuse_excess(points, kind, station=station, indicator=indicator)
     adjustment = Adjustment(
         station=station,
         indicator=indicator,
@@ -62,23 +59,25 @@ def make_adjustment(
     return adjustment
 
 
-def _refuse_excess(points: Decimal, kind: AdjustmentKind, *, station: Station, line: Indicator) -> None:
-    """Refuse more points than the line of the table gives, at once or in total for the station."""
-    adjustments = select(Adjustment.points).filter_by(station_id=station.id, indicator_id=line.id, withdrawn_at=None)
-    registered = sum(db.session.scalars(adjustments), Decimal(0))
-    remaining = max(Decimal(0), line.most - registered)
+def _refuse_excess(points: Decimal, kind: AdjustmentKind, *, station: Station, indicator: Indicator) -> None:
+    """Refuse points that are off the indicator's steps, or bring the station's total above its maximum."""
+    query = select(Adjustment.points).filter_by(station_id=station.id, indicator_id=indicator.id, withdrawn_at=None)
+    registered = sum(db.session.scalars(query), Decimal(0))
+    remaining = max(Decimal(0), indicator.most - registered)
     if points > remaining:
         so_far = f"，已经登记 {points_text(registered)} 分" if registered else ""
-        raise RuleBroken(f"“{line.title}”最多 {points_text(line.most)} 分{so_far}。", "points")
+        raise RuleBroken(f"“{indicator.title}”最多 {points_text(indicator.most)} 分{so_far}。", "points")
+    most_label = "加满" if kind is AdjustmentKind.BONUS else "减满"
     try:
-        label = kind.label
-        refuse_between(points, line.scale.per, remaining, points_label=label, most_label=f"{label[0]}满")
+        refuse_off_step(
+            points, step=indicator.scale.per, most=remaining, points_label=kind.label, most_label=most_label
+        )
     except ValueError as error:
         raise RuleBroken(str(error), "points") from error
 
 
 def withdraw_adjustment(adjustment: Adjustment, reason: str, *, by: Person, at: datetime) -> None:
-    """Withdraw an adjustment, which stays readable. Raises RuleBroken."""
+    """Mark an adjustment as withdrawn. Raises RuleBroken."""
     refuse_unreviewable(adjustment.station.round)
     if adjustment.withdrawn_at is not None:
         raise RuleBroken("这一项已经撤销。")

@@ -1,4 +1,4 @@
-"""Form with all lines of a table: how each line was read, questions about it, and corrections."""
+"""Form to review a rubric line by line: answer questions about unclear criteria, and correct what was misread."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -19,7 +19,7 @@ from xiqiao.appraisal.rubrics.wording import PROPOSED_STEP, PROPOSED_TIERS
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
 
-#: Kinds that the form offers, in the words of judges. Another present kind is offered too.
+#: Kinds that the form offers, labelled for judges. A line of any other kind keeps that kind.
 KIND_LABELS = {
     IndicatorKind.DEDUCT: "扣分",
     IndicatorKind.MANUAL: "打分",
@@ -27,13 +27,13 @@ KIND_LABELS = {
     IndicatorKind.TIER: "分档（A、B、C、D）",
     IndicatorKind.COUNT: "按次数给分",
 }
-#: Kinds for which the field `figure` has the points for one fault or one time. For others it has the step.
-BY_TIMES = (IndicatorKind.DEDUCT, IndicatorKind.COUNT)
-SCALED = "就按这些分，折成 100 分"
+#: The field `figure` holds the points per occurrence for these kinds, and the step for all others.
+PER_OCCURRENCE = (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.BONUS, IndicatorKind.MALUS)
+SCALING_LABEL = "就按这些分，折成 100 分"
 
 
 def with_points(lines: Sequence[DraftLine], form_data: Mapping[str, str]) -> list[DraftLine]:
-    """Add missing points from the form, and read the words of these lines again."""
+    """Fill in missing points from the form, and parse the criteria of those lines again."""
     return [_with_points(line, form_data.get(f"most_{line.row}")) if line.lacks_points else line for line in lines]
 
 
@@ -45,7 +45,7 @@ def _with_points(line: DraftLine, points: str | None) -> DraftLine:
 
 def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> Form:
     """Build the form. Each line has fields for corrections, and a question if its criteria are unclear."""
-    fields: dict[str, Any] = {"is_scaled": BooleanField(SCALED)}
+    fields: dict[str, Any] = {"is_scaled": BooleanField(SCALING_LABEL)}
     defaults: dict[str, Any] = {}
     for line in lines:
         row = line.row
@@ -60,7 +60,6 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> 
         kinds = [(kind.value, label) for kind, label in labels_by_kind.items()]
         if line.kind is None:
             kinds.insert(0, ("", "按上面选的"))
-        figure = line.scale.per if line.kind in BY_TIMES else line.kind and line.scale.step
         fields |= {
             f"title_{row}": text_field("名称", 60, "请填写名称。", autocomplete="off"),
             f"text_{row}": text_field("评分标准", 1000, rows=2),
@@ -69,16 +68,22 @@ def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> 
             f"figure_{row}": _points_field("每次几分"),
             f"cap_{row}": _points_field("最多扣"),
         }
-        defaults |= {
-            f"title_{row}": line.title,
-            f"text_{row}": line.text,
-            f"most_{row}": points_text(line.scale.most),
-            f"kind_{row}": line.kind.value if line.kind else "",
-            f"figure_{row}": "" if figure is None else points_text(figure),
-            f"cap_{row}": "" if line.scale.cap is None else points_text(line.scale.cap),
-        }
+        defaults |= {f"{name}_{row}": value for name, value in _field_values(line).items()}
     form: Form = type("TableForm", (base,), fields)(data=defaults | options.pop("data", {}), **options)
     return form
+
+
+def _field_values(line: DraftLine) -> dict[str, str]:
+    scale = line.scale
+    figure = scale.per if line.kind in PER_OCCURRENCE else scale.step
+    return {
+        "title": line.title,
+        "text": line.text,
+        "most": points_text(scale.most),
+        "kind": line.kind.value if line.kind else "",
+        "figure": "" if figure is None or line.kind is None else points_text(figure),
+        "cap": "" if scale.cap is None else points_text(scale.cap),
+    }
 
 
 def _points_field(label: str) -> StringField:
@@ -86,12 +91,12 @@ def _points_field(label: str) -> StringField:
 
 
 def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Return the lines with the values of a valid form."""
+    """Return the lines updated with the values of a valid form."""
     return [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in lines]
 
 
 def _changed_line(form: Form, line: DraftLine) -> DraftLine:
-    """Return a line with the values of its fields. A changed kind or figure overrides the answered question."""
+    """Return a line updated from its fields. A changed kind or figure takes precedence over the question's answer."""
     names = ("title", "text", "most", "kind", "figure", "cap")
     values = {name: form[f"{name}_{line.row}"].data or "" for name in names}
     most = points_from(values["most"]) if values["most"] else line.scale.most
@@ -109,13 +114,13 @@ def _changed_line(form: Form, line: DraftLine) -> DraftLine:
 
 
 def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, cap: str) -> Scale:
-    """Return the scale by the fields. A new kind keeps only the points of the former scale."""
+    """Return the scale updated from the fields. If the kind changed, only the full points are carried over."""
     scale = line.scale if kind is line.kind else Scale(line.scale.most)
     if kind is IndicatorKind.TIER:
         return replace(scale, tiers=scale.tiers or PROPOSED_TIERS)
-    if kind is IndicatorKind.MANUAL:
+    if kind in (IndicatorKind.MANUAL, IndicatorKind.AUTO):
         scale = replace(scale, step=points_from(figure) if figure else PROPOSED_STEP)
-    elif kind in BY_TIMES:
+    elif kind in PER_OCCURRENCE:
         scale = replace(scale, per=points_from(figure) if figure else None)
     if kind is IndicatorKind.DEDUCT:
         most_off = points_from(cap) if cap else None
@@ -124,7 +129,7 @@ def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, 
 
 
 def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[DraftLine]:
-    """Return the lines as a version stores them."""
+    """Return the lines ready for storing, with their weights scaled to 100 if `is_scaled`."""
     return [line.as_stored for line in (scaled_to_full_weight(lines) if is_scaled else lines)]
 
 
@@ -134,15 +139,15 @@ def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
     if not weight or weight == FULL_WEIGHT:
         return list(lines)
     judged = [line for line in lines if line.kind not in AFTERWARDS]
-    shares = {line.row: Fraction(line.weight or line.scale.most) * 100 / Fraction(weight) for line in judged}
+    shares = {line.row: Fraction(weight_of([line]) * FULL_WEIGHT) / Fraction(weight) for line in judged}
     weights = {row: half_up(share) for row, share in shares.items()}
-    largest = max(judged, key=lambda line: line.scale.most)
-    weights[largest.row] += FULL_WEIGHT - sum(weights.values())
+    largest = max(judged, key=lambda line: weight_of([line]))
+    weights[largest.row] += FULL_WEIGHT - sum(weights.values())  # the rounding error
     return [replace(line, weight=weights.get(line.row, line.weight)) for line in lines]
 
 
 def table_context(form: Form, lines: Sequence[DraftLine]) -> SimpleNamespace:
-    """Return the values for `_table_check.html`: the lines with the changes of the form."""
+    """Return the values for `_table_check.html`, with the form's changes applied to the lines."""
     with suppress(ValueError):  # the field of an invalid figure shows its error
         lines = changed_lines(form, lines) if form.is_submitted() else lines
     weight = weight_of(lines)

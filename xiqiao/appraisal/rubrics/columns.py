@@ -1,7 +1,7 @@
-"""Columns of tables of indicators, with the headers that offices use."""
+"""Columns of a rubric file, with the headers that offices use for them."""
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from typing import Any, TypeVar
@@ -25,7 +25,8 @@ from xiqiao.imports.columns import HEADER_WITHIN, Column, plain_header
 from xiqiao.imports.workbook import RawSheet
 
 T = TypeVar("T")
-#: Spellings of kinds besides their labels.
+MOST_PEOPLE = 1000
+#: Other spellings of the kinds' labels.
 KINDS = {
     "扣分": "deduct", "扣分制": "deduct", "扣完为止": "deduct", "计数": "count", "主观评分": "manual", "打分": "manual",
     "评分制": "manual",
@@ -34,10 +35,10 @@ KINDS = {
     "奖励分": "bonus", "奖励加分": "bonus",
 }  # fmt: skip
 GATHERINGS = {"逐人": "per_judge", "评委打分": "per_judge", "集体": "collected", "统一采集": "collected"}
-#: Beginnings of the same header: 考核内容, 考评内容, 检查内容.
-BEGINNINGS = ("考核", "考评", "评定", "评分", "评比", "评价", "检查", "考察", "测评")
-#: Headers of a column with the criteria. The column to its left has the names of the indicators.
-DEDUCTIONS = ("扣分/加分情况", "扣分情况")
+#: Interchangeable prefixes of headers, as in 考核内容, 考评内容 and 检查内容.
+PREFIXES = ("考核", "考评", "评定", "评分", "评比", "评价", "检查", "考察", "测评")
+#: Headers that reveal a layout in which 考核标准 names the indicator, and this column has the criteria.
+DEDUCTION_HEADERS = ("扣分/加分情况", "扣分情况")
 
 
 def _spellings(kind: type[Labelled], more_spellings: dict[str, str]) -> dict[str, str]:
@@ -69,13 +70,13 @@ def _read_people(cell: Any) -> cells.Value:
     number = cells.text_of(cell).strip("人 ")
     if not number:
         return None
-    if not (number.isascii() and number.isdecimal() and 0 < int(number) <= 1000):
-        raise ValueError("请填 1 到 1000 之间的整数。")
+    if not (number.isascii() and number.isdecimal() and 0 < int(number) <= MOST_PEOPLE):
+        raise ValueError(f"请填 1 到 {MOST_PEOPLE} 之间的整数。")
     return int(number)
 
 
 def _read_full_points(cell: Any) -> cells.Value:
-    """Read 分值: 0-50分 is 50, — is 0, and the sign of -5 or +5 stays. "" for an empty cell."""
+    """Read 分值, keeping any sign. A range such as 0-50分 gives "50", a dash "0", and an empty cell ""."""
     entry = re.sub(r"\s|^0分?[-~至到](?=\d)", "", plain_signs(cells.text_of(cell)))
     if entry in cells.NOTHING:
         return "0"
@@ -84,7 +85,7 @@ def _read_full_points(cell: Any) -> cells.Value:
 
 
 def _read_weight(cell: Any) -> cells.Value:
-    """Read 权重 in points: 10 or 10%; below one a share of the whole, as Excel stores a percentage."""
+    """Read 权重, written as 10 or 10%. A value below 1 is a fraction, which is how Excel stores percentages."""
     entry = plain_signs(cells.text_of(cell)).replace(" ", "")
     if not entry or entry in cells.NOTHING:
         return None
@@ -93,30 +94,30 @@ def _read_weight(cell: Any) -> cells.Value:
     return points_text(points_from(entry.removesuffix("%")))
 
 
-def _with_beginnings(*ends: str) -> tuple[str, ...]:
-    """Return the headers with each beginning, and without one."""
-    return (*(f"{beginning}{end}" for end in ends for beginning in BEGINNINGS), *ends)
+def _with_prefixes(*ends: str) -> tuple[str, ...]:
+    """Return each header with every prefix, and without a prefix."""
+    return (*(f"{prefix}{end}" for end in ends for prefix in PREFIXES), *ends)
 
 
-def _joint_headers(first: str, *seconds: str) -> tuple[str, ...]:
-    """Return headers of one column for two things: 考核内容及标准."""
-    return _with_beginnings(*(f"{first}{joint}{second}" for joint in "及和与" for second in seconds))
+def _joint_headers(first: str, *, joined_with: Sequence[str]) -> tuple[str, ...]:
+    """Return headers that join two words with "and", such as 考核内容及标准."""
+    return _with_prefixes(*(f"{first}{conjunction}{second}" for conjunction in "及和与" for second in joined_with))
 
 
 read_points = _reader(points_from, points_text)
 COLUMNS = (
     Column("number", "序号", cells.text(60), ("编号", "指标编号", "No")),
-    Column("heading", "一级指标", cells.text(60), (*_with_beginnings("项目"), "指标类别", "类别", "一级")),
+    Column("heading", "一级指标", cells.text(60), (*_with_prefixes("项目"), "指标类别", "类别", "一级")),
     Column("second", "二级指标", cells.text(1000),
-           (*_with_beginnings("内容", "指标", "要点"), "指标名称", "指标内容", "工作要求", "二级", "具体内容",
-            *_joint_headers("项目", "内容"), *_joint_headers("指标", "标准", "评分标准"),
-            *_joint_headers("内容", "标准", "要求", "评分标准", "扣分标准", "评分细则", "评分办法", "扣分办法",
-                             "分值"))),
+           (*_with_prefixes("内容", "指标", "要点"), "指标名称", "指标内容", "工作要求", "二级", "具体内容",
+            *_joint_headers("项目", joined_with=["内容"]), *_joint_headers("指标", joined_with=["标准", "评分标准"]),
+            *_joint_headers("内容", joined_with=["标准", "要求", "评分标准", "扣分标准", "评分细则", "评分办法",
+                                                 "扣分办法", "分值"]))),
     Column("third", "三级指标", cells.text(1000), ("三级",)),
     Column("text", "评分标准", cells.paragraphs(1000),
-           (*_with_beginnings("标准", "细则"), "评分办法", "计分标准", "打分标准", "扣分标准", "计分办法", "扣分办法",
+           (*_with_prefixes("标准", "细则"), "评分办法", "计分标准", "打分标准", "扣分标准", "计分办法", "扣分办法",
             "打分办法", "减分标准", "评分方法", "计分方法", "评分说明", "计分细则", "扣分细则", "评分依据",
-            "考评办法与评分标准", *_joint_headers("标准", "要求", "办法", "评分办法", "扣分办法"))),
+            "考评办法与评分标准", *_joint_headers("标准", joined_with=["要求", "办法", "评分办法", "扣分办法"]))),
     Column("kind", "类型", cells.choice(KIND_WORDS), ("指标类型", "计分方式", "评分类型")),
     Column("way", "考评方式", cells.text(40), ("考评办法", "考核方式", "考核办法", "考核方法")),
     Column("most", "分值", _read_full_points, ("满分", "标准分", "分数", "基本分", "二级指标分值", "三级指标分值"),
@@ -136,24 +137,25 @@ COLUMNS = (
 
 COLUMN_LABELS = {column.key: column.label for column in COLUMNS}
 _WITHOUT_POINTS = tuple(replace(column, is_required=False) for column in COLUMNS if column.key != "most")
-#: Columns of tables without points: the same as above, or heading, indicator and deductions.
-COLUMNS_WITHOUT_POINTS = (
-    tuple(replace(column, is_required=column.key == "second") for column in _WITHOUT_POINTS),
-    (
-        Column("heading", "考核内容", cells.text(60), ("考核项目", "考评内容", "考评项目", "项目", "类别", "指标")),
-        Column("second", "考核标准", cells.text(1000), ("考评标准", "工作要求", "考核要求", "标准", "内容"),
-               is_required=True),
-        Column("text", "评分标准", cells.paragraphs(1000),
-               (*DEDUCTIONS, "扣分标准", "减分标准", "评分办法", "评分细则", "扣分细则")),
-        *(column for column in _WITHOUT_POINTS if column.key in ("number", "way")),
-    ),
+#: Layout in which 考核内容 is the heading, 考核标准 the indicator, and a third column has the deductions.
+_DEDUCTION_LAYOUT = (
+    Column("heading", "考核内容", cells.text(60), ("考核项目", "考评内容", "考评项目", "项目", "类别", "指标")),
+    Column("second", "考核标准", cells.text(1000), ("考评标准", "工作要求", "考核要求", "标准", "内容"),
+           is_required=True),
+    Column("text", "评分标准", cells.paragraphs(1000),
+           (*DEDUCTION_HEADERS, "扣分标准", "减分标准", "评分办法", "评分细则", "扣分细则")),
+    *(column for column in _WITHOUT_POINTS if column.key in ("number", "way")),
 )  # fmt: skip
-#: Heading, indicator and deductions with a column of points.
-COLUMNS_WITH_DEDUCTIONS = (*COLUMNS_WITHOUT_POINTS[1], *(column for column in COLUMNS if column.key == "most"))
+COLUMNS_WITH_DEDUCTIONS = (*_DEDUCTION_LAYOUT, *(column for column in COLUMNS if column.key == "most"))
+#: Layouts that are tried in turn for a table without a column of points.
+LAYOUTS_WITHOUT_POINTS = (
+    tuple(replace(column, is_required=column.key == "second") for column in _WITHOUT_POINTS),
+    _DEDUCTION_LAYOUT,
+)
 
 
 def has_deductions(sheets: Iterable[RawSheet]) -> bool:
-    """Return whether a header is one of `DEDUCTIONS`."""
-    headers = {plain_header(header) for header in DEDUCTIONS}
-    cells_above = (cell for sheet in sheets for _, _, row in sheet.rows[:HEADER_WITHIN] for cell in row)
-    return any(plain_header(cells.shown_text(cell)) in headers for cell in cells_above)
+    """Return whether a header is one of `DEDUCTION_HEADERS`."""
+    headers = {plain_header(header) for header in DEDUCTION_HEADERS}
+    top_cells = (cell for sheet in sheets for _, _, row in sheet.rows[:HEADER_WITHIN] for cell in row)
+    return any(plain_header(cells.shown_text(cell)) in headers for cell in top_cells)

@@ -1,20 +1,28 @@
-"""Comparison of two versions of 指标表, and the fields of an indicator in words."""
+"""Compare two versions of a rubric, field by field."""
 
 from collections.abc import Sequence
 from operator import attrgetter
+from typing import NamedTuple
 
 from xiqiao.appraisal.rubrics.columns import COLUMN_LABELS
 from xiqiao.appraisal.rubrics.data_sources import source_label
 from xiqiao.appraisal.rubrics.indicators import Scale, points_text, scale_texts
 from xiqiao.appraisal.rubrics.models import Indicator
 
-#: Label, old and new text of each field that changed.
-ChangedFields = list[tuple[str, str, str]]
+
+class FieldChange(NamedTuple):
+    label: str
+    old_text: str
+    new_text: str
 
 
-def difference(
-    old: Sequence[Indicator], new: Sequence[Indicator]
-) -> tuple[list[Indicator], list[Indicator], dict[Indicator, ChangedFields]]:
+class RubricDifference(NamedTuple):
+    added: list[Indicator]
+    removed: list[Indicator]
+    changed: dict[Indicator, list[FieldChange]]
+
+
+def difference(old: Sequence[Indicator], new: Sequence[Indicator]) -> RubricDifference:
     """Return added, removed and changed indicators.
 
     Indicators are matched by their headings and title. The remaining ones are matched by heading and number.
@@ -30,19 +38,20 @@ def difference(
     changes = {
         indicator: _changed_fields(old_by_new[indicator], indicator) for indicator in new if indicator in old_by_new
     }
-    return added, removed, {indicator: fields for indicator, fields in changes.items() if fields}
+    changed = {indicator: fields for indicator, fields in changes.items() if fields}
+    return RubricDifference(added=added, removed=removed, changed=changed)
 
 
-def _changed_fields(old: Indicator, new: Indicator) -> ChangedFields:
-    pairs = zip(facts_of(old), facts_of(new), strict=True)
+def _changed_fields(old: Indicator, new: Indicator) -> list[FieldChange]:
+    pairs = zip(_field_texts(old), _field_texts(new), strict=True)
     return [
-        (label, old_text or "（空）", new_text or "（空）")
+        FieldChange(label, old_text=old_text or "（空）", new_text=new_text or "（空）")
         for (label, old_text), (_, new_text) in pairs
         if old_text != new_text
     ]
 
 
-def facts_of(indicator: Indicator) -> list[tuple[str, str]]:
+def _field_texts(indicator: Indicator) -> list[tuple[str, str]]:
     """Return label and text of all fields of an indicator."""
     return [
         ("序号", indicator.number),
@@ -56,15 +65,15 @@ def facts_of(indicator: Indicator) -> list[tuple[str, str]]:
         ("权重", points_text(indicator.weight)),
         ("采集方式", indicator.gathering.label),
         ("可不适用", "是" if indicator.is_optional else "否"),
-        *measures(indicator.scale),
+        *_measure_texts(indicator.scale),
     ]
 
 
-def measures(scale: Scale) -> list[tuple[str, str]]:
+def _measure_texts(scale: Scale) -> list[tuple[str, str]]:
     """Return label and text of each measure; "" for measures that the scale does not have."""
     texts = scale_texts(scale) | {"source": source_label(scale.source)}
     return [(COLUMN_LABELS[name], str(text or "")) for name, text in texts.items() if name != "most"]
 
 
 def measures_text(scale: Scale) -> str:
-    return "；".join(f"{label} {text}" for label, text in measures(scale) if text)
+    return "；".join(f"{label} {text}" for label, text in _measure_texts(scale) if text)

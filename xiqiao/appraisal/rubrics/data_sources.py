@@ -9,7 +9,7 @@ from datetime import date
 
 from xiqiao.organisation.models import Unit
 
-#: Number of records that were done, and of those that were due.
+#: Numbers of duties that were done and that were due.
 Done = int
 Due = int
 #: Titles of the records that were counted.
@@ -20,7 +20,7 @@ CountForUnits = Callable[[Sequence[Unit], date, date], Mapping[int, tuple[Done, 
 
 @dataclass(frozen=True)
 class DataSource:
-    """Source of data for indicators. `key`: its name in the database; `label`: its name for people."""
+    """Source of 系统数据. Rubrics store its key, and pages show its label."""
 
     key: str
     label: str

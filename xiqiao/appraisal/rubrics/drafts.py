@@ -1,6 +1,6 @@
-"""Draft of a table of indicators, as it was read from the office's file, and the version that is made of it.
+"""Draft of a rubric as it was read from the office's file, and the step that turns it into a version.
 
-How a line is marked often follows from its criteria (`wording.py`). If the criteria are unclear, the page asks.
+The way a line is marked is usually parsed from its criteria (`wording.py`). If they are unclear, the page asks.
 """
 
 import json
@@ -40,29 +40,28 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import Model, Reference, Versioned, db
 from xiqiao.core.exceptions import refuse
 
-#: Most points of 系统数据. With more the appraisal would mainly depend on the system (国办函〔2026〕12号;
-#: docs/rules.md#scores).
+#: An appraisal should not rely mainly on 系统数据 (国办函〔2026〕12号; docs/rules.md#scores).
 MOST_AUTO = Decimal(30)
 
 
 @dataclass(frozen=True)
 class DraftLine:
-    """Line of a table. `row`: its number in the file.
-
-    `weight`: None if it is the same as the points. `kind`: None while it is unknown.
-    """
+    """Line of a draft, which becomes an `Indicator`."""
 
     number: str
     heading: str
     title: str
+    #: None until the kind is known.
     kind: IndicatorKind | None
     scale: Scale
     gathering: Gathering = Gathering.PER_JUDGE
+    #: None if the weight equals the full points.
     weight: Decimal | None = None
     subheading: str = ""
     text: str = ""
     way: str = ""
     is_optional: bool = False
+    #: Row number in the file.
     row: int = 0
 
     @property
@@ -75,18 +74,18 @@ class DraftLine:
 
     @property
     def is_unclear(self) -> bool:
-        """Return whether it is still open how the line is marked."""
+        """Return whether the kind, or a measure that it needs, is still unknown."""
         return bool(self.scale.missing_measures(self.kind))
 
     @property
     def marking_text(self) -> str:
-        """Say how the line is marked, in the words of judges."""
+        """Describe for judges how the line is marked."""
         text = "没说清" if self.is_unclear else marking_text(self.kind, self.scale)
         return f"{text}。评委不打，签字前登记" if self.kind in AFTERWARDS else text
 
     @property
     def reading(self) -> WordingReading:
-        """Read how the line is marked from its criteria, its title or its way of checking."""
+        """Parse criteria, title and 考评方式, and return the first reading that raises no question."""
         texts = [text for text in (self.text, self.title, self.way) if text] or [""]
         most = self.scale.most
         readings = [read_wording(text, most, kind=self.kind, people=self.scale.people or 0) for text in texts]
@@ -94,7 +93,7 @@ class DraftLine:
 
     @property
     def as_worded(self) -> "DraftLine":
-        """Return the line with measures from its words, if the table has no columns for them."""
+        """Return the line with its missing kind and measures parsed from its text, if that is unambiguous."""
         if not self.is_unclear or (reading := self.reading).question:
             return self
         measures = {name: value for name, value in vars(self.scale).items() if value}
@@ -102,7 +101,7 @@ class DraftLine:
 
     @property
     def as_stored(self) -> "DraftLine":
-        """Return the line as a version stores it, with only the measures of its kind."""
+        """Return the line without the measures that its kind does not use."""
         names = (*MEASURES[self.kind], *OPTIONAL_MEASURES.get(self.kind, ())) if self.kind else ()
         scale = Scale(self.scale.most, **{name: getattr(self.scale, name) for name in names})
         return replace(self, scale=scale, gathering=self.gathering if self.kind in GATHERED else Gathering.PER_JUDGE)
@@ -175,7 +174,7 @@ def indicator_of(position: int, line: DraftLine) -> Indicator:
 
 
 def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
-    """Yield the faults of a table with these lines."""
+    """Yield a message for each fault that prevents these lines from becoming a version."""
     if not lines:
         yield "指标表是空的。"
     for number, times in Counter(line.number for line in lines).items():
@@ -201,15 +200,15 @@ def weight_of(lines: Sequence[DraftLine | Indicator]) -> Decimal:
 
 
 def table_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
-    auto = weight_of([line for line in lines if line.kind is IndicatorKind.AUTO])
-    if auto > MOST_AUTO:
-        yield f"系统数据占 {points_text(auto)} 分，超过 {points_text(MOST_AUTO)} 分。评定不应主要靠系统数据。"
+    system_weight = weight_of([line for line in lines if line.kind is IndicatorKind.AUTO])
+    if system_weight > MOST_AUTO:
+        yield f"系统数据占 {points_text(system_weight)} 分，超过 {points_text(MOST_AUTO)} 分。评定不应主要靠系统数据。"
 
 
 class RubricDraft(Model, Versioned):
-    """Table that was read from a file and is not a version yet. `notes`: remarks of the import, one a line.
+    """Rubric that was read from a file and is not a version yet.
 
-    Ids are never reused, since open pages may still name a deleted draft.
+    Ids are never reused, since open pages may still refer to a deleted draft.
     """
 
     __table_args__ = ({"sqlite_autoincrement": True},)
@@ -218,6 +217,7 @@ class RubricDraft(Model, Versioned):
     name: Mapped[str] = mapped_column(String(60))
     source: Mapped[str] = mapped_column(String(200))
     lines_json: Mapped[str] = mapped_column(Text)
+    #: Remarks of the importer, one per line.
     notes: Mapped[str] = mapped_column(Text, default="")
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))
@@ -238,7 +238,7 @@ class RubricDraft(Model, Versioned):
 def receive_rubric(
     category: Category, name: str, draft: RubricDraft, *, source: str, by: Person, at: datetime
 ) -> RubricDraft:
-    """Store a table that was read from a file, until somebody has checked it."""
+    """Store a draft that the importer returned, until somebody has checked it."""
     draft.category = category
     draft.name = name
     draft.source = source
@@ -292,6 +292,6 @@ def newest_drafts() -> Select[RubricDraft]:
 
 
 def category_of(draft: RubricDraft) -> Category:
-    """Guess the category from the title of the table. The last kind of place in it counts: 工业园区党群服务站."""
+    """Guess the category from the last kind of place in the title: 工业园区党群服务站 is a station."""
     nouns = {Category.STATION: "站", Category.CENTRE: "中心", Category.PARK: "园"}
     return max(nouns, key=lambda category: draft.name.rfind(nouns[category]))

@@ -17,11 +17,11 @@ from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.db import Labelled
 
-#: Most points of an indicator. A higher figure is a typing error.
+#: Upper limit for an indicator's points. A higher figure must be a typing error.
 HIGHEST = Decimal(1000)
-#: Enough for ten answers of a survey of 1000 people.
+#: Long enough for a survey with ten answers.
 LONGEST_ENTRY = 40
-#: Most tiers or answers, and most characters of one.
+#: Limits for the number of tiers or answers, and for the length of their labels.
 MOST_PARTS = 10
 LONGEST_WORD = 10
 #: Tier or answer with its figure: A=100.
@@ -41,11 +41,11 @@ class IndicatorKind(Labelled):
     VETO = "veto", "一票否决"
 
 
-#: Kinds that do not belong to the hundred points. The review meeting decides them.
+#: Kinds outside the 100 points, which the review meeting applies after the scoring.
 AFTERWARDS = (IndicatorKind.BONUS, IndicatorKind.MALUS, IndicatorKind.VETO)
 #: Kinds that may be 集体采集. All others are 逐人打分.
 GATHERED = (IndicatorKind.SURVEY, IndicatorKind.COUNT)
-#: Measures of each kind besides its points: fields of its scale, which are also keys of columns.
+#: Fields of `Scale` that each kind requires besides `most`. The importer's columns have the same keys.
 MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
     IndicatorKind.YESNO: (),
     IndicatorKind.TIER: ("tiers",),
@@ -58,7 +58,6 @@ MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
     IndicatorKind.MALUS: ("per",),
     IndicatorKind.VETO: (),
 }
-#: Measures that a kind may have besides.
 OPTIONAL_MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
     IndicatorKind.DEDUCT: ("cap",),
     IndicatorKind.MANUAL: ("only",),
@@ -66,7 +65,7 @@ OPTIONAL_MEASURES: Mapping[IndicatorKind, Sequence[str]] = {
 
 
 class Gathering(Labelled):
-    """People who enter the mark."""
+    """Way of entering the mark: by each judge, or once for all judges."""
 
     PER_JUDGE = "per_judge", "逐人打分"
     COLLECTED = "collected", "集体采集"
@@ -90,32 +89,33 @@ class SurveyAnswer:
 
 @dataclass(frozen=True)
 class Scale:
-    """Measures of an indicator. Which of them it has depends on its kind.
+    """Measures by which an indicator is marked. `MEASURES` lists the ones that each kind needs."""
 
-    `most`: 满分, or the most of a bonus or malus. `step`: least difference between points that judges give.
-    `per`: points for one fault or one time. `people`: number of people in a survey.
-    `source`: key of the data source of 系统数据. `cap`: the most that 扣分 takes off, if not all.
-    `only`: the points that judges may give, if not all steps.
-    """
-
+    #: Full points (满分), or the limit of a bonus or malus.
     most: Decimal
+    #: Judges give multiples of this.
     step: Decimal | None = None
+    #: Points for each fault or occurrence.
     per: Decimal | None = None
     tiers: tuple[Tier, ...] = ()
     answers: tuple[SurveyAnswer, ...] = ()
+    #: Number of people in a survey.
     people: int | None = None
+    #: Key of the `DataSource` of 系统数据.
     source: str = ""
+    #: Limit of all deductions, if it is less than the full points.
     cap: Decimal | None = None
+    #: If set, judges may give only these points.
     only: tuple[Decimal, ...] = ()
 
     @property
     def most_off(self) -> Decimal:
-        """Return the most that 扣分 takes off."""
+        """Return the largest possible deduction."""
         return min(self.cap or self.most, self.most)
 
     @property
     def allowed(self) -> tuple[Decimal, ...]:
-        """Return the points of `only`, none above 满分."""
+        """Return the points of `only`, capped at the full points."""
         return tuple(dict.fromkeys(min(points, self.most) for points in self.only))
 
     def missing_measures(self, kind: IndicatorKind | None) -> list[str]:
@@ -141,21 +141,21 @@ def points_of(kind: IndicatorKind, scale: Scale, entry: str) -> Decimal:
             if entry not in shares:
                 raise ValueError(f"请选择{'、'.join(tier.label for tier in scale.tiers)}中的一档。")
             return half_up(Fraction(scale.most) * shares[entry] / 100)
-        case IndicatorKind.DEDUCT:  # the entry has the points that are taken off
+        case IndicatorKind.DEDUCT:  # the entry is the deduction, not the result
             deduction = decimal_of(entry)
             if scale.cap and deduction > scale.cap:
                 raise ValueError(f"最多扣 {points_text(scale.cap)} 分。")
             most_label = "扣完" if scale.most_off == scale.most else "扣满"
-            refuse_between(deduction, scale.per, scale.most_off, points_label="扣分", most_label=most_label)
+            refuse_off_step(deduction, step=scale.per, most=scale.most_off, points_label="扣分", most_label=most_label)
             return max(Decimal(0), scale.most - deduction)
         case IndicatorKind.COUNT | IndicatorKind.BONUS | IndicatorKind.MALUS:
-            return min(scale.most, whole_of(entry) * (scale.per or Decimal(0)))
+            return min(scale.most, integer_of(entry) * (scale.per or Decimal(0)))
         case IndicatorKind.MANUAL | IndicatorKind.AUTO:
             points = decimal_of(entry)
             if points > scale.most:
                 raise ValueError(f"满分 {points_text(scale.most)} 分，不能超过。")
             if not scale.only:
-                refuse_between(points, scale.step, scale.most, points_label="得分", most_label="满分")
+                refuse_off_step(points, step=scale.step, most=scale.most, points_label="得分", most_label="满分")
             elif points not in scale.allowed:
                 raise ValueError(f"得分只能是 {'、'.join(map(points_text, scale.allowed))}。")
             return points
@@ -164,13 +164,12 @@ def points_of(kind: IndicatorKind, scale: Scale, entry: str) -> Decimal:
     raise ValueError(f"“{kind.label}”不在评分表上打分。")
 
 
-def _points_of_survey(scale: Scale, parts: Sequence[str]) -> Decimal:
-    """Return the points of a survey. `parts`: number of people for each answer."""
-    if len(parts) != len(scale.answers):
+def _points_of_survey(scale: Scale, typed_counts: Sequence[str]) -> Decimal:
+    if len(typed_counts) != len(scale.answers):
         raise ValueError(f"请依次填写{'、'.join(answer.label for answer in scale.answers)}的人数。")
-    if unfilled := [answer.label for answer, part in zip(scale.answers, parts, strict=True) if not part]:
+    if unfilled := [answer.label for answer, count in zip(scale.answers, typed_counts, strict=True) if not count]:
         raise ValueError(f"“{'”“'.join(unfilled)}”没有填人数，没有就填 0。")
-    numbers = [whole_of(part) for part in parts]
+    numbers = [integer_of(typed_count) for typed_count in typed_counts]
     if scale.people is not None and sum(numbers) > scale.people:
         raise ValueError(f"一共访问 {scale.people} 人，填写的人数加起来是 {sum(numbers)}。")
     points = (number * answer.points for number, answer in zip(numbers, scale.answers, strict=True))
@@ -178,9 +177,9 @@ def _points_of_survey(scale: Scale, parts: Sequence[str]) -> Decimal:
 
 
 def normal_entry(text: str, kind: IndicatorKind | None = None) -> str:
-    """Normalise the spelling of an entry: ３。５ is 3.5, 08 is 8, and Chinese commas are plain ones.
+    """Normalise the spelling of an entry: ３。５ becomes 3.5, 08 becomes 8, and Chinese commas become ASCII.
 
-    With the `kind` of its indicator 3.5分 is 3.5, and a deduction may begin with a minus or 扣.
+    If the kind takes points, a trailing 分 is dropped. A deduction also loses a leading minus or 扣.
     """
     entry = re.sub(r"\s+", "", plain_signs(text)).replace("、", ",")
     if kind in (IndicatorKind.DEDUCT, IndicatorKind.MANUAL, IndicatorKind.AUTO):
@@ -191,7 +190,7 @@ def normal_entry(text: str, kind: IndicatorKind | None = None) -> str:
 
 
 def figures_in(entry: str) -> list[Decimal | str]:
-    """Return the parts of an entry for comparison, in which 1 and 1.0 are the same."""
+    """Split an entry into values that can be compared, so that 1 equals 1.0."""
     return [Decimal(part) if re.fullmatch(r"\d+(\.\d+)?", part, re.ASCII) else part for part in entry.split(",")]
 
 
@@ -202,19 +201,21 @@ def decimal_of(text: str) -> Decimal:
     return Decimal(text)
 
 
-def whole_of(text: str) -> int:
+def integer_of(text: str) -> int:
     if not re.fullmatch(r"\d{1,4}", text, re.ASCII):
         raise ValueError("请填写整数。")
     return int(text)
 
 
-def refuse_between(points: Decimal, step: Decimal | None, most: Decimal, *, points_label: str, most_label: str) -> None:
-    """Raise ValueError for points between two steps. `most` is always allowed: with steps of 2, the last of 5 is 5."""
+def refuse_off_step(
+    points: Decimal, *, step: Decimal | None, most: Decimal, points_label: str, most_label: str
+) -> None:
+    """Raise ValueError unless the points are a multiple of the step, or equal to `most`."""
     if step and points % step and points != most:
         if points > most:
             raise ValueError(f"{points_label}最多 {points_text(most)} 分。")
-        last = f"，{most_label}填 {points_text(most)}" if most % step else ""
-        raise ValueError(f"{points_label}按 {points_text(step)} 分一档{last}。")
+        hint = f"，{most_label}填 {points_text(most)}" if most % step else ""
+        raise ValueError(f"{points_label}按 {points_text(step)} 分一档{hint}。")
 
 
 def points_of_rate(scale: Scale, rate: Fraction) -> Decimal:
@@ -263,7 +264,7 @@ def scale_from(data: Mapping[str, Any]) -> Scale:
 def points_from(text: str) -> Decimal:
     """Read points: 5, 0.5, 5分; at most two places. Raises ValueError with a sentence."""
     figure = plain_signs(text).strip().removesuffix("分").strip()
-    if not re.fullmatch(r"\d{1,4}(\.\d{1,2}0*)?(\.0+)?", figure, re.ASCII):
+    if not re.fullmatch(r"\d{1,4}(\.\d{1,2}0*)?", figure, re.ASCII):
         raise ValueError("请填写数字，最多两位小数。")
     points = Decimal(figure).quantize(Decimal("0.01"))
     if points > HIGHEST:
@@ -273,7 +274,7 @@ def points_from(text: str) -> Decimal:
 
 def tiers_from(text: str) -> tuple[Tier, ...]:
     """Read levels with the percentage of the points that each is worth. Raises ValueError with a sentence."""
-    tiers = [Tier(word, _percent(word, figure)) for word, figure in _parts(text, example="A=100、B=66、C=33、D=0")]
+    tiers = [Tier(label, _percent(label, figure)) for label, figure in _parts(text, example="A=100、B=66、C=33、D=0")]
     if len(tiers) == 1:
         raise ValueError("至少要有两档，例如 A=100、B=66、C=33、D=0。")
     return tuple(tiers)
@@ -282,7 +283,7 @@ def tiers_from(text: str) -> tuple[Tier, ...]:
 def answers_from(text: str) -> tuple[SurveyAnswer, ...]:
     """Read answers with the points for each person who gave it. Raises ValueError with a sentence."""
     return tuple(
-        SurveyAnswer(word, points_from(figure)) for word, figure in _parts(text, example="满意=0.6、基本满意=0.3")
+        SurveyAnswer(label, points_from(figure)) for label, figure in _parts(text, example="满意=0.6、基本满意=0.3")
     )
 
 
@@ -330,9 +331,9 @@ def scale_as_written(texts: Mapping[str, Any]) -> Scale:
     return Scale(points_from(str(texts["most"])), people=texts.get("people"), source=texts["source"], **measures)
 
 
-def _percent(word: str, figure: str) -> int:
+def _percent(label: str, figure: str) -> int:
     if "." in figure or int(figure) > 100:
-        raise ValueError(f"“{word}”要写 0 到 100 的整数，表示得分值的百分之几。")
+        raise ValueError(f"“{label}”要写 0 到 100 的整数，表示得分值的百分之几。")
     return int(figure)
 
 
@@ -341,11 +342,11 @@ def _parts(text: str, *, example: str) -> Iterator[tuple[str, str]]:
     parts = [part for part in re.split(r"[、,;/\n]+", plain_signs(text)) if part.strip()]
     if len(parts) > MOST_PARTS:
         raise ValueError(f"最多 {MOST_PARTS} 项。")
-    words: set[str] = set()
+    labels: set[str] = set()
     for part in parts:
         match = PART.fullmatch(part.strip())
-        word = re.sub(r"\s", "", match[1]) if match else ""
-        if match is None or not 0 < len(word) <= LONGEST_WORD or word in words:
+        label = re.sub(r"\s", "", match[1]) if match else ""
+        if match is None or not 0 < len(label) <= LONGEST_WORD or label in labels:
             raise ValueError(f"“{part.strip()[:20]}”读不出来，请写成 {example} 这样。")
-        words.add(word)
-        yield word, match[2]
+        labels.add(label)
+        yield label, match[2]

@@ -1,7 +1,7 @@
-"""指标表: versions of the table of indicators, which never change.
+"""指标表: immutable versions of the rubric.
 
-`digest` identifies a version by its whole content, `structure` without the wording. Years whose tables differ only in
-wording can be compared.
+`digest` identifies a version by its whole content, and `structure` by everything except its wording. Scores of
+different years can be compared if their rubrics have the same structure.
 """
 
 import hashlib
@@ -29,7 +29,7 @@ WORDING = frozenset({"heading", "subheading", "title", "text", "way"})
 
 
 class Points(TypeDecorator[Decimal]):
-    """Column for points, with at most two places."""
+    """Column type that stores points as whole hundredths."""
 
     impl = Integer
     cache_ok = True
@@ -66,12 +66,11 @@ PLACE_KINDS = {
 
 
 class RubricVersion(Model):
-    """Version of 指标表. `source`: the office's paper from which it was taken."""
-
     category: Mapped[Category]
     name: Mapped[str] = mapped_column(String(60))
     digest: Mapped[str] = mapped_column(String(64), unique=True)
     structure: Mapped[str] = mapped_column(String(64), index=True)
+    #: The official document that the rubric was taken from.
     source: Mapped[str] = mapped_column(String(200))
     made_at: Mapped[datetime]
     made_by_name: Mapped[str] = mapped_column(String(64))
@@ -89,26 +88,26 @@ class RubricVersion(Model):
 
 
 class Indicator(Model):
-    """指标. `number`: 序号; `heading`: 一级指标; `title`: 二级指标; `text`: 评分标准; `way`: 考评方式.
-
-    `most` (满分) and `weight` are the same, unless the office's table has a column of weights.
-    """
+    """指标. Its full points (`most`, 满分) equal its weight, unless the office's file has a column of weights."""
 
     __table_args__ = (UniqueConstraint("rubric_id", "number"), UniqueConstraint("rubric_id", "position"))
 
     rubric_id: Mapped[int] = mapped_column(ForeignKey("rubric_version.id"))
     position: Mapped[int]
     number: Mapped[str] = mapped_column(String(10))
+    #: 一级指标. The title is the 二级指标; in a three-level table it is the 三级指标, below `subheading`.
     heading: Mapped[str] = mapped_column(String(60))
     subheading: Mapped[str] = mapped_column(String(60), default="")
     title: Mapped[str] = mapped_column(String(60))
+    #: 评分标准.
     text: Mapped[str] = mapped_column(Text, default="")
+    #: 考评方式.
     way: Mapped[str] = mapped_column(String(40), default="")
     kind: Mapped[IndicatorKind]
     gathering: Mapped[Gathering]
     most: Mapped[Decimal] = mapped_column(Points)
     weight: Mapped[Decimal] = mapped_column(Points)
-    #: 可不适用: can be declared 不适用 for a station.
+    #: True if the indicator can be declared 不适用 for a station.
     is_optional: Mapped[bool] = mapped_column(default=False)
     scale_json: Mapped[str] = mapped_column(Text)
 
@@ -146,7 +145,7 @@ def _sha256(content: object) -> str:
 
 
 def item_of(indicator: Indicator) -> Item:
-    return Item(indicator.number, Fraction(indicator.weight), Fraction(indicator.most))
+    return Item(indicator.number, weight=Fraction(indicator.weight), most=Fraction(indicator.most))
 
 
 def whole_rubrics() -> Select[RubricVersion]:

@@ -5,7 +5,7 @@ import json
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import abort, request
 from wtforms import HiddenField
@@ -27,7 +27,7 @@ UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 
 @dataclass
 class RubricUpload:
-    """Uploaded table as a `draft`, or the form that is shown again. `headings`: columns that the form asks about."""
+    """Outcome of an upload. Without a draft, the form is shown again and asks about `headings`, if any."""
 
     form: Any
     name: str = ""
@@ -36,9 +36,9 @@ class RubricUpload:
 
 
 def read_upload(form_class: type[Form]) -> RubricUpload:
-    """Read the file of a form of this class, or a stored file with the answers about its columns."""
+    """Read the posted file, or a stored file together with the posted answers about its columns."""
     key = request.form.get("table")
-    return _read_again(form_class, key) if key else _read_file(form_class)
+    return _read_stored_file(form_class, key) if key else _read_file(form_class)
 
 
 def _read_file(form_class: type[Form]) -> RubricUpload:
@@ -49,7 +49,7 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
     name = form.file.data.filename or ""
     headings: Sequence[ColumnHeading] = ()
     try:
-        with reading_aside():  # reading takes a moment, and others may write meanwhile
+        with reading_aside():  # parsing is slow, and must not block other writers
             draft = read_rubric(form.file.data.read(), name, source_labels())
             return RubricUpload(form, name=name, draft=draft)
     except RuleBroken as error:
@@ -60,8 +60,7 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
     return RubricUpload(form, headings=headings)
 
 
-def _read_again(form_class: type[Form], key: str) -> RubricUpload:
-    """Read a stored file with the answers about its columns."""
+def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
     name, sheets, headings = load_upload(key)
     form = columns_form(form_class, key, headings)
     if form.validate_on_submit():
@@ -76,7 +75,7 @@ def _read_again(form_class: type[Form], key: str) -> RubricUpload:
 
 
 def store_upload(error: UnknownColumns, name: str) -> str:
-    """Store an upload and return its key. It is deleted together with lists that wait for answers."""
+    """Store the parsed sheets in the imports' staging folder, whose cleanup removes them. Return their key."""
     upload = {"name": name, "sheets": [vars(sheet) for sheet in error.sheets], "headings": error.headings}
     content = json.dumps(upload, ensure_ascii=False)
     key = hashlib.sha256(content.encode()).hexdigest()
@@ -85,8 +84,14 @@ def store_upload(error: UnknownColumns, name: str) -> str:
     return key
 
 
-def load_upload(key: str) -> tuple[str, list[RawSheet], list[ColumnHeading]]:
-    """Return name, sheets and headings of a stored upload. Raises RuleBroken if it was deleted."""
+class StoredUpload(NamedTuple):
+    file_name: str
+    sheets: list[RawSheet]
+    headings: list[ColumnHeading]
+
+
+def load_upload(key: str) -> StoredUpload:
+    """Load a stored upload. Raises RuleBroken if it was deleted."""
     if not UPLOAD_KEY.fullmatch(key):
         abort(404)
     path = folder() / f"{key}.json"
@@ -94,7 +99,8 @@ def load_upload(key: str) -> tuple[str, list[RawSheet], list[ColumnHeading]]:
         raise RuleBroken("读过的表格已经清理，请重新上传。")
     upload = json.loads(path.read_text("utf-8"))
     sheets = [RawSheet(**sheet) for sheet in upload["sheets"]]
-    return upload["name"], sheets, [ColumnHeading(*heading) for heading in upload["headings"]]
+    headings = [ColumnHeading(*heading) for heading in upload["headings"]]
+    return StoredUpload(upload["name"], sheets=sheets, headings=headings)
 
 
 def columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:

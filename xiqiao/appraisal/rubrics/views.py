@@ -33,8 +33,8 @@ from xiqiao.rulebook.settings import campaign_doubts
 
 class RubricUploadForm(Form):
     category = RadioField("评什么", choices=of_enum(Category), default=Category.STATION.value)
-    name = text_field("名称", 60, "请填写名称。", "例如：党群服务站指标表（2026年）", autocomplete="off")
-    source = text_field("依据", 200, "请写明依据。", "指标表出自哪份文件，例如：西樵党建办〔2026〕5号")
+    name = text_field("名称", 60, if_empty="请填写名称。", hint="例如：党群服务站指标表（2026年）", autocomplete="off")
+    source = text_field("依据", 200, if_empty="请写明依据。", hint="指标表出自哪份文件，例如：西樵党建办〔2026〕5号")
     file = FileField(
         "指标表文件",
         [FileRequired("请选择文件。")],
@@ -76,7 +76,7 @@ def show(rubric_id: int) -> Response:
 
 
 def _comparison_query(rubric: RubricVersion) -> ComparisonQuery:
-    """Build the choice of another version of the category, by default the newest."""
+    """Build the form that selects another version of the same category, by default the newest."""
     form: ComparisonQuery = ComparisonQuery.read()
     titles = {version.id: version.reference.title for version in rubrics_of(rubric.category) if version is not rubric}
     form.other.choices = choices(titles.items())
@@ -90,7 +90,7 @@ def compare(rubric_id: int) -> Response:
     require("list_rounds")
     new = one_or_404(whole_rubrics(), rubric_id)
     old = one_or_404(whole_rubrics(), _comparison_query(new).other.data)
-    added, removed, changed = difference(old.indicators, new.indicators)
+    added, removed, changed = difference(old=old.indicators, new=new.indicators)
     return page("appraisal/rubric_difference.html", old=old, new=new, added=added, removed=removed, changed=changed)
 
 
@@ -99,14 +99,19 @@ rubric_drafts = Blueprint("rubric_draft", __name__, url_prefix="/rubrics/drafts"
 
 @rubric_drafts.route("/new", methods=["GET", "POST"])
 def upload() -> Response:
-    """Read a table, or the answers about its columns."""
+    """Upload a rubric file, and ask about its columns if they are unclear."""
     require("keep_rubrics")
     uploaded = read_upload(RubricUploadForm)
     form = uploaded.form
     if uploaded.draft:
-        category = Category(form.category.data)
-        name = form.name.data
-        draft = receive_rubric(category, name, uploaded.draft, source=form.source.data, by=current_user, at=now())
+        draft = receive_rubric(
+            category=Category(form.category.data),
+            name=form.name.data,
+            draft=uploaded.draft,
+            source=form.source.data,
+            by=current_user,
+            at=now(),
+        )
         say(f"读到 {len(draft.lines)} 项指标。请核对。")
         return go("rubric_draft.show", draft_id=draft.id)
     if uploaded.headings:
@@ -147,7 +152,7 @@ def check(draft_id: int) -> Response:
 
 @rubric_drafts.post("/<int:draft_id>/kinds")
 def ask_kinds(draft_id: int) -> Response:
-    """Redirect a former form to the page of the draft, which now asks how each line is marked."""
+    """Redirect a retired form to the page of the draft."""
     return go("rubric_draft.show", draft_id=draft_or_404(draft_id).id)
 
 

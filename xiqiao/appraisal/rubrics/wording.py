@@ -1,7 +1,7 @@
-"""Read from 评分标准 how a line is marked.
+"""Parse the criteria of an indicator (评分标准) to find out how it is marked.
 
-每缺一项扣1分 is 扣分 by 1, 酌情打分 is 评分, and 好的5-8分，一般的2-4分 names the points that may be given. If the
-words leave it open, the reading has a question with proposals.
+For example, 每缺一项扣1分 means deductions of 1 point, 酌情打分 means free scoring, and 好的5-8分，一般的2-4分 lists
+the allowed points. If the criteria are ambiguous, the result is a question with proposed answers.
 """
 
 import re
@@ -25,59 +25,62 @@ from xiqiao.appraisal.rubrics.indicators import (
     points_text,
 )
 
-#: 文明城市测评: A/B/C/C# = 100/66/33/0 % of the item (docs/rules.md#scores).
+#: These tiers follow the scale of 文明城市测评 (docs/rules.md#scores).
 PROPOSED_TIERS = (Tier("A", 100), Tier("B", 66), Tier("C", 33), Tier("D", 0))
 PROPOSED_STEP = Decimal("0.5")
 PROPOSED_PEOPLE = 10
-#: Step of points that follow from a rate.
+#: Points that are computed from a rate may be any number of hundredths.
 STEP_OF_RATES = Decimal("0.01")
 
-#: Parts of the patterns: a number (N), the dash of a range, the end of a clause. "\0" stands for words that were cut.
-CHINESE = dict(zip("半一二两三四五六七八九", ("0.5", *"1223456789"), strict=True))
-N = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE)}](?=分))"
+CHINESE_NUMERALS = {"半": "0.5", "两": "2", **dict(zip("一二三四五六七八九", "123456789", strict=True))}
+#: Building blocks of the patterns: a number, the dash of a range, and the end of a clause. Parsers replace text that
+#: they have consumed by "\0", which also ends a clause.
+NUM = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE_NUMERALS)}](?=分))"
 TO = r"[-~—–至到]"
 END = r"(?=[\0,;、]|$)"
 #: Limit of all deductions of a line: 最多扣4分, but not 每项最多扣4分.
 CAP = re.compile(
-    rf"(?<![每项类处])(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{N}分|扣分?(?:不超过|上限为?|满){N}分"
+    rf"(?<![每项类处])(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{NUM}分|扣分?(?:不超过|上限为?|满){NUM}分"
 )
-#: 扣1-2分, 每缺一项扣1分, 扣该项分值的50%, 每处-1分.
-TAKEN = re.compile(
-    rf"(?:每[^,;、\0]{{0,14}}?)?(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:)*{N}(?:分?{TO}{N})?(%?)分?|(?<!\d)-{N}分)"
+#: A deduction: 扣1-2分, 每缺一项扣1分, 扣该项分值的50%, 每处-1分.
+DEDUCTION = re.compile(
+    rf"(?:每[^,;、\0]{{0,14}}?)?(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:)*{NUM}(?:分?{TO}{NUM})?(%?)分?|(?<!\d)-{NUM}分)"
 )
 #: Loss of all points: 不得分, 扣光.
-LOST = re.compile(
+TOTAL_LOSS = re.compile(
     r"[^,;、\0]{0,6}(?:不得分|不给分|不计分|不记分|得0分|[计记为]0分|扣完(?!为止)|扣光|扣除?全部分?|(?<![\d.])0分)"
 )
-#: 每次2分, 每开展一场得0.5分, 每户0.8, 0.2分/人, 满意1人得1.5分; 加1分 where the line is 加分.
-EACH = re.compile(
-    rf"每[^,;、\0扣减]{{0,12}}?{N}(?:分|{END})|{N}分?/每?[人户次项处场件个]|(?<![\d.])[1一][人户次项处场件个][得给加计记]{N}分"
+#: Points per occurrence: 每次2分, 每开展一场得0.5分, 每户0.8, 0.2分/人, 满意1人得1.5分.
+PER_OCCURRENCE = re.compile(
+    rf"每[^,;、\0扣减]{{0,12}}?{NUM}(?:分|{END})|{NUM}分?/每?[人户次项处场件个]|(?<![\d.])[1一][人户次项处场件个][得给加计记]{NUM}分"
 )
-ADDED = re.compile(rf"[加奖](?:分|励)?{N}分")
-MOST_GIVEN = re.compile(rf"(?:最多|最高|至多|封顶|上限)(?:可?得|加|计|记|为|不超过)*{N}分?")
-ANSWER = re.compile(rf"([\u4e00-\u9fff]{{0,4}}满意|不?了解|知道|知晓)(?:的|得|:)*{N}分?/人")
-ASKED = re.compile(r"(?:访|问|查)(\d{1,3})[名人户位]")
-#: 视情况给分, 酌情打分, 综合评定; 满意率×6.
-BY_JUDGE = re.compile(
+BONUS = re.compile(rf"[加奖](?:分|励)?{NUM}分")
+AWARD_LIMIT = re.compile(rf"(?:最多|最高|至多|封顶|上限)(?:可?得|加|计|记|为|不超过)*{NUM}分?")
+ANSWER = re.compile(rf"([\u4e00-\u9fff]{{0,4}}满意|不?了解|知道|知晓)(?:的|得|:)*{NUM}分?/人")
+SURVEY_SIZE = re.compile(r"(?:访|问|查)(\d{1,3})[名人户位]")
+#: Points at the judge's discretion: 视情况给分, 酌情打分, 综合评定.
+DISCRETION = re.compile(
     r"(?:视|按|根据|依据|结合)[^,;、\0]{0,12}?(?:(?<!不)[给打评计赋得记]分|评定)|酌情[^,;、\0]{0,4}分|综合(?:[评打]分|评定|考评|评价)"
 )
-RATE = re.compile(rf"(?:率|比例|比)[^,;、\0]{{0,4}}?[×xX*]{N}")
-#: Clause with a grade and its points: 好的5-8分, 80%以上得5分, 没有的不得分.
+#: Points in proportion to a rate: 满意率×6.
+RATE = re.compile(rf"(?:率|比例|比)[^,;、\0]{{0,4}}?[×xX*]{NUM}")
 CLAUSE = re.compile(r"[^,;、:\0]+")
-GRADED = re.compile(rf"(.{{1,40}}?)(?:的|可?得|[计记给为=(])*{N}(?:分?{TO}{N})?分\)?")
+#: Clause with a grade and its points: 好的5-8分, 80%以上得5分.
+GRADED = re.compile(rf"(.{{1,40}}?)(?:的|可?得|[计记给为=(])*{NUM}(?:分?{TO}{NUM})?分\)?")
 #: Question before a bracket that the clause does not close: 是否有门牌 in 是否有门牌(是5分，否0分).
-ASKED_BEFORE = re.compile(r".*\((?=[^)]+$)")
-NOT_GIVEN = re.compile(r"(.{1,40}?)[的则]*不[得给计记]分")
-LETTERS = re.compile(r"A[^A-Z]{0,8}B[^A-Z]{0,8}C")
-#: Points in the words of a line: 共10分 for the whole line, or (2分) or ，2分 after each part.
-WHOLE_POINTS = re.compile(rf"(?:满分|总分|分值|标准分|共计?|合计)(?:为|:)?{N}分")
-PART_POINTS = re.compile(rf"\(计?{N}分\)|(?<=,){N}分(?=[,;]|$)")
-#: Text behind a figure that is the total of the following ones: 班子(20分): ①在岗(10分)②分工(10分).
+LEADING_QUESTION = re.compile(r".*\((?=[^)]+$)")
+#: Clause with a grade that gives nothing: 没有的不得分.
+ZERO_GRADE = re.compile(r"(.{1,40}?)[的则]*不[得给计记]分")
+LETTER_GRADES = re.compile(r"A[^A-Z]{0,8}B[^A-Z]{0,8}C")
+#: Points of the whole line (共10分), and points after each of its parts: (2分) or ，2分.
+WHOLE_POINTS = re.compile(rf"(?:满分|总分|分值|标准分|共计?|合计)(?:为|:)?{NUM}分")
+PART_POINTS = re.compile(rf"\(计?{NUM}分\)|(?<=,){NUM}分(?=[,;]|$)")
+#: Text showing that the preceding figure is a total: the colon in 班子(20分): ①在岗(10分)②分工(10分).
 PARTS_FOLLOW = re.compile(r":|[,;]?\(?1\D")
-#: Points without a word for the whole: 配合工作10分.
-SPOKEN = re.compile(rf"{N}分(?!钟|以|及)")
-#: 卫生好得14分，一般得8分: one of these is given, not their sum.
-LOWER_GRADE = re.compile(rf"(?:^|[^\u4e00-\u9fff])(?:良好?|中|一般|较?差|不?合格|否)[的可得计给(,]*{N}")
+#: Points without any keyword: 配合工作10分.
+BARE_POINTS = re.compile(rf"{NUM}分(?!钟|以|及)")
+#: A lower grade, which shows that the figures are alternatives and must not be added: 卫生好得14分，一般得8分.
+LOWER_GRADE = re.compile(rf"(?:^|[^\u4e00-\u9fff])(?:良好?|中|一般|较?差|不?合格|否)[的可得计给(,]*{NUM}")
 #: Text that does not belong to a title.
 AROUND_TITLE = re.compile(
     r"^\s*[(（]?\d{1,2}(?:[)）、]|[.．](?!\d{1,2}(?!\d)))\s*"  # the number in a list, but not 12. of 12.4国家宪法日
@@ -88,7 +91,7 @@ AROUND_TITLE = re.compile(
 
 @dataclass(frozen=True)
 class WordingProposal:
-    """Answer to the question about a line: label of its button, with kind and scale."""
+    """Proposed answer to the question about an ambiguous line."""
 
     label: str
     kind: IndicatorKind
@@ -97,7 +100,7 @@ class WordingProposal:
 
 @dataclass(frozen=True)
 class WordingReading:
-    """Reading of a line. `question`: asked if its words leave something open, with `proposals` as answers."""
+    """Result of parsing a line. It has a question and proposals only if the criteria are ambiguous."""
 
     kind: IndicatorKind | None
     scale: Scale
@@ -113,20 +116,22 @@ class GradedPoints(NamedTuple):
     high: Decimal
 
 
-#: Kind and scale by the words of a line; None if they do not say it.
+#: Kind and scale that a parser found, or None.
 Marking = tuple[IndicatorKind, Scale] | None
 
 
 def normalised(text: str) -> str:
-    """Return the text in plain signs and without spaces, with a semicolon after each sentence."""
-    text = re.sub(r"(?<=\d)\s(?=\s*\d)", "\n", text)  # two numbers, not one
-    signs = (unicodedata.normalize("NFKC", sign) for sign in text)
-    text = "".join(sign for sign in signs if sign == "\n" or (len(sign) == 1 and not sign.isspace()))
+    """Apply NFKC, remove spaces, and turn full stops and line breaks into semicolons."""
+    text = re.sub(r"(?<=\d)\s(?=\s*\d)", "\n", text)  # keeps adjacent numbers apart
+    characters = (unicodedata.normalize("NFKC", character) for character in text)
+    text = "".join(
+        character for character in characters if character == "\n" or (len(character) == 1 and not character.isspace())
+    )
     return re.sub(r"\.(?!\d)|[。\n]", ";", re.sub(r"(?<=\d)。(?=\d)", ".", text))
 
 
 def read_wording(text: str, most: Decimal, *, kind: IndicatorKind | None = None, people: int = 0) -> WordingReading:
-    """Read how a line is marked. `kind`, `people`: from columns of the table, if it has them."""
+    """Parse how a line is marked. Pass `kind` and `people` if the table has columns for them."""
     scale = Scale(most)
     criteria = normalised(text)
     if not most or kind in (IndicatorKind.YESNO, IndicatorKind.VETO):
@@ -134,9 +139,9 @@ def read_wording(text: str, most: Decimal, *, kind: IndicatorKind | None = None,
     for kinds, read in READERS:
         if (kind is None or kind in kinds) and (marking := read(criteria, scale, kind)):
             return WordingReading(*marking)
-    if kind is None and LOST.search(criteria):
+    if kind is None and TOTAL_LOSS.search(criteria):
         return WordingReading(IndicatorKind.YESNO, scale)
-    if kind is None and LETTERS.search(criteria):
+    if kind is None and LETTER_GRADES.search(criteria):
         kind = IndicatorKind.TIER
     if measures := _usual_measures(kind, most=most, people=people or people_in(criteria)):
         return WordingReading(kind, replace(scale, **measures))
@@ -145,7 +150,7 @@ def read_wording(text: str, most: Decimal, *, kind: IndicatorKind | None = None,
 
 
 def _usual_measures(kind: IndicatorKind | None, *, most: Decimal, people: int) -> dict[str, Any]:
-    """Return the usual measures of a kind, if its words have none."""
+    """Return the default measures of a kind, for criteria that name none."""
     if kind in (IndicatorKind.MANUAL, IndicatorKind.AUTO):
         return {"step": PROPOSED_STEP}
     if kind is IndicatorKind.TIER:
@@ -157,29 +162,30 @@ def _usual_measures(kind: IndicatorKind | None, *, most: Decimal, people: int) -
 
 def people_in(criteria: str) -> int:
     """Return the number of people in a survey: 随机访20人."""
-    match = ASKED.search(criteria)
+    match = SURVEY_SIZE.search(criteria)
     return int(match[1]) if match else PROPOSED_PEOPLE
 
 
 def points_in(text: str) -> Decimal | None:
-    """Return the points of a line: named for the whole (共10分), the sum of its parts, or the only or highest figure.
+    """Find the full points in the text of a line. Return None if they are ambiguous.
 
-    Return None if its words leave them open.
+    An explicit total (共10分) or the sum of the parts is preferred. Otherwise the only figure counts, or the highest
+    figure if the text lists grades or a limit.
     """
     criteria = normalised(text)
     is_graded = LOWER_GRADE.search(criteria)
     if figures := [_figure(match) for match in WHOLE_POINTS.finditer(criteria)] or _parts(criteria):
         points = max(figures) if is_graded else sum(figures, Decimal(0))
         return points or None
-    is_limited = MOST_GIVEN.search(criteria)
-    for pattern in (CAP, TAKEN, EACH):
+    is_limited = AWARD_LIMIT.search(criteria)
+    for pattern in (CAP, DEDUCTION, PER_OCCURRENCE):
         criteria = pattern.sub("\0", criteria)
-    figures = [_figure(match) for match in SPOKEN.finditer(criteria)]
+    figures = [_figure(match) for match in BARE_POINTS.finditer(criteria)]
     return max(figures, default=None) if is_graded or is_limited or len(figures) == 1 else None
 
 
 def _parts(criteria: str) -> list[Decimal]:
-    """Return the points behind each part of a line, without their total."""
+    """Return the points of each part of a line, leaving out a leading total."""
     matches = [*PART_POINTS.finditer(criteria)]
     figures = [_figure(match) for match in matches]
     if figures and figures[0] * 2 == sum(figures) and PARTS_FOLLOW.match(criteria, matches[0].end()):
@@ -190,18 +196,21 @@ def _parts(criteria: str) -> list[Decimal]:
 def has_deduction(text: str) -> bool:
     """Return whether the text takes points off: 扣2分, 不得分."""
     criteria = normalised(text)
-    return bool(TAKEN.search(criteria) or LOST.search(criteria))
+    return bool(DEDUCTION.search(criteria) or TOTAL_LOSS.search(criteria))
 
 
 def without_points(title: str) -> str:
-    """Return 标识醒目 for 1.标识醒目。(2分). If each part of a title has points, it stays whole: judges need them."""
+    """Strip numbering and points from a title: 1.标识醒目。(2分) becomes 标识醒目.
+
+    A title with points for several parts is kept whole, because judges need them.
+    """
     if len(PART_POINTS.findall(normalised(title))) > 1:
         return title
     return AROUND_TITLE.sub("", title)
 
 
 def marking_text(kind: IndicatorKind | None, scale: Scale) -> str:
-    """Say how a line is marked, in the words of a judge."""
+    """Describe for judges how a line is marked."""
     most = points_text(scale.most)
     per = points_text(scale.per or Decimal(0))
     match kind:
@@ -227,7 +236,7 @@ def _figure(match: re.Match[str]) -> Decimal:
 
 
 def _decimal(part: str) -> Decimal:
-    return Decimal(CHINESE.get(part, part))
+    return Decimal(CHINESE_NUMERALS.get(part, part))
 
 
 def _common_step(figures: Sequence[Decimal]) -> Decimal:
@@ -236,14 +245,14 @@ def _common_step(figures: Sequence[Decimal]) -> Decimal:
 
 
 def _cut_out(pattern: re.Pattern[str], criteria: str) -> tuple[list[re.Match[str]], str]:
-    """Return the matches, and the words without them."""
+    """Return the matches, and the text with each match replaced by "\\0"."""
     return [*pattern.finditer(criteria)], pattern.sub("\0", criteria)
 
 
 def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Marking:
     """Read 随机访10人，满意0.6/人."""
     answers = [SurveyAnswer(match[1][:LONGEST_WORD], _decimal(match[2])) for match in ANSWER.finditer(criteria)]
-    if not answers or not ASKED.search(criteria):
+    if not answers or not SURVEY_SIZE.search(criteria):
         return None
     if all(answer.points for answer in answers):
         answers.append(SurveyAnswer("不满意" if "满意" in answers[0].label else "其他", Decimal(0)))
@@ -253,7 +262,7 @@ def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Ma
 def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每缺一项扣1分，最多扣4分."""
     caps, criteria = _cut_out(CAP, criteria)
-    matches, criteria = _cut_out(TAKEN, criteria)
+    matches, criteria = _cut_out(DEDUCTION, criteria)
     figures: list[Decimal] = []
     for match in matches:
         deduction, end_of_range, percent_sign, after_minus = match.groups()
@@ -264,14 +273,14 @@ def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) ->
     if not any(figures) or max(figures) > scale.most or not (per := _common_step(figures)):
         return None
     cap = next((cap for cap in map(_figure, caps) if max(figures) <= cap < scale.most), None)
-    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if LOST.search(criteria) else cap)
+    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if TOTAL_LOSS.search(criteria) else cap)
 
 
 def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
-    """Read clauses that end in points. They are grades if the best one has all points, and parts if they add up."""
+    """Parse clauses that end in points, either as alternative grades or as parts that add up to the full points."""
     grades: list[GradedPoints] = []
     for clause in CLAUSE.findall(criteria):
-        if match := NOT_GIVEN.fullmatch(clause):
+        if match := ZERO_GRADE.fullmatch(clause):
             grades.append(GradedPoints(match[1], low=Decimal(0), high=Decimal(0)))
         elif (match := GRADED.fullmatch(clause)) and not re.search("每|满分", clause):
             low = _decimal(match[2])
@@ -285,9 +294,9 @@ def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Mar
 
 
 def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
-    """Return tiers if each grade has one figure that is a whole percentage; else the allowed points."""
+    """Return tiers if each grade is a whole percentage of the full points, otherwise a list of allowed points."""
     percents = {
-        ASKED_BEFORE.sub("", grade.name)[-LONGEST_WORD:]: grade.low * 100 / scale.most
+        LEADING_QUESTION.sub("", grade.name)[-LONGEST_WORD:]: grade.low * 100 / scale.most
         for grade in grades
         if grade.low == grade.high
     }
@@ -304,10 +313,10 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
 
 def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每开展一场得0.5分，最多得4分."""
-    _, criteria = _cut_out(MOST_GIVEN, criteria)
-    matches = [*EACH.finditer(criteria)]
+    _, criteria = _cut_out(AWARD_LIMIT, criteria)
+    matches = [*PER_OCCURRENCE.finditer(criteria)]
     if not matches and kind is IndicatorKind.BONUS:
-        matches = [*ADDED.finditer(criteria)]
+        matches = [*BONUS.finditer(criteria)]
     figures = [_figure(match) for match in matches]
     if not any(figures) or max(figures) > scale.most:
         return None
@@ -318,12 +327,12 @@ def _read_free_points(criteria: str, scale: Scale, _kind: IndicatorKind | None) 
     """Read 视情况给分, or a rate such as 满意率×6."""
     if RATE.search(criteria):
         return IndicatorKind.MANUAL, replace(scale, step=STEP_OF_RATES)
-    if BY_JUDGE.search(criteria):
+    if DISCRETION.search(criteria):
         return IndicatorKind.MANUAL, replace(scale, step=PROPOSED_STEP)
     return None
 
 
-#: Readers in their order, each with its kinds. Lines without a kind are tried by all.
+#: Parsers in the order in which they are tried, each with the kinds it handles. A line without a kind tries all.
 READERS = (
     ({IndicatorKind.SURVEY}, _read_survey),
     ({IndicatorKind.DEDUCT, IndicatorKind.MALUS}, _read_deductions),
@@ -334,7 +343,7 @@ READERS = (
 
 
 def _proposals(scale: Scale, kind: IndicatorKind | None) -> Iterator[WordingProposal]:
-    """Yield the possible answers for words without a figure."""
+    """Yield the answers to offer for ambiguous criteria."""
     if kind in (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.BONUS, IndicatorKind.MALUS):
         for per in (Decimal("0.5"), Decimal(1), Decimal(2)):
             if per <= scale.most:
@@ -347,7 +356,7 @@ def _proposals(scale: Scale, kind: IndicatorKind | None) -> Iterator[WordingProp
 
 
 def proposed_answers(most: Decimal, people: int) -> tuple[SurveyAnswer, ...]:
-    """Return the usual answers of a survey. Without exact points for each person there are none."""
+    """Return the default answers of a survey, or none if the points cannot be divided exactly among the people."""
     share = Fraction(most) / people if people else Fraction(0)
     points = half_up(share)
     half_points = half_up(share / 2)
