@@ -1,1 +1,1 @@
-"""评分表: what judges enter on screen or on paper, what is entered once for all, and who still owes a sheet."""
+"""评分表: judges' marks on screen and on paper, marks shared by all judges, and the progress of scoring."""

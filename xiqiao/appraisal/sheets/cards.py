@@ -19,8 +19,12 @@ from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SharedMark
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators, last_marks, shared_marks
 from xiqiao.core.db import db
 
-#: Most answers with a button each. With more, a field is quicker.
+#: An indicator with more possible answers gets a text field instead of buttons.
 MOST_BUTTONS = 11
+#: Longer parts of an enumeration are phrases, not names of things.
+LONGEST_ITEM = 6
+#: Text that closes an enumeration: 等, 三项, 齐全.
+AFTER_LAST_ITEM = re.compile(r"([一二两三四五六七八九十\d]+[项个类]|等|齐全).*")
 
 
 @dataclass(frozen=True)
@@ -34,57 +38,55 @@ class MarkChoice:
 
 @dataclass(frozen=True)
 class MarkRefusal:
-    """Reason why an entry was not saved. `saved_mark`: the mark that was saved meanwhile."""
+    """Reason why an entry was not saved. After a conflict, `saved_mark` is the mark that was saved elsewhere."""
 
     sentence: str
     saved_mark: Mark | None = None
 
 
 def suggested_reasons(indicator: Indicator) -> list[str]:
-    """Return reasons made from the criteria: 缺议事 and 缺学习 if these list 议事、学习、接待."""
+    """Suggest reasons for a deduction, such as 缺议事 and 缺学习 if the criteria list 议事、学习、接待."""
     if indicator.kind is not IndicatorKind.DEDUCT or "缺" not in indicator.text:
         return []
-    lists = (part.split("、") for part in re.split(r"[;；:：。,，\n]+", indicator.text) if part.count("、") > 1)
-    words = [re.sub(r"([一二两三四五六七八九十\d]+[项个类]|等|齐全).*", "", word.strip()) for word in next(lists, [])]
-    return [f"缺{word}" for word in words if 0 < len(word) <= 6 and not word.startswith("缺")]
+    clauses = re.split(r"[;；:：。,，\n]+", indicator.text)
+    enumeration = next((clause for clause in clauses if clause.count("、") > 1), "")
+    items = [AFTER_LAST_ITEM.sub("", item.strip()) for item in enumeration.split("、")]
+    return [f"缺{item}" for item in items if 0 < len(item) <= LONGEST_ITEM and not item.startswith("缺")]
 
 
 @dataclass(frozen=True)
 class IndicatorCard:
-    """Indicator on a sheet. `mark`: the stored one; `mark_entry`: the entry in the form.
-
-    `shared`: mark that is the same for all judges. `inapplicable`: declaration of 不适用. `is_asked`: the judge marks
-    the indicator. `evidence`: description of a sample. `is_figure`: 系统数据, which have no steps. `types_figures`:
-    show fields instead of buttons, for people with a keyboard.
-    """
+    """Indicator on a sheet, with the entry in the form and the stored mark."""
 
     indicator: Indicator
     mark_entry: MarkEntry
     mark: Mark | PracticeMark | None = None
     shared: SharedMark | None = None
     inapplicable: Inapplicable | None = None
+    #: False if the judge does not mark the indicator, because it is shared or 不适用.
     is_asked: bool = True
     refusal: MarkRefusal | None = None
+    #: Description of the sample station, on practice sheets.
     evidence: str = ""
-    is_figure: bool = False
-    types_figures: bool = False
+    is_system_data: bool = False
+    prefers_keyboard: bool = False
 
     @property
     def control(self) -> str:
-        """Return the kind of control: "choices" for buttons, or deduct, count, survey, number or figure for a field.
+        """Return the control that the template draws: "choices" for buttons, otherwise the type of the text field.
 
-        An entry for which there is no button also needs a field.
+        A stored number that matches no button also gets a text field.
         """
         kind = self.indicator.kind
         entry = self.mark_entry.entry
-        in_words = kind in (IndicatorKind.YESNO, IndicatorKind.TIER)
-        has_buttons = in_words or not (self.is_figure or self.types_figures)
+        is_worded = kind in (IndicatorKind.YESNO, IndicatorKind.TIER)
+        has_buttons = is_worded or not (self.is_system_data or self.prefers_keyboard)
         choices = choices_of(self.indicator) if has_buttons else []
-        if choices and (in_words or not entry or any(is_same(choice.entry, entry) for choice in choices)):
+        if choices and (is_worded or not entry or any(is_same_entry(choice.entry, entry) for choice in choices)):
             return "choices"
         if kind in (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.SURVEY):
             return str(kind.value)
-        return "figure" if self.is_figure else "number"
+        return "figure" if self.is_system_data else "number"
 
     @property
     def reason_phrases(self) -> list[str]:
@@ -92,10 +94,10 @@ class IndicatorCard:
 
     @property
     def choices(self) -> list[MarkChoice]:
-        """Return the buttons. The chosen one has the entry in its own spelling, such as 0.0 for 0."""
+        """Return the buttons. The selected one keeps the entry's spelling, such as 0.0 for 0."""
         entry = self.mark_entry.entry
         return [
-            replace(choice, entry=entry) if is_same(choice.entry, entry) else choice
+            replace(choice, entry=entry) if is_same_entry(choice.entry, entry) else choice
             for choice in choices_of(self.indicator)
         ]
 
@@ -115,7 +117,7 @@ class IndicatorCard:
 
     @property
     def is_reason_open(self) -> bool:
-        """Return whether the field for the reason is shown: the entry was refused, or needs a reason."""
+        """Return whether to show the reason field: the entry was refused, or it needs a reason."""
         if self.refusal and self.mark_entry.entry:
             return True
         return self.mark is not None and is_reason_missing(self.indicator, self.mark.points, self.mark_entry.reason)
@@ -140,11 +142,13 @@ def choices_of(indicator: Indicator) -> list[MarkChoice]:
         return []
     if len(entries) > MOST_BUTTONS:
         return []
-    return [MarkChoice(entry, _label(indicator, entry), points_of(kind, scale, entry)) for entry in entries]
+    return [
+        MarkChoice(entry, label=_label(indicator, entry), points=points_of(kind, scale, entry)) for entry in entries
+    ]
 
 
 def _multiples(largest: Decimal, step: Decimal) -> list[str]:
-    """Return the multiples of the step from 0 on, and `largest` as the last one."""
+    """Return 0, step, 2 * step and so on, ending with `largest`."""
     return [points_text(min(step * factor, largest)) for factor in range(ceil(largest / step) + 1)]
 
 
@@ -156,14 +160,14 @@ def _label(indicator: Indicator, entry: str) -> str:
     return entry
 
 
-def is_same(entry: str, other_entry: str) -> bool:
+def is_same_entry(entry: str, other_entry: str) -> bool:
     return figures_in(entry) == figures_in(other_entry)
 
 
 def cards_of(
     sheet: ScoreSheet, entries: Mapping[int, MarkEntry] | None = None, refusals: Mapping[int, MarkRefusal] | None = None
 ) -> list[IndicatorCard]:
-    """Return the cards of a sheet. `entries`, `refusals`: entries and errors of a refused form, by indicator id."""
+    """Return the cards of a sheet, with the entries and errors (by indicator id) of a refused form if given."""
     entries = entries or {}
     refusals = refusals or {}
     marks = last_marks(sheet.id)
@@ -196,7 +200,7 @@ def cards_of(
 
 
 def stretch_of(cards: Sequence[IndicatorCard]) -> Fraction:
-    """Return the factor by which the weights of the applicable indicators grow to the whole."""
+    """Return the factor that scales the applicable indicators' weights up to the full weight."""
     total_weight = sum((Fraction(card.indicator.weight) for card in cards), Fraction(0))
     applicable_weight = sum(
         (Fraction(card.indicator.weight) for card in cards if card.inapplicable is None), Fraction(0)
@@ -207,7 +211,7 @@ def stretch_of(cards: Sequence[IndicatorCard]) -> Fraction:
 def points_so_far(cards: Sequence[IndicatorCard]) -> Decimal:
     """Return the total so far; a missing mark counts as 0."""
     if not any(card.inapplicable is None and card.indicator.weight for card in cards):
-        return half_up(Fraction(0))
+        return Decimal("0.00")
     items = [item_of(card.indicator) for card in cards]
     marks = {card.indicator.number: Fraction(card.points or 0) for card in cards}
     inapplicable = frozenset(card.indicator.number for card in cards if card.inapplicable is not None)
@@ -215,16 +219,23 @@ def points_so_far(cards: Sequence[IndicatorCard]) -> Decimal:
 
 
 def tally(cards: Sequence[IndicatorCard]) -> dict[str, Any]:
-    """Return cards and their counts for a template."""
+    """Return template values: the cards, how many are `done` out of those `asked`, and the points `reached`."""
     asked_cards = [card for card in cards if card.is_asked]
     done = sum(card.mark is not None for card in asked_cards)
     return {"cards": cards, "done": done, "asked": len(asked_cards), "reached": points_so_far(cards)}
 
 
 def survey_doubt(indicator: Indicator, entry: str) -> str:
-    """Return a doubt if fewer people answered than were asked, though the survey has an answer without points."""
+    """Return a warning if a survey has fewer answers than respondents, otherwise "".
+
+    A shortfall is normal if the survey has no answer worth zero points, since such respondents cannot be entered.
+    """
     scale = indicator.scale
     if scale.people is None or all(answer.points for answer in scale.answers):
         return ""
-    count = sum(map(int, normal_entry(entry).split(",")))
-    return f"一共访问 {scale.people} 人，填写的只有 {count} 人，填错了的请更正。" if count < scale.people else ""
+    answer_count = sum(map(int, normal_entry(entry).split(",")))
+    return (
+        f"一共访问 {scale.people} 人，填写的只有 {answer_count} 人，填错了的请更正。"
+        if answer_count < scale.people
+        else ""
+    )

@@ -1,4 +1,4 @@
-"""Lines of 今天的评分: the stations of a judge, with the data from which scripts draw their sheets."""
+"""Rows of 今天的评分: a judge's stations, with the data from which the page's scripts draw the sheets."""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
@@ -25,21 +25,19 @@ from xiqiao.resources.models import Place
 
 
 def _is_to_fill_in(judge: Judge, line: SheetLine) -> bool:
-    """Return whether the sheet is open: all while judges score, returned ones after the close."""
+    """Return whether the sheet belongs on the page. After scoring closes, only returned sheets do."""
     switches = judge.round.switches
     return switches.scores or (switches.corrects and line.sheet is not None and line.sheet.is_returned)
 
 
 @dataclass(frozen=True)
 class DayLine:
-    """Station on the page. `sheet_data`: data from which the scripts draw its sheet.
-
-    `round_title`: only if the place is judged in two rounds. `cards`: without the judge's marks.
-    """
+    """Station on the page. Its cards are blank, because the phone fills in the marks."""
 
     line: SheetLine
     judge: Judge
     place: str
+    #: Empty unless the judge scores the same place in several rounds.
     round_title: str
     is_today: bool
     cards: Sequence[IndicatorCard]
@@ -47,27 +45,27 @@ class DayLine:
 
 
 def day_lines(account_id: int) -> list[DayLine]:
-    """Return the judge's open stations: unfinished sheets first, and of these today's and the begun ones."""
+    """Return the judge's stations: unsubmitted sheets first, then today's visits first, then begun sheets first."""
     judges = [judge for judge in db.session.scalars(own_judges(account_id)) if judge.is_active]
-    to_do = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
-    indicators = {round_: judged_indicators(round_) for round_ in {judge.round for judge, _ in to_do}}
+    open_lines = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
+    indicators = {round_: judged_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}
     visits = own_visits(account_id).items()
     visited_today = {station.id for visit, stations in visits if visit.event.day == today() for station in stations}
-    station_ids = [line.station.id for _, line in to_do]
-    in_places = select(Place).join(Station).where(Station.id.in_(station_ids))
-    places = {place.id: place for place in db.session.scalars(in_places)}
-    stations_by_place = Counter(line.station.place_id for _, line in to_do)
+    station_ids = [line.station.id for _, line in open_lines]
+    places_query = select(Place).join(Station).where(Station.id.in_(station_ids))
+    places = {place.id: place for place in db.session.scalars(places_query)}
+    rounds_per_place = Counter(line.station.place_id for _, line in open_lines)
     marks_for_all = _shared_marks(station_ids)
-    photographs = _photograph_counts([line.sheet.id for _, line in to_do if line.sheet])
+    photographs = _photograph_counts([line.sheet.id for _, line in open_lines if line.sheet])
     lines = []
-    for judge, line in to_do:
+    for judge, line in open_lines:
         station = line.station
         cards = [_blank_card(indicator, station, marks_for_all[station.id]) for indicator in indicators[judge.round]]
         day_line = DayLine(
-            line,
-            judge,
+            line=line,
+            judge=judge,
             place=places[station.place_id].address or station.unit_name,
-            round_title=short_title(judge.round.title) if stations_by_place[station.place_id] > 1 else "",
+            round_title=short_title(judge.round.title) if rounds_per_place[station.place_id] > 1 else "",
             is_today=station.id in visited_today,
             cards=cards,
             sheet_data=_sheet_data(judge, line, cards, photographs=photographs[line.sheet.id] if line.sheet else []),
@@ -107,17 +105,18 @@ def _photograph_counts(sheet_ids: Sequence[int]) -> Mapping[int, list[tuple[int,
 def _sheet_data(
     judge: Judge, line: SheetLine, cards: Sequence[IndicatorCard], photographs: Sequence[tuple[int, int]]
 ) -> dict[str, Any]:
-    """Return the data from which the scripts of the page draw a sheet. `mends`: the judge can still take it back."""
+    """Return the data from which the page's scripts draw a sheet."""
     sheet = line.sheet
     stretch = stretch_of(cards)
     handed_in = sheet.submitted_at if sheet else None
     return {
         "rubric": judge.round.rubric_id,
-        "token": token_of(sheet) if sheet else token_for(judge.id, line.station.id),
+        "token": token_of(sheet) if sheet else token_for(judge_id=judge.id, station_id=line.station.id),
         "stretch": f"{stretch.numerator}/{stretch.denominator}",
         "asked": line.asked,
         "done": line.done,
         "submitted": handed_in_text(handed_in) if handed_in else "",
+        # The judge can still take the sheet back.
         "mends": sheet is not None and handed_in is not None and not why_not_take_back(sheet, now()),
         "only": sorted(reopened_ids(sheet)) if sheet else [],
         "photographs": dict(photographs),
@@ -125,5 +124,5 @@ def _sheet_data(
 
 
 def handed_in_text(handed_in: datetime) -> str:
-    """Return day and time, as a phone may show it on the next day."""
+    """Format the time of submission with its day, since a phone may still show it on the next day."""
     return f"{brief_day(handed_in)} {local(handed_in):%H:%M}"

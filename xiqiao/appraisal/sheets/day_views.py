@@ -1,7 +1,7 @@
-"""今天的评分: one page with all stations that a judge scores, which works on phones without a network.
+"""今天的评分: one page with all of a judge's stations, which also works on a phone that is offline.
 
-The page has the indicators but no marks. The phone stores marks itself: those that it has not sent yet, and those of
-the server (`own_marks`). It caches the page only from a request with the header `CACHE_HEADER`.
+The page contains the indicators but no marks. The phone fetches saved marks from `own_marks`, and stores unsent ones
+locally. It caches the page only if the request has the header `CACHE_HEADER`.
 """
 
 from types import SimpleNamespace
@@ -15,7 +15,7 @@ from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.day_lines import day_lines, handed_in_text
 from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_locked, refuse_other_sheet, token_of
 from xiqiao.appraisal.sheets.own_sheets import is_closed_for_marks, marks_on_open_sheets, own_sheet, refusal_response
-from xiqiao.appraisal.sheets.submissions import is_as_seen, submit_sheet, take_back, why_not_take_back
+from xiqiao.appraisal.sheets.submissions import has_mark_versions, submit_sheet, take_back, why_not_take_back
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
@@ -23,9 +23,9 @@ from xiqiao.core.ids import new_nonce
 from xiqiao.core.pages import cached_by_phones, page
 from xiqiao.rulebook.queries import in_force
 
-#: Header of the request for the copy that a phone caches. Its value: the phone's time in milliseconds since 1970.
+#: Request header that asks for a cacheable copy. Its value is the phone's time in milliseconds since 1970.
 CACHE_HEADER = "X-Keeps-At"
-#: Time for which a phone caches the page: from the evening before to the end of the day.
+#: Long enough to last from the evening before a visit to the end of its day.
 CACHE_SECONDS = 36 * 3600
 
 bp = Blueprint("day", __name__, url_prefix="/sheets/day")
@@ -73,14 +73,14 @@ def own_marks() -> Response:
 
 @bp.post("/<int:station_id>/submission")
 def hand_in(station_id: int) -> Response:
-    """Hand in a sheet from a phone, perhaps hours later. `seen`: versions of the marks that the judge saw."""
+    """Submit a sheet from a phone, perhaps hours later. The field `seen` has the mark versions that it showed."""
     at = now()
     try:
-        sheet = own_sheet(station_id, begins=True)  # not begun yet if there is nothing to mark
+        sheet = own_sheet(station_id, begins=True)  # a sheet with nothing to mark was never begun
         refuse_other_sheet(sheet, request.form.get("token", ""))
         if sheet.is_draft:
             refuse_locked(sheet)
-            if not is_as_seen(sheet, request.form.get("seen", "")):
+            if not has_mark_versions(sheet, request.form.get("seen", "")):
                 return refusal_response("这张表在别处改过。请看一看，再提交。", 409)
         submit_sheet(sheet, drawn_from=sheet.version, by=current_user, at=at)
     except RuleBroken as error:
@@ -91,7 +91,7 @@ def hand_in(station_id: int) -> Response:
 
 @bp.post("/<int:station_id>/withdrawal")
 def take_back_sheet(station_id: int) -> Response:
-    """Take the sheet back on the same day. A second tap changes nothing."""
+    """Take the sheet back on the day of its submission. A repeated request changes nothing."""
     try:
         sheet = own_sheet(station_id)
         if sheet.submitted_at is not None:

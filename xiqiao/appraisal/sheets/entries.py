@@ -1,7 +1,4 @@
-"""Entries of a whole sheet, from a posted page, a paper or a file: read, check and save them.
-
-Each mark follows the rules of a single one.
-"""
+"""Read, check and save the entries of a whole sheet, which come from a form, from paper or from a file."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -18,6 +15,7 @@ from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.marks import (
     MarkEntry,
     add_versions,
+    indicator_of,
     is_reason_missing,
     next_mark,
     points_for,
@@ -31,7 +29,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
 from xiqiao.core.fields import clean_text
 
-#: Larger than any version of a mark.
+#: Version number that no mark reaches, so an entry with it is always outdated.
 NO_VERSION = 10_000
 CHANGED_TEXT = "指标表刚改过，这一项的分值或者评法变了，请看过再评。"
 
@@ -39,9 +37,9 @@ CHANGED_TEXT = "指标表刚改过，这一项的分值或者评法变了，请�
 def check_entries(
     indicators: Iterable[Indicator], entries: Mapping[int, MarkEntry], *, unmarked: str, unexplained: str
 ) -> tuple[dict[int, Decimal], dict[int, MarkRefusal]]:
-    """Return points and errors of the entries of a whole sheet, both by indicator id.
+    """Return the points and the errors of a whole sheet, both by indicator id.
 
-    `unmarked`, `unexplained`: sentences for a missing mark and a missing reason.
+    `unmarked` is the error message for a missing mark, and `unexplained` the one for a missing reason.
     """
     points = dict[int, Decimal]()
     refusals = dict[int, MarkRefusal]()
@@ -63,13 +61,13 @@ def check_entries(
 def save_entries(
     sheet: ScoreSheet, entries: Mapping[int, MarkEntry], *, is_form: bool = True, by: Person, at: datetime
 ) -> dict[int, MarkRefusal]:
-    """Save the changed marks. Return errors by indicator id.
+    """Save the changed marks, and return the errors by indicator id.
 
-    `is_form`: the entries are from a form with all marks of the sheet, in which unchanged ones are ignored.
+    A form (`is_form`) posts all marks of the sheet, so entries that still equal the version it showed are skipped.
     """
     refuse_locked(sheet)
     versions = db.session.scalars(select(Mark).where(Mark.sheet_id == sheet.id).order_by(Mark.number)).all()
-    by_number = {(mark.indicator_id, mark.number): mark for mark in versions}
+    versions_by_key = {(mark.indicator_id, mark.number): mark for mark in versions}
     last_versions = {mark.indicator_id: mark for mark in versions}
     refusals = dict[int, MarkRefusal]()
     marks = list[tuple[Indicator, Mark]]()
@@ -78,7 +76,7 @@ def save_entries(
         last_version = last_versions.get(indicator.id)
         if mark_entry is None:
             continue
-        if is_form and not _is_changed(mark_entry, by_number.get((indicator.id, mark_entry.drawn_from))):
+        if is_form and not _is_changed(mark_entry, versions_by_key.get((indicator.id, mark_entry.drawn_from))):
             continue
         try:
             refuse(why_not_reopened(sheet, indicator))
@@ -102,7 +100,7 @@ def _is_changed(mark_entry: MarkEntry, shown_mark: Mark | None) -> bool:
 
 
 def read_entries(form: MultiDict[str, str]) -> dict[int, MarkEntry]:
-    """Return the entries of a posted sheet by indicator id. The ids may belong to an older table."""
+    """Return the entries of a posted sheet by indicator id. The ids may belong to an older version of the rubric."""
     entries = {}
     for name in form:
         match = re.fullmatch(r"m([0-9]{1,9})-drawn", name)
@@ -121,16 +119,16 @@ def read_entries(form: MultiDict[str, str]) -> dict[int, MarkEntry]:
 def map_old_indicators(
     station_id: int, indicator_ids: Collection[int]
 ) -> tuple[dict[int, int], dict[int, MarkRefusal]]:
-    """Map indicators of a page from before the table was corrected to the present ones, by id.
+    """Map the indicator ids of a stale page to those of the corrected rubric, by position.
 
-    Also return an error for each indicator that is marked in another way now. Both are empty for a present page.
+    Also return an error for each indicator whose kind or scale changed. Both results are empty if the page is current.
     """
     indicators = indicators_to_mark(station_id)
     if not indicators or any(indicator.id in indicator_ids for indicator in indicators):
         return {}, {}
     by_position = {indicator.position: indicator for indicator in indicators}
-    of_other_tables = Indicator.rubric_id != indicators[0].rubric_id
-    old_indicators = db.session.scalars(select(Indicator).where(Indicator.id.in_(indicator_ids), of_other_tables))
+    is_in_other_rubric = Indicator.rubric_id != indicators[0].rubric_id
+    old_indicators = db.session.scalars(select(Indicator).where(Indicator.id.in_(indicator_ids), is_in_other_rubric))
     pairs = [(old, by_position[old.position]) for old in old_indicators if old.position in by_position]
     refusals = {
         new.id: MarkRefusal(CHANGED_TEXT) for old, new in pairs if (old.kind, old.scale) != (new.kind, new.scale)
@@ -141,8 +139,20 @@ def map_old_indicators(
 def with_present_ids(
     station_id: int, entries: Mapping[int, MarkEntry]
 ) -> tuple[dict[int, MarkEntry], dict[int, MarkRefusal]]:
-    """Return the entries of a form by the ids of the present indicators, and errors as `map_old_indicators` does."""
+    """Return the entries under the current indicator ids, and errors for filled-in ones whose scale changed."""
     present_ids, refusals = map_old_indicators(station_id, entries)
     present_entries = {present_ids.get(key, key): mark_entry for key, mark_entry in entries.items()}
     filled_in = {key for key, mark_entry in present_entries.items() if mark_entry.entry or mark_entry.reason}
     return present_entries, {key: refusal for key, refusal in refusals.items() if key in filled_in}
+
+
+def present_indicator(sheet: ScoreSheet, indicator_id: int) -> Indicator:
+    """Return the indicator, or its successor if the office corrected the table after the page was drawn."""
+    indicator = indicator_of(indicator_id)
+    if indicator.rubric_id == sheet.station.round.rubric_id:
+        return indicator
+    present_ids, refusals = map_old_indicators(sheet.station_id, [indicator_id])
+    present_id = present_ids.get(indicator_id, indicator_id)
+    if present_id in refusals:
+        raise RuleBroken(refusals[present_id].sentence)
+    return indicator_of(present_id)

@@ -1,9 +1,9 @@
 """打分: begin a sheet, and enter marks.
 
-Each mark is saved by itself as a new version, and names the version that the page showed. If two phones showed the same
-version, the second one is refused as outdated. A mark that is sent twice is stored once.
+Each change of a mark is stored as a new version, and must name the version that it is based on. If two devices change
+the same version, the second is refused as outdated. A request that is sent twice is stored once.
 
-Pages name a sheet by a token (`token_of`), since its id would reveal how many sheets there are.
+Pages identify a sheet by a token (`token_of`), since its id would reveal how many sheets there are.
 """
 
 import hashlib
@@ -35,22 +35,22 @@ from xiqiao.core.fields import too_long
 from xiqiao.core.ids import code_for, is_proved, new_nonce
 
 LONGEST_REASON = 300
-#: Purpose of the tokens of sheets (core/ids.py).
+#: Distinguishes the tokens of sheets from other signed codes (core/ids.py).
 PURPOSE = "score-sheet"
 INDICATOR_BY_KEY = with_key(select(Indicator))
 
 
 @dataclass(frozen=True)
 class MarkEntry:
-    """Entry of a person. `drawn_from`: version of the mark that the page showed; 0 for none.
-
-    `attempt`: id of this change on the device. `overtakes`: an earlier change may still arrive after it.
-    """
+    """Mark as a person entered it."""
 
     entry: str = ""
     reason: str = ""
+    #: Version of the mark that the page showed; 0 if there was no mark.
     drawn_from: int = 0
+    #: Id that the device gave this change.
     attempt: str = ""
+    #: True if an earlier request from the device is unanswered, and may still arrive after this one.
     overtakes: bool = False
 
 
@@ -68,18 +68,18 @@ def begin_sheet(station: Station, judge: Judge, *, at: datetime) -> ScoreSheet:
 
 
 def why_closed(station: Station, *, corrects: bool = False) -> str | None:
-    """Return why nobody may mark now; None while judges score. `corrects`: for a correction after the close."""
+    """Return why nobody may mark now, or None. With `corrects`, corrections after scoring has closed are allowed."""
     switches = station.round.switches
     return station.round.why_not("现在不能打分", unless=switches.scores or (corrects and switches.corrects))
 
 
 def enter_mark(sheet: ScoreSheet, indicator: Indicator, mark_entry: MarkEntry, *, by: Person, at: datetime) -> Mark:
-    """Save one mark. The same entry again changes nothing, since phones repeat a request without an answer.
+    """Save one mark. Repeating an entry changes nothing, since phones resend unanswered requests.
 
-    Raises Outdated if another mark was saved since, and RuleBroken for an invalid one.
+    Raises Outdated if another version was saved meanwhile, and RuleBroken for an invalid entry.
     """
     refuse_unmarkable(sheet, indicator)
-    last = last_mark(sheet.id, indicator.id)
+    last = last_mark(sheet_id=sheet.id, indicator_id=indicator.id)
     mark = next_mark(last, indicator, mark_entry, by=by, at=at)
     if mark is not last:
         add_versions(sheet, [(indicator, mark)], by=by)
@@ -89,8 +89,8 @@ def enter_mark(sheet: ScoreSheet, indicator: Indicator, mark_entry: MarkEntry, *
 def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *, by: Person, at: datetime) -> Mark:
     """Return the next version of a mark, or the last one if nothing changed.
 
-    A mark that overtakes another one is always a new version, so that the late one is outdated when it arrives. A
-    version without an entry, which is never current, removes the mark (没评).
+    An overtaking entry always makes a new version, so that the delayed request is outdated when it arrives. An empty
+    entry removes the mark (没评) by making a version that is not current.
     """
     entry = normal_entry(mark_entry.entry, indicator.kind)
     reason = mark_entry.reason.strip()
@@ -102,8 +102,8 @@ def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *,
         return last
     if mark_entry.drawn_from != number:
         raise Outdated
-    is_taken_back = not entry and (last is not None or mark_entry.overtakes or bool(mark_entry.attempt))
-    points = Decimal(0) if is_taken_back else points_for(indicator, entry, reason)
+    is_removal = not entry and (last is not None or mark_entry.overtakes or bool(mark_entry.attempt))
+    points = Decimal(0) if is_removal else points_for(indicator, entry, reason)
     if last:
         last.is_current = False
     return Mark(
@@ -112,7 +112,7 @@ def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *,
         entry=entry,
         points=points,
         reason=reason,
-        is_current=not is_taken_back,
+        is_current=not is_removal,
         by_name=by.name,
         at=at,
         attempt=mark_entry.attempt,
@@ -122,10 +122,10 @@ def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *,
 def add_versions(sheet: ScoreSheet, marks: Sequence[tuple[Indicator, Mark]], *, by: Person) -> None:
     """Add new versions to the sheet, each with an entry in the log."""
     sheet.bump()
-    sheet.origin = MarkOrigin.ON_SCREEN  # a sheet from paper gets its own origin once it is complete
+    sheet.origin = MarkOrigin.ON_SCREEN  # `enter_paper` sets PAPER afterwards
     for _, mark in marks:
         mark.sheet_id = sheet.id
-        db.session.add(mark)  # the session first writes that the old version is not current any more
+        db.session.add(mark)  # updates are flushed before inserts, so only one version is ever current
     salt = sheet.station.round.salt
     record_each(
         "mark.entered",
@@ -133,7 +133,7 @@ def add_versions(sheet: ScoreSheet, marks: Sequence[tuple[Indicator, Mark]], *, 
             {
                 "indicator": indicator.name,
                 "number": mark.number,
-                "digest": log_digest(salt, sheet.id, indicator.id, mark.number, mark.entry, mark.reason),
+                "digest": log_digest([sheet.id, indicator.id, mark.number, mark.entry, mark.reason], salt=salt),
             }
             for indicator, mark in marks
         ],
@@ -145,7 +145,7 @@ def add_versions(sheet: ScoreSheet, marks: Sequence[tuple[Indicator, Mark]], *, 
 def points_for(
     indicator: Indicator, entry: str, reason: str = "", *, scale: Scale | None = None, field: str = "entry"
 ) -> Decimal:
-    """Return the points of an entry. Raises RuleBroken with the field. `scale`: replaces that of the indicator."""
+    """Return the points of an entry, on the indicator's scale unless another is given. Raises RuleBroken."""
     refuse(too_long(reason, LONGEST_REASON, f"原因最多 {LONGEST_REASON} 个字。"), "reason")
     try:
         return points_of(indicator.kind, scale or indicator.scale, entry)
@@ -167,7 +167,7 @@ def refuse_unmarkable(sheet: ScoreSheet, indicator: Indicator) -> None:
     if indicator.rubric_id != sheet.station.round.rubric_id:
         raise RuleBroken("这项指标不在这一轮的指标表里。")
     refuse(why_not_reopened(sheet, indicator))
-    # These two queries run only for indicators that need them, as phones save many marks.
+    # This runs for every saved mark, so each query is skipped unless the indicator needs it.
     if indicator.is_optional and indicator.id in inapplicable_ids(sheet.station_id):
         raise RuleBroken(f"“{indicator.title}”对{sheet.station.name}不适用，不用打分。")
     marks_for_all = shared_marks(sheet.station_id) if indicator.kind is IndicatorKind.AUTO else {}
@@ -181,8 +181,8 @@ def why_not_reopened(sheet: ScoreSheet, indicator: Indicator) -> str | None:
     return "这次只重看有异议的项，其他项不变。" if opened_ids and indicator.id not in opened_ids else None
 
 
-def log_digest(salt: str, *parts: object) -> str:
-    """Return the digest of a mark or photograph for the log, which proves it later without revealing it."""
+def log_digest(parts: Sequence[object], *, salt: str) -> str:
+    """Return a salted digest for the log, which can later prove a mark or photograph without revealing it."""
     return hashlib.sha256("|".join((salt, *map(str, parts))).encode()).hexdigest()[:16]
 
 
@@ -193,19 +193,19 @@ def is_reason_missing(indicator: Indicator, points: Decimal, reason: str) -> boo
 
 
 def token_of(sheet: ScoreSheet) -> str:
-    """Return the token of this sheet. A sheet that replaces it has another one."""
-    return token_for(sheet.judge_id, sheet.station_id, sheet.number)
+    """Return the token of this sheet. A replacement sheet has a different token."""
+    return token_for(judge_id=sheet.judge_id, station_id=sheet.station_id, number=sheet.number)
 
 
 def token_for(judge_id: int, station_id: int, number: int = 1) -> str:
     """Return the token of a sheet that may not exist yet, since phones begin sheets offline."""
-    # The code begins with the id of the judge, which the page need not show.
+    # The signed code starts with the judge's id, which is cut off here and restored by `refuse_other_sheet`.
     return code_for(PURPOSE, judge_id, f"{station_id}/{number}").partition("-")[2]
 
 
 def refuse_other_sheet(sheet: ScoreSheet, token: str) -> None:
     """Refuse marks from a page of another sheet."""
-    # Phones and files may still have marks with the second kind of token, from earlier versions.
+    # Older releases made tokens from the sheet's id and nonce. Phones and files may still hold those.
     proofs = ((sheet.judge_id, f"{sheet.station_id}/{sheet.number}"), (sheet.id, sheet.nonce))
     if not any(is_proved(f"{key}-{token}", PURPOSE, key=key, nonce=nonce) for key, nonce in proofs):
         raise RuleBroken("这些分数不是从您现在的这张评分表上填的，没有保存。请打开评分表核对后重新填写。")

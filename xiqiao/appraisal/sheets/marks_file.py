@@ -17,14 +17,14 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 
 FORMAT = "xiqiao-marks/1"
-#: More marks than any judge has in a round.
+#: Upper limit of marks in a file; no judge has this many.
 MOST_LINES = 5000
-#: Longest text of a field. Shorter reasons that are too long for a mark are refused with their own sentence.
+#: Upper limit for any text in a file. Saving a mark applies its own, stricter limit to the reason.
 LONGEST_TEXT = 10_000
 
 
 class QueuedMark(NamedTuple):
-    """Mark in a file. `token`: of its sheet."""
+    """Mark in a file, with the token of its sheet."""
 
     station_id: int
     token: str
@@ -32,20 +32,20 @@ class QueuedMark(NamedTuple):
     mark_entry: MarkEntry
 
 
-def read_queue(octets: bytes) -> tuple[str, list[QueuedMark]]:
+def read_queue(file_bytes: bytes) -> tuple[str, list[QueuedMark]]:
     """Return the public id of the judge, and the marks. Raises RuleBroken if it is not a file of marks."""
     try:
-        content = json.loads(octets.decode("utf-8-sig"))
+        content = json.loads(file_bytes.decode("utf-8-sig"))
     except (ValueError, RecursionError) as error:
         raise RuleBroken("这不是评分文件，或者文件已经损坏。", "file") from error
     if not isinstance(content, dict) or content.get("format") != FORMAT or not isinstance(content.get("marks"), list):
         raise RuleBroken("这不是从评分页面导出的文件。", "file")
     if len(content["marks"]) > MOST_LINES:
         raise RuleBroken(f"文件里的分数超过 {MOST_LINES} 项。", "file")
-    return str(content.get("account", "")), [_queued(mark) for mark in content["marks"]]
+    return str(content.get("account", "")), [_read_mark(mark) for mark in content["marks"]]
 
 
-def _queued(line: Any) -> QueuedMark:
+def _read_mark(line: Any) -> QueuedMark:
     line = line if isinstance(line, dict) else {}
     numbers: list[Any] = [line.get(name) for name in ("station", "indicator", "drawn_from")]
     texts: list[Any] = [line.get(name, "") for name in ("entry", "reason", "token")]
@@ -67,17 +67,17 @@ def _is_text(value: object) -> bool:
 
 @dataclass(frozen=True)
 class ImportedMark:
-    """Outcome of a mark in the file, or of a whole sheet that was refused."""
+    """Outcome for one mark, or for a whole sheet that was refused. The refusal is empty if the mark was saved."""
 
     place: str
     title: str = ""
     refusal: str = ""
 
 
-def import_marks(octets: bytes, *, by: Account, at: datetime) -> Iterator[ImportedMark]:
+def import_marks(file_bytes: bytes, *, by: Account, at: datetime) -> Iterator[ImportedMark]:
     """Save the marks of the file, sheet by sheet. If a mark occurs several times, the last one counts."""
-    account, queue = read_queue(octets)
-    if account != by.public_id:
+    public_id, queue = read_queue(file_bytes)
+    if public_id != by.public_id:
         raise RuleBroken("这个文件是用另一个账号导出的，没有导入。请用导出时的账号登录。", "file")
     if not queue:
         raise RuleBroken("文件里没有分数。", "file")
@@ -96,23 +96,27 @@ def _save_sheet(
         sheet = sheet or _begin_offline_sheet(station_id, token, by=by, at=at)
         refuse_other_sheet(sheet, token)
         entries, changed_refusals = with_present_ids(station_id, entries)
-        valid_entries = {key: mark_entry for key, mark_entry in entries.items() if key not in changed_refusals}
+        valid_entries = {
+            indicator_id: mark_entry
+            for indicator_id, mark_entry in entries.items()
+            if indicator_id not in changed_refusals
+        }
         refusals = save_entries(sheet, valid_entries, is_form=False, by=by, at=at) | changed_refusals
     except RuleBroken as error:
         yield ImportedMark(sheet.station.name if sheet else "", refusal=error.sentence)
         return
     names = {indicator.id: indicator.name for indicator in indicators_to_mark(station_id)}
-    for key in entries:
-        if key not in names:
+    for indicator_id in entries:
+        if indicator_id not in names:
             refusal = "这项指标不由您在这个站点打分，没有保存。"
         else:
-            refusal = refusals[key].sentence if key in refusals else ""
-        yield ImportedMark(sheet.station.name, names.get(key, ""), refusal)
+            refusal = refusals[indicator_id].sentence if indicator_id in refusals else ""
+        yield ImportedMark(sheet.station.name, title=names.get(indicator_id, ""), refusal=refusal)
 
 
 def _begin_offline_sheet(station_id: int, token: str, *, by: Account, at: datetime) -> ScoreSheet:
     """Begin a sheet that so far exists only on the judge's phone. Raises RuleBroken."""
     seat = own_seat(by.id, station_id)
-    if seat is None or token != token_for(seat.Judge.id, station_id):
+    if seat is None or token != token_for(judge_id=seat.Judge.id, station_id=station_id):
         raise RuleBroken("这不是您的评分表，没有保存。")
     return begin_sheet(seat.Station, seat.Judge, at=at)

@@ -20,7 +20,7 @@ marks_file = Blueprint("sheet_queue", __name__, url_prefix="/sheets")
 
 @marks_file.route("/import", methods=["GET", "POST"])
 def upload() -> Response:
-    """Import a file of marks. Each of them is saved or refused by itself."""
+    """Import a file of marks. Each mark is saved or refused separately."""
     require("list_rounds")
     form = QueueForm()
     reports = list[ImportedMark]()

@@ -21,8 +21,8 @@ from xiqiao.files.models import File
 
 IS_EFFECTIVE = text("is_effective")
 IS_CURRENT = text("is_current")
-#: `why_again` of a sheet that replaces one which its judge took back. It is stored, and tells such sheets from
-#: returned ones: do not reword it.
+#: `why_again` of a sheet that its judge took back. `is_returned` compares stored rows with this text, so it must never
+#: change.
 TAKEN_BACK = "评委本人撤回"
 LONGEST_ATTEMPT = 32
 
@@ -38,10 +38,7 @@ class MarkOrigin(Labelled):
 
 
 class ScoreSheet(Model, Versioned):
-    """Sheet of a judge for a station. `number`: a new sheet begins when one is taken back or returned.
-
-    Its total is not stored, but added up from its marks and the shared ones.
-    """
+    """A judge's sheet for a station. Taking it back or returning it makes a new sheet with the next number."""
 
     __table_args__ = (
         Index("ix_score_sheet_effective", "station_id", "judge_id", unique=True,
@@ -61,6 +58,7 @@ class ScoreSheet(Model, Versioned):
     nonce: Mapped[str] = mapped_column(String(32))
     began_at: Mapped[datetime]
     submitted_at: Mapped[datetime | None]
+    #: Why this sheet replaces an earlier one, and who decided that.
     why_again: Mapped[str] = mapped_column(String(200), default="")
     again_by_name: Mapped[str] = mapped_column(String(64), default="")
 
@@ -77,7 +75,7 @@ class ScoreSheet(Model, Versioned):
 
     @property
     def is_replacement(self) -> bool:
-        """Return whether it replaces a sheet that was taken back or returned. It is open after the close, too."""
+        """Return whether this sheet replaces an earlier one. Such a sheet stays editable after scoring has closed."""
         return self.number > 1
 
     @property
@@ -103,11 +101,7 @@ HANDED_IN = and_(ScoreSheet.is_effective, ScoreSheet.state == SheetState.SUBMITT
 
 
 class Mark(Model, EnteredBy):
-    """Version of a judge's mark. `entry`: as entered (是, B, 1.5, 3); `points`: the result.
-
-    `number`: version on this sheet; a save names the one it was based on.
-    `attempt`: id of the change on the device, which recognises it if the answer was lost.
-    """
+    """Version of a judge's mark, with the entry as typed (是, B, 1.5) and the points that it gives."""
 
     __table_args__ = (
         UniqueConstraint("sheet_id", "indicator_id", "number"),
@@ -123,25 +117,25 @@ class Mark(Model, EnteredBy):
 
     sheet_id: Mapped[int] = mapped_column(ForeignKey("score_sheet.id"))
     indicator_id: Mapped[int] = mapped_column(ForeignKey("indicator.id"))
+    #: Version number, counted per sheet and indicator.
     number: Mapped[int]
     entry: Mapped[str] = mapped_column(String(LONGEST_ENTRY))
     points: Mapped[Decimal] = mapped_column(Points)
     reason: Mapped[str] = mapped_column(String(300), default="")
     is_current: Mapped[bool] = mapped_column(default=True)
+    #: Id that the device gave this change, so that it can recognise the change if the response was lost.
     attempt: Mapped[str] = mapped_column(String(LONGEST_ATTEMPT), default="")
 
 
 class Photograph(Model):
-    """现场照片 beside a mark. `key`: its id on the device.
-
-    The file has its time and its SHA-256. A sheet that replaces another one has the same files.
-    """
+    """现场照片 attached to a mark. A replacement sheet gets its own rows, which point to the same files."""
 
     __tablename__ = "sheet_photograph"
     __table_args__ = (UniqueConstraint("sheet_id", "indicator_id", "key"),)
 
     sheet_id: Mapped[int] = mapped_column(ForeignKey("score_sheet.id"))
     indicator_id: Mapped[int] = mapped_column(ForeignKey("indicator.id"))
+    #: Id that the device gave the photograph.
     key: Mapped[str] = mapped_column(String(32))
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))
 
@@ -155,11 +149,7 @@ class SharedOrigin(Labelled):
 
 
 class SharedMark(Model, EnteredBy):
-    """Mark for all judges of a station: collected by two people, or drawn from system data.
-
-    `points` None: 无数据, so the judges mark the indicator. `listing`: what a figure was counted from, as JSON.
-    `minute`: of the review meeting that corrected it once scoring had closed.
-    """
+    """Mark for all judges of a station: collected by two people, or drawn from system data."""
 
     __table_args__ = (
         UniqueConstraint("station_id", "indicator_id", "number"),
@@ -175,11 +165,14 @@ class SharedMark(Model, EnteredBy):
     number: Mapped[int]
     origin: Mapped[SharedOrigin]
     entry: Mapped[str] = mapped_column(String(LONGEST_ENTRY), default="")
+    #: None if the system has no data (无数据). The judges then mark the indicator themselves.
     points: Mapped[Decimal | None] = mapped_column(Points)
     note: Mapped[str] = mapped_column(String(300), default="")
+    #: JSON list of the records that system data were counted from.
     listing: Mapped[str] = mapped_column(Text, default="")
     is_current: Mapped[bool] = mapped_column(default=True)
     second_name: Mapped[str] = mapped_column(String(64), default="")
+    #: Minute of the review meeting, for a correction after scoring has closed.
     minute: Mapped[str] = mapped_column(String(60), default="")
 
     @property
@@ -188,19 +181,17 @@ class SharedMark(Model, EnteredBy):
 
 
 class PaperEntry(Model, EnteredBy):
-    """Copy of a paper sheet, as one person typed it. A correction is a new entry.
-
-    `sheet_number`: number of the `ScoreSheet` that it will become. `number`: order of all entries.
-    `why_discarded`: this entry has no marks, and cancels the earlier ones of this person.
-    """
+    """Copy of a paper sheet, as one person typed it. A correction is a new entry."""
 
     __table_args__ = (UniqueConstraint("station_id", "judge_id", "sheet_number", "number"),)
 
     station_id: Mapped[int] = mapped_column(ForeignKey("station.id"))
     judge_id: Mapped[int] = mapped_column(ForeignKey("judge.id"))
+    #: Number of the `ScoreSheet` that the copy is for.
     sheet_number: Mapped[int]
     number: Mapped[int]
     by_id: Mapped[int] = mapped_column(ForeignKey("account.id"))
+    #: Older releases let typists discard their copy, by an entry with this reason and no marks.
     why_discarded: Mapped[str | None] = mapped_column(String(200))
 
     marks: Mapped[list["PaperMark"]] = relationship(lazy="raise_on_sql", order_by="PaperMark.indicator_id")

@@ -40,14 +40,14 @@ def judge_or_404(round_id: int) -> Judge:
 
 
 def judge_at(station_id: int) -> tuple[Judge, Station]:
-    """Return this person as a judge in the round of a station, and the station."""
+    """Return this person's seat as a judge of the station's round, and the station."""
     query = select(Station).join(Judge, Judge.round_id == Station.round_id).options(joinedload(Station.round))
     station = one_or_404(query.where(Judge.account_id == person_here().id), station_id)
     return judge_or_404(station.round_id), station
 
 
 def own_sheet(station_id: int, *, begins: bool = False) -> ScoreSheet:
-    """Return the judge's effective sheet for the station. If there is none, begin it or raise RuleBroken."""
+    """Return the judge's effective sheet for the station. A missing one is begun if `begins`, else refused."""
     sheet = own_effective_sheet(person_here().id, station_id)
     if sheet is None:
         judge, station = judge_at(station_id)
@@ -58,9 +58,9 @@ def own_sheet(station_id: int, *, begins: bool = False) -> ScoreSheet:
     return sheet
 
 
-def refusal_response(sentence: str, status: int = 422, **more: object) -> Response:
-    """Answer a script with the sentence of a refusal."""
-    return make_response(jsonify(refusal=sentence, **more), status)
+def refusal_response(sentence: str, status: int = 422, **extra_fields: object) -> Response:
+    """Return a refusal as JSON, for the page's scripts."""
+    return make_response(jsonify(refusal=sentence, **extra_fields), status)
 
 
 def is_closed_for_marks(station_id: int) -> bool:
@@ -74,10 +74,11 @@ def is_closed_for_marks(station_id: int) -> bool:
 
 @dataclass(frozen=True)
 class SheetLine:
-    """Station that a judge scores, with the sheet if it was begun. `done`: number of marks, out of `asked`."""
+    """Station that a judge scores, with the sheet if it was begun."""
 
     station: Station
     sheet: ScoreSheet | None
+    #: Number of indicators that are marked, out of the `asked` ones.
     done: int
     asked: int
 
@@ -107,10 +108,10 @@ def sheet_lines(judge: Judge) -> list[SheetLine]:
 
 
 def points_by_heading(judge: Judge) -> tuple[list[str], list[tuple[SheetLine, list[str]]]]:
-    """Return the headings of the table and, for each station, the judge's own points below each heading."""
+    """Return the rubric's headings and, for each station, the judge's own points under each heading."""
     sheets = [(line, current_marks(line.sheet.id) if line.sheet else {}) for line in sheet_lines(judge)]
-    own_ids = {indicator_id for _, marks in sheets for indicator_id in marks}
-    indicators = [indicator for indicator in judged_indicators(judge.round) if indicator.id in own_ids]
+    marked_ids = {indicator_id for _, marks in sheets for indicator_id in marks}
+    indicators = [indicator for indicator in judged_indicators(judge.round) if indicator.id in marked_ids]
     indicators_by_heading = {
         **grouped_rows((indicator.heading, indicator) for indicator in indicators),
         "合计": indicators,
@@ -120,7 +121,7 @@ def points_by_heading(judge: Judge) -> tuple[list[str], list[tuple[SheetLine, li
 
 
 def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark]) -> str:
-    """Return the sum of the marks as text; — if there are none."""
+    """Format the weighted sum of the marks, or a dash if there are none."""
     points = [
         Fraction(indicator.weight) * Fraction(marks[indicator.id].points) / Fraction(indicator.most)
         for indicator in indicators
@@ -130,13 +131,13 @@ def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark]) -> str:
 
 
 def may_have_open_sheets(judge: Judge) -> bool:
-    """Return whether this judge may have sheets to fill in. After the close these are returned ones."""
+    """Return whether this judge is active, and the round still allows scoring or corrections."""
     switches = judge.round.switches
     return judge.is_active and (switches.scores or switches.corrects)
 
 
 def marks_on_open_sheets(account_id: int) -> list[tuple[ScoreSheet, Mark]]:
-    """Return the last version of each of this judge's marks with its sheet, also if it was removed (没评)."""
+    """Return the last version of each of this judge's marks with its sheet, including removed marks (没评)."""
     own_sheets = select(ScoreSheet).join(Judge).where(Judge.account_id == account_id, ScoreSheet.is_effective)
     sheets = db.session.scalars(own_sheets.options(joinedload(ScoreSheet.judge).joinedload(Judge.round))).all()
     open_sheets = {sheet.id: sheet for sheet in sheets if may_have_open_sheets(sheet.judge)}

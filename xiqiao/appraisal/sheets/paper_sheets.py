@@ -1,9 +1,9 @@
 """Score sheets on paper, typed by two people who do not see each other's copy.
 
-When two copies are the same, the sheet is handed in. Until then the typists compare their copies with the paper and
-correct them, or a third person types the sheet too. Marks that the judge entered on screen are never overwritten.
+When two copies agree, the sheet is submitted. Until then the typists check their copies against the paper and correct
+them, or a third person types the sheet too. Marks that the judge entered on screen are never overwritten.
 
-The number on a sheet consists of judge, station and four check digits. It gives no rights.
+The code printed on a sheet consists of the judge's id, the station's id and four check digits. It grants no rights.
 """
 
 import re
@@ -42,17 +42,18 @@ from xiqiao.core.ids import code_for
 from xiqiao.core.statements import Rows, built_once
 
 PURPOSE = "paper-sheet"
+LONGEST_CODE = 60
 
 
 def code_of(judge_id: int, station_id: int) -> str:
-    """Return the number on a sheet: 7-12-4831."""
+    """Return the code that is printed on a sheet, such as 7-12-4831."""
     proof = code_for(PURPOSE, judge_id, str(station_id))
     return f"{judge_id}-{station_id}-{int(proof[-8:], 16) % 10_000:04}"
 
 
 def read_code(text: str) -> tuple[int, int] | None:
-    """Return judge and station of a typed number, or None for an invalid one."""
-    parts = re.findall(r"[0-9]+", unicodedata.normalize("NFKC", text[:60]))
+    """Return the judge's id and the station's id from a typed code, or None if it is invalid."""
+    parts = re.findall(r"[0-9]+", unicodedata.normalize("NFKC", text[:LONGEST_CODE]))
     if len(parts) != 3:
         return None
     judge_id = int(parts[0])
@@ -61,29 +62,28 @@ def read_code(text: str) -> tuple[int, int] | None:
     return (judge_id, station_id) if is_valid else None
 
 
-#: Marks of two typists for an indicator; None: it was not on the sheet when the copy was typed.
-Pair = tuple[PaperMark | None, PaperMark | None]
+#: Two typists' marks for an indicator. A mark is None if the indicator was not on the sheet at the time.
+MarkPair = tuple[PaperMark | None, PaperMark | None]
 
 
-def disputed_marks(indicators: Sequence[Indicator], own_copy: PaperEntry, other_copy: PaperEntry) -> dict[int, Pair]:
+def disputed_marks(
+    indicators: Sequence[Indicator], own_copy: PaperEntry, other_copy: PaperEntry
+) -> dict[int, MarkPair]:
     """Return the marks that differ between two copies, by indicator id."""
     own_marks = {mark.indicator_id: mark for mark in own_copy.marks}
     other_marks = {mark.indicator_id: mark for mark in other_copy.marks}
     disputed = {}
     for indicator in indicators:
-        first = own_marks.get(indicator.id)
-        second = other_marks.get(indicator.id)
-        if first is None or second is None or figures_in(first.entry) != figures_in(second.entry):
-            disputed[indicator.id] = (first, second)
+        own_mark = own_marks.get(indicator.id)
+        other_mark = other_marks.get(indicator.id)
+        if own_mark is None or other_mark is None or figures_in(own_mark.entry) != figures_in(other_mark.entry):
+            disputed[indicator.id] = (own_mark, other_mark)
     return disputed
 
 
 @dataclass(frozen=True)
 class PaperSheet:
-    """A judge's paper sheet for a station. `sheet`: the effective one on screen, if it was begun.
-
-    `entries`: all copies and corrections in their order.
-    """
+    """A judge's paper sheet for a station, with the stored sheet (if begun) and all typed entries, oldest first."""
 
     station: Station
     judge: Judge
@@ -92,11 +92,11 @@ class PaperSheet:
 
     @property
     def code(self) -> str:
-        return code_of(self.judge.id, self.station.id)
+        return code_of(judge_id=self.judge.id, station_id=self.station.id)
 
     @property
     def number(self) -> int:
-        """Return the number of the sheet on screen that it will become."""
+        """Return the number of the `ScoreSheet` that the copies are for."""
         return self.sheet.number if self.sheet else 1
 
     @property
@@ -111,7 +111,7 @@ class PaperSheet:
 
     @property
     def is_disputed(self) -> bool:
-        """Return whether copies differ. If two of several were the same, the sheet would be handed in."""
+        """Return whether the copies differ. Two that agree would have submitted the sheet."""
         return len(self.copies) > 1 and not self.is_submitted
 
     def copy_by(self, account_id: int) -> PaperEntry | None:
@@ -166,11 +166,11 @@ def _copies_under_way() -> Rows:
 
 
 def refuse_paper(paper: PaperSheet) -> None:
-    """Refuse if this judge cannot hand in a paper sheet for the station now."""
+    """Refuse a paper sheet that cannot be typed in now."""
     judge = paper.judge
     station = paper.station
     refuse(why_closed(station, corrects=paper.sheet is not None and paper.sheet.is_replacement))
-    refuse(why_not_score(station, judge, judge.name))
+    refuse(why_not_score(station, judge, judge_name=judge.name))
     if paper.is_submitted:
         raise RuleBroken(f"{judge.name}在{station.name}的评分表已经提交。要改，请评审组组长退回。")
     # A paper sheet that was returned can be typed again, unless the judge has changed it on screen.
@@ -179,7 +179,7 @@ def refuse_paper(paper: PaperSheet) -> None:
 
 
 def refuse_entering(paper: PaperSheet, by: Person) -> None:
-    """Refuse a second copy by the same person, and all that `refuse_paper` refuses."""
+    """Apply `refuse_paper`, and refuse a second copy by the same person unless it corrects a disputed one."""
     refuse_paper(paper)
     if paper.copy_by(by.id) and not paper.is_disputed:
         raise RuleBroken("这张表您已经录过一遍，第二遍要由另一个人录。")
@@ -188,9 +188,10 @@ def refuse_entering(paper: PaperSheet, by: Person) -> None:
 def enter_paper(
     paper: PaperSheet, new_entries: Mapping[int, MarkEntry], *, drawn_from: int | None, by: Person, at: datetime
 ) -> dict[int, MarkRefusal]:
-    """Store a person's copy of the sheet, or corrections to it. If another copy is the same, hand the sheet in.
+    """Store a person's copy of the sheet, or corrections to it. If another copy agrees, submit the sheet.
 
-    Return errors by indicator id; then nothing is stored. `drawn_from`: number of the judge's sheet on the form.
+    Return errors by indicator id; if there are any, nothing is stored. `drawn_from` is the sheet number that the form
+    showed.
     """
     refuse_entering(paper, by)
     indicators = indicators_to_mark(paper.station.id)
@@ -261,6 +262,7 @@ def _hand_in(
         indicator.id: replace(entries[indicator.id], drawn_from=versions.get(indicator.id, 0))
         for indicator in indicators
     }
+    # The entries are checked already. After an objection, this refuses all but the reopened indicator, as it should.
     save_entries(sheet, new_entries, is_form=False, by=by, at=at)
     sheet.origin = MarkOrigin.PAPER
     submit_sheet(sheet, drawn_from=sheet.version, by=by, at=at)
@@ -269,15 +271,15 @@ def _hand_in(
 def _digest(salt: str, entry: PaperEntry) -> str:
     """Return the digest of a copy for the log."""
     marks = (f"{mark.indicator_id}|{mark.entry}|{mark.reason}" for mark in entry.marks)
-    return log_digest(salt, entry.judge_id, entry.station_id, *marks)
+    return log_digest([entry.judge_id, entry.station_id, *marks], salt=salt)
 
 
-#: Sheet with its indicators, each with "" or the reason why nothing is written there.
+#: Sheet to print. Each indicator comes with the reason why judges leave it empty, or "" if they mark it.
 BlankSheet = tuple[PaperSheet, list[tuple[Indicator, str]]]
 
 
 def blank_sheets(round_: Round, judges: Sequence[Judge], station_id: int | None = None) -> list[BlankSheet]:
-    """Return a blank sheet for each judge and station. `station_id`: only for this station."""
+    """Return a blank sheet for each judge and each of their stations, or only for the given station."""
     indicators = judged_indicators(round_)
     ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
     sheets = []

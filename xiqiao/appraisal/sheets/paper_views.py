@@ -28,7 +28,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken, refusal_of, refuse
 from xiqiao.core.pages import draft_saved, go, page, say
 
-#: Most sheets that browsers print well at once.
+#: Browsers cannot reliably print more sheets at once.
 MOST_SHEETS = 150
 
 
@@ -37,12 +37,12 @@ paper_sheets = Blueprint("paper", __name__, url_prefix="/rounds/<int:round_id>/p
 
 @paper_sheets.get("")
 def index(round_id: int) -> Response:
-    """Show which sheets can be printed and typed. `?code=`: redirect to the sheet with this number."""
+    """Show which sheets can be printed and typed. A valid `code` in the query string redirects to its sheet."""
     round_ = round_for(round_id, "print_paper_sheets")
     code = request.args.get("code", "").strip()
-    ids = read_code(code)
-    if ids:
-        return go("paper_entry.show", sheet_code=code_of(*ids))
+    judge_and_station_ids = read_code(code)
+    if judge_and_station_ids:
+        return go("paper_entry.show", sheet_code=code_of(*judge_and_station_ids))
     may_read_progress = bool(may("read_progress", round_))
     return page(
         "appraisal/paper_sheets.html",
@@ -57,7 +57,7 @@ def index(round_id: int) -> Response:
 
 
 def judges_to_print(round_: Round) -> list[Judge]:
-    """Return the judges whose sheets this person may print: all for the office and the chair, else oneself."""
+    """Return the judges whose sheets this person may print. Ordinary judges may print only their own."""
     judges = round_.active_judges
     if may("read_progress", round_):
         return judges
@@ -84,7 +84,7 @@ paper_entries = Blueprint("paper_entry", __name__, url_prefix="/paper-sheets/<sh
 
 
 def paper_or_404(sheet_code: str) -> PaperSheet:
-    person_here()
+    person_here()  # signing in comes before a 404
     return paper_sheet(*(read_code(sheet_code) or abort(404)))
 
 
@@ -110,7 +110,7 @@ def typing_page(
 ) -> Response:
     """Show an empty form, or the disputed marks if this person typed one of several copies.
 
-    `entries`, `refusals`: entries and errors of a refused form, by indicator id.
+    After a refusal, the form shows the posted entries with their errors.
     """
     entries = entries or {}
     refusals = refusals or {}
@@ -122,14 +122,14 @@ def typing_page(
         own_copy = copies[0]
         other_copy = copies[-1]
         entries = {**entries_of_copy(paper, current_user), **entries}
-        disputed = disputed_marks(indicators, own_copy, other_copy)
+        disputed = disputed_marks(indicators, own_copy=own_copy, other_copy=other_copy)
         indicators = [indicator for indicator in indicators if indicator.id in disputed]
     cards = [
         IndicatorCard(
             indicator,
             entries.get(indicator.id, MarkEntry()),
             refusal=refusals.get(indicator.id),
-            types_figures=True,
+            prefers_keyboard=True,
         )
         for indicator in indicators
     ]
@@ -148,13 +148,13 @@ def typing_page(
 def enter(sheet_code: str) -> Response:
     """Store a whole copy, or corrections to one's own."""
     paper = paper_to_enter(sheet_code)
-    number = request.form.get("number", type=int)
+    sheet_number = request.form.get("number", type=int)
     entries, changed_refusals = with_present_ids(paper.station.id, read_entries(request.form))
-    refusals = changed_refusals or enter_paper(paper, entries, drawn_from=number, by=current_user, at=now())
+    refusals = changed_refusals or enter_paper(paper, entries, drawn_from=sheet_number, by=current_user, at=now())
     if refusals:
         return typing_page(paper, entries, refusals)
     draft_saved(f"paper:{paper.code}")
-    paper = paper_to_enter(sheet_code)
+    paper = paper_to_enter(sheet_code)  # reloaded to include the new copy
     if paper.is_disputed:
         say("两遍有不同的地方。请对照纸质表，改您录错的，再把这张纸交给另一个录入的人对照。", "warning")
         return go("paper_entry.show", sheet_code=paper.code)
@@ -165,5 +165,5 @@ def enter(sheet_code: str) -> Response:
 
 @paper_entries.post("/discarding")
 def enter_anew(sheet_code: str) -> Response:
-    """Redirect a former form, which discarded a copy. Now a third person simply types the sheet too."""
+    """Redirect a retired form, which discarded a copy, to the sheet."""
     return go("paper_entry.show", sheet_code=paper_to_enter(sheet_code).code)

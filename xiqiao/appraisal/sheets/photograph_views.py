@@ -18,8 +18,9 @@ from xiqiao.files.store import send as send_file
 from xiqiao.files.uploads import Received, inspect_uploads
 from xiqiao.rulebook.queries import in_force
 
-#: Largest photograph. Phones make 3 to 8 MB, of which a page with scripts sends a tenth.
-LARGEST_PHOTOGRAPH = 10 * 1024 * 1024
+MEGABYTE = 1024 * 1024
+#: Phone cameras produce 3 to 8 MB, which is sent in full if scripts are off.
+LARGEST_PHOTOGRAPH = 10 * MEGABYTE
 
 
 photographs = Blueprint(
@@ -34,15 +35,18 @@ def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str],
         station=sheet.station,
         indicator=indicator,
         most_photographs=in_force(MOST_PHOTOGRAPHS),
-        largest_photograph=f"{LARGEST_PHOTOGRAPH >> 20} MB",
+        largest_photograph=f"{LARGEST_PHOTOGRAPH // MEGABYTE} MB",
         photographs=photographs_on(sheet.id).get(indicator.id, []),
         faults=faults,
         why_not=refusal_of(refuse_unmarkable, sheet, indicator),
     )
 
 
-def received_photographs(station_id: int, *, begins: bool = False) -> list[Received]:
-    """Return the uploaded photographs. The caller has to load its rows from the database after this call."""
+def inspect_photographs(station_id: int, *, begins: bool = False) -> list[Received]:
+    """Check that the judge has a sheet, then inspect the uploaded photographs.
+
+    The inspection lets other requests write meanwhile, so the caller must load the sheet again afterwards.
+    """
     own_sheet(station_id, begins=begins)
     return inspect_uploads(
         request.files.getlist("photograph"),
@@ -60,7 +64,7 @@ def index(station_id: int, indicator_id: int) -> Response:
 @photographs.post("")
 def add(station_id: int, indicator_id: int) -> Response:
     """Add photographs from the form. If one is damaged, the others are still added."""
-    received_files = received_photographs(station_id)
+    received_files = inspect_photographs(station_id)
     sheet = own_sheet(station_id)
     indicator = indicator_of(indicator_id)
     if not received_files:
@@ -74,7 +78,7 @@ def add(station_id: int, indicator_id: int) -> Response:
             add_photograph(
                 sheet,
                 indicator,
-                received=received_file.inspected,
+                image=received_file.inspected,
                 key=digest_of(received_file.inspected.content)[:KEY_LENGTH],
                 by=current_user,
                 at=now(),
@@ -91,30 +95,30 @@ def add(station_id: int, indicator_id: int) -> Response:
 
 @photographs.post("/<photograph_key>")
 def send(station_id: int, indicator_id: int, photograph_key: str) -> Response:
-    """Add one photograph from a script, and answer how many there are."""
+    """Add one photograph that a script sends, and respond with the number of photographs on the mark."""
     try:
-        received_files = received_photographs(station_id, begins=True)
+        received_files = inspect_photographs(station_id, begins=True)
         sheet = own_sheet(station_id, begins=True)
         indicator = indicator_of(indicator_id)
         if not received_files or received_files[0].inspected is None:
             return refusal_response(received_files[0].fault if received_files else "没有收到照片，请重新选。")
         add_photograph(
-            sheet, indicator, received=received_files[0].inspected, key=photograph_key, by=current_user, at=now()
+            sheet, indicator, image=received_files[0].inspected, key=photograph_key, by=current_user, at=now()
         )
     except RuleBroken as error:
         return refusal_response(error.sentence, closed=is_closed_for_marks(station_id))
     return jsonify(count=len(photographs_on(sheet.id)[indicator.id]))
 
 
-def photograph_of(sheet: ScoreSheet, indicator_id: int, key: str) -> Photograph:
+def photograph_or_404(sheet: ScoreSheet, indicator_id: int, key: str) -> Photograph:
     candidates = photographs_on(sheet.id).get(indicator_id, [])
     return next((photograph for photograph in candidates if photograph.key == key), None) or abort(404)
 
 
 @photographs.get("/<photograph_key>")
 def read(station_id: int, indicator_id: int, photograph_key: str) -> Response:
-    """Send a photograph. `?small`: its thumbnail."""
-    photograph = photograph_of(own_sheet(station_id), indicator_id, photograph_key)
+    """Send a photograph, or its thumbnail if the query string has `small`."""
+    photograph = photograph_or_404(own_sheet(station_id), indicator_id, photograph_key)
     return send_file(photograph.file, thumbnail="small" in request.args)
 
 
@@ -122,6 +126,6 @@ def read(station_id: int, indicator_id: int, photograph_key: str) -> Response:
 def remove(station_id: int, indicator_id: int, photograph_key: str) -> Response:
     sheet = own_sheet(station_id)
     indicator = indicator_of(indicator_id)
-    remove_photograph(sheet, indicator, photograph_of(sheet, indicator_id, photograph_key), by=current_user)
+    remove_photograph(sheet, indicator, photograph_or_404(sheet, indicator_id, photograph_key), by=current_user)
     say("已去掉照片。")
     return go("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)

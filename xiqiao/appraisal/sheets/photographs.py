@@ -22,12 +22,9 @@ KEY_LENGTH = 32
 
 
 def add_photograph(
-    sheet: ScoreSheet, indicator: Indicator, received: Inspected, key: str, *, by: Person, at: datetime
+    sheet: ScoreSheet, indicator: Indicator, image: Inspected, key: str, *, by: Person, at: datetime
 ) -> Photograph:
-    """Add a photograph to a mark. `key`: its id on the device, by which a repeated request is recognised.
-
-    The picture is encoded again, without place and camera.
-    """
+    """Add a photograph to a mark. Repeating a request with the same key returns the stored photograph."""
     photographs = photographs_on(sheet.id).get(indicator.id, [])
     for photograph in photographs:
         if photograph.key == key:
@@ -37,7 +34,7 @@ def add_photograph(
         raise RuleBroken("这张照片不是从评分表上传的，没有保存。")
     if len(photographs) >= in_force(MOST_PHOTOGRAPHS):
         raise RuleBroken(f"“{indicator.title}”已有 {len(photographs)} 张照片，没有再收。可以先去掉一张。")
-    file = store_unlogged(received, clean_file_name(f"{indicator.name}.{SUFFIXES[received.mime]}"), by=by, at=at)
+    file = store_unlogged(image, clean_file_name(f"{indicator.name}.{SUFFIXES[image.mime]}"), by=by, at=at)
     photograph = Photograph(sheet_id=sheet.id, indicator_id=indicator.id, key=key, file=file)
     db.session.add(photograph)
     db.session.flush()
@@ -53,4 +50,4 @@ def remove_photograph(sheet: ScoreSheet, indicator: Indicator, photograph: Photo
 
 
 def _log_digest_of(sheet: ScoreSheet, photograph: Photograph) -> str:
-    return log_digest(sheet.station.round.salt, sheet.id, photograph.indicator_id, photograph.file.digest)
+    return log_digest([sheet.id, photograph.indicator_id, photograph.file.digest], salt=sheet.station.round.salt)

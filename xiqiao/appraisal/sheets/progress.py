@@ -1,4 +1,4 @@
-"""评分进度: sheets that are handed in or missing, and missing collected marks, without any points."""
+"""评分进度: which sheets and shared marks are still missing. It never reveals points."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -35,14 +35,14 @@ Owed = list[tuple[Judge, list[Station]]]
 
 @dataclass(frozen=True)
 class Progress:
-    """Missing sheets by judge, and numbers of missing marks that are the same for all judges.
-
-    `uncollected`: collected marks by station. `undrawn`: system data. `has_collected`: the table has collected marks.
-    """
+    """Sheets and shared marks that are still missing in a round."""
 
     owed: Owed
+    #: Number of missing collected marks, by station.
     uncollected: Mapping[Station, int]
+    #: True if the rubric has any indicator that is collected.
     has_collected: bool
+    #: Number of missing marks from system data.
     undrawn: int
 
     @property
@@ -52,7 +52,6 @@ class Progress:
 
 
 def progress_of(round_: Round) -> Progress:
-    """Return what is still missing before scoring can close."""
     seats = select(Judge, Station).join(Judge.round).join(Station, Station.round_id == Round.id)
     owed = seats.where(Judge.round_id == round_.id, Judge.left_at.is_(None), is_to_score(), ~is_handed_in())
     lacking = [(line.station, indicator) for line in shared_lines(round_) for indicator in line.lacking]
@@ -71,18 +70,18 @@ def sheets_of(round_: Round) -> Select[ScoreSheet]:
 
 
 def handed_in_sheets(round_: Round) -> Select[ScoreSheet]:
-    """Return the query for sheets that were handed in, first those that are open again."""
+    """Select the sheets that were submitted at some time, the reopened ones first."""
     is_submitted = ScoreSheet.state == SheetState.SUBMITTED
     query = sheets_of(round_).where(ScoreSheet.is_effective, or_(is_submitted, ScoreSheet.number > 1))
     return query.order_by(is_submitted, ScoreSheet.submitted_at.desc(), ScoreSheet.id.desc())
 
 
 def incomplete_sheets(round_: Round) -> list[str]:
-    """Return a sentence for each sheet that counts but lacks a mark, so that it has no total.
+    """Return a message for each submitted sheet that counts but lacks a mark.
 
-    This happens if an indicator was 不适用 or the judge was recused for a while.
+    This happens if 不适用 was withdrawn while the judge was recused, and the recusal was lifted later.
     """
-    unmarked = db.session.execute(_unmarked(), {"round": round_.id})
+    unmarked = db.session.execute(_missing_marks_query(), {"round": round_.id})
     titles = grouped_rows(((station, judge), title) for station, judge, title in unmarked)
     return [
         f"{judge.name}在{station}的评分表没有评“{'”、“'.join(missing)}”，请组长退回，由本人补评。"
@@ -90,7 +89,7 @@ def incomplete_sheets(round_: Round) -> list[str]:
     ]
 
 
-def _unmarked() -> Select[str, Judge, str]:
+def _missing_marks_query() -> Select[str, Judge, str]:
     return (
         items_to_mark(bindparam("round"))
         .with_only_columns(Station.name, Judge, Indicator.title)
@@ -102,9 +101,9 @@ def _unmarked() -> Select[str, Judge, str]:
 
 
 def is_progress_of_judges() -> ColumnElement[bool]:
-    """Return the condition, on an Entry of the log, that it is about sheets of a round that is being scored.
+    """Build the SQL condition that a log Entry is about a sheet of a round that is being scored.
 
-    Readers of the log see these entries after the close.
+    The log hides these entries until scoring has closed.
     """
     stations = select(Station.id).join(Station.round).where(Round.stage.in_(SCORING))
     sheets = select(ScoreSheet.id).where(ScoreSheet.station_id.in_(stations))
@@ -115,7 +114,7 @@ def is_progress_of_judges() -> ColumnElement[bool]:
 
 
 def progress_explained() -> str:
-    """Return the explanation of the gaps in the log while judges score."""
+    """Return the log's note on why entries are missing while judges score."""
     label = in_force(APPRAISAL_LABEL)
     return f"{label}正在评分的轮次，评委打分、交表的记录在评分结束后显示，所以编号会有间断。"
 
@@ -138,7 +137,7 @@ class GridRow(NamedTuple):
 
 @dataclass(frozen=True)
 class ScoreGrid:
-    """Table of sheets by station and judge. `owed`: number of missing sheets of each judge."""
+    """Table of sheets by station and judge, with the number of sheets that each judge still owes."""
 
     judges: Sequence[Judge]
     rows: Sequence[GridRow]
@@ -161,7 +160,7 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
         return GridCell(is_handed_in=teams is None or judge.id in teams[station.id])
 
     rows = [
-        GridRow(station, [cell(judge, station) for judge in judges], progress.uncollected.get(station, 0))
+        GridRow(station, [cell(judge, station) for judge in judges], uncollected=progress.uncollected.get(station, 0))
         for station in judged_stations(round_)
     ]
     rows.sort(key=lambda row: not row.uncollected and not any(cell.is_owed for cell in row.cells))

@@ -55,8 +55,10 @@ def index(round_id: int) -> Response:
     """Show all stations of a round with their missing shared marks."""
     round_ = round_for(round_id, "collect_marks")
     changed_data = changed_figures(round_, now())
-    names = list(dict.fromkeys(figure.station.name for figure in changed_data))
-    return page("appraisal/collecting_stations.html", round_=round_, lines=shared_lines(round_), changed_stations=names)
+    station_names = list(dict.fromkeys(figure.station.name for figure in changed_data))
+    return page(
+        "appraisal/collecting_stations.html", round_=round_, lines=shared_lines(round_), changed_stations=station_names
+    )
 
 
 @collecting.post("/rounds/<int:round_id>/collecting/figures")
@@ -64,13 +66,17 @@ def draw(round_id: int) -> Response:
     """Draw the system data again, as they are today."""
     round_ = round_for(round_id, "collect_marks")
     require("keep_rounds")
-    count = draw_anew(round_, by=person_here(), at=now())
-    say(f"已重新提取，{count} 项有变化，所有评委的评分表上都是新的数。" if count else "系统数据没有变化。")
+    changed_count = draw_anew(round_, by=person_here(), at=now())
+    say(
+        f"已重新提取，{changed_count} 项有变化，所有评委的评分表上都是新的数。"
+        if changed_count
+        else "系统数据没有变化。"
+    )
     return go("shared_mark.index", round_id=round_id)
 
 
 def station_to_collect(station_id: int) -> Station:
-    person_here()
+    person_here()  # signing in comes before a 404
     station = one_or_404(stations_with_panel(), station_id)
     require("collect_marks", station.round)
     return station
@@ -78,11 +84,11 @@ def station_to_collect(station_id: int) -> Station:
 
 @collecting.get("/stations/<int:station_id>/collecting", endpoint="show")
 def show_station(station_id: int) -> Response:
-    return collecting_page(station_to_collect(station_id), {})
+    return collecting_page(station_to_collect(station_id), refused_forms={})
 
 
 def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], status: int = 200) -> Response:
-    """Show the marks of a station. `refused_forms`: forms with errors, by indicator id."""
+    """Show the shared marks of a station, with the errors of refused forms (by indicator id)."""
     lines = []
     for item in shared_items(station):
         indicator_id = item.indicator.id
@@ -99,7 +105,7 @@ def collecting_page(station: Station, refused_forms: Mapping[int, CollectForm], 
 
 
 def card_of(item: SharedItem, form: CollectForm | MarkCorrectionForm) -> IndicatorCard:
-    return IndicatorCard(item.indicator, MarkEntry(form.entry.data or ""), is_figure=not item.is_collected)
+    return IndicatorCard(item.indicator, MarkEntry(form.entry.data or ""), is_system_data=not item.is_collected)
 
 
 @collecting.post("/stations/<int:station_id>/collecting/<int:indicator_id>")
@@ -115,10 +121,17 @@ def save(station_id: int, indicator_id: int) -> Response:
         return collect_mark(station, indicator, entry, second_name=second_name, note=note, by=current_user, at=now())
 
     if form.accepts(store_mark):
-        doubt = survey_doubt(indicator, form.made.entry)
-        say(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{doubt}")
+        warning = survey_doubt(indicator, form.made.entry)
+        say(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{warning}")
         return go("shared_mark.show", station_id=station_id)
     return collecting_page(station_to_collect(station_id), {indicator_id: form}, form.status)
+
+
+def _as_form_values(mark: SharedMark) -> SimpleNamespace:
+    """Return the mark under the field names of `MarkCorrectionForm`, to show it after an edit conflict."""
+    return SimpleNamespace(
+        version=mark.number, entry=mark.entry, reason=mark.note, second_name=mark.second_name, minute=mark.minute
+    )
 
 
 @collecting.route("/stations/<int:station_id>/collecting/<int:indicator_id>/correction", methods=["GET", "POST"])
@@ -130,9 +143,6 @@ def correct(station_id: int, indicator_id: int) -> Response:
     is_open = station.round.switches.scores
     if mark is None:
         raise RuleBroken(f"“{item.indicator.title}”还没有录入。")
-    stored_values = SimpleNamespace(
-        version=mark.number, entry=mark.entry, reason=mark.note, second_name=mark.second_name, minute=mark.minute
-    )
     form = MarkCorrectionForm(data={"version": mark.number}, prefix=f"m{indicator_id}-")
     effect = "所有评委的评分表上都是这个数。" if is_open else "重新计算以后才计入结果。"
     if is_open:
@@ -156,9 +166,9 @@ def correct(station_id: int, indicator_id: int) -> Response:
     return ask(
         form,
         store_correction,
-        lambda made: f"已更正，{effect}{survey_doubt(item.indicator, made.entry)}",
+        lambda new_mark: f"已更正，{effect}{survey_doubt(item.indicator, new_mark.entry)}",
         back=(url_for("shared_mark.show", station_id=station_id), station.name),
-        record=stored_values,
+        record=_as_form_values(mark),
         template="appraisal/correct_mark.html",
         station=station,
         item=item,

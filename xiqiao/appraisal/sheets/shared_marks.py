@@ -1,7 +1,7 @@
 """Marks that are the same for all judges: collected by two people, or drawn from system data.
 
-A correction is a new version with a reason. Collected marks are also corrected by two people. After the close a
-correction needs the minute of the review meeting, and counts in the next computation.
+A correction is a new version with a reason. Collected marks are also corrected by two people. A correction after
+scoring has closed takes effect in the next computation.
 """
 
 import json
@@ -34,7 +34,7 @@ from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
 
 @dataclass(frozen=True)
 class SharedItem:
-    """Indicator with one mark for all judges at a station. `versions`: the newest first; empty without a mark."""
+    """Shared indicator at a station, with all versions of its mark, the newest first."""
 
     indicator: Indicator
     versions: Sequence[SharedMark]
@@ -77,7 +77,7 @@ def shared_items(station: Station) -> list[SharedItem]:
 
 @dataclass(frozen=True)
 class SharedLine:
-    """Station in the list of shared marks. `lacking`: indicators without a mark; `corrected`: number of corrections."""
+    """Station with the shared indicators that still lack a mark, and the number of its corrected marks."""
 
     station: Station
     lacking: Sequence[Indicator]
@@ -96,7 +96,7 @@ def shared_lines(round_: Round) -> list[SharedLine]:
         settled_ids = {mark.indicator_id for mark in marks_by_station[station.id]} | station.inapplicable.keys()
         lacking = [indicator for indicator in indicators if indicator.id not in settled_ids]
         corrected = sum(mark.origin is SharedOrigin.CORRECTED for mark in marks_by_station[station.id])
-        lines.append(SharedLine(station, lacking, corrected))
+        lines.append(SharedLine(station, lacking=lacking, corrected=corrected))
     return lines
 
 
@@ -125,7 +125,7 @@ def other_collectors(station: Station, by: Person, on: date) -> list[str]:
 
 
 def refuse_lone_collector(second_name: str, station: Station, *, by: Person, at: datetime) -> None:
-    """Refuse a second collector who may not collect, or is the first one."""
+    """Refuse a second collector who is not eligible, or who is the person entering the mark."""
     if second_name not in other_collectors(station, by, local(at).date()):
         raise RuleBroken("另一位采集人要从评审组或者党建办的人里选，不能是录入的人。", "second_name")
 
@@ -133,7 +133,7 @@ def refuse_lone_collector(second_name: str, station: Station, *, by: Person, at:
 def collect_mark(
     station: Station, indicator: Indicator, entry: str, *, second_name: str, note: str = "", by: Person, at: datetime
 ) -> SharedMark:
-    """Enter a collected mark for all judges. `second_name`: the other collector."""
+    """Enter a mark for all judges that this person collected together with `second_name`."""
     refuse(why_closed(station))
     refuse_recused(station, by)
     if indicator.gathering is not Gathering.COLLECTED or indicator.rubric_id != station.round.rubric_id:
@@ -161,18 +161,21 @@ def collect_mark(
 
 @dataclass(frozen=True)
 class DrawnFigure:
-    """Present figure of the system (`mark`), and the mark that counts (`current`)."""
+    """Freshly computed system data for a station and indicator, beside the mark that is stored."""
 
     station: Station
     indicator: Indicator
-    current: SharedMark | None
-    mark: SharedMark
+    stored_mark: SharedMark | None
+    new_mark: SharedMark
 
     @property
     def has_changed(self) -> bool:
-        """Return whether the figure has changed since it was drawn. Corrected marks stay as they are."""
-        old = self.current
-        new = self.mark
+        """Return whether the data changed after they were drawn.
+
+        Corrected marks never count as changed. Nor do changes to or from 无数据, which would alter what judges mark.
+        """
+        old = self.stored_mark
+        new = self.new_mark
         if old is None or old.origin is not SharedOrigin.DATA or None in (old.points, new.points):
             return False
         return (old.entry, old.points, old.counted_from) != (new.entry, new.points, new.counted_from)
@@ -180,30 +183,30 @@ class DrawnFigure:
 
 def draw_figures(round_: Round, *, by: Person, at: datetime) -> None:
     """Draw missing system data for all stations. A station without data gets a mark 无数据."""
-    _store_figures(round_, [figure for figure in figures_of(round_, at) if figure.current is None], by)
+    _store_figures(round_, [figure for figure in figures_of(round_, at) if figure.stored_mark is None], by)
 
 
 def _store_figures(round_: Round, figures: Sequence[DrawnFigure], by: Person) -> None:
     """Store these figures as current marks, with one entry in the log."""
     for figure in figures:
-        figure.mark.by_name = by.name
-        store_version(figure.mark, figure.station, figure.indicator, replaced=figure.current)
+        figure.new_mark.by_name = by.name
+        store_version(figure.new_mark, figure.station, figure.indicator, replaced=figure.stored_mark)
     if figures:
-        count = sum(figure.mark.points is not None for figure in figures)
+        count = sum(figure.new_mark.points is not None for figure in figures)
         record("round.figures_drawn", by=by, about=round_.reference, count=count)
 
 
 def figures_of(round_: Round, at: datetime) -> Iterator[DrawnFigure]:
-    """Yield the present figures of the system for all indicators with system data."""
+    """Compute the system data for each station and each indicator of that kind."""
     stations = judged_stations(round_)
-    until = min(round_.until, local(at).date())  # later days would count as missed
+    until = min(round_.until, local(at).date())  # duties that are not due yet must not count as missed
     for indicator in judged_indicators(round_):
         if indicator.kind is not IndicatorKind.AUTO:
             continue
         source = sources()[indicator.scale.source]
         figures = source.count([station.unit for station in stations], round_.since, until)
         query = select(SharedMark).where(SharedMark.indicator_id == indicator.id, SharedMark.is_current)
-        current = {mark.station_id: mark for mark in db.session.scalars(query)}
+        stored_marks = {mark.station_id: mark for mark in db.session.scalars(query)}
         for station in stations:
             mark = SharedMark(origin=SharedOrigin.DATA, note=f"{source.label}：无数据", at=at)
             done, due, listing = figures.get(station.unit_id, (0, 0, ()))
@@ -212,11 +215,11 @@ def figures_of(round_: Round, at: datetime) -> Iterator[DrawnFigure]:
                 mark.note = f"{source.label} {mark.entry}"
                 mark.points = points_of_rate(indicator.scale, Fraction(done, due))
                 mark.listing = json.dumps(listing, ensure_ascii=False)
-            yield DrawnFigure(station, indicator, current=current.get(station.id), mark=mark)
+            yield DrawnFigure(station, indicator, stored_mark=stored_marks.get(station.id), new_mark=mark)
 
 
 def changed_figures(round_: Round, at: datetime) -> list[DrawnFigure]:
-    """Return the figures that have changed since they were drawn; none after the close, which freezes them."""
+    """Return the figures that changed after they were drawn. Once scoring has closed they are frozen."""
     return [figure for figure in figures_of(round_, at) if figure.has_changed] if round_.switches.scores else []
 
 
@@ -232,7 +235,7 @@ def draw_anew(round_: Round, *, by: Person, at: datetime) -> int:
 def store_version(
     mark: SharedMark, station: Station, indicator: Indicator, *, replaced: SharedMark | None = None
 ) -> None:
-    """Store a mark as the current version. `replaced`: the version before it."""
+    """Store a mark as the current version, in place of `replaced` if given."""
     if replaced:
         replaced.is_current = False
         db.session.flush()
@@ -256,7 +259,7 @@ def correct_mark(
     by: Person,
     at: datetime,
 ) -> SharedMark:
-    """Correct a mark for all judges. `minute`: needed after the close; `second_name`: for a collected mark."""
+    """Store a corrected version of a shared mark. A collected mark needs the name of a second collector."""
     refuse(why_closed(station, corrects=True))
     refuse_recused(station, by)
     current = shared_marks(station.id).get(indicator.id)

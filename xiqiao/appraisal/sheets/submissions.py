@@ -1,12 +1,13 @@
-"""提交: hand a sheet in, take it back on the same day, or return it to its judge.
+"""提交: submit a sheet, take it back on the same day, or return it to its judge.
 
-A sheet that is taken back or returned stays as it was, and a new one with the same marks replaces it. If the chair
+A sheet that is taken back or returned is kept unchanged, and a new draft with the same marks replaces it. If the chair
 withdraws the return, the former sheet counts again.
 """
 
 import json
 from dataclasses import dataclass
 from datetime import datetime
+from typing import NamedTuple
 
 from sqlalchemy import Select, select
 
@@ -34,7 +35,7 @@ from xiqiao.core.text import first_names
 
 
 def missing_on(sheet: ScoreSheet) -> tuple[list[Indicator], list[Indicator]]:
-    """Return indicators without a mark, and those whose mark still lacks its reason."""
+    """Return the indicators that have no mark, and those whose mark lacks a required reason."""
     marks = current_marks(sheet.id)
     marked_indicators = [(indicator, marks.get(indicator.id)) for indicator in indicators_to_mark(sheet.station_id)]
     unexplained = [
@@ -68,7 +69,7 @@ def submit_sheet(sheet: ScoreSheet, *, drawn_from: int | None, by: Person, at: d
 
 
 def why_not_take_back(sheet: ScoreSheet, at: datetime) -> str | None:
-    """Return why the judge cannot take the sheet back; None on the day on which it was handed in."""
+    """Return why the judge cannot take the sheet back, or None. It is possible only on the day of submission."""
     refusal = why_closed(sheet.station) or why_not_score(sheet.station, sheet.judge)
     if refusal:
         return refusal
@@ -92,13 +93,13 @@ def take_back(sheet: ScoreSheet, *, by: Person, at: datetime) -> ScoreSheet:
 def reopen_sheet(
     sheet: ScoreSheet, reason: str, *, only: Indicator | None = None, by: Person, at: datetime
 ) -> ScoreSheet:
-    """Return a sheet to its judge, as a new draft with all its marks. `only`: the one indicator that may be changed."""
+    """Return a sheet to its judge as a new draft with all its marks. With `only`, just that indicator is editable."""
     refuse(why_closed(sheet.station, corrects=True))
     if sheet.submitted_at is None or not sheet.is_effective:
         raise RuleBroken("只能退回已经提交的评分表。")
     if why_not_score(sheet.station, sheet.judge):
         raise RuleBroken(f"{sheet.judge.name}已经不能给{sheet.station.name}打分，退回以后没有人能改。")
-    _refuse_concerned(sheet, by)
+    _refuse_involved_person(sheet, by)
     replacement = _replace(sheet, reason, by=by, at=at)
     if only:
         db.session.add(SecondLook(sheet_id=replacement.id, indicator_id=only.id, at=at))
@@ -114,7 +115,7 @@ def reopen_sheet(
 
 
 def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> ScoreSheet:
-    """Make the former sheet effective again. The judge's new draft can still be compared."""
+    """Make the former sheet effective again. The abandoned draft is kept for comparison."""
     refuse(why_closed(sheet.station, corrects=True))
     if not (sheet.is_effective and sheet.is_draft and sheet.is_replacement):
         raise RuleBroken("只能撤销退回以后还没有再提交的评分表。")
@@ -123,10 +124,10 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
     later_results = select(ResultSet.id).where(
         ResultSet.round_id == sheet.station.round_id, ResultSet.made_at > sheet.began_at
     )
-    if db.session.scalars(later_results.limit(1)).first():  # scoring closed without this sheet
+    if db.session.scalars(later_results.limit(1)).first():  # those results were computed without this sheet
         raise RuleBroken("退回以后已经计算过结果，这张评分表没有计入，不能再撤销退回。")
-    _refuse_concerned(sheet, by)
-    former_sheet = db.session.scalars(_last_sheet(sheet).where(ScoreSheet.state == SheetState.SUBMITTED)).one()
+    _refuse_involved_person(sheet, by)
+    former_sheet = db.session.scalars(_latest_sheet_query(sheet).where(ScoreSheet.state == SheetState.SUBMITTED)).one()
     unmarked, _ = missing_on(former_sheet)
     if unmarked:  # an indicator was 不适用 when that sheet was handed in
         titles = "、".join(f"“{indicator.title}”" for indicator in unmarked)
@@ -141,25 +142,25 @@ def withdraw_reopening(sheet: ScoreSheet, reason: str, *, by: Person, at: dateti
     return former_sheet
 
 
-def _refuse_concerned(sheet: ScoreSheet, by: Person) -> None:
+def _refuse_involved_person(sheet: ScoreSheet, by: Person) -> None:
     """Refuse the judge of the sheet, and people who typed a paper sheet of this judge."""
     if sheet.judge.account_id == by.id:
         raise RuleBroken("自己的评分表不能自己退回或恢复，请另一位负责人办理。")
     refuse_typist(sheet.judge, by)
 
 
-def _last_sheet(sheet: ScoreSheet) -> Select[ScoreSheet]:
+def _latest_sheet_query(sheet: ScoreSheet) -> Select[ScoreSheet]:
     """Return the query for the last sheet of this judge for the station."""
     query = whole_sheets().where(ScoreSheet.station_id == sheet.station_id, ScoreSheet.judge_id == sheet.judge_id)
     return query.order_by(ScoreSheet.number.desc()).limit(1)
 
 
 def _replace(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> ScoreSheet:
-    """Make a new draft with the marks and photographs of the sheet effective in its place."""
+    """Replace the sheet by a new draft with copies of its marks and photographs."""
     sheet.is_effective = False
     sheet.bump()
     db.session.flush()
-    last = db.session.scalars(_last_sheet(sheet)).one()
+    last = db.session.scalars(_latest_sheet_query(sheet)).one()
     replacement = ScoreSheet(
         station=sheet.station,
         judge=sheet.judge,
@@ -194,12 +195,18 @@ def _replace(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> Sco
     return replacement
 
 
+class MarkChange(NamedTuple):
+    indicator: Indicator
+    old: Mark | None
+    new: Mark | None
+
+
 @dataclass(frozen=True)
 class SheetVersion:
-    """Sheet with its photographs. `changes`: marks that differ from the sheet before, with old and new mark."""
+    """Sheet with its photographs, and the marks that differ from the previous sheet."""
 
     sheet: ScoreSheet
-    changes: list[tuple[Indicator, Mark | None, Mark | None]]
+    changes: list[MarkChange]
     photographs: list[tuple[Indicator, Photograph]]
 
 
@@ -213,10 +220,15 @@ def versions_of(sheet: ScoreSheet) -> list[SheetVersion]:
         marks = current_marks(version.id)
         photographs = photographs_on(version.id)
         changes = []
-        if versions:  # all marks of the first sheet are new
-            pairs = ((item, old_marks.get(item.id), marks.get(item.id)) for item in indicators)
-            changes = [(item, old, new) for item, old, new in pairs if _content_of(old) != _content_of(new)]
-        shown_photographs = [(item, photograph) for item in indicators for photograph in photographs[item.id]]
+        if versions:  # the first sheet has nothing to be compared with
+            pairs = (
+                MarkChange(indicator, old=old_marks.get(indicator.id), new=marks.get(indicator.id))
+                for indicator in indicators
+            )
+            changes = [pair for pair in pairs if _content_of(pair.old) != _content_of(pair.new)]
+        shown_photographs = [
+            (indicator, photograph) for indicator in indicators for photograph in photographs[indicator.id]
+        ]
         versions.append(SheetVersion(version, changes=changes, photographs=shown_photographs))
         old_marks = marks
     return versions
@@ -226,10 +238,10 @@ def _content_of(mark: Mark | None) -> tuple[str, str] | None:
     return (mark.entry, mark.reason) if mark else None
 
 
-def is_as_seen(sheet: ScoreSheet, seen: str) -> bool:
-    """Return whether the marks have the versions that the phone saw. `seen`: JSON, by indicator id."""
+def has_mark_versions(sheet: ScoreSheet, versions_json: str) -> bool:
+    """Return whether the sheet's marks have exactly these version numbers, given as JSON by indicator id."""
     versions = {str(indicator_id): mark.number for indicator_id, mark in last_marks(sheet.id).items()}
     try:
-        return bool(json.loads(seen) == versions)
+        return bool(json.loads(versions_json) == versions)
     except (ValueError, RecursionError):
         return False
