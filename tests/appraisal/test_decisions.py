@@ -33,7 +33,7 @@ class TestADecidedStar:
     def test_is_to_be_decided_again_after_a_tie_or_another_star(self, star):
         old = Result(computed_star=4, is_undecided=star == 4)
         new = Result(computed_star=star)
-        assert ResultChange(1, "东一服务站", old, new).is_to_decide
+        assert ResultChange(1, "东一服务站", old, new).needs_new_decision
 
 
 class TestTheNotice:

@@ -114,7 +114,7 @@ class TestAnObjection:
         assert not has_correction(objection)
         with current_app.test_request_context():
             form = ObjectionForm()
-            form.offer(round_)
+            form.set_choices(round_)
             assert bonus.id in [choice.value for choice in form.indicator_id.choices]
         make_adjustment(first, AdjustmentKind.BONUS, Decimal(1), "创新做法", "纪要5号", bonus, **office())
         assert has_correction(objection)

@@ -8,7 +8,7 @@ from random import Random
 from tests.appraisal import histories, rounds
 from tests.appraisal.histories import ACTS, History
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, closed
-from xiqiao.appraisal.results import publications, result_papers
+from xiqiao.appraisal.results import publications, result_papers, summary
 from xiqiao.appraisal.results.computation import compute_results, valid_set
 from xiqiao.appraisal.results.queries import why_outdated
 from xiqiao.appraisal.results.sign_offs import content_blockers
@@ -51,7 +51,12 @@ def conclude(history):
 
 def test_what_can_be_announced_follows_from_the_record_and_there_is_a_way_on(context, request, monkeypatch):
     """Hundreds of histories with `--soak`."""
-    for module, writes in ((result_papers, "word_of"), (publications, "word_of"), (result_papers, "write_workbook")):
+    for module, writes in (
+        (result_papers, "word_of"),
+        (publications, "word_of"),
+        (result_papers, "write_workbook"),
+        (summary, "write_workbook"),
+    ):
         monkeypatch.setattr(module, writes, lambda *_: b"PK")  # nobody reads what is published here
     rounds.FIGURES.update(dict.fromkeys(EQUAL, (3, 4, ())))
     key = closed(EQUAL, rules=replace(ONE_OF_FIVE, most=2))[0].id

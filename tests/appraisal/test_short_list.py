@@ -2,6 +2,7 @@
 
 import io
 from dataclasses import replace
+from decimal import Decimal
 
 import pytest
 from openpyxl import load_workbook
@@ -10,7 +11,9 @@ from tests.appraisal.rounds import judge_account, loaded, loaded_station, office
 from tests.appraisal.short import chosen, hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.rounds.panel import dismiss_judge
+from xiqiao.appraisal.rounds.rules import Star
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.paper_sheets import code_of
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.appraisal.stars import present_records
@@ -143,6 +146,8 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
     for reader, address in (("judge-b", "/sheets/day"), ("judge-a", f"/sheets/{station}"), ("lin", f"{place}/table")):
         assert "门牌标识" in visitor(reader).open(address), address
     assert "缺一项扣1分" in visitor("judge-b").open("/sheets/day")
+    code = in_db(lambda: code_of(loaded(last_round().id).judges[1].id, station))
+    assert "门牌标识" in clerk.open(f"/paper-sheets/{code}"), "typists read the words that are on the paper"
     assert "标识标牌" in clerk.open(f"/rubrics/{rubric}"), "the table itself is frozen"
     assert "“标识标牌”改为“门牌标识”" in visitor("ashen").open("/log")
     in_db(lambda: hand_in())
@@ -228,6 +233,27 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
     )
     clerk.fill_in(closed, f"{closed}/signing")
     assert sorted(in_db(lambda: [record.star for record in present_records()])) == [4, 5, 5]
+
+
+def test_a_star_that_is_changed_after_the_signing_asks_for_new_signatures(clerk, closed, in_db):
+    clerk.fill_in(closed, f"{closed}/signing")
+    station = in_db(lambda: stations_of(last_round())[0])
+    clerk.fill_in(f"{closed}/review/stars/{station}", star="4", reason="台账不实", minute="纪要3号")
+    assert "重新签字" in clerk.open(closed)
+    clerk.fill_in(closed, f"{closed}/signing")
+    assert "已签字，星级已生效" in clerk.open(closed)
+
+
+def test_a_veto_asks_for_new_signatures_even_if_the_computed_star_stays(clerk, closed, in_db):
+    with in_db:
+        last_round().rules = replace(last_round().rules, stars=(Star(5, Decimal(99)),))
+    clerk.fill_in(f"{closed}/results/recalculation", reason="核对")
+    station = in_db(lambda: stations_of(last_round())[0])
+    clerk.fill_in(f"{closed}/review/stars/{station}", star="5", reason="示范点", minute="纪要3号")
+    clerk.fill_in(closed, f"{closed}/signing")
+    address = f"{closed}/review/adjustments/new"
+    clerk.fill_in(f"{address}?kind=veto", address, station_id=str(station), reason="安全事故")
+    assert "重新签字" in clerk.open(closed)
 
 
 def test_a_station_with_too_few_judges_is_named_at_once(clerk, place, in_db):

@@ -21,9 +21,10 @@ from tests.appraisal.short import last_round, short_round
 from tests.appraisal.test_short_list import hand_in
 from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.models import Objection, ObjectionState
-from xiqiao.appraisal.results.objections import answer_objection, sheets_to_return
+from xiqiao.appraisal.results.objections import answer_objection
 from xiqiao.appraisal.results.published import notice_in
 from xiqiao.appraisal.results.review import decide_star
+from xiqiao.appraisal.results.second_looks import sheets_to_return
 from xiqiao.appraisal.results.station_star import StationMarks, marks_of, reasons_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet, last_mark, submitted_sheets

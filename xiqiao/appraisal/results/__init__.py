@@ -1,1 +1,1 @@
-"""Results: scores, places and stars, how each came about, and the ledger that anybody can recount."""
+"""Scores, places and stars of a round: their computation, review, publication, and objections to them."""

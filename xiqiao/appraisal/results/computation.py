@@ -1,7 +1,6 @@
-"""Computation of a round's results, and its difference from an earlier one.
+"""Compute the results of a round, and compare two computations.
 
-Each computation covers the whole round and is stored as a new ResultSet. It reads marks, judges and votes with a few
-queries, however many stations there are.
+Each computation covers the whole round and is stored as a new ResultSet.
 """
 
 from collections import defaultdict
@@ -30,6 +29,7 @@ from xiqiao.appraisal.results.ledger import (
 )
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, results_of, sets_of, valid_set, why_outdated
+from xiqiao.appraisal.results.review import lines_of
 from xiqiao.appraisal.results.scoring import rounded_text
 from xiqiao.appraisal.rounds.queries import participating_stations, reasons_aside, teams_of
 from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, RoundRules
@@ -51,10 +51,10 @@ Marks = Mapping[str, Mapping[str, Decimal]]
 def case_of(round_: Round) -> Case:
     """Return the present input of a computation: sheets, shared marks, adjustments and ballots."""
     indicators = judged_indicators(round_)
-    numbers = {indicator.id: indicator.number for indicator in indicators}
+    numbers_by_id = {indicator.id: indicator.number for indicator in indicators}
     stations = db.session.scalars(participating_stations(round_).options(selectinload(Station.inapplicable))).all()
-    sheets = _marks_on_sheets(round_, numbers)
-    shared_marks = _shared_marks(round_, numbers)
+    sheets = _marks_on_sheets(round_, numbers_by_id)
+    shared_marks = _shared_marks(round_, numbers_by_id)
     reasons_without_sheet = _reasons_without_sheet(round_, stations, sheets)
     extras: dict[int, list[Extra]] = defaultdict(list)
     for adjustment in adjustments_of(round_.id):
@@ -76,7 +76,7 @@ def case_of(round_: Round) -> Case:
             # A sheet does not count if its judge was recused after handing it in.
             sheets={letter: marks for letter, marks in sheets[station.id].items() if letter not in reasons},
             shared=shared_marks.get(station.id, {}),
-            inapplicable=frozenset(numbers[indicator_id] for indicator_id in station.inapplicable),
+            inapplicable=frozenset(numbers_by_id[indicator_id] for indicator_id in station.inapplicable),
             aside=reasons,
             extras=tuple(extras[station.id]),
         )
@@ -89,58 +89,58 @@ def case_of(round_: Round) -> Case:
     )
 
 
-def _marks_on_sheets(round_: Round, numbers: Mapping[int, str]) -> Mapping[int, Marks]:
-    """Return points by station id, letter of the judge and number of the indicator. `numbers`: by indicator id."""
+def _marks_on_sheets(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Marks]:
+    """Return the marks of all handed-in sheets by station id."""
     sheets: dict[int, dict[str, dict[str, Decimal]]] = defaultdict(lambda: defaultdict(dict))
     query = select(ScoreSheet.station_id, Judge.letter, Mark.indicator_id, Mark.points).select_from(Mark)
     query = query.join(ScoreSheet).join(Judge).where(Judge.round_id == round_.id, HANDED_IN, Mark.is_current)
     for station_id, letter, indicator_id, points in db.session.execute(query):
-        sheets[station_id][letter or ""][numbers[indicator_id]] = points
+        sheets[station_id][letter or ""][numbers_by_id[indicator_id]] = points
     return sheets
 
 
-def _shared_marks(round_: Round, numbers: Mapping[int, str]) -> Mapping[int, Mapping[str, Shared]]:
+def _shared_marks(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Mapping[str, Shared]]:
     marks: dict[int, dict[str, Shared]] = defaultdict(dict)
     query = select(SharedMark).join(Station).where(Station.round_id == round_.id, SharedMark.is_current)
     for mark in db.session.scalars(query):
-        if mark.points is not None:  # 无数据: the judges marked it
-            marks[mark.station_id][numbers[mark.indicator_id]] = Shared(mark.points, mark.origin.value, mark.note)
+        if mark.points is not None:  # without data (无数据), the judges mark the indicator
+            marks[mark.station_id][numbers_by_id[mark.indicator_id]] = Shared(mark.points, mark.origin.value, mark.note)
     return marks
 
 
 def _reasons_without_sheet(
     round_: Round, stations: Sequence[Station], sheets: Mapping[int, Marks]
 ) -> Mapping[int, Mapping[str, str]]:
-    """Return why a judge has no sheet that counts (a key of `ASIDE`), by station and letter."""
-    not_scoring = reasons_aside(round_)
+    """Return why judges do not count at a station (keys of `ASIDE`), by station id and judge's letter."""
+    recusals_and_absences = reasons_aside(round_)
     teams = teams_of(round_)
     reasons: dict[int, dict[str, str]] = {station.id: {} for station in stations}
     for station, judge in product(stations, round_.judges):
-        if judge.letter is None:  # left before scoring began
+        if judge.letter is None:  # the judge left before scoring began
             continue
-        is_of_team = teams is None or judge.id in teams[station.id]
-        if reason := not_scoring[station.id].get(judge.id):
+        is_in_team = teams is None or judge.id in teams[station.id]
+        if reason := recusals_and_absences[station.id].get(judge.id):
             reasons[station.id][judge.letter] = reason
-        elif judge.is_active and not is_of_team:
+        elif judge.is_active and not is_in_team:
             reasons[station.id][judge.letter] = "elsewhere"
-        elif is_of_team and not judge.is_active and judge.letter not in sheets[station.id]:
+        elif is_in_team and not judge.is_active and judge.letter not in sheets[station.id]:
             reasons[station.id][judge.letter] = "left"
     return reasons
 
 
 def _refuse_unready(round_: Round) -> None:
-    """Refuse a computation outside the review, or with missing marks."""
+    """Refuse a computation outside the review stage, or while marks are missing."""
     if not round_.switches.shows_results:
         raise RuleBroken("评分还没有结束，不能计算结果。")
     if round_.stage in (Stage.DECIDED, Stage.STOPPED):
         raise RuleBroken(f"这一轮现在是“{round_.stage.label}”，结果不能再改。")
-    if owed := [judge.name for judge, _ in progress_of(round_).owed]:
-        raise RuleBroken(f"还有评分表没有提交：{'、'.join(owed)}。提交或者撤销退回以后再计算。")
+    if judge_names := [judge.name for judge, _ in progress_of(round_).owed]:
+        raise RuleBroken(f"还有评分表没有提交：{'、'.join(judge_names)}。提交或者撤销退回以后再计算。")
     refuse("".join(incomplete_sheets(round_)))
 
 
 def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> ResultSet:
-    """Compute the results, which are valid after `apply_results`. Raises RuleBroken while marks are missing."""
+    """Store a new set of results, which `apply_results` makes valid. Raises RuleBroken while marks are missing."""
     _refuse_unready(round_)
     case = case_of(round_)
     outcomes = outcomes_of(case)
@@ -182,7 +182,8 @@ def recompute(round_: Round, reason: str, *, by: Person, at: datetime) -> None:
     apply_results(results, by=by, at=at)
     if old_results is None or round_.signed_number != old_results.number:
         return
-    if not any(change.is_to_decide for change in changes_between(old_results.id, results.id)):
+    changes = changes_between(old_set_id=old_results.id, new_set_id=results.id)
+    if not any(change.needs_new_decision for change in changes) and all(line.decision for line in lines_of(results)):
         round_.signed_number = results.number
 
 
@@ -240,21 +241,21 @@ def derivation_of(outcome: StationOutcome, rules: RoundRules) -> dict[str, Any]:
     }
 
 
-def averaging_text(count: int, rules: RoundRules) -> str:
-    """Say how this number of totals was averaged."""
-    if count < rules.smallest_panel:
-        return f"评委不足：有 {count} 名评委的评分，至少要 {rules.smallest_panel} 名"
-    if dropped_per_end := rules.dropped(count):
-        return f"{count} 名评委，{DROPPED_WORDS}，其余 {count - 2 * dropped_per_end} 名平均"
-    return f"{count} 名评委平均"
+def averaging_text(judge_count: int, rules: RoundRules) -> str:
+    """Describe how the judges' totals were averaged."""
+    if judge_count < rules.smallest_panel:
+        return f"评委不足：有 {judge_count} 名评委的评分，至少要 {rules.smallest_panel} 名"
+    if dropped_per_end := rules.dropped(judge_count):
+        return f"{judge_count} 名评委，{DROPPED_WORDS}，其余 {judge_count - 2 * dropped_per_end} 名平均"
+    return f"{judge_count} 名评委平均"
 
 
 def apply_results(results: ResultSet, *, by: Person, at: datetime) -> None:
-    """Make these the valid results, in place of all others."""
+    """Make this set the round's only valid set of results."""
     for result_set in sets_of(results.round_id):
         if result_set.state is SetState.VALID:
             result_set.state = SetState.REPLACED
-        elif result_set.state is SetState.PROPOSED:  # left by earlier versions, which let results wait
+        elif result_set.state is SetState.PROPOSED:  # also sets that older releases left unconfirmed
             result_set.state = SetState.DROPPED
     db.session.flush()
     results.state = SetState.VALID
@@ -265,7 +266,7 @@ def apply_results(results: ResultSet, *, by: Person, at: datetime) -> None:
 
 @dataclass(frozen=True)
 class ResultChange:
-    """Results of a station in two computations. A result is empty if the station was not in that computation."""
+    """Results of a station in two computations. A blank Result fills in if it was in only one of them."""
 
     station_id: int
     name: str
@@ -277,8 +278,7 @@ class ResultChange:
         return self.old.computed_star != self.new.computed_star
 
     @property
-    def is_to_decide(self) -> bool:
-        """Return whether the review meeting has to decide the star again."""
+    def needs_new_decision(self) -> bool:
         return self.is_star_changed or bool(self.old.is_undecided) != bool(self.new.is_undecided)
 
     @property
@@ -305,7 +305,7 @@ def changes_between(old_set_id: int | None, new_set_id: int) -> list[ResultChang
 
 @contextmanager
 def recomputing(round_: Round, reason: str, *, by: Person, at: datetime) -> Iterator[None]:
-    """Compute the results again after the block, unless the stars are public or the results were outdated before."""
+    """Recompute the results after the block, unless the stars are public or the results were already outdated."""
     results = valid_set(round_)
     is_current = results is not None and not why_outdated(results)
     yield

@@ -1,4 +1,4 @@
-"""Statistics on judges who differ, and on stars that depend on one judge. They change no results."""
+"""Statistics on how far judges disagree, and on stars that depend on one judge. They never affect results."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -35,7 +35,7 @@ def disagreements(totals: Totals, tolerance: Fraction) -> list[Disagreement]:
         for judge, total in by_judge.items():
             distance = abs(total - middle)
             if distance > tolerance:
-                differing.append(Disagreement(station, judge, total=total, median=middle, distance=distance))
+                differing.append(Disagreement(station, judge=judge, total=total, median=middle, distance=distance))
     return sorted(
         differing, key=lambda disagreement: (-disagreement.distance, disagreement.station, disagreement.judge)
     )
@@ -43,7 +43,7 @@ def disagreements(totals: Totals, tolerance: Fraction) -> list[Disagreement]:
 
 @dataclass(frozen=True)
 class Leniency:
-    """Mean difference of a judge's totals from those of the others at the same stations; negative if lower."""
+    """Mean amount by which a judge's totals exceed the other judges' at the same stations; may be negative."""
 
     judge: str
     difference: Fraction
@@ -51,7 +51,7 @@ class Leniency:
 
 
 def leniencies(totals: Totals) -> list[Leniency]:
-    """Return how lenient each judge is, over the stations that somebody else judged too."""
+    """Return how lenient each judge is, over the stations that have at least two judges."""
     differences: dict[str, list[Fraction]] = {}
     for by_judge in totals.values():
         if len(by_judge) < 2:
@@ -60,13 +60,15 @@ def leniencies(totals: Totals) -> list[Leniency]:
         for judge, total in by_judge.items():
             mean_of_others = (sum_of_totals - total) / (len(by_judge) - 1)
             differences.setdefault(judge, []).append(total - mean_of_others)
-    return [Leniency(judge, mean(values), len(values)) for judge, values in sorted(differences.items())]
+    return [
+        Leniency(judge, difference=mean(values), stations=len(values)) for judge, values in sorted(differences.items())
+    ]
 
 
 def leave_one_out(case: Case, outcomes: Sequence[StationOutcome]) -> dict[str, dict[str, int]]:
-    """Return the stars that stations would have without one judge, by station and judge, if they differ.
+    """Return the stars that would change if one judge were left out, by station and judge.
 
-    With the smallest panel a star depends on each judge, since without one there is no score.
+    If the panel has its minimum size, every judge is listed, because a smaller panel gives no score.
     """
     stars = {outcome.station.key: outcome.starred.level for outcome in outcomes}
     changes: dict[str, dict[str, int]] = {}

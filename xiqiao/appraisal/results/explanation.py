@@ -1,7 +1,7 @@
-"""星级由来: the computation of a station's star in words, and in figures that can be recounted by hand.
+"""星级由来: explain the computation of a station's star, with figures that can be checked by hand.
 
-`Result.derivation` stores the steps as plain data. Judges are letters there, the same at all stations of a round. The
-office and supervisors read their names too (`names`, by letter). Everybody else reads letters of this station alone.
+`Result.derivation` stores the steps as plain data, with each judge as a letter that is the same throughout the round.
+The office and supervisors also see the judges' names. For other readers the letters are reassigned per station.
 """
 
 from collections import defaultdict
@@ -27,7 +27,7 @@ from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import db
 
-#: Uses of a judge's total.
+#: Labels for how a judge's total was used.
 COUNTED = "计入"
 LOWEST = "最低分，去掉"
 HIGHEST = "最高分，去掉"
@@ -35,7 +35,7 @@ TOO_FEW = "评委不足，没有计入"
 
 
 def with_new_letters(derivation: Mapping[str, Any]) -> dict[str, Any]:
-    """Give the judges letters of this station alone, so that nobody can follow a judge to the next station."""
+    """Reassign the judges' letters by total, so that nobody can track a judge from station to station."""
     totals = derivation["exact"]
     reasons_aside = derivation["aside"]
 
@@ -60,10 +60,10 @@ def derivation_steps(
     names: Mapping[str, str] | None = None,
     listings: Mapping[str, Sequence[str]] | None = None,
 ) -> SimpleNamespace:
-    """Return the steps for the template `_derivation.html`.
+    """Return the values for the template `_derivation.html`.
 
-    `titles`: names of the indicators by number, in the order of the table. `station`: its name. `listings`: records
-    that system data were counted from, by number of the indicator.
+    `titles` maps indicator numbers to indicator names, and `listings` maps them to the records behind system data.
+    `names` maps letters to the judges' names; without it the judges stay anonymous.
     """
     derivation = derivation if names else with_new_letters(derivation)
     kinds = {kind.value: kind.label for kind in AdjustmentKind}
@@ -89,7 +89,7 @@ def derivation_steps(
 
 
 def exact_text(value: Fraction) -> str:
-    """Return 91.25 as it is, and 约 88.33 where no decimal is exact."""
+    """Format a fraction exactly (91.25), or rounded (约 88.33) if it has no finite decimal form."""
     decimal = Decimal(value.numerator) / value.denominator
     if Fraction(decimal) != value:
         return f"约 {rounded_text(value)}"
@@ -97,7 +97,7 @@ def exact_text(value: Fraction) -> str:
 
 
 def arithmetic_of(derivation: Mapping[str, Any]) -> list[str]:
-    """Return a line for each sum and quotient from the totals to the score; none if there are too few judges."""
+    """Return the arithmetic from the totals to the score, line by line. It is empty if there are too few judges."""
     if derivation["mean"] is None:
         return []
     totals = {judge: Fraction(total) for judge, total in derivation["exact"].items()}
@@ -120,7 +120,7 @@ def arithmetic_of(derivation: Mapping[str, Any]) -> list[str]:
 def _judge_lines(derivation: Mapping[str, Any], names: Mapping[str, str]) -> list[SimpleNamespace]:
     """Return the judges by letter, each with the total and how it was used."""
     totals = derivation["exact"]
-    dropped_judges = derivation["dropped"]  # as many of the lowest as of the highest, the lowest first
+    dropped_judges = derivation["dropped"]  # the first half are the lowest, the second half the highest
     middle = len(dropped_judges) // 2
     uses = {letter: ASIDE.get(reason, reason) for letter, reason in derivation["aside"].items()}
     uses |= dict.fromkeys(totals, TOO_FEW if derivation["mean"] is None else COUNTED)
@@ -167,7 +167,7 @@ def _tie_lines(derivation: Mapping[str, Any], rules: RoundRules) -> Iterator[tup
 
 
 def _star_lines(derivation: Mapping[str, Any], rules: RoundRules) -> list[SimpleNamespace]:
-    """Return a line for each star. `outcome`: whether the station got it, or the reason why not."""
+    """Return threshold, quota and the station's outcome for each star level."""
     if derivation["place"] is None:
         return []
     return [
@@ -182,7 +182,7 @@ def _star_lines(derivation: Mapping[str, Any], rules: RoundRules) -> list[Simple
 
 
 def _star_outcome(star: Star, derivation: Mapping[str, Any], rules: RoundRules) -> str:
-    """Return whether the station got this star, in words: 评上, 差 1.50 分, 分数达到，但排在名额以外."""
+    """Describe whether the station got this star, such as 评上 or 差 1.50 分."""
     level = star.level
     score = Decimal(derivation["published"])
     threshold = star.threshold if rules.asks_threshold else None
@@ -199,13 +199,13 @@ def _star_outcome(star: Star, derivation: Mapping[str, Any], rules: RoundRules) 
         Missed.CAP.value: f"排在星级总数上限（{rules.most} 个）以外",
         Missed.TIED.value: "名额最后一名有并列，并列的都不入围",
     }
-    # Results of earlier versions do not store the reason.
+    # Results stored by older releases do not have the reason.
     reason = reasons.get(derivation.get("missed", {}).get(str(level)), "没有入围")
     return reason if threshold is None else f"分数达到，但{reason}"
 
 
 def next_star_text(derivation: Mapping[str, Any], rules: RoundRules) -> str:
-    """Return the points to the next star, or why the station lacks it in spite of its score; "" if there is none."""
+    """Describe why the station missed the next higher star. Return "" if no higher star has a threshold."""
     if derivation["place"] is None or not rules.asks_threshold:
         return ""
     level = derivation.get("highest_star", derivation["star"])
@@ -217,22 +217,22 @@ def next_star_text(derivation: Mapping[str, Any], rules: RoundRules) -> str:
 
 
 def computed_star_text(star: int, *, is_undecided: bool) -> str:
-    """Return the computed star in words; for a tie at the edge of a quota, the one that is certain."""
+    """Return the label of the computed star, with a note if the review meeting has to break a tie."""
     return f"{STARS[star]}（名额边缘并列，由评审会决定）" if is_undecided else STARS[star]
 
 
 def compared_in(derivation: Mapping[str, Any]) -> list[tuple[int, str | None]]:
-    """Return the tie-breaking steps of a station, counted from 1, with its figures."""
+    """Return the number (from 1) and the station's figure for each tie-breaking step."""
     compared = derivation["compared"]
     if any(isinstance(item, list) for item in compared):
         return [(step, figure) for step, figure in compared]
-    return list(enumerate(compared, 1))  # older results hold the figures alone, one for each step
+    return list(enumerate(compared, 1))  # older releases stored only the figures
 
 
 def steps_of_stations(
     round_: Round, set_id: int, station_id: int | None = None, *, names: Mapping[str, str] | None = None
 ) -> dict[int, SimpleNamespace]:
-    """Return the steps for each station id of a computation, or for one station. `names`: of the judges, by letter."""
+    """Return `derivation_steps` by station id, for all stations of a computation or for one."""
     titles = {indicator.number: indicator.name for indicator in judged_indicators(round_)}
     decisions = decisions_of(round_.id)
     listings = _listings(round_.id)
@@ -251,7 +251,7 @@ def steps_of_stations(
 
 
 def _listings(round_id: int) -> Mapping[int, Mapping[str, Sequence[str]]]:
-    """Return the records that system data were counted from, by station id and number of the indicator."""
+    """Return the records behind system data, by station id and indicator number."""
     query = select(SharedMark, Indicator.number).join(Indicator).join(Station)
     query = query.where(Station.round_id == round_id, SharedMark.is_current, SharedMark.listing != "")
     listings: dict[int, dict[str, Sequence[str]]] = defaultdict(dict)

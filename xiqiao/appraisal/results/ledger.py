@@ -1,11 +1,11 @@
-"""Input and results of a computation as plain values, and as the ledger that anyone can recount.
+"""Input and results of a computation as plain values, and the ledger from which anyone can recompute them.
 
-The ledger is `round.jsonl`, and `tools/recount.py` recounts it. Each line is a JSON object, and its `line` names the
-kind: round, indicator, station, shared, sheet, aside, extra, ballot or result. Points are text with a decimal point,
+The ledger is downloaded as `round.jsonl` and checked by `tools/recount.py`. Each line is a JSON object whose key `line`
+names its kind: round, indicator, station, shared, sheet, aside, extra, ballot or result. Points are decimal strings,
 exact sums are fractions, and judges are letters.
 
-A ballot has the votes of all stations that were voted on together; ballots stand in their order. `compared` of a result
-has pairs: a step of the round's `ties`, counted from 1, and the figure, or null if the step was passed over.
+Ballots are listed in the order in which they were held. In a result, `compared` lists pairs of a tie-breaking step
+(counted from 1) and the station's figure; the figure is null if the step was skipped.
 """
 
 import hashlib
@@ -41,7 +41,7 @@ ASIDE = {"recused": "回避", "absent": "未到站", "left": "中途退出", "el
 
 @dataclass(frozen=True)
 class Extra:
-    """加分、减分 or 一票否决 that the review meeting decided. `kind`: bonus, malus, veto."""
+    """Adjustment by the review meeting. Its kind is "bonus", "malus" or "veto"."""
 
     kind: str
     points: Decimal
@@ -51,7 +51,7 @@ class Extra:
 
 @dataclass(frozen=True)
 class Shared:
-    """Mark that is the same for all judges. `origin`: collected, data or corrected; `note`: its source in words."""
+    """Mark that is the same for all judges. Its origin is a value of `SharedOrigin`."""
 
     points: Decimal
     origin: str
@@ -60,18 +60,16 @@ class Shared:
 
 @dataclass(frozen=True)
 class CaseStation:
-    """Station in a ledger. `sheets`: submitted marks, by the judge's letter and the indicator.
-
-    `aside`: reason why a judge has no sheet, by letter: recused, absent (未到站), left (the panel), or elsewhere (the
-    station belongs to another team).
-    """
+    """Input of a computation for one station."""
 
     key: str
     name: str
     unit: str
+    #: Submitted points by judge's letter and indicator number.
     sheets: Mapping[str, Mapping[str, Decimal]]
     shared: Mapping[str, Shared] = field(default_factory=dict)
     inapplicable: frozenset[str] = frozenset()
+    #: Keys of `ASIDE` by letter, for the judges who do not count at this station.
     aside: Mapping[str, str] = field(default_factory=dict)
     extras: Sequence[Extra] = ()
 
@@ -100,7 +98,7 @@ class CaseStation:
 
 @dataclass(frozen=True)
 class Case:
-    """Input of a computation. `ballots`: those of the review meeting between equal stations, in their order."""
+    """Input of a computation for a whole round."""
 
     rules: RoundRules
     items: Sequence[Item]
@@ -110,7 +108,7 @@ class Case:
 
 @dataclass(frozen=True)
 class StationOutcome:
-    """Score, place and star of a station. `place` None: 评委不足 or 一票否决."""
+    """Score, place and star of a station. It has no place if it has too few judges or a veto."""
 
     station: CaseStation
     score: Score
@@ -118,14 +116,11 @@ class StationOutcome:
     starred: Starred
 
 
-Outcome = StationOutcome  # the name by which programs of others import it
+Outcome = StationOutcome  # public alias, imported by external scripts
 
 
 def outcomes_of(case: Case) -> list[StationOutcome]:
-    """Return the outcomes: the best first, then stations with a veto, then those without a score.
-
-    A station with a veto takes no place and no quota from the others.
-    """
+    """Return the outcomes: the best first, then stations with a veto, then stations without a score."""
     standings = {station.key: station.standing for station in case.stations}
     scores = {key: score_of(case.items, standing, case.rules) for key, standing in standings.items()}
     ranking = _ranking(case, standings, scores)
@@ -147,12 +142,14 @@ def outcomes_of(case: Case) -> list[StationOutcome]:
 
 
 def _ranking(case: Case, standings: Mapping[str, StationStanding], scores: Mapping[str, Score]) -> list[StationPlace]:
-    """Return the places of the stations that compete, the best first."""
+    """Rank the stations that have a score and no veto, the best first."""
     keys = [
         station.key for station in case.stations if not station.vetoes and scores[station.key].published is not None
     ]
-    figures = {key: figures_of(case.items, standings[key], scores[key], case.rules) for key in keys}
-    return places_of([scores[key] for key in keys], figures, case.ballots, case.rules)
+    figures = {
+        key: figures_of(case.items, standing=standings[key], score=scores[key], rules=case.rules) for key in keys
+    }
+    return places_of([scores[key] for key in keys], figures=figures, ballots=case.ballots, rules=case.rules)
 
 
 def stars_without(judge: str, case: Case, outcomes: Sequence[StationOutcome]) -> dict[str, int]:
@@ -173,7 +170,7 @@ def _without(judge: str, by_judge: Mapping[str, T]) -> dict[str, T]:
 
 
 def ledger_of(case: Case, outcomes: list[StationOutcome], head: Mapping[str, Any]) -> str:
-    """Return the text of the ledger. `head`: title, year and category of the round, and the digest of its rubric."""
+    """Return the text of the ledger. The items of `head` are added to its first line."""
     lines = [_line("round", format=FORMAT, rules=as_plain(case.rules), **head)]
     lines += [
         _line("indicator", number=item.number, weight=str(item.weight), most=str(item.most)) for item in case.items
@@ -186,7 +183,7 @@ def ledger_of(case: Case, outcomes: list[StationOutcome], head: Mapping[str, Any
 
 
 def lines_of_ledger(ledger: str) -> list[str]:
-    """Split a ledger into its JSON objects. Only a line feed ends one: typed text may hold other line breaks."""
+    """Split a ledger at line feeds only. `splitlines` would also split at other breaks inside typed text."""
     return ledger.removesuffix("\n").split("\n")
 
 

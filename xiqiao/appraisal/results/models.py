@@ -31,10 +31,7 @@ class AdjustmentKind(Labelled):
 
 
 class Adjustment(Model, EnteredBy):
-    """加分, 减分 or 一票否决 of one station, decided by the review meeting. `minute`: number of the meeting's minutes.
-
-    `points`: before the cap of the round; 0 for a veto. Withdrawn adjustments are kept, but not counted.
-    """
+    """加分, 减分 or 一票否决 of one station. Withdrawn adjustments are kept, but not counted."""
 
     __table_args__ = (
         Index("ix_adjustment_station", "station_id"),
@@ -43,11 +40,12 @@ class Adjustment(Model, EnteredBy):
     )
 
     station_id: Mapped[int] = mapped_column(ForeignKey("station.id"))
-    #: Line of the rubric that it follows, if any.
     indicator_id: Mapped[int | None] = mapped_column(ForeignKey("indicator.id"))
     kind: Mapped[AdjustmentKind]
+    #: Points before the round's cap is applied; 0 for a veto.
     points: Mapped[Decimal] = mapped_column(Points)
     reason: Mapped[str] = mapped_column(String(200))
+    #: Reference number of the review meeting's minutes.
     minute: Mapped[str] = mapped_column(String(60))
     withdrawn_at: Mapped[datetime | None]
     withdrawn_reason: Mapped[str | None] = mapped_column(String(200))
@@ -64,7 +62,7 @@ class SetState(Labelled):
 
 
 class ResultSet(Model):
-    """Results of one computation. `ledger`: all its input as JSON lines, for a recount elsewhere; `digest`: SHA-256."""
+    """Results of one computation."""
 
     __table_args__ = (
         UniqueConstraint("round_id", "number"),
@@ -75,6 +73,7 @@ class ResultSet(Model):
     number: Mapped[int]
     state: Mapped[SetState]
     reason: Mapped[str] = mapped_column(String(200))
+    #: Input and results as JSON lines (see `ledger.py`). `digest` is its SHA-256.
     ledger: Mapped[str] = mapped_column(Text, deferred=True)
     digest: Mapped[str] = mapped_column(String(64))
     made_at: Mapped[datetime]
@@ -87,38 +86,34 @@ class ResultSet(Model):
 
 
 class Result(Base):
-    """Result of one station. `position`: order in the set, the best first.
-
-    `published`: the score; None: 评委不足. `judges`: their number. `place` None: no score, or a veto.
-    `derivation`: the steps of the computation, for the page that explains them (`computation.derivation_of`).
-    """
+    """Result of one station."""
 
     __table_args__ = (Index("ix_result_station", "station_id"),)
 
     set_id: Mapped[int] = mapped_column(ForeignKey("result_set.id", ondelete="CASCADE"), primary_key=True)
     station_id: Mapped[int] = mapped_column(ForeignKey("station.id"), primary_key=True)
     position: Mapped[int]
+    #: The rounded score; None if there are too few judges (评委不足).
     published: Mapped[Decimal | None] = mapped_column(Points)
+    #: Number of judges whose sheets count.
     judges: Mapped[int]
+    #: None for a station without a score or with a veto.
     place: Mapped[int | None]
     is_joint: Mapped[bool] = mapped_column(default=False)
     computed_star: Mapped[int] = mapped_column(default=0)
     is_undecided: Mapped[bool] = mapped_column(default=False)
+    #: Steps of the computation, as written by `computation.derivation_of`.
     derivation: Mapped[dict[str, Any]] = mapped_column(JsonText)
 
     station: Mapped[Station] = relationship(lazy="raise_on_sql")
 
     @property
     def is_vetoed(self) -> bool:
-        """Return whether the station has a 一票否决. It may have one without a score."""
         return bool(self.derivation["vetoes"])
 
 
 class Decision(Model, EnteredBy):
-    """评定星级 of a station, decided by the review meeting. `reason`: needed if it is not the computed star.
-
-    A new decision is a new row; the last one is valid.
-    """
+    """评定星级 of a station. Each decision is a new row, and the one with the highest number counts."""
 
     __tablename__ = "star_decision"
     __table_args__ = (
@@ -155,10 +150,7 @@ class TieVote(Base):
 
 
 class SignOff(Model):
-    """会签: one person prepares it, another confirms it; then the round may enter the stage `step`.
-
-    `seal`: fingerprint of the valid results and decided stars. If they change afterwards, the signatures are void.
-    """
+    """会签: two signatures that allow a round to enter the stage `step`."""
 
     __table_args__ = (
         Index("ix_sign_off_round", "round_id", "id"),
@@ -171,6 +163,7 @@ class SignOff(Model):
     step: Mapped[Stage]
     minute: Mapped[str] = mapped_column(String(60))
     met_on: Mapped[date]
+    #: Fingerprint of the results and stars that were signed. The signatures are void once it no longer matches.
     seal: Mapped[str] = mapped_column(String(64))
     prepared_by_id: Mapped[int]
     prepared_by_name: Mapped[str] = mapped_column(String(64))
@@ -193,20 +186,19 @@ class PublicationKind(Labelled):
 
 
 class Publication(Model):
-    """One published document. `station_id`: only for a DERIVATION.
-
-    `until`, `last_decision_id`: only for the 公示, its last day and the latest `Decision` that it contains.
-    """
+    """One published document."""
 
     __table_args__ = (Index("ix_publication_round", "round_id", "kind", "station_id"),)
 
     round_id: Mapped[int] = mapped_column(ForeignKey("appraisal_round.id"))
     step: Mapped[Stage]
     set_id: Mapped[int] = mapped_column(ForeignKey("result_set.id"))
-    #: Released databases have this type by its former name.
+    #: Existing databases know the enum type by its former name.
     kind: Mapped[PublicationKind] = mapped_column(enum_type(PublicationKind, name="paperkind"))
+    #: Only a DERIVATION belongs to a station.
     station_id: Mapped[int | None] = mapped_column(ForeignKey("station.id"))
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))
+    #: Only the 公示 has a last day, and the id of the latest Decision that it includes.
     until: Mapped[date | None]
     last_decision_id: Mapped[int | None]
     at: Mapped[datetime]
@@ -215,11 +207,7 @@ class Publication(Model):
 
 
 class Amendment(Model):
-    """Correction of a notice (`notice_id`), which itself stays as published. `published_at` None: not confirmed yet.
-
-    `until`: last day for objections about its stations.
-    `page`, `document`: for everybody; `copy`: for the office, with the digest of the ledger.
-    """
+    """更正公告: a correction of a published notice. It is published when a second person confirms it."""
 
     __table_args__ = (
         Index("ix_amendment_round", "round_id"),
@@ -234,7 +222,9 @@ class Amendment(Model):
     notice_id: Mapped[int] = mapped_column(ForeignKey("publication.id"))
     sign_off_id: Mapped[int] = mapped_column(ForeignKey("sign_off.id"))
     published_at: Mapped[datetime | None]
+    #: Last day for objections about the amended stations.
     until: Mapped[date | None]
+    #: The page and the Word document are public. The copy is for the office, and shows the ledger's digest.
     page_id: Mapped[int | None] = mapped_column(ForeignKey("file.id"))
     document_id: Mapped[int | None] = mapped_column(ForeignKey("file.id"))
     copy_id: Mapped[int | None] = mapped_column(ForeignKey("file.id"))
@@ -256,7 +246,7 @@ class Amendment(Model):
 
 
 class AmendedStar(Base):
-    """Station in an amendment. `old_star`: as published; `new_star`: as decided since."""
+    """Station in an amendment, with its published and its newly decided star."""
 
     __table_args__ = (
         CheckConstraint("old_star <> new_star", name="star_changed"),
@@ -281,14 +271,7 @@ class ObjectionState(Labelled):
 
 
 class Objection(Model, EnteredBy, Versioned):
-    """异议 against the result of a station, or against one indicator of it (`indicator_id`).
-
-    `due_on`: deadline of the answer; it is computed anew while the objection is open.
-    `reply`: the answer; for a withdrawn objection, when and how it was withdrawn.
-    `recount_since`: when it was upheld; results from before are outdated. None: it changes no result.
-    `objector_id`: account that objected on the station's page; `read_at`: when it last read the answer there.
-    `corrected_on`: day on which the answer was last changed.
-    """
+    """异议 against the result of a station, or against one of its indicators."""
 
     __table_args__ = (
         Index("ix_objection_round", "round_id", "state"),
@@ -303,14 +286,19 @@ class Objection(Model, EnteredBy, Versioned):
     objector_phone: Mapped[str] = mapped_column(String(20), default="")
     text: Mapped[str] = mapped_column(Text)
     received_on: Mapped[date]
+    #: Deadline for the answer. It is recomputed each night while the objection is open.
     due_on: Mapped[date]
     state: Mapped[ObjectionState] = mapped_column(default=ObjectionState.OPEN)
     reply: Mapped[str] = mapped_column(Text, default="")
     replied_on: Mapped[date | None]
     replied_by_name: Mapped[str] = mapped_column(String(64), default="")
+    #: Time at which the objection was upheld, if that requires new results.
     recount_since: Mapped[datetime | None]
+    #: The objector's account, if the objection was made on the station's page.
     objector_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
+    #: Time at which the objector last read the answer.
     read_at: Mapped[datetime | None]
+    #: Day on which the answer was last corrected.
     corrected_on: Mapped[date | None]
 
     round: Mapped[Round] = relationship(lazy="raise_on_sql")

@@ -1,28 +1,21 @@
-"""Objections are received during the notice and answered in time. The final stars wait for all answers.
-
-An upheld objection returns the judges' sheets, open at its indicator alone (请评委重看). Each judge decides again, once
-for each objection. Until the stars are final, an answer can be corrected.
-"""
+"""异议: receive, answer and correct objections. The stars cannot become final while one is unanswered."""
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime
 
 from flask import url_for
-from sqlalchemy import ColumnElement, Select, and_, select, update
-from sqlalchemy.orm import Session, aliased, joinedload
+from sqlalchemy import Select, select, update
+from sqlalchemy.orm import Session, joinedload
 
-from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import Objection, ObjectionState, ResultSet
 from xiqiao.appraisal.results.published import periods_of
 from xiqiao.appraisal.results.queries import has_correction
+from xiqiao.appraisal.results.second_looks import is_for_second_look, return_sheets, sheets_to_return, withdraw_returns
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import REPLY_DAYS, STAGE_DAYS
-from xiqiao.appraisal.sheets.models import ScoreSheet, SecondLook
-from xiqiao.appraisal.sheets.queries import is_for_judges, is_to_score, shared_marks, whole_sheets
-from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.audit.record import changed_values, record
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
@@ -31,7 +24,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.phones import masked_phone
-from xiqiao.core.text import day, shortened
+from xiqiao.core.text import day
 from xiqiao.rulebook.queries import in_force
 
 
@@ -50,7 +43,7 @@ def objection_periods(round_: Round, station: Station) -> Sequence[tuple[date, d
 
 @dataclass(frozen=True)
 class ObjectionFacts:
-    """Facts of an objection that the office registers. `indicator` None: it is against the whole result."""
+    """Details of an objection. Without an indicator it is against the whole result."""
 
     station: Station
     objector_name: str
@@ -69,7 +62,7 @@ def _store_facts(objection: Objection, facts: ObjectionFacts, *, today: date) ->
     if received_on > today:
         raise RuleBroken("收到日期在今天以后。", "received_on")
     periods = objection_periods(round_, facts.station)
-    if periods and received_on < periods[0][0]:
+    if periods and all(received_on < first for first, _ in periods):
         raise RuleBroken(f"收到日期早于{'签字' if round_.is_signed else '公示开始'}。", "received_on")
     if not any(first <= received_on <= last for first, last in periods):
         span = "提异议的期限" if round_.is_signed else "公示期"
@@ -98,7 +91,7 @@ def reply_due(received_on: date) -> date:
 
 
 def recompute_deadlines() -> None:
-    """Compute the deadlines of open objections again each night, since holidays may have been announced."""
+    """Recompute the deadlines of open objections, since holidays may have been announced."""
     for objection in db.session.scalars(select(Objection).where(Objection.state == ObjectionState.OPEN)):
         objection.due_on = reply_due(objection.received_on)
 
@@ -113,9 +106,9 @@ def answer_objection(
     by: Person,
     at: datetime,
 ) -> None:
-    """Answer an objection, or note when and how it was withdrawn. Raises Outdated, RuleBroken.
+    """Answer an objection, or record its withdrawal. Raises Outdated, RuleBroken.
 
-    `changes_results`: the final stars wait until results are computed again.
+    With `changes_results`, the stars cannot become final until the results are recomputed.
     """
     objection.check_version(drawn_from)
     is_withdrawn = state is ObjectionState.WITHDRAWN
@@ -152,7 +145,7 @@ def correct_objection(
 
 
 def _facts_for_log(objection: Objection) -> dict[str, str]:
-    """Return the facts for readers of the log, who may not know the objector."""
+    """Return the details with name and phone masked, since readers of the log must not identify the objector."""
     return {
         "站点": objection.station.name,
         "针对": objection.indicator.name if objection.indicator else "整个结果",
@@ -174,9 +167,9 @@ def correct_answer(
     by: Person,
     at: datetime,
 ) -> None:
-    """Correct an answer until the stars are final. Raises Outdated, RuleBroken.
+    """Correct an answer before the stars are final. Raises Outdated, RuleBroken.
 
-    If the answer no longer changes results, the sheets that are still with their judges count as they were handed in.
+    If the answer no longer changes results, the return of sheets that judges have not resubmitted is undone.
     """
     objection.check_version(drawn_from)
     if objection.is_open:
@@ -203,16 +196,16 @@ def _answer_for_log(objection: Objection) -> dict[str, str]:
 
 
 def whole_objections() -> Select[Objection]:
-    """Return the query for objections in their order, with all that their pages show."""
+    """Select objections in the order of their registration, with the related rows that pages show."""
     station = joinedload(Objection.station).joinedload(Station.unit)
     panel = joinedload(Objection.round).selectinload(Round.judges)
     return select(Objection).options(station, joinedload(Objection.indicator), panel).order_by(Objection.id)
 
 
-def objections_about(station_id: int, *, with_others: bool = False) -> Select[Objection]:
-    """Select the objections that people of the station made on its page; `with_others`: all about the station."""
+def objections_about(station_id: int, *, with_registered: bool = False) -> Select[Objection]:
+    """Select the objections made on the station's page, and optionally those that the office registered."""
     query = whole_objections().where(Objection.station_id == station_id)
-    return query if with_others else query.where(Objection.objector_id.is_not(None))
+    return query if with_registered else query.where(Objection.objector_id.is_not(None))
 
 
 def own_objections(station_id: int, account_id: int) -> Select[Objection]:
@@ -223,7 +216,7 @@ def own_objections(station_id: int, account_id: int) -> Select[Objection]:
 def object_for_station(
     station: Station, indicator: Indicator | None, text: str, *, by: Person, at: datetime
 ) -> Objection:
-    """Object on the page of the station. Raises RuleBroken, also while the same objection waits for its answer."""
+    """Add an objection from the station's page. Raises RuleBroken, also if one about the same item is still open."""
     indicator_id = indicator.id if indicator else None
     unanswered = objections_about(station.id).where(Objection.state == ObjectionState.OPEN)
     if db.session.scalars(unanswered.where(Objection.indicator_id == indicator_id)).first():
@@ -238,7 +231,7 @@ def object_for_station(
 
 
 def unread_answers(account_id: int) -> Sequence[Objection]:
-    """Return the answers that this objector has not read, or whose correction changed the results afterwards."""
+    """Return this objector's answered objections whose answer or recomputed results are still unread."""
     query = answered_objections(account_id).options(joinedload(Objection.station), joinedload(Objection.indicator))
     return [
         objection
@@ -253,7 +246,7 @@ def answered_objections(account_id: int) -> Select[Objection]:
 
 
 def _has_new_results(objection: Objection) -> bool:
-    """Return whether results were corrected after the objection since the objector read the answer."""
+    """Return whether the results were recomputed after the objector read the answer."""
     if objection.recount_since is None or objection.read_at is None:
         return False
     query = select(ResultSet.id).where(
@@ -269,75 +262,6 @@ def address_of(objection: Objection) -> str:
     return url_for("station_star.show", station_id=objection.station_id, _anchor=f"objection-{objection.id}")
 
 
-def is_for_second_look(objection: Objection) -> bool:
-    """Return whether judges have to look again. The office corrects marks that judges do not give."""
-    indicator = objection.marked_indicator
-    if indicator is None or objection.recount_since is None or not objection.round.switches.corrects:
-        return False
-    return is_for_judges(indicator, shared_marks(objection.station_id))
-
-
-def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
-    """Return the sheets of judges who were not asked yet to look again."""
-    if not is_for_second_look(objection):
-        return []
-    returned_sheet = aliased(ScoreSheet)
-    is_of_same_judge = and_(
-        returned_sheet.station_id == ScoreSheet.station_id, returned_sheet.judge_id == ScoreSheet.judge_id
-    )
-    second_looks = select(returned_sheet.id).join(SecondLook, SecondLook.sheet_id == returned_sheet.id)
-    was_asked = second_looks.where(is_of_same_judge, _follows_from(objection)).exists()
-    query = whole_sheets().join(ScoreSheet.station).join(Station.round).join(ScoreSheet.judge)
-    query = query.where(
-        ScoreSheet.station_id == objection.station_id,
-        ScoreSheet.is_effective,
-        Judge.left_at.is_(None),
-        is_to_score(),
-        ~was_asked,
-    )
-    return db.session.scalars(query.order_by(ScoreSheet.judge_id)).all()
-
-
-def _follows_from(objection: Objection) -> ColumnElement[bool]:
-    """Build the SQL condition that a SecondLook follows from this objection."""
-    return and_(SecondLook.indicator_id == objection.indicator_id, SecondLook.at >= objection.recount_since)
-
-
-def returned_sheets(objection: Objection) -> Sequence[ScoreSheet]:
-    """Return all sheets that were returned for this objection, also if they were replaced since."""
-    query = whole_sheets().join(SecondLook, SecondLook.sheet_id == ScoreSheet.id)
-    return db.session.scalars(
-        query.where(ScoreSheet.station_id == objection.station_id, _follows_from(objection))
-    ).all()
-
-
-def was_looked_at_again(objection: Objection, results: ResultSet) -> bool:
-    """Return whether a judge looked again before these results were computed."""
-    return any(sheet.submitted_at and sheet.submitted_at < results.made_at for sheet in returned_sheets(objection))
-
-
-def return_sheets(objection: Objection, *, by: Person, at: datetime) -> None:
-    """Return the sheets to their judges, except those that this person filled in or typed from paper.
-
-    Another person has to return the excepted sheets. A sheet that is already with its judge can be returned once it is
-    handed in again.
-    """
-    if objection.indicator is None:
-        return
-    reason = shortened(f"异议成立，请重看“{objection.indicator.name}”：{objection.reply}", 200)
-    for sheet in sheets_to_return(objection):
-        with suppress(RuleBroken):
-            reopen_sheet(sheet, reason, only=objection.indicator, by=by, at=at)
-
-
-def withdraw_returns(objection: Objection, *, by: Person, at: datetime) -> None:
-    """Restore the returned sheets that are still with their judges."""
-    for sheet in returned_sheets(objection):
-        if sheet.is_draft and sheet.is_effective:
-            with suppress(RuleBroken):
-                withdraw_reopening(sheet, "异议的答复更正了", by=by, at=at)
-
-
 def upheld_objections() -> Select[Objection]:
     """Select upheld objections that change results of rounds under review."""
     query = whole_objections().join(Objection.round)
@@ -351,7 +275,7 @@ def upheld_objections_of(round_: Round) -> Select[Objection]:
 
 
 def is_to_correct(objection: Objection) -> bool:
-    """Return whether an upheld objection still needs a correction: by the office, or by judges who were not asked."""
+    """Return whether an upheld objection still waits for the office to correct a mark or to return sheets."""
     if objection.recount_since is None or not objection.round.switches.corrects:
         return False
     if is_for_second_look(objection):
@@ -360,7 +284,6 @@ def is_to_correct(objection: Objection) -> bool:
 
 
 def objections_to_correct() -> Iterator[Objection]:
-    """Return the upheld objections that still need a correction."""
     return filter(is_to_correct, db.session.scalars(upheld_objections()).all())
 
 
@@ -377,6 +300,5 @@ def last_day_to_object(station: Station) -> date | None:
 
 
 def note_answers_read(session: Session, *, station_id: int, account_id: int, at: datetime) -> None:
-    """Note when the objector read the answers."""
     answered = update(Objection).where(Objection.station_id == station_id, Objection.objector_id == account_id)
     session.execute(answered.where(Objection.state != ObjectionState.OPEN).values(read_at=at))

@@ -43,12 +43,12 @@ from xiqiao.files.store import send
 
 notices = Blueprint("publication", __name__, url_prefix="/rounds/<int:round_id>/notice")
 
-#: Documents for the office and supervisors. The others are for everybody, or for one unit.
+#: Documents that only the office and supervisors may download.
 INTERNAL = (PublicationKind.OFFICE_COPY, PublicationKind.SUMMARY, PublicationKind.SHEET, PublicationKind.CERTIFICATES)
 
 
 def publication_or_404(round_: Round, kind: PublicationKind) -> Publication:
-    """Return the document of the step that the address names, or the newest one."""
+    """Return the newest document of this kind. The query argument `step` limits it to one stage."""
     step = request.args.get("step", type=Stage)
     if step is None and request.args.get("step"):
         abort(404)
@@ -56,7 +56,7 @@ def publication_or_404(round_: Round, kind: PublicationKind) -> Publication:
 
 
 def own_stations(round_: Round) -> list[Station]:
-    """Return the stations of this person's units; none for people who read all results."""
+    """Return the stations of this person's units. The list is empty for people who may read all results."""
     if may("read_results", round_) or not person_here().reach(*LOCAL):
         return []
     return [station for station in visible_stations_of(round_, person_here()) if may("read_derivation", station)]
@@ -93,7 +93,7 @@ def file(round_id: int) -> Response:
 
 @notices.get("/papers/<kind>")
 def paper(round_id: int, kind: str) -> Response:
-    """Send an internal document and log that. `?paper=`: its id, otherwise the newest one."""
+    """Send an internal document and log the access. The query argument `paper` selects an older one by id."""
     round_ = round_for(round_id, "read_results")
     document_kind = next((internal for internal in INTERNAL if internal.value == kind), None) or abort(404)
     document = publication_or_404(round_, document_kind)
@@ -104,12 +104,12 @@ def paper(round_id: int, kind: str) -> Response:
 
 
 def amendment_form(
-    differences: Sequence[UnpublishedStar], amendment: Amendment | None, defaults: Mapping[str, object]
+    changed_stars: Sequence[UnpublishedStar], amendment: Amendment | None, defaults: Mapping[str, object]
 ) -> SignOffForm:
-    """Build the form with a field for the reason of each amended star. `amendment`: prepared before."""
+    """Build the form with a reason field for each changed star, filled from the waiting amendment if there is one."""
     fields = {
-        f"reason_{difference.station.id}": text_field(f"{difference.station.name}更正的理由", 200, "请写明更正的理由。")
-        for difference in differences
+        f"reason_{star.station.id}": text_field(f"{star.station.name}更正的理由", 200, "请写明更正的理由。")
+        for star in changed_stars
     }
     reasons = {f"reason_{star.station_id}": star.reason for star in amendment.stars} if amendment else {}
     form_class: type[SignOffForm] = type("AmendmentForm", (SignOffForm,), {"minute": minute_field(), **fields})
@@ -121,19 +121,19 @@ amendment_notices = Blueprint("publication_amendment", __name__, url_prefix="/ro
 
 @amendment_notices.route("", methods=["GET", "POST"])
 def index(round_id: int) -> Response:
-    """Show published amendments to everybody, and the next one to people who read the results."""
+    """Show the published amendments. People who may read the results also see the amendment in preparation."""
     rules = ("keep_review", "read_results") if request.method == "POST" else ("read_stars",)
     round_ = round_for(round_id, *rules)
     may_read_results = bool(may("read_results", round_))
-    differences = unpublished_stars(round_) if may_read_results else []
+    changed_stars = unpublished_stars(round_) if may_read_results else []
     amendment = waiting_amendment(round_.id) if may_read_results else None
-    defaults = {"met_on": today(), "minute": latest_minute(round_) if differences else ""}
-    form = amendment_form(differences, amendment, defaults)
+    defaults = {"met_on": today(), "minute": latest_minute(round_) if changed_stars else ""}
+    form = amendment_form(changed_stars, amendment, defaults)
 
     def save_amendment() -> Amendment:
         return prepare_amendment(
             round_,
-            reasons={difference.station.id: form[f"reason_{difference.station.id}"].data for difference in differences},
+            reasons={star.station.id: form[f"reason_{star.station.id}"].data for star in changed_stars},
             minute=form.minute.data,
             met_on=form.met_on.data,
             by=current_user,
@@ -150,7 +150,7 @@ def index(round_id: int) -> Response:
         published=published_amendments(round_.id),
         may_read_results=may_read_results,
         form=form,
-        differences=differences,
+        changed_stars=changed_stars,
         amendment=amendment,
         blockers=amendment_blockers(round_) if may_read_results else [],
         warnings=phone_warnings(Stage.NOTICE) if may_read_results else [],
@@ -160,14 +160,13 @@ def index(round_id: int) -> Response:
     )
 
 
-def amendment_for(round_id: int, amendment_id: int, *rules: str) -> Amendment:
-    """Return an amendment of the round. The rules are checked first, so that nobody else learns whether it exists."""
-    return find_or_404(amendments_of(round_for(round_id, *rules).id), amendment_id)
+def amendment_or_404(round_: Round, amendment_id: int) -> Amendment:
+    return find_or_404(amendments_of(round_.id), amendment_id)
 
 
 @amendment_notices.post("/<int:amendment_id>/confirmation")
 def confirm(round_id: int, amendment_id: int) -> Response:
-    amendment = amendment_for(round_id, amendment_id, "confirm_results", "read_results")
+    amendment = amendment_or_404(round_for(round_id, "confirm_results", "read_results"), amendment_id)
     confirm_amendment(amendment, by=current_user, at=now())
     say("已确认，更正公告已发布。")
     return go("publication_amendment.show", round_id=round_id, amendment_id=amendment_id)
@@ -175,7 +174,7 @@ def confirm(round_id: int, amendment_id: int) -> Response:
 
 @amendment_notices.get("/<int:amendment_id>", endpoint="show")
 def show_amendment(round_id: int, amendment_id: int) -> Response:
-    amendment = amendment_for(round_id, amendment_id, "read_stars")
+    amendment = amendment_or_404(round_for(round_id, "read_stars"), amendment_id)
     file = amendment.page or abort(404)
     return page(
         "appraisal/amendment.html",
@@ -188,13 +187,13 @@ def show_amendment(round_id: int, amendment_id: int) -> Response:
 
 @amendment_notices.get("/<int:amendment_id>/file", endpoint="file")
 def amendment_file(round_id: int, amendment_id: int) -> Response:
-    return send(amendment_for(round_id, amendment_id, "read_stars").document or abort(404))
+    return send(amendment_or_404(round_for(round_id, "read_stars"), amendment_id).document or abort(404))
 
 
 @amendment_notices.get("/<int:amendment_id>/copy")
 def copy(round_id: int, amendment_id: int) -> Response:
-    """Send the office's own copy, which has the digest of the ledger, and log that."""
-    amendment = amendment_for(round_id, amendment_id, "read_results")
+    """Send the office's copy, which shows the digest of the ledger, and log the access."""
+    amendment = amendment_or_404(round_for(round_id, "read_results"), amendment_id)
     file = amendment.copy or abort(404)
     record_access("access.results_exported", by=current_user, about=amendment.round.reference, kind="更正公告存档件")
     return send(file)

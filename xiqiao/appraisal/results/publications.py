@@ -1,10 +1,10 @@
 """Publish 公示, 结果 and 更正公告. Each document is rendered once and stored.
 
-The 公示 names stations and stars, without scores, places or judges. Its last day stays, even if holidays are announced
-later.
+The 公示 names stations and stars, without scores, places or judges. Its last day is fixed on publication, even if
+holidays are announced later.
 
-If a star is decided otherwise during the 公示, one person prepares a 更正公告 and another one confirms it. The 公示
-itself stays as it was. Objections to the amended stations are received for another period, and 定级 waits for its end.
+If a star changes during the 公示, one person prepares a 更正公告 and another confirms it. That opens a new objection
+period for the amended stations, which must end before 定级.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -18,13 +18,15 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.results.blockers import notice_blockers
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Publication, PublicationKind, ResultSet
 from xiqiao.appraisal.results.published import amendments_of, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import required_set
-from xiqiao.appraisal.results.result_papers import certificates_document, result_document, summary_document
-from xiqiao.appraisal.results.review import decided_stars, decisions_of
-from xiqiao.appraisal.results.sign_offs import notice_blockers, sign_first, sign_second
+from xiqiao.appraisal.results.result_papers import certificates_document, result_document
+from xiqiao.appraisal.results.review import DecidedStar, decided_stars, decisions_of
+from xiqiao.appraisal.results.sign_offs import sign_first, sign_second
+from xiqiao.appraisal.results.summary import summary_document
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Blocker, Stage
 from xiqiao.appraisal.settings import CONTACT, STAGE_DAYS
@@ -53,19 +55,19 @@ def notice_paper(round_: Round, day: date, step: Stage) -> Paper:
     title = round_.title
     stars = decided_stars(round_)
     if step is Stage.DECIDED:
-        decided = paragraph(f"经公示并由镇党委会议审定，{title}结果如下，共 {len(stars)} 个站点。")
-        return letter_paper(f"{title}结果", [decided, *star_blocks(stars)], day)
-    applied = "" if round_.is_short else "申报、审核、"
+        intro = paragraph(f"经公示并由镇党委会议审定，{title}结果如下，共 {len(stars)} 个站点。")
+        return letter_paper(f"{title}结果", [intro, *star_blocks(stars)], day)
+    application_steps = "" if round_.is_short else "申报、审核、"
     sentences = (
-        f"经{applied}实地评分和评审会评议，{title}拟评定 {len(stars)} 个站点的星级，现予公示。",
-        f"公示时间：{span_of_notice(round_, day, end_of_notice(round_, day).day)}。",
+        f"经{application_steps}实地评分和评审会评议，{title}拟评定 {len(stars)} 个站点的星级，现予公示。",
+        f"公示时间：{span_of_notice(round_, day, until=end_of_notice(round_, day).day)}。",
         f"对公示内容有异议的，请在公示期内实名向{in_force(CONTACT, day)}反映。",
     )
     return letter_paper(f"{title}结果公示", [*map(paragraph, sentences), *star_blocks(stars)], day)
 
 
-def star_blocks(stars: Iterable[tuple[int, str, str]]) -> Iterator[Block]:
-    """Yield each star as a heading with its stations, by name and unit alone."""
+def star_blocks(stars: Iterable[DecidedStar]) -> Iterator[Block]:
+    """Yield a heading for each star, followed by the list of its stations."""
     for star, stations in grouped_rows((star, f"{name}（{unit}）") for star, name, unit in stars).items():
         yield Heading(f"{STARS[star]}（{len(stations)} 个）")
         yield Entries(tuple(ListEntry((Run(station),)) for station in stations))
@@ -77,12 +79,12 @@ def letter_paper(title: str, blocks: Sequence[Block], day: date) -> Paper:
     return Paper(title, [*blocks, Gap(), Signed(publisher.name if publisher else "", text.day(day))], is_letter=True)
 
 
-def span_of_notice(round_: Round, day: date, until: date) -> str:
+def span_of_notice(round_: Round, day: date, *, until: date) -> str:
     return f"{text.day(day)}至{text.day(until)}（{notice_days(round_, day)} 个工作日）"
 
 
 class Rendered(NamedTuple):
-    """Document that is not stored yet. `station_id`: the station of a derivation."""
+    """Document that is not stored yet. Only a derivation belongs to a station."""
 
     kind: PublicationKind
     name: str
@@ -102,7 +104,7 @@ def notice_days(round_: Round, day: date) -> int:
 
 
 def end_of_notice(round_: Round, day: date) -> Deadline:
-    """Return the last day of a 公示 that is published that day."""
+    """Return the last day of a 公示 that is published on the given day."""
     return add_working_days(day, notice_days(round_, day), known_days())
 
 
@@ -159,13 +161,13 @@ def notice_documents(notice: Paper, results: ResultSet) -> Iterator[Rendered]:
 
 
 def result_documents(round_: Round, results: ResultSet) -> Iterator[Rendered]:
-    """Yield the documents beside the notice: for the office, and for each station."""
+    """Yield the office's summaries, and the explanation of each station's star."""
     title = round_.title
     yield Rendered(PublicationKind.SUMMARY, f"{title}成绩汇总.xlsx", summary_document(round_, results))
     yield Rendered(PublicationKind.SHEET, f"{title}成绩汇总表.docx", result_document(round_, results))
     yield Rendered(PublicationKind.CERTIFICATES, f"{title}星级名单.xlsx", certificates_document(round_, results))
     for station_id, steps in steps_of_stations(round_, results.id).items():
-        # Rendered without the request, so that the page has nothing that only the publisher may see.
+        # Rendered without the request context, so that the publisher's permissions cannot affect the stored page.
         content = current_app.jinja_env.get_template("appraisal/_derivation.html").render(steps=steps)
         name = f"{steps.station}星级由来.html"
         yield Rendered(PublicationKind.DERIVATION, name, content.encode(), station_id=station_id)
@@ -195,7 +197,7 @@ def waiting_amendment(round_id: int) -> Amendment | None:
 
 
 def amendment_blockers(round_: Round) -> Sequence[Blocker]:
-    """Return the reasons against an amendment, without the signatures."""
+    """Return the reasons why no amendment can be published, apart from missing signatures."""
     if round_.stage is not Stage.NOTICE:
         return [Blocker("只有公示期间才发布更正公告。", "notice")]
     if blockers := list(notice_blockers(round_)):
@@ -206,13 +208,13 @@ def amendment_blockers(round_: Round) -> Sequence[Blocker]:
 def prepare_amendment(
     round_: Round, reasons: Mapping[int, str], minute: str, met_on: date, *, by: Person, at: datetime
 ) -> Amendment:
-    """Prepare an amendment of all stars that differ, and sign it. Raises RuleBroken.
+    """Prepare and sign an amendment of all changed stars, with a public reason for each station id.
 
-    `reasons`: by station id; everybody can read them.
+    Raises RuleBroken.
     """
     notice = notice_in(round_.id)
     blockers = amendment_blockers(round_)
-    if blockers or notice is None:  # without a notice there are blockers too
+    if blockers or notice is None:  # a missing notice always gives a blocker
         raise RuleBroken("".join(blockers))
     stars = []
     for position, difference in enumerate(unpublished_stars(round_), 1):
@@ -255,7 +257,7 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
 
 
 def amendment_paper(amendment: Amendment, day: date) -> Paper:
-    """Return the text of an amendment, as published or as it would be that day."""
+    """Return the text of an amendment for publication on the given day."""
     notice = notice_in(amendment.round_id)
     title = amendment.round.title
     if notice is None or notice.until is None:
@@ -265,7 +267,7 @@ def amendment_paper(amendment: Amendment, day: date) -> Paper:
         f"{text.day(clock.local(notice.at))}发布的{title}结果公示，有 {len(amendment.stars)} 个站点的星级更正如下：",
         *map(_amended_star_text, amendment.stars),
         f"更正依据：评审会会议纪要（{amendment.sign_off.minute}）。",
-        f"更正的站点重新公示，时间：{span_of_notice(amendment.round, day, until)}。"
+        f"更正的站点重新公示，时间：{span_of_notice(amendment.round, day, until=until)}。"
         f"对更正有异议的，请在这段时间内实名向{in_force(CONTACT, day)}反映。",
         f"原公示的其他内容和公示时间不变，到{text.day(notice.until)}为止。",
     )

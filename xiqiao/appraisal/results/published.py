@@ -1,6 +1,6 @@
 """Published stars: the notice (公示), its amendments, and the periods for objections.
 
-A notice opens a period for objections to all stations, an amendment another one for the stations that it names.
+The notice opens an objection period for all stations. Each amendment opens another for the stations that it names.
 """
 
 from collections.abc import Iterator, Sequence
@@ -21,7 +21,7 @@ from xiqiao.core.db import db
 def latest_publication(
     round_id: int, kind: PublicationKind, station_id: int | None = None, step: Stage | None = None
 ) -> Publication | None:
-    """Return the newest document of this kind. `step`: only of this step; `station_id`: of a derivation."""
+    """Return the newest document of this kind, optionally of one stage. Only a derivation needs `station_id`."""
     query = select(Publication).filter_by(round_id=round_id, kind=kind, station_id=station_id)
     query = query.where(Publication.step == step) if step else query
     return db.session.scalars(query.options(joinedload(Publication.file)).order_by(Publication.id.desc())).first()
@@ -32,9 +32,9 @@ def notice_in(round_id: int) -> Publication | None:
 
 
 def stars_in_notice(notice: Publication) -> dict[int, int]:
-    """Return the star of each station id in the notice.
+    """Return the stars that the notice published, by station id.
 
-    Its decisions are found by their ids, not by time, since a clock may have been corrected.
+    The decisions are selected by id rather than by time, because the server's clock may have been adjusted.
     """
     query = select(Decision.station_id, Decision.decided_star).join(Station).order_by(Decision.number)
     query = query.where(Station.round_id == notice.round_id, Decision.id <= (notice.last_decision_id or 0))
@@ -42,7 +42,7 @@ def stars_in_notice(notice: Publication) -> dict[int, int]:
 
 
 def amendments_of(round_id: int) -> Sequence[Amendment]:
-    """Return the amendments in their order, with all that their pages show."""
+    """Return the amendments, oldest first, with the related rows that pages show."""
     query = select(Amendment).where(Amendment.round_id == round_id).order_by(Amendment.id)
     files = joinedload(Amendment.page), joinedload(Amendment.document), joinedload(Amendment.copy)
     stars = selectinload(Amendment.stars).joinedload(AmendedStar.station)
@@ -65,7 +65,7 @@ class UnpublishedStar:
 
 
 def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
-    """Return the stations whose star differs from the published one, by village and name; only during the 公示."""
+    """Return the stations whose decided star differs from the published one. Outside the 公示 there are none."""
     notice = notice_in(round_.id) if round_.stage is Stage.NOTICE else None
     if notice is None:
         return []
@@ -74,7 +74,11 @@ def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
     }
     published = stars_in_notice(notice) | amended
     decisions = decisions_of(round_.id)
-    station_ids = [key for key, decision in decisions.items() if decision.decided_star != published.get(key, 0)]
+    station_ids = [
+        station_id
+        for station_id, decision in decisions.items()
+        if decision.decided_star != published.get(station_id, 0)
+    ]
     query = select(Station).where(Station.id.in_(station_ids)).order_by(Station.unit_path, Station.name)
     return [
         UnpublishedStar(station, published_star=published.get(station.id, 0), decision=decisions[station.id])
@@ -83,7 +87,7 @@ def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
 
 
 def periods_of(round_id: int, station_id: int | None = None) -> Iterator[tuple[date, date]]:
-    """Yield first and last days of the 公示 and its amendments. `station_id`: only of amendments that name it."""
+    """Yield the first and last day of each objection period, for the whole round or for one station."""
     notice = notice_in(round_id)
     if notice is None or notice.until is None:
         return

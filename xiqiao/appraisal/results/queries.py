@@ -1,7 +1,7 @@
-"""Read results, adjustments and ballots, and whether results are outdated.
+"""Queries for results, adjustments and ballots, and checks for outdated results.
 
-Results are outdated if marks, data or adjustments were entered after their computation. They have to be computed again
-before anybody decides stars or signs. The results of a decided round are final and never outdated.
+Results are outdated if marks, data or adjustments were entered after they were computed. They must be recomputed before
+anybody decides stars or signs. The results of a decided round are final and never outdated.
 """
 
 from collections.abc import Sequence
@@ -24,9 +24,9 @@ from xiqiao.appraisal.results.models import (
 from xiqiao.appraisal.rounds.stages import REVIEWING
 from xiqiao.appraisal.sheets.models import ScoreSheet, SharedMark
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.exceptions import RuleBroken
 
-#: Moment after which changes are looked for, or the SQL for it.
+#: A point in time, as a value or as an SQL expression.
 Since = datetime | SQLColumnExpression[datetime] | None
 
 
@@ -57,12 +57,12 @@ def results_of(set_id: int | None, station_id: int | None = None) -> Sequence[Re
 
 
 def stations_in(round_: Round) -> Select[Station]:
-    """Select all stations of the round, also those that no longer take part."""
+    """Select all stations of the round, including those that no longer take part."""
     return select(Station).where(Station.round_id == round_.id).options(joinedload(Station.unit))
 
 
 def adjustments_of(round_id: int) -> Sequence[Adjustment]:
-    """Return 加分, 减分 and 一票否决 of the round in their order, withdrawn ones too."""
+    """Return all adjustments of the round, oldest first, including withdrawn ones."""
     query = select(Adjustment).join(Station).where(Station.round_id == round_id).order_by(Adjustment.id)
     with_station = joinedload(Adjustment.station).joinedload(Station.round)
     return db.session.scalars(query.options(with_station, joinedload(Adjustment.indicator))).all()
@@ -76,9 +76,9 @@ def ballots_of(round_: Round) -> list[dict[int, int]]:
 
 
 def _changes(stations: Select[int], since: Since) -> list[Select[int]]:
-    """Select the changes at these stations since that moment, with a query for each kind.
+    """Return one query for each kind of change, selecting the stations that changed after `since`.
 
-    A sheet that was begun before and is still open is no change, since the computation left it out.
+    A sheet that was begun earlier and is still a draft is not a change, because the computation ignored it.
     """
     sheets = stations.join(ScoreSheet).where(ScoreSheet.is_effective)
     return [
@@ -90,7 +90,7 @@ def _changes(stations: Select[int], since: Since) -> list[Select[int]]:
 
 
 def _to_recount(stations: Select[int], since: Since) -> Select[int]:
-    """Select those of the stations where 回避 or 不适用 changed since."""
+    """Select the stations whose 回避 or 不适用 changed after `since`."""
     return stations.where(Station.recount_since > since)
 
 
@@ -102,9 +102,10 @@ def _changed_since(round_id: int | SQLColumnExpression[int], made_at: Since) -> 
 
 
 def has_correction(objection: Objection) -> bool:
-    """Return whether a correction was entered since the objection was upheld.
+    """Return whether a correction was entered after the objection was upheld.
 
-    It has to be at the indicator of the objection, or anywhere at the station if no mark was objected to.
+    If the objection is about a mark, only a change of that mark, of 回避 or of 不适用 counts. Otherwise any change at
+    the station counts.
     """
     since = objection.recount_since
     indicator = objection.marked_indicator
@@ -124,7 +125,7 @@ def outdated_condition() -> ColumnElement[bool]:
 
 
 def why_outdated(results: ResultSet) -> str:
-    """Return a sentence if the results are outdated, else ""."""
+    """Return a message if the results are outdated, otherwise ""."""
     reviewed = select(Round.id).where(Round.id == results.round_id, Round.stage.in_(REVIEWING))
     if not db.session.scalar(reviewed.where(_changed_since(results.round_id, results.made_at))):
         return ""
@@ -134,4 +135,4 @@ def why_outdated(results: ResultSet) -> str:
 def refuse_outdated(results: ResultSet | None) -> None:
     """Raise RuleBroken if the results are outdated."""
     if results and (reason := why_outdated(results)):
-        refuse(f"{reason}请重新计算。")
+        raise RuleBroken(f"{reason}请重新计算。")

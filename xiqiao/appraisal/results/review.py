@@ -1,12 +1,13 @@
 """评审会: decide stars, and vote on ties.
 
-A star that departs from the computed one needs a reason. Votes count in the next computation.
+A star that differs from the computed one needs a reason. Votes take effect in the next computation.
 """
 
 from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 from datetime import datetime
 from decimal import Decimal
+from typing import NamedTuple
 
 from sqlalchemy import select
 
@@ -23,7 +24,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.models import first_level_of
 from xiqiao.organisation.queries import village_names
 
-#: Stands for the minute of stars that were signed on paper, without a meeting.
+#: Placeholder for the minute if the stars were signed on paper, without a meeting.
 SIGNED_LIST = "签字的星级名单"
 
 
@@ -40,9 +41,9 @@ def decisions_of(round_id: int) -> dict[int, Decision]:
 
 
 def is_valid_for(decision: Decision | None, result: Result) -> bool:
-    """Return whether the decision holds for this result; if not, the meeting has to decide again.
+    """Return whether the decision still applies to this result.
 
-    With a tie at the edge of a quota it needs a reason, and with a veto there can be no star.
+    It does not if the computed star changed, if it awards a star despite a veto, or if it gives no reason for a tie.
     """
     if decision is None or decision.computed_star != result.computed_star:
         return False
@@ -52,7 +53,7 @@ def is_valid_for(decision: Decision | None, result: Result) -> bool:
 
 
 def latest_minute(round_: Round) -> str:
-    """Return the minute of the last decision in this stage, which forms propose again; "" if there is none."""
+    """Return the minute of the last decision in this stage, as a default for forms; "" if there is none."""
     query = select(Decision.minute).join(Station).where(Station.round_id == round_.id)
     query = query.where(Decision.at >= round_.stage_since).order_by(Decision.at.desc())
     return db.session.scalars(query.limit(1)).first() or ""
@@ -70,9 +71,9 @@ def possible_stars(round_: Round) -> list[int]:
 
 
 def decide_star(station: Station, star: int, *, reason: str = "", minute: str, by: Person, at: datetime) -> Decision:
-    """Decide the star of a station. `reason`: for another star than the computed one, or for a tie.
+    """Decide the star of a station. Raises RuleBroken, also if the results are outdated.
 
-    Raises RuleBroken, also if results are outdated.
+    Changing a star on a signed list means that the list has to be signed again.
     """
     round_ = station.round
     refuse_outdated(valid_set(round_))
@@ -85,6 +86,9 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
         raise RuleBroken(f"计算星级是{STARS[result.computed_star]}，改为{STARS[star]}要写明理由。", "reason")
     if result.is_undecided and not reason:
         raise RuleBroken(f"{station.name}在名额边缘并列，要写明评审会怎样决定。", "reason")
+    previous = next(iter(decisions_about(station.id)), None)
+    if round_.is_signed and previous and previous.decided_star != star:
+        round_.signed_number = None
     decision = _add_decision(station, result, star, reason=reason, minute=minute, by=by, at=at)
     record(
         "star.decided",
@@ -144,7 +148,7 @@ def results_by_station(round_: Round) -> dict[int, Result]:
 
 @dataclass(frozen=True)
 class ResultLine:
-    """Line of a station in the results. `decision`: the one that is valid for this result."""
+    """Row of a station in the table of results. A decision that no longer applies is left out."""
 
     result: Result
     name: str
@@ -163,7 +167,7 @@ class ResultLine:
 
     @property
     def signs(self) -> Iterator[tuple[str, str]]:
-        """Yield each remark on the result, with the kind of its badge."""
+        """Yield the remarks on the result, each with the style of its badge."""
         if self.result.is_vetoed:
             yield "一票否决", "bad"
         if self.result.published is None:
@@ -202,8 +206,14 @@ def lines_of(results: ResultSet) -> list[ResultLine]:
     return lines if is_ranked else sorted(lines, key=lambda line: (line.result.station.unit_path, line.name))
 
 
-def decided_stars(round_: Round) -> list[tuple[int, str, str]]:
-    """Return star, station and unit, the highest stars first.
+class DecidedStar(NamedTuple):
+    star: int
+    station_name: str
+    unit_name: str
+
+
+def decided_stars(round_: Round) -> list[DecidedStar]:
+    """Return the stations that were awarded a star, the highest stars first.
 
     Stations with the same star are sorted by village and name, so that the order does not reveal their scores.
     """
@@ -211,39 +221,41 @@ def decided_stars(round_: Round) -> list[tuple[int, str, str]]:
     stars = {station_id: decision.decided_star for station_id, decision in decisions.items() if decision.decided_star}
     stations = db.session.scalars(select(Station).where(Station.id.in_(stars)))
     in_order = sorted(stations, key=lambda station: (-stars[station.id], station.unit_path, station.name))
-    return [(stars[station.id], station.name, station.unit_name) for station in in_order]
+    return [
+        DecidedStar(stars[station.id], station_name=station.name, unit_name=station.unit_name) for station in in_order
+    ]
 
 
 @dataclass(frozen=True)
 class TiedGroup:
-    """Stations with the same score that the meeting votes on. `votes`: of the last ballot on them, by station id.
-
-    `is_joint`: they still share a place. If not, a ballot decided between them, and may be corrected.
-    """
+    """Stations with the same score that the meeting votes on."""
 
     stations: Sequence[Station]
+    #: False once a ballot has separated the stations. The ballot can still be corrected.
     is_joint: bool
+    #: Votes of the last ballot, by station id.
     votes: Mapping[int, int]
 
     @property
     def keys(self) -> frozenset[int]:
+        """Return the ids of the stations, which identify the group."""
         return frozenset(station.id for station in self.stations)
 
 
 def tied_groups(round_: Round) -> list[TiedGroup]:
-    """Return the stations that tie for the last places of a quota, then those that were voted on."""
+    """Return the groups that tie for the last places of a quota, then the groups that were voted on."""
     if not round_.rules.asks_votes:
         return []
     placed = [result for result in results_by_station(round_).values() if result.place]
     undecided = grouped_rows((result.place, result.station_id) for result in placed if result.is_undecided)
     ballots = {frozenset(votes): votes for votes in ballots_of(round_)}  # the last ballot on the same stations counts
     groups = []
-    for keys in dict.fromkeys([*map(frozenset, undecided.values()), *ballots]):
-        tied = [result for result in placed if result.station_id in keys]
+    for station_ids in dict.fromkeys([*map(frozenset, undecided.values()), *ballots]):
+        tied = [result for result in placed if result.station_id in station_ids]
         # After a ballot, new results may have separated its stations or left one without a place.
-        if len(tied) == len(keys) and len({result.published for result in tied}) == 1:
+        if len(tied) == len(station_ids) and len({result.published for result in tied}) == 1:
             is_joint = len({result.place for result in tied}) == 1
-            groups.append(TiedGroup([result.station for result in tied], is_joint, votes=ballots.get(keys, {})))
+            groups.append(TiedGroup([result.station for result in tied], is_joint, votes=ballots.get(station_ids, {})))
     return groups
 
 
@@ -256,7 +268,7 @@ def tied_group(round_: Round, station_ids: Set[int]) -> TiedGroup:
 
 
 def record_votes(round_: Round, votes: Mapping[int, int], minute: str, *, by: Person, at: datetime) -> None:
-    """Record the votes on a tie, by station id, in place of earlier ones. Raises RuleBroken."""
+    """Record a ballot on a tie, with the votes by station id. It replaces earlier ballots. Raises RuleBroken."""
     refuse_unreviewable(round_)
     refuse_outdated(valid_set(round_))
     group = tied_group(round_, votes.keys())

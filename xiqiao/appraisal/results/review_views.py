@@ -33,19 +33,24 @@ from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import ChosenField, choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 
+#: Choice for an adjustment that belongs to no indicator.
+NO_INDICATOR = 0
+
 
 class AdjustmentForm(Form):
     kind = HiddenField()
     station_id = ChosenField("站点", coerce=int)
-    indicator_id = SelectField("对应的指标项", coerce=int, default=0)
+    indicator_id = SelectField("对应的指标项", coerce=int, default=NO_INDICATOR)
     points = points_field("分值", "请填写分值。")
     reason = text_field("事由", 200, "请写明事由。")
     minute = minute_field()
 
 
-def _label_with_points(line: Indicator) -> str:
-    per = line.scale.per
-    return line.name if per is None else f"{line.name}（每次 {points_text(per)} 分，最多 {points_text(line.most)} 分）"
+def _label_with_points(indicator: Indicator) -> str:
+    per = indicator.scale.per
+    if per is None:
+        return indicator.name
+    return f"{indicator.name}（每次 {points_text(per)} 分，最多 {points_text(indicator.most)} 分）"
 
 
 class StarForm(SealedForm):
@@ -58,17 +63,15 @@ review = Blueprint("review", __name__, url_prefix="/rounds/<int:round_id>/review
 
 
 def adjustment_form(
-    round_: Round, kind: AdjustmentKind, *, stations: Sequence[Station], lines: Mapping[int, Indicator]
+    round_: Round, kind: AdjustmentKind, *, stations: Sequence[Station], indicators: Mapping[int, Indicator]
 ) -> AdjustmentForm:
-    """Build the form for this kind of adjustment. `lines`: lines of the table that it may follow, by id."""
     minute = latest_minute(round_) or (SIGNED_LIST if round_.stage is Stage.DELIBERATING else "")
-    indicator_id = request.args.get("indicator_id", 0, type=int)
+    indicator_id = request.args.get("indicator_id", NO_INDICATOR, type=int)
     form = AdjustmentForm(data={"kind": kind.value, "minute": minute, "indicator_id": indicator_id})
     offer_choices(form, station_id=stations)
-    form.indicator_id.choices = choices(
-        [(0, "不对应"), *((key, _label_with_points(line)) for key, line in lines.items())]
-    )
-    if not lines:
+    labels = {indicator.id: _label_with_points(indicator) for indicator in indicators.values()}
+    form.indicator_id.choices = choices([(NO_INDICATOR, "不对应"), *labels.items()])
+    if not indicators:
         form.drop("indicator_id")
     if kind is AdjustmentKind.VETO:
         form.drop("points")
@@ -77,15 +80,15 @@ def adjustment_form(
 
 @review.route("/adjustments/new", methods=["GET", "POST"])
 def adjust(round_id: int) -> Response:
-    """Register an adjustment of the kind that the address names."""
+    """Register an adjustment of the kind given in the query string; a bonus by default."""
     round_ = round_for(round_id, "keep_review", "read_results")
     refuse_unreviewable(round_)
     kind = AdjustmentKind.BONUS
     if "kind" in request.values:
         kind = request.values.get("kind", type=AdjustmentKind) or abort(404)
     stations = judged_stations(round_)
-    lines = {indicator.id: indicator for indicator in indicators_of(round_) if indicator.kind.value == kind.value}
-    form = adjustment_form(round_, kind, stations=stations, lines=lines)
+    indicators = {indicator.id: indicator for indicator in indicators_of(round_) if indicator.kind.value == kind.value}
+    form = adjustment_form(round_, kind, stations=stations, indicators=indicators)
 
     def save_adjustment() -> None:
         reason = form.reason.data
@@ -97,7 +100,7 @@ def adjust(round_id: int) -> Response:
                 points=form.data.get("points"),
                 reason=reason,
                 minute=form.minute.data,
-                indicator=lines.get(form.data.get("indicator_id", 0)),
+                indicator=indicators.get(form.data.get("indicator_id", NO_INDICATOR)),
                 by=current_user,
                 at=at,
             )

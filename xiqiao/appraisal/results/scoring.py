@@ -1,11 +1,10 @@
-"""计分、名次、星级: from the marks of a panel to a station's score, its place and its star. Pure and exact.
+"""计分、名次、星级: pure functions from the marks of a panel to a station's score, place and star.
 
-Sums and means are fractions; a figure is rounded half up (四舍五入) to two places when it is published, and nowhere
-before. Places and stars look at the published figure, which anybody can check by hand. docs/rules.md#scores.
+Sums and means are exact fractions. Only the published score is rounded (四舍五入, two places), and places and stars are
+based on it, so that anybody can check them by hand. See docs/rules.md#scores.
 
-Stations with equal scores are compared by the tie-breaking steps of the round, one after the other. A step splits a
-group only if each of its stations has a figure, and the parts are compared by the steps that follow. So neither 不适用
-nor a vote without the station counts against it.
+Stations with equal scores are compared by the round's tie-breaking steps in turn. A step is skipped unless every
+station in the group has a figure for it, so a station never loses because of 不适用 or a ballot that it was not in.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -22,7 +21,7 @@ from xiqiao.appraisal.rounds.rules import AtTheEdge, RoundRules, Star, Tie, TieS
 
 @dataclass(frozen=True)
 class Item:
-    """Indicator in a total. `most`: highest possible points (满分); `weight`: what they count, usually the same."""
+    """Indicator with its maximum points (`most`, 满分) and its weight in the total. The two are usually equal."""
 
     number: str
     weight: Fraction
@@ -31,31 +30,26 @@ class Item:
 
 @dataclass(frozen=True)
 class StationStanding:
-    """Input for the score of a station.
-
-    `marks`: points by judge and indicator, from complete sheets, with the marks that are the same for all judges.
-    `inapplicable`: indicators that were declared 不适用 for the station. `bonus`, `malus`: points before their caps.
-    """
+    """Input for the score of a station. Bonus and malus are not capped yet."""
 
     station: str
+    #: Points by judge and indicator number, including the marks shared by all judges.
     marks: Mapping[str, Mapping[str, Fraction]]
     inapplicable: frozenset[str] = frozenset()
     bonus: Fraction = Fraction(0)
     malus: Fraction = Fraction(0)
 
 
-Standing = StationStanding  # the name by which programs of others import it
+Standing = StationStanding  # public alias, imported by external scripts
 
 
 @dataclass(frozen=True)
 class Score:
-    """Score of a station. `totals`: by judge. `dropped`: judges with the lowest and highest totals.
-
-    `mean` is exact; `published` is rounded, and None if there are too few judges (评委不足).
-    """
+    """Score of a station. Mean and published score are None if there are too few judges (评委不足)."""
 
     station: str
     totals: Mapping[str, Fraction]
+    #: Judges whose totals were dropped as the lowest or highest.
     dropped: tuple[str, ...] = ()
     mean: Fraction | None = None
     bonus: Fraction = Fraction(0)
@@ -64,7 +58,7 @@ class Score:
 
 
 def half_up(value: Fraction, places: int = 2) -> Decimal:
-    """Round half up (四舍五入): 89.995 is 90.00, and -0.005 is -0.01, away from zero as by hand."""
+    """Round half away from zero (四舍五入): 89.995 becomes 90.00, and -0.005 becomes -0.01."""
     digits, remainder = divmod(abs(value.numerator) * 10**places, value.denominator)
     if 2 * remainder >= value.denominator:
         digits += 1
@@ -76,9 +70,9 @@ def rounded_text(value: Fraction) -> str:
 
 
 def total_of(items: Sequence[Item], marks: Mapping[str, Fraction], inapplicable: frozenset[str]) -> Fraction:
-    """Return a judge's total of these indicators: Σ w·s/m. Weights of inapplicable ones are spread over the others.
+    """Return a judge's weighted total. The weights of inapplicable indicators are spread over the others.
 
-    Raises KeyError for an indicator without a mark: an unfinished sheet has no total.
+    Raises KeyError if an indicator has no mark.
     """
     applying = [item for item in items if item.number not in inapplicable]
     total_weight = sum((item.weight for item in items), Fraction(0))
@@ -124,16 +118,16 @@ def clamp(points: Fraction, cap: Decimal) -> Fraction:
     return min(max(points, Fraction(0)), Fraction(cap))
 
 
-#: Votes by station, of the stations that were voted on together.
+#: Votes by station key, for a group of stations that were voted on together.
 Ballot = Mapping[str, int]
-#: Figures by station, one for each tie-breaking step; None: the step has no figure for the station.
+#: Figures by station, one for each tie-breaking step. None means that the step has no figure for the station.
 Figures = Mapping[str, Sequence[Decimal | None]]
 
 
 class Compared(NamedTuple):
-    """Figure of a station in one tie-breaking step. `step`: counted from 1; a run-off is the same step again.
+    """Figure of a station in a tie-breaking step, or None if the step was skipped.
 
-    `figure` None: one of the equal stations had none, so the step was passed over.
+    Steps are counted from 1. A run-off ballot repeats the number of its step.
     """
 
     step: int
@@ -142,28 +136,26 @@ class Compared(NamedTuple):
 
 @dataclass(frozen=True)
 class StationPlace:
-    """Place of a station.
-
-    `decided_by`: tie-breaking step that decided; None if the station had no equals, or still has some (`is_joint`).
-    """
+    """Place of a station."""
 
     station: str
     place: int
     score: Decimal
     compared: tuple[Compared, ...] = ()
+    #: The step that broke the tie; None if there was no tie, or if it remains.
     decided_by: Tie | None = None
     is_joint: bool = False
 
 
-Place = StationPlace  # the name by which programs of others import it
+Place = StationPlace  # public alias, imported by external scripts
 
 
 def places_of(
     scores: Iterable[Score], figures: Figures, ballots: Sequence[Ballot], rules: RoundRules
 ) -> list[StationPlace]:
-    """Rank the stations that have a score, the best first; equal ones share a place: 1, 2, 2, 4.
+    """Rank the stations that have a score, the best first. Tied stations share a place: 1, 2, 2, 4.
 
-    `ballots`: in the order in which they were held.
+    The ballots must be in the order in which they were held.
     """
     published = {score.station: score.published for score in scores if score.published is not None}
     placed: list[StationPlace] = []
@@ -207,15 +199,15 @@ def _break_ties(group: _Group, figures: Figures, *, ballots: Sequence[Ballot], t
 
 
 def _split_by_votes(group: _Group, ballots: Sequence[Ballot], tie: Tie, *, step: int) -> list[_Group]:
-    """Split the group by the last ballot on all its stations, then each part by later ballots.
+    """Split the group by the last ballot that covers all its stations, then each part by later ballots.
 
-    So a ballot that is held again replaces the earlier one and its run-offs.
+    A repeated ballot therefore replaces the earlier one and its run-offs.
     """
-    common = [index for index, ballot in enumerate(ballots) if ballot.keys() >= set(group.stations)]
-    if len(group.stations) == 1 or not common:
+    covering_indexes = [index for index, ballot in enumerate(ballots) if ballot.keys() >= set(group.stations)]
+    if len(group.stations) == 1 or not covering_indexes:
         return [group]
-    last_ballot = ballots[common[-1]]
-    later_ballots = ballots[common[-1] + 1 :]
+    last_ballot = ballots[covering_indexes[-1]]
+    later_ballots = ballots[covering_indexes[-1] + 1 :]
     votes = {station: Decimal(last_ballot[station]) for station in group.stations}
     parts: list[_Group] = []
     for part in _split_by_figures(group, votes, tie, step=step):
@@ -255,27 +247,25 @@ def _tie_figure(tie: Tie, items: Sequence[Item], *, standing: StationStanding, s
 class Missed(Enum):
     """Reason why a station lacks a star whose threshold it reached."""
 
-    #: Stations before it take all places of the quota.
+    #: Better stations filled the quota.
     QUOTA = "quota"
     #: The quota has a place left, but the cap of all stars is reached.
     CAP = "cap"
-    #: It ties for the last place, and 并列的都不入围.
+    #: The station ties for the last place, and the rules exclude all tied stations (并列的都不入围).
     TIED = "tied"
 
 
 @dataclass(frozen=True)
 class Starred:
-    """Computed star of a station. `level`: 0 for none. `next_level`, `gap`: next star, and points that it lacks.
-
-    `highest`: more than `level` if equal stations compete for the last places. The review meeting decides which of them
-    gets more.
-    `missed`: reasons why it lacks stars above `highest` whose threshold it reached.
-    """
+    """Computed star of a station; level 0 means no star."""
 
     level: int = 0
+    #: The best level that the review meeting may award. It exceeds `level` if the station ties at the end of a quota.
     highest: int = 0
     next_level: int | None = None
+    #: Points that the station lacks for `next_level`.
     gap: Decimal | None = None
+    #: Reasons by level, for higher stars whose threshold the station reached.
     missed: Mapping[int, Missed] = field(default_factory=dict)
 
     @property
@@ -284,10 +274,10 @@ class Starred:
 
 
 def stars_of(places: Sequence[StationPlace], rules: RoundRules) -> dict[str, Starred]:
-    """Return the computed star by station. Stations with a veto have no place, and take none from the others.
+    """Return the computed star by station. The places must be sorted with the best first.
 
-    `places`: the best first. If stations share a place at the edge of a quota, the review meeting decides which of them
-    get the higher star. The stars of all others do not depend on it.
+    Stations that share a place at the end of a quota all get the lower star, and the review meeting decides which of
+    them get the higher one.
     """
     levels, missed = _give_stars(places, rules)
     starred: dict[str, Starred] = {}
@@ -307,26 +297,26 @@ def stars_of(places: Sequence[StationPlace], rules: RoundRules) -> dict[str, Sta
 def _give_stars(
     places: Sequence[StationPlace], rules: RoundRules
 ) -> tuple[dict[str, int], dict[str, dict[int, Missed]]]:
-    """Return the star by station, and by station the reason for each star that it missed.
+    """Return the star levels and the reasons for missed stars, both by station.
 
-    The highest star is given first: to the stations that reach its threshold, within its quota and the cap of all
-    stars. `at_the_edge` decides between equal scores at the end of a quota. Unused places go to the next star.
+    Stars are awarded from the highest down, to stations that reach the threshold, within the star's quota and the
+    overall cap. Unused places pass to the next star if the rules say so.
     """
     levels: dict[str, int] = {}
     missed: dict[str, dict[int, Missed]] = {place.station: {} for place in places}
-    left_over = 0
+    unused_places = 0
     remaining = rules.most
     for star in rules.stars:
-        able = [place for place in places if place.station not in levels and reaches(place.score, star, rules)]
-        quota = star.quota + left_over if rules.asks_quota and star.quota is not None else None
-        room = min((bound for bound in (quota, remaining) if bound is not None), default=len(able))
-        winners = fill(able, room=room, remaining=remaining, at_the_edge=rules.at_the_edge)
+        eligible = [place for place in places if place.station not in levels and reaches(place.score, star, rules)]
+        quota = star.quota + unused_places if rules.asks_quota and star.quota is not None else None
+        room = min((bound for bound in (quota, remaining) if bound is not None), default=len(eligible))
+        winners = fill(eligible, room=room, remaining=remaining, at_the_edge=rules.at_the_edge)
         levels |= {place.station: star.level for place in winners}
-        for place in able:
+        for place in eligible:
             if place.station not in levels:
-                reason = _why_missed(place, able, room=room, quota=quota, at_the_edge=rules.at_the_edge)
+                reason = _why_missed(place, eligible, room=room, quota=quota, at_the_edge=rules.at_the_edge)
                 missed[place.station][star.level] = reason
-        left_over = max(0, quota - len(winners)) if quota is not None and rules.flows_down else 0
+        unused_places = max(0, quota - len(winners)) if quota is not None and rules.flows_down else 0
         remaining = None if remaining is None else max(0, remaining - len(winners))
     return levels, missed
 
@@ -338,32 +328,32 @@ def reaches(score: Decimal, star: Star, rules: RoundRules) -> bool:
 def fill(
     able: Sequence[StationPlace], room: int, remaining: int | None, at_the_edge: AtTheEdge
 ) -> Sequence[StationPlace]:
-    """Return the stations that get one of `room` places. `able`: those that reached the star, the best first.
+    """Return the eligible stations (`able`, the best first) that get one of `room` places.
 
-    `remaining`: places left under the cap of all stars. If 并列的都入围 would exceed it, the order of `able` decides.
+    `remaining` is the number of places left under the overall cap. If admitting all tied stations (并列的都入围) would
+    exceed it, the order of `able` decides.
     """
     inside = able[:room]
     outside = able[room:]
     if not inside or not outside:
         return inside
-    as_good = [place for place in able if place.score >= inside[-1].score]
-    if at_the_edge is AtTheEdge.ALL_IN and (remaining is None or len(as_good) <= remaining):
-        return as_good
+    inside_with_ties = [place for place in able if place.score >= inside[-1].score]
+    if at_the_edge is AtTheEdge.ALL_IN and (remaining is None or len(inside_with_ties) <= remaining):
+        return inside_with_ties
     if at_the_edge is AtTheEdge.ALL_OUT:
         return [place for place in inside if place.score > outside[0].score]
     return inside
 
 
 def _why_missed(
-    place: StationPlace, able: Sequence[StationPlace], *, room: int, quota: int | None, at_the_edge: AtTheEdge
+    place: StationPlace, eligible: Sequence[StationPlace], *, room: int, quota: int | None, at_the_edge: AtTheEdge
 ) -> Missed:
-    """Return the reason why a station that reached the star lacks it.
+    """Return why an eligible station did not get the star.
 
-    `able`: the stations that reached it, more than there is `room` for. `quota`: more than `room` if the cap of all
-    stars is narrower.
+    There are more eligible stations than `room`. The quota exceeds `room` if the overall cap is the tighter limit.
     """
-    is_edge_tied = room > 0 and able[room - 1].score == able[room].score
-    is_tied = is_edge_tied and place.score == able[room].score
+    is_edge_tied = room > 0 and eligible[room - 1].score == eligible[room].score
+    is_tied = is_edge_tied and place.score == eligible[room].score
     if is_tied and at_the_edge is AtTheEdge.ALL_OUT:
         return Missed.TIED
     if quota is None or quota > room or (is_tied and at_the_edge is AtTheEdge.ALL_IN):
@@ -372,7 +362,7 @@ def _why_missed(
 
 
 def _next_star(score: Decimal, rules: RoundRules) -> tuple[int | None, Decimal | None]:
-    """Return the next star and the points that the score lacks; None for both if there is none."""
+    """Return the next higher star and the points missing for it; (None, None) if there is no such star."""
     gaps = [
         (star.threshold - score, star.level)
         for star in rules.stars

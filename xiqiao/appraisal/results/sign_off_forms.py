@@ -1,4 +1,4 @@
-"""Forms of the review meeting. Signatures and stars belong to the results that their page showed."""
+"""Forms of the review meeting, which refuse to sign or decide anything other than what their page showed."""
 
 from collections.abc import Callable
 from typing import Any
@@ -16,19 +16,19 @@ from xiqiao.core.forms import Form
 
 
 class SealedForm(Form):
-    """Form that is refused if results, stars or signatures changed since its page was drawn (`seal`)."""
+    """Form that is refused if results, stars or signatures changed after its page was rendered."""
 
     seal = StringField(widget=HiddenInput())
 
     def refuse_changed(self, round_: Round) -> None:
-        """Raise RuleBroken after a change. The form then takes the new state, which its page shows now."""
-        drawn_from = self.seal.data
+        """Raise RuleBroken if the seal is stale, and renew it: the refused page shows the current state."""
+        posted_seal = self.seal.data
         self.seal.data = form_seal(round_)
-        if drawn_from != self.seal.data:
+        if posted_seal != self.seal.data:
             raise RuleBroken("这一页打开以后，结果、星级或者会签又有变动。请核对现在的内容，再登记。")
 
     def accepts_unchanged(self, round_: Round, action: Callable[[], Any]) -> bool:
-        """Run the action as `accepts` does, unless something changed."""
+        """Like `accepts`, but refuse a stale seal first."""
 
         def act_if_unchanged() -> Any:
             self.refuse_changed(round_)
@@ -45,14 +45,14 @@ class SignOffForm(SealedForm):
 
 
 class SignForm(SignOffForm):
-    """Form to sign the list of stars. The action asks for the minute of a meeting if one is needed."""
+    """Form to sign the list of stars. The minute is optional here; `sign_list` requires it where it is needed."""
 
     minute = text_field("会议纪要编号", 60)
     met_on = DayField("日期", [not_blank("请填写日期。")], is_past=True)
 
 
 def votes_form(group: TiedGroup, minute: str = "", *, formdata: Any = None) -> Form:
-    """Return the form for the votes of a tie, filled from its last ballot or the posted values (`formdata`)."""
+    """Build the form for the votes on a tie, filled from the posted data or else from the last ballot."""
     fields = {
         f"votes-{station.id}": number_field(
             f"{station.name}的得票", least=0, most=999, if_empty="请填写得票，没有得票填 0。"
@@ -62,7 +62,7 @@ def votes_form(group: TiedGroup, minute: str = "", *, formdata: Any = None) -> F
     last_ballot = {"minute": minute, **{f"votes-{station_id}": count for station_id, count in group.votes.items()}}
     form: Form = type("VotesForm", (Form,), {**fields, "minute": minute_field()})(formdata, data=last_ballot)
     group_id = "-".join(str(station.id) for station in group.stations)
-    for field in form:  # a station may stand in several forms of the page
+    for field in form:  # ids must be unique, and a station may appear in several forms of the page
         field.id = f"{field.short_name}-of-{group_id}"
         field.label.field_id = field.id
     return form

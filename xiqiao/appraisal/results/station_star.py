@@ -1,7 +1,7 @@
-"""星级由来 of one station: marks, reasons and objections at each indicator.
+"""星级由来 of one station: marks, reasons and objections for each indicator.
 
-Means leave out the dropped judges, so that they add up to the score. With fewer than `LEAST_JUDGES` judges there is no
-mean, since it would reveal single marks. Reasons are sorted by their text, not by judge.
+Means leave out the dropped judges, so that they add up to the score. With fewer than `LEAST_JUDGES` judges no mean is
+shown, since it would reveal individual marks. For the same reason, the judges' remarks are sorted by text.
 """
 
 import json
@@ -19,12 +19,12 @@ from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.explanation import next_star_text, steps_of_stations
 from xiqiao.appraisal.results.ledger import lines_of_ledger
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result, ResultSet
-from xiqiao.appraisal.results.objections import was_looked_at_again
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import latest_publication, unpublished_stars
 from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.results.review import decisions_about, decisions_of
 from xiqiao.appraisal.results.scoring import half_up
+from xiqiao.appraisal.results.second_looks import was_looked_at_again
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import LEAST_JUDGES
@@ -35,7 +35,7 @@ from xiqiao.core.db import db, grouped_rows
 
 @dataclass(frozen=True)
 class StationMarks:
-    """Points at one station by number of the indicator. `shared`: for all judges; `sheets`: by letter of the judge."""
+    """Points at one station by indicator number: those shared by all judges, and those of each judge's letter."""
 
     shared: Mapping[str, str]
     sheets: Mapping[str, Mapping[str, str]]
@@ -52,7 +52,7 @@ class StationMarks:
 
 def marks_of(results: ResultSet, station_id: int) -> StationMarks:
     """Read the marks of a station from the ledger of the results."""
-    # Most lines are of other stations, and parsing JSON takes long. The ledger is written without spaces (`_line`).
+    # Parsing the whole ledger is slow, so lines are filtered as text first. Its JSON has no spaces.
     needle = f'"station":"{station_id}"'
     lines = [json.loads(line) for line in lines_of_ledger(results.ledger) if needle in line]
     return StationMarks(
@@ -63,15 +63,14 @@ def marks_of(results: ResultSet, station_id: int) -> StationMarks:
 
 @dataclass(frozen=True)
 class IndicatorLine:
-    """Line of one indicator. `marks`: points by letter of the judge.
-
-    `old_mean`: mean before an upheld objection, if it changed or judges looked again.
-    """
+    """Row of one indicator on the page."""
 
     indicator: Indicator
     mean: Decimal | None
     reasons: Sequence[str]
+    #: Points by the judge's letter.
     marks: Mapping[str, str]
+    #: The mean before an upheld objection, if it changed or judges reviewed their marks.
     old_mean: Decimal | None = None
     objections: Sequence[Objection] = field(default_factory=list)
 
@@ -81,32 +80,33 @@ class IndicatorLine:
 
 
 def readable_results(round_: Round, station: Station) -> ResultSet | None:
-    """Return the results that people of the station may read.
+    """Return the results that the station's own people may read.
 
-    If the decided star differs from the published one, they read the published results until an amendment appears.
+    If the decided star differs from the published one, they see the published results until an amendment is out.
     """
-    if station.id not in {difference.station.id for difference in unpublished_stars(round_)}:
+    if station.id not in {unpublished.station.id for unpublished in unpublished_stars(round_)}:
         return valid_set(round_)
-    derivation = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
-    return db.session.get(ResultSet, derivation.set_id) if derivation else valid_set(round_)
+    publication = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
+    return db.session.get(ResultSet, publication.set_id) if publication else valid_set(round_)
 
 
 def public_stars(round_: Round) -> dict[int, int]:
     """Return the published star of each station id."""
     stars = {station_id: decision.decided_star for station_id, decision in decisions_of(round_.id).items()}
-    return stars | {difference.station.id: difference.published_star for difference in unpublished_stars(round_)}
+    return stars | {unpublished.station.id: unpublished.published_star for unpublished in unpublished_stars(round_)}
 
 
 def departure_reason(station: Station, star: int | None) -> str:
-    """Return the reason of the review meeting for a star other than the computed one; "" if it is the computed one."""
+    """Return the review meeting's reason for departing from the computed star; "" if it did not."""
     decision = next((decision for decision in decisions_about(station.id) if decision.decided_star == star), None)
     return decision.reason if decision and decision.decided_star != decision.computed_star else ""
 
 
 def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> Mapping[int, Sequence[str]]:
-    """Return the reasons on the sheets of these judges that the results are based on, by indicator id.
+    """Return the reasons that these judges had given when the results were computed, by indicator id.
 
-    If some judges took points off, remarks beside full marks are left out: they would read as reasons for that.
+    If any judge deducted points, remarks beside full marks are omitted, since they would look like reasons for the
+    deduction.
     """
     if len(letters) < LEAST_JUDGES:
         return {}
@@ -131,18 +131,17 @@ def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> M
 
 @dataclass(frozen=True)
 class ExplainedStar:
-    """Contents of the page about a station's star.
-
-    `departure`: reason of the review meeting for another star than the computed one. `gap`: points to the next star, in
-    words. `steps`: steps of the computation; `published_steps`: the same as they were published.
-    """
+    """Contents of the page about a station's star."""
 
     star: int | None
+    #: The review meeting's reason for departing from the computed star.
     departure: str
     results: ResultSet | None
     result: Result | None = None
+    #: Text on why the next higher star was missed.
     gap: str = ""
     lines: Sequence[IndicatorLine] = ()
+    #: The computation is given either as template values or as the HTML that was published.
     steps: SimpleNamespace | None = None
     published_steps: Markup | None = None
 
@@ -153,7 +152,7 @@ class ExplainedStar:
 
 
 def explained_star(station: Station, objections: Sequence[Objection], *, may_read_all: bool) -> ExplainedStar:
-    """Explain the star of a station to its own people, or to those who read all results."""
+    """Explain the star of a station. Names and marks of judges are included only with `may_read_all`."""
     round_ = station.round
     star = public_stars(round_).get(station.id)
     results = valid_set(round_) if may_read_all else readable_results(round_, station)
@@ -161,12 +160,12 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
     departure = departure_reason(station, star)
     if results is None or result is None:
         return ExplainedStar(star=star, departure=departure, results=results)
-    derivation = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
+    publication = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
     steps = None
     published_steps = None
-    if derivation and derivation.set_id == results.id and not may_read_all:
-        published_steps = read_stored(derivation.file)
-    elif derivation or may_read_all:
+    if publication and publication.set_id == results.id and not may_read_all:
+        published_steps = read_stored(publication.file)
+    elif publication or may_read_all:
         names = {judge.letter: judge.name for judge in round_for(round_.id).judges if judge.letter and may_read_all}
         steps = steps_of_stations(round_, results.id, station.id, names=names).get(station.id)
     return ExplainedStar(
@@ -209,24 +208,24 @@ def star_lines(
 
 
 def _old_mean(line: IndicatorLine, results: ResultSet, station_id: int) -> Decimal | None:
-    """Return the mean before the first upheld objection; None if it is the same and no judge looked again.
+    """Return the mean before the first upheld objection; None if it is unchanged and no judge reviewed a mark.
 
-    Only objections count that were upheld before these results were computed.
+    Objections that were upheld after these results were computed are ignored.
     """
-    upheld = {
+    upheld_at = {
         objection: objection.recount_since
         for objection in line.objections
         if objection.recount_since and objection.recount_since < results.made_at
     }
-    if not upheld:
+    if not upheld_at:
         return None
-    query = select(ResultSet).where(ResultSet.round_id == results.round_id, ResultSet.made_at < min(upheld.values()))
+    query = select(ResultSet).where(ResultSet.round_id == results.round_id, ResultSet.made_at < min(upheld_at.values()))
     old_results = db.session.scalars(query.order_by(ResultSet.number.desc()).limit(1)).first()
     if old_results is None:
         return None
     old_result = next(iter(results_of(old_results.id, station_id)), None)
     dropped_judges = old_result.derivation["dropped"] if old_result else []
     old_mean = marks_of(old_results, station_id).means(dropped_judges).get(line.indicator.number)
-    if old_mean == line.mean and not any(was_looked_at_again(objection, results) for objection in upheld):
+    if old_mean == line.mean and not any(was_looked_at_again(objection, results) for objection in upheld_at):
         return None
     return old_mean

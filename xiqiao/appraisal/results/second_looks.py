@@ -1,0 +1,90 @@
+"""请评委重看: after an upheld objection, each judge gets the sheet back once, to review the disputed indicator."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import datetime
+
+from sqlalchemy import ColumnElement, and_, select
+from sqlalchemy.orm import aliased
+
+from xiqiao.appraisal.models import Judge, Station
+from xiqiao.appraisal.results.models import Objection, ResultSet
+from xiqiao.appraisal.sheets.models import ScoreSheet, SecondLook
+from xiqiao.appraisal.sheets.queries import is_for_judges, is_to_score, shared_marks, whole_sheets
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text import shortened
+
+#: Length of `ScoreSheet.why_again`.
+LONGEST_RETURN_REASON = 200
+
+
+def is_for_second_look(objection: Objection) -> bool:
+    """Return whether judges have to review the disputed mark. Shared marks are corrected by the office instead."""
+    indicator = objection.marked_indicator
+    if indicator is None or objection.recount_since is None or not objection.round.switches.corrects:
+        return False
+    return is_for_judges(indicator, shared_marks(objection.station_id))
+
+
+def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
+    """Return the sheets that have not yet been sent back to their judges for this objection."""
+    if not is_for_second_look(objection):
+        return []
+    returned_sheet = aliased(ScoreSheet)
+    has_same_judge = and_(
+        returned_sheet.station_id == ScoreSheet.station_id, returned_sheet.judge_id == ScoreSheet.judge_id
+    )
+    second_looks = select(returned_sheet.id).join(SecondLook, SecondLook.sheet_id == returned_sheet.id)
+    was_asked = second_looks.where(has_same_judge, _follows_from(objection)).exists()
+    query = whole_sheets().join(ScoreSheet.station).join(Station.round).join(ScoreSheet.judge)
+    query = query.where(
+        ScoreSheet.station_id == objection.station_id,
+        ScoreSheet.is_effective,
+        Judge.left_at.is_(None),
+        is_to_score(),
+        ~was_asked,
+    )
+    return db.session.scalars(query.order_by(ScoreSheet.judge_id)).all()
+
+
+def _follows_from(objection: Objection) -> ColumnElement[bool]:
+    """Build the SQL condition that a SecondLook follows from this objection."""
+    return and_(SecondLook.indicator_id == objection.indicator_id, SecondLook.at >= objection.recount_since)
+
+
+def returned_sheets(objection: Objection) -> Sequence[ScoreSheet]:
+    """Return all sheets that were returned for this objection, including those that were replaced later."""
+    query = whole_sheets().join(SecondLook, SecondLook.sheet_id == ScoreSheet.id)
+    return db.session.scalars(
+        query.where(ScoreSheet.station_id == objection.station_id, _follows_from(objection))
+    ).all()
+
+
+def was_looked_at_again(objection: Objection, results: ResultSet) -> bool:
+    """Return whether a judge resubmitted a returned sheet before these results were computed."""
+    return any(sheet.submitted_at and sheet.submitted_at < results.made_at for sheet in returned_sheets(objection))
+
+
+def return_sheets(objection: Objection, *, by: Person, at: datetime) -> None:
+    """Send the sheets back to their judges, skipping any that `reopen_sheet` refuses.
+
+    It refuses sheets that this person filled in or typed, and sheets that are already open. Those stay in
+    `sheets_to_return`, and the page of the objection offers to return them later.
+    """
+    if objection.indicator is None:
+        return
+    reason = shortened(f"异议成立，请重看“{objection.indicator.name}”：{objection.reply}", LONGEST_RETURN_REASON)
+    for sheet in sheets_to_return(objection):
+        with suppress(RuleBroken):
+            reopen_sheet(sheet, reason, only=objection.indicator, by=by, at=at)
+
+
+def withdraw_returns(objection: Objection, *, by: Person, at: datetime) -> None:
+    """Undo the return of sheets that have not been resubmitted, skipping any that `withdraw_reopening` refuses."""
+    for sheet in returned_sheets(objection):
+        if sheet.is_draft and sheet.is_effective:
+            with suppress(RuleBroken):
+                withdraw_reopening(sheet, "异议的答复更正了", by=by, at=at)
