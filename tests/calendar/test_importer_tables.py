@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from tests.imports.books import book, on_disk
 from tests.imports.test_cells import anything, attempt
-from xiqiao.calendar.importer import EventsImporter, meetings_apart
+from xiqiao.calendar.importer import EventsImporter, meetings_apart, read_state
 from xiqiao.calendar.plan_times import times_of
 from xiqiao.core.clock import local
 from xiqiao.imports.cells import paragraphs
@@ -267,3 +267,9 @@ def test_an_end_may_come_with_its_day():
 )
 def test_several_things_in_one_cell_are_as_many_events(cell, titles):
     assert [*meetings_apart(cell)] == titles
+
+
+def test_a_state_that_denies_a_cancellation_is_none():
+    cancelled = ["已取消", "取消", "因场地不可用取消"]
+    others = ["未取消", "不取消", "没有取消", "暂不予取消", "已完成", None]
+    assert [cell for cell in cancelled + others if read_state(cell)] == cancelled
