@@ -26,7 +26,8 @@ def single(title, day, last=None, unit="东一", place="祠堂", layer=Layer.TOW
 
 
 def series(day, count=300, title="每月主题党日", place="各党群服务站"):
-    return AgendaLine(day, at(day), title, THEME, 9, None, count, series_id=5, ends_at=at(day, "16:30"), place=place)
+    line = AgendaLine(day, at(day), title, THEME, 9, None, count, series_id=5, ends_at=at(day, "16:30"), place=place)
+    return replace(line, units=f" {count} 个单位")
 
 
 def bars(week):
@@ -114,6 +115,11 @@ def test_what_lasts_into_another_month_or_year_has_one_field():
         "春节慰问": [(2, "18–4"), *empty(10)],
         "迎新": [*empty(11), (1, "30–")],
     }
+
+
+def test_a_row_names_its_units_however_many_events_they_hold():
+    [(_, facts, _)] = rows_of([replace(series(MONDAY, count=3), units="东一、东二")])
+    assert facts[0] == "东一、东二"
 
 
 def test_an_open_day_is_no_bar_and_no_span():

@@ -32,7 +32,8 @@ class EventsOnDayOff:
 
     @property
     def units_text(self) -> str:
-        return self.first.unit.short_name if len(self.events) == 1 else f"{len(self.events)} 个单位"
+        unit_count = len({event.unit_id for event in self.events})
+        return self.first.unit.short_name if unit_count == 1 else f"{unit_count} 个单位"
 
 
 def events_on_days_off(year: int, viewer: Viewer) -> list[EventsOnDayOff]:

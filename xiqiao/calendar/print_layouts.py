@@ -191,7 +191,7 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
     if is_shared:
         facts = ["单次活动，时间和地点见各月"]
     else:
-        units = largest.event.unit.short_name if largest.event else f"{largest.count} 个单位"
+        units = largest.event.unit.short_name if largest.event else largest.units.strip()
         facts = [units, _hours(largest), largest.place_label]
     is_provisional = any(line.is_provisional and not line.has_open_day for line in agenda)
     if is_provisional:
