@@ -3,13 +3,18 @@
 from datetime import timedelta
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import drawn_up, loaded, published, week_without_holiday
+from tests.calendar.conftest import drawn_up, events_of, loaded, published, week_without_holiday
 from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.lectures import ask_lecturer
 from xiqiao.calendar.models import EventState, Layer
+from xiqiao.calendar.recurrence import Repeat, RepeatRule
+from xiqiao.calendar.series import new_series
+from xiqiao.calendar.series_actions import plan_series
+from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import now, today
 from xiqiao.members.models import Standing
+from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Lecturer
 
 NEW, DAY = "/calendar/lectures/new", week_without_holiday(20)
@@ -95,6 +100,29 @@ def test_a_lecturer_accepts_the_hour_that_the_page_showed_or_is_asked_again(visi
     for answer in ("acceptance", "refusal"):
         assert "活动改到了" in hebo.submit(old, lecture_path(event, answer), reason="有事", status=409)
     hebo.fill_in(event, lecture_path(event, "acceptance"))
+
+
+def test_asking_a_lecturer_keeps_a_branch_within_the_days_that_its_village_gave(visitor, in_db):
+    with in_db:
+        series = new_series(
+            drawn_up("樵东村", DAY),
+            RepeatRule(Repeat.WEEKLY, weekday=DAY.weekday()),
+            shift=Shift.KEEP,
+            since=DAY,
+            until=DAY,
+            starts_minute=900,
+            ends_minute=960,
+            units=[one(Unit, short_name="东一")],
+            window_days=2,
+            is_published=False,
+        )
+        [draft] = events_of(plan_series(series, by=None, at=now(), today=today()))
+        path, too_late = f"/calendar/lectures/{draft.id}/edit", draft.day + timedelta(days=7)
+    feng = visitor("feng")
+    page = feng.open(path)
+    topic = next(option["value"] for option in page.document.all("option") if option["value"].endswith(":读懂党章"))
+    answers = {"topic": topic, "day": str(too_late), "place_words": "祠堂", "is_off": "y"}
+    assert "之间的日子" in feng.submit(page, path, **answers, status=422)
 
 
 def test_declined_whoever_asked_is_told_and_asks_somebody_else_with_the_same_words(visitor):

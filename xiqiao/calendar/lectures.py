@@ -13,7 +13,7 @@ from xiqiao.accounts.models import HERE
 from xiqiao.audit.record import record
 from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.date_format import clock_words, span_words
-from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event
+from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event, refuse_outside
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Event, EventState, Theme
 from xiqiao.calendar.viewers import Viewer, viewer_of
@@ -39,6 +39,7 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     elif event.state is not EventState.DRAFT:
         raise RuleBroken("讲师已经答应了，改时间请用“改期”，换讲师请用“修改”。")
     else:
+        refuse_outside(event, plan.starts_at)
         edit_event(event, plan, reason="", drawn_from=drawn_from, by=by, at=at)
     event.asked_at = at
     event.reason = ""
