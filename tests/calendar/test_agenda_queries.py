@@ -216,12 +216,12 @@ def test_what_branches_plan_for_themselves_is_gathered_under_its_theme_where_it_
     question = criteria(person("zhou"), Scope.TOWN)
     assert titles(lines(question)) == [("义诊", 1), ("清塘", 2)]
     line = lines(question)[1]
-    alike = db.session.scalars(events_of_line(question, DAY, series_id=line.series_id, like=line.like))
+    alike = db.session.scalars(events_of_line(question, DAY, series_id=line.series_id, like=line.title_event_id))
     assert [event.unit.short_name for event in alike.unique()] == ["东一", "东二"]
     publish("东二", DAY, title="读书", starts="9:00", ends="10:00")
     repeat("樵西村", since=DAY, on=DAY - timedelta(days=2), until=DAY, rhythm=daily(DAY), title="村里每月一次")
     (line,) = lines(question)
-    assert (line.title, line.count, line.series_id, line.like) == ("主题党日", 5, None, None)
+    assert (line.title, line.count, line.series_id, line.title_event_id) == ("主题党日", 5, None, None)
     assert line.starts_at == at(DAY, "9:00")
     query = db.session.scalars(
         events_of_line(criteria(person("zhou"), Scope.TOWN, theme_id=line.theme.id), DAY, series_id=None)

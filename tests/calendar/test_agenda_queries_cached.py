@@ -12,7 +12,7 @@ from tests.cast import account, one
 from tests.turns import turn
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
-from xiqiao.calendar.agenda_queries import GATHERED, AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_queries import GATHERED_LAYERS, AgendaCriteria, Scope, lines
 from xiqiao.calendar.models import OUTREACH, Audience, Event, EventState, Kind, event_to_kind
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.viewers import viewer_of
@@ -142,7 +142,9 @@ def differing():
         db.session.rollback()
         with reading(only=only):
             people = {login: viewer(login) for login in PEOPLE}
-            results[only] = {(login, scope): told(people[login], scope) for login in PEOPLE for scope in GATHERED}
+            results[only] = {
+                (login, scope): told(people[login], scope) for login in PEOPLE for scope in GATHERED_LAYERS
+            }
             db.session.rollback()
     return [key for key, said in results[True].items() if said != results[False][key]]
 

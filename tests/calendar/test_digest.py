@@ -14,7 +14,7 @@ from tests.jobs.channels import stand_in
 from xiqiao.calendar import digest
 from xiqiao.calendar.digest import AT_ONCE, DIGEST, MOST_LINES, digest_text, ensure_digest
 from xiqiao.calendar.models import Audience, NoticeKind
-from xiqiao.calendar.settings import GOES_OUT
+from xiqiao.calendar.settings import CHANNEL_RULES
 from xiqiao.core.clock import SHANGHAI, at_hour, now, today
 from xiqiao.core.db import db
 from xiqiao.jobs import outbox, worker
@@ -271,9 +271,9 @@ def test_a_digest_that_would_have_to_wait_until_tomorrow_is_left_out(group, town
     assert db.session.scalar(select(func.count(Outbox.id))) == 0
 
 
-@pytest.mark.parametrize("kind", GOES_OUT)
+@pytest.mark.parametrize("kind", CHANNEL_RULES)
 def test_each_kind_can_be_kept_inside(group, town, draw_up, clock, setting, kind):
-    setting(GOES_OUT[kind], False)
+    setting(CHANNEL_RULES[kind], False)
     moment = at(soon(-1), "15:00")
     town(soon(1), title="明天的")
     fresh = plan_event(draw_up("西樵镇", soon(9), audience=["西樵镇"], title="新发布的"), at=moment)

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from xiqiao.calendar.recurrence import LAST_WEEK, Repeat, RepeatRule, last_day_of, months
+from xiqiao.calendar.recurrence import LAST_WEEK, Repeat, RepeatRule, last_day_of, months_between
 
 WEEKLY_THURSDAY = RepeatRule(Repeat.WEEKLY, weekday=3)
 FIFTH = RepeatRule(Repeat.MONTHLY_DAY, day=5)
@@ -120,4 +120,4 @@ def test_the_last_day_of_a_month_is_followed_by_another_month(day):
 
 
 def test_months_are_those_that_have_a_day_in_the_span():
-    assert list(months(date(2026, 11, 30), date(2027, 1, 1))) == [(2026, 11), (2026, 12), (2027, 1)]
+    assert list(months_between(date(2026, 11, 30), date(2027, 1, 1))) == [(2026, 11), (2026, 12), (2027, 1)]

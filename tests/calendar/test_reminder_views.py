@@ -14,7 +14,7 @@ from xiqiao.accounts.cards import issue_card
 from xiqiao.calendar import desk as desk_calendar
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Event, EventState, NoticeKind
-from xiqiao.calendar.reminders import marks_of
+from xiqiao.calendar.reminders import reminder_state
 from xiqiao.core import clock
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -92,7 +92,7 @@ def test_kinds_are_turned_off_and_on_again_by_ticks(in_db, visitor):
     assert page.document.all("input") != []
     person.post("/calendar/bell/kinds", kind=["cancelled", "changed", "nonsense"])
     with in_db:
-        assert marks_of(account("hebo").id)[1] == set(NoticeKind) - {NoticeKind.CANCELLED, NoticeKind.CHANGED}
+        assert reminder_state(account("hebo").id)[1] == set(NoticeKind) - {NoticeKind.CANCELLED, NoticeKind.CHANGED}
     assert "已关闭 4 类" in person.open("/calendar/bell")
 
 

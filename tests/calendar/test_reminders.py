@@ -13,8 +13,8 @@ from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import begin
 from xiqiao.calendar.date_format import span_words
 from xiqiao.calendar.models import Audience, Event, EventChange, NoticeKind
-from xiqiao.calendar.reminders import choose_kinds, marks_of, moves_and_cancellations, notices_for, see_all
-from xiqiao.calendar.settings import NEWS_KEPT, ON_CARD, PRESSING, REPLY_AHEAD
+from xiqiao.calendar.reminders import choose_kinds, moves_and_cancellations, notices_for, reminder_state, see_all
+from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
@@ -142,8 +142,8 @@ def test_called_off_and_moved_stand_on_top_for_some_days_then_in_their_turn(publ
     def titles(when):
         return [notice.event.title for notice in bell(moment=when)]
 
-    assert titles(moment + PRESSING - timedelta(seconds=1)) == ["先", "后"]
-    assert titles(moment + PRESSING) == ["后", "先"]
+    assert titles(moment + PRESSING_FOR - timedelta(seconds=1)) == ["先", "后"]
+    assert titles(moment + PRESSING_FOR) == ["后", "先"]
 
 
 def test_old_news_goes(publish, bell):
@@ -261,7 +261,7 @@ def test_a_page_that_was_drawn_earlier_takes_nothing_back(person):
     see_all(person("hebo").id, late)
     db.session.flush()
     see_all(person("hebo").id, late - timedelta(hours=1))
-    assert marks_of(person("hebo").id)[0] == late
+    assert reminder_state(person("hebo").id)[0] == late
 
 
 def test_each_kind_can_be_turned_off(publish, bell, person):
@@ -295,7 +295,7 @@ def test_a_member_without_an_account_hears_of_moves_and_cancellations_on_the_car
     publish("东一", soon(), title="新的")
     viewer = viewer_of_member(member("何炳坤").id)
     assert kinds(moves_and_cancellations(viewer, now())) == [NoticeKind.CANCELLED]
-    assert moves_and_cancellations(viewer, now() + ON_CARD) == []
+    assert moves_and_cancellations(viewer, now() + CHANGE_SHOWN_ON_CARD) == []
 
 
 def test_the_bell_costs_four_reads_however_much_there_is(publish, bell, person, statements):

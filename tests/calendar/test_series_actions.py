@@ -16,8 +16,8 @@ from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series, dates_ahead, preview_of
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.series_upkeep import (
-    BY_NOTICE,
-    BY_NOTICE_TWICE,
+    DUPLICATE_REASON,
+    MOVE_REASON,
     days_after_notice,
     due_series,
     extend_series,
@@ -231,7 +231,7 @@ def test_a_notice_moves_what_was_provisional_and_says_so(late_notice):
     db.session.flush()
     event = next(each for each in events_of(late_notice, "东一") if each.nominal == date(2027, 2, 5))
     assert (event.day, event.state, event.is_own_way) == (date(2027, 2, 12), EventState.MOVED, False)
-    assert event.reason == BY_NOTICE
+    assert event.reason == MOVE_REASON
     (change,) = db.session.scalars(select(EventChange).where(EventChange.event_id == event.id))
     assert "2027年2月9日" in change.sentence
     assert "→ 2027年2月12日" in change.sentence
@@ -301,4 +301,4 @@ def test_an_event_that_would_come_to_stand_beside_another_of_its_series_is_given
     realign(found, AUGUST, now())
     db.session.flush()
     (off,) = [each for each in events_of(series) if each.state is EventState.CANCELLED]
-    assert (off.nominal, off.reason) == (date(2027, 1, 7), BY_NOTICE_TWICE)
+    assert (off.nominal, off.reason) == (date(2027, 1, 7), DUPLICATE_REASON)

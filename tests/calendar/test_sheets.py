@@ -9,7 +9,8 @@ from tests.calendar.conftest import at
 from xiqiao.calendar.agenda_lines import AgendaLine, week_of
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Audience, Event, EventState, Layer, Palette, Theme
-from xiqiao.calendar.print_layouts import MOST_ROWS, Bar, month_sheet, month_size, plan_rows
+from xiqiao.calendar.month_layout import Bar, month_sheet, month_size
+from xiqiao.calendar.year_layout import MOST_ROWS, plan_rows
 from xiqiao.organisation.models import Unit
 
 THEME = Theme(id=1, name="主题党日", sign="日", palette=Palette.ROSE, position=1)

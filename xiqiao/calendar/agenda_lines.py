@@ -1,4 +1,4 @@
-"""Lines of the calendar, for one event or for many of one series or theme, and their order by days."""
+"""Lines of the calendar and their grouping by day. A line shows one event, or many of one series or theme."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -31,35 +31,34 @@ class Circle(Enum):
 
 @dataclass(frozen=True)
 class AgendaLine:
-    """Line of the calendar on one day: an event, or `count` events of one series or theme.
-
-    `event_id` is the id of the first event, and `event` is set if the line has only one. `own_event` is an event of the
-    line in which the person takes part. `place` and `ends_at` are set if all events agree in them. `units` and
-    `cancelled_units` are texts for display.
-    """
+    """Line of the calendar on one day: an event, or `count` events of one series or theme."""
 
     day: date
     starts_at: datetime
     title: str
     theme: Theme
+    #: Id of the first event.
     event_id: int
+    #: Set if the line has only one event.
     event: Event | None = None
     count: int = 1
     series_id: int | None = None
-    cancelled: int = 0
+    cancelled_count: int = 0
     is_provisional: bool = False
     has_open_day: bool = False
+    #: End and place are set if they are the same for all events.
     ends_at: datetime | None = None
     place: str = ""
+    #: An event of the line in which the viewer takes part.
     own_event: Event | None = None
     circle: Circle = Circle.ALL
+    #: Names or number of the units, for display.
     units: str = ""
     cancelled_units: str = ""
 
     @property
     def is_cancelled(self) -> bool:
-        """Return whether all events of the line are cancelled."""
-        return self.cancelled == self.count
+        return self.cancelled_count == self.count
 
     @property
     def last_day(self) -> date:
@@ -71,12 +70,12 @@ class AgendaLine:
         return self.event.place_label if self.event else self.place or "地点各自定"
 
     @property
-    def like(self) -> int | None:
-        """Return the id of an event with the title of the line, for its address; None if a series or theme names it."""
+    def title_event_id(self) -> int | None:
+        """Return the event whose title identifies the line in links; None if its series or theme does."""
         return None if self.series_id or self.title == self.theme.name else self.event_id
 
     def time_text(self, on: date | None = None) -> str:
-        """Return the time of the line under one of its days; for several events, the first start."""
+        """Return the start of the line as shown on one of its days; for several events, the earliest start."""
         if self.event is not None:
             return start_on(self.event, on or self.day)
         if self.has_open_day:
@@ -84,7 +83,7 @@ class AgendaLine:
         return mark_provisional(clock_words(self.starts_at), self.is_provisional)
 
     def details(self, on: date) -> str:
-        """Return the words below the title of a line under one of its days: 14:30　东一　祠堂."""
+        """Return the text below the title, as shown on one of the line's days: 14:30　东一　祠堂."""
         weekday_text = "" if self.has_open_day or leaf_word(on) == weekday(on) else f"{weekday(on)} "
         unit = self.event.unit.short_name if self.event else ""
         unit_text = "" if self.place_label.startswith(unit) else unit
@@ -102,7 +101,7 @@ class AgendaLine:
     @property
     def units_text(self) -> str:
         """Return the units in words: 302 个单位，其中樵东村的 8 个单位已取消."""
-        exception = f"，其中{self.cancelled_units}已取消" if self.cancelled and not self.is_cancelled else ""
+        exception = f"，其中{self.cancelled_units}已取消" if self.cancelled_count and not self.is_cancelled else ""
         return f"{self.units}{exception}".strip()
 
 
@@ -112,12 +111,12 @@ def week_of(day: date) -> tuple[date, ...]:
 
 
 def by_first_day(lines: Iterable[AgendaLine], since: date) -> list[tuple[date, list[AgendaLine]]]:
-    """Group the lines of a list: each once, under its first day from `since` on."""
+    """Group lines by their first day. Lines that began before `since` are listed under `since`."""
     return sorted(grouped_rows((max(line.day, since), line) for line in lines).items())
 
 
 def by_day(lines: Iterable[AgendaLine], since: date, until: date) -> dict[date, list[AgendaLine]]:
-    """Return the lines under each of their days."""
+    """Group lines by day. A line of several days is listed under each of them."""
     days: dict[date, list[AgendaLine]] = defaultdict(list)
     for line in lines:
         for day in days_between(max(line.day, since), min(line.last_day, until)):
@@ -129,7 +128,7 @@ def year_plan(lines: Iterable[AgendaLine], year: int) -> list[tuple[int, list[li
     """Return the entries of each month. Lines that differ only by their day are one entry."""
 
     def key(line: AgendaLine) -> tuple[object, ...]:
-        return line.title, line.theme.id, line.count, line.cancelled, line.hours_text(), line.place_label
+        return line.title, line.theme.id, line.count, line.cancelled_count, line.hours_text(), line.place_label
 
     months = grouped_rows((line.day.month, line) for line in lines if line.day.year == year)
     return [(month, list(grouped_rows((key(line), line) for line in months[month]).values())) for month in range(1, 13)]

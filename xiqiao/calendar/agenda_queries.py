@@ -1,6 +1,7 @@
-"""Queries for the lines of the calendar. Events of smaller layers are gathered: 每月5日主题党日 · 302 个支部.
+"""Queries for the lines of the calendar.
 
-The groups are the same for everybody, and are cached. A group that has an event of the person's own is marked.
+In the calendar of a village or the town, events of smaller units are gathered in one line: 每月5日主题党日 · 302
+个支部. These groups are the same for everybody and are cached; the viewer's own events are marked afterwards.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -33,15 +34,15 @@ from xiqiao.core.statements import Rows, built_once
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: Most different titles of one theme and day that have lines of their own.
-MOST_ALONE = 3
-#: Most units that a line names. Of more, it names the villages.
+#: With more different titles than this on one day, all events of a theme share one line.
+MOST_SEPARATE_TITLES = 3
+#: A line names up to this many units, or else up to this many villages.
 MOST_NAMED = 3
-#: Most units whose villages a line names. More are counted.
-MOST_IN_VILLAGES = 40
+#: With more units than this, a line only counts them.
+MOST_UNITS_BY_VILLAGE = 40
 _RELATIONS = (joinedload(Event.theme), joinedload(Event.place), joinedload(Event.unit))
 #: Columns that are the same for all events of a line.
-KEYS = ("day", "theme_id", "common_series_id", "single_event_id", "circle")
+LINE_KEYS = ("day", "theme_id", "common_series_id", "single_event_id", "circle")
 _Parent = aliased(Unit)
 
 
@@ -52,8 +53,7 @@ class Scope(Labelled):
     TOWN = "town", "全镇"
 
 
-#: Layers that are gathered in lines, by scope.
-GATHERED = {Scope.VILLAGE: (Layer.BRANCH,), Scope.TOWN: (Layer.BRANCH, Layer.VILLAGE)}
+GATHERED_LAYERS = {Scope.VILLAGE: (Layer.BRANCH,), Scope.TOWN: (Layer.BRANCH, Layer.VILLAGE)}
 
 
 def home_paths(viewer: Viewer, scope: Scope) -> frozenset[str]:
@@ -63,19 +63,18 @@ def home_paths(viewer: Viewer, scope: Scope) -> frozenset[str]:
 
 @dataclass(frozen=True)
 class AgendaCriteria:
-    """Part of the calendar that a page shows. `is_public`: only events that everybody may know.
-
-    `audience_paths`: only events for members of these units. `except_id`: id of an event that is left out.
-    """
+    """Part of the calendar that a page shows."""
 
     viewer: Viewer
     scope: Scope
     since: date
     until: date
     theme_id: int | None = None
+    #: Restricts the result to events that everybody may know about.
     is_public: bool = False
+    #: If set, restricts the result to events for members of these units, other than the event `except_id`.
     audience_paths: tuple[str, ...] = ()
-    except_id: int = 0
+    except_id: int | None = None
 
     @property
     def template(self) -> "AgendaCriteria":
@@ -84,7 +83,7 @@ class AgendaCriteria:
 
     @property
     def without_person(self) -> "AgendaCriteria":
-        """Return the criteria for everybody who looks at the same units, so that they share a cache."""
+        """Return the criteria without personal details, so that viewers of the same units share a cache entry."""
         paths = home_paths(self.viewer, self.scope)
         is_public = self.is_public or not self.viewer.keeps_all
         kept_paths = () if is_public else ("/",)
@@ -98,7 +97,7 @@ class AgendaCriteria:
 
 
 def lines(criteria: AgendaCriteria, limit: int | None = None) -> list[AgendaLine]:
-    """Return the lines of these days in the order of time, at most `limit`."""
+    """Return the lines in the order of time, at most `limit`."""
     if criteria.scope is Scope.MINE:
         events = db.session.scalars(_own_events(criteria.template, limit), criteria.viewer.parameters)
         agenda = [_line_of_event(event) for event in events]
@@ -111,7 +110,7 @@ def lines(criteria: AgendaCriteria, limit: int | None = None) -> list[AgendaLine
 @built_once
 def _own_events(criteria: AgendaCriteria, limit: int | None) -> Select[Event]:
     events = select(Event).where(matches(criteria)).options(*_RELATIONS)
-    if limit is None:  # `lines` sorts them, which is faster than reading them in the order of days
+    if limit is None:  # sorting in `lines` is faster than ORDER BY
         return events
     return events.order_by(Event.day, Event.starts_at, Event.id).limit(limit)
 
@@ -124,7 +123,7 @@ def _line_of_event(event: Event) -> AgendaLine:
         theme=event.theme,
         event_id=event.id,
         event=event,
-        cancelled=int(event.state is EventState.CANCELLED),
+        cancelled_count=int(event.state is EventState.CANCELLED),
         is_provisional=event.is_provisional,
         has_open_day=event.has_open_day,
         circle=Circle.INVITED if event.audience is Audience.INVITED else Circle.ALL,
@@ -132,7 +131,7 @@ def _line_of_event(event: Event) -> AgendaLine:
 
 
 def lines_up_to(criteria: AgendaCriteria, limit: int) -> tuple[list[AgendaLine], date]:
-    """Return the lines of whole days, at most `limit` unless the first day has more, and the last of these days."""
+    """Return about `limit` lines without splitting a day, and the last day that they cover."""
     agenda = lines(criteria)
     if len(agenda) <= limit:
         return agenda, criteria.until
@@ -141,7 +140,7 @@ def lines_up_to(criteria: AgendaCriteria, limit: int) -> tuple[list[AgendaLine],
 
 
 def matches(criteria: AgendaCriteria) -> ColumnElement[bool]:
-    """SQL: the event is in the part of the calendar that is asked for, and the person may read it."""
+    """SQL: the event meets the criteria, and the viewer may read it."""
     return and_(_is_in_part(criteria), criteria.viewer.may_see())
 
 
@@ -161,7 +160,7 @@ def _is_in_part(criteria: AgendaCriteria) -> ColumnElement[bool]:
         conditions.append(Event.id.in_(select(EventUnit.event_id).where(in_units)))
     if criteria.audience_paths:
         is_concerned = is_for_units(criteria.audience_paths)
-        conditions += [Event.audience != Audience.OPEN, is_concerned, Event.id != criteria.except_id]
+        conditions += [Event.audience != Audience.OPEN, is_concerned, Event.id.is_distinct_from(criteria.except_id)]
     return and_(*conditions)
 
 
@@ -178,37 +177,37 @@ def _is_public() -> ColumnElement[bool]:
 
 
 def is_outreach() -> ColumnElement[bool]:
-    """SQL: 直联, of which everybody may know when and where it is."""
+    """SQL: the event is 直联, whose time and place everybody may know."""
     kinds = select(event_to_kind.c.event_id).join(Kind, Kind.id == event_to_kind.c.kind_id)
     return kinds.where(event_to_kind.c.event_id == Event.id, Kind.key.in_((OUTREACH, THEMED))).exists()
 
 
 def _key_columns(criteria: AgendaCriteria) -> tuple[Label[Any], ...]:
-    is_wide = Event.layer.not_in(GATHERED.get(criteria.scope, ()))
+    is_wide = Event.layer.not_in(GATHERED_LAYERS.get(criteria.scope, ()))
     circle = case(
         (Event.audience != Audience.INVITED, Circle.ALL.value),
         (is_outreach(), Circle.OUTREACH.value),
         else_=Circle.INVITED.value,
     )
     values = (Event.day, Event.theme_id, _series_of_other_unit(), case((is_wide, Event.id)), circle)
-    return tuple(value.label(name) for value, name in zip(values, KEYS, strict=True))
+    return tuple(value.label(name) for value, name in zip(values, LINE_KEYS, strict=True))
 
 
 def _gathered_lines(criteria: AgendaCriteria) -> list[AgendaLine]:
     """Return one line a day for each series, and for events of several units with the same title.
 
-    If these are many, there is one line for each theme. Events of different circles of readers are never joined.
+    If a theme has many titles on a day, they share one line. Events of different circles never share a line.
     """
     groups = _cached_groups(criteria.without_person)
     own_event_ids = {} if criteria.is_public else _own_event_ids(criteria)
     if not (criteria.is_public or criteria.viewer.keeps_all):  # the cache lacks the person's 受邀 events
         groups = [*groups, *db.session.execute(_groups(criteria.template), criteria.viewer.parameters)]
-    event_ids = {group.first for group in groups} | set(own_event_ids.values())
+    event_ids = {group.first_id for group in groups} | set(own_event_ids.values())
     events = {event.id: event for event in db.session.scalars(_events_by_id(), {"ids": [*event_ids]})}
     agenda = []
     for group in groups:
-        keys = [getattr(group, key) for key in KEYS]
-        agenda.append(_line(group, events, own_id=own_event_ids.get((*keys, group.own_title))))
+        keys = [getattr(group, key) for key in LINE_KEYS]
+        agenda.append(_line_of_group(group, events, own_id=own_event_ids.get((*keys, group.own_title))))
     return agenda
 
 
@@ -219,36 +218,34 @@ def _events_by_id() -> Select[Event]:
 
 @cached(Event, EventUnit, Series, Unit, Kind, event_to_kind)
 def _cached_groups(criteria: AgendaCriteria) -> Sequence[Row[Any]]:
-    """Read the groups that everybody may know. This takes longer than all else on a page."""
+    """Read the groups that are the same for all viewers. This is the slowest query of a calendar page."""
     return db.session.execute(_groups(criteria)).all()
 
 
 @built_once
 def _groups(criteria: AgendaCriteria) -> Rows:
-    """Select the groups of events that are one line each, with what their events have in common."""
+    """Select one row for each line, with the aggregates of its events."""
     event = _events_to_group(criteria).c
     village = case((_Parent.parent_id.is_not(None), _Parent.short_name), else_=Unit.short_name)
     unit = Unit.path + "\t" + Unit.short_name + "\t" + village
     cancelled_unit = case((event.state == EventState.CANCELLED, unit))
-    keys = [*(event[key] for key in KEYS), event.own_title]
+    has_one_time = and_(_is_uniform(event.starts_at), _is_uniform(event.ends_at))
+    has_one_place = and_(_is_uniform(event.place_id), _is_uniform(event.place_words))
+    keys = [*(event[key] for key in LINE_KEYS), event.own_title]
     groups = (
         select(
             *keys,
-            func.min(event.id).label("first"),
-            func.count().label("events"),
+            func.min(event.id).label("first_id"),
+            func.count().label("event_count"),
             func.min(event.starts_at).label("starts_at"),
-            case((and_(_is_uniform(event.starts_at), _is_uniform(event.ends_at)), func.min(event.ends_at))).label(
-                "ends_at"
-            ),
-            case((and_(_is_uniform(event.place_id), _is_uniform(event.place_words)), 1), else_=0).label(
-                "has_one_place"
-            ),
-            func.sum(case((event.state == EventState.CANCELLED, 1), else_=0)).label("cancelled"),
+            case((has_one_time, func.min(event.ends_at))).label("ends_at"),
+            case((has_one_place, 1), else_=0).label("has_one_place"),
+            func.sum(case((event.state == EventState.CANCELLED, 1), else_=0)).label("cancelled_count"),
             func.max(case((event.is_provisional, 1), else_=0)).label("provisional"),
             func.min(case((event.has_open_day, 1), else_=0)).label("has_open_day"),
-            _names(unit).label("units"),
+            _unit_list(unit).label("units"),
             func.count(unit.distinct()).label("unit_count"),
-            _names(cancelled_unit).label("cancelled_units"),
+            _unit_list(cancelled_unit).label("cancelled_units"),
             func.count(cancelled_unit.distinct()).label("cancelled_unit_count"),
         )
         .join(Unit, Unit.id == event.unit_id)
@@ -256,15 +253,18 @@ def _groups(criteria: AgendaCriteria) -> Rows:
         .group_by(*keys)
         .subquery()
     )
-    return select(Series.title.label("series"), *groups.c).outerjoin_from(
+    return select(Series.title.label("series_title"), *groups.c).outerjoin_from(
         groups, Series, groups.c.common_series_id == Series.id
     )
 
 
 def _events_to_group(criteria: AgendaCriteria) -> Subquery:
-    """Select the public events, or the other events that the person may read; for the office, select both.
+    """Select the events that `_groups` aggregates.
 
-    The column `own_title` has the title if that title gets its own line among the events of its theme and day.
+    Public criteria select the public events, and those of the office select all. Other criteria select only the private
+    events that the viewer may read, which supplement the cached public ones.
+
+    The column `own_title` is NULL if the event shares a line with all others of its theme and day.
     """
     if criteria.is_public:
         may_read = _is_public()
@@ -273,7 +273,7 @@ def _events_to_group(criteria: AgendaCriteria) -> Subquery:
     else:
         may_read = and_(not_(_is_public()), criteria.viewer.may_see())
     columns = (Event.id, Event.starts_at, Event.ends_at, Event.state, Event.is_provisional, Event.title)
-    place = func.coalesce(Event.place_id, 0).label("place_id")
+    place = func.coalesce(Event.place_id, 0).label("place_id")  # MIN and MAX would skip NULL
     has_open_day = Event.is_without_day().label("has_open_day")
     events = (
         select(*columns, Event.place_words, Event.unit_id, has_open_day, place, *_key_columns(criteria))
@@ -282,21 +282,21 @@ def _events_to_group(criteria: AgendaCriteria) -> Subquery:
         .subquery()
         .c
     )
-    keys = [events[key] for key in KEYS]
+    keys = [events[key] for key in LINE_KEYS]
     # The ranks of a title from both ends add up to the number of different titles, plus one.
     rank = func.dense_rank().over(partition_by=keys, order_by=events.title)
     rank_from_end = func.dense_rank().over(partition_by=keys, order_by=events.title.desc())
-    has_few_titles = and_(events.common_series_id.is_(None), rank + rank_from_end <= MOST_ALONE + 1)
+    has_few_titles = and_(events.common_series_id.is_(None), rank + rank_from_end <= MOST_SEPARATE_TITLES + 1)
     return select(*events, case((has_few_titles, events.title)).label("own_title")).subquery()
 
 
-def _names(unit: ColumnElement[Any]) -> ColumnElement[str | None]:
-    """SQL: the units of a group, one a line; NULL if they are too many."""
-    return case((func.count(unit.distinct()) <= MOST_IN_VILLAGES, func.aggregate_strings(unit, "\n")))
+def _unit_list(unit: ColumnElement[Any]) -> ColumnElement[str | None]:
+    """SQL: the units of a group, separated by newlines; NULL if there are too many."""
+    return case((func.count(unit.distinct()) <= MOST_UNITS_BY_VILLAGE, func.aggregate_strings(unit, "\n")))
 
 
 def _units_text(names: str | None, count: int) -> str:
-    """Return the units of a line: 东一、东二；樵东村的 8 个单位；302 个单位."""
+    """Format a result of `_unit_list`: 东一、东二；樵东村的 8 个单位；302 个单位."""
     units = [unit.split("\t") for unit in sorted(set(names.split("\n")))] if names else []
     if units and len(units) <= MOST_NAMED:
         return "、".join(name for _path, name, _village in units)
@@ -310,7 +310,10 @@ def _is_uniform(column: ColumnElement[Any]) -> ColumnElement[bool]:
 
 
 def _own_event_ids(criteria: AgendaCriteria) -> dict[tuple[Any, ...], int]:
-    """Return the first of the person's own events for each line, by the line's keys with and without title."""
+    """Map the keys of each line to the viewer's earliest event in it.
+
+    Each event is entered with and without its title, since a line may or may not have a title of its own.
+    """
     rows = db.session.execute(_own_events_with_keys(criteria.template), criteria.viewer.parameters)
     event_ids = {}
     for event_id, title, *key in rows:
@@ -327,23 +330,23 @@ def _own_events_with_keys(criteria: AgendaCriteria) -> Rows:
     )
 
 
-def _line(group: Row[Any], events: Mapping[int, Event], own_id: int | None) -> AgendaLine:
-    first_event = events[group.first]
-    own_event = events.get(own_id or 0)
+def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | None) -> AgendaLine:
+    first_event = events[group.first_id]
+    own_event = events.get(own_id) if own_id else None
     circle = Circle(group.circle)
-    if group.events == 1:  # a group of one is that event
+    if group.event_count == 1:  # a group of one is that event
         return replace(
             _line_of_event(first_event), series_id=group.common_series_id, own_event=own_event, circle=circle
         )
     return AgendaLine(
         day=first_event.day,
         starts_at=group.starts_at,
-        title=group.series or group.own_title or first_event.theme.name,
+        title=group.series_title or group.own_title or first_event.theme.name,
         theme=first_event.theme,
         event_id=first_event.id,
-        count=group.events,
+        count=group.event_count,
         series_id=group.common_series_id,
-        cancelled=group.cancelled,
+        cancelled_count=group.cancelled_count,
         is_provisional=bool(group.provisional),
         has_open_day=bool(group.has_open_day),
         ends_at=group.ends_at,
@@ -356,10 +359,7 @@ def _line(group: Row[Any], events: Mapping[int, Event], own_id: int | None) -> A
 
 
 def _series_of_other_unit() -> ColumnElement[int | None]:
-    """SQL: the series of an event that another unit planned, such as the town for 302 branches; else NULL.
-
-    Events that branches plan for themselves are gathered by theme.
-    """
+    """SQL: the id of the event's series if another unit planned it, as the town does for its branches; else NULL."""
     return case((Series.unit_id != Event.unit_id, Event.series_id), else_=None)
 
 
@@ -379,7 +379,9 @@ def events_of_line(
         select(Event)
         .join(Unit, Event.unit_id == Unit.id)
         .outerjoin(Series, Event.series_id == Series.id)
-        .where(matches(criteria), Event.layer.in_(GATHERED.get(criteria.scope, ())), Event.day == day, is_in_line)
+        .where(
+            matches(criteria), Event.layer.in_(GATHERED_LAYERS.get(criteria.scope, ())), Event.day == day, is_in_line
+        )
         .options(*_RELATIONS)
         .order_by(case((criteria.viewer.is_participant, 0), else_=1), Unit.path)
     )

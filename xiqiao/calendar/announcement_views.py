@@ -61,7 +61,7 @@ def notice(event_id: int) -> Response:
 
 @bp.get("/events/<int:event_id>/poster")
 def poster(event_id: int) -> Response:
-    """Return a sheet of A4 to pin up. Its code leads to the page of the event."""
+    """Show an A4 poster. Its QR code leads to the public page of the event."""
     event = published_event(event_id)
     return page("calendar/poster.html", event=event, audience=audience_words(event), url=poster_url(event))
 
@@ -73,7 +73,7 @@ def of_month(year: int, month: int) -> Response:
     first = day_or_404(year, month)
     viewer = viewer_of(current_user)
     criteria = form.criteria(viewer, first, last_day_of(year, month)).for_everybody
-    public_lines = [line for line in lines(criteria) if line.circle is not Circle.INVITED]  # a whole group reads it
+    public_lines = [line for line in lines(criteria) if line.circle is not Circle.INVITED]  # it goes to group chats
     text = month_text(year, month, public_lines, owner=owner_text(viewer, form.chosen_scope))
     back_link = (url_for("calendar.month", year=year, month=month, **form.link_arguments()), f"{month}月")
     return page(

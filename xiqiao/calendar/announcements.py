@@ -1,6 +1,6 @@
-"""Texts for people outside the intranet: messages for WeChat, and 会议通知 as a paper.
+"""Announcements for people without an account: messages for WeChat, and the printed 会议通知.
 
-They are complete without a link, since members outside the office cannot follow one.
+The texts contain all facts and no links, since their readers cannot reach the intranet.
 """
 
 from collections.abc import Iterable
@@ -24,7 +24,7 @@ def event_text(event: Event) -> str:
         reply = "请报名" if event.audience is Audience.OPEN else "请回复参加或请假"
         if event.reply_until:
             reply += f"，到{short_day(last_day_until(event.reply_until))}为止"
-    facts = _facts(event, place, reply)
+    facts = _facts(event, place=place, reply=reply)
     head = {EventState.CANCELLED: "【活动取消】", EventState.MOVED: "【活动改期】"}.get(event.state, "【活动通知】")
     lines = [f"{head}{event.title}", *(f"{label}：{text}" for label, text in facts)]
     if event.state in (EventState.CANCELLED, EventState.MOVED):
@@ -33,8 +33,8 @@ def event_text(event: Event) -> str:
     return "\n".join(lines)
 
 
-def _facts(event: Event, place: str, reply: str) -> list[tuple[str, str]]:
-    """Return label and text of the facts that are set, in the order in which people ask."""
+def _facts(event: Event, *, place: str, reply: str) -> list[tuple[str, str]]:
+    """Return label and text of each fact that is set."""
     until = event.artworks_until if event.state in PUBLISHED_STATES else None
     facts = (
         ("时间", span_words(event)),
@@ -52,7 +52,7 @@ def _facts(event: Event, place: str, reply: str) -> list[tuple[str, str]]:
 
 
 def change_text(event: Event, change: EventChange) -> str:
-    """Return the text about a change, with the event as it now is."""
+    """Return the text about a change, followed by the current notice of the event."""
     return f"【{change.what.label}】{event.title}\n{change.sentence}\n\n{event_text(event)}"
 
 
@@ -81,14 +81,14 @@ def notice_paper(event: Event) -> Paper:
     else:
         opening = f"定于{span_words(event)}举行{kinds}，现将有关事项通知如下："
         reply = "请按时参加；不能参加的，请提前请假。" if event.wants_reply else ""
-        facts = _facts(event, event.place_label, reply)
+        facts = _facts(event, place=event.place_label, reply=reply)
     blocks: list[Block] = [Text((Run(f"{addressee}："),), is_flush=True), paragraph(opening)]
     for number, (label, text) in enumerate([(label, text) for label, text in facts if text], 1):
         first_line, *more_lines = text.split("\n")
         blocks += [paragraph(first_line, f"{numeral(number)}、{label}："), *map(paragraph, more_lines)]
-    at = event.changed_at if is_cancelled else event.published_at or event.created_at
+    signed_at = event.changed_at if is_cancelled else event.published_at or event.created_at
     title = f"关于{'取消' if is_cancelled else '举行'}“{event.title}”的通知"
-    return Paper(title, (*blocks, Gap(), Signed(event.unit.name, day(at))), is_letter=True)
+    return Paper(title, (*blocks, Gap(), Signed(event.unit.name, day(signed_at))), is_letter=True)
 
 
 def _contact(event: Event) -> str:

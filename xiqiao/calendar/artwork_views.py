@@ -10,6 +10,7 @@ from xiqiao.calendar.artworks import (
     artworks_of,
     choose_artwork,
     collecting_events,
+    refuse_chosen,
     remove_artwork,
     send_artwork,
     why_closed,
@@ -32,17 +33,16 @@ ARTWORKS_URL = "/events/<int:event_id>/artworks"
 
 
 class ArtworkForm(Form):
-    """A work. Only people who keep the event name the author, as they also enter works that came on paper."""
+    """Form of a work. Only organisers have the field `author`, as they also enter works that came on paper."""
 
     title = field_of(Artwork.title)
     text = field_of(Artwork.text, rows=8)
     upload = upload_field("文件或照片", "书法、摄影拍下来传，文章可以传 Word")
     author = field_of(Artwork.author)
-    #: The work has a file already.
-    has_file = False
+    has_stored_file = False
 
     def lacks(self) -> Iterator[RuleBroken]:
-        if not (self.text.data or self.upload.data or self.has_file):
+        if not (self.text.data or self.upload.data or self.has_stored_file):
             yield RuleBroken("请写上作品，或者选一个文件、一张照片。", "text")
 
 
@@ -54,17 +54,16 @@ bp.add_app_template_global(lambda event: why_closed(event, today()), "why_no_art
 @bp.get("/artworks")
 def index() -> Response:
     require("read_calendar")
-    events = first_rows(collecting_events(viewer_of(current_user))).rows
-    return page("calendar/artworks.html", events=events, today=today())  # there are a few a year
+    events = first_rows(collecting_events(viewer_of(current_user))).rows  # one page is enough: there are a few a year
+    return page("calendar/artworks.html", events=events, today=today())
 
 
-def own_artwork(event: Event, artwork_id: int) -> Artwork:
-    """Return a work that this person sent, or whose event they keep. Raises RuleBroken once it is chosen."""
+def _editable_artwork(event: Event, artwork_id: int) -> Artwork:
+    """Return a work that this person sent or whose event they organise. Raises RuleBroken if it was chosen."""
     artwork = find_or_404(artworks_of(event), artwork_id)
     if artwork.account_id != current_user.id:
         require("keep_event", event)
-    if artwork.is_chosen:
-        raise RuleBroken("这件作品已经选用，不能再改；要改请联系举办单位。")
+    refuse_chosen(artwork)
     return artwork
 
 
@@ -73,10 +72,10 @@ def own_artwork(event: Event, artwork_id: int) -> Artwork:
 def edit(event_id: int, artwork_id: int | None = None) -> Response:
     received = inspect_upload()
     event = read_event(event_id)
-    artwork = own_artwork(event, artwork_id) if artwork_id else None
+    artwork = _editable_artwork(event, artwork_id) if artwork_id else None
     form = ArtworkForm(obj=artwork, author=current_user.name)
     file_name = artwork.file.name if artwork and artwork.file else ""
-    form.has_file = bool(file_name)
+    form.has_stored_file = bool(file_name)
     if not may("keep_event", event):
         del form.author
     if form.accepts(
@@ -113,7 +112,7 @@ def read_file(event_id: int, artwork_id: int) -> Response:
 @bp.post(f"{ARTWORKS_URL}/<int:artwork_id>/removal")
 def remove(event_id: int, artwork_id: int) -> Response:
     event = read_event(event_id)
-    artwork = own_artwork(event, artwork_id)
+    artwork = _editable_artwork(event, artwork_id)
     remove_artwork(event, artwork, by=current_user)
     say(f"已收回：{artwork.title}。")
     return go("event.show", event_id=event_id, _anchor="artworks")

@@ -1,6 +1,6 @@
-"""作品征集: works that people send for an event, and the choice of some of them.
+"""作品征集: people send in works for an event, and the organisers choose some of them.
 
-Until a work is chosen, only its author and the holders of the event see it. There are no points, places or votes.
+Until a work is chosen, only its sender and the organisers see it.
 """
 
 from collections.abc import Sequence
@@ -20,7 +20,7 @@ from xiqiao.files.models import File
 
 
 class Artwork(Model):
-    """作品: a text, a file, or both. `account_id` sent it; `author` may have no account."""
+    """作品: a text, a file, or both. `account_id` is the sender, who may have entered it for another author."""
 
     __table_args__ = (
         Index("ix_artwork_event", "event_id"),
@@ -65,6 +65,11 @@ def why_closed(event: Event, today: date) -> str:
     return f"收作品到{day(event.artworks_until)}为止，已经截止。" if today > event.artworks_until else ""
 
 
+def refuse_chosen(artwork: Artwork) -> None:
+    if artwork.is_chosen:
+        raise RuleBroken("这件作品已经选用，不能再改；要改请联系举办单位。")
+
+
 def send_artwork(
     event: Event,
     artwork: Artwork | None,
@@ -77,23 +82,23 @@ def send_artwork(
     at: datetime,
     today: date,
 ) -> Artwork:
-    """Save a new artwork (None) or a changed one. Raises RuleBroken after the last day."""
+    """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken after the deadline."""
     if why_not := why_closed(event, today):
         raise RuleBroken(f"{why_not}您写的都还在下面，可以复制下来，问一问{event.unit.short_name}。")
-    saved = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at, is_chosen=False)
-    saved.title = title
-    saved.text = text
+    saved_artwork = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at, is_chosen=False)
+    saved_artwork.title = title
+    saved_artwork.text = text
     if author:
-        saved.author = author
+        saved_artwork.author = author
     if file:
-        saved.file = file
-    db.session.add(saved)
-    _record_change(event, saved, change="修改了" if artwork else "交了", by=by)
-    return saved
+        saved_artwork.file = file
+    db.session.add(saved_artwork)
+    _record_change(event, saved_artwork, change="修改了" if artwork else "交了", by=by)
+    return saved_artwork
 
 
 def remove_artwork(event: Event, artwork: Artwork, *, by: Person) -> None:
-    """Delete a work. The bytes of its file stay, since other records may hold the same."""
+    """Delete a work. Its file is kept, since other records may refer to the same content."""
     _record_change(event, artwork, change="收回了", by=by)
     db.session.delete(artwork)
 
@@ -103,7 +108,7 @@ def _record_change(event: Event, artwork: Artwork, change: str, by: Person) -> N
 
 
 def choose_artwork(event: Event, artwork: Artwork, *, is_chosen: bool, by: Person) -> None:
-    """Choose an artwork, or take that back. Everybody who sees the event sees what is chosen."""
+    """Choose a work, or undo the choice. A chosen work is visible to everybody who sees the event."""
     if artwork.is_chosen != is_chosen:
         artwork.is_chosen = is_chosen
         _record_change(event, artwork, change="选用了" if is_chosen else "不再选用", by=by)

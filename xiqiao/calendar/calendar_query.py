@@ -20,7 +20,6 @@ from xiqiao.core.forms import QueryForm, page_number
 
 
 def id_argument() -> IntegerField:
-    """Return the field for a query argument with an id."""
     return IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
 
 
@@ -32,7 +31,7 @@ class CalendarQuery(QueryForm):
     theme = id_argument()
     day = DayField("", [Optional()])
     series = id_argument()
-    #: Id of an event with the title of a gathered line.
+    #: Id of an event; only events with the same title are listed.
     like = id_argument()
 
     @cached_property
@@ -45,7 +44,7 @@ class CalendarQuery(QueryForm):
 
     def criteria(self, viewer: Viewer, since: date, until: date) -> AgendaCriteria:
         """Return the criteria for the lines between two days that the page shows."""
-        return AgendaCriteria(viewer, self.chosen_scope, since, until, theme_id=self.theme.data)
+        return AgendaCriteria(viewer, self.chosen_scope, since=since, until=until, theme_id=self.theme.data)
 
 
 class EventFilter(QueryForm):
@@ -54,11 +53,11 @@ class EventFilter(QueryForm):
     day = DayField("从哪天起", [Optional()])
     until = DayField("到哪天", [Optional()])
     theme = SelectField("主题", coerce=int, default=0, choices=lambda: options_of(themes(), (0, "全部")))
-    #: The drafts that came with an imported plan, by the id of its batch.
+    #: Id of an import batch; only its drafts are listed.
     batch = id_argument()
     number = page_number()
 
 
 def usual_scope() -> Scope:
-    """Return the first scope of the calendar: the town for the office, else the person's own events."""
+    """Return the default scope: the town for the office, else the person's own events."""
     return Scope.TOWN if holds_any(current_user, OFFICE) else Scope.MINE

@@ -1,7 +1,6 @@
-"""Pages behind a 个人卡 and the code of a poster.
+"""Public pages that the QR codes of a 个人卡 and of a poster lead to.
 
-They are `outward`: nobody is signed in, and the address alone identifies the reader. A revoked or invented address is
-not found.
+Nobody is signed in here: the secret address alone identifies the reader. A revoked or unknown address gives 404.
 """
 
 from dataclasses import replace
@@ -13,13 +12,12 @@ from xiqiao.accounts.cards import Card, card_of
 from xiqiao.calendar.agenda_lines import by_first_day
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.event_plan import audience_words
-from xiqiao.calendar.forms import SeatForm
 from xiqiao.calendar.models import Event, NoticeKind, card_signature
 from xiqiao.calendar.photographs import public_photographs
 from xiqiao.calendar.queries import event_of_member, poster_event
 from xiqiao.calendar.reminders import moves_and_cancellations
 from xiqiao.calendar.replies import own_replies, own_reply, queue_length
-from xiqiao.calendar.reply_views import take_answer
+from xiqiao.calendar.reply_forms import AnswerForm, answer_form, store_answer
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now, today
@@ -27,9 +25,7 @@ from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import file_or_404, send
 
-#: Days ahead that a card shows.
 DAYS_ON_CARD = 90
-#: Most events that a card shows.
 EVENTS_ON_CARD = 30
 
 cards = Blueprint("announcement_schedule", __name__, url_prefix="/c/<code>")
@@ -47,14 +43,14 @@ def show(code: str) -> Response:
     since = today()
     viewer = viewer_of_member(card.member_id)
     changes = moves_and_cancellations(viewer, now())
-    # Events that are cancelled later than tomorrow stand among the changes alone.
+    # A cancelled event after tomorrow is listed only among the changes, not in the schedule.
     tomorrow = since + timedelta(days=1)
-    cancelled = {notice.event.id for notice in changes if notice.kind is NoticeKind.CANCELLED and notice.day > tomorrow}
-    planned = lines(
-        AgendaCriteria(viewer, Scope.MINE, since, since + timedelta(days=DAYS_ON_CARD)),
-        limit=EVENTS_ON_CARD + len(cancelled),
-    )
-    card_lines = [line for line in planned if line.event_id not in cancelled][:EVENTS_ON_CARD]
+    cancelled_ids = {
+        notice.event.id for notice in changes if notice.kind is NoticeKind.CANCELLED and notice.day > tomorrow
+    }
+    criteria = AgendaCriteria(viewer, Scope.MINE, since=since, until=since + timedelta(days=DAYS_ON_CARD))
+    agenda = lines(criteria, limit=EVENTS_ON_CARD + len(cancelled_ids))
+    card_lines = [line for line in agenda if line.event_id not in cancelled_ids][:EVENTS_ON_CARD]
     events = [line.event for line in card_lines if line.event]
     own_answers = own_replies(events, card.member.id, now())
     own_answers |= {
@@ -74,7 +70,7 @@ def show(code: str) -> Response:
 @outward
 def event(code: str, event_id: int) -> Response:
     card = card_or_404(code)
-    return outward_event_page(event_of_member(card.member_id, event_id), card, SeatForm())
+    return outward_event_page(event_of_member(card.member_id, event_id), card, AnswerForm())
 
 
 def outward_event_page(event: Event, card: Card | None = None, form: Form | None = None) -> Response:
@@ -100,14 +96,14 @@ def answer(code: str, event_id: int, act: str) -> Response:
     """Store the reply of a card's holder. The log says that it came by card."""
     card = card_or_404(code)
     event = event_of_member(card.member_id, event_id)
+    form = answer_form(act)
     by_name = card_signature(card.member)
-    form, sentence = take_answer(act, event, lambda: card.member, by=None, by_name=by_name, at=now())
-    if sentence:
-        say(sentence)
+    if form.accepts(lambda: store_answer(act, form, event=event, member=card.member, by=None, by_name=by_name)):
+        say(form.made)
         if act == "reply":
             return go("announcement_schedule.show", code=code)
         return go("announcement_schedule.event", code=code, event_id=event_id)
-    card = card_or_404(code)
+    card = card_or_404(code)  # read again, since the refusal rolled the transaction back
     return outward_event_page(event_of_member(card.member_id, event_id), card, form)
 
 

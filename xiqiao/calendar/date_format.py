@@ -1,6 +1,6 @@
-"""Days and times of events in words, the same on pages, in texts to copy, and in the log.
+"""Formatting of the days and times of events, for pages, copied texts and the log.
 
-Other code does not format the time of an event itself: only these functions know 暂定, 全天 and events of several days.
+Always format the time of an event with these functions: they handle 暂定, 全天 and events of several days.
 """
 
 from __future__ import annotations
@@ -16,7 +16,8 @@ from xiqiao.core.text import brief_day
 
 if TYPE_CHECKING:
     from xiqiao.calendar.models import Event
-#: Hour until which an event belongs to the evening before.
+
+#: An event that ends before this hour counts as ending on the previous day.
 DAWN = 6
 
 
@@ -34,13 +35,13 @@ def short_day(day: date) -> str:
     return f"{brief_day(day)} {weekday(day)}"
 
 
-def _last_day(event: Event) -> str:
+def _last_day_text(event: Event) -> str:
     """Write the last day of an event without its year, as it follows the first day."""
     return f"{event.last_day.month}月{event.last_day.day}日 {weekday(event.last_day)}"
 
 
 def leaf_word(day: date) -> str:
-    """Return the word below the number on a leaf: 周六, or 1月 for another month."""
+    """Return the label below the day number in a date badge: 周六 in the current month, else the month (1月)."""
     return weekday(day) if (day.year, day.month) == (today().year, today().month) else f"{day.month}月"
 
 
@@ -49,13 +50,13 @@ def clock_words(moment: datetime) -> str:
     return f"{local(moment):%H:%M}"
 
 
-def mark_provisional(words: str, is_provisional: bool) -> str:
+def mark_provisional(time_text: str, is_provisional: bool) -> str:
     """Add （暂定） to a time that may still change."""
-    return f"{words}{'（暂定）' if is_provisional else ''}"
+    return f"{time_text}{'（暂定）' if is_provisional else ''}"
 
 
-def open_time(first: date, last: date) -> str:
-    """Return the time in which an event takes place whose day is open: 3月；1月至3月；4月1日至7日"""
+def period_text(first: date, last: date) -> str:
+    """Write the period of an event whose day is not fixed yet: 3月；1月至3月；4月1日至7日."""
     is_one_month = first.month == last.month
     if first.day == 1 and (last + ONE_DAY).day == 1:  # whole months
         return f"{first.month}月" if is_one_month else f"{first.month}月至{last.month}月"
@@ -68,38 +69,38 @@ def time_words(event: Event) -> str:
     （暂定） is added if it may still change.
     """
     if event.has_open_day:
-        return f"{open_time(event.day, event.last_day)}，日子待定"
+        return f"{period_text(event.day, event.last_day)}，日子待定"
     if event.is_whole_day:
-        words = "全天" if event.day == event.last_day else f"至{_last_day(event)}，全天"
+        text = "全天" if event.day == event.last_day else f"至{_last_day_text(event)}，全天"
     elif event.day == event.last_day:
-        words = f"{clock_words(event.starts_at)}–{clock_words(event.ends_at)}"
+        text = f"{clock_words(event.starts_at)}–{clock_words(event.ends_at)}"
     else:
-        words = f"{clock_words(event.starts_at)}至{_last_day(event)} {clock_words(event.ends_at)}"
-    return mark_provisional(words, event.is_provisional)
+        text = f"{clock_words(event.starts_at)}至{_last_day_text(event)} {clock_words(event.ends_at)}"
+    return mark_provisional(text, event.is_provisional)
 
 
 def time_on(event: Event, day: date) -> str:
-    """Write the time of an event under one of its days. If it began before, the text says when."""
+    """Write the time of an event as shown on one of its days. On later days the text names the first day."""
     if day == event.day or event.has_open_day:
         return time_words(event)
     until = "" if event.is_whole_day else f" {clock_words(event.ends_at)}"
-    return mark_provisional(f"{short_day(event.day)}开始，到{_last_day(event)}{until}", event.is_provisional)
+    return mark_provisional(f"{short_day(event.day)}开始，到{_last_day_text(event)}{until}", event.is_provisional)
 
 
 def start_on(event: Event, day: date) -> str:
-    """Write the start of an event under one of its days, for lists."""
+    """Write only the start of an event, for lists; for a whole-day or multi-day event, its full time."""
     if event.has_open_day or day != event.day or event.is_whole_day or last_evening(event) != day:
         return time_on(event, day)
     return mark_provisional(clock_words(event.starts_at), event.is_provisional)
 
 
 def last_day_until(end: datetime) -> date:
-    """Return the last day of a time with this end. An end at midnight belongs to the day before."""
+    """Return the last day of a period that ends at this moment. Midnight belongs to the previous day."""
     return local(end - timedelta(seconds=1)).date()
 
 
 def last_evening(event: Event) -> date:
-    """Return the last day under which an event is listed. An end in the small hours belongs to the day before."""
+    """Return the last day under which an event is listed. An end before DAWN counts for the previous day."""
     is_night = not event.is_whole_day and event.last_day > event.day and local(event.ends_at).hour < DAWN
     return event.last_day - ONE_DAY if is_night else event.last_day
 
@@ -107,7 +108,7 @@ def last_evening(event: Event) -> date:
 def span_words(event: Event) -> str:
     """Write day and time of an event: 2026年12月5日（周六）14:30–16:00, or 2026年12月（日子待定）."""
     if event.has_open_day:
-        return f"{event.day.year}年{open_time(event.day, event.last_day)}（日子待定）"
+        return f"{event.day.year}年{period_text(event.day, event.last_day)}（日子待定）"
     return f"{day_words(event.day)}{time_words(event)}"
 
 

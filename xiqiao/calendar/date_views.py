@@ -1,4 +1,4 @@
-"""Parts of forms that HTMX fetches while somebody types: the words beside a day, and the month to pick from."""
+"""Form fragments that HTMX fetches while somebody types: the description of a date, and the day picker."""
 
 from flask import Blueprint, Response, make_response, render_template, request
 from wtforms import SelectMultipleField, StringField
@@ -23,9 +23,9 @@ bp.add_app_template_global(sign_of)
 
 @bp.get("/words/<any(past,coming,planned):which>")
 def words(which: str) -> Response:
-    """Return the words about a typed day; nothing for an invalid one."""
+    """Describe a typed date; the fragment is empty for an invalid one. `which` says how a missing year is guessed."""
     require("read_days")
-    text = next(iter(request.args.values()), "")
+    text = next(iter(request.args.values()), "")  # the only argument has the name of the field
     try:
         day = parse_day(text, today(), is_past=which == "past", is_planned=which == "planned")
     except ValueError:
@@ -34,7 +34,7 @@ def words(which: str) -> Response:
 
 
 class PickerQuery(QueryForm):
-    """Fields of forms that plan an event. `pick` drops those that the page does not have."""
+    """Fields of the planning forms that affect the day picker."""
 
     day = PickedDayField("日期", [Optional()])
     starts = ClockField("", [Optional()])
@@ -49,11 +49,12 @@ class PickerQuery(QueryForm):
 
 @bp.get("/pick")
 def pick() -> Response:
-    """Return the month for choosing a day, after another month, time, place, lecturer or audience was chosen."""
+    """Redraw the day picker after month, time, place, lecturer or audience changed."""
     require("plan_events")
     form = PickerQuery.read()
     unit_id = id_of(request.args.get("unit", ""))
     event_id = id_of(request.args.get("event", ""))
+    # Drop the fields that the page does not have, so that their values are taken from the event.
     for name in set(form.data) - {"day", "starts"} - set(request.args):
         del form[name]
     unit = db.session.get(Unit, unit_id) if unit_id else None

@@ -1,4 +1,4 @@
-"""Form field for the day of an event, with a month to pick from, and the questions about unlikely days."""
+"""Day picker of the planning forms: its field, its month, and the confirmation of unlikely days."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from xiqiao.calendar.free_days import DayChoice, DaySearch, days_to_choose
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Audience, Event, Part
 from xiqiao.calendar.recurrence import last_day_of
-from xiqiao.calendar.settings import CHOSEN_AHEAD, NEXT_YEAR, USUAL_MINUTES
+from xiqiao.calendar.settings import FREE_DAY_SEARCH_LENGTH, NEXT_YEAR_IS_LIKELY_WITHIN, USUAL_MINUTES
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import today
@@ -28,17 +28,18 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.definitions import YEARS
 
-#: Name of the buttons that turn to another month. The form is not saved then, and keeps its texts.
-TURN = "turn-to"
+#: Name of the buttons that show another month. They redraw the form without saving it.
+TURN_MONTH = "turn-to"
 
 
 class PickedDayField(DayField):
-    """Field for a day that people type, or pick below it (`pick_day`). The day that was changed counts.
+    """Date field with a text box and a picker below it (macro `pick_day`).
 
-    If somebody empties the field, its proposed day is dropped. A button may send another day as `instead`.
+    The form also sends the day that it was drawn with, so the field uses whichever of the two inputs was changed. A
+    button that suggests another day overrides both.
     """
 
-    #: The proposed day is picked below, and the field for typing another is drawn empty.
+    #: If true, the text box starts empty and the default day is only selected in the picker.
     is_drawn_empty = False
 
     def __init__(self, *args: Any, **options: Any) -> None:
@@ -46,20 +47,20 @@ class PickedDayField(DayField):
 
     def process(self, formdata: Any, *args: Any, **options: Any) -> None:
         posted = formdata or {}
-        self.picked = posted.get(f"{self.name}-picked", "")
-        self.was = posted.get(f"{self.name}-was", "")
-        self.instead = posted.get(f"{self.name}-instead", "")
+        self.picked_day = posted.get(f"{self.name}-picked", "")
+        self.drawn_day = posted.get(f"{self.name}-was", "")
+        self.suggested_day = posted.get(f"{self.name}-instead", "")
         super().process(formdata, *args, **options)
 
     def process_formdata(self, valuelist: list[str]) -> None:
         typed_text = valuelist[0].strip() if valuelist else ""
-        if self.instead:
-            valuelist = [self.instead]
+        if self.suggested_day:
+            valuelist = [self.suggested_day]
             self.raw_data = valuelist
-        elif self.picked and (self.picked != self.was or (self.is_drawn_empty and not typed_text)):
-            if typed_text and typed_text != self.was and self.parse(typed_text).isoformat() != self.picked:
-                raise ValueError(f"写的是{typed_text}，点的是{short_day(self.parse(self.picked))}，请只留一个。")
-            valuelist = [self.picked]
+        elif self.picked_day and (self.picked_day != self.drawn_day or (self.is_drawn_empty and not typed_text)):
+            if typed_text and typed_text != self.drawn_day and self.parse(typed_text).isoformat() != self.picked_day:
+                raise ValueError(f"写的是{typed_text}，点的是{short_day(self.parse(self.picked_day))}，请只留一个。")
+            valuelist = [self.picked_day]
             self.raw_data = valuelist
         super().process_formdata(valuelist)
 
@@ -69,27 +70,27 @@ class MonthDayField(PickedDayField):
 
 
 def refuse_unlikely_year(day: date, *, is_meant: bool) -> None:
-    """Refuse a day whose year is probably a slip, such as last year's in January. `is_meant`: it was confirmed."""
+    """Refuse a day in the past or more than a year ahead, unless the person confirmed it (`is_meant`)."""
     years_ahead = day.year - today().year
     if is_meant or (day >= today() and years_ahead <= 1):  # plans are made for this year and the next
         return
     likely_day = later(day, years=today().year - day.year)
     if likely_day < today():
         likely_day = later(likely_day, years=1)
-    hint = f"，是不是{likely_day.year}年？" if likely_day - today() < NEXT_YEAR else "。"
+    hint = f"，是不是{likely_day.year}年？" if likely_day - today() < NEXT_YEAR_IS_LIKELY_WITHIN else "。"
     distance_text = f"还有{years_ahead}年" if years_ahead > 0 else "已经过去"
     raise RuleBroken(f"{long_day(day)}{distance_text}{hint}没有写错的，请勾选这一项。", "is_past")
 
 
 def refuse_day_off(day: date, *, is_meant: bool) -> None:
-    """Refuse a day on which people are off. `is_meant`: the person confirmed the day."""
+    """Refuse a coming holiday, unless the person confirmed it (`is_meant`)."""
     sign = signs_of(day, day)[day]
     if sign.is_holiday and day >= today() and not is_meant:
         name = sign.notice_name or (sign.line if sign.kind == "feast" else "")
         raise RuleBroken(f"{short_day(day)}{name}放假，还是这一天吗？", "is_off")
 
 
-def note_day_off(event: Event, form: Any) -> None:
+def store_confirmed_day_off(event: Event, form: Any) -> None:
     """Store that the event is meant to take place on this holiday, so that nobody is asked again."""
     if form.is_off.data:
         event.day_off = event.day
@@ -97,7 +98,7 @@ def note_day_off(event: Event, form: Any) -> None:
 
 @dataclass(frozen=True)
 class Picker:
-    """A month of days for a form; `url` renews it."""
+    """Month of days to choose from. HTMX redraws it from `url`."""
 
     first: date
     days: Sequence[DayChoice]
@@ -105,12 +106,12 @@ class Picker:
     search: DaySearch
 
     @property
-    def around(self) -> list[tuple[str, str, date]]:
-        """Return links to the months before and after that can be planned: sign, label, first day."""
+    def month_links(self) -> list[tuple[str, str, date]]:
+        """Return arrow, label and first day of the previous and the next month, if events can be planned in them."""
         links = (("‹", "上个月", later(self.first, months=-1)), ("›", "下个月", later(self.first, months=1)))
         return [
-            (sign, label, first)
-            for sign, label, first in links
+            (arrow, label, first)
+            for arrow, label, first in links
             if first >= today().replace(day=1) and first.year in YEARS
         ]
 
@@ -120,30 +121,32 @@ class Picker:
 
     def next_free(self, day: date) -> date | None:
         """Return the first working day after this one without a clash."""
-        choices = days_to_choose(self.search, viewer_of(person_here()), day + ONE_DAY, day + CHOSEN_AHEAD)
+        choices = days_to_choose(
+            self.search, viewer_of(person_here()), since=day + ONE_DAY, until=day + FREE_DAY_SEARCH_LENGTH
+        )
         return next((choice.day for choice in choices if choice.is_free), None)
 
 
-def is_turned() -> bool:
-    """Return whether a button of `TURN` sent the form."""
-    return TURN in request.form
+def is_month_turned() -> bool:
+    """Return whether the form was sent only to show another month."""
+    return TURN_MONTH in request.form
 
 
 def picker_of(form: Any, unit: Unit | None = None, event: Event | None = None) -> Picker:
     """Return the month for choosing a day in this form."""
     search = _search_of(form, unit, event)
-    first = first_of_month(request.values.get(TURN, "")) or (form.day.data or today()).replace(day=1)
+    first = _first_of_month(request.values.get(TURN_MONTH, "")) or (form.day.data or today()).replace(day=1)
     monday = today() - timedelta(days=today().weekday())
     has_past_day = form.day.data is not None and form.day.data < monday
     since = first if has_past_day else max(first, monday)  # past weeks are only offered for a past day
-    until = max(last_day_of(first.year, first.month), since + CHOSEN_AHEAD)
-    days = days_to_choose(search, viewer_of(person_here()), since, until)
+    until = max(last_day_of(first.year, first.month), since + FREE_DAY_SEARCH_LENGTH)
+    days = days_to_choose(search, viewer_of(person_here()), since=since, until=until)
     url = url_for("date.pick", event=event.id if event else None, unit=unit.id if unit else None)
     return Picker(first=first, days=days, url=url, search=search)
 
 
 def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
-    """Return time, place, lecturer and audience of the form. Fields that it lacks are taken from the event."""
+    """Return time, place, lecturer and audience of the form. Values without a field are taken from the event."""
     values = form.data
     starts = form.starts.data
     minutes = (0, MINUTES_PER_DAY)
@@ -158,7 +161,7 @@ def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
         place_id=values.get("place_id", event and event.place_id),
         lecturer_id=lecturer_id,
         minutes=minutes,
-        except_id=event.id if event else 0,
+        except_id=event.id if event else None,
     )
 
 
@@ -175,7 +178,7 @@ def _audience_of(form: Any, unit: Unit | None, event: Event | None) -> list[Unit
     return [unit for unit in units if may("plan_event_at", unit)]
 
 
-def first_of_month(text: str) -> date | None:
+def _first_of_month(text: str) -> date | None:
     """Return the first day of a month such as 2027-02; None for other texts."""
     year, _, month = text.partition("-")
     is_month = id_of(year) in YEARS and id_of(month.lstrip("0")) in range(1, 13)

@@ -1,10 +1,11 @@
-"""Signs of a day in months, weeks and date fields: 休 or 班, and a short line with feast, solar term or lunar day."""
+"""Labels of a day in calendars and date fields: 休 or 班, and its festival, solar term or lunar date."""
 
 from calendar import Calendar
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import groupby
+from typing import Literal
 
 from xiqiao.calendar.holidays import commemorations, known_days
 from xiqiao.calendar.working_days import Days, days_between, festivals, is_holiday, lunar_day
@@ -13,25 +14,27 @@ from xiqiao.core.clock import today
 from xiqiao.rulebook.definitions import YEARS
 from xiqiao.rulebook.models import RuleRow
 
-#: Monday first.
+#: Weeks begin on Monday.
 WHOLE_WEEKS = Calendar()
 #: Most characters in a cell on a phone.
-CELL = 4
+CELL_LENGTH = 4
+
+LineKind = Literal["feast", "term", "lunar"]
 
 
 @dataclass(frozen=True)
 class DaySign:
-    """Signs of a day. `line`: text for a cell, of the kind `feast`, `term` or `lunar`.
-
-    `notice_name`: name in the official notice, or "" if it does not have the day; `names`: all other names.
-    """
+    """Labels of a day."""
 
     day: date
     is_holiday: bool
+    #: Short text below the number of the day.
     line: str
-    kind: str
+    #: Source of `line`: a festival or commemoration, else a solar term, else the lunar date. It is also a CSS class.
+    kind: LineKind
+    #: Name of the day in the official notice of holidays, if it is listed there.
     notice_name: str
-    names: tuple[str, ...]
+    other_names: tuple[str, ...]
 
     @property
     def mark(self) -> str:
@@ -41,7 +44,7 @@ class DaySign:
         return "班" if self.notice_name else ""
 
     @property
-    def notice(self) -> str:
+    def notice_text(self) -> str:
         """Return the entry of the notice: 春节（放假）."""
         return f"{self.notice_name}（{'放假' if self.is_holiday else '上班'}）" if self.notice_name else ""
 
@@ -61,7 +64,6 @@ def year_sheet(year: int) -> Iterator[tuple[Weeks, list[tuple[str, str]]]]:
 
 
 def signs_of(since: date, until: date) -> Mapping[date, DaySign]:
-    """Return the signs of each day from `since` to `until`."""
     return _signs(since, until, today())
 
 
@@ -79,15 +81,14 @@ def _signs(since: date, until: date, on: date) -> Mapping[date, DaySign]:
 
 
 def _day_sign(day: date, days: Days, commemorated: Sequence[tuple[str, str]]) -> DaySign:
-    """Return the sign of a day. Its line is a festival, commemoration, solar term or lunar day, in this order."""
     lunar = lunar_day(day)
     notice_name = days.arranged[day].name if day in days.arranged else ""
     names = [*festivals(day.year).get(day, ()), *([lunar.festival] if lunar and lunar.festival else [])]
     short_names = [*names, *(name for name, _ in commemorated)]
     line = lunar.short if lunar else ""
-    kind = "lunar"
+    kind: LineKind = "lunar"
     if short_names:
-        line = short_names[0][:CELL]
+        line = short_names[0][:CELL_LENGTH]
         kind = "feast"
     elif lunar and lunar.term:
         line = lunar.term
@@ -103,16 +104,16 @@ def _day_sign(day: date, days: Days, commemorated: Sequence[tuple[str, str]]) ->
         line=line,
         kind=kind,
         notice_name=notice_name,
-        names=tuple(name for name in dict.fromkeys(names) if name != notice_name),
+        other_names=tuple(name for name in dict.fromkeys(names) if name != notice_name),
     )
 
 
 def _notes(signs: Sequence[DaySign]) -> list[tuple[str, str]]:
-    """Return the notes of a month by day. Several days off are one note."""
-    runs = [(words, list(run)) for words, run in groupby(signs, key=lambda sign: sign.notice)]
-    notes = [(run[0].day, run[-1].day, words) for words, run in runs if words]
-    notes += [(sign.day, sign.day, "、".join(sign.names)) for sign in signs if sign.names]
+    """Return date and text of each note below a month. Consecutive days of one holiday share a note."""
+    runs = [(text, list(run)) for text, run in groupby(signs, key=lambda sign: sign.notice_text)]
+    notes = [(run[0].day, run[-1].day, text) for text, run in runs if text]
+    notes += [(sign.day, sign.day, "、".join(sign.other_names)) for sign in signs if sign.other_names]
     return [
-        (f"{first.day}日" if first == last else f"{first.day}日至{last.day}日", words)
-        for first, last, words in sorted(notes, key=lambda note: note[0])
+        (f"{first.day}日" if first == last else f"{first.day}日至{last.day}日", text)
+        for first, last, text in sorted(notes, key=lambda note: note[0])
     ]

@@ -1,6 +1,6 @@
-"""Events on days off that nobody has confirmed yet.
+"""Events on holidays that nobody has confirmed yet.
 
-These are single events, and events of a series that were moved by hand; `series_upkeep` moves the others.
+Only single events and hand-moved events of a series are concerned; `series_upkeep` moves the other events of a series.
 """
 
 from collections.abc import Collection, Sequence
@@ -12,7 +12,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import OPEN_STATES, Event
-from xiqiao.calendar.settings import CAMPAIGN
+from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.calendar.working_days import days_between, is_holiday, next_working_day
 from xiqiao.core.clock import today
@@ -35,6 +35,11 @@ class EventsOnDayOff:
         unit_count = len({event.unit_id for event in self.events})
         return self.first.unit.short_name if unit_count == 1 else f"{unit_count} 个单位"
 
+    def confirm(self) -> None:
+        """Keep the events on their holiday, so that they are not listed again."""
+        for event in self.events:
+            event.day_off = event.day
+
 
 def events_on_days_off(year: int, viewer: Viewer) -> list[EventsOnDayOff]:
     """Return the events of this person's units on days off, without those that were confirmed."""
@@ -44,7 +49,7 @@ def events_on_days_off(year: int, viewer: Viewer) -> list[EventsOnDayOff]:
     groups = grouped_rows(
         ((event.day if event.day in days_off else event.last_day, event.title, event.theme_id), event)
         for event in db.session.scalars(_unconfirmed_events(days_off).where(viewer.keeps()))
-        if event.last_day - event.day < CAMPAIGN  # campaigns run on through days off
+        if event.last_day - event.day < CAMPAIGN_LENGTH  # campaigns run on through days off
     )
     return [EventsOnDayOff(group, next_working_day(day, days).day) for (day, _, _), group in groups.items()]
 

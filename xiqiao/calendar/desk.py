@@ -1,4 +1,4 @@
-"""Lines of the desk about activities, lectures, works that were sent in, guides and holidays."""
+"""Desk items about events, lectures, submitted works, guides and holidays."""
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
@@ -16,7 +16,7 @@ from xiqiao.calendar.guides import month_without_guide
 from xiqiao.calendar.holidays import HOLIDAYS, missing_festivals
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.replies import excuses_of_lecturers
-from xiqiao.calendar.settings import ARTWORKS_WAIT
+from xiqiao.calendar.settings import ARTWORK_REMINDER_LENGTH
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
@@ -29,15 +29,15 @@ from xiqiao.resources.models import Lecturer
 from xiqiao.rulebook.queries import in_force
 
 #: The State Council announces a year's days off in the November before it.
-ANNOUNCED = 11
+MONTH_OF_NOTICE = 11
 #: Roles that plan events.
 PLANNERS = (*LOCAL, *OFFICE)
 #: The lecturer died, or left the Party or the town.
-LECTURER_IS_GONE = Event.lecturer.has(Lecturer.member.has(Member.standing.not_in(HERE)))
+LECTURER_HAS_LEFT = Event.lecturer.has(Lecturer.member.has(Member.standing.not_in(HERE)))
 
 
 def _own_events(account: Person, *conditions: ColumnElement[bool]) -> Select[Event]:
-    """Select activities of the units that the person works for, the earliest first."""
+    """Select events of the units that the person works for, the earliest first."""
     is_own = Event.unit_id.in_(account.own_units(*PLANNERS))
     return select(Event).where(is_own, *conditions).order_by(Event.day, Event.id)
 
@@ -47,13 +47,13 @@ def _without_place(account: Person, on: date) -> Select[Event]:
 
 
 def _drafts(account: Person, _on: date) -> Select[Event]:
-    """Select activities that a village planned for the branch, until it publishes or deletes them."""
+    """Select drafts that a village planned for the branch, which has to set their time and place."""
     drafts = _own_events(account, Event.state == EventState.DRAFT, Event.window_until.is_not(None))
     return drafts.order_by(None).order_by(Event.window_until, Event.id)
 
 
 def _without_lecturer(account: Person, on: date) -> Select[Event]:
-    """Select activities whose lecturer refused, or agreed and cannot come after all."""
+    """Select events whose lecturer declined, or accepted and later asked to be excused."""
     is_excused = Event.id.in_(excuses_of_lecturers().with_only_columns(Event.id))
     is_refused = and_(Event.asked_at.is_not(None), Event.lecturer_id.is_(None))
     return _own_events(
@@ -61,97 +61,120 @@ def _without_lecturer(account: Person, on: date) -> Select[Event]:
     )
 
 
-def _lecturer_gone(account: Person, on: date) -> Select[Event]:
-    return _own_events(account, Event.last_day >= on, Event.state.in_(OPEN_STATES), LECTURER_IS_GONE)
+def _with_departed_lecturer(account: Person, on: date) -> Select[Event]:
+    return _own_events(account, Event.last_day >= on, Event.state.in_(OPEN_STATES), LECTURER_HAS_LEFT)
 
 
 def _unanswered_requests(_account: Person, on: date) -> Select[Event]:
-    is_waiting = and_(Event.asked_at.is_not(None), Event.lecturer_id.is_not(None), ~LECTURER_IS_GONE)
+    is_waiting = and_(Event.asked_at.is_not(None), Event.lecturer_id.is_not(None), ~LECTURER_HAS_LEFT)
     return select(Event).where(is_waiting, Event.last_day >= on).order_by(Event.starts_at)
 
 
-def _artworks(account: Person, on: date) -> Select[Event]:
-    """Select activities with works that came in, none of which is chosen yet."""
+def _with_unchosen_artworks(account: Person, on: date) -> Select[Event]:
+    """Select events whose 作品征集 ended recently with works, none of which is chosen yet."""
     with_artworks = select(Artwork.event_id)
     with_choice = with_artworks.where(Artwork.is_chosen)
-    is_over = Event.artworks_until.between(on - ARTWORKS_WAIT, eve(on))
+    is_over = Event.artworks_until.between(on - ARTWORK_REMINDER_LENGTH, eve(on))
     return _own_events(account, Event.id.in_(with_artworks), Event.id.not_in(with_choice), is_over)
 
 
-def _guide(_account: Account) -> Iterator[TodoItem]:
+def _missing_guide(_account: Account) -> Iterator[TodoItem]:
     if month := month_without_guide(today()):
         url = url_for("guide.edit", year=month.year, month=month.month)
-        yield calendar_todo(f"{month.month}月指引还没有发布", "各支部照它安排主题党日", "去编写", url, month)
+        yield calendar_todo(
+            f"{month.month}月指引还没有发布", "各支部照它安排主题党日", action="去编写", url=url, due=month
+        )
 
 
-def _holidays(_account: Account) -> Iterator[TodoItem]:
+def _missing_holidays(_account: Account) -> Iterator[TodoItem]:
     """Ask for the notice of holidays until all of it is entered."""
     years = [today().year]
-    if today().month >= ANNOUNCED:
+    if today().month >= MONTH_OF_NOTICE:
         years.append(today().year + 1)
     if incomplete := [year for year in years if missing_festivals(year)]:
         names = "、".join(f"{year}年" for year in incomplete)
         missing = "、".join(missing_festivals(incomplete[0]))
-        is_begun = bool(in_force(HOLIDAYS.of(incomplete[0])))
-        detail = f"还缺{missing}，把国办通知整篇粘贴进来" if is_begun else "把国办通知粘贴进来"
+        is_partly_entered = bool(in_force(HOLIDAYS.of(incomplete[0])))
+        detail = f"还缺{missing}，把国办通知整篇粘贴进来" if is_partly_entered else "把国办通知粘贴进来"
         url = url_for("calendar_days.show", year=incomplete[0])
-        yield calendar_todo(f"{names}放假安排没有录{'全' if is_begun else ''}", detail, "去录入", url)
+        yield calendar_todo(
+            f"{names}放假安排没有录{'全' if is_partly_entered else ''}", detail, action="去录入", url=url
+        )
 
 
-def _event_line(
+def _event_source(
     roles: Sequence[str],
     query: Callable[[Any, date], Select[Event]],
     *,
-    single: str,
-    several: str,
+    title_for_one: str,
+    title_for_several: str,
     action: str,
     due: Callable[[Event], date | None] = lambda event: event.day,
     anchor: str | None = None,
 ) -> TodoSource:
-    """Return one line of the desk for all activities of a query. It names a single one, and counts several."""
+    """Return a source of one desk item for all events of a query.
 
-    def lines(account: Account) -> Iterator[TodoItem]:
+    The `{}` in `title_for_one` is filled with the event's title, and that in `title_for_several` with the count.
+    """
+
+    def items(account: Account) -> Iterator[TodoItem]:
         events = db.session.scalars(query(account, today())).all()
-        first = events[0]
+        first = events[0]  # the desk calls this only if the query has a row
         titles = [event.title for event in events]
         detail = near_words(first) if len(events) == 1 else first_names(dict.fromkeys(titles))
         url = url_for("event.show", event_id=first.id, _anchor=anchor)
-        yield calendar_todo(one_or_many(titles, single, several), detail, action, url, due(first))
+        yield calendar_todo(
+            one_or_many(titles, title_for_one, title_for_several), detail, action=action, url=url, due=due(first)
+        )
 
-    return TodoSource(lines, roles, query)
+    return TodoSource(items, roles, query)
 
 
 register_todo_sources(
-    _event_line(
-        LOCAL, _without_place, single="改期后还缺地点或讲师：{}", several="{} 项活动改期后还缺地点或讲师", action="去补"
+    _event_source(
+        LOCAL,
+        _without_place,
+        title_for_one="改期后还缺地点或讲师：{}",
+        title_for_several="{} 项活动改期后还缺地点或讲师",
+        action="去补",
     ),
-    _event_line(
+    _event_source(
         LOCAL,
         _drafts,
-        single="请定时间地点：{}",
-        several="{} 项活动等支部定时间地点",
+        title_for_one="请定时间地点：{}",
+        title_for_several="{} 项活动等支部定时间地点",
         action="去安排",
         due=lambda event: event.window_until,
     ),
-    _event_line(
-        PLANNERS, _without_lecturer, single="讲师不能来：{}", several="{} 次活动的讲师不能来", action="另请一位"
-    ),
-    _event_line(
+    _event_source(
         PLANNERS,
-        _lecturer_gone,
-        single="讲师已不在，请另请一位：{}",
-        several="{} 次活动的讲师已不在，请另请一位",
+        _without_lecturer,
+        title_for_one="讲师不能来：{}",
+        title_for_several="{} 次活动的讲师不能来",
+        action="另请一位",
+    ),
+    _event_source(
+        PLANNERS,
+        _with_departed_lecturer,
+        title_for_one="讲师已不在，请另请一位：{}",
+        title_for_several="{} 次活动的讲师已不在，请另请一位",
         action="去换讲师",
     ),
-    _event_line(OFFICE, _unanswered_requests, single="等讲师答复：{}", several="{} 次讲课等讲师答复", action="看活动"),
-    _event_line(
+    _event_source(
+        OFFICE,
+        _unanswered_requests,
+        title_for_one="等讲师答复：{}",
+        title_for_several="{} 次讲课等讲师答复",
+        action="看活动",
+    ),
+    _event_source(
         PLANNERS,
-        _artworks,
-        single="作品征集已截止：{}",
-        several="{} 次作品征集已截止",
+        _with_unchosen_artworks,
+        title_for_one="作品征集已截止：{}",
+        title_for_several="{} 次作品征集已截止",
         action="去选用",
         anchor="artworks",
     ),
-    TodoSource(_guide, OFFICE),
-    TodoSource(_holidays, ("manager",)),
+    TodoSource(_missing_guide, OFFICE),
+    TodoSource(_missing_holidays, ("manager",)),
 )

@@ -1,7 +1,7 @@
-"""Messages about the town's events to channels: a daily digest, and urgent changes at once.
+"""Messages about the town's events for group chats and mailboxes: a daily digest, and urgent changes at once.
 
-Both are jobs that put one message into the outbox, under a unique key. Without a channel there are no jobs. The office
-sets the hour, and which kinds of news are sent.
+Each is a job that puts one message into the outbox, under a unique key. No job is queued unless a channel is set up.
+The office sets the hour of the digest and the kinds of notices that are sent.
 """
 
 from collections.abc import Sequence
@@ -23,8 +23,8 @@ from xiqiao.calendar.models import (
     NoticeKind,
 )
 from xiqiao.calendar.queries import WHOLE_EVENTS
-from xiqiao.calendar.reminders import NOTICE_KINDS, change_words, merged_changes
-from xiqiao.calendar.settings import DIGEST_HOUR, GOES_OUT
+from xiqiao.calendar.reminders import NOTICE_KINDS, change_sentence, merged_changes
+from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
 from xiqiao.core.clock import at_hour, local, next_at_hour, now, start_of_day
 from xiqiao.core.db import db
 from xiqiao.jobs.channels import has_channel
@@ -34,12 +34,12 @@ from xiqiao.rulebook.queries import in_force
 
 DIGEST = "calendar.digest"
 AT_ONCE = "calendar.at_once"
-#: Most lines of a section, since a group chat takes about two thousand bytes at a time. The others are counted.
+#: A group chat accepts about 2,000 bytes in a message, so further lines of a section are only counted.
 MOST_LINES = 12
 
 
 def is_sent_out(kind: NoticeKind) -> bool:
-    return bool(kind in GOES_OUT and in_force(GOES_OUT[kind]))
+    return bool(kind in CHANNEL_RULES and in_force(CHANNEL_RULES[kind]))
 
 
 def _is_for_town() -> ColumnElement[bool]:
@@ -57,8 +57,8 @@ def is_urgent(change: EventChange, event: Event) -> bool:
     return change.what in (Change.CANCELLED, Change.RESTORED)
 
 
-def ask_at_once(event: Event, change: EventChange) -> None:
-    """Ask for a message about a change, if it is urgent. Changes at one time share a message."""
+def queue_urgent_message(event: Event, change: EventChange) -> None:
+    """Queue the job that announces an urgent change. Changes made at the same time share one message."""
     is_public = event.layer is Layer.TOWN and event.audience is not Audience.INVITED
     if not (is_public and is_urgent(change, event) and has_channel() and is_sent_out(NOTICE_KINDS[change.what])):
         return
@@ -67,10 +67,10 @@ def ask_at_once(event: Event, change: EventChange) -> None:
 
 
 @job(AT_ONCE)
-def tell_at_once(first: int) -> None:
-    """Send one message about this change and all later urgent ones. Ids follow the order of the changes."""
+def send_urgent_changes(first: int) -> None:
+    """Send one message about the change with the id `first` and all later urgent changes."""
     at = now()
-    today = local(at).date()  # the worker may have stood still for days
+    today = local(at).date()  # the job may run days late, so past events are skipped
     lines = [
         _change_line(change, count)
         for change, count in _changes(EventChange.id >= first)
@@ -99,7 +99,7 @@ def _changes(*conditions: ColumnElement[bool]) -> Sequence[tuple[EventChange, in
 
 
 def ensure_digest() -> None:
-    """Make the job for the next digest if there is a channel, also after a failure."""
+    """Queue the next digest, unless it is queued already or there is no channel."""
     if has_channel():
         ensure_job(DIGEST, next_at_hour(now(), in_force(DIGEST_HOUR)), is_series=True)
         db.session.commit()
@@ -107,19 +107,19 @@ def ensure_digest() -> None:
 
 @job(DIGEST)
 def send_digest() -> None:
-    """Send the digest of today once its hour has come. The key of the message keeps it from being sent twice.
+    """Send today's digest if its hour has come. The key of the message prevents duplicates.
 
-    The job asks for the next one first, so that no failure ends the series.
+    The next digest is queued first, so that a failure here does not stop later ones.
     """
     ensure_digest()
     at = now()
     today = local(at).date()
-    leaves_at = next_sending_time(at)
-    if not has_channel() or at < at_hour(today, in_force(DIGEST_HOUR)) or local(leaves_at).date() != today:
-        return  # it would arrive tomorrow, and be wrong
+    sending_time = next_sending_time(at)
+    if not has_channel() or at < at_hour(today, in_force(DIGEST_HOUR)) or local(sending_time).date() != today:
+        return  # a digest that arrives tomorrow would name the wrong day
     body = digest_text(today, at)
     if body:
-        queue_message(f"{DIGEST}:{today}", subject=_subject("活动安排", at), body=body, due_at=leaves_at)
+        queue_message(f"{DIGEST}:{today}", subject=_subject("活动安排", at), body=body, due_at=sending_time)
 
 
 def digest_text(today: date, at: datetime) -> str:
@@ -153,7 +153,7 @@ def _event_lines(day: date) -> list[str]:
     ]
 
 
-# -- words
+# -- texts
 
 
 def _subject(topic: str, at: datetime) -> str:
@@ -169,4 +169,4 @@ def _section(head: str, lines: Sequence[str]) -> str:
 
 def _change_line(change: EventChange, count: int) -> str:
     heading = f"{change.what.label}：{change.event.title}（{change.event.unit.short_name}）"
-    return f"{heading}\n{change_words(change, count)}"
+    return f"{heading}\n{change_sentence(change, count)}"

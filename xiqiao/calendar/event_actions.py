@@ -1,4 +1,7 @@
-"""Plan, publish, change, move and cancel an event. `acts` does so with many, `series_actions` with a series."""
+"""Actions on one event: plan, publish, change, move and cancel.
+
+`acts` applies them to many events at once, and `series_actions` to a series.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
@@ -8,7 +11,7 @@ from sqlalchemy.orm import lazyload
 
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.date_format import short_day, span_words
-from xiqiao.calendar.digest import ask_at_once
+from xiqiao.calendar.digest import queue_urgent_message
 from xiqiao.calendar.event_plan import (
     LABELS,
     Plan,
@@ -22,7 +25,6 @@ from xiqiao.calendar.event_plan import (
     texts_of,
     unready,
 )
-from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
     Audience,
@@ -35,17 +37,16 @@ from xiqiao.calendar.models import (
     SignUp,
 )
 from xiqiao.calendar.queries import place_called, planner_of
-from xiqiao.calendar.recurrence import actual_date
 from xiqiao.calendar.replies import count_taken, promote, waiting_list
 from xiqiao.calendar.series import Series
-from xiqiao.calendar.settings import UNPUBLISHED_WITHIN
+from xiqiao.calendar.settings import REVOCABLE_FOR
 from xiqiao.core.authority import Person, may
 from xiqiao.core.clock import local, minute_of
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusals, refuse_all, required_text
 from xiqiao.members.models import Member
 
-#: Keys of `texts_of` whose changes are announced to people; others are only shown on the page.
+#: Keys of `texts_of` whose changes are announced to the participants.
 ANNOUNCED_FIELDS = ("title", "time", "place", "place_words", "route", "online", "audience")
 
 
@@ -76,15 +77,12 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
 def edit_event(
     event: Event, plan: Plan, *, reason: str, drawn_from: int | None, by: Person | None, at: datetime
 ) -> None:
-    """Change an event to this plan. A new time of a published event needs a reason, and people are told.
-
-    Raises Outdated, RuleBroken.
-    """
+    """Change an event to this plan, and log the changes. Raises Outdated or RuleBroken."""
     event.check_version(drawn_from)
     refuse_settled(event)
     had_open_day = event.has_open_day
     if (plan.starts_at, plan.ends_at) != (event.starts_at, event.ends_at):
-        _tie_to_series(event, plan.starts_at, plan.ends_at)
+        _update_series_flags(event, plan.starts_at, plan.ends_at)
     if changes := apply_plan(event, plan, reason=reason, by=by, at=at, had_open_day=had_open_day):
         record("event.edited", by=by, about=event, changes=changes)
 
@@ -92,9 +90,9 @@ def edit_event(
 def apply_plan(
     event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, had_open_day: bool = False
 ) -> dict[str, tuple[str, str]]:
-    """Write the plan into the event, and tell people. Return the changes, label → (old, new).
+    """Write the plan into the event and announce the changes. Return them as label → (old, new).
 
-    `had_open_day`: the day was open before; setting it is no 改期 and needs no reason.
+    A new time of a published event is a 改期 and needs a reason, unless the event had no fixed day (`had_open_day`).
     """
     refuse_plan(plan)
     _refuse_for_sign_ups(event, plan)
@@ -105,17 +103,17 @@ def apply_plan(
     fill_event(event, plan)
     new_texts = texts_of(event)
     changes = {name: (text, new_texts[name]) for name, text in old_texts.items() if text != new_texts[name]}
-    if set(event.invitees) != old_invitees:  # the text only counts them
+    if set(event.invitees) != old_invitees:  # the text has only their number, which may be the same
         changes["audience"] = (old_texts["audience"], new_texts["audience"])
     if not changes:
         return {}
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
     _touch(event, at)
     if event.state is not EventState.DRAFT:
-        lacks = list(unready(event))
+        errors = list(unready(event))
         if is_moved:
-            lacks += refusals(lambda: reason_for_move(reason))
-        refuse_all(lacks)
+            errors += refusals(lambda: reason_for_move(reason))
+        refuse_all(errors)
         change = _mark_moved(event, old_hours, reason) if is_moved else Change.EDITED
         _announce_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
     promote(event, at)
@@ -125,14 +123,14 @@ def apply_plan(
 def _announce_edit(
     event: Event,
     change: Change,
+    *,
     changes: dict[str, tuple[str, str]],
     old_hours: Hours,
     reason: str,
-    *,
     by: Person | None,
     at: datetime,
 ) -> None:
-    """Tell people of the changes that concern them, if there are any."""
+    """Announce the changes in `ANNOUNCED_FIELDS`, if there are any."""
     texts = [
         f"{LABELS[name]}：{old or '无'} → {new or '无'}"
         for name, (old, new) in changes.items()
@@ -140,7 +138,7 @@ def _announce_edit(
     ]
     if texts:
         time_text = "" if "time" in changes else f"{span_words(event)}，"
-        sentence = f"{time_text}{'；'.join(texts)}{_ending(reason, _note_on_change(event, change, old_hours))}"
+        sentence = f"{time_text}{'；'.join(texts)}{_closing_text(reason, _note_on_change(event, change, old_hours))}"
         tell_change(event, change, sentence, by=by, at=at, old_day=None if change is Change.EDITED else old_hours.day)
 
 
@@ -188,7 +186,7 @@ def _mark_moved(event: Event, old_hours: Hours, reason: str) -> Change:
     return Change.MOVED
 
 
-def _ending(reason: str, *sentences: str) -> str:
+def _closing_text(reason: str, *sentences: str) -> str:
     """Return the end of the text about a change: the reason, and further sentences."""
     parts = [f"原因：{reason}" if reason else "", *sentences]
     return "。" + "。".join(part for part in parts if part)
@@ -212,9 +210,10 @@ def move_event(
     at: datetime,
     note: str = "",
 ) -> None:
-    """Move an event (改期), with its deadline for replies. A cancelled one is restored.
+    """Move an event (改期) together with its deadline for replies. A cancelled event is restored.
 
-    Setting a day that was open is no 改期 and needs no reason. `note`: a further sentence for the people concerned.
+    Fixing the day of an event that had none needs no reason. `note` is appended to the announcement. The caller checks
+    that place and lecturer are available on the new day.
     """
     was_cancelled = event.state is EventState.CANCELLED
     if not was_cancelled:
@@ -228,16 +227,16 @@ def move_event(
     if event.reply_until is not None:
         event.reply_until += starts_at - event.starts_at
     has_hours = minute_of(starts_at) or minute_of(ends_at)
-    _tie_to_series(event, starts_at, ends_at)
+    _update_series_flags(event, starts_at, ends_at)
     set_times(event, starts_at, ends_at, is_whole_day=event.is_whole_day and not has_hours)
     _touch(event, at)
     if event.state is not EventState.DRAFT:
         change = Change.EDITED if had_open_day else _mark_moved(event, old_hours, reason)
         if was_cancelled:  # replaces the notice that it does not take place
             change = Change.RESTORED
-            sentence = f"活动照常举行：{span_words(event)}，{event.place_text}{_ending(reason, note)}"
+            sentence = f"活动照常举行：{span_words(event)}，{event.place_text}{_closing_text(reason, note)}"
         else:
-            ending = _ending(reason, note, _note_on_change(event, change, old_hours))
+            ending = _closing_text(reason, note, _note_on_change(event, change, old_hours))
             sentence = f"时间：{old_time} → {span_words(event)}{ending}"
         tell_change(event, change, sentence, by=by, at=at, old_day=old_hours.day)
     promote(event, at)
@@ -259,7 +258,7 @@ def cancel_event(event: Event, reason: str, *, by: Person | None, at: datetime) 
 
 
 def restore_event(event: Event, reason: str, place_words: str = "", *, by: Person | None, at: datetime) -> None:
-    """Restore a cancelled event. `place_words`: its new place, if that has changed."""
+    """Restore a cancelled event, at another place if `place_words` names one."""
     if event.state is not EventState.CANCELLED:
         raise RuleBroken("只有已取消的活动可以恢复。")
     if place_words:
@@ -300,11 +299,11 @@ def discard_draft(event: Event, *, by: Person | None) -> None:
 
 
 def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
-    """Return the ids of those events whose publication can be taken back."""
+    """Return the ids of the events that were published recently and have no replies or sign-ups."""
     event_ids = {
         event.id
         for event in events
-        if event.state in PUBLISHED_STATES and event.published_at and at - event.published_at < UNPUBLISHED_WITHIN
+        if event.state in PUBLISHED_STATES and event.published_at and at - event.published_at < REVOCABLE_FOR
     }
     if not event_ids:
         return event_ids
@@ -347,9 +346,9 @@ def refuse_settled(event: Event) -> None:
 
 
 def refuse_outside(event: Event, starts_at: datetime) -> None:
-    """Refuse to move the event to a day outside the window that the village gave its branches.
+    """Refuse a new day outside the window that the series gave its branches.
 
-    People who plan for the village are free, and the event may stay where they moved it.
+    People who plan for the unit that made the series may choose any day.
     """
     day = local(starts_at).date()
     if event.window_since is None or event.window_until is None or day == event.day:
@@ -360,18 +359,15 @@ def refuse_outside(event: Event, starts_at: datetime) -> None:
         raise RuleBroken(f"请选{window}之间的日子；要改到别的时间，请与安排的单位商量。", "day")
 
 
-def _tie_to_series(event: Event, starts_at: datetime, ends_at: datetime) -> None:
-    """Store whether an event still follows its series at this new time, and whether the time is provisional.
-
-    Neither the series nor a notice of holidays moves an event that goes its own way.
-    """
+def _update_series_flags(event: Event, starts_at: datetime, ends_at: datetime) -> None:
+    """Set `is_own_way` and `is_provisional` for a new time, by comparing it with the time that the series gives."""
     event.is_own_way = False
     event.is_provisional = False
     if event.series_id is None or event.nominal is None:
         return
     without_units = [lazyload("*")]  # there may be hundreds
     series = db.session.get_one(Series, event.series_id, options=without_units)
-    actual = actual_date(event.nominal, series.repeat, series.shift, known_days())
+    actual = series.schedule.actual_date(event.nominal)
     event.is_own_way = series.hours_on(actual.day) != (starts_at, ends_at)
     event.is_provisional = actual.is_provisional and not event.is_own_way
 
@@ -384,7 +380,7 @@ def _touch(event: Event, at: datetime) -> None:
 def tell_change(
     event: Event, change: Change, sentence: str, *, by: Person | None, at: datetime, old_day: date | None = None
 ) -> None:
-    """Store a change, from which reminders, copied texts and feeds tell people. `old_day`: see `EventChange`."""
+    """Store a change, which reminders, copied texts and channels then announce. Pass `old_day` after a move."""
     if change is not Change.PUBLISHED:
         event.sequence += 1
     if event.id is None:
@@ -399,4 +395,4 @@ def tell_change(
         by_id=by.id if by else None,
     )
     db.session.add(row)
-    ask_at_once(event, row)
+    queue_urgent_message(event, row)

@@ -1,4 +1,4 @@
-"""Plan of an event: its checks, and how it is written into the row."""
+"""The `Plan` value object: its validation, and its conversion to and from an `Event`."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Plan:
-    """Values of one event. `audience_units`: units whose people it is for, or who may sign up."""
+    """Editable values of one event. `audience_units` are the units whose members attend or may sign up."""
 
     title: str
     theme: Theme
@@ -61,9 +61,9 @@ LABELS = COLUMN_LABELS | {"time": "时间", "kinds": "类别", "holders": "承�
 
 
 def plan_of(event: Event) -> Plan:
-    """Return the plan of an event, to be changed in part."""
+    """Return the current values of an event as a plan."""
     return replace(
-        read_plan(event, event.unit, event.units_as(Part.AUDIENCE), event.starts_at, event.ends_at),
+        read_plan(event, event.unit, event.units_as(Part.AUDIENCE), starts_at=event.starts_at, ends_at=event.ends_at),
         is_whole_day=event.is_whole_day,
         co_holders=event.co_holders,
         reply_until=event.reply_until,
@@ -73,7 +73,7 @@ def plan_of(event: Event) -> Plan:
 
 
 def read_plan(
-    row: "Event | Series", unit: Unit, audience_units: Sequence[Unit], starts_at: datetime, ends_at: datetime
+    row: "Event | Series", unit: Unit, audience_units: Sequence[Unit], *, starts_at: datetime, ends_at: datetime
 ) -> Plan:
     """Return a plan with the values that events and series have in common."""
     return Plan(
@@ -159,7 +159,7 @@ def fill_event(event: Event, plan: Plan) -> None:
 
 
 def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_day: bool = False) -> None:
-    """Set start and end of an event, and the days that are stored beside them. Nothing else writes these columns."""
+    """Set start and end of an event, and the columns `day` and `last_day` that are derived from them."""
     event.starts_at = starts_at
     event.ends_at = ends_at
     event.is_whole_day = is_whole_day
@@ -182,7 +182,7 @@ def layer_of(plan: Plan) -> Layer:
 
 
 def refuse_times(theme: Theme, starts_at: datetime, ends_at: datetime) -> None:
-    """Refuse times at which no event of this theme can be."""
+    """Refuse times that are out of order, too far apart, or in a year in which the theme is not active."""
     if ends_at <= starts_at:
         raise RuleBroken("结束时间应在开始时间之后。", "ends")
     if ends_at - starts_at > LONGEST_EVENT:
@@ -198,7 +198,7 @@ def reason_for_move(reason: str) -> str:
 
 
 def refuse_plan(plan: Plan) -> None:
-    """Refuse a plan that contradicts itself. `unready` has the further conditions for publishing."""
+    """Refuse a plan that contradicts itself. The further conditions for publishing are in `unready`."""
     refuse_times(plan.theme, plan.starts_at, plan.ends_at)
     if not plan.kinds:
         raise RuleBroken("请至少选一个类别。", "kinds")

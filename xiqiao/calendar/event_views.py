@@ -6,24 +6,25 @@ from typing import Any
 
 from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
-from wtforms.validators import Optional
 
 from xiqiao.calendar import event_actions as actions
 from xiqiao.calendar.date_format import near_words, short_day
-from xiqiao.calendar.day_fields import is_turned, note_day_off, picker_of
-from xiqiao.calendar.event_plan import audience_words
-from xiqiao.calendar.forms import (
+from xiqiao.calendar.day_fields import is_month_turned, picker_of, store_confirmed_day_off
+from xiqiao.calendar.event_forms import (
     EventForm,
     EventMoveForm,
     EventReasonForm,
     EventRestoreForm,
-    SeatForm,
-    blank_values,
+    fill_event_choices,
     form_values,
+    hours_value,
+    move_form,
     moved_span,
-    offer,
     plan_from,
+    refuse_unseen_change,
 )
+from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.photographs import photographs_of
@@ -39,13 +40,13 @@ from xiqiao.calendar.queries import (
     visible_event,
 )
 from xiqiao.calendar.replies import excuse_of_lecturer, own_reply
+from xiqiao.calendar.reply_forms import AnswerForm
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, person_here, require
-from xiqiao.core.clock import minute_of, now, today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
-from xiqiao.core.fields import DayField
-from xiqiao.core.forms import Form, QueryForm, ask
+from xiqiao.core.forms import Form, ask
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
@@ -56,24 +57,28 @@ from xiqiao.organisation.views import UnitSearch, unit_or_404
 from xiqiao.resources.models import Route
 from xiqiao.resources.uses import Use
 
+#: How long before its start the page treats an event as begun.
+BEGUN_AHEAD = timedelta(hours=1)
+
 bp = Blueprint("event", __name__, url_prefix="/calendar/events")
 bp.add_app_template_global(bookings_of)  # for the page of a place or a lecturer
 
 
 @bp.get("/<int:event_id>")
 def show(event_id: int) -> Response:
-    return event_page(read_event(event_id), SeatForm())
+    return event_page(read_event(event_id), AnswerForm())
 
 
 def event_page(event: Event, form: Form) -> Response:
-    """Return the page of an event. `form`: the reader's own answer, with the error if it was refused."""
+    """Return the page of an event. `form` is the reader's answer, with its error if it was refused."""
+    member = db.session.get(Member, current_user.member_id) if current_user.member_id else None
     return page(
         "calendar/show.html",
         form.status,
         event=event,
         form=form,
         state=event.state_at(now()),
-        has_begun=event.starts_at - timedelta(hours=1) <= now(),
+        has_begun=event.starts_at - BEGUN_AHEAD <= now(),
         audience=audience_words(event),
         changes=changes_of(event.id),
         photographs=photographs_of(event),
@@ -83,7 +88,7 @@ def event_page(event: Event, form: Form) -> Response:
         planner=planner_of(event),
         now=now(),
         excused=excuse_of_lecturer(event),
-        own=own_reply(event, db.session.get(Member, current_user.member_id or 0), now()),
+        own=own_reply(event, member, now()),
     )
 
 
@@ -93,20 +98,14 @@ def link_to(event: Event) -> tuple[str, str]:
 
 
 def events_using(resource: Reference, since: date) -> list[Use]:
-    """Return the links for the page that closes a resource: one for each single event, and for each series."""
+    """Return links to the coming events that use a place, route or lecturer. A series gets one link."""
     uses = []
-    for first, *others in coming_uses(resource, since):
-        series_text = f"等系列活动 {len(others) + 1} 次" if others else ""
+    for events in coming_uses(resource, since):
+        first = events[0]
+        series_text = f"等系列活动 {len(events)} 次" if len(events) > 1 else ""
         url = url_for("event.show", event_id=first.id)
         uses.append(Use(f"{short_day(first.day)}的活动“{first.title}”{series_text}", url))
     return uses
-
-
-def refuse_answer_to_old_time(event: Event) -> None:
-    """Refuse an answer if the event was moved since the page was drawn."""
-    is_coming = event.state is not EventState.CANCELLED and event.starts_at > now()
-    if is_coming and request.form.get("hours", str(event.hours)) != str(event.hours):
-        raise RuleBroken(f"活动改到了{near_words(event)}，请按新的时间再答复。")
 
 
 def unit_from_query() -> Unit | None:
@@ -117,7 +116,8 @@ def unit_from_query() -> Unit | None:
 
 def route_values() -> dict[str, Any]:
     """Return form values for the route that `?route=` names."""
-    route = db.session.get(Route, id_of(request.args.get("route", "")) or 0)
+    route_id = id_of(request.args.get("route", ""))
+    route = db.session.get(Route, route_id) if route_id else None
     return {"route_id": route.id, "title": route.name} if route else {}
 
 
@@ -151,9 +151,11 @@ def new() -> Response:
     if unit is None:
         return choice_of_unit("event.new")
     form = EventForm.drawn(SimpleNamespace(**blank_values(unit), **route_values(), day=today() + timedelta(days=7)))
-    offer(form, unit)
-    if not is_turned() and form.accepts(lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())):
-        note_day_off(form.made, form)
+    fill_event_choices(form, unit)
+    if not is_month_turned() and form.accepts(
+        lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())
+    ):
+        store_confirmed_day_off(form.made, form)
         say("已存为草稿。核对后点“发布”，大家才看得到。")
         return go("event.show", event_id=form.made.id)
     picker = picker_of(form, unit)
@@ -167,8 +169,8 @@ def edit(event_id: int) -> Response:
     event = kept_event(event_id)
     values = SimpleNamespace(**form_values(event))
     form = EventForm.drawn(values)
-    offer(form, event.unit, event)
-    if not is_turned() and form.accepts(lambda: _save(form, event), values):
+    fill_event_choices(form, event.unit, event)
+    if not is_month_turned() and form.accepts(lambda: _save(form, event), values):
         say("已保存。")
         return go("event.show", event_id=event.id)
     if form.is_submitted():
@@ -182,7 +184,7 @@ def _save(form: EventForm, event: Event) -> None:
     plan = plan_from(form, event.unit)
     actions.refuse_outside(event, plan.starts_at)
     actions.edit_event(event, plan, reason=form.reason.data, drawn_from=form.version.data, by=current_user, at=now())
-    note_day_off(event, form)
+    store_confirmed_day_off(event, form)
 
 
 @bp.post("/<int:event_id>/publication")
@@ -202,39 +204,17 @@ def withdraw_publication(event_id: int) -> Response:
     return go("event.show", event_id=event.id)
 
 
-class ProposedDay(QueryForm):
-    """The day that a link to 改期 proposes."""
-
-    to = DayField("", [Optional()])
-
-
-def _move_form(event: Event) -> EventMoveForm:
-    """Return the form for another time of an event. People who were told the old time need a reason."""
-    day = ProposedDay.read().to.data or event.day
-    starts = None if event.is_whole_day else minute_of(event.starts_at)
-    form = EventMoveForm(day=day, starts=starts, hours=hours_value(event))
-    if event.is_whole_day:
-        form.starts.description = "还是全天的不填"
-        form.ends.description = "不填按两小时"
-    else:
-        form.needs(starts="请填写开始时间。")
-    if event.state is not EventState.DRAFT and not event.has_open_day:
-        form.reason.description = "会告诉参加的人"
-        form.needs(reason="改了时间，请写明原因。")
-    return form
-
-
 @bp.route("/<int:event_id>/move", methods=["GET", "POST"])
 def move(event_id: int) -> Response:
     event = kept_event(event_id)
-    form = _move_form(event)
-    act = "定日子" if event.has_open_day else "改期"
+    form = move_form(event)
+    verb = "定日子" if event.has_open_day else "改期"
     is_cancelled = event.state is EventState.CANCELLED
-    state = f"{near_words(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_words(event)}"
-    intro = f"{event.title}，{state}。{'只改这一次。' if event.series_id else ''}"
+    state_text = f"{near_words(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_words(event)}"
+    intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
-    if not is_turned() and form.accepts(lambda: _move(form, event)):
-        say(f"已{act}。")
+    if not is_month_turned() and form.accepts(lambda: _move(form, event)):
+        say(f"已{verb}。")
         return go("event.show", event_id=event_id)
     picker = picker_of(form, event=visible_event(event_id))
     return page(
@@ -242,25 +222,11 @@ def move(event_id: int) -> Response:
         form.status,
         form=form,
         picker=picker,
-        heading=act,
-        submit=act,
+        heading=verb,
+        submit=verb,
         intro=intro,
         back=back_link,
     )
-
-
-def hours_value(event: Event) -> str:
-    """Return the value of a form's field `hours`: the time of the event, or "-" if it is cancelled."""
-    return "-" if event.state is EventState.CANCELLED else str(event.hours)
-
-
-def refuse_unseen_change(event: Event, form: EventMoveForm | EventReasonForm) -> None:
-    """Refuse an action once if the time has changed since the page was drawn; pressed again, it is meant."""
-    shown_hours = form.hours.data
-    form.hours.data = hours_value(event)
-    if shown_hours and shown_hours != form.hours.data:
-        change = "取消了" if event.state is EventState.CANCELLED else f"改到了{near_words(event)}"
-        raise RuleBroken(f"活动刚刚{change}。看过以后仍要这样改的，请再按一次。")
 
 
 def _move(form: EventMoveForm, event: Event) -> None:
@@ -270,7 +236,7 @@ def _move(form: EventMoveForm, event: Event) -> None:
         refuse_all(form.day_questions())
     actions.refuse_outside(event, starts_at)
     actions.move_event(event, starts_at, ends_at, reason=form.reason.data, by=current_user, at=now())
-    note_day_off(event, form)
+    store_confirmed_day_off(event, form)
 
 
 @bp.route("/<int:event_id>/cancellation", methods=["GET", "POST"])
@@ -302,7 +268,7 @@ def restore(event_id: int) -> Response:
 
     def act() -> None:
         refuse_unseen_change(event, form)
-        actions.restore_event(event, form.reason.data, form.place_words.data, by=current_user, at=now())
+        actions.restore_event(event, form.reason.data, place_words=form.place_words.data, by=current_user, at=now())
 
     intro = f"{event.title}，{near_words(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
     return ask(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")

@@ -5,7 +5,18 @@ from flask_login import current_user
 from wtforms import SelectField
 
 from xiqiao.calendar.announcement_views import poster_url, published_event
-from xiqiao.calendar.feeds import Feed, FeedKind, as_feed_event, events_in, feed_of, feeds_of, make_feed, revoke_feed
+from xiqiao.calendar.feeds import (
+    Feed,
+    FeedKind,
+    as_feed_event,
+    events_in,
+    feed_kinds_for,
+    feed_of,
+    feeds_of,
+    home_paths_by_kind,
+    make_feed,
+    revoke_feed,
+)
 from xiqiao.calendar.ical import MEDIA_TYPE, render_event, render_feed, version_of
 from xiqiao.calendar.models import Theme
 from xiqiao.calendar.queries import themes, units_at
@@ -27,15 +38,15 @@ MAX_AGE = 3600
 @bp.route("/feeds/<code>.ics", methods=["GET", "HEAD"])
 @outward
 def read(code: str) -> Response:
-    """Send the feed as iCalendar. Programs get no page and no cookie for a revoked or invented address."""
+    """Send the feed as iCalendar. A revoked or unknown address gets a plain 404 without a cookie."""
     feed = feed_of(code)
     if feed is None:
         return Response("没有找到\n", 404, content_type="text/plain; charset=utf-8")
     events = [as_feed_event(event, poster_url(event)) for event in events_in(feed, today())]
     version = version_of(feed.title, events)
-    is_known = request.if_none_match.contains_weak(version)
-    content = b"" if is_known else render_feed(feed.title, events)
-    response = _response(content, version, f"feed-{feed.id}.ics", inline=True)
+    is_unchanged = request.if_none_match.contains_weak(version)
+    content = b"" if is_unchanged else render_feed(feed.title, events)
+    response = _response(content, version, file_name=f"feed-{feed.id}.ics", inline=True)
     response.headers["Cache-Control"] = f"private, max-age={MAX_AGE}"
     return response
 
@@ -44,16 +55,16 @@ def read(code: str) -> Response:
 def event_file(event_id: int) -> Response:
     event = published_event(event_id)
     content = render_event(as_feed_event(event, poster_url(event)))
-    return _response(content, digest_of(content), f"event-{event.id}.ics", inline=False)
+    return _response(content, digest_of(content), file_name=f"event-{event.id}.ics", inline=False)
 
 
-def _response(content: bytes, version: str, name: str, *, inline: bool) -> Response:
+def _response(content: bytes, version: str, *, file_name: str, inline: bool) -> Response:
     """Make the response with a strong ETag.
 
     It has no Last-Modified: that date would move backwards when an event is deleted.
     """
     response = Response(content, content_type=MEDIA_TYPE)
-    response.headers.set("Content-Disposition", "inline" if inline else "attachment", filename=name)
+    response.headers.set("Content-Disposition", "inline" if inline else "attachment", filename=file_name)
     response.set_etag(version)
     response.make_conditional(request)
     return response
@@ -68,13 +79,10 @@ def index() -> Response:
     """List the person's feeds, and make another."""
     require("read_calendar")
     viewer = viewer_of(current_user)
-    homes = {FeedKind.BRANCH: viewer.branches, FeedKind.VILLAGE: viewer.villages}
-    missing = [kind for kind, paths in homes.items() if not paths]
-    if viewer.member_id is None:
-        missing.append(FeedKind.PERSONAL)
-    options = [(kind.value, kind.label) for kind in FeedKind if kind not in (*missing, FeedKind.THEME)]
-    form = FeedForm(kind=options[0][0])
-    if request.method == "POST":  # forms of earlier versions ask for one theme
+    kinds = feed_kinds_for(viewer)
+    options = [(kind.value, kind.label) for kind in kinds]
+    form = FeedForm(kind=kinds[0].value)
+    if request.method == "POST":  # a page that was drawn before an upgrade may still offer themes
         options += [(f"theme-{theme.id}", theme.name) for theme in themes(today().year)]
     form.kind.choices = choices(options)
 
@@ -82,7 +90,8 @@ def index() -> Response:
         name, _, theme_id = form.kind.data.partition("-")
         kind = FeedKind(name)
         theme = db.session.get(Theme, int(theme_id)) if theme_id else None
-        unit = units_at(homes[kind])[0] if kind in homes else None
+        paths = home_paths_by_kind(viewer).get(kind)
+        unit = units_at(paths)[0] if paths else None
         return make_feed(kind, by=current_user, at=now(), unit=unit, theme=theme)
 
     if form.accepts(make):

@@ -1,6 +1,6 @@
-"""订阅: secret addresses that a person can revoke, and the events that calendar programs read there.
+"""订阅: secret, revocable addresses from which calendar programs read events.
 
-The address alone identifies the reader.
+Nobody is signed in there: the address alone identifies the reader.
 """
 
 from datetime import date, datetime, timedelta
@@ -13,7 +13,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
 from xiqiao.calendar.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Layer, SignUp, SignUpState, Theme
-from xiqiao.calendar.viewers import viewer_of_member
+from xiqiao.calendar.viewers import Viewer, viewer_of_member
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.db import Labelled, Model, Reference, db
@@ -21,9 +21,9 @@ from xiqiao.core.ids import code_for, id_in, is_proved, new_nonce
 from xiqiao.organisation.models import Unit
 
 PURPOSE = "feed"
-#: Past days of a feed, so that a cancelled event reaches everybody.
+#: Past events stay in a feed this long, so that every program learns of a cancellation.
 DAYS_BACK = 60
-#: Coming days of a feed: the plan of a year.
+#: A little more than a year's plan.
 DAYS_AHEAD = 400
 
 
@@ -70,7 +70,7 @@ def feed_of(code: str) -> Feed | None:
     """Return the feed with this code; None if it was revoked or its account is closed."""
     feed_id = id_in(code)
     feed = db.session.get(Feed, feed_id) if feed_id else None
-    if feed is None or not is_proved(code, PURPOSE, feed.id, feed.nonce):
+    if feed is None or not is_proved(code, PURPOSE, key=feed.id, nonce=feed.nonce):
         return None
     return feed if feed.revoked_at is None and is_open_to(feed.account, now()) else None
 
@@ -78,6 +78,16 @@ def feed_of(code: str) -> Feed | None:
 def feeds_of(account_id: int) -> list[Feed]:
     feeds = select(Feed).where(Feed.account_id == account_id, Feed.revoked_at.is_(None))
     return list(db.session.scalars(feeds.order_by(Feed.id)))
+
+
+def home_paths_by_kind(viewer: Viewer) -> dict[FeedKind, frozenset[str]]:
+    return {FeedKind.BRANCH: viewer.branches, FeedKind.VILLAGE: viewer.villages}
+
+
+def feed_kinds_for(viewer: Viewer) -> list[FeedKind]:
+    """Return the kinds of feeds that are offered to a person."""
+    personal = [FeedKind.PERSONAL] if viewer.member_id else []
+    return [*personal, *(kind for kind, paths in home_paths_by_kind(viewer).items() if paths), FeedKind.TOWN]
 
 
 def make_feed(kind: FeedKind, *, unit: Unit | None, theme: Theme | None, by: Person, at: datetime) -> Feed:
@@ -104,7 +114,7 @@ def events_in(feed: Feed, today: date) -> list[Event]:
         .where(
             Event.day.between(today - timedelta(days=DAYS_BACK), today + timedelta(days=DAYS_AHEAD)),
             Event.state != EventState.DRAFT,
-            _belongs(feed),
+            _is_in_feed(feed),
         )
         .options(
             joinedload(Event.theme),
@@ -119,24 +129,24 @@ def events_in(feed: Feed, today: date) -> list[Event]:
     return list(db.session.scalars(events).unique())
 
 
-def _belongs(feed: Feed) -> ColumnElement[bool]:
-    """SQL: the feed contains the event. Only the feeds of persons contain events for invited people."""
+def _is_in_feed(feed: Feed) -> ColumnElement[bool]:
+    """SQL: the feed contains the event. Events for invited people appear only in personal feeds."""
     if feed.kind is FeedKind.PERSONAL:
-        return _is_for_member(feed.account.member_id or 0)
+        return _is_for_member(feed.account.member_id)
     if feed.kind is FeedKind.THEME:
-        concerns_reader = viewer_of_member(feed.account.member_id or 0).is_participant
-        is_in_feed = and_(Event.theme_id == feed.theme_id, or_(Event.layer == Layer.TOWN, concerns_reader))
+        concerns_reader = viewer_of_member(feed.account.member_id).is_participant
+        is_selected = and_(Event.theme_id == feed.theme_id, or_(Event.layer == Layer.TOWN, concerns_reader))
     elif feed.kind is FeedKind.TOWN or feed.unit is None:
-        is_in_feed = Event.layer == Layer.TOWN
+        is_selected = Event.layer == Layer.TOWN
     else:
         unit_and_above = [int(key) for key in feed.unit.path.strip("/").split("/")]
         concerns_unit = Event.parts.any(EventUnit.unit_id.in_(unit_and_above))
         is_open_series = and_(Event.audience == Audience.OPEN, Event.series_id.is_not(None))
-        is_in_feed = and_(concerns_unit, ~is_open_series)  # only those who sign up take part in an open series
-    return and_(Event.audience != Audience.INVITED, is_in_feed)
+        is_selected = and_(concerns_unit, ~is_open_series)  # only those who sign up take part in an open series
+    return and_(Event.audience != Audience.INVITED, is_selected)
 
 
-def _is_for_member(member_id: int) -> ColumnElement[bool]:
+def _is_for_member(member_id: int | None) -> ColumnElement[bool]:
     """SQL: the member is to come, has a place at an event with sign-up, or speaks there."""
     has_place = exists().where(
         SignUp.event_id == Event.id,
@@ -149,9 +159,9 @@ def _is_for_member(member_id: int) -> ColumnElement[bool]:
 
 
 def as_feed_event(event: Event, url: str = "") -> FeedEvent:
-    """Convert an event for calendar programs, without names of participants and phones.
+    """Convert an event for calendar programs, without participants or phone numbers.
 
-    `url`: page for people who are not signed in. An event whose day is open stands on the last possible one.
+    `url` is its public page. An event without a fixed day is put on the last possible day.
     """
     day = event.last_day if event.has_open_day else event.day
     status = FeedStatus.TENTATIVE if event.is_provisional else FeedStatus.CONFIRMED

@@ -1,6 +1,6 @@
-"""Search for a free day: what the same people have then, and whether place and lecturer are free.
+"""Search for a free day: other events of the same people, and bookings of the place and the lecturer.
 
-All events are read at once for all days, however many there are. A clash is shown, not forbidden.
+The number of queries does not depend on the number of days. Clashes are only shown; they forbid nothing.
 """
 
 from collections import defaultdict
@@ -19,7 +19,7 @@ from xiqiao.calendar.day_signs import DaySign, signs_of
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, event_to_invitee
 from xiqiao.calendar.queries import bookings
-from xiqiao.calendar.settings import CAMPAIGN
+from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.calendar.working_days import days_between, is_working_day
 from xiqiao.core.clock import minute_of, today
@@ -30,48 +30,49 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: Signs of the facts about a day.
+#: Characters that say what a fact is about.
 PEOPLE = "人"
 PLACE = "地"
 LECTURER = "讲"
 #: Texts of facts without a clash.
-FREE = {PEOPLE: "都有空", PLACE: "空着", LECTURER: "有空"}
+FREE_TEXTS = {PEOPLE: "都有空", PLACE: "空着", LECTURER: "有空"}
 #: Most clashes of one kind that are described for a day. The others are counted.
 MOST_DESCRIBED = 2
 
 
 @dataclass(frozen=True)
 class DaySearch:
-    """Conditions for a free day. `minutes`: start and end.
-
-    `except_id`: id of the planned event, which is no clash with itself.
-    """
+    """Needs of the event for which a day is sought."""
 
     audience_units: Sequence[Unit] = ()
     place_id: int | None = None
     lecturer_id: int | None = None
+    #: Start and end, in minutes after midnight.
     minutes: tuple[int, int] = (0, MINUTES_PER_DAY)
-    except_id: int = 0
+    #: Id of the event itself, if it is stored already.
+    except_id: int | None = None
 
 
 @dataclass(frozen=True)
 class DayFact:
-    """A reason for or against a day; `sign` is 休 or one of FREE."""
+    """Reason for or against a day. `sign` is 休, PEOPLE, PLACE or LECTURER."""
 
     sign: str
-    words: str
+    text: str
     is_clash: bool = True
 
 
 @dataclass(frozen=True)
 class DayChoice:
-    """A day to choose. `is_full`: place or lecturer are taken. `mark`, `palette`: those of its last clash."""
+    """Day in the picker."""
 
     day: date
     sign: DaySign
     is_worked: bool
     facts: Sequence[DayFact]
+    #: True if the place or the lecturer is booked.
     is_full: bool = False
+    #: Character and colour with which the cell shows its last clash.
     mark: str = ""
     palette: str = ""
 
@@ -80,7 +81,7 @@ class DayChoice:
         return self.day < today()
 
     @property
-    def words(self) -> str:
+    def description(self) -> str:
         """Return the kind of day as text: 上班；放假，春节；周末，元宵节."""
         if self.sign.is_holiday:
             state = "放假"
@@ -97,93 +98,87 @@ class DayChoice:
 
 
 class Clash(NamedTuple):
-    """Event that takes people, place or lecturer (`sign`) from the first to the last day."""
+    """Event that occupies the people, the place or the lecturer from its first to its last day."""
 
     first: date
     last: date
     sign: str
-    words: str
+    text: str
     mark: str
     palette: str = ""
 
 
 def days_to_choose(search: DaySearch, viewer: Viewer, since: date, until: date) -> list[DayChoice]:
-    """Return each day from `since` to `until`, both included, with what this person may know of it."""
+    """Return the days from `since` to `until`, both included, with the clashes that the viewer may know about."""
     notices = known_days()
     clashes = defaultdict[tuple[date, str], list[str]](list)
     last_clashes: dict[date, Clash] = {}
-    for day, clash in _clashes_by_day(search, viewer, since, until):
-        clashes[day, clash.sign].append(clash.words)
-        last_clashes[day] = clash
+    # Bookings come last, so that their mark is the one that a cell shows.
+    for find_clashes in (_clashes_of_units, _clashes_of_invitees, _clashes_of_bookings):
+        for clash in find_clashes(search, viewer, since=since, until=until):
+            if clash.last - clash.first < CAMPAIGN_LENGTH:
+                for day in days_between(max(clash.first, since), min(clash.last, until)):
+                    clashes[day, clash.sign].append(clash.text)
+                    last_clashes[day] = clash
     subjects = {PEOPLE: search.audience_units, PLACE: search.place_id, LECTURER: search.lecturer_id}
     choices = []
     for day, sign in signs_of(since, until).items():
         facts = [DayFact("休", f"{sign.notice_name}放假")] if sign.is_holiday else []
         facts += [_fact(kind, clashes[day, kind]) for kind, subject in subjects.items() if subject]
-        choice = DayChoice(day, sign, is_working_day(day, notices), facts)
+        choice = DayChoice(day, sign, is_worked=is_working_day(day, notices), facts=facts)
         if last := last_clashes.get(day):
             choice = replace(choice, is_full=last.sign != PEOPLE, mark=last.mark, palette=last.palette)
         choices.append(choice)
     return choices
 
 
-def _clashes_by_day(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[tuple[date, Clash]]:
-    """Yield each clash with each of its days. Those of place and lecturer come last, so that a day has their mark."""
-    for clashes_with in (_with_people, _with_invited, _with_bookings):
-        for clash in clashes_with(search, viewer, since, until):
-            if clash.last - clash.first >= CAMPAIGN:
-                continue
-            for day in days_between(max(clash.first, since), min(clash.last, until)):
-                yield day, clash
-
-
 def _fact(sign: str, clashes: Sequence[str]) -> DayFact:
     if not clashes:
-        return DayFact(sign, FREE[sign], is_clash=False)
+        return DayFact(sign, FREE_TEXTS[sign], is_clash=False)
     rest_text = f"，另有 {len(clashes) - MOST_DESCRIBED} 项" if len(clashes) > MOST_DESCRIBED else ""
     return DayFact(sign, "；".join(clashes[:MOST_DESCRIBED]) + rest_text)
 
 
-def _with_people(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
-    """Yield events for all members of the units in question, or of units above or below them."""
+def _clashes_of_units(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
+    """Yield events for all members of the audience's units, or of units above or below them."""
     if not search.audience_units:
         return
     paths = tuple(unit.path for unit in search.audience_units)
     criteria = AgendaCriteria(
-        viewer, Scope.TOWN, since, until, is_public=True, audience_paths=paths, except_id=search.except_id
+        viewer, Scope.TOWN, since=since, until=until, is_public=True, audience_paths=paths, except_id=search.except_id
     )
     for line in lines(criteria):
         if line.circle is Circle.ALL and not (line.is_cancelled or line.has_open_day):
-            words = f"{line.hours_text()} {line.title}" + (f"，{line.units_text}" if line.count > 1 else "")
+            text = f"{line.hours_text()} {line.title}" + (f"，{line.units_text}" if line.count > 1 else "")
             yield Clash(
                 line.day,
                 line.last_day,
                 sign=PEOPLE,
-                words=words,
+                text=text,
                 mark=line.theme.sign,
                 palette=line.theme.palette.value,
             )
 
 
-def _with_invited(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
-    """Yield events to which members of the branches are invited, by title only if the person may know them."""
+def _clashes_of_invitees(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
+    """Yield events to which members of the audience's branches are invited. Private titles are withheld."""
     paths = tuple(unit.path for unit in search.audience_units if unit.is_branch)
     if not paths:
         return
     parameters = {**viewer.parameters, "since": since, "until": until, "except_id": search.except_id}
-    for event, may_know, count in db.session.execute(_invited(viewer.template, paths), parameters):
+    for event, may_know, count in db.session.execute(_events_with_invitees(viewer.template, paths), parameters):
         last = last_evening(event)
         if may_know:
-            words = f"{time_on(event, event.day)} {event.title}，{count} 人去"
+            text = f"{time_on(event, event.day)} {event.title}，{count} 人去"
             yield Clash(
-                event.day, last, sign=PEOPLE, words=words, mark=event.theme.sign, palette=event.theme.palette.value
+                event.day, last, sign=PEOPLE, text=text, mark=event.theme.sign, palette=event.theme.palette.value
             )
         else:
-            yield Clash(event.day, last, sign=PEOPLE, words=f"有 {count} 人没空", mark="约")
+            yield Clash(event.day, last, sign=PEOPLE, text=f"有 {count} 人没空", mark="约")
 
 
 @built_once
-def _invited(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
+def _events_with_invitees(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
     """Select events, whether the viewer may know them, and how many members of these branches are invited."""
     invited = event_to_invitee.c
     member_ids = select(Member.id).where(Member.branch_id.in_(ids_inside(paths)))
@@ -195,26 +190,26 @@ def _invited(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
         Event.state.in_(PUBLISHED_STATES),
         Event.day <= bindparam("until"),
         Event.last_day >= bindparam("since"),
-        Event.id != bindparam("except_id"),
+        Event.id.is_distinct_from(bindparam("except_id")),
     )
     return events.options(joinedload(Event.theme)).order_by(Event.starts_at)
 
 
-def _with_bookings(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
+def _clashes_of_bookings(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
     """Yield events that take the place or the lecturer at these hours."""
-    in_time = (Event.day <= until, Event.last_day >= since, Event.id != search.except_id)
+    in_time = (Event.day <= until, Event.last_day >= since, Event.id.is_distinct_from(search.except_id))
     for event, may_read in bookings(viewer, *in_time, place_id=search.place_id, lecturer_id=search.lecturer_id):
-        if not _is_within(event, search.minutes):
+        if not _is_overlapping(event, search.minutes):
             continue
-        words = f"{time_on(event, event.day)} {event.title if may_read else '已有安排'}"
+        text = f"{time_on(event, event.day)} {event.title if may_read else '已有安排'}"
         if event.place_id and event.place_id == search.place_id:
-            yield Clash(event.day, event.last_day, sign=PLACE, words=words, mark="满")
+            yield Clash(event.day, event.last_day, sign=PLACE, text=text, mark="满")
         if event.lecturer_id and event.lecturer_id == search.lecturer_id:
-            yield Clash(event.day, event.last_day, sign=LECTURER, words=words, mark="满")
+            yield Clash(event.day, event.last_day, sign=LECTURER, text=text, mark="满")
 
 
-def _is_within(event: Event, minutes: tuple[int, int]) -> bool:
-    """Return whether an event takes place in these hours of a day. One of several days takes all hours."""
+def _is_overlapping(event: Event, minutes: tuple[int, int]) -> bool:
+    """Return whether an event overlaps these hours of a day. An event of several days always does."""
     if event.day != event.last_day:
         return True
     starts, ends = minutes

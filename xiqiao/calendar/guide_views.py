@@ -82,21 +82,21 @@ def find_guide(year: int, month: int) -> MonthlyGuide | None:
 def edit(year: int, month: int) -> Response:
     require("keep_guide")
     guide = find_guide(year, month)
-    form = GuideForm.drawn(guide, version=0)
-    intro: dict[str, Any] = {}
+    form = GuideForm.drawn(guide, version=0)  # 0 for a new guide: it conflicts with one that is saved meanwhile
+    page_values: dict[str, Any] = {}
     if guide is None and (previous := guide_before(year, month)):
         form = GuideForm(version=0, acts=previous.acts, headings=previous.headings, source=previous.source)
-        intro = {"intro": f"规定动作、议程和依据照{previous.month}月的填好了，可以改。"}
+        page_values = {"intro": f"规定动作、议程和依据照{previous.month}月的填好了，可以改。"}
     return ask(
         form,
-        lambda: save_guide(year, month, form.texts(), drawn_from=form.version.data, by=current_user),
+        lambda: save_guide(year, month, texts=form.texts(), drawn_from=form.version.data, by=current_user),
         "已保存。",
         (url_for("guide.index"), "月度指引"),
         record=guide,
         then=url_for("guide.show", year=year, month=month),
         heading=f"编写{year}年{month}月指引",
         draft=f"guide:{year}-{month}",
-        **intro,
+        **page_values,
     )
 
 

@@ -18,7 +18,7 @@ from xiqiao.core.statements import built_once
 
 
 class MonthlyGuide(Model, Versioned):
-    """月度指引 of the town for a month. Texts have one item a line."""
+    """月度指引 of the town for a month. Its long texts have one item on each line."""
 
     __table_args__ = (
         Index("ix_monthly_guide_month", "year", "month", unique=True),
@@ -65,10 +65,13 @@ def guide_before(year: int, month: int) -> MonthlyGuide | None:
 
 
 def month_without_guide(on: date) -> date | None:
-    """Return the first day of the next month that needs a guide; None if it has one, or the town writes none."""
+    """Return the first day of the month whose guide is due but not published; None if there is no such month.
+
+    A guide is due only if the previous month had one, since not every office writes them.
+    """
     month = (on + GUIDE_AHEAD).replace(day=1)
-    is_usual = published_guide(eve(month)) is not None
-    return month if is_usual and published_guide(month) is None else None
+    has_previous_guide = published_guide(eve(month)) is not None
+    return month if has_previous_guide and published_guide(month) is None else None
 
 
 def published_guide(day: date) -> MonthlyGuide | None:
@@ -78,7 +81,10 @@ def published_guide(day: date) -> MonthlyGuide | None:
 
 
 def save_guide(year: int, month: int, texts: dict[str, str], *, drawn_from: int | None, by: Person) -> MonthlyGuide:
-    """Write or change the guide of a month. `texts`: by column. Events that took it keep the former text."""
+    """Create or change the guide of a month. `texts` maps column names to their new values.
+
+    Events that copied the guide keep the text that they copied.
+    """
     guide = guide_of(year, month)
     if guide is None:
         guide = MonthlyGuide(year=year, month=month, version=0)
@@ -104,7 +110,7 @@ def publish_guide(guide: MonthlyGuide, *, by: Person, at: datetime) -> None:
 
 
 def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
-    """Turn a published guide into a draft again. Events that took its text keep it."""
+    """Turn a published guide into a draft again. Events that copied its text keep it."""
     if guide.published_at is None:
         raise RuleBroken("这个月的指引还没有发布。")
     guide.published_at = None
@@ -113,7 +119,7 @@ def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
 
 
 def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: datetime) -> None:
-    """Add the text of the guide to the event, once."""
+    """Append the text of the guide to the content of the event. Raises RuleBroken if that was done before."""
     refuse_settled(event)
     if guide is None or guide.published_at is None:
         raise RuleBroken("这个月的指引还没有发布。")

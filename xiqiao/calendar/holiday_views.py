@@ -1,4 +1,4 @@
-"""Pages of 节假日: the days of a year, and the events that still lie on a holiday."""
+"""Pages of 节假日: the days of a year, and the events that fall on a holiday."""
 
 from flask import Blueprint, Response, abort
 from flask_login import current_user
@@ -25,7 +25,7 @@ bp = Blueprint("calendar_days", __name__, url_prefix="/calendar/days")
 @bp.get("")
 @bp.get("/<int:year>")
 def show(year: int | None = None) -> Response:
-    """Show the holidays of a year. In December it is the next year."""
+    """Show the holidays of a year. The default is this year, or in December the next."""
     require("read_days")
     year = later(today(), months=1).year if year is None else year
     if year not in YEARS:
@@ -36,9 +36,9 @@ def show(year: int | None = None) -> Response:
         year=year,
         years=[neighbour for neighbour in (year - 1, year + 1) if neighbour in YEARS],
         notice_of_year=notice,
-        work=sum(kind == WORK for _, kind, _ in notice.value),
+        workday_count=sum(kind == WORK for _, kind, _ in notice.value),
         is_complete=year in known_days().official,
-        state_words=state_of_year(year, known_days()),
+        state_text=state_of_year(year, known_days()),
         months=year_sheet(year),
         today=today(),
         rule=HOLIDAYS.of(year),
@@ -49,13 +49,12 @@ def show(year: int | None = None) -> Response:
 
 @bp.post("/<int:year>/kept")
 def keep(year: int) -> Response:
-    """就在这天: events with the title of the chosen one stay on their holiday, and are not listed again."""
+    """就在这天: confirm that the chosen group of events stays on its holiday."""
     require("plan_events")
     if year not in YEARS:
         abort(404)
     for group in events_on_days_off(year, viewer_of(current_user)):
         if group.first.id in ticked_ids():
-            for event in group.events:
-                event.day_off = event.day
+            group.confirm()
             say(f"“{group.first.title}”就在{short_day(group.first.day)}。")
     return go("calendar_days.show", year=year)

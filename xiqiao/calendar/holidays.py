@@ -3,7 +3,7 @@
 import csv
 import re
 import unicodedata
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache, partial
@@ -23,33 +23,30 @@ from xiqiao.rulebook.definitions import OFFICE, YEARS, Definition, First, RuleKi
 from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import changed_rows, in_force
 
-SIGNS = {OFF: "休", WORK: "班"}
+KIND_LABELS = {OFF: "休", WORK: "班"}
 #: Number of the notice: 国办发明电〔2026〕9号.
-NUMBER = re.compile(r"国办[^\s〔\[（(]{0,6}[〔\[（(]\d{4}[〕\]）)]\d{1,3}号")
+DOCUMENT_NUMBER = re.compile(r"国办[^\s〔\[（(]{0,6}[〔\[（(]\d{4}[〕\]）)]\d{1,3}号")
 #: Warning about a notice that does not name all festivals.
 INCOMPLETE_NOTICE = (
     "没有写全以前，这一年的期限只算暂定，工作台会接着提醒。有节日确实照常上班的，也写一行，例如“{}-5-1 班 劳动节”。"
 )
-#: Day (ISO), off or work, and name.
+#: Stored form of a day: [ISO date, OFF or WORK, name].
 HolidayRow = list[str]
 
-#: Job that moves the events of series after a change of these days.
+#: Job that moves the events of series after the holidays changed.
 KEEP_UP = "calendar.keep_up"
 
 
 @dataclass(frozen=True)
 class HolidayYear(RuleKind[Any]):
-    """Kind of the rule 节假日和调休 of one year. Without rows the notice is not known.
-
-    People paste the notice, or type one day a line.
-    """
+    """Value type of the rule 节假日和调休 for one year. An empty value means that the notice is not known yet."""
 
     year: int
     lines: int = 14
     usual_reason: str = "录入放假通知"
 
     def source_in(self, text: str) -> str:
-        number = NUMBER.search(unicodedata.normalize("NFC", text))
+        number = DOCUMENT_NUMBER.search(unicodedata.normalize("NFC", text))
         return f"国务院办公厅关于{self.year}年部分节假日安排的通知{f'（{number[0]}）' if number else ''}"
 
     def parse(self, text: str) -> list[HolidayRow]:
@@ -61,10 +58,10 @@ class HolidayYear(RuleKind[Any]):
         return [[day.isoformat(), kind, name] for day, (kind, name) in sorted(days.items())]
 
     def doubts(self, text: str) -> list[str]:
-        """Return what to check against the notice before it is saved."""
+        """Return the warnings that are shown before the notice is saved."""
         reading = read_notice(text, self.year)
         doubts = list(reading.doubts)
-        if _unnamed(self.year, [[day.isoformat()] for day in reading.days]):
+        if _festivals_missing_from(self.year, reading.days):
             doubts.append(INCOMPLETE_NOTICE.format(self.year))
         if reading.passed_over:
             doubts.append(f"以下内容不是放假日，没有读入：{'；'.join(reading.passed_over)}。")
@@ -72,7 +69,8 @@ class HolidayYear(RuleKind[Any]):
 
     def show(self, value: list[HolidayRow]) -> str:
         lines = [
-            f"{day} 周{WEEKDAYS[date.fromisoformat(day).weekday()]} {SIGNS[kind]} {name}" for day, kind, name in value
+            f"{day} 周{WEEKDAYS[date.fromisoformat(day).weekday()]} {KIND_LABELS[kind]} {name}"
+            for day, kind, name in value
         ]
         return "\n".join(lines) or NOT_YET
 
@@ -84,7 +82,7 @@ class HolidayYear(RuleKind[Any]):
 
 
 @cache
-def _included() -> dict[int, list[HolidayRow]]:
+def _bundled_notices() -> dict[int, list[HolidayRow]]:
     """Return the days of the notices that come with the program, by year."""
     lines = (Path(__file__).parent / "holidays.csv").read_text("utf-8").splitlines()
     rows = csv.DictReader(line for line in lines if not line.startswith("#"))
@@ -93,7 +91,7 @@ def _included() -> dict[int, list[HolidayRow]]:
 
 def _holidays_of(year: int) -> Definition[list[HolidayRow]]:
     """Return the rule of one year."""
-    rows = _included().get(year, [])
+    rows = _bundled_notices().get(year, [])
     source = f"国务院办公厅关于{year}年部分节假日安排的通知" if rows else "没有录入放假通知"
     return Definition(
         key=f"office.holidays.{year}",
@@ -113,7 +111,7 @@ HOLIDAYS = declare_yearly(Yearly("office.holidays", _holidays_of))
 
 
 def commemorations(year: int) -> Mapping[date, Sequence[tuple[str, str]]]:
-    """Return day → short and full names of what is commemorated, by the rule in force at the end of the year."""
+    """Return the short and full names of the 纪念日 on each day, by the rule in force at the end of the year."""
     rows = in_force(COMMEMORATIONS, date(year, 12, 31))
     return grouped_rows((day, tuple(names)) for value, *names in rows for day in YearDay().days_in(year, value))
 
@@ -125,27 +123,30 @@ def known_days(on: date | None = None) -> Days:
 
 @cached(RuleRow)
 def _days_known_on(on: date) -> Days:
-    """Merge the notices. Of two that name the same day (30 December), the later one decides.
+    """Merge the notices of all years. If two name the same day, such as 30 December, the later notice wins.
 
-    A year is official once its notice names all festivals.
+    A year counts as official once its notice names all festivals.
     """
     changed_years = {key.rpartition(".")[2] for key in changed_rows() if key.startswith(f"{HOLIDAYS.key}.")}
-    years = [year for year in YEARS if str(year) in changed_years or year in _included()]
+    years = [year for year in YEARS if str(year) in changed_years or year in _bundled_notices()]
     notices = {year: in_force(HOLIDAYS.of(year), on) for year in years}
     entries = {
-        date.fromisoformat(day): Arranged(kind == WORK, name) for rows in notices.values() for day, kind, name in rows
+        date.fromisoformat(day): Arranged(is_work=kind == WORK, name=name)
+        for rows in notices.values()
+        for day, kind, name in rows
     }
-    official = frozenset(year for year, rows in notices.items() if not _unnamed(year, rows))
+    official = frozenset(year for year, rows in notices.items() if not _festivals_missing_from(year, _days_of(rows)))
     return Days(MappingProxyType(entries), official)
 
 
-def _unnamed(year: int, rows: Sequence[Sequence[str]]) -> list[str]:
-    """Return the festivals that the notice, as it was entered, does not name."""
-    named_days = {row[0] for row in rows}
-    return ["、".join(names) for day, names in sorted(festivals(year).items()) if day.isoformat() not in named_days]
+def _festivals_missing_from(year: int, days: Collection[date]) -> list[str]:
+    return ["、".join(names) for day, names in sorted(festivals(year).items()) if day not in days]
+
+
+def _days_of(rows: list[HolidayRow]) -> set[date]:
+    return {date.fromisoformat(day) for day, _kind, _name in rows}
 
 
 def missing_festivals(year: int) -> list[str]:
     """Return the festivals that the notice of a year does not name; all of them if it was not entered."""
-    rows = in_force(HOLIDAYS.of(year))
-    return _unnamed(year, rows)
+    return _festivals_missing_from(year, _days_of(in_force(HOLIDAYS.of(year))))

@@ -6,8 +6,8 @@ from typing import Any
 
 from sqlalchemy import Select, select
 
-from xiqiao.calendar.holiday_notice import OFF, WORDS, WORK
-from xiqiao.calendar.holidays import HOLIDAYS, SIGNS
+from xiqiao.calendar.holiday_notice import KINDS_BY_WORD, OFF, WORK
+from xiqiao.calendar.holidays import HOLIDAYS, KIND_LABELS
 from xiqiao.core.authority import Person
 from xiqiao.imports import cells
 from xiqiao.imports.columns import Column
@@ -20,7 +20,7 @@ from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import history, in_force, last_row_id
 
 #: Words in the column 休或班.
-KINDS = {"放假": OFF, "休假": OFF, "休息": OFF, "上班": WORK, "补班": WORK, "调休上班": WORK, **WORDS}
+KINDS = {"放假": OFF, "休假": OFF, "休息": OFF, "上班": WORK, "补班": WORK, "调休上班": WORK, **KINDS_BY_WORD}
 
 
 class DaysImporter(ListImporter):
@@ -47,47 +47,48 @@ class DaysImporter(ListImporter):
         return today.year
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        for on, kind, name in in_force(HOLIDAYS.of(day.year)):
-            yield {"day": on, "kind": SIGNS[kind], "name": name}
+        for iso_day, kind, name in in_force(HOLIDAYS.of(day.year)):
+            yield {"day": iso_day, "kind": KIND_LABELS[kind], "name": name}
 
     def sources(self) -> Sequence[Select[Any]]:
         return [select(RuleRow).where(RuleRow.key.startswith(f"{HOLIDAYS.key}.")).order_by(RuleRow.id)]
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
-        entries = {on: f"{SIGNS[kind]} {name}" for on, kind, name in in_force(HOLIDAYS.of(day.year))}
+        entries = {iso_day: f"{KIND_LABELS[kind]} {name}" for iso_day, kind, name in in_force(HOLIDAYS.of(day.year))}
         return [self._outcome(row, day.year, entries) for row in rows if row.is_sound]
 
     def _outcome(self, row: Row, year: int, entries: dict[str, str]) -> RowOutcome:
-        on = str(row.values["day"])
+        iso_day = str(row.values["day"])
         kind = str(row.values["kind"])
         name = str(row.values.get("name") or ("放假" if kind == OFF else "调休上班"))
-        new_text = f"{SIGNS[kind]} {name}"
-        title = f"{on} {new_text}"
-        if on[:4] != str(year) and on[:7] != f"{year - 1}-12":  # 元旦 may reach back into December
+        new_text = f"{KIND_LABELS[kind]} {name}"
+        title = f"{iso_day} {new_text}"
+        if iso_day[:4] != str(year) and iso_day[:7] != f"{year - 1}-12":  # 元旦 may reach back into December
             return RowOutcome(Action.CONFLICT, title, row, reason=f"不是{year}年的日子，请核对上传时填的年份。")
-        old_text = entries.get(on, "")
+        old_text = entries.get(iso_day, "")
         if old_text == new_text:
             return RowOutcome(Action.SAME, title, row)
-        plan = {"year": year, "row": [on, kind, name], "source": row.values.get("source")}
+        plan = {"year": year, "row": [iso_day, kind, name], "source": row.values.get("source")}
         changes = {"安排": (old_text, new_text)}
         return RowOutcome(Action.UPDATE if old_text else Action.NEW, title, row, changes=changes, plan=plan)
 
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
-        definition = HOLIDAYS.of(outcomes[0].plan["year"])
+        year = outcomes[0].plan["year"]
+        definition = HOLIDAYS.of(year)
         new_rows = [outcome.plan["row"] for outcome in outcomes]
         days = {row[0]: row for row in (*in_force(definition), *new_rows)}
         source = next((outcome.plan["source"] for outcome in outcomes if outcome.plan["source"]), None)
         row = change_rule(
             definition,
-            [days[on] for on in sorted(days)],
-            date(outcomes[0].plan["year"], 1, 1),
+            sorted(days.values()),
+            date(year, 1, 1),
             source=str(source or confirmed.basis),
             reason=confirmed.basis,
             drawn_from=last_row_id(definition),
             by=confirmed.by,
             at=confirmed.at,
         )
-        return [{"year": definition.year, "row": row.id} for _ in outcomes]
+        return [{"year": year, "row": row.id} for _ in outcomes]  # the importer needs a trace for each outcome
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
         year = traces[0]["year"]
@@ -95,7 +96,7 @@ class DaysImporter(ListImporter):
         return [] if is_last else [f"{year}年的节假日安排导入后又改过。"]
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
-        """Enter the former values again, with their source: rows of rules are never deleted."""
+        """Store the previous value and source as a new row, since rows of rules are never deleted."""
         definition = HOLIDAYS.of(traces[0]["year"])
         previous = history(definition)[1]
         change_rule(

@@ -1,4 +1,4 @@
-"""Pages of 五个走进: ask a lecturer, and take the answer."""
+"""Pages of 五个走进: request a lecture, and accept or decline the request."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -14,10 +14,17 @@ from wtforms.validators import Optional
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.calendar_query import EventFilter
-from xiqiao.calendar.day_fields import PickedDayField, is_turned, note_day_off, picker_of, refuse_day_off
+from xiqiao.calendar.day_fields import (
+    PickedDayField,
+    is_month_turned,
+    picker_of,
+    refuse_day_off,
+    store_confirmed_day_off,
+)
+from xiqiao.calendar.event_forms import form_values
 from xiqiao.calendar.event_plan import Plan, plan_of
-from xiqiao.calendar.event_views import event_page, refuse_answer_to_old_time
-from xiqiao.calendar.forms import DayForm, DayQuestionsForm, PlannedForm, form_values, span_of
+from xiqiao.calendar.event_views import event_page
+from xiqiao.calendar.forms import DayForm, DayQuestionsForm, PlannedForm, span_of
 from xiqiao.calendar.lectures import (
     accept_lecture,
     ask_lecturer,
@@ -28,6 +35,7 @@ from xiqiao.calendar.lectures import (
     lectures_from,
 )
 from xiqiao.calendar.models import Audience, Event
+from xiqiao.calendar.reply_forms import refuse_answer_to_old_time
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import holds_any, require
@@ -42,6 +50,9 @@ from xiqiao.core.paging import first_rows
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Lecturer
+
+#: Value of the field `unit_id` for an outside organisation, such as a school.
+OUTSIDE_UNIT = 0
 
 
 class LectureForm(DayForm):
@@ -63,18 +74,18 @@ class LectureForm(DayForm):
         if "guest" in self and not self.unit_id.data and not self.guest.data:
             yield RuleBroken("请写明是哪个单位请的。", "guest")
 
-    def offer(self, teachers: Iterable[Lecturer], units: Sequence[Unit], *, is_for_guests: bool) -> None:
-        """Fill the choices. Each value contains the words of the topic, so that changes of the list cannot swap it."""
+    def fill_choices(self, lecturers: Iterable[Lecturer], units: Sequence[Unit], *, is_for_guests: bool) -> None:
+        """Fill the choices. A topic is identified by its text, as its position may change while the page is open."""
         self.topic.choices = [SelectChoice("", "请选择")] + [
             SelectChoice(
-                f"{teacher.id}:{topic}",
-                f"{teacher.name}：{topic}",
-                optgroup="、".join((teacher.name, *teacher.audiences)),
+                f"{lecturer.id}:{topic}",
+                f"{lecturer.name}：{topic}",
+                optgroup="、".join((lecturer.name, *lecturer.audiences)),
             )
-            for teacher in teachers
-            for topic in teacher.topics
+            for lecturer in lecturers
+            for topic in lecturer.topics
         ]
-        outside = [(0, "学校、企业等外单位")] if is_for_guests else []
+        outside = [(OUTSIDE_UNIT, "学校、企业等外单位")] if is_for_guests else []
         self.unit_id.choices = choices([*outside, *((unit.id, unit.short_name) for unit in units)])
         if not is_for_guests:
             del self.guest
@@ -98,26 +109,26 @@ def index() -> Response:
 @bp.route("/new", methods=["GET", "POST"])
 @bp.route("/<int:event_id>/edit", methods=["GET", "POST"])
 def ask(event_id: int | None = None) -> Response:
-    """Ask a lecturer; with an event, ask anew. `?lecturer=` offers the topics of that lecturer alone."""
+    """Request a lecture, or change the request for an event. `?lecturer=` limits the topics to one lecturer."""
     require("plan_events")
     event = calendar.kept_event(event_id) if event_id else None
     units = [event.unit] if event else calendar.units_to_plan_for(viewer_of(current_user))
-    teachers = lecturers_to_ask(id_of(request.args.get("lecturer", "")))
+    lecturers = lecturers_to_ask(id_of(request.args.get("lecturer", "")))
     values = SimpleNamespace(**(_values_of(event) if event else _initial_values(units)))
     form = LectureForm.drawn(values)
-    form.offer(teachers, units, is_for_guests=event is None and holds_any(current_user, OFFICE))
-    if not is_turned() and form.accepts(
+    form.fill_choices(lecturers, units, is_for_guests=event is None and holds_any(current_user, OFFICE))
+    if not is_month_turned() and form.accepts(
         lambda: ask_lecturer(_plan(form, units, event), event, drawn_from=form.version.data, by=current_user, at=now()),
         values,
     ):
-        note_day_off(form.made, form)
+        store_confirmed_day_off(form.made, form)
         say("已记下，等讲师答复。")
         return go("event.show", event_id=form.made.id)
     return page("calendar/lecture_edit.html", form.status, form=form, event=event, picker=picker_of(form, event=event))
 
 
 def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan:
-    """Return the plan of the form. The town holds a lecture for an outside organisation."""
+    """Return the plan that the form describes. A lecture for an outside organisation is held by the town."""
     chosen_unit = next((unit for unit in units if "unit_id" not in form or unit.id == form.unit_id.data), None)
     guest = form.data.get("guest", "")
     unit = chosen_unit or town()
@@ -148,6 +159,7 @@ def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan
         place_words=room,
         starts_at=starts_at,
         ends_at=ends_at,
+        is_whole_day=False,
         content=form.content.data,
         contact=form.contact.data,
         contact_phone=form.contact_phone.data,
@@ -158,7 +170,7 @@ def _initial_values(units: Sequence[Unit]) -> dict[str, Any]:
     """Return the initial values: the person's unit and its hall. The office has to choose a unit."""
     contact = {"contact": current_user.name}
     if holds_any(current_user, OFFICE):
-        return contact | {"unit_id": 0, "place_words": ""}
+        return contact | {"unit_id": OUTSIDE_UNIT, "place_words": ""}
     hall = calendar.hall_of(units[0])
     return contact | {"unit_id": units[0].id, "place_words": hall.name if hall else ""}
 

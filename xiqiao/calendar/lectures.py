@@ -1,7 +1,8 @@
-"""五个走进: a lecturer is asked for a day and hour. A lecture that they accept is published like any other event.
+"""五个走进: requests for a lecture.
 
-Until then it is a draft with `asked_at`. After a refusal it has no lecturer and a reason, until somebody else is asked.
-A lecturer who accepted and cannot come after all answers 请假 (`replies`).
+A request is a draft event with `asked_at`; it is published when the lecturer accepts. If the lecturer declines, the
+draft keeps the reason and has no lecturer until another one is asked. A lecturer who accepted and later cannot come
+replies 请假 (see `replies`).
 """
 
 from datetime import date, datetime
@@ -25,14 +26,14 @@ from xiqiao.members.models import Member
 from xiqiao.resources.models import Lecturer
 from xiqiao.resources.queries import lecturers
 
-#: Sign of the theme 听红色党课, whose name the office may change.
+#: The theme 听红色党课 is found by its sign, since the office may rename it.
 THEME_SIGN = "课"
 
 
 def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | None, by: Person, at: datetime) -> Event:
-    """Ask the lecturer of a plan. `event`: the draft of an earlier request, which is asked anew.
+    """Ask the lecturer of the plan, in a new draft or by changing the draft `event`.
 
-    Raises RuleBroken for an hour that is over, or at which the lecturer is taken or asked already.
+    Raises RuleBroken if the time has passed, or if the lecturer is booked or asked for it already.
     """
     if event is None:
         event = plan_event(plan, by=by, at=at)
@@ -44,7 +45,7 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     event.asked_at = at
     event.reason = ""
     db.session.flush()
-    _refuse_hour(event, by, at)
+    _refuse_unavailable_time(event, by, at)
     record(
         "event.lecturer_asked",
         by=by,
@@ -55,8 +56,8 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     return event
 
 
-def _refuse_hour(event: Event, by: Person, at: datetime) -> None:
-    """Refuse an hour that is over or taken. Only people who may read the other booking learn what it is."""
+def _refuse_unavailable_time(event: Event, by: Person, at: datetime) -> None:
+    """Refuse a time that has passed or is booked. The other booking is named only if the person may read it."""
     if event.starts_at <= at:
         raise RuleBroken(f"{day(event.starts_at)}{clock_words(event.starts_at)}已经过了，请约以后的时间。", "day")
     for booking, may_read in calendar.clashes(event, viewer_of(by)):
@@ -67,7 +68,7 @@ def _refuse_hour(event: Event, by: Person, at: datetime) -> None:
 
 
 def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
-    """Enter that the lecturer cannot come. The unit that asked sees the reason; the log does not keep it."""
+    """Record that the lecturer declines. The requesting unit sees the reason, but the log omits it."""
     name = event.lecturer.name if event.lecturer else ""
     event.lecturer = None
     event.lecturer_id = None
@@ -77,8 +78,8 @@ def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
 
 
 def accept_lecture(event: Event, *, by: Person, at: datetime) -> None:
-    """Enter that the lecturer comes, and publish the event."""
-    _refuse_hour(event, by, at)
+    """Record that the lecturer accepts, and publish the event."""
+    _refuse_unavailable_time(event, by, at)
     event.asked_at = None
     publish_event(event, by=by, at=at)
 
@@ -103,6 +104,6 @@ def lecture_theme(year: int) -> Theme:
 
 
 def has_left(lecturer: Lecturer) -> bool:
-    """Return whether the lecturer died, or left the Party or the town, by the register."""
-    member = db.session.get(Member, lecturer.member_id or 0)
+    """Return whether the register says that the lecturer died, or left the Party or the town."""
+    member = db.session.get(Member, lecturer.member_id) if lecturer.member_id else None
     return member is not None and member.standing not in HERE

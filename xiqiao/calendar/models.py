@@ -1,7 +1,7 @@
 """Tables of the calendar: events with their themes, kinds, units and changes, and people's answers.
 
-The office keeps themes and kinds; the first ones come with a migration. The record of a meeting says who attended, and
-arrivals only fill in its draft. Nobody has to answer or scan a code.
+The office maintains themes and kinds; a migration adds the first ones. Replies and arrivals are optional. Attendance is
+recorded in the minutes of the meeting, whose draft they only prefill.
 """
 
 from datetime import date, datetime
@@ -21,10 +21,11 @@ from xiqiao.resources.models import Lecturer, Place, Route
 OUTREACH = "outreach"
 #: Key of 主题直联, one theme for all teams.
 THEMED = "themed_outreach"
+LONGEST_TEACHING = 2000
 
 
 class Palette(Labelled):
-    """Twelve classes of the style sheet; each keeps its contrast in light and dark."""
+    """Colours of themes. Each value is a CSS class with enough contrast in light and dark mode."""
 
     VERMILION = "vermilion", "朱红"
     ORANGE = "orange", "橙"
@@ -41,7 +42,7 @@ class Palette(Labelled):
 
 
 class Theme(Model, Versioned):
-    """主题 of events. `sign`: one character for small spaces, so that colour is not the only mark."""
+    """主题 of events. Its `sign` is one character that marks the theme where there is no room for the name."""
 
     __table_args__ = (CheckConstraint("until_year IS NULL OR until_year >= since_year", name="years_in_order"),)
 
@@ -51,7 +52,7 @@ class Theme(Model, Versioned):
     position: Mapped[int] = described("排在第几")
     since_year: Mapped[int] = described("从哪一年起")
     until_year: Mapped[int | None] = described("到哪一年为止")
-    #: 游红色西樵: a walk without something to learn is leisure, and no party day (docs/rules.md#party-days).
+    #: Events such as 游红色西樵 count as a party day only with teaching content (docs/rules.md#party-days).
     needs_teaching: Mapped[bool] = described("要写明教学内容", default=False)
     explanation: Mapped[str] = described("说明", String(200), default="")
 
@@ -77,7 +78,7 @@ class Kind(Model, Versioned):
 
     __tablename__ = "event_kind"
 
-    #: Name of the kind in duties. Kinds that the office adds get a new one.
+    #: Stable name by which code and duties refer to the kind. Kinds that the office adds get a random one.
     key: Mapped[str] = mapped_column(String(32), unique=True, default=lambda: f"office_{token_hex(6)}")
     name: Mapped[str] = described("名称", String(20), if_empty="请填写名称。", unique=True)
     whose: Mapped[Whose] = described("应当参加的人")
@@ -97,7 +98,7 @@ class EventState(Labelled):
     HELD = "held", "已结束"
 
 
-#: States of an event that was made known and takes place.
+#: States of an event that is published and still takes place.
 PUBLISHED_STATES = (EventState.PUBLISHED, EventState.MOVED)
 #: States of an event that can still be changed.
 OPEN_STATES = (EventState.DRAFT, *PUBLISHED_STATES)
@@ -138,12 +139,14 @@ class Planned:
     lecturer_id: Mapped[int | None] = described("讲师", ForeignKey("lecturer.id"))
     online: Mapped[str] = described("线上方式", String(100), hint="线上举行的写明怎样进入；现场举行的不填", default="")
     content: Mapped[str] = described("内容", Text, most=4000, default="")
-    teaching: Mapped[str] = described("教学内容", Text, hint="走红色线路的可以不填，照各站写的", most=2000, default="")
+    teaching: Mapped[str] = described(
+        "教学内容", Text, hint="走红色线路的可以不填，照各站写的", most=LONGEST_TEACHING, default=""
+    )
     cost: Mapped[str] = described("费用来源", String(100), hint="没有费用的不填", default="")
     contact: Mapped[str] = described("联系人", String(20), default="")
     contact_phone: Mapped[str] = described("联系电话", String(20), default="")
     wants_reply: Mapped[bool] = described("需要回复", default=False)
-    #: Number of places of an open event; None: no limit.
+    #: Number of places of an event with sign-up; None for no limit.
     capacity: Mapped[int | None] = described("名额")
 
 
@@ -155,7 +158,7 @@ Index("ix_event_invitee_member", event_to_invitee.c.member_id, event_to_invitee.
 
 
 class Event(Model, Planned, Versioned):
-    """活动（计划）. `day` and `last_day` repeat the moments on the township's wall clock, for looking up."""
+    """活动（计划）. `day` and `last_day` are the local dates of start and end, stored for queries."""
 
     __table_args__ = (
         Index("ix_event_day", "day", "state"),
@@ -204,20 +207,20 @@ class Event(Model, Planned, Versioned):
     artworks_until: Mapped[date | None] = described("收作品到哪天", hint="征集诗联、书法、摄影等作品的才填", index=True)
     #: Outside organisation that is the audience, such as a school. Such an event needs no units in `parts`.
     guest: Mapped[str] = described("外单位", String(60), hint="例如：西樵中学", default="")
-    #: Moment when the lecturer was asked; None once one has agreed. Until then the event is a draft.
+    #: When the lecturer was asked. It is cleared when the event is published.
     asked_at: Mapped[datetime | None] = mapped_column(index=True)
     series_id: Mapped[int | None] = mapped_column(ForeignKey("series.id"))
-    #: The date of the series that this event stands for, before any holiday or move.
+    #: Date that the rule of the series gives this event, before any shift for a holiday or move by hand.
     nominal: Mapped[date | None]
-    #: Time set by hand: neither the series nor a notice of holidays moves the event any more.
+    #: True if the time was set by hand. The series and the holidays then no longer move the event.
     is_own_way: Mapped[bool] = mapped_column(default=False)
     #: 暂定: the day depends on a missing notice of holidays, or a plan left it open (`has_open_day`).
     is_provisional: Mapped[bool] = mapped_column(default=False)
-    #: Within these days the branch may choose its time (a village's plan for all its branches).
+    #: Period within which a branch may move an event that its village planned for it.
     window_since: Mapped[date | None]
     window_until: Mapped[date | None]
     guide_id: Mapped[int | None] = mapped_column(ForeignKey("monthly_guide.id"))
-    #: Revision number of RFC 5545: counts the changes that were made known.
+    #: Revision number of RFC 5545, which counts the announced changes.
     sequence: Mapped[int] = mapped_column(default=0)
     created_at: Mapped[datetime]
     created_by_name: Mapped[str] = mapped_column(String(64))
@@ -263,7 +266,7 @@ class Event(Model, Planned, Versioned):
 
     @property
     def has_open_day(self) -> bool:
-        """Return whether the event takes place on one of its days, but nobody knows yet on which."""
+        """Return whether the event takes place on one day between `day` and `last_day` that is not fixed yet."""
         return self.is_provisional and self.series_id is None
 
     @classmethod
@@ -273,7 +276,7 @@ class Event(Model, Planned, Versioned):
 
     @property
     def provisional_reason(self) -> str:
-        """Reason for 暂定: a series waits for the notice of holidays, a plan may have left the day open."""
+        """Return why the time is 暂定."""
         return "时间暂定，放假安排公布后可能调整" if self.series_id else "具体日子还没有定"
 
     def units_as(self, part: Part) -> list[Unit]:
@@ -285,11 +288,10 @@ class Event(Model, Planned, Versioned):
 
     @property
     def hours(self) -> "Hours":
-        """Day and hours to which an answer given now applies."""
         return Hours(self.day, self.starts_at, self.ends_at)
 
     def is_answered_by(self, answer: "ForOneDay | Hours | None") -> bool:
-        """Return whether a reply or sign-up was meant for the present day, and for hours that still overlap."""
+        """Return whether a reply or sign-up still applies: it is for the same day and an overlapping time."""
         return (
             answer is not None
             and answer.day == self.day
@@ -313,7 +315,7 @@ class Event(Model, Planned, Versioned):
 
 
 class EventUnit(Base):
-    """A unit that holds the event, or whose people it is for (with those below it)."""
+    """Link to a unit that holds the event, or whose members (including those of its subunits) attend."""
 
     __table_args__ = (Index("ix_event_unit_unit", "unit_id", "part", "event_id"),)
 
@@ -333,7 +335,7 @@ class Change(Labelled):
 
 
 class EventChange(Model):
-    """A change that was made known; the sentence says old → new. Reminders, feeds and copied texts use it."""
+    """Announced change of an event. Reminders, channels and copied texts show its `sentence`."""
 
     __table_args__ = (Index("ix_event_change_event", "event_id", "id"), Index("ix_event_change_at", "at"))
 
@@ -342,9 +344,9 @@ class EventChange(Model):
     sentence: Mapped[str] = mapped_column(Text)
     at: Mapped[datetime]
     by_name: Mapped[str] = mapped_column(String(64))
-    #: Person who made the change, to whom it is no news.
+    #: Account that made the change. It gets no reminder about it.
     by_id: Mapped[int | None]
-    #: The day for which the event was planned before; set where its time was changed.
+    #: Previous day of the event, if the change was a move.
     old_day: Mapped[date | None]
 
     event: Mapped[Event] = relationship(lazy="raise_on_sql")
@@ -356,7 +358,7 @@ class Answer(Labelled):
 
 
 class Hours(NamedTuple):
-    """Day and hours of an event; as text, the time that a page showed, which its form sends back."""
+    """Day and time of an event. Forms send its string back, so that a move since the page was drawn is detected."""
 
     day: date
     starts_at: datetime
@@ -367,10 +369,7 @@ class Hours(NamedTuple):
 
 
 class ForOneDay:
-    """Columns of an answer or sign-up, which counts for one day of the event: after a move, people are asked again.
-
-    `starts_at`, `ends_at`: the hours that the person was told.
-    """
+    """Day and time of the event when a reply or sign-up was given. After a move, people are asked again."""
 
     day: Mapped[date]
     starts_at: Mapped[datetime]
@@ -405,7 +404,7 @@ class Reply(Base, ForOneDay):
 
     @property
     def entered_by(self) -> str:
-        """Name of the person who answered for the member; empty if the member did."""
+        """Return the name of the person who replied for the member; "" if the member replied."""
         return "" if self.by_name in (self.member.name, card_signature(self.member)) else self.by_name
 
 
@@ -416,7 +415,7 @@ class SignUpState(Labelled):
 
 
 class SignUp(Model, ForOneDay):
-    """报名. `number`: order in which people asked; a new one for those who return after withdrawing."""
+    """报名. `number` gives the order of the queue; somebody who withdraws and signs up again gets a new number."""
 
     __tablename__ = "event_sign_up"
     __table_args__ = (

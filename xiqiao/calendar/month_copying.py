@@ -20,15 +20,15 @@ from xiqiao.organisation.models import Unit
 
 
 def copy_month(unit: Unit, old_month: date, new_month: date, *, by: Person, at: datetime) -> list[Event]:
-    """Copy the unit's single events of one month, as drafts, to the same days of another.
+    """Copy the unit's single events of one month, as drafts, to the same days of another month.
 
-    The months are given by their first days. An event on a day off comes later. Series, cancelled events, events
-    without a day, and those that the new month has already are not copied. Raises RuleBroken if there is nothing to
-    copy, or if an event is no longer possible.
+    The months are given by their first days. A copy that falls on a day off moves to a working day. Cancelled events,
+    events without a fixed day, and events whose title and theme exist in the new month are skipped. Raises RuleBroken
+    if nothing is left to copy, or if a copy is invalid.
     """
-    existing = {(event.title, event.theme_id) for event in _events_of(unit, new_month)}
-    to_copy = [event for event in _events_of(unit, old_month) if not event.has_open_day]
-    plans = [_plan(event, new_month) for event in to_copy if (event.title, event.theme_id) not in existing]
+    existing = {(event.title, event.theme_id) for event in _single_events(unit, new_month)}
+    to_copy = [event for event in _single_events(unit, old_month) if not event.has_open_day]
+    plans = [_plan_in_month(event, new_month) for event in to_copy if (event.title, event.theme_id) not in existing]
     if not plans:
         raise RuleBroken(
             f"{old_month.year}年{old_month.month}月没有单次的活动可以沿用，或者{new_month.month}月都已经有了。"
@@ -48,7 +48,7 @@ def copy_month(unit: Unit, old_month: date, new_month: date, *, by: Person, at: 
     return events
 
 
-def _events_of(unit: Unit, first_day: date) -> list[Event]:
+def _single_events(unit: Unit, first_day: date) -> list[Event]:
     events = select(Event).where(
         Event.unit_id == unit.id,
         Event.day.between(first_day, last_day_of(first_day.year, first_day.month)),
@@ -58,8 +58,8 @@ def _events_of(unit: Unit, first_day: date) -> list[Event]:
     return list(db.session.scalars(events.options(*WHOLE_EVENTS).order_by(Event.starts_at)).unique())
 
 
-def _plan(event: Event, first_day: date) -> Plan:
-    """Return the plan for the same day of the new month, or the next working day."""
+def _plan_in_month(event: Event, first_day: date) -> Plan:
+    """Return the event's plan for the same day of another month, shifted to a working day of that month."""
     same_day = min(first_day + timedelta(days=event.day.day - 1), last_day_of(first_day.year, first_day.month))
     day = shifted_in_month(same_day, Shift.LATER, known_days()).day
     starts_at = event.starts_at + (start_of_day(day) - start_of_day(event.day))

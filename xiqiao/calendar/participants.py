@@ -1,22 +1,22 @@
-"""People on the lists of an event, and those of them for whom the present person keeps the lists."""
+"""Lists of the participants of an event.
+
+The functions with `own` in their name are limited to the signed-in person's lists: organisers see everybody, while the
+clerk of a participating branch sees only that branch.
+"""
 
 from collections.abc import Iterable, Sequence
 
 from sqlalchemy import ColumnElement, and_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.calendar.models import (
-    Arrival,
-    Audience,
-    Event,
-    Part,
-    SignUpState,
-    Whose,
-)
+from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.models import Arrival, Audience, Event, Part, SignUpState, Whose
 from xiqiao.calendar.policy import concerned_paths
 from xiqiao.calendar.replies import sign_ups
+from xiqiao.calendar.sign_in_sheet import sign_in_paper
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.db import db
+from xiqiao.core.paper import Paper
 from xiqiao.members.dated_conditions import has_fact
 from xiqiao.members.facts import ENDED, ON_ROLL
 from xiqiao.members.models import Member
@@ -28,12 +28,12 @@ from xiqiao.organisation.queries import all_units
 
 
 def expected_people(event: Event) -> list[Member]:
-    """Return the people who are expected, by name. For an event open to all there are none."""
+    """Return the members who are expected, sorted by name. An event with sign-up expects nobody."""
     if event.audience is Audience.OPEN:
         return []
     if event.audience is Audience.INVITED:
-        is_here = and_(has_fact(event.day, *ON_ROLL), ~has_fact(event.day, *ENDED))
-        return members_by_ids((guest.id for guest in event.invitees), is_here)
+        is_on_roll = and_(has_fact(event.day, *ON_ROLL), ~has_fact(event.day, *ENDED))
+        return members_by_ids((guest.id for guest in event.invitees), is_on_roll)
     units = event.units_as(Part.AUDIENCE)
     if event.whose is Whose.COMMITTEE:
         return members_by_ids(post.member_id for unit in units for post in committee_of(unit, event.day))
@@ -41,8 +41,8 @@ def expected_people(event: Event) -> list[Member]:
     return members_by_ids(line.member_id for line in lines if line.is_expected)
 
 
-def members_by_ids(keys: Iterable[int], *conditions: ColumnElement[bool]) -> list[Member]:
-    members = select(Member).where(Member.id.in_(list(dict.fromkeys(keys))), *conditions).order_by(*name_order())
+def members_by_ids(member_ids: Iterable[int], *conditions: ColumnElement[bool]) -> list[Member]:
+    members = select(Member).where(Member.id.in_(list(dict.fromkeys(member_ids))), *conditions).order_by(*name_order())
     return list(db.session.scalars(members.options(joinedload(Member.branch))))
 
 
@@ -57,28 +57,40 @@ def people_who_came(event: Event) -> list[Member]:
     return members_by_ids(db.session.scalars(select(Arrival.member_id).where(Arrival.event_id == event.id)))
 
 
-def units_on_own_lists(event: Event) -> Sequence[Unit]:
-    """Return the units for which this person keeps the lists of an event. In a joint event each branch has its own."""
+def _units_on_own_lists(event: Event) -> Sequence[Unit]:
     if may("keep_event", event):
         return [event.unit]
     return db.session.scalars(all_units().where(Unit.path.in_(concerned_paths(person_here(), event)))).all()
 
 
 def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:
-    """Return those of the people for whom this person keeps the lists, including guests of the branch."""
+    """Filter people to those on the signed-in person's lists, including guests of the branch."""
     if may("keep_event", event):
         return list(people)
-    lines = (line for unit in units_on_own_lists(event) for line in roll(unit, event.day, at_meeting=True))
+    lines = (line for unit in _units_on_own_lists(event) for line in roll(unit, event.day, at_meeting=True))
     member_ids = {line.member_id for line in lines if line.belongs or line.is_expected}
     return [member for member in people if member.id in member_ids]
 
 
 def own_expected_people(event: Event) -> list[Member]:
-    """Return the expected people for whom this person answers."""
     return people_on_own_lists(expected_people(event), event)
 
 
 def own_listed_people(event: Event) -> list[Member]:
-    """Return the people on the list, and then others who came, as far as this person answers for them."""
+    """Return the people on the sign-in sheet, followed by others who came."""
     people = dict.fromkeys([*listed_people(event), *people_who_came(event)])
     return people_on_own_lists(people, event)
+
+
+def sign_in_sheet_of(event: Event) -> Paper:
+    """Return the 签到表 with the people on this person's lists."""
+    facts = [
+        ("活动", event.title),
+        ("单位", "、".join(unit.name for unit in _units_on_own_lists(event))),
+        ("时间", span_words(event)),
+        ("地点", event.place_label),
+        ("主持人", ""),
+        ("记录人", ""),
+    ]
+    people = people_on_own_lists(listed_people(event), event)
+    return sign_in_paper(facts, [(member.name, member.standing.label) for member in people])

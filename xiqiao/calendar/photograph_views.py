@@ -18,7 +18,7 @@ from xiqiao.calendar.photographs import (
 )
 from xiqiao.calendar.queries import event_for, read_event
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import refuse
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, part, say
@@ -38,17 +38,17 @@ class PhotographForm(Form):
 
 bp = Blueprint("event_photograph", __name__, url_prefix="/calendar/events/<int:event_id>/photographs")
 bp.add_app_template_global(photographs_below)
-#: Return the event, if this person may change its photographs.
-photographed_event = partial(event_for, "keep_photographs")
+event_with_editable_photographs = partial(event_for, "keep_photographs")
 
 
 @bp.post("")
 def add(event_id: int) -> Response:
     """Add the uploaded photographs, all or none. The script of the page sends them one by one."""
-    photographed_event(event_id)  # first, since the check of files takes long
+    event_with_editable_photographs(event_id)  # refuse before the slow inspection of the files
     received = inspect_uploads(request.files.getlist("photograph"), limit=MOST_PHOTOGRAPHS, only_images=True)
-    refuse("" if received else "请先选照片。")
-    event = photographed_event(event_id)
+    if not received:
+        raise RuleBroken("请先选照片。")
+    event = event_with_editable_photographs(event_id)
     old_count = len(photographs_of(event))
     add_photographs(event, received, by=current_user, at=now())
     photographs = photographs_of(event)
@@ -68,9 +68,9 @@ def read(event_id: int, file_code: str) -> Response:
 @bp.route("/edit", methods=["GET", "POST"])
 def edit(event_id: int) -> Response:
     """Edit or remove all photographs of an event on one page."""
-    event = photographed_event(event_id)
+    event = event_with_editable_photographs(event_id)
     photographs = photographs_of(event)
-    if request.method == "POST":  # one that was added since the page was opened stays as it is
+    if request.method == "POST":  # skip photographs that were added after the page was drawn
         photographs = [photograph for photograph in photographs if f"p{photograph.id}-caption" in request.form]
     forms = [(photograph, _form_of(photograph)) for photograph in photographs]
     valid_forms = [form for _, form in forms if form.validate_on_submit()]

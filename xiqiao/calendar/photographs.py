@@ -1,7 +1,4 @@
-"""Photographs of an event. Its holders may add some; nobody has to.
-
-People outside see only those that were ticked as 可以对外.
-"""
+"""Photographs of an event. People who are not signed in see only those that are ticked as 可以对外."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -23,11 +20,10 @@ from xiqiao.files.uploads import Received
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: Most photographs of an event: nobody looks through more, and each lies in every backup.
+#: Limit for each event, since every photograph enlarges every backup.
 MOST_PHOTOGRAPHS = 30
-#: Most photographs on the page of a unit, and beside a month.
-ON_UNIT_PAGE = 4
-BESIDE_MONTH = 6
+MOST_ON_UNIT_PAGE = 4
+MOST_BESIDE_MONTH = 6
 
 
 class EventPhotograph(Model):
@@ -72,7 +68,7 @@ def photographs_below(unit: Unit) -> Sequence[EventPhotograph]:
     """Return the latest photographs of the events that a unit or one below it holds."""
     is_below = EventUnit.unit_id.in_(ids_inside([unit.path]))
     is_held = Event.id.in_(select(EventUnit.event_id).where(EventUnit.part == Part.HOLDER, is_below))
-    return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(ON_UNIT_PAGE)).all()
+    return db.session.scalars(_latest(viewer_of(person_here()).may_see(), is_held).limit(MOST_ON_UNIT_PAGE)).all()
 
 
 def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:
@@ -82,7 +78,7 @@ def photographs_in(criteria: AgendaCriteria) -> Sequence[EventPhotograph]:
 
 @built_once
 def _latest_in(criteria: AgendaCriteria) -> Select[EventPhotograph]:
-    return _latest(matches(criteria)).limit(BESIDE_MONTH)
+    return _latest(matches(criteria)).limit(MOST_BESIDE_MONTH)
 
 
 def add_photographs(event: Event, received: Sequence[Received], *, by: Person, at: datetime) -> None:
@@ -111,6 +107,6 @@ def describe_photograph(
 
 
 def remove_photograph(event: Event, photograph: EventPhotograph, *, by: Person) -> None:
-    """Remove a photograph from the event; its bytes stay, since other records may hold the same."""
+    """Remove a photograph from the event. Its file is kept, since other records may refer to the same content."""
     record("event.photograph_removed", by=by, about=event, digest=photograph.file.code)
     db.session.delete(photograph)

@@ -1,9 +1,9 @@
-"""Combine the columns of a plan's row that say when its event takes place."""
+"""Start and end of an imported event, combined from the day and time columns of its row."""
 
 import re
 from collections.abc import Mapping
 from datetime import UTC, date, datetime, time, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from xiqiao.calendar.plan_days import ONE_OF, OWN_WORDS, QUOTES, ends_of, planned_days
 from xiqiao.calendar.settings import LONGEST_EVENT, USUAL_MINUTES
@@ -12,41 +12,47 @@ from xiqiao.core.clock import SHANGHAI, start_of_day
 from xiqiao.imports.cells import Value, text_of
 from xiqiao.imports.day_cells import DAY_AND_REST, day_and_hours, hours, lacks_year
 
-#: Cells of a table with a column for each month: a mark for a meeting, or its day.
+#: In a table with a column for each month, a cell may have only a tick, or only the day of the month.
 TICK = re.compile(r"[√✓✔●○◎★☆]|1?次")
 DAY_OF_MONTH = re.compile(r"(\d{1,2})[日号](?:[上下]午|晚上)?(?:[,，:：(（\s]+(.*?)[)）]?)?", re.ASCII)
 CLOCK = re.compile(r"(\d\d:\d\d(-\d\d:\d\d)?)?", re.ASCII)
-#: The end with its day, as programs export it: 2027-04-25 17:00.
-OF_DAY = re.compile(r"(\d{4}-\d\d-\d\d) ?(\S*)")
+#: Other programs export the end with its day: 2027-04-25 17:00.
+END_WITH_DAY = re.compile(r"(\d{4}-\d\d-\d\d) ?(\S*)")
+
+
+class EventTimes(NamedTuple):
+    starts_at: datetime
+    ends_at: datetime
+    is_whole_day: bool
 
 
 def hours_or_words(cell: Any) -> Value:
-    """Read hours such as 9:00, with the day if the cell has one. Return other words as they are, for `settle_day`."""
+    """Read a time such as 9:00, with its day if the cell has one. Other text is left for `settle_day`."""
     try:
         has_day = isinstance(cell, dict) or DAY_AND_REST.match(plain_signs(text_of(cell)))
         return day_and_hours(cell) if has_day else hours(cell)
     except ValueError:
-        words = QUOTES.sub("", plain_signs(cell)) if isinstance(cell, str) else ""
-        if re.search(r"[^\W\d_]", words):
-            return words
+        text = QUOTES.sub("", plain_signs(cell)) if isinstance(cell, str) else ""
+        if re.search(r"[^\W\d_]", text):
+            return text
         raise
 
 
 def settle_day(texts: dict[str, str]) -> None:
-    """Combine the columns of a row that say when the event is: many plans have a month, and beside it the day and hour.
+    """Normalise the day and time columns in `texts`, which has the cells of a row by column key.
 
-    `texts`: the row by columns, which is changed. Words that cannot be read are added to the content. Raises ValueError
-    if the columns contradict each other.
+    Many plans have only a month in the day column, and the exact day in the time column. Text that cannot be read is
+    added to the content. Raises ValueError if the columns contradict each other.
     """
     _name_by_kind(texts)
     for key in ("start", "end"):
         cell_text = texts[key]
-        if not (CLOCK.fullmatch(cell_text) or (key == "end" and OF_DAY.fullmatch(cell_text))):
+        if not (CLOCK.fullmatch(cell_text) or (key == "end" and END_WITH_DAY.fullmatch(cell_text))):
             texts[key] = ""
-            _take_words(texts, cell_text, is_end=key == "end")
+            _read_day_from_time_column(texts, cell_text, is_end=key == "end")
     texts["day"], _, unread_words = texts["day"].partition(OWN_WORDS)
     hours_text = "-".join(filter(None, (texts["start"], texts["end"])))
-    if ONE_OF in texts["day"] and hours_text:  # hours without a day are only words
+    if ONE_OF in texts["day"] and hours_text:  # without a fixed day, the time is kept only as a remark
         unread_words = unread_words or hours_text
         texts["start"] = ""
         texts["end"] = ""
@@ -60,49 +66,48 @@ def _name_by_kind(texts: dict[str, str]) -> None:
     if not texts["theme"] or not (day or TICK.fullmatch(texts["title"])):
         return
     if day:
-        texts["day"] = f"{texts['day'][:8]}{int(day[1]):02d}"
+        texts["day"] = f"{texts['day'][:8]}{int(day[1]):02d}"  # the first eight characters are YYYY-MM-
     texts["title"] = (day and day[2]) or texts["theme"]
 
 
-def _take_words(texts: dict[str, str], cell_text: str, *, is_end: bool) -> None:
-    """Read the day in a column of hours, such as 第一周周五下午3:00 beside a month. `is_end`: of the column of ends."""
+def _read_day_from_time_column(texts: dict[str, str], cell_text: str, *, is_end: bool) -> None:
+    """Use a date in the start or end column, such as 第一周周五下午3:00 beside a month. Other text becomes a remark."""
     first, last = ends_of(texts["day"])
-    own_days = _days_in_words(cell_text, first)
-    own_first, own_last = ends_of(own_days)
-    until = own_last or own_first
-    is_short = own_days and date.fromisoformat(until) - date.fromisoformat(first) <= LONGEST_EVENT
-    if is_end and is_short:
+    cell_days = _parse_days(cell_text, first_day=first)
+    cell_first, cell_last = ends_of(cell_days)
+    until = cell_last or cell_first
+    if is_end and cell_days and date.fromisoformat(until) - date.fromisoformat(first) <= LONGEST_EVENT:
         if until < first:
             raise ValueError("结束日期早于开始日期。")
-        if not last:  # the row has its first day
+        if not last:  # the day column has a fixed day, so the cell is the last day
             texts["last_day"] = until
-        elif own_last and first <= own_first:  # a span within the time of the row
-            texts["day"] = own_days
-        else:
+        elif cell_last and first <= cell_first:  # the cell has a period of its own
+            texts["day"] = cell_days
+        else:  # the cell is a deadline
             texts["day"] = f"{first}{ONE_OF}{until}"
-    elif own_days and not is_end and (last or not own_last):
-        if own_first < first or own_first > (last or first):
+    elif not is_end and cell_days and (last or not cell_last):
+        if cell_first < first or cell_first > (last or first):
             raise ValueError("两列写的日子不一样，请核对。")
-        if last:
-            texts["day"] = own_days
+        if last:  # the cell narrows the period of the day column
+            texts["day"] = cell_days
     else:
         texts["day"] = f"{texts['day'].partition(OWN_WORDS)[0]}{OWN_WORDS}{cell_text}"
 
 
-def _days_in_words(text: str, first: str) -> str:
-    """Return the days in these words, or "". A missing year or month is that of the first day."""
-    year = "" if re.match(r"\d{4}", text) else f"{first[:4]}年"
-    month = "" if not year or lacks_year(text) else f"{int(first[5:7])}月"
+def _parse_days(text: str, first_day: str) -> str:
+    """Return `planned_days` of a text, or "" if it has none. A missing year or month is that of `first_day`."""
+    year = "" if re.match(r"\d{4}", text) else f"{first_day[:4]}年"
+    month = "" if not year or lacks_year(text) else f"{int(first_day[5:7])}月"
     try:
         return str(planned_days(f"{year}{month}{text}"))
     except ValueError:
         return ""
 
 
-def _hours(in_day: str, start: str, end: str) -> tuple[time | None, time | None]:
-    """Return start and end. Each may stand in several columns, if it is the same in all."""
-    starts = {text.partition("-")[0] for text in (in_day, start) if text}
-    ends = {text for text in (in_day.partition("-")[2], start.partition("-")[2], end.rpartition("-")[2]) if text}
+def _hours(*, in_day_column: str, start: str, end: str) -> tuple[time | None, time | None]:
+    """Return start and end. Several columns may give them, but must then agree."""
+    starts = {text.partition("-")[0] for text in (in_day_column, start) if text}
+    ends = {text for text in (in_day_column.partition("-")[2], start.partition("-")[2], end.rpartition("-")[2]) if text}
     if len(starts) > 1 or len(ends) > 1:
         raise ValueError("几处写的时间不一样，请核对。")
     if ends and not starts:
@@ -112,11 +117,8 @@ def _hours(in_day: str, start: str, end: str) -> tuple[time | None, time | None]
     return start_time, end_time
 
 
-def times_of(values: Mapping[str, Value]) -> tuple[datetime, datetime, bool]:
-    """Return start and end of the event in a row, and whether it lasts whole days.
-
-    Raises ValueError with a sentence if the cells contradict each other.
-    """
+def times_of(values: Mapping[str, Value]) -> EventTimes:
+    """Return the times of the event in a row. Raises ValueError with a message if its cells contradict each other."""
     day_text, _, day_hours = str(values.get("day") or "").partition(" ")
     day_text, until = ends_of(day_text)
     if not day_text or not values.get("title"):
@@ -124,10 +126,10 @@ def times_of(values: Mapping[str, Value]) -> tuple[datetime, datetime, bool]:
     day = date.fromisoformat(day_text)
     end_day = ""
     end = str(values.get("end") or "")
-    if match := OF_DAY.fullmatch(end):
+    if match := END_WITH_DAY.fullmatch(end):
         end_day, end = match.groups("")
     last_day = date.fromisoformat(str(values.get("last_day") or until or end_day or day))
-    starts, ends = _hours(day_hours, str(values.get("start") or ""), end)
+    starts, ends = _hours(in_day_column=day_hours, start=str(values.get("start") or ""), end=end)
     if last_day < day:
         raise ValueError("结束日期早于开始日期。")
     if starts and ends is None and last_day > day:
@@ -135,8 +137,8 @@ def times_of(values: Mapping[str, Value]) -> tuple[datetime, datetime, bool]:
     if starts and ends and last_day == day and ends <= starts:
         raise ValueError("结束时间不晚于开始时间。")
     if starts is None:
-        return start_of_day(day), start_of_day(last_day + timedelta(days=1)), True
+        return EventTimes(start_of_day(day), start_of_day(last_day + timedelta(days=1)), is_whole_day=True)
     starts_at = datetime.combine(day, starts, SHANGHAI).astimezone(UTC)
     if ends is None:
-        return starts_at, starts_at + timedelta(minutes=USUAL_MINUTES), False
-    return starts_at, datetime.combine(last_day, ends, SHANGHAI).astimezone(UTC), False
+        return EventTimes(starts_at, starts_at + timedelta(minutes=USUAL_MINUTES), is_whole_day=False)
+    return EventTimes(starts_at, datetime.combine(last_day, ends, SHANGHAI).astimezone(UTC), is_whole_day=False)

@@ -1,4 +1,4 @@
-"""Rights in the calendar: the office plans for the town, villages and branches for themselves."""
+"""Permissions of the calendar. The office plans for the whole town; villages and branches plan for themselves."""
 
 from sqlalchemy import select
 
@@ -46,24 +46,24 @@ def may_keep_event(person: Person, event: Event) -> Verdict:
 @rule
 def may_answer_lecture(person: Person, event: Event) -> Verdict:
     """答复约课：被请的讲师本人；党建办；讲师没有账号的，由请他的单位打电话问好后代答。"""
-    is_asked = _is_lecturer(person, event) or holds_any(person, OFFICE)
-    return is_asked or (serves(person, event.unit) and not _has_lecturer_account(event)) or No("约课由讲师本人答复。")
+    may_answer = _is_lecturer(person, event) or holds_any(person, OFFICE)
+    return may_answer or (serves(person, event.unit) and not _has_lecturer_account(event)) or No("约课由讲师本人答复。")
 
 
 def _has_lecturer_account(event: Event) -> bool:
     """Return whether the lecturer has an account, and so reads requests on the desk."""
     member_id = event.lecturer.member_id if event.lecturer else None
-    return bool(db.session.scalar(select(can_sign_in(member_id or 0))))
+    return member_id is not None and bool(db.session.scalar(select(can_sign_in(member_id))))
 
 
 def concerned_paths(person: Person, event: Event) -> list[str]:
-    """Return the paths of the person's units that hold the event or belong to its audience."""
+    """Return the paths of the person's units that contain a holder of the event, or overlap its audience."""
     holders = [unit.path for unit in event.units_as(Part.HOLDER)]
     audience = [unit.path for unit in event.units_as(Part.AUDIENCE)] if event.audience is Audience.UNITS else []
     return [
         path
         for path in person.reach(*LOCAL)
-        if any(unit.startswith(path) for unit in (*holders, *audience)) or path.startswith(tuple(audience))
+        if any(unit_path.startswith(path) for unit_path in (*holders, *audience)) or path.startswith(tuple(audience))
     ]
 
 

@@ -1,4 +1,4 @@
-"""Lists for pages and forms of the calendar: visible events, themes, kinds, places, and bookings."""
+"""Queries for the pages and forms of the calendar: events, themes, kinds, places and bookings."""
 
 import re
 from collections.abc import Callable, Iterable, Sequence
@@ -23,7 +23,7 @@ from xiqiao.organisation.queries import all_units, branches, is_inside
 from xiqiao.resources.models import Lecturer, Place, PlaceKind, Route, Stop
 from xiqiao.resources.queries import places
 
-#: Units directly below the town that plan for themselves.
+#: Kinds of the units directly below the town.
 FIRST_LEVEL = (UnitKind.VILLAGE, UnitKind.COMMUNITY, UnitKind.ORGAN_BRANCH, UnitKind.ENTERPRISE_BRANCH)
 #: Most bookings on the page of a place or a lecturer.
 BOOKINGS_SHOWN = 20
@@ -40,13 +40,13 @@ _RELATIONS = (
     selectinload(Event.invitees),
     selectinload(Event.parts).joinedload(EventUnit.unit),
 )
-#: Relations that the page of an event shows, for reading many events.
+#: Loader options for all relations that the page of an event shows. Use them for many events.
 WHOLE_EVENTS = (*_RELATIONS, selectinload(Event.kinds), selectinload(Event.files))
-#: The same for reading one event, whose few kinds and files come faster in the same query.
+#: The same options for one event, where a join is faster than further queries.
 WHOLE_EVENT = (*_RELATIONS, joinedload(Event.kinds), joinedload(Event.files))
-#: Text after the name of a place that does not make it another place: a room or a remark.
+#: Room or remark that may follow the name of a place.
 ROOM = re.compile(r"[\s，,、（(].*|第?[\d一二三四五六七八九十]+[楼层号室].*|(会议|活动|阅览)室.*|报告厅|大厅|讲堂")
-#: Names of kinds in lists, besides their names here.
+#: Aliases of kinds in imported lists, with the key of each kind.
 KIND_WORDS = {
     "党员大会": "members_meeting", "支部大会": "members_meeting",
     "支部委员会": "committee_meeting", "支部委员会会议": "committee_meeting",
@@ -72,9 +72,10 @@ def _all_themes() -> Select[Theme]:
 
 
 def usual_theme(of_kinds: Sequence[Kind], year: int) -> Theme | None:
-    """Return the default theme of these kinds: that of their last event, else one that mentions them. May be None.
+    """Return the theme to propose for these kinds; None if there is no good guess.
 
-    Meetings of a branch may also have the theme that mentions 党员大会.
+    The first choice is the theme of the latest event of these kinds. The second is a theme whose name or
+    explanation mentions a kind; for branch meetings, a mention of 党员大会 is enough.
     """
     has_kind = Event.kinds.any(Kind.id.in_([kind.id for kind in of_kinds]))
     used_themes = select(Theme).join(Event, Event.theme_id == Theme.id).where(has_kind)
@@ -113,28 +114,28 @@ def hall_of(unit: Unit) -> Place | None:
     return db.session.scalar(places().where(Place.unit_id == unit.id, Place.kind.in_(halls)).limit(1))
 
 
-def place_called(words: str) -> tuple[Place | None, str]:
-    """Return the place whose name these words begin with, and the rest, such as its room; else None and all words."""
-    begins = func.substr(literal(words), 1, func.length(Place.name)) == Place.name
-    longest = places().where(begins).order_by(None).order_by(func.length(Place.name).desc(), Place.id)
-    place = db.session.scalars(longest).unique().first() if words else None
-    room = words[len(place.name) :] if place else words
+def place_called(text: str) -> tuple[Place | None, str]:
+    """Split a text into a listed place and the room that follows it. Return (None, text) if it names no place."""
+    is_prefix = func.substr(literal(text), 1, func.length(Place.name)) == Place.name
+    longest = places().where(is_prefix).order_by(None).order_by(func.length(Place.name).desc(), Place.id)
+    place = db.session.scalars(longest).unique().first() if text else None
+    room = text[len(place.name) :] if place else text
     if place is None or (room and not ROOM.fullmatch(room)):
-        return None, words
+        return None, text
     return place, room.lstrip("，,、 ")
 
 
 def kind_finder(all_kinds: Iterable[Kind]) -> Callable[[str], list[Kind]]:
     """Return a function that finds the kinds in a text, in its order: two in 组织生活会暨民主评议党员."""
     by_key = {kind.key: kind for kind in all_kinds}
-    words = {folded(word): by_key[key] for word, key in KIND_WORDS.items() if key in by_key}
-    words |= {folded(kind.name): kind for kind in by_key.values()}
-    longest_first = re.compile("|".join(map(re.escape, sorted(words, key=len, reverse=True))))
-    return lambda text: list(dict.fromkeys(words[word] for word in longest_first.findall(folded(text))))
+    by_name = {folded(word): by_key[key] for word, key in KIND_WORDS.items() if key in by_key}
+    by_name |= {folded(kind.name): kind for kind in by_key.values()}
+    longest_first = re.compile("|".join(map(re.escape, sorted(by_name, key=len, reverse=True))))
+    return lambda text: list(dict.fromkeys(by_name[name] for name in longest_first.findall(folded(text))))
 
 
 def changes_of(event_id: int) -> list[EventChange]:
-    """Return the changes that were made known, the newest first."""
+    """Return the announced changes of an event, the newest first."""
     changes = select(EventChange).where(EventChange.event_id == event_id).order_by(EventChange.id.desc())
     return list(db.session.scalars(changes))
 
@@ -142,14 +143,14 @@ def changes_of(event_id: int) -> list[EventChange]:
 def clashes(event: Event, viewer: Viewer) -> list[tuple[Event, bool]]:
     """Return other events with the same place or lecturer at overlapping times, and whether the viewer may read each.
 
-    Drafts of others and meetings of invited people take up the place too.
+    Events that the viewer may not read are included, since they occupy the place too.
     """
     overlaps = (Event.starts_at < event.ends_at, Event.ends_at > event.starts_at, Event.id != event.id)
     return bookings(viewer, *overlaps, place_id=event.place_id, lecturer_id=event.lecturer_id, limit=CLASHES_SHOWN)
 
 
 def bookings_of(resource: Place | Lecturer) -> list[tuple[Event, bool]]:
-    """Return events that use a place or lecturer from today on, and whether the present person may read each."""
+    """Return events that use a place or lecturer from today on, and whether the signed-in person may read each."""
     return bookings(
         viewer_of(person_here()),
         Event.last_day >= today(),
@@ -174,7 +175,8 @@ def bookings(
 
 def events_with(place_id: int | None, lecturer_id: int | None, *conditions: ColumnElement[bool]) -> Select[Event]:
     """Select the events that use this place or this lecturer, in the order of time."""
-    is_used = or_(Event.place_id == (place_id or 0), Event.lecturer_id == (lecturer_id or 0))  # no id is 0
+    # No row has the id 0. Comparing with None would match all events without a place or lecturer.
+    is_used = or_(Event.place_id == (place_id or 0), Event.lecturer_id == (lecturer_id or 0))
     takes_place = and_(Event.state != EventState.CANCELLED, ~Event.is_without_day())
     return select(Event).where(is_used, takes_place, *conditions).order_by(Event.starts_at)
 
@@ -184,7 +186,7 @@ def coming_uses(resource: Reference, since: date) -> list[list[Row[Any]]]:
     is_to_come = and_(Event.last_day >= since, Event.state.in_(OPEN_STATES))
     events = select(Event.id, Event.series_id, Event.day, Event.title).order_by(Event.day, Event.id)
     rows = db.session.execute(events.where(RESOURCE_COLUMNS[resource.kind] == resource.id, is_to_come))
-    return list(grouped_rows((row.series_id or -row.id, row) for row in rows).values())
+    return list(grouped_rows(((row.series_id, None if row.series_id else row.id), row) for row in rows).values())
 
 
 def units_to_plan_for(viewer: Viewer) -> list[Unit]:
@@ -212,7 +214,7 @@ def planner_of(event: Event) -> Unit:
 
 
 def visible_event(event_id: int) -> Event:
-    """Return an event with all that its page shows; 404 if the present person may not see it."""
+    """Return an event with all that its page shows; 404 if the signed-in person may not see it."""
     viewer = viewer_of(person_here())
     return bound_or_404(_visible_event_by_id(viewer.template), event_id, **viewer.parameters)
 
@@ -235,7 +237,7 @@ def poster_event(uid: str) -> Event | None:
 
 
 def event_for(rule: str, event_id: int) -> Event:
-    """Return an event with all that its page shows, if this rule allows it to the present person."""
+    """Return an event with all that its page shows, if this rule allows it to the signed-in person."""
     event = visible_event(event_id)
     require(rule, event)
     return event

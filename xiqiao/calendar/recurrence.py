@@ -25,16 +25,16 @@ class Repeat(Labelled):
 
 @dataclass(frozen=True)
 class RepeatRule:
-    """Rule by which a series repeats. Fields that the kind of `repeat` does not need are None.
-
-    `day`: 1 to 31; a shorter month takes its last day. `week`: 1 to 4, or LAST_WEEK. `weekday`: 0 is Monday.
-    `month`: 1 to 3 in a quarter, 1 to 12 in a year; leap months of the lunar year are skipped.
-    """
+    """Rule by which a series repeats. Fields that its `repeat` does not use are None."""
 
     repeat: Repeat
+    #: 1 to 31. A shorter month uses its last day.
     day: int | None = None
+    #: 1 to 4, or LAST_WEEK.
     week: int | None = None
+    #: Monday is 0.
     weekday: int | None = None
+    #: 1 to 3 within a quarter, or 1 to 12 within a year. Lunar leap months are skipped.
     month: int | None = None
 
     def words(self) -> str:
@@ -62,12 +62,12 @@ class RepeatRule:
             days = (day_of_lunar(year, month, number) or day_of_lunar(year, month, 29) for year in years)
             yield from (day for day in days if day and since <= day <= until)
             return
-        for year, month in months(since, until):
+        for year, month in months_between(since, until):
             day = self._date_in_month(year, month)
-            if self._occurs_in(month) and since <= day <= until:
+            if self._has_date_in(month) and since <= day <= until:
                 yield day
 
-    def _occurs_in(self, month: int) -> bool:
+    def _has_date_in(self, month: int) -> bool:
         if self.repeat is Repeat.QUARTERLY:
             return (month - 1) % 3 + 1 == self.month
         return self.repeat is not Repeat.YEARLY or month == self.month
@@ -80,7 +80,7 @@ class RepeatRule:
         return date(year, month, numbers[min(self.week or 1, len(numbers)) - 1])
 
 
-def months(since: date, until: date) -> Iterator[tuple[int, int]]:
+def months_between(since: date, until: date) -> Iterator[tuple[int, int]]:
     """Yield each (year, month) that has a day from `since` to `until`."""
     for count in range(since.year * 12 + since.month - 1, until.year * 12 + until.month):
         yield count // 12, count % 12 + 1
@@ -92,28 +92,31 @@ def last_day_of(year: int, month: int) -> date:
 
 @dataclass(frozen=True)
 class Occurrence:
-    """Date of a series: `nominal` by the rule, `actual` after the holidays moved it."""
+    """Date of a series. `nominal` is the date by the rule, and `actual` the day after the shift for days off."""
 
     nominal: date
     actual: Deadline
 
 
-def actual_date(nominal: date, repeat: Repeat, shift: Shift, days: Days) -> Deadline:
-    """Return the day on which the event of a nominal date takes place, with the note whether it is provisional.
+@dataclass(frozen=True)
+class Schedule:
+    """The way in which weekends and holidays move the dates of a series."""
 
-    Only a weekly series may leave the month.
-    """
-    if repeat is Repeat.WEEKLY:
-        return shifted(nominal, shift, days)
-    return shifted_in_month(nominal, shift, days)
+    repeat: Repeat
+    shift: Shift
+    days: Days
 
+    def actual_date(self, nominal: date) -> Deadline:
+        """Return the day on which a nominal date takes place. Only a weekly series may leave the month."""
+        shift_day = shifted if self.repeat is Repeat.WEEKLY else shifted_in_month
+        return shift_day(nominal, self.shift, self.days)
 
-def is_second_in_week(nominal: date, actual_day: date, repeat: Repeat, shift: Shift, days: Days) -> bool:
-    """Return whether a weekly date was moved into the week of another date, which was not moved itself."""
-    if repeat is not Repeat.WEEKLY or actual_day == nominal:
+    def is_second_in_week(self, nominal: date, actual_day: date) -> bool:
+        """Return whether a weekly date was moved into the week of another date, which was not moved itself."""
+        if self.repeat is not Repeat.WEEKLY or actual_day == nominal:
+            return False
+        for neighbour in (nominal - 7 * ONE_DAY, nominal + 7 * ONE_DAY):
+            is_same_week = neighbour.isocalendar()[:2] == actual_day.isocalendar()[:2]
+            if is_same_week and self.actual_date(neighbour).day == neighbour:
+                return True
         return False
-    for neighbour in (nominal - 7 * ONE_DAY, nominal + 7 * ONE_DAY):
-        is_same_week = neighbour.isocalendar()[:2] == actual_day.isocalendar()[:2]
-        if is_same_week and actual_date(neighbour, repeat, shift, days).day == neighbour:
-            return True
-    return False

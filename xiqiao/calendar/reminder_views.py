@@ -8,7 +8,7 @@ from flask import Blueprint, Response, request, session
 from flask_login import current_user
 
 from xiqiao.calendar.models import NoticeKind
-from xiqiao.calendar.reminders import Notice, choose_kinds, marks_of, notices_for, see_all
+from xiqiao.calendar.reminders import Notice, choose_kinds, notices_for, reminder_state, see_all
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
@@ -38,7 +38,7 @@ def index() -> Response:
     require("read_calendar")
     at = now()
     own_notices = notices_for(viewer_of(current_user), current_user.id, at)
-    _, kinds_off = marks_of(current_user.id)
+    _, kinds_off = reminder_state(current_user.id)
     return page(
         "calendar/reminders.html",
         notices=own_notices,
@@ -51,10 +51,10 @@ def index() -> Response:
 
 @bp.post("/seen")
 def see() -> Response:
-    """Mark the notices as seen that the page showed. Without a valid `drawn_at`, mark all up to now."""
+    """Mark the notices that the page showed as seen. Without a valid `drawn_at`, mark all notices up to now."""
     require("read_calendar")
     until = now()
-    with suppress(ValueError, TypeError):  # the text is no moment, or has no time zone
+    with suppress(ValueError, TypeError):  # the text is not a date and time, or has no time zone
         until = min(until, datetime.fromisoformat(request.form.get("drawn_at", "")))
     see_all(current_user.id, until)
     say("已全部标为看过。")

@@ -1,7 +1,6 @@
-"""提醒: notices of the calendar for one person, which of them are new, and the kinds that the person turned off.
+"""提醒: the calendar's notices for one person, which of them are new, and the kinds that the person turned off.
 
-Notices are computed when the page is opened, with a few queries however many people and events there are; nothing is
-written when an event changes.
+Notices are not stored. They are computed when a page is opened, with a fixed number of queries.
 """
 
 from collections import defaultdict
@@ -26,14 +25,14 @@ from xiqiao.calendar.models import (
     SignUp,
     SignUpState,
 )
-from xiqiao.calendar.settings import NEWS_KEPT, ON_CARD, PRESSING, REPLY_AHEAD
+from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import local, now, start_of_day
 from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import Base, db, grouped_rows
 from xiqiao.core.statements import Rows, built_once
 
-#: Most changes that are read: the end of a series makes many at once.
+#: Limit of the query for changes, since ending a series makes many at once.
 MOST_CHANGES = 300
 NOTICE_KINDS = {
     Change.PUBLISHED: NoticeKind.PUBLISHED,
@@ -42,7 +41,7 @@ NOTICE_KINDS = {
     Change.RESTORED: NoticeKind.CHANGED,
     Change.CANCELLED: NoticeKind.CANCELLED,
 }
-#: Headings of notices, where the label of the change does not fit.
+#: Headings that differ from the label of the change.
 HEADINGS = {Change.PUBLISHED: "新活动", Change.CANCELLED: "已取消", Change.MOVED: "已改期"}
 #: Warnings for people who have no place at tomorrow's event.
 WAITING_WARNING = "您还在候补，没有名额就不用来，轮到时会告诉您。"
@@ -67,18 +66,18 @@ class ReminderOff(Base):
     kind: Mapped[NoticeKind] = mapped_column(primary_key=True)
 
 
-def marks_of(account_id: int) -> tuple[datetime | None, set[NoticeKind]]:
+def reminder_state(account_id: int) -> tuple[datetime | None, set[NoticeKind]]:
     """Return the moment up to which the person has seen all notices, and the kinds that they turned off."""
-    rows = db.session.execute(_marks(), {"account": account_id}).all()
+    rows = db.session.execute(_seen_and_off(), {"account": account_id}).all()
     kinds_off = {kind for _, kind in rows if kind}
     seen_at = rows[0][0] if rows else None
-    if seen_at and is_ahead(seen_at, now()):  # the clock was wrong at that time
+    if seen_at and is_ahead(seen_at, now()):  # stored while the clock was wrong; it would hide new notices
         return None, kinds_off
     return seen_at, kinds_off
 
 
 @built_once
-def _marks() -> Rows:
+def _seen_and_off() -> Rows:
     return (
         select(ReminderSeen.seen_at, ReminderOff.kind)
         .select_from(Account)
@@ -89,34 +88,30 @@ def _marks() -> Rows:
 
 
 def see_all(account_id: int, until: datetime) -> None:
-    """Mark all notices up to a moment as seen. An earlier moment than the last one changes nothing.
-
-    The log has no entry, since nobody else may know what somebody reads.
-    """
-    seen_at, _ = marks_of(account_id)
+    """Mark all notices up to a moment as seen. This is not logged, since what somebody reads is private."""
+    seen_at, _ = reminder_state(account_id)
     db.session.merge(ReminderSeen(account_id=account_id, seen_at=max(seen_at or until, until)))
 
 
 def choose_kinds(account_id: int, kinds: Iterable[NoticeKind]) -> None:
-    """Turn off all other kinds of notices."""
+    """Turn on these kinds of notices, and turn off all others."""
     db.session.execute(delete(ReminderOff).where(ReminderOff.account_id == account_id))
     db.session.add_all(ReminderOff(account_id=account_id, kind=kind) for kind in set(NoticeKind) - set(kinds))
 
 
 @dataclass(frozen=True)
 class Notice:
-    """提醒 about an event, or about `count` events. `at`: moment from which it is shown.
-
-    `day`: the next day on which it matters: the new or the former day of the event.
-    """
+    """提醒 about one event, or about `count` events that were changed together."""
 
     kind: NoticeKind
     heading: str
     event: Event
     detail: str
+    #: When the notice first appeared.
     at: datetime
     is_new: bool = True
     is_pressing: bool = False
+    #: For a change, the event's old or new day, whichever comes next. Other notices sort last by this day.
     day: date = date.max
     count: int = 1
 
@@ -126,24 +121,29 @@ def notices_for(viewer: Viewer, account_id: int, at: datetime) -> list[Notice]:
 
     Changes that the person made are left out.
     """
-    seen_at, kinds_off = marks_of(account_id)
+    seen_at, kinds_off = reminder_state(account_id)
     changes = merged_changes(changes_for(viewer, since=at - NEWS_KEPT, until=at), at)
-    notices = [_of_change(change, count, at) for change, count in changes if change.by_id != account_id]
-    notices += _personal(viewer, at)
+    notices = [_change_notice(change, count, at) for change, count in changes if change.by_id != account_id]
+    notices += _coming_event_notices(viewer, at)
     notices = _without_repetition([notice for notice in notices if notice.kind not in kinds_off])
-    return sorted((replace(notice, is_new=seen_at is None or notice.at > seen_at) for notice in notices), key=_order)
+    return sorted((replace(notice, is_new=seen_at is None or notice.at > seen_at) for notice in notices), key=_sort_key)
 
 
 def moves_and_cancellations(viewer: Viewer, at: datetime) -> list[Notice]:
     """Return cancellations and moves of the last two weeks for the personal card, the soonest first."""
-    changes = merged_changes(changes_for(viewer, since=at - ON_CARD, until=at), at)
+    changes = merged_changes(changes_for(viewer, since=at - CHANGE_SHOWN_ON_CARD, until=at), at)
     return last_of_each_event(
-        _of_change(change, count, at) for change, count in changes if change.what in (Change.CANCELLED, Change.MOVED)
+        _change_notice(change, count, at)
+        for change, count in changes
+        if change.what in (Change.CANCELLED, Change.MOVED)
     )
 
 
 def last_of_each_event(notices: Iterable[Notice]) -> list[Notice]:
-    """Keep the last notice of each event, with the earliest of their days; the soonest first."""
+    """Keep the first notice of each event, with the earliest day of all its notices, and sort by that day.
+
+    Pass the notices newest first.
+    """
     last_notices = []
     for of_event in grouped_rows((notice.event.id, notice) for notice in notices).values():
         first_day = min(notice.day for notice in of_event)
@@ -164,19 +164,19 @@ def _without_repetition(notices: Sequence[Notice]) -> list[Notice]:
     return [notice for notice in notices if not is_repeated(notice)]
 
 
-def _order(notice: Notice) -> tuple[int, float]:
+def _sort_key(notice: Notice) -> tuple[int, float]:
     """Return the sort key: pressing notices, then things to do, then the rest; each the newest first."""
     rank = 1 if notice.kind in (NoticeKind.TOMORROW, NoticeKind.REPLY) else 2
     return (0 if notice.is_pressing else rank, -notice.at.timestamp())
 
 
-# -- changes that were made known
+# -- announced changes
 
 
 def changes_for(viewer: Viewer, since: datetime, until: datetime) -> Sequence[EventChange]:
-    """Return the changes of this person's events that were made known, the newest first.
+    """Return the announced changes of this person's events, the newest first.
 
-    Of open events in a series, people who did not sign up only learn that they were published.
+    In a series with sign-up, people who did not sign up get only the publication.
     """
     return db.session.scalars(_changes(viewer.template), {**viewer.parameters, "since": since, "until": until}).all()
 
@@ -192,11 +192,11 @@ def _changes(viewer: Viewer) -> Select[EventChange]:
 
 
 def merged_changes(changes: Iterable[EventChange], at: datetime | None = None) -> list[tuple[EventChange, int]]:
-    """Return the changes that still matter, each with the number of events it is about. `changes`: the newest first.
+    """Merge changes, given newest first. Return those that still matter, each with its number of events.
 
-    A cancellation or restoration replaces all earlier changes of its event; any change replaces its publication. Of one
-    act on many events of a series, or of one unit, the change of the earliest event stands for all. `at`: drop changes
-    of events that are over by then.
+    A cancellation or restoration replaces all earlier changes of its event, and any change replaces the publication.
+    Changes made together to a series, or to the events of one unit, are represented by the change of the earliest
+    event. If `at` is given, changes of events that are over by then are dropped.
     """
     replaced_ids = set[int]()
     changed_ids = set[int]()
@@ -204,8 +204,7 @@ def merged_changes(changes: Iterable[EventChange], at: datetime | None = None) -
     for change in changes:
         event = change.event
         if event.id not in replaced_ids and not (change.what is Change.PUBLISHED and event.id in changed_ids):
-            own_id = event.unit_id if change.what in (Change.PUBLISHED, Change.EDITED) else event.id
-            groups[event.series_id, event.series_id or own_id, change.what, change.at].append(change)
+            groups[_merge_key(change), change.what, change.at].append(change)
         changed_ids.add(event.id)
         if change.what in (Change.CANCELLED, Change.RESTORED):
             replaced_ids.add(event.id)
@@ -217,39 +216,46 @@ def merged_changes(changes: Iterable[EventChange], at: datetime | None = None) -
     return merged
 
 
+def _merge_key(change: EventChange) -> tuple[str, int]:
+    event = change.event
+    if event.series_id:
+        return "series", event.series_id
+    return ("unit", event.unit_id) if change.what in (Change.PUBLISHED, Change.EDITED) else ("event", event.id)
+
+
 def _is_to_come(change: EventChange, at: datetime) -> bool:
     """Return whether the event, or the day from which it was moved, is still to come."""
     return change.event.ends_at > at or (change.old_day is not None and change.old_day >= local(at).date())
 
 
-def _of_change(first: EventChange, count: int, at: datetime) -> Notice:
+def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
     today = local(at).date()
     days = (first.old_day or first.event.day, first.event.day)
     return Notice(
         kind=NOTICE_KINDS[first.what],
         heading=HEADINGS.get(first.what, first.what.label),
         event=first.event,
-        detail=change_words(first, count),
+        detail=change_sentence(first, count),
         at=first.at,
-        is_pressing=first.what in (Change.CANCELLED, Change.MOVED) and at - first.at < PRESSING,
+        is_pressing=first.what in (Change.CANCELLED, Change.MOVED) and at - first.at < PRESSING_FOR,
         day=min((day for day in days if day >= today), default=today),
         count=count,
     )
 
 
-def change_words(first: EventChange, count: int) -> str:
-    """Return the sentence of a change that stands for `count` events."""
+def change_sentence(first: EventChange, count: int) -> str:
+    """Return the sentence of a change, with the number of events if it represents several."""
     if count == 1:
         return first.sentence
-    done = "发布" if first.what is Change.PUBLISHED else "改"
-    count_text = f"同系列共 {count} 次" if first.event.series_id else f"一起{done}的共 {count} 项，日程里都有"
+    verb = "发布" if first.what is Change.PUBLISHED else "改"
+    count_text = f"同系列共 {count} 次" if first.event.series_id else f"一起{verb}的共 {count} 项，日程里都有"
     return f"{first.sentence}（{count_text}）"
 
 
 # -- reminders of events to come
 
 
-def _personal(viewer: Viewer, at: datetime) -> Iterator[Notice]:
+def _coming_event_notices(viewer: Viewer, at: datetime) -> Iterator[Notice]:
     """Yield tomorrow's events, replies that are soon due, promotions from the queue, and requests for a lecture."""
     today = local(at).date()
     days = {"today": today, "tomorrow": today + timedelta(days=1)}
@@ -265,7 +271,7 @@ def _personal(viewer: Viewer, at: datetime) -> Iterator[Notice]:
             detail = f"有了空位，您已递补，不用再报名。{time_and_place}"
             yield Notice(NoticeKind.PROMOTED, heading="已递补", event=event, detail=detail, at=sign_up.promoted_at)
         if viewer.member_id is not None and is_reply_due and reply is None:
-            yield _of_reply(event)
+            yield _reply_notice(event)
         is_excused = reply is not None and reply.answer is Answer.EXCUSED
         if event.day == days["tomorrow"] and not event.has_open_day and not is_excused:
             is_waiting = sign_up is not None and sign_up.state is SignUpState.WAITING
@@ -283,9 +289,11 @@ def _personal(viewer: Viewer, at: datetime) -> Iterator[Notice]:
 def _coming_events(viewer: Viewer) -> Rows:
     member: BindParameter[int] = bindparam("viewer")
     at: BindParameter[datetime] = bindparam("at")
-    closes = func.coalesce(Event.reply_until, Event.starts_at)
-    wants_reply = and_(Event.wants_reply, Event.audience != Audience.OPEN, closes > at, closes <= bindparam("ahead"))
-    current = aliased(SignUp)  # aliases, since `is_own` has a subquery on the table itself
+    deadline = func.coalesce(Event.reply_until, Event.starts_at)
+    wants_reply = and_(
+        Event.wants_reply, Event.audience != Audience.OPEN, deadline > at, deadline <= bindparam("ahead")
+    )
+    current_sign_up = aliased(SignUp)  # aliases, since `is_own` has a subquery on the table itself
     any_sign_up = aliased(SignUp)
     had_place = exists().where(
         any_sign_up.event_id == Event.id, any_sign_up.member_id == member, any_sign_up.state != SignUpState.WITHDRAWN
@@ -297,9 +305,14 @@ def _coming_events(viewer: Viewer) -> Rows:
     is_soon = and_(or_(Event.day == bindparam("tomorrow"), wants_reply), viewer.is_own())
     is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
     return (
-        select(Event, Reply, current, and_(viewer.is_audience(), wants_reply), had_place)
+        select(Event, Reply, current_sign_up, and_(viewer.is_audience(), wants_reply), had_place)
         .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_for_now()))
-        .outerjoin(current, and_(current.event_id == Event.id, current.member_id == member, current.is_for_now()))
+        .outerjoin(
+            current_sign_up,
+            and_(
+                current_sign_up.event_id == Event.id, current_sign_up.member_id == member, current_sign_up.is_for_now()
+            ),
+        )
         .where(Event.day >= bindparam("today"), Event.starts_at > at, or_(is_relevant, Event.id.in_(asked_to_speak)))
         .options(joinedload(Event.place), joinedload(Event.unit))
         .order_by(Event.starts_at, Event.id)
@@ -310,7 +323,7 @@ def closes_at(event: Event) -> datetime:
     return event.reply_until or event.starts_at
 
 
-def _of_reply(event: Event) -> Notice:
+def _reply_notice(event: Event) -> Notice:
     deadline = event.reply_until
     until = f"{short_day(local(deadline).date())} {clock_words(deadline)}" if deadline else "活动开始"
     detail = f"{span_words(event)}。请在{until}前回复参加或请假。"

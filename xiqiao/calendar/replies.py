@@ -1,6 +1,6 @@
 """Answers of members to an event: 回复, 报名 and 到场.
 
-Only one request writes at a time (`core.transactions`), so that nobody takes a place between counting and signing up.
+Only one request writes at a time (`core.transactions`), so nobody can take a place between the count and the sign-up.
 """
 
 from collections.abc import Iterable, Sequence
@@ -28,9 +28,12 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken, refusal_of
+from xiqiao.core.ids import code_for, is_proved
 from xiqiao.core.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.resources.models import Lecturer
+
+DOOR_PURPOSE = "door"
 
 T = TypeVar("T", Reply, SignUp, Reply | SignUp)
 
@@ -39,8 +42,8 @@ def may_answer(event: Event, member: Member) -> bool:
     """Return whether the event is for this member, so that they may reply."""
     if member.standing not in (*PRESENT, Standing.GUEST):
         return False
-    is_meant = viewer_of_member(member.id).is_audience()
-    return bool(db.session.scalar(select(exists().where(Event.id == event.id, is_meant))))
+    is_in_audience = viewer_of_member(member.id).is_audience()
+    return bool(db.session.scalar(select(exists().where(Event.id == event.id, is_in_audience))))
 
 
 def reply(
@@ -56,8 +59,8 @@ def reply(
 ) -> Reply:
     """Store 参加 or 请假. Raises RuleBroken after the deadline.
 
-    `is_on_behalf`: the branch enters what a member told it, which is possible until the event begins. The lecturer can
-    answer until then too, even if nobody else is asked.
+    The branch may enter a reply on a member's behalf until the event begins. The lecturer may reply until then too,
+    even if the event asks for no replies.
     """
     is_lecturer = event.lecturer is not None and event.lecturer.member_id == member.id
     if not is_lecturer and (not event.wants_reply or event.audience is Audience.OPEN):
@@ -96,7 +99,7 @@ def excuse_of_lecturer(event: Event) -> Reply | None:
 
 
 def refuse_late(event: Event, at: datetime, *, is_on_behalf: bool = False) -> None:
-    """Refuse an answer that comes too late. One that the branch enters on behalf of a member has until the start."""
+    """Refuse an answer after the deadline; one that is entered on a member's behalf, only after the start."""
     is_open = event.audience is Audience.OPEN
     act = "报名" if is_open else "回复"
     if event.state not in PUBLISHED_STATES:
@@ -110,9 +113,9 @@ def refuse_late(event: Event, at: datetime, *, is_on_behalf: bool = False) -> No
 def sign_up(
     event: Event, member: Member, *, by: Person | None, by_name: str = "", at: datetime, is_on_behalf: bool = False
 ) -> SignUp:
-    """Sign a member up, or put them in the queue if the event is full. Asking again changes nothing.
+    """Sign a member up, or add them to the queue if the event is full. Repeating the call changes nothing.
 
-    `is_on_behalf`: the organiser enters somebody who telephoned, which is possible until the event begins.
+    The organiser may sign somebody up on their behalf until the event begins.
     """
     if event.audience is not Audience.OPEN:
         raise RuleBroken("这次活动不用报名。")
@@ -136,7 +139,7 @@ def sign_up(
 
 
 def _sign_up_on_its_day(event: Event, member: Member) -> SignUp:
-    """Return the person's request for the event's day, or a new row."""
+    """Return the member's sign-up for the event's day, or a new row in the state WITHDRAWN."""
     on_day = select(SignUp).where(SignUp.event_id == event.id, SignUp.member_id == member.id, SignUp.day == event.day)
     return db.session.scalar(on_day) or SignUp(
         event_id=event.id, member_id=member.id, state=SignUpState.WITHDRAWN, **event.hours._asdict()
@@ -160,7 +163,7 @@ def refuse_withdrawal(event: Event, at: datetime) -> None:
 
 
 def promote(event: Event, at: datetime) -> Sequence[SignUp]:
-    """Give free places to people in the queue, in the order in which they asked; not after the start."""
+    """Give free places to the first people in the queue. Nobody is promoted after the event has begun."""
     if event.starts_at <= at or event.state not in PUBLISHED_STATES or event.audience is not Audience.OPEN:
         return []
     db.session.flush()
@@ -174,8 +177,8 @@ def promote(event: Event, at: datetime) -> Sequence[SignUp]:
     return promoted
 
 
-def sign_ups_for_now(event_id: int, *conditions: ColumnElement[bool]) -> Select[SignUp]:
-    """Select the requests for the present day of the event; those for another day take up no place."""
+def _current_sign_ups(event_id: int, *conditions: ColumnElement[bool]) -> Select[SignUp]:
+    """Select the sign-ups for the event's current time. Those from before a move take up no place."""
     return (
         select(SignUp)
         .join(Event, SignUp.event_id == Event.id)
@@ -184,7 +187,7 @@ def sign_ups_for_now(event_id: int, *conditions: ColumnElement[bool]) -> Select[
 
 
 def sign_up_of(event_id: int, member_id: int) -> SignUp | None:
-    return db.session.scalar(sign_ups_for_now(event_id, SignUp.member_id == member_id))
+    return db.session.scalar(_current_sign_ups(event_id, SignUp.member_id == member_id))
 
 
 def queued_event_ids(member_id: int | None) -> Sequence[int]:
@@ -202,19 +205,19 @@ def _queues() -> Select[int]:
 
 
 def count_taken(event_id: int) -> int:
-    """Count the places that are given."""
-    confirmed = sign_ups_for_now(event_id, SignUp.state == SignUpState.CONFIRMED)
+    """Count the confirmed sign-ups."""
+    confirmed = _current_sign_ups(event_id, SignUp.state == SignUpState.CONFIRMED)
     return db.session.scalar(confirmed.with_only_columns(func.count(SignUp.id))) or 0
 
 
 def waiting_list(event_id: int) -> Sequence[SignUp]:
     """Return the queue of an event in its order."""
-    queue = sign_ups_for_now(event_id, SignUp.state == SignUpState.WAITING)
+    queue = _current_sign_ups(event_id, SignUp.state == SignUpState.WAITING)
     return db.session.scalars(queue.order_by(SignUp.number)).all()
 
 
 def queue_length(event: Event) -> int | None:
-    """Count the people before a new request; None if there is a place."""
+    """Return how many people a new sign-up would wait behind; None if a place is free."""
     if event.capacity is None:
         return None
     queue = len(waiting_list(event.id))
@@ -254,17 +257,30 @@ def undo_arrival(event: Event, member: Member, *, by: Person) -> None:
         record("event.arrival_undone", by=by, about=event, member=member.name)
 
 
+def door_code(event: Event) -> str:
+    """Return the secret in the QR code that people scan at the door."""
+    return code_for(DOOR_PURPOSE, event.id, _door_nonce(event))
+
+
+def is_door_code(event: Event, code: str) -> bool:
+    return is_proved(code, DOOR_PURPOSE, key=event.id, nonce=_door_nonce(event))
+
+
+def _door_nonce(event: Event) -> str:
+    return f"{event.uid}:{event.day}"  # a move to another day makes the printed code invalid
+
+
 @dataclass(frozen=True)
 class OwnReply:
-    """A person's own reply or sign-up (`row`), in words. `why_not`: why they cannot answer now, or "".
-
-    `queue`: see `queue_length`; set only where the event is shown alone, or has a limit.
-    """
+    """A member's own reply or sign-up, as the page shows it."""
 
     is_sign_up: bool
     row: Reply | SignUp | None
-    words: str
+    #: State of the sign-up, or a request to answer again after a move; may be empty.
+    text: str
+    #: Reason why the member cannot answer now; empty if they can.
     why_not: str
+    #: Result of `queue_length`. `own_replies` leaves it unset.
     queue: int | None = None
 
 
@@ -282,9 +298,9 @@ def own_replies(events: Sequence[Event], member_id: int, at: datetime) -> dict[i
     other_ids = [event.id for event in events if event.audience is not Audience.OPEN]
     answers: list[Reply | SignUp] = []
     if open_ids:
-        answers += db.session.scalars(_rows_of(SignUp), {"member": member_id, "events": open_ids})
+        answers += db.session.scalars(_answers_of_member(SignUp), {"member": member_id, "events": open_ids})
     if other_ids:
-        answers += db.session.scalars(_rows_of(Reply), {"member": member_id, "events": other_ids})
+        answers += db.session.scalars(_answers_of_member(Reply), {"member": member_id, "events": other_ids})
     rows = grouped_rows((row.event_id, row) for row in answers)
     return {
         event.id: _own_reply(event, _latest(event, rows[event.id]), at)
@@ -294,7 +310,7 @@ def own_replies(events: Sequence[Event], member_id: int, at: datetime) -> dict[i
 
 
 @built_once
-def _rows_of(model: type[SignUp] | type[Reply]) -> Select[Any]:
+def _answers_of_member(model: type[SignUp] | type[Reply]) -> Select[Any]:
     return select(model).where(
         model.member_id == bindparam("member"), model.event_id.in_(bindparam("events", expanding=True))
     )
@@ -314,10 +330,10 @@ def _own_reply(event: Event, row: Reply | SignUp | None, at: datetime) -> OwnRep
     is_sign_up = event.audience is Audience.OPEN
     if row is not None and not event.is_answered_by(row):
         why_not = refusal_of(refuse_late, event, at)
-        return OwnReply(is_sign_up, row=None, words="" if why_not else _asked_again_text(row), why_not=why_not)
+        return OwnReply(is_sign_up, row=None, text="" if why_not else _asked_again_text(row), why_not=why_not)
     why_not = refusal_of(refuse_withdrawal if _is_signed_up(row) else refuse_late, event, at)
-    words = sign_up_text(event, row, at) if isinstance(row, SignUp) else ""
-    return OwnReply(is_sign_up, row=row, words=words, why_not=why_not)
+    text = sign_up_text(event, row, at) if isinstance(row, SignUp) else ""
+    return OwnReply(is_sign_up, row=row, text=text, why_not=why_not)
 
 
 def _asked_again_text(row: Reply | SignUp) -> str:
@@ -329,7 +345,7 @@ def _asked_again_text(row: Reply | SignUp) -> str:
 
 @dataclass(frozen=True)
 class ReplySummary:
-    """Replies to an event, by name. `earlier`: by member, replies from before the event was moved."""
+    """Replies to an event. `earlier` maps member ids to replies that a move of the event made obsolete."""
 
     attending: list[Reply]
     excused: list[Reply]
@@ -352,8 +368,19 @@ def summary_of(event: Event, people: Sequence[Member]) -> ReplySummary:
     )
 
 
+def refuse_unseen_replies(summary: ReplySummary, answer: Answer, *, drawn_at: str, by: Person) -> None:
+    """Refuse to overwrite different replies that others entered after the page was drawn.
+
+    `drawn_at` is an ISO time in UTC, so that it compares as text. The refusal redraws the page with a new time.
+    """
+    overwritten = (row for row in (*summary.attending, *summary.excused) if row.answer is not answer)
+    if newer := [row for row in overwritten if row.at.isoformat() > drawn_at and row.by_name != actor_name(by)]:
+        news = "、".join(f"{row.member.name}刚回复了{row.answer.label}" for row in newer)
+        raise RuleBroken(f"{news}。仍要改成{answer.label}的，请再按一次。")
+
+
 def sign_ups(event: Event) -> list[SignUp]:
-    """Return those with a place, then the queue, then those who withdrew; each in the order of asking."""
-    rows = db.session.scalars(sign_ups_for_now(event.id).options(joinedload(SignUp.member)))
+    """Return the confirmed sign-ups, then the queue, then the withdrawn ones; each in the order of signing up."""
+    rows = db.session.scalars(_current_sign_ups(event.id).options(joinedload(SignUp.member)))
     order = list(SignUpState)
     return sorted(rows, key=lambda row: (order.index(row.state), row.number))

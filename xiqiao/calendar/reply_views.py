@@ -1,53 +1,56 @@
-"""Pages of 回复、报名、到场: people's own answers, and the lists in which the recorder enters those of others."""
+"""Pages of 回复、报名、到场: people's own answers, and the lists in which organisers enter answers for others."""
 
-from collections.abc import Callable, Sequence
-from datetime import datetime
+from collections.abc import Sequence
 from functools import partial
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 
-from xiqiao.audit.record import actor_name, record
+from xiqiao.audit.record import record
 from xiqiao.calendar import replies
 from xiqiao.calendar.date_format import span_words
-from xiqiao.calendar.event_views import event_page, link_to, refuse_answer_to_old_time
-from xiqiao.calendar.forms import ReplyForm, SeatForm
-from xiqiao.calendar.models import Answer, Audience, Event, SignUp, SignUpState
+from xiqiao.calendar.event_views import event_page, link_to
+from xiqiao.calendar.models import Answer, Audience, Event, SignUp
 from xiqiao.calendar.participants import (
-    listed_people,
     own_expected_people,
     own_listed_people,
     people_on_own_lists,
     people_who_came,
-    units_on_own_lists,
+    sign_in_sheet_of,
 )
 from xiqiao.calendar.queries import event_for, kept_event, read_event, visible_event
-from xiqiao.calendar.sign_in_sheet import sign_in_paper
-from xiqiao.core.authority import Person, may, person_here
+from xiqiao.calendar.reply_forms import (
+    AnswerForm,
+    answer_form,
+    refuse_answer_to_old_time,
+    sign_up_confirmation,
+    store_answer,
+)
+from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
-from xiqiao.core.ids import code_for, is_proved, ticked_ids
+from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, page, say
 from xiqiao.imports.exports import papers_at, papers_page
 from xiqiao.members.models import Member
 from xiqiao.members.typed_names import members_named
 
 bp = Blueprint("reply", __name__, url_prefix="/calendar/events/<int:event_id>")
-#: Return the event, if this person keeps its lists, for all people or for those of a branch.
-listed_event = partial(event_for, "keep_replies")
+#: Return the event if this person may keep its lists, for all participants or for one branch.
+event_with_own_lists = partial(event_for, "keep_replies")
 
 
-class RepliesForm(SeatForm):
-    """Answers that people told the branch. `act`: the pressed button."""
+class RepliesForm(AnswerForm):
+    """Reply that is entered for the ticked members. `act` is the button that was pressed."""
 
     act = enum_field("答复", Answer)
 
 
-class OthersForm(Form):
-    """People who telephoned, by name."""
+class NamesForm(Form):
+    """Names of people who signed up by telephone."""
 
     names = text_field(
         "姓名", 2000, if_empty="请填写姓名。", hint="几个人用顿号隔开；同名的加出生年月，例如：李明 1980-5"
@@ -56,38 +59,10 @@ class OthersForm(Form):
 
 def own_member() -> Member:
     """Return the member of this account. Raises RuleBroken if it has none."""
-    member = db.session.get(Member, person_here().member_id or 0)
-    if member is None:
+    member_id = person_here().member_id
+    if member_id is None:
         raise RuleBroken("您的账号没有和党员对上，请联系系统管理员。")
-    return member
-
-
-def take_answer(
-    act: str, event: Event, member_of: Callable[[], Member], *, by: Person | None, by_name: str = "", at: datetime
-) -> tuple[Form, str]:
-    """Store a reply, a sign-up or a withdrawal. Return the form, and the sentence for the person; "" if it was refused.
-
-    `member_of`: returns the member, or refuses.
-    """
-
-    def store() -> str:
-        refuse_answer_to_old_time(event)
-        member = member_of()
-        if act == "reply":
-            answer = form.data["answer"]
-            replies.reply(event, member, answer, form.reason.data, by=by, by_name=by_name, at=at)
-            return f"已回复：{answer.label}。"
-        if act == "sign-up":
-            return sign_up_result(replies.sign_up(event, member, by=by, by_name=by_name, at=at))
-        replies.withdraw(event, member, by=by, by_name=by_name, at=at)
-        return "已退出报名。"
-
-    form = ReplyForm() if act == "reply" else SeatForm()
-    return form, form.made if form.accepts(store) else ""
-
-
-def sign_up_result(row: SignUp) -> str:
-    return "已报名。" if row.state is SignUpState.CONFIRMED else "名额已满，已排进候补。"
+    return db.session.get_one(Member, member_id)
 
 
 @bp.post("/withdrawal", defaults={"act": "withdrawal"})
@@ -95,9 +70,10 @@ def sign_up_result(row: SignUp) -> str:
 @bp.post("/reply", defaults={"act": "reply"})
 def answer(event_id: int, act: str) -> Response:
     """Store the person's own reply."""
-    form, sentence = take_answer(act, read_event(event_id), own_member, by=current_user, at=now())
-    if sentence:
-        say(sentence)
+    event = read_event(event_id)
+    form = answer_form(act)
+    if form.accepts(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
+        say(form.made)
         return go("event.show", event_id=event_id)
     return event_page(visible_event(event_id), form)
 
@@ -105,16 +81,16 @@ def answer(event_id: int, act: str) -> Response:
 @bp.get("/replies")
 def index(event_id: int) -> Response:
     """Show the organiser who comes, who does not, and who has not replied."""
-    event = listed_event(event_id)
+    event = event_with_own_lists(event_id)
     if event.audience is Audience.OPEN:
-        return sign_ups_page(event, OthersForm(formdata=None))
+        return sign_ups_page(event, NamesForm(formdata=None))
     return replies_page(event, own_summary(event), RepliesForm())
 
 
 def replies_page(
     event: Event, summary: replies.ReplySummary, form: RepliesForm, phones: dict[int, str] | None = None
 ) -> Response:
-    """Return the page of replies. Its form sends `drawn_at` back as `seen`, for `refuse_unseen_answers`."""
+    """Return the page of replies. Its form sends `drawn_at` back as `seen`, for `refuse_unseen_replies`."""
     return page(
         "calendar/replies.html",
         form.status,
@@ -127,7 +103,7 @@ def replies_page(
     )
 
 
-def sign_ups_page(event: Event, form: OthersForm) -> Response:
+def sign_ups_page(event: Event, form: NamesForm) -> Response:
     all_rows = replies.sign_ups(event)
     own_members = people_on_own_lists((row.member for row in all_rows), event)
     return page(
@@ -145,8 +121,8 @@ def sign_ups_page(event: Event, form: OthersForm) -> Response:
 @bp.post("/sign-ups")
 def enter_others(event_id: int) -> Response:
     """Sign up people who telephoned."""
-    event = listed_event(event_id)
-    form = OthersForm()
+    event = event_with_own_lists(event_id)
+    form = NamesForm()
 
     def enter_all() -> list[tuple[Member, SignUp]]:
         refuse_answer_to_old_time(event)
@@ -158,16 +134,16 @@ def enter_others(event_id: int) -> Response:
         ]
 
     if not form.accepts(enter_all):
-        return sign_ups_page(listed_event(event_id), form)
+        return sign_ups_page(event_with_own_lists(event_id), form)
     for member, row in form.made:
-        say(f"{member.name}：{sign_up_result(row)}")
+        say(f"{member.name}：{sign_up_confirmation(row)}")
     return go("reply.index", event_id=event_id)
 
 
 @bp.post("/sign-ups/<int:member_id>/withdrawal")
 def take_out(event_id: int, member_id: int) -> Response:
     """Withdraw somebody who telephoned that they will not come."""
-    event = listed_event(event_id)
+    event = event_with_own_lists(event_id)
     refuse_answer_to_old_time(event)
     row = replies.sign_up_of(event.id, member_id)
     if row is None:
@@ -181,18 +157,18 @@ def take_out(event_id: int, member_id: int) -> Response:
 
 
 def own_summary(event: Event) -> replies.ReplySummary:
-    """Return the replies of the people for whom this person answers."""
+    """Return the replies of the people on this person's lists."""
     return replies.summary_of(event, own_expected_people(event))
 
 
 @bp.post("/phones")
 def read_phones(event_id: int) -> Response:
     """Show the phone numbers of people who have not replied. The log notes it."""
-    event = listed_event(event_id)
+    event = event_with_own_lists(event_id)
     summary = own_summary(event)
     phones = {member.id: member.phone for member in summary.silent if member.phone and may("read_phone", member)}
     record("event.phones_read", by=current_user, about=event, count=len(phones))
-    return replies_page(event, summary, RepliesForm(), phones)
+    return replies_page(event, summary, RepliesForm(), phones=phones)
 
 
 def ticked_members(people: Sequence[Member]) -> list[Member]:
@@ -206,13 +182,16 @@ def ticked_members(people: Sequence[Member]) -> list[Member]:
 @bp.post("/replies")
 def answer_for(event_id: int) -> Response:
     """Enter replies of people who telephoned, also in place of earlier ones."""
-    event = listed_event(event_id)
+    event = event_with_own_lists(event_id)
     form = RepliesForm()
 
     def enter_all() -> int:
         people = ticked_members(own_expected_people(event))
         refuse_answer_to_old_time(event)
-        refuse_unseen_answers(replies.summary_of(event, people), form)
+        drawn_at = request.form.get("seen", "")
+        replies.refuse_unseen_replies(
+            replies.summary_of(event, people), form.act.data, drawn_at=drawn_at, by=current_user
+        )
         for member in people:
             replies.reply(
                 event, member, form.act.data, reason=form.reason.data, by=current_user, at=now(), is_on_behalf=True
@@ -222,19 +201,8 @@ def answer_for(event_id: int) -> Response:
     if form.accepts(enter_all):
         say(f"已代 {form.made} 人回复：{form.act.data.label}。")
         return go("reply.index", event_id=event_id)
-    event = listed_event(event_id)
+    event = event_with_own_lists(event_id)
     return replies_page(event, own_summary(event), form)
-
-
-def refuse_unseen_answers(summary: replies.ReplySummary, form: RepliesForm) -> None:
-    """Refuse once to overwrite answers that came since the page was drawn; pressed again, it is meant."""
-    shown_at = request.form.get("seen", "")
-    myself = actor_name(current_user)
-    overwritten = (row for row in (*summary.attending, *summary.excused) if row.answer is not form.act.data)
-    newer = [row for row in overwritten if row.at.isoformat() > shown_at and row.by_name != myself]
-    if newer:
-        news = "、".join(f"{row.member.name}刚回复了{row.answer.label}" for row in newer)
-        raise RuleBroken(f"{news}。仍要改成{form.act.data.label}的，请再按一次。")
 
 
 @bp.post("/promotion")
@@ -248,13 +216,13 @@ def move_up(event_id: int) -> Response:
 
 @bp.get("/arrivals")
 def arrivals(event_id: int) -> Response:
-    return arrivals_page(listed_event(event_id), SeatForm())
+    return arrivals_page(event_with_own_lists(event_id), AnswerForm())
 
 
-def arrivals_page(event: Event, form: SeatForm) -> Response:
+def arrivals_page(event: Event, form: AnswerForm) -> Response:
     people = own_listed_people(event)
     arrived_members = [member for member in people_who_came(event) if member in people]
-    url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
+    url = url_for("reply.at_the_door", event_id=event.id, code=replies.door_code(event), _external=True)
     return page(
         "calendar/arrivals.html",
         form.status,
@@ -268,8 +236,8 @@ def arrivals_page(event: Event, form: SeatForm) -> Response:
 
 @bp.post("/arrivals")
 def tick_arrivals(event_id: int) -> Response:
-    event = listed_event(event_id)
-    form = SeatForm()
+    event = event_with_own_lists(event_id)
+    form = AnswerForm()
     is_undo = request.form.get("act") == "undo"
 
     def tick_all() -> int:
@@ -284,39 +252,23 @@ def tick_arrivals(event_id: int) -> Response:
     if form.accepts(tick_all):
         say(f"已撤销 {form.made} 人的到场。" if is_undo else f"已登记 {form.made} 人到场。")
         return go("reply.arrivals", event_id=event_id)
-    return arrivals_page(listed_event(event_id), form)
+    return arrivals_page(event_with_own_lists(event_id), form)
 
 
 @papers_at(bp, "/sign-in-sheet", "docx")
 def sheet(event_id: int, form: str) -> Response:
-    """Return the 签到表 as a paper, with the names filled in."""
-    event = listed_event(event_id)
-    units = units_on_own_lists(event)
-    facts = [
-        ("活动", event.title),
-        ("单位", "、".join(unit.name for unit in units)),
-        ("时间", span_words(event)),
-        ("地点", event.place_label),
-        ("主持人", ""),
-        ("记录人", ""),
-    ]
-    people = people_on_own_lists(listed_people(event), event)
-    paper = sign_in_paper(facts, [(member.name, member.standing.label) for member in people])
+    """Return the 签到表 with the names filled in. `form` is the file format."""
+    event = event_with_own_lists(event_id)
     back_link = (url_for("reply.index", event_id=event_id), "回复情况")
     name = f"签到表 {event.title[:30]} {event.day}"
     labels = {"docx": "签到表（Word）"}
-    return papers_page(form, "签到表", [paper], file_name=name, labels=labels, back=back_link)
-
-
-def door_code(event: Event) -> str:
-    """Return the code of the poster at the door, which is good for this event and day only."""
-    return code_for("door", event.id, f"{event.uid}:{event.day}")
+    return papers_page(form, "签到表", [sign_in_sheet_of(event)], file_name=name, labels=labels, back=back_link)
 
 
 def event_by_door_code(event_id: int, code: str) -> Event:
-    """Return the event if the code is the one at its door, and only on its days."""
+    """Return the event; 404 for a wrong code. Raises RuleBroken unless the event takes place today."""
     event = read_event(event_id)
-    if not is_proved(code, "door", event.id, f"{event.uid}:{event.day}"):
+    if not replies.is_door_code(event, code):
         abort(404)
     if not event.day <= today() <= event.last_day:
         raise RuleBroken("二维码只在活动当天有效。")

@@ -1,4 +1,4 @@
-"""Search for activities by name, day, place, unit and lecturer, and for the page of a day."""
+"""Search for events by title, day, place, unit and lecturer, and for the page of a day."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, and_, case, false, or_, select, true
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.calendar.agenda_queries import is_outreach
-from xiqiao.calendar.date_format import open_time, weekday
+from xiqiao.calendar.date_format import period_text, weekday
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, holds_any
@@ -20,15 +20,15 @@ from xiqiao.resources.models import Lecturer, Place
 from xiqiao.rulebook.definitions import YEARS
 
 
-def _events(count: int, may_see: ColumnElement[bool], may_know: ColumnElement[bool]) -> Any:
-    """Select events: by title first, then the next ones, then past ones.
+def _matching_events(word_count: int, *, may_see: ColumnElement[bool], may_know: ColumnElement[bool]) -> Any:
+    """Select events that match all search words: matches in the title first, then coming events, then past ones.
 
-    `may_know`: condition for events of which the person may know day and title, but not open the page.
+    `may_know` selects further events whose title and day the person may know without opening their page.
     """
     columns: list[Any] = [Event.id, Event.title, Event.day, Event.last_day, Event.state, Unit.short_name]
     flags = (may_see.label("may_read"), Event.is_without_day().label("has_open_day"))
     events = select(*columns, *flags).join(Event.unit)
-    for number in range(count):
+    for number in range(word_count):
         has_place = Event.place_id.in_(select(Place.id).where(has_word(number, Place.search_key)))
         has_unit = Event.unit_id.in_(select(Unit.id).where(is_unit(number, Unit.search_key)))
         has_lecturer = Event.lecturer_id.in_(select(Lecturer.id).where(has_word(number, Lecturer.search_key)))
@@ -36,15 +36,15 @@ def _events(count: int, may_see: ColumnElement[bool], may_know: ColumnElement[bo
         has_words = has_word(number, Event.title, Event.place_words)
         events = events.where(or_(has_words, has_place, has_unit, has_lecturer, has_day))
     is_ahead = Event.day >= today()
-    is_titled = case((has_all_words(count, Event.title), 0), else_=1)
-    order = (is_titled, case((is_ahead, 0), else_=1), case((is_ahead, Event.day)), Event.day.desc(), Event.id)
+    title_rank = case((has_all_words(word_count, Event.title), 0), else_=1)
+    order = (title_rank, case((is_ahead, 0), else_=1), case((is_ahead, Event.day)), Event.day.desc(), Event.id)
     return events.where(or_(may_see, may_know)).order_by(*order)
 
 
-def _visible_events(count: int, person: Person) -> Any:
+def _visible_events(word_count: int, person: Person) -> Any:
     """Select events that the person may see, and 直联 without a lecturer, whose time and place everybody may know."""
     if holds_any(person, OFFICE):
-        return _events(count, true(), false())
+        return _matching_events(word_count, may_see=true(), may_know=false())
     may_know = and_(Event.state != EventState.DRAFT, Event.lecturer_id.is_(None), is_outreach())
     no_units = frozenset[Any]()  # `may_see` does not need the person's own units
     viewer = Viewer(
@@ -54,7 +54,7 @@ def _visible_events(count: int, person: Person) -> Any:
         villages=no_units,
         kept_paths=tuple(person.reach(*LOCAL)),
     )
-    return _events(count, viewer.may_see(), may_know)
+    return _matching_events(word_count, may_see=viewer.may_see(), may_know=may_know)
 
 
 @finds("活动", "read_calendar")
@@ -63,7 +63,7 @@ def events_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
         state_text = f"，{state.label}" if state in (EventState.DRAFT, EventState.CANCELLED) else ""
         days = brief_day(since) if since == until else f"{brief_day(since)}至{brief_day(until)}"
         if has_open_day:
-            days = f"{open_time(since, until)}，日子待定"
+            days = f"{period_text(since, until)}，日子待定"
         note = f"{days}，{unit}{state_text}"
         url = url_for("event.show", event_id=event_id) if may_read else url_for("outreach.index")
         yield Hit(title, url, note, names=" ".join(filter(day_pattern, words)))

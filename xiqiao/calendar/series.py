@@ -1,17 +1,17 @@
-"""Series of events, and their dates among the holidays."""
+"""Series of events: the table, its dates, and the preview of a new series."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, func, or_, select
+from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, func, or_, select, true
 from sqlalchemy.orm import Mapped, composite, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import actor_name
 from xiqiao.calendar.event_plan import Plan, write_plan
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Audience, Event, EventState, Kind, Planned, Theme
-from xiqiao.calendar.recurrence import Occurrence, Repeat, RepeatRule, actual_date, is_second_in_week, last_day_of
+from xiqiao.calendar.recurrence import Occurrence, Repeat, RepeatRule, Schedule, last_day_of
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import Person
@@ -28,22 +28,22 @@ from xiqiao.resources.models import Lecturer, Place, Route
 series_to_kind = link_table("series_to_kind", series_id="series.id", kind_id="event_kind.id")
 #: Units that hold the series, each with an event of its own. The unit that plans it is `Series.unit_id`.
 series_to_unit = link_table("series_to_unit", series_id="series.id", unit_id="unit.id")
-#: Units whose people may come, if one unit alone holds the series. Of several, each invites its own people.
+#: Audience of a series that one unit holds. If several units hold it, each invites its own members instead.
 series_to_audience = link_table("series_to_audience", series_id="series.id", unit_id="unit.id")
 #: Members invited by name to each event, such as the team of a village's 驻点直联.
 series_to_member = link_table("series_to_member", series_id="series.id", member_id="member.id", is_indexed=True)
-#: Most events that are planned at once: a month each for 302 branches, over twelve months.
+#: Most events that are planned at once. A monthly series for 302 branches has about 3,900.
 MOST_EVENTS = 5000
 #: Most days of a series that are listed: a year of weeks.
 DAYS_LISTED = 53
 #: Most dates in a preview.
 DATES_PREVIEWED = 12
 #: Most titles of similar events in a preview.
-DOUBLES_PREVIEWED = 3
+SIMILAR_PREVIEWED = 3
 
 
 class Series(Model, Planned, Versioned):
-    """系列. Minutes are counted from midnight. `window_days`: how far a branch may move its own date."""
+    """系列: the template and the rule from which events are planned."""
 
     __table_args__ = (
         Index("ix_series_unit", "unit_id"),
@@ -62,16 +62,18 @@ class Series(Model, Planned, Versioned):
     since: Mapped[date]
     #: Last day; before `since` if the series was ended before it began.
     until: Mapped[date | None]
+    #: Start and end, in minutes after midnight.
     starts_minute: Mapped[int]
     ends_minute: Mapped[int]
+    #: Number of days by which a branch may move its own event in either direction.
     window_days: Mapped[int] = mapped_column(default=0)
-    #: Publish events when they are planned; else each branch publishes its own.
+    #: If false, the events are planned as drafts, and each branch publishes its own.
     is_published: Mapped[bool] = mapped_column(default=True)
-    #: Last day up to which events were planned; the worker goes on from here.
+    #: Last day for which events exist. The nightly job continues from here.
     planned_until: Mapped[date]
     created_at: Mapped[datetime]
     created_by_name: Mapped[str] = mapped_column(String(64))
-    #: The former series, if this one began by a change of "this and following".
+    #: The series that this one replaced from a date on.
     continues_id: Mapped[int | None] = mapped_column(ForeignKey("series.id"))
 
     unit: Mapped[Unit] = relationship(foreign_keys="Series.unit_id", lazy="selectin")
@@ -96,6 +98,10 @@ class Series(Model, Planned, Versioned):
     def holders(self) -> list[Unit]:
         """Return the units that hold the series, without those that have ended."""
         return without_ended(self.units)
+
+    @property
+    def schedule(self) -> Schedule:
+        return Schedule(self.repeat, self.shift, known_days())
 
     def hours_on(self, day: date) -> tuple[datetime, datetime]:
         """Return start and end on a day."""
@@ -132,25 +138,20 @@ def days_ahead(series: Series, today: date) -> list[tuple[Event, int]]:
 def occurrences(series: Series, since: date, until: date) -> Iterator[Occurrence]:
     """Yield the dates from `since` to `until`.
 
-    Holidays may move two dates to one day or, in a weekly series, into one week; then the moved one is left out.
+    A date is skipped if days off move it to the day of another date or, in a weekly series, into the week of another.
     """
-    days = known_days()
+    schedule = series.schedule
     taken_days = set[date]()
     for nominal in series.rhythm.dates(since, until):
-        actual = actual_date(nominal, series.repeat, series.shift, days)
-        is_double = actual.day in taken_days or is_second_in_week(
-            nominal, actual.day, series.repeat, series.shift, days
-        )
-        if not is_double:
+        actual = schedule.actual_date(nominal)
+        is_duplicate = actual.day in taken_days or schedule.is_second_in_week(nominal, actual.day)
+        if not is_duplicate:
             taken_days.add(actual.day)
             yield Occurrence(nominal, actual)
 
 
 def dates_ahead(series: Series, today: date) -> list[Occurrence]:
-    """Return the dates that are planned at once. Raises RuleBroken if the series cannot be held like this.
-
-    Each event is checked again when it is planned.
-    """
+    """Return the dates up to the planning horizon. Raises RuleBroken if the series is invalid."""
     if series.until is not None and series.until < series.since:
         raise RuleBroken("结束日期早于开始日期。", "until")
     if series.ends_minute <= series.starts_minute:
@@ -159,7 +160,7 @@ def dates_ahead(series: Series, today: date) -> list[Occurrence]:
         raise RuleBroken("请选择由哪些单位举行。", "units")
     if series.audience is Audience.INVITED and not series.invitees:
         raise RuleBroken("还没有写明邀请谁。", "invitees")
-    dates = list(occurrences(series, series.since, horizon(series, today)))
+    dates = list(occurrences(series, series.since, planning_horizon(series, today)))
     if not dates:
         raise RuleBroken("按这个周期没有日期，请核对开始和结束的日期。", "until")
     count = len(dates) * len(series.units)
@@ -168,30 +169,26 @@ def dates_ahead(series: Series, today: date) -> list[Occurrence]:
     return dates
 
 
-def horizon(series: Series, today: date) -> date:
-    """Return the day up to which events are to be planned."""
+def planning_horizon(series: Series, today: date) -> date:
     last_day = later(max(series.since, today), months=MONTHS_AHEAD)
     return last_day if series.until is None else min(last_day, series.until)
 
 
 @dataclass(frozen=True)
 class SeriesPreview:
-    """Preview of a series, with its first dates and the number of events that are planned at once.
-
-    `doubles` has the titles of similar events, each with the number of units that hold such an event on a day of the
-    series. For a monthly series, any day of its months counts.
-    """
+    """Preview of a series that is not saved yet."""
 
     dates: list[Occurrence]
-    units: int
-    count: int
-    doubles: list[tuple[str, int]]
+    unit_count: int
+    event_count: int
+    #: Title and number of units of events of the same kinds on the same days; for a monthly series, in the same months.
+    similar_events: list[tuple[str, int]]
 
 
 def preview_of(series: Series, today: date, *, replaced: Series | None = None) -> SeriesPreview:
-    """Return the preview of an unsaved series. `replaced`: the series that it replaces. Raises RuleBroken."""
-    planned = dates_ahead(series, today)
-    days = [occurrence.actual.day for occurrence in planned]
+    """Return the preview of an unsaved series, ignoring the events of the series that it replaces."""
+    dates = dates_ahead(series, today)
+    days = [occurrence.actual.day for occurrence in dates]
     is_monthly = series.repeat in (Repeat.MONTHLY_DAY, Repeat.MONTHLY_WEEKDAY)
     is_in_months = Event.day.between(days[0].replace(day=1), last_day_of(days[-1].year, days[-1].month))
     similar = (
@@ -201,14 +198,18 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
             is_in_months if is_monthly else Event.day.in_(days),
             Event.state != EventState.CANCELLED,
             Event.kinds.any(Kind.id.in_([kind.id for kind in series.kinds])),
-            Event.series_id.is_distinct_from(replaced.id if replaced else 0),
+            Event.series_id.is_distinct_from(replaced.id) if replaced else true(),
         )
         .group_by(Event.title)
         .order_by(func.count(Event.unit_id.distinct()).desc())
     )
-    doubles = [(title, unit_count) for title, unit_count in db.session.execute(similar.limit(DOUBLES_PREVIEWED))]
-    units = len(series.units)
-    return SeriesPreview(dates=planned[:DATES_PREVIEWED], units=units, count=len(planned) * units, doubles=doubles)
+    similar_events = [(title, unit_count) for title, unit_count in db.session.execute(similar.limit(SIMILAR_PREVIEWED))]
+    return SeriesPreview(
+        dates=dates[:DATES_PREVIEWED],
+        unit_count=len(series.units),
+        event_count=len(dates) * len(series.units),
+        similar_events=similar_events,
+    )
 
 
 def new_series(
@@ -224,7 +225,7 @@ def new_series(
     window_days: int = 0,
     is_published: bool = True,
 ) -> Series:
-    """Make a series from a sample event, without saving it. `units`: those that hold it."""
+    """Return an unsaved series with the values of a sample event, held by each of `units`."""
     series = Series(
         unit=sample.unit,
         audience_units=list(sample.audience_units),
@@ -244,7 +245,7 @@ def new_series(
 
 def add_series(series: Series, *, by: Person | None, at: datetime, today: date) -> None:
     """Save the series without its events."""
-    series.planned_until = horizon(series, today)
+    series.planned_until = planning_horizon(series, today)
     series.created_at = at
     series.created_by_name = actor_name(by)
     db.session.add(series)

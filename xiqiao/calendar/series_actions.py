@@ -1,11 +1,10 @@
-"""Plan a series, change it from one of its dates on, and end it. `series_upkeep` plans it on as time passes.
+"""Actions on a series: plan it, change it from a date on, and end it. `series_upkeep` extends it as time passes.
 
-A change of a series keeps its events, since they are in people's calendars: the first of the old dates becomes the
-first of the new ones, and so on. Values that were changed by hand stay. A cancelled or held event is left as it is, and
-uses up one of the new dates. So does a draft that a unit deleted: it does not come back on another day.
+A change keeps the existing events, since they are in people's calendars: the first old event moves to the first new
+date, and so on. Values that were changed by hand are kept. A cancelled or held event, or a draft that its unit deleted,
+uses up one of the new dates, so that it does not come back on another day.
 
-The events of the first units are written at once. The worker does the others in portions, so that nobody waits long to
-write.
+The request writes the events of the first units. A job writes the others in batches, to keep the write lock short.
 """
 
 from collections.abc import Iterable, Sequence
@@ -25,7 +24,7 @@ from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.recurrence import Occurrence
 from xiqiao.calendar.series import Series, add_series, dates_ahead, occurrences
-from xiqiao.calendar.series_events import add_series_event, plan_on, publish_with_series, set_window, with_own_changes
+from xiqiao.calendar.series_events import new_series_event, plan_on, publish_with_series, set_window, with_own_changes
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
@@ -38,14 +37,14 @@ from xiqiao.jobs.worker import job, queue_job
 from xiqiao.organisation.models import Unit
 
 REWRITE = "calendar.series"
-#: Most events that one transaction writes, which takes a second; the worker does the others.
+#: Most events that one transaction writes, which takes about a second.
 BATCH_SIZE = 240
 
 
 def plan_series(series: Series, *, by: Person | None, at: datetime, today: date, at_once: bool = False) -> Series:
-    """Save a series with its events up to a year ahead. Raises RuleBroken if it cannot be held like this.
+    """Save a series with its events up to a year ahead. Raises RuleBroken if the series is invalid.
 
-    `at_once`: write the events of all units now, for the demonstration.
+    With `at_once`, the events of all units are written now instead of by a job; the demo data needs that.
     """
     dates = dates_ahead(series, today)
     add_series(series, by=by, at=at, today=today)
@@ -66,7 +65,7 @@ def change_following(
     series: Series, since: date, replacement: Series, reason: str, *, by: Person, at: datetime, today: date
 ) -> Series:
     """Store `replacement`, and let it replace the series from the date `since` on."""
-    _refuse_change(series, since, reason, today)
+    _refuse_change(series, since, reason=reason, today=today)
     replacement.since = max(replacement.since, since)
     replacement.continues_id = series.id
     dates_ahead(replacement, today)
@@ -92,8 +91,10 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
 
     Drafts are deleted, and published events cancelled.
     """
-    _refuse_change(series, since, reason, today)
-    events = [event for event in db.session.scalars(events_from(series, since)) if is_dropped(event, since, today)]
+    _refuse_change(series, since, reason=reason, today=today)
+    events = [
+        event for event in db.session.scalars(events_from(series, since)) if is_dropped(event, since=since, today=today)
+    ]
     old_values = {"until": to_json_value(series.until), "planned_until": to_json_value(series.planned_until)}
     _close(series, since)
     record("series.ended", by=by, about=series, since=day(since), events=len(events), reason=reason)
@@ -115,7 +116,7 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
     )
 
 
-def _refuse_change(series: Series, since: date, reason: str, today: date) -> None:
+def _refuse_change(series: Series, since: date, *, reason: str, today: date) -> None:
     if since <= today:
         raise RuleBroken("只能改以后的活动；已经开始的请逐次办理。", "since")
     if series.until is not None and since > series.until:
@@ -142,27 +143,25 @@ def is_to_come(event: Event, today: date) -> bool:
 
 
 def is_dropped(event: Event, since: date, today: date) -> bool:
-    """Return whether an event is dropped if its series ends before `since`. One that was brought forward stays."""
+    """Return whether ending the series at `since` drops the event. One moved by hand to an earlier day is kept."""
     return is_to_come(event, today) and not (event.is_own_way and event.day < since)
 
 
 @dataclass(frozen=True)
 class _Rewriting:
-    """Replacement of the events of `old_series` by those of `series`, from `since` on, unit after unit.
+    """Replacement of the events of `old_series` by those of `series` from `since` on, unit by unit."""
 
-    `planned_until`: last day for which `old_series` was planned.
-    `is_strict`: refuse events that cannot be published, while the person is there to read it.
-    """
-
-    #: None in stored jobs that only end a series.
+    #: None only in jobs that an earlier release queued to end a series.
     series: Series | None
     since: date
+    #: Last day for which `old_series` had events.
     planned_until: date
     by: Person | None
     at: datetime
     today: date
     old_series: Series | None = None
     reason: str = ""
+    #: Passed to `new_series_event`. It is false in a job, where nobody could read a refusal.
     is_strict: bool = True
 
     def rewrite_units(self, unit_ids: Sequence[int], *, at_once: bool = False) -> None:
@@ -174,7 +173,7 @@ class _Rewriting:
         units = {unit.id: unit for unit in series.holders} if series else {}
         for unit_id in unit_ids[:count]:
             if series and unit_id in units:
-                self._move_all(series, units[unit_id], dates, old_events.get(unit_id, []))
+                self._move_all(series, units[unit_id], dates=dates, events=old_events.get(unit_id, []))
             else:
                 self._drop_all(old_events.get(unit_id, []))
         if later_ids := unit_ids[count:]:
@@ -191,7 +190,7 @@ class _Rewriting:
             )
 
     def _old_events(self, unit_ids: Sequence[int]) -> dict[int, list[Event | None]]:
-        """Return the events of each unit on the old dates, in order; None for a draft that it deleted."""
+        """Return each unit's events in the order of the old dates. None marks a date whose draft was deleted."""
         old = self.old_series
         if old is None:
             return {}
@@ -207,39 +206,41 @@ class _Rewriting:
 
     def _move_all(self, series: Series, unit: Unit, dates: Sequence[Occurrence], events: list[Event | None]) -> None:
         """Move the unit's events to the new dates, in order. Missing ones are made, and surplus ones dropped."""
-        new_events = []
+        unannounced_events = []
         for event, occurrence in zip(events, dates, strict=False):
-            if event is not None and self._move(event, occurrence, series):
-                new_events.append(event)
+            if event is None:
+                continue
+            was_draft = event.state is EventState.DRAFT
+            self._move(event, occurrence, series)
+            if was_draft:
+                unannounced_events.append(event)
         for occurrence in dates[len(events) :]:
-            event = add_series_event(series, unit, occurrence, by=self.by, at=self.at, is_strict=self.is_strict)
+            event = new_series_event(series, unit, occurrence, by=self.by, at=self.at, is_strict=self.is_strict)
             db.session.add(event)
-            new_events.append(event)
+            unannounced_events.append(event)
         self._drop_all(events[len(dates) :])
-        if published := [event for event in new_events if event.state is not EventState.DRAFT]:
+        if published := [event for event in unannounced_events if event.state is not EventState.DRAFT]:
             # One notice for each unit, with its first date.
-            words = f"{series.rhythm.words()}，共 {len(published)} 次，第一次{span_words(published[0])}。"
-            tell_change(published[0], Change.PUBLISHED, words, by=self.by, at=self.at)
+            sentence = f"{series.rhythm.words()}，共 {len(published)} 次，第一次{span_words(published[0])}。"
+            tell_change(published[0], Change.PUBLISHED, sentence, by=self.by, at=self.at)
 
-    def _move(self, event: Event, occurrence: Occurrence, series: Series) -> bool:
-        """Move an event to a new date of the series. Return whether it is published only now."""
+    def _move(self, event: Event, occurrence: Occurrence, series: Series) -> None:
+        """Move an event to a new date of the series, and publish a draft if the series is published."""
         event.series_id = series.id
         event.nominal = occurrence.nominal
         if self.old_series is None or not is_to_come(event, self.today):
-            return False
+            return
         actual = occurrence.actual
         event.is_provisional = actual.is_provisional and not event.is_own_way
         old_plan = plan_on(self.old_series, event.unit, event.day)
         new_plan = with_own_changes(plan_on(series, event.unit, actual.day), event, old_plan=old_plan)
         apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at)
         set_window(event, actual.day, series.window_days)
-        if event.state is not EventState.DRAFT or not series.is_published:
-            return False
-        publish_with_series(event, self.at)
-        return True
+        if event.state is EventState.DRAFT and series.is_published:
+            publish_with_series(event, self.at)
 
     def _drop_all(self, events: Iterable[Event | None]) -> None:
-        to_drop = [event for event in events if event and is_dropped(event, self.since, self.today)]
+        to_drop = [event for event in events if event and is_dropped(event, since=self.since, today=self.today)]
         drop_events(to_drop, self.reason, by=self.by, at=self.at)
 
 
@@ -271,6 +272,6 @@ def rewrite_units(
 def units_waiting(series: Series) -> int:
     """Count the units whose events the worker still has to write for this series."""
     queue = select(Job).where(Job.kind == REWRITE, Job.state == JobState.WAITING)
-    jobs = [job.arguments for job in db.session.scalars(queue)]
-    to_rewrite = sum(len(job["unit_ids"]) for job in jobs if series.id in (job["series_id"], job["former_id"]))
+    calls = [row.arguments for row in db.session.scalars(queue)]
+    to_rewrite = sum(len(call["unit_ids"]) for call in calls if series.id in (call["series_id"], call["former_id"]))
     return to_rewrite + units_in_acts(series)

@@ -1,4 +1,4 @@
-"""Events of a series: the plan of one unit on one date, and the row made of it."""
+"""Creation of the single events of a series, one for each unit and date."""
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
@@ -16,13 +16,13 @@ from xiqiao.core.exceptions import refuse_all
 from xiqiao.organisation.models import Unit
 
 
-def add_series_event(
+def new_series_event(
     series: Series, unit: Unit, occurrence: Occurrence, *, by: Person | None, at: datetime, is_strict: bool = True
 ) -> Event:
-    """Add the event of one unit on one date, published if the series is.
+    """Return a new event for one unit and date, published if the series is. The caller adds it to the session.
 
-    `is_strict`: refuse an event that cannot be published yet. The worker cannot ask anybody: there such an event stays
-    a draft, and a closed place is replaced by that of the last event.
+    If the event cannot be published, `is_strict` raises RuleBroken. Without it, as in jobs, a closed place is replaced
+    by the place of the unit's latest event, and an event that still cannot be published remains a draft.
     """
     actual = occurrence.actual
     plan = plan_on(series, unit, actual.day)
@@ -41,7 +41,7 @@ def add_series_event(
 
 
 def _last_event(series: Series, unit: Unit) -> Event | None:
-    """Return the latest event of a unit, which may have moved already from a place that was closed."""
+    """Return the unit's latest event of the series that is not cancelled."""
     of_unit = select(Event).where(
         Event.series_id == series.id, Event.unit_id == unit.id, Event.state != EventState.CANCELLED
     )
@@ -66,14 +66,12 @@ def plan_on(series: Series, unit: Unit, day: date) -> Plan:
     """Return the plan of one unit on a day; if several units hold the series, each invites its own people."""
     is_alone = unit.id == series.unit_id and len(series.holders) == 1
     audience_units = without_ended(series.audience_units) if is_alone else [unit]
-    return read_plan(series, unit, audience_units, *series.hours_on(day))
+    starts_at, ends_at = series.hours_on(day)
+    return read_plan(series, unit, audience_units, starts_at=starts_at, ends_at=ends_at)
 
 
 def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
-    """Return the new plan with the changes that people made to this event by hand.
-
-    `old_plan`: the plan by the series as it was; values of the event that differ from it were changed by hand.
-    """
+    """Return the new plan, keeping the values that were changed by hand: those that differ from `old_plan`."""
     own_plan = plan_of(event)
     old_values = vars(old_plan)
     changes = {name: value for name, value in vars(own_plan).items() if not _is_same(value, old_values[name])}

@@ -1,4 +1,4 @@
-"""Nightly upkeep of series: plan them on, move events to the days of a new notice of holidays, and correct 暂定."""
+"""Nightly upkeep of series: extend them, move their events after a new notice of holidays, and correct 暂定."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import MAXYEAR, date, datetime, timedelta
@@ -11,11 +11,11 @@ from xiqiao.calendar.event_actions import drop_events, move_event
 from xiqiao.calendar.holidays import KEEP_UP, known_days
 from xiqiao.calendar.models import OPEN_STATES, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
-from xiqiao.calendar.recurrence import actual_date, is_second_in_week
-from xiqiao.calendar.series import Series, horizon, occurrences
+from xiqiao.calendar.recurrence import Schedule
+from xiqiao.calendar.series import Series, occurrences, planning_horizon
 from xiqiao.calendar.series_actions import is_to_come
-from xiqiao.calendar.series_events import add_series_event, set_window
-from xiqiao.calendar.settings import MONTHS_AHEAD, PLANNED_AT_ONCE
+from xiqiao.calendar.series_events import new_series_event, set_window
+from xiqiao.calendar.settings import MONTHS_AHEAD, MOST_PLANNED_PER_NIGHT
 from xiqiao.calendar.working_days import Deadline
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
@@ -23,8 +23,8 @@ from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
 from xiqiao.jobs.worker import job
 
-BY_NOTICE = "节假日安排公布后按系列的规则调整"
-BY_NOTICE_TWICE = "节假日安排公布后与本系列的另一次在同一天或者同一周"
+MOVE_REASON = "节假日安排公布后按系列的规则调整"
+DUPLICATE_REASON = "节假日安排公布后与本系列的另一次在同一天或者同一周"
 #: Most events that are moved in one transaction.
 BATCH_SIZE = 100
 
@@ -39,18 +39,15 @@ def due_series(today: date) -> list[int]:
 
 
 def extend_series(series: Series, today: date, at: datetime) -> int:
-    """Plan a series on, up to a year ahead or to the last year of its theme. Return the number of new events.
-
-    Nobody is told, since people know that the series continues.
-    """
+    """Add events up to a year ahead, or until the theme ends. Return their number. Nobody is notified."""
     theme = series.theme
     since = series.planned_until + timedelta(days=1)
     end_of_theme = date(theme.until_year or MAXYEAR, 12, 31)
-    until = min(horizon(series, today), series.planned_until + PLANNED_AT_ONCE, end_of_theme)
+    until = min(planning_horizon(series, today), series.planned_until + MOST_PLANNED_PER_NIGHT, end_of_theme)
     if until < since:
         return 0
     events = [
-        add_series_event(series, unit, occurrence, by=None, at=at, is_strict=False)
+        new_series_event(series, unit, occurrence, by=None, at=at, is_strict=False)
         for occurrence in occurrences(series, since, until)
         if theme.is_active_in(occurrence.actual.day.year)
         for unit in series.holders
@@ -61,10 +58,10 @@ def extend_series(series: Series, today: date, at: datetime) -> int:
 
 
 def days_after_notice(today: date) -> dict[int, date | None]:
-    """Return the new day of each event that the present notices of holidays move, by id.
+    """Return the new day of each event that the current notices of holidays move, by event id.
 
-    An event has no new day (None), and is dropped, if the unit has another one of the series on that day; or in that
-    week, if the series is weekly.
+    The value is None for an event that has to be dropped, because its unit has another event of the series on the new
+    day or, in a weekly series, in that week.
     """
     new_days = dict[int, date | None]()
     days = known_days()
@@ -74,28 +71,27 @@ def days_after_notice(today: date) -> dict[int, date | None]:
         ]
         taken_days = {event.day for event, _ in dates} - {event.day for event, _ in to_move}
         for event, new_day in to_move:
-            is_double = new_day in taken_days or is_second_in_week(
-                event.nominal, new_day, event.repeat, event.shift, days
-            )
-            new_days[event.id] = None if is_double else new_day
+            schedule = Schedule(event.repeat, event.shift, days)
+            is_duplicate = new_day in taken_days or schedule.is_second_in_week(event.nominal, new_day)
+            new_days[event.id] = None if is_duplicate else new_day
             taken_days.add(new_day)
     return new_days
 
 
 def _coming_events(today: date) -> Iterator[list[tuple[Row[Any], Deadline | None]]]:
-    """Yield the coming events of each series, unit by unit, with the day on which the series puts each.
+    """Yield the coming events of each series and unit, each with the day that the series now gives it.
 
-    An event that was moved by hand has no such day.
+    That day is None for an event that was held, or moved by hand.
     """
     days = known_days()
-    is_followed = and_(Event.is_own_way.is_(False), Event.state.in_(OPEN_STATES)).label("is_followed")
+    follows_series = and_(Event.is_own_way.is_(False), Event.state.in_(OPEN_STATES)).label("follows_series")
     columns: list[Any] = [
         Event.series_id,
         Event.unit_id,
         Event.id,
         Event.nominal,
         Event.day,
-        is_followed,
+        follows_series,
         Event.is_provisional,
         Series.repeat,
         Series.shift,
@@ -108,7 +104,10 @@ def _coming_events(today: date) -> Iterator[list[tuple[Row[Any], Deadline | None
     )
     for _, events in groupby(rows, key=lambda event: (event.series_id, event.unit_id)):
         yield [
-            (event, actual_date(event.nominal, event.repeat, event.shift, days) if event.is_followed else None)
+            (
+                event,
+                Schedule(event.repeat, event.shift, days).actual_date(event.nominal) if event.follows_series else None,
+            )
             for event in events
         ]
 
@@ -122,18 +121,18 @@ def realign(new_days: Mapping[int, date | None], today: date, at: datetime) -> i
             count += 1
             day = new_days[event.id]
             if day is None:
-                drop_events([event], BY_NOTICE_TWICE, by=None, at=at)
+                drop_events([event], DUPLICATE_REASON, by=None, at=at)
             elif not event.theme.is_active_in(day.year):
-                drop_events([event], BY_NOTICE, by=None, at=at)
+                drop_events([event], MOVE_REASON, by=None, at=at)
             else:
                 starts_at, ends_at = series.hours_on(day)
-                move_event(event, starts_at, ends_at, reason=BY_NOTICE, by=None, at=at)
+                move_event(event, starts_at, ends_at, reason=MOVE_REASON, by=None, at=at)
                 set_window(event, day, series.window_days)
     return count
 
 
 def wrong_labels(today: date) -> dict[bool, list[int]]:
-    """Return the ids of events with a wrong 暂定, by the right value."""
+    """Return the ids of the events whose `is_provisional` is wrong, keyed by its correct value."""
     is_past = or_(Event.last_day < today, and_(Event.series_id.is_not(None), Event.day <= today))
     past = select(Event.id).where(Event.is_provisional, is_past)
     labels: dict[bool, list[int]] = {False: list(db.session.scalars(past)), True: []}
@@ -153,7 +152,7 @@ def relabel(event_ids: Sequence[int], *, is_provisional: bool, at: datetime) -> 
 
 @job(KEEP_UP)
 def keep_up() -> None:
-    """Read what has to change before taking the write lock, and write it in portions."""
+    """Find the necessary changes without the write lock, and then write them in batches."""
     with reading():
         due = due_series(today())
         new_days = list(days_after_notice(today()).items())

@@ -16,7 +16,7 @@ from xiqiao.calendar.forms import (
     adjusted_end,
     blank_values,
     common_plan,
-    offer_planned,
+    fill_planned_choices,
     planned_form_values,
     unit_choices,
     units_by_ids,
@@ -50,9 +50,9 @@ from xiqiao.core.times_of_day import MINUTES_PER_DAY
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
 
-#: Choice of all branches below the unit.
+#: Value in the field `units` that selects all branches below the planning unit.
 ALL_BELOW = 0
-#: Most branches that are offered one by one. A town offers only all of them.
+#: With more branches than this, the form offers only ALL_BELOW.
 MOST_NAMED = 40
 
 
@@ -66,7 +66,9 @@ class SeriesForm(PlannedForm):
         description="每月某日、每季度、每年用；小月没有的按最后一天",
     )
     week = SelectField("第几个", coerce=int, choices=choices(WEEKS.items()), default=1)
-    weekday = SelectField("星期几", coerce=int, choices=choices((n, f"周{word}") for n, word in enumerate(WEEKDAYS)))
+    weekday = SelectField(
+        "星期几", coerce=int, choices=choices((number, f"周{name}") for number, name in enumerate(WEEKDAYS))
+    )
     month = IntegerField(
         "几月",
         [Optional(), NumberRange(1, 12, "应在 1 到 12 之间。")],
@@ -96,7 +98,7 @@ class SeriesForm(PlannedForm):
         if not self.repeat.errors:
             yield from refusals(self.rhythm)
         if not self.is_open.data:
-            yield from refusals(self.guests)
+            yield from refusals(self.invited_members)
 
     @property
     def ends_minute(self) -> int:
@@ -108,6 +110,11 @@ class SeriesForm(PlannedForm):
                 starts, ends, old_starts=self.old_series.starts_minute, old_ends=self.old_series.ends_minute
             )
         return min(starts + USUAL_MINUTES if ends is None else ends, MINUTES_PER_DAY)
+
+    def chosen_audience(self) -> Audience:
+        if self.is_open.data:
+            return Audience.OPEN
+        return Audience.INVITED if self.invited_members() else Audience.UNITS
 
     def rhythm(self) -> RepeatRule:
         """Return the rule of repetition. Raises RuleBroken for a missing part."""
@@ -131,33 +138,36 @@ class EndForm(Form):
     reason = text_field("原因", 200, "请写明原因。")
 
 
-def offer(form: SeriesForm, unit: Unit, series: Series | None = None) -> None:
+def fill_series_choices(form: SeriesForm, unit: Unit, series: Series | None = None) -> None:
     """Set the choices of the form: a village plans for its branches, the town for all."""
     form.old_series = series
-    offer_planned(form, unit, series)
-    audience = [unit, *units_to_join(unit)[0], *(series.audience_units if series else ())]
+    fill_planned_choices(form, unit, series)
+    units_below, _ = units_to_join(unit)
+    audience = [unit, *units_below, *(series.audience_units if series else ())]
     form.audience_units.choices = unit_choices(dict.fromkeys(audience))
     branches_of_unit = branches_below(unit)
-    one_by_one = branches_of_unit if len(branches_of_unit) <= MOST_NAMED else []
+    listed_branches = branches_of_unit if len(branches_of_unit) <= MOST_NAMED else []
     chosen_units = series.units if series and len(series.units) <= MOST_NAMED else []
     all_branches = [(ALL_BELOW, f"下级全部党支部（{len(branches_of_unit)} 个）")] if branches_of_unit else []
-    offered_units = dict.fromkeys([unit, *one_by_one, *chosen_units])
+    offered_units = dict.fromkeys([unit, *listed_branches, *chosen_units])
     form.units.choices = choices([*all_branches, *((holder.id, holder.short_name) for holder in offered_units)])
 
 
 def series_from(form: SeriesForm, unit: Unit) -> Series:
-    """Return the unsaved series that the form describes, and write its computed end and units into the form."""
+    """Return the unsaved series that the form describes.
+
+    The computed end and units are written back into the form, so that the preview shows them.
+    """
     if form.old_series is not None:
         form.ends.data = form.ends_minute
         form.ends.raw_data = None
     branches_of_unit = branches_below(unit) if ALL_BELOW in (form.units.data or ()) else []
-    if branches_of_unit:  # the people of the unit itself come to their branches
-        form.units.data = [key for key in form.units.data if key != unit.id]
+    if branches_of_unit:  # its members attend in their branches, so the unit itself gets no event
+        form.units.data = [unit_id for unit_id in form.units.data if unit_id != unit.id]
     units = list(dict.fromkeys([*units_by_ids(form.units.data), *branches_of_unit]))
-    midnight = start_of_day(form.since.data)
-    audience = Audience.OPEN if form.is_open.data else Audience.INVITED if form.guests() else Audience.UNITS
+    midnight = start_of_day(form.since.data)  # a series ignores the times of its sample plan
     return new_series(
-        common_plan(form, unit, audience, starts_at=midnight, ends_at=midnight),
+        common_plan(form, unit, form.chosen_audience(), starts_at=midnight, ends_at=midnight),
         form.rhythm(),
         shift=form.shift.data,
         since=form.since.data,
@@ -216,7 +226,7 @@ def show(series_id: int) -> Response:
         series=series,
         days=days_ahead(series, today()),
         today=today(),
-        waiting=units_waiting(series),
+        waiting_unit_count=units_waiting(series),
     )
 
 
@@ -228,15 +238,15 @@ def new() -> Response:
     if unit is None:
         return choice_of_unit("series.new")
     form = SeriesForm.drawn(SimpleNamespace(**blank_values(unit), since=today(), units=[unit.id], on_day=5))
-    offer(form, unit)
-    if form.accepts(lambda: _save_if_seen(form, unit)) and form.made:
+    fill_series_choices(form, unit)
+    if form.accepts(lambda: _preview_or_save(form, unit)) and form.made:
         say(f"已安排系列活动：{form.made.title}。")
         return go("series.show", series_id=form.made.id)
     return page("calendar/series_edit.html", form.status, form=form, unit=unit, series=None)
 
 
-def _save_if_seen(form: SeriesForm, unit: Unit) -> Series | None:
-    """Save a new or changed series. Return None until the person has seen its dates and units."""
+def _preview_or_save(form: SeriesForm, unit: Unit) -> Series | None:
+    """Save the series if the person has seen its current preview. Otherwise set the preview and return None."""
     if form.old_series is not None:
         form.old_series.check_version(form.version.data)
     series = series_from(form, unit)
@@ -266,9 +276,9 @@ def change(series_id: int) -> Response:
     series = kept_series(series_id)
     values = SimpleNamespace(**series_values(series))
     form = SeriesForm.drawn(values, since=today() + timedelta(days=1))
-    offer(form, series.unit, series)
+    fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
-    if form.accepts(lambda: _save_if_seen(form, series.unit), values) and form.made:
+    if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.made:
         say("已调整。以前的活动不变。")
         return go("series.show", series_id=form.made.id)
     return page("calendar/series_edit.html", form.status, form=form, series=series)

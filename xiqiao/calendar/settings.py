@@ -20,8 +20,8 @@ DIGEST_HOUR = declare(
     first=[First(8, HABIT)],
     explanation="设置了通知渠道（单位群机器人、邮箱）时，每天这个时间发一条全镇活动汇总；没有内容就不发。",
 )
-#: Rules by which reminders go to the channels. Reminders of other kinds are personal.
-GOES_OUT = {
+#: Rules that switch each kind of notice on or off for the channels. The other kinds are never sent there.
+CHANNEL_RULES = {
     kind: declare(
         f"calendar.out_{kind.value}",
         f"渠道：{label}",
@@ -59,48 +59,46 @@ COMMEMORATIONS_SOURCE = (
     "《全国年节及纪念日放假办法》，全国人大常委会关于设立有关纪念日的决定，《老年人权益保障法》；"
     "七一、学雷锋日、清明祭英烈为惯例"
 )
-#: Time after publication in which an event that nobody answered can become a draft again.
-UNPUBLISHED_WITHIN = timedelta(minutes=30)
+#: How long after publication an event without replies can become a draft again.
+REVOCABLE_FOR = timedelta(minutes=30)
 #: Length of an event without an end.
 USUAL_MINUTES = 120
-#: Time for which a member's card shows a change.
-ON_CARD = timedelta(days=14)
-#: Time before the deadline at which people are reminded to reply.
+CHANGE_SHOWN_ON_CARD = timedelta(days=14)
+#: How long before the deadline people are reminded to reply.
 REPLY_AHEAD = timedelta(days=7)
-#: Months for which the events of a series are planned ahead. The worker adds more each night.
+#: How far ahead the events of a series are planned. The worker adds more each night.
 MONTHS_AHEAD = 12
-#: Longest event. A plan may leave open on which days of half a year it takes place.
+#: Half a year, since a plan may say no more about the date than 上半年.
 LONGEST_EVENT = timedelta(days=184)
-#: Number of days in which the next free day is looked for.
-CHOSEN_AHEAD = timedelta(days=20)
-#: Furthest day from today to which several events can be moved together.
+FREE_DAY_SEARCH_LENGTH = timedelta(days=20)
+#: How far from today several events can be moved together.
 MOST_AHEAD = timedelta(days=366)
 #: Days to choose from when several events are moved: four weeks, from the Monday before the first event.
 DAYS_OF_ACTS = timedelta(days=27)
-#: Longest event that takes up people's days. Longer ones are campaigns, such as 反诈宣传 through three weeks.
-CAMPAIGN = timedelta(days=6)
-#: Longest delay after which an event of a revised plan is still recognised by its title and unit.
-PUT_OFF = timedelta(days=62)
-#: A typed day in the past is probably one of next year if that day is nearer than this.
-NEXT_YEAR = timedelta(days=180)
+#: Events at least this long are campaigns, such as three weeks of 反诈宣传. They do not clash with other events.
+CAMPAIGN_LENGTH = timedelta(days=6)
+#: A revised plan may move an event this far; the importer still recognises it by title and unit.
+LONGEST_DELAY = timedelta(days=62)
+#: For a date with an unlikely year, the form suggests another year if that puts the date within this time.
+NEXT_YEAR_IS_LIKELY_WITHIN = timedelta(days=180)
 #: Length of 春节前 in a plan.
 BEFORE_FEAST = timedelta(days=7)
 #: Days on either side of a day in 七一前后.
 AROUND_DAY = timedelta(days=3)
 #: Longest time between feasts that a plan names together, as in 元旦、春节期间.
 LONGEST_SEASON = timedelta(days=55)
-#: Time after which calendar programs should read a feed again.
+#: How often calendar programs should read a feed.
 REFRESH = timedelta(hours=6)
-#: Time for which news is shown.
+#: How long a notice is shown.
 NEWS_KEPT = timedelta(days=30)
-#: Time for which a cancellation or move stands above other news.
-PRESSING = timedelta(days=3)
-#: Longest period of a series that is planned in one night. After a standstill the worker would block others otherwise.
-PLANNED_AT_ONCE = timedelta(days=92)
-#: Time before a month at which the office is reminded of its 月度指引, as branches plan for the first days.
+#: How long a cancellation or move is listed above other notices.
+PRESSING_FOR = timedelta(days=3)
+#: Limit for each series, so that the worker does not block other writers after a long outage.
+MOST_PLANNED_PER_NIGHT = timedelta(days=92)
+#: How long before a month begins the office is reminded to write its 月度指引.
 GUIDE_AHEAD = timedelta(days=7)
-#: Time after the last day of 作品征集 for which the desk reminds people to choose works.
-ARTWORKS_WAIT = timedelta(days=30)
+#: How long after the deadline of 作品征集 the desk reminds people to choose works.
+ARTWORK_REMINDER_LENGTH = timedelta(days=30)
 
 
 @dataclass(frozen=True)

@@ -1,23 +1,27 @@
-"""签到表 of events and meetings: its columns, and the free lines below the names."""
+"""签到表 of events and meetings."""
 
 from collections.abc import Sequence
 
 from xiqiao.core.paper import Facts, Paper, Table
 
 TITLE = "签　到　表"
-#: Head and width in millimetres. Columns without a value are left free for writing.
+#: Header and width of each column, in millimetres.
 COLUMNS = {"序号": 16, "姓名": 32, "身份": 32, "签名": 46, "备注": 30}
-#: Free rows for other people who come.
-SPARE = 5
-#: Rows of the first sheet. If only two to four of them are left, no further free rows begin a second sheet.
-ON_FIRST_SHEET = 14
+LABEL_WIDTH = 24
+ROWS_ON_FIRST_SHEET = 14
+#: Empty rows for people who are not listed. There are fewer if that saves a second sheet.
+SPARE_ROWS = 5
+LEAST_SPARE_ROWS = 2
 
 
 def sign_in_paper(facts: Sequence[tuple[str, str]], people: Sequence[Sequence[str]]) -> Paper:
-    """Return the paper for signing in. `people`: name, standing and the further columns of each."""
-    room = ON_FIRST_SHEET - len(people)
-    spare = room if 2 <= room < SPARE else SPARE
-    names = enumerate([*people, *[()] * spare], 1)
-    rows = [[str(number), *person, *[""] * (len(COLUMNS) - 1 - len(person))] for number, person in names]
+    """Return the sheet. Each person is a row of cells from 姓名 on; missing cells are left blank for writing."""
+    free_rows = ROWS_ON_FIRST_SHEET - len(people)
+    spare_count = free_rows if LEAST_SPARE_ROWS <= free_rows < SPARE_ROWS else SPARE_ROWS
+    rows = [_padded([str(number), *cells]) for number, cells in enumerate([*people, *[()] * spare_count], 1)]
     table = Table(list(COLUMNS), rows, list(COLUMNS.values()), height=10)
-    return Paper(TITLE, (Facts([(label, text or "　") for label, text in facts], 24), table))
+    return Paper(TITLE, (Facts([(label, text or "　") for label, text in facts], LABEL_WIDTH), table))
+
+
+def _padded(cells: list[str]) -> list[str]:
+    return cells + [""] * (len(COLUMNS) - len(cells))

@@ -46,9 +46,8 @@ def save_kind(
     kind: Kind, *, name: str, whose: Whose, position: int, is_active: bool, drawn_from: int | None, by: Person
 ) -> None:
     """Store a new or changed kind."""
-    if changes := _store(
-        kind, {"name": name, "whose": whose, "position": position, "is_active": is_active}, drawn_from
-    ):
+    values = {"name": name, "whose": whose, "position": position, "is_active": is_active}
+    if changes := _store(kind, values, drawn_from):
         record("event_kind.saved", by=by, about=kind.reference, changes=changes)
 
 
@@ -58,7 +57,7 @@ def _store(row: Theme | Kind, values: dict[str, Any], drawn_from: int | None) ->
     model = type(row)
     if not is_new:
         row.check_version(drawn_from)
-    if db.session.scalar(select(model.id).where(model.name == values["name"], model.id != (row.id or 0))):
+    if db.session.scalar(select(model.id).where(model.name == values["name"], model.id.is_distinct_from(row.id))):
         raise RuleBroken("已有这个名称。", "name")
     changes = apply_changes(row, values)
     if is_new:

@@ -23,25 +23,26 @@ class EventsOnUnits(UnitHooks):
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         event_count = select(func.count(Event.id)).where(
-            _concerns_event(unit), Event.last_day > on, Event.state.in_(OPEN_STATES)
+            _event_involves(unit), Event.last_day > on, Event.state.in_(OPEN_STATES)
         )
         series_count = select(func.count(Series.id)).where(
-            _concerns_series(unit), or_(Series.until.is_(None), Series.until > on)
+            _series_involves(unit), or_(Series.until.is_(None), Series.until > on)
         )
         counts = [(db.session.scalar(event_count), "项活动"), (db.session.scalar(series_count), "个系列活动")]
         uses = "、".join(f"{count} {noun}" for count, noun in counts if count)
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Give the events from `on` to the successor.
+        """Give the unit's events from the day `on` to its successor.
 
-        If both have an event for a date of a series, that of the successor stays, even if it is cancelled.
+        If both units have an event for the same date of a series, the successor's event is kept, even if it is
+        cancelled.
         """
         reason = f"{unit.short_name}并入{successor.short_name}"
         at = now()
         _hand_on_series(unit, successor)
         db.session.execute(update(Feed).where(Feed.unit_id == unit.id).values(unit_id=successor.id))
-        concerned = select(Event).where(_concerns_event(unit), Event.day >= on, Event.state.in_(OPEN_STATES))
+        concerned = select(Event).where(_event_involves(unit), Event.day >= on, Event.state.in_(OPEN_STATES))
         events = db.session.scalars(concerned.options(*WHOLE_EVENTS).order_by(Event.id)).unique().all()
         dates_of_successor = _dates_of_series(successor)
         for event in events:
@@ -66,37 +67,37 @@ class EventsOnUnits(UnitHooks):
             )
 
 
-def _concerns_event(unit: Unit) -> ColumnElement[bool]:
+def _event_involves(unit: Unit) -> ColumnElement[bool]:
     return Event.parts.any(EventUnit.unit_id == unit.id)
 
 
-def _concerns_series(unit: Unit) -> ColumnElement[bool]:
+def _series_involves(unit: Unit) -> ColumnElement[bool]:
     is_unit = Unit.id == unit.id
     return or_(Series.unit_id == unit.id, Series.units.any(is_unit), Series.audience_units.any(is_unit))
 
 
 def _hand_on_series(unit: Unit, successor: Unit) -> None:
     """Replace the unit in all its series, also those that have ended."""
-    for series in db.session.scalars(select(Series).where(_concerns_series(unit))).unique():
-        series.units = _replaced(series.units, unit, successor)
-        series.audience_units = _replaced(series.audience_units, unit, successor)
+    for series in db.session.scalars(select(Series).where(_series_involves(unit))).unique():
+        series.units = _with_successor(series.units, unit, successor)
+        series.audience_units = _with_successor(series.audience_units, unit, successor)
         if series.unit_id == unit.id:
             series.unit = successor
         series.bump()
 
 
-def _replaced(units: Sequence[Unit], unit: Unit, successor: Unit) -> list[Unit]:
+def _with_successor(units: Sequence[Unit], unit: Unit, successor: Unit) -> list[Unit]:
     return list(dict.fromkeys(successor if holder.id == unit.id else holder for holder in units))
 
 
 def _dates_of_series(unit: Unit) -> set[tuple[int | None, date | None]]:
-    """Return series and regular date of the unit's events that belong to a series."""
+    """Return series id and nominal date of each of the unit's events that belong to a series."""
     dates = select(Event.series_id, Event.nominal).where(Event.unit_id == unit.id, Event.series_id.is_not(None))
     return {(series_id, nominal) for series_id, nominal in db.session.execute(dates)}
 
 
 def _replace_unit(event: Event, unit: Unit, successor: Unit) -> None:
-    """Replace the unit in all its parts of an event."""
+    """Replace the unit as holder and as audience of an event."""
     if event.unit_id == unit.id:
         event.unit = successor
     for part in Part:

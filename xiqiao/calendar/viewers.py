@@ -1,4 +1,4 @@
-"""Viewers of the calendar: somebody with an account, or only with a personal card, and the events that they see."""
+"""Viewers of the calendar, with an account or only a personal card, and SQL conditions for the events they see."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -43,23 +43,20 @@ from xiqiao.organisation.models import Unit, UnitKind, first_level_of
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.resources.models import Lecturer
 
-#: The units that an event is for.
 _AudienceUnit = aliased(EventUnit)
 
 
 @dataclass(frozen=True)
 class Viewer:
-    """Reader of the calendar.
-
-    `unit_ids` has the person's units and all units above them. `branches` and `villages` have the paths of the person's
-    branches and villages. `kept_paths` has the paths of the units whose calendar the person keeps; the office keeps
-    all, and has "/".
-    """
+    """Reader of the calendar."""
 
     member_id: int | None
+    #: The person's units and all units above them.
     unit_ids: frozenset[int]
+    #: Paths of the person's branches and villages.
     branches: frozenset[str]
     villages: frozenset[str]
+    #: Paths of the units whose events the person may edit; "/" for the office.
     kept_paths: tuple[str, ...]
 
     @property
@@ -94,7 +91,7 @@ class Viewer:
         )
 
     def is_audience(self) -> ColumnElement[bool]:
-        """SQL: the person is to come, or may sign up."""
+        """SQL: the person is expected at the event, or may sign up."""
         return and_(Event.id.in_(union_all(*self._audience_event_ids())), self._is_addressed())
 
     def is_lecturer(self) -> ColumnElement[bool]:
@@ -109,13 +106,13 @@ class Viewer:
         return and_(self.is_participant, self.is_joined())
 
     def is_joined(self) -> ColumnElement[bool]:
-        """SQL: the person signed up or speaks there, or the event does not belong to a series with sign-up."""
-        took_part = exists().where(
+        """SQL: false only for an event of a series with sign-up at which the person neither signed up nor lectures."""
+        has_signed_up = exists().where(
             SignUp.event_id == Event.id,
             SignUp.member_id == self._member_key,
             SignUp.state != SignUpState.WITHDRAWN,
         )
-        return or_(Event.audience != Audience.OPEN, Event.series_id.is_(None), took_part, self.is_lecturer())
+        return or_(Event.audience != Audience.OPEN, Event.series_id.is_(None), has_signed_up, self.is_lecturer())
 
     def _audience_event_ids(self) -> tuple[Select[int], Select[int]]:
         """Return queries for the ids of events whose audience names a unit of the person, or the person."""
@@ -125,9 +122,12 @@ class Viewer:
         )
 
     def _is_addressed(self) -> ColumnElement[bool]:
-        """SQL: the person is invited, or the event is not restricted to invitees or to a committee without them."""
-        in_circle = or_(Event.whose != Whose.COMMITTEE, self._sits_on_committee())
-        return or_(and_(Event.audience != Audience.INVITED, in_circle), self._is_invited())
+        """SQL: the person is invited by name, or the event is for units.
+
+        A meeting of a committee is only for its members.
+        """
+        is_not_excluded = or_(Event.whose != Whose.COMMITTEE, self._sits_on_committee())
+        return or_(and_(Event.audience != Audience.INVITED, is_not_excluded), self._is_invited())
 
     def _sits_on_committee(self) -> ColumnElement[bool]:
         return exists().where(
@@ -145,15 +145,15 @@ class Viewer:
         return exists().where(invited.event_id == Event.id, invited.member_id == self._member_key)
 
     def keeps(self) -> ColumnElement[bool]:
-        """SQL: the person keeps the calendar of the event's unit."""
+        """SQL: the person may edit the events of the event's unit."""
         if not self.kept_paths:
             return false()
         if self.keeps_all:
             return true()
         return Event.unit_id.in_(ids_inside(self.kept_paths))
 
-    def _holds(self) -> ColumnElement[bool]:
-        """SQL: one of the event's holders is a unit whose calendar the person keeps."""
+    def _keeps_a_holder(self) -> ColumnElement[bool]:
+        """SQL: the person may edit the events of one of the event's holders."""
         if not self.kept_paths:
             return false()
         return Event.parts.any(and_(EventUnit.part == Part.HOLDER, EventUnit.unit_id.in_(ids_inside(self.kept_paths))))
@@ -161,11 +161,13 @@ class Viewer:
     def may_see(self) -> ColumnElement[bool]:
         """SQL: the person may read the event.
 
-        People who keep the calendar of its unit always may. A draft is also visible to a lecturer who is asked. A
+        People who may edit the event can always read it. A draft is also visible to a lecturer who is asked. A
         meeting of invited people is also visible to its invitees, its lecturer and its other holders. Every other event
         is visible to everybody.
         """
-        is_reader = or_(Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._holds())
+        is_reader = or_(
+            Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._keeps_a_holder()
+        )
         return or_(and_(Event.state != EventState.DRAFT, is_reader), self.is_asked(), self.keeps())
 
 
@@ -185,13 +187,13 @@ def viewer_of(person: Person) -> Viewer:
 
 
 def viewer_of_unit(unit: Unit) -> Viewer:
-    """Return the viewer for a unit: what it plans, and what is planned for it."""
+    """Return a viewer that sees the events that a unit plans or attends."""
     return _viewer_in([(unit.path, unit.kind)], kept_paths=[unit.path])
 
 
-def viewer_of_member(member_id: int | None, kept_paths: Sequence[str] = (), account_id: int = 0) -> Viewer:
-    """Return the viewer for a member, who may have only a personal card. `kept_paths`: see `Viewer`."""
-    rows = db.session.execute(_home_units(), {"member": member_id or 0, "account": account_id, "today": today()})
+def viewer_of_member(member_id: int | None, kept_paths: Sequence[str] = (), account_id: int | None = None) -> Viewer:
+    """Return the viewer for a member, who may have only a personal card and no account."""
+    rows = db.session.execute(_home_units(), {"member": member_id, "account": account_id, "today": today()})
     return _viewer_in([(path, kind) for path, kind in rows], kept_paths=kept_paths, member_id=member_id)
 
 

@@ -20,14 +20,15 @@ from xiqiao.calendar.agenda_queries import (
 from xiqiao.calendar.calendar_query import CalendarQuery, usual_scope
 from xiqiao.calendar.day_signs import WHOLE_WEEKS, signs_of
 from xiqiao.calendar.guides import guide_of
+from xiqiao.calendar.month_layout import month_sheet, month_size
 from xiqiao.calendar.photographs import photographs_in
-from xiqiao.calendar.print_layouts import month_sheet, month_size, plan_rows
 from xiqiao.calendar.queries import themes, units_at
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for
 from xiqiao.calendar.replies import queued_event_ids
 from xiqiao.calendar.viewers import Viewer, viewer_of
+from xiqiao.calendar.year_layout import plan_rows
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
@@ -35,13 +36,12 @@ from xiqiao.core.pages import go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.rulebook.definitions import YEARS
 
-#: Most days of the list.
 DAYS_IN_LIST = 60
-#: Most lines of the list. The lines of one day are never parted.
+#: The list may be shorter or longer, since it never splits a day.
 LINES_IN_LIST = 30
 #: Most lines of coming events beside a month.
 LINES_BESIDE_MONTH = 7
-#: Days from today whose events stand beside a month, even if the month ends before.
+#: The list beside the current month looks at least this many days ahead.
 DAYS_BESIDE_MONTH = 14
 
 
@@ -56,13 +56,13 @@ def owner_text(viewer: Viewer, scope: Scope) -> str:
 
 def common_context(form: CalendarQuery, viewer: Viewer, day: date) -> dict[str, Any]:
     """Return the context that all calendar pages have in common."""
-    active = themes(day.year)
+    active_themes = themes(day.year)
     return {
         "form": form,
         "scopes": scopes_for(viewer, usual_scope()),
         "owner_text": owner_text(viewer, form.chosen_scope),
-        "themes": active,
-        "theme": next((theme for theme in active if theme.id == form.theme.data), None),
+        "themes": active_themes,
+        "theme": next((theme for theme in active_themes if theme.id == form.theme.data), None),
         "today": today(),
         "years": YEARS,
     }
@@ -70,7 +70,7 @@ def common_context(form: CalendarQuery, viewer: Viewer, day: date) -> dict[str, 
 
 @bp.get("")
 def index() -> Response:
-    """Show 日程 from today or another day on. The office is led to the month of the whole town."""
+    """Show 日程 from today or another day on. The office is redirected to the month of the whole town."""
     require("read_calendar")
     if not request.args and usual_scope() is Scope.TOWN:
         return go("calendar.month")
@@ -84,10 +84,10 @@ def index() -> Response:
         since=since,
         days=by_first_day(agenda, since),
         counts=Counter(line.theme.id for line in agenda),
-        later=until + timedelta(days=1),
-        earlier=since - timedelta(days=DAYS_IN_LIST),
+        next_since=until + timedelta(days=1),
+        previous_since=since - timedelta(days=DAYS_IN_LIST),
         unseen=count_unseen(notices_for(viewer, current_user.id, now())),
-        queues=queued_event_ids(viewer.member_id),
+        queued_event_ids=queued_event_ids(viewer.member_id),
         **common_context(form, viewer, since),
     )
 
@@ -105,7 +105,7 @@ def month(year: int | None = None, month: int | None = None) -> Response:
     until = weeks[-1][-1]
     coming_since, coming_until = _coming_days(first, last)
     agenda = lines(form.criteria(viewer, since, max(until, coming_until)))
-    of_month = [line for line in agenda if first <= line.day <= last]
+    month_lines = [line for line in agenda if first <= line.day <= last]
     coming_lines = [line for line in agenda if line.last_day >= coming_since and line.day <= coming_until]
     sheet = month_sheet(weeks, agenda)
     chosen_day = form.day.data if form.day.data and since <= form.day.data <= until else None
@@ -114,13 +114,13 @@ def month(year: int | None = None, month: int | None = None) -> Response:
         first=first,
         weeks=sheet,
         size=month_size(sheet),
-        begin=coming_since,
-        coming=coming_lines[:LINES_BESIDE_MONTH],
-        counts=Counter(line.theme.id for line in of_month),
-        is_any_cancelled=any(line.is_cancelled for line in of_month),
-        chosen=chosen_day,
-        of_chosen=[line for line in agenda if chosen_day and line.day <= chosen_day <= line.last_day],
-        around=(later(first, months=-1), later(first, months=1)),
+        coming_since=coming_since,
+        coming_lines=coming_lines[:LINES_BESIDE_MONTH],
+        counts=Counter(line.theme.id for line in month_lines),
+        is_any_cancelled=any(line.is_cancelled for line in month_lines),
+        chosen_day=chosen_day,
+        lines_of_chosen_day=[line for line in agenda if chosen_day and line.day <= chosen_day <= line.last_day],
+        neighbours=(later(first, months=-1), later(first, months=1)),
         guide=guide_of(first.year, first.month),
         photographs=photographs_in(form.criteria(viewer, first, last)),
         signs=signs_of(since, until),
@@ -129,7 +129,7 @@ def month(year: int | None = None, month: int | None = None) -> Response:
 
 
 def _coming_days(first: date, last: date) -> tuple[date, date]:
-    """Return the period whose events stand beside a month: the whole month, or the days from today on."""
+    """Return the period of the list beside a month: from today on in the current month, else the whole month."""
     if not first <= today() <= last:
         return first, last
     return today(), max(last, today() + timedelta(days=DAYS_BESIDE_MONTH))
@@ -156,7 +156,7 @@ def week(year: int | None = None, month: int = 0, day: int = 0) -> Response:
     return page(
         "calendar/week.html",
         week=days,
-        around=(monday - timedelta(days=7), monday + timedelta(days=7)),
+        neighbours=(monday - timedelta(days=7), monday + timedelta(days=7)),
         days=by_day(agenda, monday, sunday),
         counts=Counter(line.theme.id for line in agenda),
         signs=signs_of(monday, sunday),

@@ -1,8 +1,8 @@
 """Working days, lunar days and festivals. No other module computes working days.
 
 The functions are pure: `Days` contains the notices of holidays (`holidays.known_days` reads them). While the notice of
-a year is missing, weekends and the holidays by law are off. Such an answer is 暂定 (provisional) and may change with
-the notice, so answers are computed when they are needed, and not stored.
+a year is missing, weekends and statutory holidays are off. Such a result is 暂定 (provisional) and may change with the
+notice, so results are computed when they are needed, and not stored.
 
 Lunar days come from borax. It agrees with the reference (sxtwl) on every day from 1950 to 2057-09-27. The lunar month
 that begins on 2057-09-28, and one each in 2089 and 2097, differ by a day: their new moon falls within minutes of
@@ -27,8 +27,8 @@ from borax.calendars.lunardate import (
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import Labelled, grouped_rows
 
-#: (month, day) of festivals that are no holidays; 除夕 is the last day of the year, whichever that is.
-FESTIVALS = {
+#: Festivals by lunar (month, day). 除夕 is computed, since the last month has 29 or 30 days.
+LUNAR_FESTIVALS = {
     (1, 1): "春节",
     (1, 15): "元宵节",
     (5, 5): "端午节",
@@ -38,7 +38,7 @@ FESTIVALS = {
     (12, 8): "腊八节",
 }
 TERMS = frozenset(TERMS_CN)
-#: Festival → how many days off everybody has by 《全国年节及纪念日放假办法》 as revised in November 2024, from 2025 on.
+#: Statutory days off for each festival, by 《全国年节及纪念日放假办法》 as in force from 2025.
 HOLIDAYS = {
     "元旦": 1,
     "春节": 4,
@@ -48,14 +48,15 @@ HOLIDAYS = {
     "中秋节": 1,
     "国庆节": 3,
 }
-#: First day of a year (month, day) that the next year's notice may arrange, as it belongs to 元旦.
+#: From this (month, day) on, next year's notice may rearrange days for 元旦.
 REACH_OF_NEW_YEAR = (12, 25)
-FARTHEST = 10_000
+#: Guard against absurd input to `add_working_days`.
+MOST_WORKING_DAYS = 10_000
 
 
 @dataclass(frozen=True)
 class LunarDay:
-    """闰六月初一. `term` is the solar term that falls on the day; `festival` its lunar festival."""
+    """Lunar date of a day, with the solar term and the lunar festival that fall on it."""
 
     year: int
     month: int
@@ -68,7 +69,7 @@ class LunarDay:
 
     @property
     def text(self) -> str:
-        """闰六月初一"""
+        """Return the full date: 闰六月初一."""
         return self.month_name + self.day_name
 
     @property
@@ -83,7 +84,7 @@ def lunar_day(day: date) -> LunarDay | None:
     if not MIN_SOLAR_DATE <= day <= MAX_SOLAR_DATE:
         return None
     lunar = LunarDate.from_solar_date(day.year, day.month, day.day)
-    festival = None if lunar.leap else FESTIVALS.get((lunar.month, lunar.day))  # a leap month repeats none
+    festival = None if lunar.leap else LUNAR_FESTIVALS.get((lunar.month, lunar.day))  # a leap month repeats none
     if lunar.month == 12 and day_of_lunar(lunar.year + 1, 1, 1) == day + ONE_DAY:
         festival = "除夕"
     return LunarDay(
@@ -106,7 +107,7 @@ def day_of_term(year: int, term: str) -> date | None:
 
 
 def day_of_lunar(year: int, month: int, day: int) -> date | None:
-    """Return the day of a lunar date outside leap months; None if there is none (only a 大月 has 三十)."""
+    """Return the solar date of a lunar date outside leap months; None for day 30 of a month with 29 days."""
     try:
         return date.fromordinal(LunarDate(year, month, day).to_solar_date().toordinal())
     except InvalidLunarDateError:
@@ -158,7 +159,7 @@ class Arranged:
 
 @dataclass(frozen=True)
 class Days:
-    """Days off and workdays by the notices; `official` are the years whose notice is in as a whole."""
+    """Days off and workdays by the notices. `official` has the years whose notice is complete."""
 
     arranged: Mapping[date, Arranged]
     official: frozenset[int]
@@ -166,7 +167,7 @@ class Days:
 
 @dataclass(frozen=True)
 class Deadline:
-    """A day that was computed. Provisional: a notice that it depends on is not in; `reason` says which."""
+    """Computed day. It is provisional while a notice that it depends on is missing; `reason` names that notice."""
 
     day: date
     is_provisional: bool
@@ -193,7 +194,7 @@ def is_working_day(day: date, days: Days) -> bool:
 
 
 def working_days_between(start: date, end: date, days: Days) -> int:
-    """Count the working days after `start`, up to and with `end`; negative if `end` is the earlier."""
+    """Count the working days after `start`, up to and including `end`; negative if `end` is earlier."""
     if end < start:
         return -working_days_between(end, start, days)
     return sum(is_working_day(day, days) for day in days_between(start + ONE_DAY, end))
@@ -201,11 +202,11 @@ def working_days_between(start: date, end: date, days: Days) -> int:
 
 def add_working_days(start: date, count: int, days: Days) -> Deadline:
     """Return the `count`-th working day after `start`, which itself does not count."""
-    if not 0 <= count <= FARTHEST:
+    if not 0 <= count <= MOST_WORKING_DAYS:
         raise ValueError(f"{count} working days")
     day = start
     for _ in range(count):
-        day = _next(day, ONE_DAY, days)
+        day = _step_to_working_day(day, ONE_DAY, days)
     return _deadline(day, start, days)
 
 
@@ -216,11 +217,11 @@ def next_working_day(day: date, days: Days) -> Deadline:
 
 def previous_working_day(day: date, days: Days) -> Deadline:
     """Return the last working day before this one."""
-    return _deadline(_next(day, -ONE_DAY, days), day, days)
+    return _deadline(_step_to_working_day(day, -ONE_DAY, days), day, days)
 
 
 def shifted(day: date, shift: Shift, days: Days) -> Deadline:
-    """Return the day on which a date of a series is held: itself if it is worked, else one before or after it."""
+    """Return the day itself if it is a working day, else the day that the rule `shift` gives."""
     if shift is Shift.KEEP:
         return Deadline(day, is_provisional=False, reason="")
     if is_working_day(day, days):
@@ -236,7 +237,7 @@ def shifted_in_month(day: date, shift: Shift, days: Days) -> Deadline:
     return shifted(day, Shift.EARLIER if shift is Shift.LATER else Shift.LATER, days)
 
 
-def _next(day: date, step: timedelta, days: Days) -> date:
+def _step_to_working_day(day: date, step: timedelta, days: Days) -> date:
     day += step
     while not is_working_day(day, days):
         day += step
@@ -246,7 +247,7 @@ def _next(day: date, step: timedelta, days: Days) -> date:
 def _deadline(day: date, start: date, days: Days) -> Deadline:
     """Return a computed day as a deadline. It is provisional while a notice that it depends on is missing."""
     reason = why_provisional(min(day, start), max(day, start), days)
-    return Deadline(day, bool(reason), reason)
+    return Deadline(day, is_provisional=bool(reason), reason=reason)
 
 
 def why_provisional(first: date, last: date, days: Days) -> str:

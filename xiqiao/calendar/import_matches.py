@@ -1,0 +1,150 @@
+"""Matching of the rows of an imported plan with events that exist already, as when a revised plan is imported."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import InstrumentedAttribute
+
+from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.import_rows import PREFIX, TIME, drop_findings
+from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.queries import WHOLE_EVENTS
+from xiqiao.calendar.settings import LONGEST_DELAY
+from xiqiao.core.dates import ONE_DAY
+from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.text import shortened
+from xiqiao.imports.importers import Action, RowOutcome, conflict, split_keys
+
+#: Values that are compared besides the time, with their labels in the preview.
+COMPARED_VALUES = {"title": "名称", "place": "地点", "content": "内容"}
+
+
+def events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) -> dict[Any, Event]:
+    """Load the events with these values in a unique column, and return them by value."""
+    events = select(column, Event).options(*WHOLE_EVENTS)
+    results = [db.session.execute(events.where(column.in_(portion))) for portion in split_keys(values)]
+    return {value: event for rows in results for value, event in rows}
+
+
+def find_events(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:
+    """Match plans with existing events of the same title and unit. Return the events by the uid of the plan.
+
+    Three rounds allow a growing difference in time: none for any event, one day for an imported event, and
+    `LONGEST_DELAY` for an event from an earlier version of this plan. A plan with several candidates is not matched.
+    The events in `matched` belong to other rows and are skipped.
+    """
+    titles = {plan["title"] for plan in plans}
+    unit_ids = {plan["unit_id"] for plan in plans}
+    is_unmatched = Event.id.not_in([event.id for event in matched])
+    similar = (
+        select(Event).where(Event.title.in_(titles), Event.unit_id.in_(unit_ids), is_unmatched).options(*WHOLE_EVENTS)
+    )
+    by_title_and_unit = grouped_rows(
+        ((event.title, event.unit_id), event) for event in db.session.scalars(similar).unique()
+    )
+    candidates = {plan["uid"]: by_title_and_unit[plan["title"], plan["unit_id"]] for plan in plans}
+    starts = {plan["uid"]: datetime.fromisoformat(plan["starts_at"]) for plan in plans}
+    overlapping = {
+        event
+        for uid, events in candidates.items()
+        for event in events
+        if event.starts_at <= starts[uid] < event.ends_at
+    }
+    earlier_batch_ids = earlier_versions([*matched, *overlapping])
+
+    def is_near(event: Event, uid: str, distance: timedelta) -> bool:
+        if abs(event.starts_at - starts[uid]) > distance:
+            return False
+        if distance == LONGEST_DELAY and event.batch_id not in earlier_batch_ids:
+            return False
+        return not distance or event.uid.startswith(PREFIX)
+
+    matches: dict[str, Event] = {}
+    for distance in (timedelta(0), ONE_DAY, LONGEST_DELAY):
+        for uid in [uid for uid in candidates if uid not in matches]:
+            near = [event for event in candidates[uid] if is_near(event, uid, distance)]
+            if len(near) == 1:
+                matches[uid] = near[0]
+                candidates[uid].remove(near[0])
+    return matches
+
+
+def earlier_versions(matched: Sequence[Event]) -> set[int]:
+    """Return the ids of the import batches of which at least half the events are in `matched`."""
+    counts = Counter(event.batch_id for event in matched if event.batch_id)
+    sizes = select(Event.batch_id, func.count()).where(Event.batch_id.in_(counts)).group_by(Event.batch_id)
+    return {batch_id for batch_id, size in db.session.execute(sizes) if batch_id and counts[batch_id] * 2 >= size}
+
+
+def absent_events(matched: Sequence[Event]) -> list[RowOutcome]:
+    """Return outcomes for the events of earlier versions that this plan no longer has. They stay as they are."""
+    of_plan = Event.batch_id.in_(earlier_versions(matched))
+    is_unmatched = Event.id.not_in([event.id for event in matched])
+    absent = select(Event).where(of_plan, is_unmatched, Event.state != EventState.CANCELLED).order_by(Event.starts_at)
+    return [
+        RowOutcome(
+            Action.ABSENT,
+            event.title,
+            target_id=event.id,
+            changes={TIME: ("", span_words(event))},
+            reason="这份计划里没有，导入后仍保留；不办了的请自己取消。",
+        )
+        for event in db.session.scalars(absent)
+    ]
+
+
+def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: set[datetime | None]) -> RowOutcome:
+    """Compare a row with its existing event. If there is no such event, return `outcome` unchanged.
+
+    Only a draft that nobody changed by hand is updated: its `changed_at` is one of the `import_times`.
+    """
+    if event is None or outcome.row is None:
+        return outcome
+    old = plan_values(event)
+    plan = outcome.plan | {key: outcome.plan[key] or old[key] for key in ("place", "contact", "content")}
+    changes = {
+        label: (old[key] or "无", plan[key] or "无") for key, label in COMPARED_VALUES.items() if old[key] != plan[key]
+    }
+    if any(old[key] != plan[key] for key in ("starts_at", "ends_at", "is_provisional")):
+        _, new_time = outcome.changes[TIME]
+        changes = {TIME: (span_words(event), new_time)} | changes
+    if not changes:
+        drop_findings(outcome.row, TIME)
+        return RowOutcome(Action.SAME, event.title, outcome.row, target_id=event.id)
+    if event.state is not EventState.DRAFT or event.changed_at not in import_times:
+        differences = "；".join(
+            f"{label}：{shortened(before, 40)} → {shortened(after, 40)}" for label, (before, after) in changes.items()
+        )
+        why_not = f"{differences}。系统里的这一项已经发布或改过，请在活动页面修改。"
+        return replace(conflict(outcome.row, why_not), target_id=event.id)
+    return RowOutcome(
+        Action.UPDATE,
+        event.title,
+        outcome.row,
+        target_id=event.id,
+        changes=changes,
+        plan=plan | {"version": event.version},
+    )
+
+
+def plan_values(event: Event) -> dict[str, Any]:
+    """Return the event's values in the form of an imported row, for comparison and for roll-back."""
+    return {
+        "uid": event.uid,
+        "title": event.title,
+        "unit_id": event.unit_id,
+        "theme_id": event.theme_id,
+        "kind_id": event.kinds[0].id,
+        "starts_at": event.starts_at.isoformat(),
+        "ends_at": event.ends_at.isoformat(),
+        "is_whole_day": event.is_whole_day,
+        "is_provisional": event.is_provisional,
+        "place": event.place.name if event.place else event.place_words,
+        "contact": event.contact,
+        "content": event.content,
+        "changed_at": event.changed_at.isoformat(),
+    }

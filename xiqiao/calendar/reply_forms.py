@@ -1,0 +1,53 @@
+"""Forms with which members answer an event, when signed in or by personal card."""
+
+from flask import request
+
+from xiqiao.calendar import replies
+from xiqiao.calendar.date_format import near_words
+from xiqiao.calendar.models import Answer, Event, EventState, SignUp, SignUpState
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.fields import enum_field, text_field
+from xiqiao.core.forms import Form
+from xiqiao.members.models import Member
+
+
+class AnswerForm(Form):
+    """Base of all answers. The page of an event draws its field beside the button 请假."""
+
+    reason = text_field("请假原因", 100)
+
+
+class ReplyForm(AnswerForm):
+    answer = enum_field("答复", Answer)
+
+
+def answer_form(act: str) -> AnswerForm:
+    return ReplyForm() if act == "reply" else AnswerForm()
+
+
+def store_answer(
+    act: str, form: AnswerForm, *, event: Event, member: Member, by: Person | None, by_name: str = ""
+) -> str:
+    """Store the answer and return the confirmation to show. `act` is "reply", "sign-up" or "withdrawal"."""
+    refuse_answer_to_old_time(event)
+    if act == "reply":
+        answer = form.data["answer"]
+        replies.reply(event, member, answer, reason=form.reason.data, by=by, by_name=by_name, at=now())
+        return f"已回复：{answer.label}。"
+    if act == "sign-up":
+        return sign_up_confirmation(replies.sign_up(event, member, by=by, by_name=by_name, at=now()))
+    replies.withdraw(event, member, by=by, by_name=by_name, at=now())
+    return "已退出报名。"
+
+
+def sign_up_confirmation(sign_up: SignUp) -> str:
+    return "已报名。" if sign_up.state is SignUpState.CONFIRMED else "名额已满，已排进候补。"
+
+
+def refuse_answer_to_old_time(event: Event) -> None:
+    """Refuse an answer if the event was moved since the page was drawn."""
+    is_coming = event.state is not EventState.CANCELLED and event.starts_at > now()
+    if is_coming and request.form.get("hours", str(event.hours)) != str(event.hours):
+        raise RuleBroken(f"活动改到了{near_words(event)}，请按新的时间再答复。")
