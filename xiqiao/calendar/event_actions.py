@@ -212,8 +212,8 @@ def move_event(
 ) -> None:
     """Move an event (改期) together with its deadline for replies. A cancelled event is restored.
 
-    Fixing the day of an event that had none needs no reason. `note` is appended to the announcement. The caller checks
-    that place and lecturer are available on the new day.
+    Fixing the day of an event that had none needs no reason. `note` is appended to the announcement. Bulk moves must
+    not fail for a closed place, so checking `unavailable_resources` is left to the caller.
     """
     was_cancelled = event.state is EventState.CANCELLED
     if not was_cancelled:

@@ -224,6 +224,11 @@ def unready(event: Event) -> Iterator[RuleBroken]:
         yield RuleBroken(f"“{event.theme.name}”要写明教学内容，不能只是参观休闲。", "teaching")
     if event.audience is Audience.INVITED and not event.invitees:
         yield RuleBroken("还没有写明邀请谁。", "invitees")
+    yield from unavailable_resources(event)
+
+
+def unavailable_resources(event: Event) -> Iterator[RuleBroken]:
+    """Yield an error for the place, route or lecturer that is not in use on the day of the event."""
     for resource, field in ((event.place, "place_id"), (event.route, "route_id"), (event.lecturer, "lecturer_id")):
         if resource is None or resource.is_in_use(event.day):
             continue

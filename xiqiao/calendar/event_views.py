@@ -23,7 +23,7 @@ from xiqiao.calendar.event_forms import (
     plan_from,
     refuse_unseen_change,
 )
-from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.event_plan import audience_words, unavailable_resources
 from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
@@ -236,6 +236,8 @@ def _move(form: EventMoveForm, event: Event) -> None:
         refuse_all(form.day_questions())
     actions.refuse_outside(event, starts_at)
     actions.move_event(event, starts_at, ends_at, reason=form.reason.data, by=current_user, at=now())
+    if event.state is not EventState.DRAFT:
+        refuse_all(unavailable_resources(event))
     store_confirmed_day_off(event, form)
 
 

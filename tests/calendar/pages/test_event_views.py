@@ -7,11 +7,13 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import plan_event
-from tests.calendar.conftest import loaded
+from tests.calendar.conftest import loaded, published
 from tests.calendar.pages.conftest import NEW, SOON, kinds_of
 from tests.cast import member, one
+from tests.cast import unit as unit_named
 from xiqiao.calendar.date_format import short_day, time_words
 from xiqiao.calendar.models import Audience, Event, EventState, Kind, Theme
+from xiqiao.calendar.queries import hall_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place, Route
@@ -157,6 +159,16 @@ def test_who_ends_early_stays_over_night_and_the_theme_is_that_of_the_last_such_
     event = loaded(int(response.location.rsplit("/")[-1]))
     assert (event.last_day - event.day, event.ends_at - event.starts_at) == (timedelta(days=1), timedelta(hours=3))
     assert event.theme.name == "主题党日"
+
+
+def test_an_event_is_not_moved_to_a_day_on_which_its_place_is_closed(visitor, in_db):
+    with in_db:
+        hall = hall_of(unit_named("樵东村"))
+        path = f"/calendar/events/{published('东一', SOON, place=hall).id}/move"
+        hall.closed_on = SOON
+        hall.closing_reason = "装修"
+    next_day = {"day": (SOON + timedelta(days=1)).isoformat(), "is_off": "y"}
+    assert "只用到" in visitor("feng").fill_in(path, status=422, reason="台风", **next_day)
 
 
 def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, stored):
