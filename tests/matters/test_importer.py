@@ -19,7 +19,7 @@ from xiqiao.imports.staging import read_with_answers
 from xiqiao.matters.importer import ProjectsImporter, is_finished, money_below
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_changes import plan_project
-from xiqiao.matters.project_papers import COLUMNS, list_line
+from xiqiao.matters.project_papers import COLUMNS, list_rows, project_cells
 from xiqiao.matters.projects import ProjectState, project_snapshot, projects_on
 from xiqiao.matters.queries import WHOLE
 from xiqiao.meetings.search_index import SearchPassage
@@ -95,7 +95,7 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
         (date(YEAR, 4, 30), "完成设计"),
         (date(YEAR, 11, 30), "完工"),
     ]
-    line = list_line(1, project_snapshot(park, today(), today()))
+    line = project_cells(project_snapshot(park, today(), today()))
     assert [line[head] for head in ("起止时间", "里程碑", "完成情况", "群众评价")] == [
         f"{YEAR}年3月1日至{YEAR}年11月30日", "4.30 完成设计✓\n11.30 完工✓", "建成84个车位", "满意"
     ]  # fmt: skip
@@ -139,7 +139,7 @@ def test_our_own_list_can_be_read_again():
     db.session.commit()
     person, last = with_grants(account("lin"), today()), date(YEAR, 12, 31)
     before = projects_on(person, last)[0]
-    rows = [[*list_line(number, each).values()] for number, each in enumerate(before, 1)]
+    rows = list_rows(before)
     content = write_workbook([Sheet("重点项目", list(COLUMNS), rows, f"{YEAR}年重点项目清单")])
     told = [figures_of(each) for each in before]
     assert len(projects_on(person, today())[0]) == 1, "the other one was finished last year"
@@ -191,7 +191,7 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
     person = with_grants(account("lin"), today())
 
     def printed():
-        lines = [list_line(0, each) for each in projects_on(person, date(2026, 12, 31))[0]]
+        lines = [project_cells(each) for each in projects_on(person, date(2026, 12, 31))[0]]
         return [(line["责任单位"], line["配合单位"]) for line in lines]
 
     there = [("镇交通办", ""), ("镇城管办", "供电所"), ("镇水利所", "樵西村"), ("樵泰社区", "镇民政办")]

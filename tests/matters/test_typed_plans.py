@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from xiqiao.matters.projects import money
-from xiqiao.matters.typed_plans import amount_of, milestone
+from xiqiao.matters.typed_plans import amount_of, parse_milestone
 
 TODAY = date(2026, 6, 1)
 
@@ -56,17 +56,17 @@ def test_sums_are_written_short_and_whole():
     ],
 )
 def test_days_of_milestones(line, day):
-    assert milestone(line, TODAY) == (day, "完成设计")
+    assert parse_milestone(line, TODAY) == (day, "完成设计")
 
 
 @pytest.mark.parametrize("day", ["2026-06-30 ", "6月 ", "6月30日", "6月30日前 "])
 @pytest.mark.parametrize("name", ["前期设计", "日间照料中心开工", "3个村通水", "100盏路灯亮灯"])
 def test_the_day_takes_nothing_of_the_name(day, name):
-    assert milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
+    assert parse_milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
 
 
 def test_a_list_that_names_no_year_is_of_its_own():
-    assert milestone("3.15 动工", TODAY, 2025) == (date(2025, 3, 15), "动工")
+    assert parse_milestone("3.15 动工", TODAY, 2025) == (date(2025, 3, 15), "动工")
 
 
 @pytest.mark.parametrize(
@@ -83,4 +83,4 @@ def test_a_list_that_names_no_year_is_of_its_own():
 )
 def test_a_line_that_is_no_milestone_says_how_to_write_one(line):
     with pytest.raises(ValueError, match=r"请写成|没有这一天"):
-        milestone(line, TODAY)
+        parse_milestone(line, TODAY)

@@ -2,22 +2,18 @@
 
 from dataclasses import replace
 
-from sqlalchemy import update
-
 from xiqiao.audit.record import record
-from xiqiao.core.db import db
 from xiqiao.matters.actions import Edit, add_event, finish_step, hand_over, store_change
 from xiqiao.matters.models import HAND, Matter, Step
 from xiqiao.matters.steps import MatterEvent, steps_now
-from xiqiao.meetings.models import Task
+from xiqiao.matters.tasks import copy_title_to_tasks
 from xiqiao.organisation.models import Unit
 
 
 def retitle(matter: Matter, title: str) -> None:
-    """Rename the matter, also in the task from which it came."""
+    """Rename the matter, and update its title in the tasks that link to it."""
     matter.title = title
-    tasks = update(Task).where(Task.target_kind == matter.reference.kind, Task.target_id == matter.id)
-    db.session.execute(tasks.values(target_title=title))
+    copy_title_to_tasks(matter)
 
 
 def accept(
@@ -30,10 +26,9 @@ def accept(
     *,
     edit: Edit,
 ) -> None:
-    """Accept a report (受理). If `to` is another unit, hand it over at once (交办).
+    """Accept a report (受理). If `to` is another unit, hand the report over at once (交办).
 
-    `title`: the public line about the report. `shows_files`: its photographs are public too. Raises Outdated,
-    RuleBroken.
+    The title is public, and `shows_files` makes the photographs public too. Raises Outdated, RuleBroken.
     """
     matter.theme = theme
     if title:
@@ -41,9 +36,9 @@ def accept(
     if matter.report:
         matter.report.shows_files = shows_files
     finish_step(matter, step, edit=edit)
-    handing = next((step for step in steps_now(matter.steps) if step.entry == HAND), None)
-    if handing is not None and to is not None and to != matter.holder:
-        hand_over(matter, handing, to, text="", edit=replace(edit, drawn_from=matter.version))
+    handover = next((open_step for open_step in steps_now(matter.steps) if open_step.entry == HAND), None)
+    if handover is not None and to is not None and to != matter.holder:
+        hand_over(matter, handover, to, text="", edit=replace(edit, drawn_from=matter.version))
 
 
 def rename(
@@ -54,9 +49,9 @@ def rename(
     *,
     edit: Edit,
 ) -> None:
-    """Correct the name or text of a matter. The old ones stay among its steps.
+    """Correct the title or text of a matter, and keep the old wording as a note. An empty `text` is not changed.
 
-    The old title of a report is deleted, since it may contain somebody's name. Raises Outdated.
+    A report gets no such note, since its old title may contain somebody's name. Raises Outdated, RuleBroken.
     """
     matter.check_version(edit.drawn_from)
     text = text or matter.text

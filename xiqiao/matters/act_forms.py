@@ -1,4 +1,4 @@
-"""Forms of the acts on a matter besides its steps (`acts`)."""
+"""Forms for the operations in `acts`, such as extending a deadline or taking back a step."""
 
 from typing import Any, Self
 
@@ -59,7 +59,7 @@ class RewritingForm(StepForm):
 
 
 def _step_label(step: Step) -> str:
-    """Return the step's name and day for a choice. A failed vote has its figures too: there may be two on one day."""
+    """Return the step's name and day. A failed vote also shows its figures, as two may fail on the same day."""
     on = first_day(step)
     has_failed = step.entry == MatterEvent.FAILED.value
     figures = f"：{shortened(step.sentence, 30)}" if has_failed else ""
@@ -78,7 +78,8 @@ class NamingForm(StepForm):
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
         is_voted = any(is_vote(step) and step.done_on and not step.is_skipped for step in matter.steps)
-        # The old text would stand in the steps, which the responsible unit of a project reads too.
+        # A text that was voted on is final. For a project, the note with the old text would be visible to its
+        # responsible unit, which may not read the original request.
         if matter.track is Track.PROJECT or is_voted:
             form.drop("text")
         return form

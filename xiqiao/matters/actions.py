@@ -1,7 +1,7 @@
-"""Begin a matter, do its steps, hand it over, and extend its deadline. `closing` ends it.
+"""Begin a matter, do its steps, hand it over, and extend its deadline.
 
-When steps have changed, `update_state` finds the next one with its unit and deadline. Other events, such as notes, are
-stored as finished steps, so that one list has the whole history.
+After each change of the steps, `update_state` stores the next step's name, unit and deadline on the matter. Other
+events, such as notes, are stored as finished steps, so that one list has the whole history.
 """
 
 import json
@@ -48,6 +48,7 @@ from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
 from xiqiao.matters.step_days import first_day, refuse_day, refuse_turn
 from xiqiao.matters.steps import (
+    EVENT_POSITION,
     ListedDecision,
     MatterEvent,
     is_milestone,
@@ -65,7 +66,10 @@ from xiqiao.rulebook.queries import in_force
 
 @dataclass(frozen=True)
 class Edit:
-    """Person who changes a matter (None: the program), time, and version that the person saw."""
+    """Context of a change: its author, its time, and the version of the matter that the author saw.
+
+    `by` is None for automatic changes and for reporters without an account.
+    """
 
     by: Person | None
     at: datetime
@@ -105,16 +109,12 @@ def begin_matter(
     by: Person | None,
     at: datetime,
 ) -> Matter:
-    """Begin a matter with the steps that its track has that day.
-
-    `decision` is the matter's line of 重要事项清单. `on` is the day of the proposal, by default today.
-    """
+    """Create a matter with the steps of its track. `on` is the day of the proposal, by default today."""
     begun_on = on or local(at).date()
-    last_serial = select(func.max(Matter.serial)).where(Matter.track == track, Matter.year == begun_on.year)
     matter = Matter(
         track=track,
         year=begun_on.year,
-        serial=(db.session.scalar(last_serial) or 0) + 1,
+        serial=_next_serial(track, begun_on.year),
         unit=unit,
         title=title,
         text=text,
@@ -125,11 +125,8 @@ def begin_matter(
         origin=origin,
         origin_id=origin_id,
         is_direct=is_direct,
-        state=MatterState.OPEN,
         holder=unit,
-        responsible=None,
         since=begun_on,
-        due_on=NO_LIMIT,
         begun_on=begun_on,
         steps=steps_of(track, decision, begun_on),
         files=[],
@@ -137,20 +134,29 @@ def begin_matter(
         report=None,
         joined_to=None,
     )
-    db.session.add(matter)
-    db.session.flush()
-    update_state(matter, begun_on, at)
-    matter.since = local(at).date()  # the first deadline counts from the entry, not from an earlier proposal
-    update_deadline(matter)
-    index_matter(matter)
-    record("matter.begun", by=by, about=matter, origin=origin.label)
+    _store_new_matter(matter, by=by, at=at)
     return matter
 
 
-def update_state(matter: Matter, since: date, at: datetime) -> None:
-    """Update the state of a matter from its steps: the next step with its unit and deadline, or the end.
+def _next_serial(track: Track, year: int) -> int:
+    last_serial = db.session.scalar(select(func.max(Matter.serial)).where(Matter.track == track, Matter.year == year))
+    return (last_serial or 0) + 1
 
-    `since`: start of the next deadline, which may be in the past if a step is entered later.
+
+def _store_new_matter(matter: Matter, by: Person | None, at: datetime) -> None:
+    db.session.add(matter)
+    db.session.flush()
+    update_state(matter, matter.begun_on, at)
+    matter.since = local(at).date()  # the first deadline counts from today, even if the proposal was earlier
+    update_deadline(matter)
+    index_matter(matter)
+    record("matter.begun", by=by, about=matter, origin=matter.origin.label)
+
+
+def update_state(matter: Matter, since: date, at: datetime) -> None:
+    """Store the next step's name, unit and deadline on the matter, or close it if no step is left.
+
+    The next deadline counts from `since`, which is in the past if a step was entered late.
     """
     while (step := next_step(matter.steps)) is not None and step.entry == NOTHING:
         _skip_steps_before(matter, step, on=since, at=at)
@@ -160,7 +166,7 @@ def update_state(matter: Matter, since: date, at: datetime) -> None:
         matter.stage = ""
         matter.due_on = NO_LIMIT
         matter.ended_on = since
-        # Another unit may have entered an earlier step again.
+        # The holder is reset, because another unit may have held the matter to re-enter an earlier step.
         matter.holder = unit_for(matter, last_round(matter.steps)[-1].level)
         return
     if step.entry == NOTICE and step.until:
@@ -182,12 +188,12 @@ def follow_units(matter: Matter) -> None:
     return_direct_to_town(matter)
 
 
-def return_direct_to_town(matter: Matter, home: Unit | None = None) -> None:
-    """Give a direct report back to the town if a merger would hand it to its village.
+def return_direct_to_town(matter: Matter, future_unit: Unit | None = None) -> None:
+    """Give a direct report back to the town if a merger has put its holder in the village that may not see it.
 
-    `home`: the future unit of the matter, if its unit is about to end.
+    Pass `future_unit` while the matter's unit is being merged and its successor is not stored yet.
     """
-    village = first_level_of((home or successor_of(matter.unit)).path)
+    village = first_level_of((future_unit or successor_of(matter.unit)).path)
     if matter.is_direct and village and first_level_of(matter.holder.path) == village:
         matter.holder = town() or matter.holder
 
@@ -208,10 +214,10 @@ def unit_for(matter: Matter, level: Level) -> Unit:
 
 
 def update_open_matters(at: datetime) -> None:
-    """Bring open matters up to date (nightly).
+    """Do the nightly update of open matters.
 
-    Move deadlines after a notice of holidays, close reports that nobody has rated in time, and give direct reports
-    back to the town if their holder now belongs to the village that may not know them.
+    It applies newly announced holidays to deadlines, closes reports that nobody has rated in time, and returns direct
+    reports to the town where necessary.
     """
     query = select(Matter).where(Matter.state == MatterState.OPEN, Matter.due_on != NO_LIMIT)
     for matter in db.session.scalars(query.options(*ROW, selectinload(Matter.steps))).all():
@@ -225,20 +231,20 @@ def update_open_matters(at: datetime) -> None:
 
 
 def store_change(matter: Matter) -> None:
-    """Raise the version of a matter that was changed, and index it again."""
+    """Increment the version of a changed matter, and update the search index."""
     matter.bump()
     index_matter(matter)
 
 
 def refuse_closed(matter: Matter) -> None:
-    """Refuse a change of a matter that is over."""
+    """Raise RuleBroken unless the matter is open."""
     if not matter.is_open:
         action = "分开办理" if matter.state is MatterState.JOINED else "重新办理"
         raise RuleBroken(f"这件事{matter.state.label}，没有登记。要接着办的，先{action}。")
 
 
 def refuse_stale_edit(matter: Matter, edit: Edit) -> None:
-    """Refuse a change of a matter that is over, or that somebody changed since the form was drawn."""
+    """Refuse to change a matter that is closed, or that has changed since the form was loaded."""
     refuse_closed(matter)
     matter.check_version(edit.drawn_from)
 
@@ -252,9 +258,9 @@ def finish_step(
     edit: Edit,
     **result: Unpack[StepResult],
 ) -> None:
-    """Finish a step. `on`: the day, if not today.
+    """Finish a step on the day `on`, by default today.
 
-    Raises Outdated, and RuleBroken for a step whose turn it is not, or an impossible day.
+    Raises Outdated, and RuleBroken if the step is out of order or the day is impossible.
     """
     refuse_stale_edit(matter, edit)
     on = on or local(edit.at).date()
@@ -296,12 +302,12 @@ def write_step(matter: Matter, step: Step, text: str, on: date, edit: Edit, **re
     step.satisfaction = result.get("satisfaction")
     step.expected = result.get("expected")
     step.present = result.get("present")
-    step.sentence = result.get("sentence", step.sentence)  # a notice has its place there already
-    step.meeting_id = result.get("meeting_id", step.meeting_id)  # set when the record was begun
+    step.sentence = result.get("sentence", step.sentence)  # a notice already stores its location here
+    step.meeting_id = result.get("meeting_id", step.meeting_id)  # `votes.begin_record` may have set it
 
 
 def facts_as_json(facts: Mapping[str, Any]) -> str:
-    """Return the facts as JSON: days and sums as text, choices by their stored word; "" if there are none."""
+    """Serialise facts for `Step.facts`: dates and amounts as text, enums by value. No facts give ""."""
     values = {name: getattr(fact, "value", fact) for name, fact in facts.items()}
     return json.dumps(values, default=str, ensure_ascii=False) if values else ""
 
@@ -317,9 +323,9 @@ def add_event(
     on: date | None = None,
     facts: Mapping[str, Any] | None = None,
 ) -> Step:
-    """Add an event to the steps, and return it. `name`: by default that of the event. `on`: by default today."""
+    """Append an event to the history of the matter. The name defaults to the event's label, the day to today."""
     step = Step(
-        position=0,
+        position=EVENT_POSITION,
         name=name or event.label,
         level=Level.HOLDER,
         entry=event.value,
@@ -340,10 +346,7 @@ def add_event(
 
 
 def add_note(matter: Matter, text: str, edit: Edit) -> None:
-    """Add a note on the progress; for a dropped matter, on the call to its reporter.
-
-    Raises RuleBroken if the matter is over in another way.
-    """
+    """Add a note to an open matter. A dropped matter takes notes too, to record the call to its reporter."""
     if matter.state is not MatterState.DROPPED:
         refuse_closed(matter)
     add_event(matter, MatterEvent.NOTE, text=text, edit=edit)
@@ -352,7 +355,7 @@ def add_note(matter: Matter, text: str, edit: Edit) -> None:
 
 
 def skip_step(matter: Matter, text: str, edit: Edit) -> None:
-    """Skip the next step, if that is possible with a reason. Raises Outdated, RuleBroken."""
+    """Skip the next step with a reason, unless it is mandatory. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
     step = steps_now(matter.steps)[-1]
     if step.skipping is Skipping.NO:
@@ -361,7 +364,7 @@ def skip_step(matter: Matter, text: str, edit: Edit) -> None:
 
 
 def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> None:
-    """Do 交办: another unit holds the matter from now on. Raises Outdated, RuleBroken."""
+    """Hand the matter over to another unit (交办). Raises Outdated, RuleBroken."""
     if matter.is_direct and any(reported.is_hidden_from(to) for reported in (matter, *joined_into(matter))):
         raise RuleBroken("反映人要求直接交镇，不能再交给所在的村（社区）。", "to")
     finish_step(matter, step, text=text, sentence=f"交{to.short_name}办", edit=edit)
@@ -370,7 +373,7 @@ def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> No
 
 
 def is_handover(step: Step) -> bool:
-    """Return whether the step is a 交办 to another unit, whose name is its `sentence`, and was not skipped."""
+    """Return whether the step handed the matter to another unit. Only then does a 交办 step have a `sentence`."""
     return step.entry == HAND and bool(step.sentence)
 
 
@@ -386,7 +389,10 @@ def returnable_handover(matter: Matter) -> Step:
 
 
 def send_back(matter: Matter, text: str, edit: Edit) -> None:
-    """Do 退回. It is possible only once, so that units do not pass a matter back and forth. The deadline stays."""
+    """Return a matter to the unit that handed it over (退回). The deadline does not change.
+
+    This is allowed only once, so that units do not pass a matter back and forth.
+    """
     refuse_stale_edit(matter, edit)
     handover = returnable_handover(matter)
     add_event(matter, MatterEvent.RETURN, text=text, edit=edit)
@@ -398,7 +404,7 @@ def send_back(matter: Matter, text: str, edit: Edit) -> None:
 
 
 def cross_out(step: Step, matter: Matter, at: datetime) -> None:
-    """Turn a step that was taken back into a note with its former words."""
+    """Turn a step that was taken back into a note that keeps its text."""
     sentences = [step.sentence, step.satisfaction.label if step.satisfaction else ""]
     if step.entry == NOTICE and step.since and step.posted_until:
         sentences.append(f"{day(step.since)}至{day(step.posted_until)}公开")
@@ -409,21 +415,21 @@ def cross_out(step: Step, matter: Matter, at: datetime) -> None:
     step.satisfaction = None
     step.entry = MatterEvent.NOTE.value
     step.name = taken_back_name(step.name)
-    step.position = 0
+    step.position = EVENT_POSITION
     step.is_skipped = False
     step.since = None
     step.until = None
 
 
 def open_copy(step: Step, position: int) -> Step:
-    """Return an open copy of the step."""
+    """Return a copy of the step without its result."""
     return Step(
         position=position, name=step.name, level=step.level, entry=step.entry, skipping=step.skipping, days=step.days
     )
 
 
 def extend(matter: Matter, days: int, text: str, edit: Edit) -> None:
-    """Do 延期 before the deadline: once for each step, by at most its original time. Raises Outdated, RuleBroken."""
+    """Extend a running deadline (延期): once per step, by at most its original length. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
     step = steps_now(matter.steps)[-1]
     longest = days_given(matter.steps)
@@ -441,6 +447,5 @@ def extend(matter: Matter, days: int, text: str, edit: Edit) -> None:
 
 
 def update_deadline(matter: Matter) -> None:
-    """Update the deadline of a matter."""
     deadline = deadline_of(matter.steps, matter.since, known_days())
     matter.due_on = deadline.day if deadline else NO_LIMIT

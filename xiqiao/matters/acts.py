@@ -20,23 +20,21 @@ from xiqiao.matters.steps import is_milestone, next_step
 
 @dataclass(frozen=True)
 class MatterAct:
-    """Action on a matter besides its steps.
-
-    `intro` explains the act above its form. `do` runs it with the sent form, and `is_possible` says whether the state
-    of the matter allows it. `rule` names a rule that is required besides `handle_matter`. An act `is_for_authors` if
-    the person who did a step may use it even after the matter has gone to another unit.
-    """
+    """Operation on a matter besides its steps."""
 
     label: str
     intro: str
     form: type[StepForm]
+    #: Runs the act with the validated form.
     do: Callable[[Matter, Any], object]
     is_possible: Callable[[Matter], bool]
+    #: Permission that is required in addition to `handle_matter`.
     rule: str = ""
+    #: If true, the author of a step may use the act even after the matter has moved to another unit.
     is_for_authors: bool = False
 
 
-def _can_go_back(matter: Matter) -> bool:
+def _can_be_sent_back(matter: Matter) -> bool:
     was_handed = any(map(actions.is_handover, matter.steps))
     return was_handed and matter.is_open and any(step.entry == ANSWER and not step.done_on for step in matter.steps)
 
@@ -56,24 +54,24 @@ def _is_planned(matter: Matter) -> bool:
 
 
 def _can_be_dropped(matter: Matter) -> bool:
-    """Return whether this person may drop it. Only the office drops projects, and reports whose reporter objected."""
+    """Only the office may drop a planned project, or a report whose reporter has objected to its dropping."""
     is_for_office = matter.responsible is not None or matter.is_objected_to
     return matter.is_open and (not is_for_office or holds_any(current_user, OFFICE))
 
 
 def _can_be_renamed(matter: Matter) -> bool:
-    """Return whether this person may rename it. Only the office, which keeps their list, renames projects."""
+    """Only the office may rename a project. Reports have an act of their own, `wording`."""
     is_for_office = matter.track is Track.PROJECT
     return matter.is_open and not matter.is_reported and (not is_for_office or holds_any(current_user, OFFICE))
 
 
 def _can_be_proposed(matter: Matter) -> bool:
-    """Return whether it can become a project. Reports that went to the town directly cannot."""
-    is_need = matter.track in (Track.SMALL, Track.FUNDED) and matter.state is not MatterState.JOINED
-    return is_need and not matter.is_direct and changes.linked_matter_id(matter) is None
+    """A report can be proposed as a project once, unless it was made directly to the town."""
+    is_request = matter.track in (Track.SMALL, Track.FUNDED) and matter.state is not MatterState.JOINED
+    return is_request and not matter.is_direct and changes.linked_matter_id(matter) is None
 
 
-#: Acts by the last part of their address, in the order of their buttons.
+#: The key of an act is the last part of its URL. The buttons appear in this order.
 ACTS = {
     "progress": MatterAct(
         label="登记进展",
@@ -133,7 +131,7 @@ ACTS = {
         intro="不是本单位职责的，退给交办的单位；一件事只能退一次，期限不变。",
         form=act_forms.MatterReasonForm,
         do=lambda matter, form: actions.send_back(matter, text=form.text.data, edit=form.edit),
-        is_possible=_can_go_back,
+        is_possible=_can_be_sent_back,
     ),
     "skipping": MatterAct(
         label="跳过这一步",

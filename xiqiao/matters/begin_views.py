@@ -13,9 +13,8 @@ from xiqiao.core.fields import ChosenField, choices, not_blank, of_enum, text_fi
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.chosen import keep_chosen
-from xiqiao.matters import queries
-from xiqiao.matters.actions import Edit, begin_matter
-from xiqiao.matters.joining import join
+from xiqiao.matters.actions import begin_matter
+from xiqiao.matters.joining import join_public_report
 from xiqiao.matters.models import MOTIVES, Matter, MatterOrigin, Track
 from xiqiao.matters.own_units import NO_UNITS, STAFF_TRACKS, home_unit, tracks_to_begin, units_to_begin_at
 from xiqiao.matters.report_forms import (
@@ -24,7 +23,7 @@ from xiqiao.matters.report_forms import (
     inspect_photographs,
     photograph_values,
 )
-from xiqiao.matters.reports import open_reports_near, report_matter
+from xiqiao.matters.reports import open_reports_near
 from xiqiao.matters.settings import DECIDED_BY, ELSEWHERE
 from xiqiao.matters.step_days import day_error
 from xiqiao.matters.step_forms import day_done
@@ -62,7 +61,7 @@ class BeginForm(Form):
 
 @bp.route("/new", methods=["GET", "POST"])
 def new() -> Response:
-    """Report something, or join an open report (算我一个) to get its answer too."""
+    """Take a report. With `same_as` (算我一个) it is joined to an open report, and gets the same answer."""
     require("list_matters")
     photographs = inspect_photographs()
     home = home_unit()
@@ -71,9 +70,16 @@ def new() -> Response:
     is_at_home = all(home.contains(unit) for unit in staff_units)  # staff of other units get no default unit
     form = SignedInReportForm(unit_id=home.id if is_at_home else None)
     form.offer(units.values())
-    unit = units.get(form.unit_id.data if "unit_id" in form else 0, home)
-    same_reports = open_reports_near(unit, only_id=request.values.get("same_as", 0, type=int))
-    if form.accepts(lambda: add_photographs(_create_report(form, unit, same_reports), photographs)):
+    unit = units.get(form.data.get("unit_id"), home)
+    same_as_id = request.values.get("same_as", type=int)
+
+    def save() -> Matter:
+        matter = form.create_report(unit)
+        if same_as_id:
+            join_public_report(matter, same_as_id, by=current_user, at=now())
+        return add_photographs(matter, photographs)
+
+    if form.accepts(save):
         say("已收到。办到哪一步，在这里看得到。")
         if may("read_matter", form.made) and may("handle_matters"):
             return go("matter_step.show", matter_id=form.made.id)
@@ -84,7 +90,7 @@ def new() -> Response:
         "matters/report.html",
         form.status,
         form=form,
-        in_hand=open_reports_near(unit),
+        open_reports=open_reports_near(unit),
         may_join="unit_id" not in form,
         is_at_home=is_at_home,
         elsewhere=in_force(ELSEWHERE),
@@ -100,32 +106,11 @@ def send_photograph() -> Response:
     return keep_chosen("photo")
 
 
-def _create_report(form: SignedInReportForm, unit: Unit, same_reports: Iterable[Matter]) -> Matter:
-    """Create the report, and join it to those about the same thing."""
-    is_for_caller = form.is_for_somebody_else()
-    matter = report_matter(
-        unit,
-        text=form.text.data,
-        place=form.place.data,
-        name=form.name.data,
-        phone=form.phone.data,
-        is_direct=form.is_direct.data,
-        origin=MatterOrigin.CALL if is_for_caller else MatterOrigin.ACCOUNT,
-        account=None if is_for_caller else current_user,
-        by=current_user,
-        at=now(),
-    )
-    for same_report in same_reports:
-        edit = Edit(by=current_user, at=now(), drawn_from=matter.version)
-        join(matter, into=queries.read_whole(same_report), edit=edit)
-    return matter
-
-
 @bp.route("/new/<track>", methods=["GET", "POST"])
 def begin(track: str) -> Response:
     """Begin a decision from 重要事项清单, or a project."""
     require("handle_matters")
-    tracks = {possible.value: possible for possible in (*STAFF_TRACKS, Track.FUNDED)}
+    tracks = {known_track.value: known_track for known_track in (*STAFF_TRACKS, Track.FUNDED)}
     chosen_track = tracks.get(track) or abort(404)
     units = {unit.id: unit for unit in units_to_begin_at(chosen_track)}
     if not units:

@@ -21,7 +21,7 @@ from xiqiao.matters.actions import (
     write_step,
 )
 from xiqiao.matters.models import ACCEPT, ANSWER, NO_LIMIT, SELECTION, Matter, MatterState, Satisfaction, Step
-from xiqiao.matters.steps import EVENTS, ROUND, MatterEvent, is_milestone, is_vote, rating_step
+from xiqiao.matters.steps import EVENT_POSITION, EVENTS, ROUND, MatterEvent, is_milestone, is_vote, rating_step
 from xiqiao.matters.vote_records import taken_elsewhere, vote_of
 
 
@@ -39,7 +39,7 @@ def drop(matter: Matter, text: str, edit: Edit) -> None:
 def reopen(matter: Matter, text: str, edit: Edit) -> None:
     """Continue a dropped matter at its open step, or repeat the steps of a finished one after 受理.
 
-    Raises Outdated, and RuleBroken if another matter took over one of its votes meanwhile.
+    Raises Outdated, and RuleBroken if another matter has used one of its votes in the meantime.
     """
     matter.check_version(edit.drawn_from)
     if matter.state not in (MatterState.DONE, MatterState.DROPPED):
@@ -66,14 +66,14 @@ def _continue_matter(matter: Matter, at: datetime) -> None:
 
 
 def can_object(matter: Matter) -> bool:
-    """Return whether a reporter may insist on a dropped matter: once."""
+    """Return whether a reporter may object to the dropping of a matter, which is possible only once."""
     return matter.state is MatterState.DROPPED and not matter.is_objected_to
 
 
 def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit: Edit) -> None:
-    """Continue a dropped matter because its reporter insists. Then only the office may drop it again.
+    """Reopen a dropped matter because its reporter objects. After that, only the office may drop it again.
 
-    `own_matter` is the reporter's report: `matter` itself, or one joined to `matter`. Raises Outdated, RuleBroken.
+    `own_matter` is the objector's report, which is either `matter` or joined to it. Raises Outdated, RuleBroken.
     """
     matter.check_version(edit.drawn_from)
     if not can_object(matter):
@@ -84,7 +84,7 @@ def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit:
         matter, MatterEvent.REOPENED, text=objection, name="不同意不办", sentence=sentence, facts=facts, edit=edit
     )
     event.is_objection = True
-    if rating_step(matter.steps):  # it had an answer, which the reporter does not accept
+    if rating_step(matter.steps):  # the matter was already answered, so the objection rejects that answer
         repeat_round(matter)
     _continue_matter(matter, edit.at)
     record("matter.reopened", by=edit.by, about=matter, reason="反映人不同意不办")
@@ -97,12 +97,12 @@ def start_after_pause(matter: Matter, stopped_on: date, today: date) -> date:
 
 
 def add_round(matter: Matter) -> None:
-    """Add the steps after 受理 or 筛选 once more, behind all others."""
-    # A round may lack some steps of the track, so the steps of all rounds are collected by their place.
+    """Append a new round of open steps, which repeats the steps after 受理 or 筛选."""
+    # Later rounds lack the first steps of the track, so all rounds are merged by each step's place in the track.
     steps_by_place = {
         step.position % ROUND: step
         for step in matter.steps
-        if step.position and step.entry not in EVENTS and not is_milestone(step)
+        if step.position != EVENT_POSITION and step.entry not in EVENTS and not is_milestone(step)
     }
     accepting_places = [place for place, step in steps_by_place.items() if step.entry in (ACCEPT, SELECTION)]
     accepting_place = max(accepting_places, default=0)
@@ -114,7 +114,7 @@ def add_round(matter: Matter) -> None:
 
 
 def repeat_round(matter: Matter, except_for: Step | None = None) -> None:
-    """Replace the open steps by another round. `except_for`: an open step that stays."""
+    """Replace the open steps, other than `except_for`, by a new round."""
     replaced = [step for step in matter.steps if step.done_on is None and step is not except_for]
     add_round(matter)
     for step in replaced:
@@ -122,9 +122,9 @@ def repeat_round(matter: Matter, except_for: Step | None = None) -> None:
 
 
 def is_rateable(own_matter: Matter, matter: Matter) -> bool:
-    """Return whether the reporter may rate the answer. `own_matter`: their report, which may be joined to `matter`.
+    """Return whether the reporter of `own_matter` may rate the answer to `matter`.
 
-    Each of several reporters may rate the answer, whatever the others said.
+    The two differ if the report was joined to another one. Each reporter may rate each answer once.
     """
     if own_matter is matter:
         return rating_step(matter.steps) is not None
@@ -147,10 +147,10 @@ def rate(
     own_matter: Matter | None = None,
     edit: Edit,
 ) -> None:
-    """Store a reporter's rating of the answer, from the receipt or a phone call. 不满意 reopens the matter.
+    """Store a reporter's rating of the answer. 不满意 reopens the matter.
 
-    `own_matter`: the report, if it was joined to this matter. Raises Outdated, and RuleBroken if there is nothing to
-    rate.
+    Pass `own_matter` if the reporter's own report was joined to `matter`. Raises Outdated, and RuleBroken if there is
+    nothing to rate.
     """
     own_matter = own_matter or matter
     matter.check_version(edit.drawn_from)
@@ -166,7 +166,7 @@ def rate(
         finish_step(matter, step, text=text, on=on, satisfaction=satisfaction, edit=edit)
     else:
         today = local(edit.at).date()
-        if step:  # the program had closed it, because nobody rated in time
+        if step:  # the step was skipped, usually because the time for a rating had expired
             write_step(matter, step, text=text, on=today, edit=edit, satisfaction=satisfaction)
         else:
             _add_joined_rating(matter, own_matter, satisfaction, text=text, edit=edit)

@@ -12,17 +12,18 @@ from xiqiao.matters.steps import EVENTS, steps_now
 
 
 def counted_day(step: Step, on: date) -> date:
-    """Return the day that counts for deadlines, if this step was done on `on`.
+    """Return the day that counts for deadlines, given that the step was done on `on`.
 
-    受理 keeps its first day: nobody gains time by taking it back.
+    A 受理 that was taken back and entered again keeps its original day, so that nobody gains time that way.
     """
     return step.since if step.entry == ACCEPT and step.since else on
 
 
 def next_deadline_start(matter: Matter, step: Step, on: date) -> date:
-    """Return the day from which the next step's deadline counts. `on`: the counted day of this step.
+    """Return the day from which the next deadline counts, after `step` was done on `on`.
 
-    Optional steps such as 交办 and 办理 do not move it, nor does a step that is entered later between others.
+    Optional steps such as 交办 do not restart the deadline. Neither does a step that is entered after later
+    steps.
     """
     if step.skipping is Skipping.FREELY and step is not steps_now(matter.steps)[-1]:
         return matter.since
@@ -32,9 +33,9 @@ def next_deadline_start(matter: Matter, step: Step, on: date) -> date:
 
 
 def days_given(steps: Sequence[Step]) -> int:
-    """Return the working days for the next step, with those of the optional steps just before it.
+    """Return the working days allowed for the next step, including the days of the optional steps just before it.
 
-    Steps that were entered again share a position, and count once.
+    A step that was entered again has the same position as its first copy, and counts once.
     """
     due_step = steps_now(steps)[-1]
     steps_before = [step for step in steps if step.entry not in EVENTS and step.position < due_step.position]
@@ -44,9 +45,9 @@ def days_given(steps: Sequence[Step]) -> int:
 
 
 def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | None:
-    """Return the deadline of the next step, which counts from `since`; None if the step has none.
+    """Return the deadline of the next step, counted from `since`, or None if the step has no deadline.
 
-    A notice is due on the working day after its last one, when people's views on it are entered.
+    A posted notice is due on the working day after it ends, when people's opinions are entered.
     """
     current = steps_now(steps)
     if not current:
@@ -63,13 +64,13 @@ def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | No
 
 
 def answer_due_on(matter: Matter) -> date | None:
-    """Return the deadline of a matter that nobody has answered yet; None for others."""
+    """Return the deadline of a matter that still awaits its answer, or else None."""
     is_answered = not any(step.entry == ANSWER and step.done_on is None for step in matter.steps)
     return None if is_answered or matter.due_on == NO_LIMIT else matter.due_on
 
 
 class Lamp(Labelled):
-    """Colour of a deadline, with the word beside it."""
+    """Traffic light that shows how urgent a deadline is."""
 
     ON_TIME = "on_time", "按期"
     SOON = "soon", "快到期"
@@ -78,14 +79,14 @@ class Lamp(Labelled):
 
 @dataclass(frozen=True)
 class Clock:
-    """Today, for comparing deadlines. `soon`: deadlines up to this day are near. `days`: the known days off."""
+    """Reference dates for judging deadlines. A deadline up to the day `soon` counts as near."""
 
     today: date
     soon: date
     days: Days
 
     def lamp(self, matter: Matter) -> Lamp | None:
-        """Return None for a matter that is over or has no deadline."""
+        """Return the matter's lamp, or None if it is closed or has no deadline."""
         if not matter.is_open or matter.due_on == NO_LIMIT:
             return None
         if matter.due_on < self.today:
@@ -93,7 +94,7 @@ class Clock:
         return Lamp.SOON if matter.due_on <= self.soon else Lamp.ON_TIME
 
     def time_left_text(self, matter: Matter) -> str:
-        """Return the time left in words: 逾期 3 个工作日, 今天到期, 还有 4 个工作日, or 3月7日到期 on a day off."""
+        """Return the time left, such as 还有 4 个工作日. If no working day is left, return the date: 3月7日到期."""
         if matter.due_on == self.today:
             return "今天到期"
         days_left = working_days_between(self.today, matter.due_on, self.days)

@@ -1,4 +1,4 @@
-"""Lines about matters on the desk and on 全镇一页, which does not compare units."""
+"""To-do items about matters, for the personal desk and for the town overview (全镇一页)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -33,19 +33,19 @@ from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties import Period
 from xiqiao.rulebook.queries import in_force
 
-#: Most titles in a line of 全镇一页.
+#: Maximum number of titles in one item of the town overview.
 MOST_TITLES = 4
 
 
-def _lines_in_hand(account: Account) -> Iterator[TodoItem]:
-    """Yield a line for the open matters of the person's units, and one for calls to reporters without an account.
+def _own_unit_items(account: Account) -> Iterator[TodoItem]:
+    """Yield one item for the open matters of the person's units, and one for reporters who must be phoned.
 
-    The second line disappears once a rating or a note is entered.
+    The second item disappears once a rating or a note is entered.
     """
-    matters = db.session.execute(_matters_in_hand(account, today())).all()
+    matters = db.session.execute(_matters_held_by(account, today())).all()
     to_do = [matter for matter in matters if matter.is_to_do]
     if to_do:
-        yield _to_do_line(to_do)
+        yield _to_do_item(to_do)
     to_call = [matter for matter in matters if not matter.is_to_do]
     if to_call:
         first = to_call[0]
@@ -55,8 +55,8 @@ def _lines_in_hand(account: Account) -> Iterator[TodoItem]:
         yield matter_todo(title, detail, action="去打", url=url, due=_due_day(first))
 
 
-def _to_do_line(matters: Sequence[Any]) -> TodoItem:
-    """Return the line for open matters: their number, or the only one with its next step."""
+def _to_do_item(matters: Sequence[Any]) -> TodoItem:
+    """Return an item with the number of open matters, or with the title and next step if there is only one."""
     first = matters[0]
     if len(matters) > 1:
         counts = {
@@ -78,8 +78,8 @@ def _due_day(matter: Any) -> date | None:
 
 
 @built_once
-def _matters_in_hand(account: Person, on: date) -> Rows:
-    """Select open matters that wait for a step, and those whose reporters have to be called with the result."""
+def _matters_held_by(account: Person, on: date) -> Rows:
+    """Select the matters that wait for a step, or whose reporters must be phoned with the result."""
     last_entry = (
         select(Step.entry).where(Step.matter_id == Matter.id).order_by(Step.id.desc()).limit(1).scalar_subquery()
     )
@@ -93,27 +93,27 @@ def _matters_in_hand(account: Person, on: date) -> Rows:
     )
 
 
-def _late_lines(_account: Account) -> Iterator[TodoItem]:
-    """Yield a line for matters that are late for some days, although their holder has them on the desk."""
+def _overdue_items(_account: Account) -> Iterator[TodoItem]:
+    """Yield an item that tells the office about matters that are several working days overdue."""
     until = eve(working_days_before(today(), in_force(OFFICE_AFTER)))
     url = url_for("matter.index", lamp=Lamp.LATE.value)
     matters = _matters_due(date.min, until)
-    yield from _line_with_number(matters, unit="件事", state="逾期没有办", action="去看看", url=url)
+    yield from _summary_item(matters, measure_word="件事", state_text="逾期没有办", action="去看看", url=url)
 
 
-def _report_lines(account: Account) -> Iterator[TodoItem]:
-    """Yield a line for one of the person's reports: an answered one first, then a dropped one."""
+def _own_report_items(account: Account) -> Iterator[TodoItem]:
+    """Yield an item for one of the person's reports with news. Answered reports come before dropped ones."""
     reports = sorted(reports_with_news(account), key=_is_dropped)
     if not reports:
         return
     own_matter = reports[0]
     news = "有答复了"
-    request = "请说一声满意不满意。"
+    detail = "请说一声满意不满意。"
     if _is_dropped(own_matter):
         news = "没有办理"
-        request = "请看原因，不同意的可以提。"
+        detail = "请看原因，不同意的可以提。"
     url = url_for("report_receipt.show", code=own_matter.report.receipt if own_matter.report else "")
-    yield matter_todo(f"{news}：{title_of(own_matter.text)}", request, action="去看看", url=url)
+    yield matter_todo(f"{news}：{title_of(own_matter.text)}", detail, action="去看看", url=url)
 
 
 def _is_dropped(matter: Matter) -> bool:
@@ -121,12 +121,12 @@ def _is_dropped(matter: Matter) -> bool:
 
 
 def open_in_town(today: date, until: date) -> Iterator[TodoItem]:
-    """Yield a line for late matters, and one for those that are due soon."""
+    """Yield an item for overdue matters, and one for matters that are due by `until`."""
     late = _matters_due(date.min, eve(today))
     soon = _matters_due(today, until)
     late_url = url_for("matter.index", lamp=Lamp.LATE.value)
-    yield from _line_with_number(late, unit="件事", state="逾期没有办", action="看事项", url=late_url)
-    yield from _line_with_number(soon, unit="件事", state="到期", action="看事项", url=url_for("matter.index"))
+    yield from _summary_item(late, measure_word="件事", state_text="逾期没有办", action="看事项", url=late_url)
+    yield from _summary_item(soon, measure_word="件事", state_text="到期", action="看事项", url=url_for("matter.index"))
 
 
 @built_once
@@ -136,11 +136,11 @@ def _matters_due(since: date, until: date) -> Rows:
 
 
 def closed_in_town(month: Period) -> Iterator[TodoItem]:
-    """Yield a line for each track; `due` is the day on which the last matter was closed."""
+    """Yield an item for each track with matters closed in the month. Its date is that of the latest closing."""
     for track in Track:
         url = url_for("matter.index", state=MatterState.DONE.value, track=track.value)
         matters = _matters_closed(track, month)
-        yield from _line_with_number(matters, unit=f"件{track.label}", state="办结", action="看结果", url=url)
+        yield from _summary_item(matters, measure_word=f"件{track.label}", state_text="办结", action="看结果", url=url)
 
 
 @built_once
@@ -151,28 +151,29 @@ def _matters_closed(track: Track, month: Period) -> Rows:
 
 def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
     """Select the matters whose titles fit in a line, each with the total number of matching matters."""
-    return select(day_column, Matter.title, Matter.is_direct, func.count().over()).where(*conditions).limit(MOST_TITLES)
+    columns = day_column.label("day"), Matter.title, Matter.is_direct, func.count().over().label("total")
+    return select(*columns).where(*conditions).limit(MOST_TITLES)
 
 
-def _line_with_number(query: Rows, *, unit: str, state: str, action: str, url: str) -> Iterator[TodoItem]:
-    """Yield a line with the number of these matters, and the first titles.
+def _summary_item(query: Rows, *, measure_word: str, state_text: str, action: str, url: str) -> Iterator[TodoItem]:
+    """Yield an item with the number of matters and their first titles, unless the query finds none.
 
-    The page may hang on a wall, so it does not name direct reports.
+    The overview may be shown on a wall screen, so the titles of direct reports are hidden.
     """
     matters = db.session.execute(query).all()
     if not matters:
         return
-    first_day, _, _, count = matters[0]
-    titles = ["直接交镇的事项" if is_direct else title for _, title, is_direct, _ in matters]
+    first = matters[0]
+    titles = ["直接交镇的事项" if matter.is_direct else matter.title for matter in matters]
     names = first_names(dict.fromkeys(titles))
-    if count == 1:
-        yield matter_todo(f"{state}：{names}", "", action=action, url=url, due=first_day)
+    if first.total == 1:
+        yield matter_todo(f"{state_text}：{names}", "", action=action, url=url, due=first.day)
     else:
-        yield matter_todo(f"{count} {unit}{state}", names, action=action, url=url, due=first_day)
+        yield matter_todo(f"{first.total} {measure_word}{state_text}", names, action=action, url=url, due=first.day)
 
 
 register_todo_sources(
-    TodoSource(_lines_in_hand, (*LOCAL, *OFFICE)),
-    TodoSource(_late_lines, OFFICE),
-    TodoSource(_report_lines, (), lambda person, on: reports_to_check(person, on - REMINDER_TIME)),
+    TodoSource(_own_unit_items, (*LOCAL, *OFFICE)),
+    TodoSource(_overdue_items, OFFICE),
+    TodoSource(_own_report_items, (), lambda person, on: reports_to_check(person, on - REMINDER_TIME)),
 )

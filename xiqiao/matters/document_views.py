@@ -1,4 +1,7 @@
-"""Pages for the papers and workbooks of 办事: the list, 重要事项清单, notices, forms, and codes for stations."""
+"""Pages that print or download matters: the list, 重要事项清单, notices, forms, and the QR codes of stations.
+
+`papers_at` passes the requested file format as `form`, which is empty for the HTML page.
+"""
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
@@ -9,16 +12,16 @@ from xiqiao.core.authority import outward_url, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import find_or_404, one_or_404
 from xiqiao.core.pages import page
-from xiqiao.imports.exports import Sheet, as_download, papers_at, papers_page, write_workbook
+from xiqiao.imports.exports import as_download, papers_at, papers_page
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
 from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin
-from xiqiao.matters.project_views import month_in
+from xiqiao.matters.project_views import month_or_404
 from xiqiao.matters.queries import ROW, WHOLE, clock, public_decisions, visible_matter
-from xiqiao.matters.settings import DECIDED_BY, DECISION_LINES, DECISION_LIST, PUBLIC_FORM, VOTES
+from xiqiao.matters.settings import DECIDED_BY, DECISION_LIST, PUBLIC_FORM, VOTES
 from xiqiao.matters.stations import station_code, stations_of
 from xiqiao.matters.steps import decision_list, last_round
-from xiqiao.matters.village_papers import finished_paper, form_papers, notice_paper
+from xiqiao.matters.village_papers import decision_workbook, finished_paper, form_papers, notice_paper
 from xiqiao.meetings.documents.workbooks import ROWS_MOST, list_download, read_for_workbook
 from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.queries import in_force
@@ -35,26 +38,20 @@ def list_file() -> Response:
     matters = read_for_workbook(query, f"符合条件的事项多于 {ROWS_MOST} 件，请先筛选。")
     filters = "、".join(f"{form[name].label.text}={value}" for name, value in form.filter_arguments().items())
     record_access("access.matters_exported", by=current_user, count=len(matters), filters=filters or "全部")
-    time = clock()
-    rows = [list_row(matter, time.lamp(matter)) for matter in matters]
+    deadline_clock = clock()
+    rows = [list_row(matter, deadline_clock.lamp(matter)) for matter in matters]
     heads = list(rows[0]) if rows else ["没有符合条件的事项"]
-    return list_download("办事列表", heads, [list(row.values()) for row in rows], "件")
+    return list_download("办事列表", headers=heads, rows=[list(row.values()) for row in rows], count_text="件")
 
 
 @papers_at(bp, "/decisions", "xlsx")
 def decision_list_page(form: str) -> Response:
     require("list_matters")
-    decisions = decision_list(today())
-    name = "重要事项清单"
     if form:
-        heads = [head for head, _ in DECISION_LINES.columns]
-        kinds = [kind for _, kind in DECISION_LINES.columns]
-        rows = [[kind.show(value) for kind, value in zip(kinds, decision, strict=True)] for decision in decisions]
-        workbook = write_workbook([Sheet(name, heads, rows, title=name, footer=[f"{today():%Y-%m-%d} 的清单。"])])
-        return as_download(workbook, f"{name} {today()}.xlsx")
+        return as_download(decision_workbook(today()), f"重要事项清单 {today()}.xlsx")
     return page(
         "matters/decisions.html",
-        decisions=decisions,
+        decisions=decision_list(today()),
         bodies=DECIDED_BY,
         votes=VOTES,
         definition=DECISION_LIST,
@@ -64,7 +61,7 @@ def decision_list_page(form: str) -> Response:
 
 @bp.get("/stations")
 def station_codes() -> Response:
-    """Show the codes of the person's stations for printing."""
+    """Show the QR codes of the person's stations for printing."""
     require("handle_matters")
     codes = [
         (station, outward_url("station_report.report", code=station_code(station)))
@@ -80,7 +77,8 @@ def notices(matter_id: int) -> Response:
     matter = one_or_404(public_decisions(find_branch()).options(*WHOLE), matter_id)
     steps = [step for step in last_round(matter.steps) if step.entry == NOTICE and step.since]
     papers = [notice_paper(matter, step) for step in steps]
-    return papers_page("", matter.title, papers=papers, file_name="", labels={}, back=(url_for("matter.index"), "办事"))
+    back = url_for("matter.index"), "办事"
+    return papers_page("", matter.title, papers=papers, file_name="", labels={}, back=back)  # offers no download
 
 
 @papers_at(
@@ -90,7 +88,7 @@ def month_sheet(unit_id: int, year: int, month: int, form: str) -> Response:
     """Show the poster 这个月办了哪些事."""
     unit = one_or_404(all_units(), unit_id)
     require("begin_matter_at", unit)
-    period = month_in(year, month)
+    period = month_or_404(year, month)
     name = f"{unit.short_name}{month}月办了哪些事"
     return papers_page(
         form,
@@ -113,16 +111,17 @@ def notice(matter_id: int, step_id: int, form: str) -> Response:
         papers=[notice_paper(matter, step)],
         file_name=f"{step.name} {matter.title[:30]}",
         labels={"docx": "公开表（Word）"},
-        back=back_to(matter),
+        back=_back_link(matter),
     )
 
 
-def back_to(matter: Matter) -> tuple[str, str]:
+def _back_link(matter: Matter) -> tuple[str, str]:
     return url_for("matter_step.show", matter_id=matter.id), matter.title
 
 
 @papers_at(bp, "/<int:matter_id>/form", "docx")
 def print_form(matter_id: int, form: str) -> Response:
+    """Show the 登记表 of a decision for printing, or send it as a Word file."""
     matter = visible_matter(matter_id)
     if not matter.is_decision:
         abort(404)
@@ -132,5 +131,5 @@ def print_form(matter_id: int, form: str) -> Response:
         papers=form_papers(matter),
         file_name=f"登记表 {matter.title[:30]}",
         labels={"docx": "登记表（Word）"},
-        back=back_to(matter),
+        back=_back_link(matter),
     )

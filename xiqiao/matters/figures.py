@@ -1,7 +1,7 @@
 """Figures of matters for the appraisal.
 
-The figures of a unit cover all units below it. Each figure has a list of the counted matters, without the words of
-villagers. Direct reports do not count.
+The figures of a unit include all units below it. Each figure lists the counted matters by code, without any text that
+villagers wrote. Direct reports do not count.
 """
 
 from collections.abc import Mapping, Sequence
@@ -21,14 +21,25 @@ from xiqiao.matters.steps import MatterEvent, omissions
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
-#: By id of the unit: the number of good matters, the number of all, and a line about each.
-MatterFigures = Mapping[int, tuple[int, int, tuple[str, ...]]]
-#: Steps and events that end the deadline of an answer.
-ENDS = {ACCEPT: "受理", ANSWER: "答复", MatterEvent.DROPPED.value: "不再办理", MatterEvent.JOINED.value: "合并办理"}
+#: Labels of the steps and events that stop a report's deadline.
+ENDING_LABELS = {
+    ACCEPT: "受理",
+    ANSWER: "答复",
+    MatterEvent.DROPPED.value: "不再办理",
+    MatterEvent.JOINED.value: "合并办理",
+}
+
+
+class UnitFigure(NamedTuple):
+    """Share of a unit's matters that meet a requirement, with a line of evidence for each matter."""
+
+    good: int
+    total: int
+    evidence: tuple[str, ...]
 
 
 class CountedMatter(NamedTuple):
-    """Matter that counts for a figure. `reason`: why it is good or not, in words."""
+    """Matter that counts for a figure, with the reason why it is good or not."""
 
     matter: Matter
     is_good: bool
@@ -36,20 +47,24 @@ class CountedMatter(NamedTuple):
 
 
 class StepDeadline(NamedTuple):
-    """Deadline of a step. `ended_on`: the day on which it was done, or today."""
+    """Deadline of a step. For an open step, `ended_on` is today."""
 
     step: Step
     due_on: date
     ended_on: date
 
+    @property
+    def is_missed(self) -> bool:
+        return self.ended_on > self.due_on
 
-def answered_in_time(units: Sequence[Unit], since: date, until: date) -> MatterFigures:
-    """Count the reports that had to be answered in that time, and those that missed no deadline (微实事按时办结率).
 
-    Each counts once (docs/rules.md#matters). A report that was dropped or joined in time does not count, nor one
-    that still has time.
+def answered_in_time(units: Sequence[Unit], since: date, until: date) -> Mapping[int, UnitFigure]:
+    """Return the share of reports due in the period that missed no deadline (微实事按时办结率), by unit id.
+
+    Each report counts once (docs/rules.md#matters). Reports that were dropped or joined in time, and open reports that
+    are not overdue, do not count.
     """
-    is_done = and_(Step.done_on.is_not(None), Step.entry.in_(ENDS), Step.due_on.between(since, until))
+    is_done = and_(Step.done_on.is_not(None), Step.entry.in_(ENDING_LABELS), Step.due_on.between(since, until))
     is_waiting = and_(Step.entry == ANSWER, Step.done_on.is_(None), Matter.state == MatterState.OPEN)
     query = select(Matter, Step).join(Step, Step.matter_id == Matter.id)
     query = query.where(Matter.track == Track.SMALL, Step.is_skipped.is_(False), or_(is_done, is_waiting))
@@ -60,19 +75,21 @@ def answered_in_time(units: Sequence[Unit], since: date, until: date) -> MatterF
             StepDeadline(step, due_on=step.due_on or matter.due_on, ended_on=counted_day(step, step.done_on or today()))
             for step in steps
         ]
-        missed_deadlines = [line for line in deadlines if since <= line.due_on <= until and line.ended_on > line.due_on]
+        missed_deadlines = [
+            deadline for deadline in deadlines if since <= deadline.due_on <= until and deadline.is_missed
+        ]
         is_answered = steps[-1].entry == ANSWER and steps[-1].done_on is not None
         if missed_deadlines or is_answered:
             step, due_on, ended_on = (missed_deadlines or deadlines)[-1]
-            outcome = f"{day(ended_on)}{ENDS[step.entry]}" if step.done_on else "还没有答复"
+            outcome = f"{day(ended_on)}{ENDING_LABELS[step.entry]}" if step.done_on else "还没有答复"
             counted_matters.append(
                 CountedMatter(matter, is_good=not missed_deadlines, reason=f"期限{day(due_on)}，{outcome}")
             )
     return _unit_figures(units, counted_matters)
 
 
-def complete_decisions(units: Sequence[Unit], since: date, until: date) -> MatterFigures:
-    """Count the decisions that were finished in that time, and those that left out nothing (四议两公开完整率)."""
+def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mapping[int, UnitFigure]:
+    """Return the share of decisions finished in the period that omitted no step (四议两公开完整率), by unit id."""
     query = select(Matter).options(selectinload(Matter.steps))
     query = query.where(
         Matter.track.in_((Track.VILLAGE, Track.COOPERATIVE)),
@@ -81,10 +98,10 @@ def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Matte
     )
     counted_matters = []
     for matter in db.session.scalars(_in_units(query, units)):
-        left_out = omissions(matter.track, matter.steps)
-        completeness = f"缺：{'、'.join(left_out)}" if left_out else "步骤齐全"
+        omitted_steps = omissions(matter.track, matter.steps)
+        completeness = f"缺：{'、'.join(omitted_steps)}" if omitted_steps else "步骤齐全"
         counted_matters.append(
-            CountedMatter(matter, is_good=not left_out, reason=f"{day(matter.ended_on)}办结，{completeness}")
+            CountedMatter(matter, is_good=not omitted_steps, reason=f"{day(matter.ended_on)}办结，{completeness}")
         )
     return _unit_figures(units, counted_matters)
 
@@ -96,12 +113,13 @@ def _in_units(query: Rows, units: Sequence[Unit]) -> Rows:
     return query.options(joinedload(Matter.unit)).order_by(Matter.id)
 
 
-def _unit_figures(units: Sequence[Unit], matters: Sequence[CountedMatter]) -> MatterFigures:
-    """Return the figures of the units at or below which a matter counts."""
+def _unit_figures(units: Sequence[Unit], matters: Sequence[CountedMatter]) -> Mapping[int, UnitFigure]:
+    """Return the figure of each unit by its id. Units without any counted matter are left out."""
     figures = {}
     for unit in units:
-        unit_matters = [line for line in matters if line.matter.unit.path.startswith(unit.path)]
+        unit_matters = [counted for counted in matters if counted.matter.unit.path.startswith(unit.path)]
         if unit_matters:
-            lines = tuple(f"{line.matter.code}：{line.reason}" for line in unit_matters)
-            figures[unit.id] = (sum(line.is_good for line in unit_matters), len(unit_matters), lines)
+            evidence = tuple(f"{counted.matter.code}：{counted.reason}" for counted in unit_matters)
+            good = sum(counted.is_good for counted in unit_matters)
+            figures[unit.id] = UnitFigure(good=good, total=len(unit_matters), evidence=evidence)
     return figures

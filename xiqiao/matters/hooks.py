@@ -11,15 +11,13 @@ from xiqiao.core.db import Reference, db
 from xiqiao.matters.actions import return_direct_to_town
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.matters.queries import ROW, visible_matters
+from xiqiao.matters.tasks import linkable_matters
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 
-#: Most matters offered for a task.
-MOST_OFFERED = 100
-
 
 class MattersOnUnits(UnitHooks):
-    """Hook for units that end: open matters go to the successor. Without one, they prevent the end."""
+    """Hook for units that end. A merger moves open matters to the successor; otherwise they block the ending."""
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         is_of_unit = or_(Matter.unit_id == unit.id, Matter.holder_id == unit.id, Matter.responsible_id == unit.id)
@@ -33,7 +31,7 @@ class MattersOnUnits(UnitHooks):
             db.session.execute(open_matters.where(column == unit.id).values({column: successor.id}))
         direct_matters = select(Matter).where(Matter.is_direct).options(*ROW)
         for matter in db.session.scalars(direct_matters, execution_options={"populate_existing": True}):
-            return_direct_to_town(matter, successor if matter.unit == unit else None)
+            return_direct_to_town(matter, future_unit=successor if matter.unit == unit else None)
 
 
 class TasksBecomeMatters:
@@ -43,11 +41,7 @@ class TasksBecomeMatters:
     label = "事项"
 
     def targets_for(self, unit: Unit, person: Person) -> Iterator[Reference]:
-        """Yield the open matters of the unit, without direct reports, which are hidden from readers of the task."""
-        matters = visible_matters(person).where(
-            Matter.unit_id == unit.id, Matter.state == MatterState.OPEN, Matter.is_direct.is_(False)
-        )
-        for matter in db.session.scalars(matters.order_by(Matter.id.desc()).limit(MOST_OFFERED)):
+        for matter in linkable_matters(unit, person):
             yield Reference(self.key, matter.id, f"{matter.track.label} {matter.code}　{matter.title}")
 
     def url(self, target: Reference, person: Person) -> str:

@@ -1,4 +1,4 @@
-"""Importer of the office's lists of 重点项目. Projects are stored with their plan, finished ones as finished."""
+"""Importer for the office's yearly lists of 重点项目."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,16 +14,16 @@ from xiqiao.core.characters import plain_signs
 from xiqiao.core.clock import local, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.text import day as day_words
+from xiqiao.core.text import day as day_text
 from xiqiao.imports import cells
 from xiqiao.imports.cells import Reader, lenient
 from xiqiao.imports.columns import UNIT, Column
 from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
-from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Track
+from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Step, Track
 from xiqiao.matters.project_changes import COMPLETION, plan_project, report_progress
-from xiqiao.matters.project_papers import list_line
+from xiqiao.matters.project_papers import project_cells
 from xiqiao.matters.projects import (
     LABELS,
     PROJECT_READERS,
@@ -36,7 +36,7 @@ from xiqiao.matters.projects import (
 )
 from xiqiao.matters.queries import WHOLE
 from xiqiao.matters.steps import next_step
-from xiqiao.matters.typed_plans import FIRST_AMOUNT, amount_of, milestone
+from xiqiao.matters.typed_plans import FIRST_AMOUNT, amount_of, parse_milestone
 from xiqiao.meetings.search_index import SearchPassage
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.listed_units import ListedUnits
@@ -44,36 +44,40 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 from xiqiao.organisation.unit_names import FoundUnits, signless
 
-#: Words for a finished project. Excel stores 100% as 1.
+#: Matches a whole progress cell that means “finished”. Excel stores 100% as 1.
 FINISHED = re.compile(
     r"(已经?|全部|全面|按期|如期|提前|项目|进度|完成率?)*(完成|办结|完工|竣工|交付|验收)(并?(投入使用|通过验收|验收(合格|通过)?))?了?(100%)?"
     r"|(已经?|进度|完成率?)*100%(完成)?|已(投入使用|通过验收)|1|√|是"
 )
+#: Separator between the start and the end of a period.
 RANGE = re.compile(r"至|到|—+|–|~|～|(?<=\d)-(?=\d{4})|(?<=[月日])-")
 WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
 YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
+#: Start of the spent amount in a cell that also has the planned one.
 SPENT = re.compile(r"[,;(]?\s*已(?:用|支出|投入)")
-#: Role of one of several responsible units.
+#: Note on a unit's role, leading (牵头) or supporting (配合), before or after its name.
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
 #: Separator of several responsible units.
 BETWEEN_UNITS = re.compile(r"[、，,;；/\n]|(?<=[村区部会委办局所站司])[和及与\s]+")
-#: Columns with sums in yuan.
-MONEY = ("planned", "spent")
+#: The list of a new year is made in this month or later.
+FIRST_MONTH_OF_NEW_LIST = 4
+MONEY_COLUMNS = ("planned", "spent")
 
 
 def read_period(cell: Any) -> cells.Value:
-    """Read a day, a month or a period as text. Numbers are days of Excel."""
+    """Read a day, a month or a period as text. A number is an Excel serial date or a date such as 20260630."""
     if isinstance(cell, dict) and cell.get("dayless"):
-        return str(cell["d"])[:7]  # 2026年6月
+        return str(cell["d"])[: len("YYYY-MM")]  # a date cell that is formatted as a month
     is_number = isinstance(cell, int | float) and not isinstance(cell, bool)
     is_number = is_number or (isinstance(cell, str) and re.fullmatch(r"\d{5}|\d{8}", cell) is not None)
     return cells.partial_date(cell) if is_number else cells.text_of(cell) or None
 
 
 def money_below(header: str) -> Reader:
-    """Return a reader for sums such as 25, or 25万元（镇财政），已用20万元.
+    """Return the reader for a column of amounts, such as 25 or 25万元（镇财政），已用20万元.
 
-    It returns the planned sum, its source and the spent sum, with tabs between them.
+    The header gives the unit of bare numbers. A cell value must be a string, so the reader joins the planned amount,
+    its source and the spent amount with tabs.
     """
     bare_unit = None
     if "万" in header:
@@ -95,8 +99,8 @@ def money_below(header: str) -> Reader:
     return lenient(read)
 
 
-def column(key: str, aliases: str = "", example: str = "", read: Reader | None = None, **options: Any) -> Column:
-    """Return a column for a fact of the project sheet. `aliases`: further headers. `options`: arguments of `Column`."""
+def column(key: str, aliases: str = "", example: str = "", *, read: Reader | None = None, **options: Any) -> Column:
+    """Return the column for a fact of the project sheet. `aliases` lists further headers, separated by spaces."""
     options = {"label": LABELS.get(key), "aliases": tuple(aliases.split()), "example": example, **options}
     return Column(key, read=read or lenient(cells.text(1000)), **options)
 
@@ -115,26 +119,26 @@ class ProjectsImporter(ModelImporter):
     #: Columns in the order of the exported list.
     columns = (
         column("name", "项目 名称 实事名称 重点项目 实事项目 办实事项目 民生项目 事项", "穗丰市场停车场",
-               cells.text(60), label="项目名称", is_required=True),
-        column("theme", "民生领域 领域 项目类别", "交通", lenient(cells.text(20)), label="类别"),
+               read=cells.text(60), label="项目名称", is_required=True),
+        column("theme", "民生领域 领域 项目类别", "交通", read=lenient(cells.text(20)), label="类别"),
         column("brought", "需求来源"),
         column("measures", "主要内容 具体内容 具体举措 工作举措 具体措施 工作措施 建设内容 建设规模及内容 项目内容"
                " 内容"),
         column("goal", "工作目标 年度目标 目标 目标任务 预期效果", "新增 80 个车位"),
         column("reach", "受益人数 受益群众"),
         column("planned", "资金 资金及来源 预算 投资额 总投资 计划投资 投资", "25万元", reader_for=money_below),
-        column("source", "", "镇财政"),
+        column("source", example="镇财政"),
         column("spent", "实际支出 完成投资 已完成投资 累计完成投资 支出", "24.6万元", reader_for=money_below),
         column("leader", "分管领导 责任领导 挂点领导 牵头人 责任人 负责人"),
         column("unit", "牵头单位 承办单位 主办单位 负责单位 实施单位 责任部门 牵头部门 承办部门 主管部门", "樵乐社区",
-               cells.text(100), is_required=True, heading_pattern=UNIT,
+               read=cells.text(100), is_required=True, heading_pattern=UNIT,
                spare_headers=("村居", "所属村居", "村", "村（社区）", "单位", "所属村", "党组织", "党组织名称", "支部",
                         "申报单位")),
         column("partners", "协办单位 配合部门"),
         column("ends_on", "完成时间 起止时间 时限 完成期限 计划完成时间 计划完成 完工时间 竣工时间 预计完成时间"
                " 预计完工时间",
-               "2025年3月至11月", lenient(read_period)),
-        column("milestones", "时间节点 进度安排 节点安排", "6月30日 完成设计", lenient(cells.paragraphs(1000)),
+               "2025年3月至11月", read=lenient(read_period)),
+        column("milestones", "时间节点 进度安排 节点安排", "6月30日 完成设计", read=lenient(cells.paragraphs(1000)),
                label="里程碑"),
         column("progress", "状态 项目状态 进展 进展情况 目前进展 推进情况 是否完成 完成状态 形象进度 工程进度",
                "已完成",
@@ -145,7 +149,7 @@ class ProjectsImporter(ModelImporter):
     )  # fmt: skip
 
     def likely_year(self, today: date) -> int:
-        return today.year if today.month > 3 else today.year - 1  # the new list is made in spring
+        return today.year if today.month >= FIRST_MONTH_OF_NEW_LIST else today.year - 1
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         """Return the list of that year, with unfinished projects of former years."""
@@ -165,62 +169,69 @@ class ProjectsImporter(ModelImporter):
         return [_outcome(row, units, listed_names, year=day.year, today=today) for row in rows if row.is_sound]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Matter:
-        """Enter the project step by step, each step on its own day."""
+        """Create the project, and do its steps up to 定责, or all of them if the list says that it is finished."""
         facts = facts_in(plan)
         today = local(confirmed.at).date()
-        unit = db.session.get_one(Unit, plan["unit_id"])
-        since = min(facts["starts_on"], today)
         project = begin_matter(
             Track.PROJECT,
-            unit,
+            db.session.get_one(Unit, plan["unit_id"]),
             title=plan["name"],
             text=facts.get("measures", plan["name"]),
             origin=MatterOrigin.VILLAGERS,
             theme=plan["theme"],
-            on=since,
+            on=min(facts["starts_on"], today),
             by=confirmed.by,
             at=confirmed.at,
         )
         while (step := next_step(project.steps)) and (plan["is_done"] or project.responsible is None):
-            edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
-            if step.entry == MILESTONES:
-                milestones = [(date.fromisoformat(on), name) for on, name in plan["milestones"]]
-                plan_project(
-                    project, unit, facts=facts, milestones=milestones, reason=confirmed.basis, on=since, edit=edit
-                )
-            elif step.entry == EVALUATION:
-                finish_step(
-                    project,
-                    step,
-                    text=plan["result"],
-                    on=min(facts["ends_on"], today),
-                    remark=plan["rating"],
-                    satisfaction=next((rating for rating in Satisfaction if rating.label == plan["rating"]), None),
-                    edit=edit,
-                )
-            else:
-                finish_step(project, step, text=confirmed.basis, on=min(step.until or since, today), edit=edit)
-        if plan.get("told") and not plan["is_done"]:
+            _enter_step(project, step, plan=plan, confirmed=confirmed)
+        progress_text = plan.get("told")
+        if progress_text and not plan["is_done"]:
             sheet = sheet_now(project)
             edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
-            report_progress(project, text=plan["told"], spent=sheet.spent, problem=sheet.problem, on=today, edit=edit)
+            report_progress(project, text=progress_text, spent=sheet.spent, problem=sheet.problem, on=today, edit=edit)
         return project
 
-    def remove(self, thing: Matter) -> None:
-        db.session.delete(thing)
+    def remove(self, project: Matter) -> None:
+        db.session.delete(project)
         db.session.flush()
-        db.session.execute(delete(SearchPassage).where(SearchPassage.id == thing.passage_id))
+        db.session.execute(delete(SearchPassage).where(SearchPassage.id == project.passage_id))
+
+
+def _enter_step(project: Matter, step: Step, plan: Mapping[str, Any], confirmed: Confirmed) -> None:
+    """Do one step of an imported project on its planned day, or today if that day is in the future."""
+    facts = facts_in(plan)
+    today = local(confirmed.at).date()
+    edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
+    if step.entry == MILESTONES:
+        milestones = [(date.fromisoformat(on), name) for on, name in plan["milestones"]]
+        on = project.begun_on
+        plan_project(
+            project, project.unit, facts=facts, milestones=milestones, reason=confirmed.basis, on=on, edit=edit
+        )
+    elif step.entry == EVALUATION:
+        finish_step(
+            project,
+            step,
+            text=plan["result"],
+            on=min(facts["ends_on"], today),
+            remark=plan["rating"],
+            satisfaction=next((rating for rating in Satisfaction if rating.label == plan["rating"]), None),
+            edit=edit,
+        )
+    else:
+        finish_step(project, step, text=confirmed.basis, on=min(step.until or project.begun_on, today), edit=edit)
 
 
 def _download_row(snapshot: ProjectSnapshot) -> dict[str, str | None]:
-    """Return the cells of a project by the keys of the columns. The printed list has one column for all money."""
-    line = list_line(0, snapshot)
+    """Return a project's cells by column key. Amounts get separate columns, unlike in the printed list."""
+    printed_cells = project_cells(snapshot)
     sheet = snapshot.sheet
-    return {column.key: line.get(column.label) for column in ProjectsImporter.columns} | {
+    return {column.key: printed_cells.get(column.label) for column in ProjectsImporter.columns} | {
         "planned": money(sheet.planned),
         "source": sheet.source,
         "spent": money(sheet.spent),
-        "ends_on": line["起止时间"],
+        "ends_on": printed_cells["起止时间"],
     }
 
 
@@ -231,9 +242,9 @@ def is_on_list_of(year: int) -> ColumnElement[bool]:
 
 
 def _responsible(row: Row, units: ListedUnits, cell: str) -> FoundUnits:
-    """Find the unit that the whole cell names, or else one of its parts. A leading unit goes first.
+    """Find the unit named by the whole cell, or else by one of its parts, preferring the leading unit (牵头).
 
-    If no unit is found, return the result for the first part, which holds the question for the preview.
+    If none matches, return the result for the first part, which carries the question for the preview.
     """
     parts = [part.strip() for part in BETWEEN_UNITS.split(cell) if part.strip()] or [cell]
     parts.sort(key=lambda part: "牵头" not in part)
@@ -257,28 +268,28 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
     changes = {
         "责任单位": (plan["unit"], responsible.unit.short_name),
         "进度": (texts["progress"], "已完成" if plan["is_done"] else "接着推进"),
-        "完成时限": (texts["ends_on"], day_words(last)),
+        "完成时限": (texts["ends_on"], day_text(last)),
     }
-    if plan["measures"] != texts["measures"]:  # it has unread milestones too
+    if plan["measures"] != texts["measures"]:  # milestones that could not be parsed were appended
         changes[LABELS["measures"]] = (texts["measures"], plan["measures"])
     if period is None:
         changes[DOUBT] = ("", f"完成时限“{texts['ends_on'][:20]}”读不出日期，先按年底算。")
     for column in ProjectsImporter.columns:
         if column.key not in ("name", "milestones", "brought") and plan[column.key]:
             value = str(plan[column.key])
-            changes.setdefault(column.label, ("", money(Decimal(value)) if column.key in MONEY else value))
+            changes.setdefault(column.label, ("", money(Decimal(value)) if column.key in MONEY_COLUMNS else value))
     return RowOutcome(Action.NEW, name, row, changes=changes, plan=plan)
 
 
 def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today: date) -> dict[str, Any]:
-    """Return the values for `enter` as JSON. `texts`: cells of the row by the keys of their columns."""
-    milestones, unread = _milestones(texts["milestones"], until=last, year=year, today=today)
+    """Return the JSON values that `ProjectsImporter.enter` needs. `texts` has the row's cells by column key."""
+    milestones, unparsed_milestones = _milestones(texts["milestones"], until=last, year=year, today=today)
     is_done = is_finished(texts["progress"] or texts["result"])
     progress = [] if is_done else [texts["progress"], texts["result"]]
     planned, source, spent = (texts["planned"] or "\t\t").split("\t")
     return {
         **texts,
-        "unit": re.sub(r"\s*\n\s*", "、", texts["unit"]),  # 镇城管办 belongs to the town, and is printed as written
+        "unit": re.sub(r"\s*\n\s*", "、", texts["unit"]),  # kept as written: it may name a town department
         "is_done": is_done,
         "milestones": milestones,
         "planned": planned,
@@ -287,7 +298,7 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
         "starts_on": first.isoformat(),
         "ends_on": last.isoformat(),
         "brought": texts["brought"] or f"{year}年清单",
-        "measures": "\n".join(filter(None, (texts["measures"], unread))),
+        "measures": "\n".join(filter(None, (texts["measures"], unparsed_milestones))),
         "told": "；".join(filter(None, progress)),
     }
 
@@ -297,7 +308,7 @@ def is_finished(progress: str) -> bool:
 
 
 def _period(text: str, year: int, today: date) -> tuple[date, date] | None:
-    """Return the first and the last day, by default those of the year; None if they cannot be read."""
+    """Return the first and last day of a period, or None if it cannot be parsed. The default is the whole year."""
     first = date(year, 1, 1)
     last = date(year, 12, 31)
     if WHOLE_YEAR.fullmatch(text.strip()):
@@ -310,7 +321,7 @@ def _period(text: str, year: int, today: date) -> tuple[date, date] | None:
         if parts and (year_end := YEAR_END.search(parts[-1])):
             until = date(int(year_end[1] or year), 12, 31)
         elif parts:
-            until, _ = milestone(f"{parts[-1]} {COMPLETION}", today, year)
+            until, _ = parse_milestone(f"{parts[-1]} {COMPLETION}", today, year)  # the parser requires a name
         if len(parts) > 1:
             since = PartialDate.parse(missing_year + parts[0].strip()).first
     except ValueError:
@@ -320,9 +331,11 @@ def _period(text: str, year: int, today: date) -> tuple[date, date] | None:
 
 
 def _milestones(text: str, until: date, year: int, today: date) -> tuple[list[tuple[str, str]], str]:
-    """Return the milestones as JSON, and the text if it cannot be read as milestones."""
+    """Return the milestones as JSON. If they cannot be parsed or end too late, return their text instead."""
     try:
-        milestones = [milestone(line.strip("✓ "), today, year) for line in re.split(r"[\n；;]", text) if line.strip()]
+        milestones = [
+            parse_milestone(line.strip("✓ "), today, year) for line in re.split(r"[\n；;]", text) if line.strip()
+        ]
     except ValueError:
         milestones = []
     if not milestones or max(on for on, _ in milestones) > until:

@@ -1,9 +1,10 @@
-"""合并办理: find reports about the same thing by their words and place, and join them.
+"""合并办理: find reports about the same problem by their text and place, and join them.
 
-Direct reports are only compared with, and joined to, other direct ones. Otherwise the village would learn of them.
+A direct report is only compared with, and joined to, other direct reports. Otherwise the village would learn of it.
 """
 
 from dataclasses import replace
+from datetime import datetime
 
 from sqlalchemy import or_
 
@@ -16,18 +17,19 @@ from xiqiao.core.text import shortened
 from xiqiao.matters.actions import Edit, add_event, refuse_stale_edit, update_state
 from xiqiao.matters.closing import start_after_pause
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
-from xiqiao.matters.queries import ROW, visible_matter, visible_matters
-from xiqiao.matters.reports import title_of
+from xiqiao.matters.queries import ROW, read_whole, visible_matter, visible_matters
+from xiqiao.matters.reports import find_open_report_near, title_of
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.search_index import tokens
 from xiqiao.organisation.models import first_level_of
 from xiqiao.organisation.queries import ids_inside
 
-#: Limits for similar reports: how many are compared, shown on the page of a report, and offered in the form.
 MOST_COMPARED = 200
-MOST_SHOWN = 3
-MOST_OFFERED = 20
-#: Least `likeness` of two reports about the same thing.
+MOST_SHOWN_ON_PAGE = 3
+MOST_OFFERED_IN_FORM = 20
+#: Characters of a title that fit on one line of a phone.
+PHONE_LINE_LENGTH = 12
+#: From this `likeness` on, two reports are probably about the same problem.
 LEAST_LIKENESS = 0.4
 
 
@@ -35,8 +37,8 @@ def likeness(first_text: str, second_text: str) -> float:
     """Return the share of the shorter text's character pairs that also occur in the longer text, from 0 to 1."""
     first_pairs = {token for token in tokens(first_text) if len(token) > 1}
     second_pairs = {token for token in tokens(second_text) if len(token) > 1}
-    fewer = min(len(first_pairs), len(second_pairs))
-    return len(first_pairs & second_pairs) / fewer if fewer > 1 else 0.0
+    pair_count = min(len(first_pairs), len(second_pairs))
+    return len(first_pairs & second_pairs) / pair_count if pair_count > 1 else 0.0
 
 
 def _readable_text(matter: Matter, person: Person) -> str:
@@ -59,9 +61,8 @@ def joinable_to(matter: Matter, person: Person) -> list[Matter]:
     )
     newest = db.session.scalars(reports.options(*ROW).order_by(Matter.id.desc()).limit(MOST_COMPARED))
     own_text = _readable_text(matter, person)
-    return sorted(newest, key=lambda other: likeness(own_text, _readable_text(other, person)), reverse=True)[
-        :MOST_OFFERED
-    ]
+    ranked = sorted(newest, key=lambda other: likeness(own_text, _readable_text(other, person)), reverse=True)
+    return ranked[:MOST_OFFERED_IN_FORM]
 
 
 def similar_reports(matter: Matter, person: Person) -> list[Matter]:
@@ -69,12 +70,12 @@ def similar_reports(matter: Matter, person: Person) -> list[Matter]:
     if not is_open_report(matter):
         return []
     own_text = _readable_text(matter, person)
-    nearest = joinable_to(matter, person)[:MOST_SHOWN]
+    nearest = joinable_to(matter, person)[:MOST_SHOWN_ON_PAGE]
     return [other for other in nearest if likeness(own_text, _readable_text(other, person)) >= LEAST_LIKENESS]
 
 
 def join(matter: Matter, into: Matter, edit: Edit) -> None:
-    """Do 合并办理: the answer to `into` is for both reporters. Raises Outdated, RuleBroken."""
+    """Join a report to `into`, whose answer then serves both reporters. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
     if into is matter or into.track is not matter.track:
         raise RuleBroken("不能和这件事合并办理。", "other")
@@ -109,7 +110,7 @@ def display_title(matter: Matter) -> str:
     """Return the title. Until there is one, return the reporter's first words, if this person may read them."""
     if matter.has_title or not may("read_reporter", matter):
         return matter.title
-    return shortened(title_of(matter.text), 12)  # on one line of a phone
+    return shortened(title_of(matter.text), PHONE_LINE_LENGTH)
 
 
 def is_open_report(matter: Matter) -> bool:
@@ -117,7 +118,7 @@ def is_open_report(matter: Matter) -> bool:
 
 
 def join_with(matter: Matter, other_id: int, edit: Edit) -> None:
-    """Join two reports. If only one of them is accepted, the other is joined to it. Raises Outdated, RuleBroken."""
+    """Join two reports. If only one of them is accepted, that one remains open. Raises Outdated, RuleBroken."""
     other = visible_matter(other_id)
     if is_accepted(matter) and not is_accepted(other):
         refuse_stale_edit(matter, edit)
@@ -125,6 +126,13 @@ def join_with(matter: Matter, other_id: int, edit: Edit) -> None:
         join(other, into=matter, edit=replace(edit, drawn_from=other.version))
     else:
         join(matter, into=other, edit=edit)
+
+
+def join_public_report(matter: Matter, other_id: int, *, by: Person, at: datetime) -> None:
+    """Join a new report to a public report of its village (算我一个), unless that one is no longer open."""
+    other = find_open_report_near(matter.unit, other_id)
+    if other is not None:
+        join(matter, into=read_whole(other), edit=Edit(by=by, at=at, drawn_from=matter.version))
 
 
 def is_accepted(matter: Matter) -> bool:

@@ -61,7 +61,7 @@ def filtered_matters(form: MatterFilter) -> Select[Matter]:
 
 
 def list_row(matter: Matter, lamp: Lamp | None) -> dict[str, Value]:
-    """Return a line of the workbook by its columns, without names and phones of reporters."""
+    """Return a row of the workbook by column heading. It has no names or phones of reporters."""
     return {
         "编号": matter.code,
         "种类": matter.track.label,

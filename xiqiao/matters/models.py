@@ -14,11 +14,11 @@ from xiqiao.files.models import File
 from xiqiao.meetings.models import Meeting
 from xiqiao.organisation.models import Unit, first_level_of
 
-#: Deadline of matters without one: they are sorted behind all others.
+#: Stored as `due_on` of matters without a deadline, so that they sort last.
 NO_LIMIT = date(2200, 12, 31)
-#: Purpose of the codes of receipts (core/ids.py).
+#: Purpose string with which receipt codes are signed (core/ids.py).
 RECEIPT = "matter_receipt"
-#: Kinds of forms for steps, besides those for votes (`Step.entry`).
+#: Values of `Step.entry`, which select the form of a step. A vote uses the key of its voting rule instead.
 ACCEPT = "accept"
 HAND = "hand"
 TEXT = "text"
@@ -28,7 +28,9 @@ NOTICE = "notice"
 SELECTION = "selection"
 MILESTONES = "milestones"
 EVALUATION = "evaluation"
+#: A step without a form, which is finished automatically.
 NOTHING = "nothing"
+#: Placeholder in a track for the vote that 重要事项清单 prescribes.
 LISTED = "listed"
 #: Titles that `provisional_title` makes. They are stored without another mark, so their form must not change.
 PROVISIONAL_TITLE = re.compile(r".+，\d\d?月\d\d?日")
@@ -54,12 +56,12 @@ class MatterState(Labelled):
 
 
 def provisional_title(unit: Unit, on: date) -> str:
-    """Return the title of a report until somebody writes one for other readers: 东一，12月22日."""
+    """Return the placeholder title of a report until somebody writes a public one: 东一，12月22日."""
     return f"{unit.short_name}，{on.month}月{on.day}日"
 
 
 class MatterOrigin(Labelled):
-    """Origin of a matter. The last three are 动议事由 of a decision, as its paper form asks for it."""
+    """Origin of a matter. The last three are the motives (动议事由) on the paper form of a decision."""
 
     ACCOUNT = "account", "党员反映"
     STATION = "station", "服务站扫码"
@@ -99,14 +101,13 @@ matter_to_file = link_table("matter_to_file", matter_id="matter.id", file_id="fi
 
 
 class Matter(Model, Versioned):
-    """办事: something that goes through steps.
+    """Report, decision or project that goes through the steps of its track.
 
-    `stage`, `holder`, `since` and `due_on` follow from the next step, and are stored for lists.
-    `is_direct`: 直接交镇, so that village and branch may not read it. `origin_id`: visit or task that it came from.
-    `responsible`: 责任单位 of a project, which handles it from the first milestone to the last.
+    `stage`, `holder`, `since` and `due_on` are derived from the next step, and are stored so that lists can sort and
+    filter by them.
 
-    Reports of villagers have two texts. `text` and `place`, in their own words, are only for the holder and the office
-    (`policy.may_read_reporter`). `title` is for everybody. It is written at 受理, and a `provisional_title` until then.
+    The `text` and `place` of a report are the reporter's own words, which only the holder and the office may read
+    (`policy.may_read_reporter`). The `title` is public. It is a `provisional_title` until the report is accepted.
     """
 
     __table_args__ = (
@@ -133,22 +134,27 @@ class Matter(Model, Versioned):
     theme: Mapped[str] = mapped_column(String(20), default="")
     #: 编号 of a decision in 重要事项清单.
     listed_as: Mapped[str] = mapped_column(String(8), default="")
-    #: Working days for which its notices hang.
+    #: Number of working days for which its notices stay posted.
     notice_days: Mapped[int] = mapped_column(default=0)
     origin: Mapped[MatterOrigin] = mapped_column(enum_type(MatterOrigin, name="origin"))
+    #: Id of the visit, task or station, depending on `origin`.
     origin_id: Mapped[int | None]
+    #: 直接交镇: the report went directly to the town, and its village and branch may not read it.
     is_direct: Mapped[bool] = mapped_column(default=False)
     state: Mapped[MatterState] = mapped_column(default=MatterState.OPEN)
     #: Name of the next step; "" if the matter is over.
     stage: Mapped[str] = mapped_column(String(20), default="")
+    #: Unit that has to do the next step.
     holder_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
+    #: 责任单位 of a project, which holds it from the first milestone to the last.
     responsible_id: Mapped[int | None] = mapped_column(ForeignKey("unit.id"))
+    #: Day from which the current deadline counts.
     since: Mapped[date]
     due_on: Mapped[date] = mapped_column(default=NO_LIMIT)
     begun_on: Mapped[date]
     ended_on: Mapped[date | None]
     joined_to_id: Mapped[int | None] = mapped_column(ForeignKey("matter.id"))
-    #: Its row in the full-text index.
+    #: Passage of the matter in the full-text index.
     passage_id: Mapped[int | None] = mapped_column(ForeignKey("search_passage.id"))
 
     unit: Mapped[Unit] = relationship(foreign_keys=[unit_id], lazy="raise_on_sql")
@@ -166,7 +172,7 @@ class Matter(Model, Versioned):
 
     @property
     def code(self) -> str:
-        """Return the number for phone calls, such as 2026-12. It gives no access."""
+        """Return the number that people quote on the phone, such as 2026-12. It is not a secret."""
         return f"{self.year}-{self.serial}"
 
     @property
@@ -180,7 +186,7 @@ class Matter(Model, Versioned):
 
     @property
     def is_objected_to(self) -> bool:
-        """Return whether a reporter insisted on it after it was dropped."""
+        """Return whether a reporter has objected to the dropping of this matter."""
         return any(step.is_objection for step in self.steps)
 
     @property
@@ -194,7 +200,7 @@ class Matter(Model, Versioned):
         return self.track is Track.SMALL
 
     def is_hidden_from(self, unit: Unit) -> bool:
-        """Return whether the village of this unit may not know it, since it was reported directly to the town."""
+        """Return whether this is a direct report, and the unit belongs to the village that may not see it."""
         village = first_level_of(self.unit.path)
         return self.is_direct and bool(village) and first_level_of(unit.path) == village
 
@@ -204,12 +210,9 @@ class Matter(Model, Versioned):
 
 
 class Step(Model):
-    """Step of a matter with its result, as its track had the step when the matter began; or another event.
+    """Step of a matter with its result, or another event in the matter's history.
 
-    `entry`: kind of its form (`settings.ENTRIES`, `steps.MatterEvent`).
-    `since`, `until`: days of a 公示, or day of planning and deadline of a milestone.
-    `text`: as entered; `sentence`: what the program adds, such as the figures of a vote; for a notice its place.
-    `remark`: opinions on a vote or a notice.
+    Steps are copied from the track when the matter begins, so later changes of the track do not affect them.
     """
 
     __tablename__ = "matter_step"
@@ -225,33 +228,39 @@ class Step(Model):
     position: Mapped[int]
     name: Mapped[str] = mapped_column(String(20))
     level: Mapped[Level]
+    #: Kind of step: a key of `settings.ENTRIES`, or the value of a `steps.MatterEvent`.
     entry: Mapped[str] = mapped_column(String(64))
     skipping: Mapped[Skipping]
-    #: Working days; 0: no limit of its own. `more_days`: 延期.
+    #: Working days allowed, or 0 if the step has no deadline of its own.
     days: Mapped[int] = mapped_column(default=0)
+    #: Working days added by an extension (延期).
     more_days: Mapped[int] = mapped_column(default=0)
-    #: Deadline at the time when it was done.
+    #: Deadline that applied when the step was done.
     due_on: Mapped[date | None]
     done_on: Mapped[date | None]
     entered_at: Mapped[datetime | None]
     by_name: Mapped[str] = mapped_column(String(64), default="")
-    #: Name of the unit of the person.
+    #: Name of the unit for which the author acted.
     by_unit: Mapped[str] = mapped_column(String(40), default="")
-    #: Unit that held the matter then; None if its import was undone.
+    #: Unit that held the matter at this step. It becomes None if the import of that unit is undone.
     unit_id: Mapped[int | None] = mapped_column(ForeignKey("unit.id", ondelete="SET NULL"))
     is_skipped: Mapped[bool] = mapped_column(default=False)
     text: Mapped[str] = mapped_column(Text, default="")
+    #: Generated text, such as the figures of a vote. A notice stores its location here.
     sentence: Mapped[str] = mapped_column(Text, default="")
+    #: People's opinions on a vote or a notice.
     remark: Mapped[str] = mapped_column(Text, default="")
     #: Further facts as JSON (`details`), such as changes of a project's sheet.
     facts: Mapped[str] = mapped_column(Text, default="")
     satisfaction: Mapped[Satisfaction | None]
-    #: 不同意不办: a reporter insists on a matter that was dropped.
+    #: Whether the event is a reporter's objection to the dropping of the matter (不同意不办).
     is_objection: Mapped[bool] = mapped_column(default=False)
-    #: 应到, 实到 of a vote.
+    #: Numbers of people entitled to vote (应到) and present (实到).
     expected: Mapped[int | None]
     present: Mapped[int | None]
     meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"))
+    #: First and last day of a notice. For a milestone, the day on which it was planned and its deadline.
+    #: A 受理 or 答复 that was taken back keeps its original day and deadline here.
     since: Mapped[date | None]
     until: Mapped[date | None]
 
@@ -259,7 +268,7 @@ class Step(Model):
 
     @property
     def notice_place(self) -> str:
-        """Return where a notice hangs, which is stored as its `sentence`."""
+        """Return where a notice is posted, or "" for other steps."""
         return self.sentence if self.entry == NOTICE else ""
 
     @property
@@ -283,7 +292,7 @@ class Step(Model):
 
     @property
     def author(self) -> str:
-        """Return the unit and name of the person who did it. Reporters have no name here."""
+        """Return the author's unit and name. A reporter stays anonymous."""
         if self.is_of_reporter and not self.by_unit:
             return "反映人"
         return f"{self.by_unit} {self.by_name}".strip()
@@ -299,10 +308,10 @@ class Report(Base):
     name: Mapped[str] = mapped_column(String(40), default="")
     phone: Mapped[str] = mapped_column(String(20), default="")
     account_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
-    #: Nonce of the receipt's code, which itself is not stored (core/ids.py).
+    #: The receipt code is derived from this nonce, and is not stored (core/ids.py).
     nonce: Mapped[str] = mapped_column(String(32))
     reported_at: Mapped[datetime]
-    #: Whether everybody who reads the title may see the files. It is chosen at 受理.
+    #: Whether all readers of the matter may see its files. Staff choose this at 受理.
     shows_files: Mapped[bool] = mapped_column(default=False)
 
     @property

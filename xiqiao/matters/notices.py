@@ -18,7 +18,7 @@ from xiqiao.matters.steps import is_vote
 
 
 def post_notice(matter: Matter, step: Step, text: str, place: str, on: date, edit: Edit) -> None:
-    """Post a notice for the working days of its matter. Raises Outdated, RuleBroken."""
+    """Post a notice for `matter.notice_days` working days. Raises Outdated, RuleBroken."""
     refuse_stale_edit(matter, edit)
     refuse_day(matter, step, on=on, today=local(edit.at).date())
     until = add_working_days(on, matter.notice_days, known_days()).day
@@ -35,10 +35,7 @@ def post_notice(matter: Matter, step: Step, text: str, place: str, on: date, edi
 
 
 def end_notice(matter: Matter, step: Step, remark: str, reason: str = "", *, edit: Edit) -> None:
-    """Enter the opinions on a notice. `reason`: needed if it ends today, before its last day.
-
-    Raises Outdated, RuleBroken.
-    """
+    """Finish a notice with people's opinions. Ending it early requires a `reason`. Raises Outdated, RuleBroken."""
     if step.until is None:
         raise RuleBroken("还没有登记贴出日期。")
     on = min(step.until, local(edit.at).date())
@@ -49,7 +46,7 @@ def end_notice(matter: Matter, step: Step, remark: str, reason: str = "", *, edi
 
 
 def plan_text(matter: Matter, decision: str) -> str:
-    """Return the text of the matter, with the decision of a meeting if it says more."""
+    """Return the text of the matter, followed by the meeting's decision unless that only repeats it."""
     is_repetition = decision == matter.title or decision in matter.text
     return without_phones(matter.text if is_repetition else f"{matter.text}\n{decision}")
 
@@ -60,11 +57,11 @@ def without_spaces(sentence: str) -> str:
 
 
 def notice_text(matter: Matter) -> str:
-    """Return the plan and its last vote, with which the first notice begins."""
+    """Return the default text of the first notice: the plan and the result of the last vote."""
     votes = [step for step in matter.steps if is_vote(step) and step.done_on and not step.is_skipped]
-    last = votes[-1] if votes else None
-    text = f"主要内容：{plan_text(matter, last.text if last else '')}"
-    if last and last.done_on:
-        meeting = f"{day(last.done_on)}{MEETING_FORMS.get(last.entry, last.name)}"
-        text += f"\n表决结果：{meeting}，{without_spaces(last.sentence)}"
+    last_vote = votes[-1] if votes else None
+    text = f"主要内容：{plan_text(matter, last_vote.text if last_vote else '')}"
+    if last_vote and last_vote.done_on:
+        meeting = f"{day(last_vote.done_on)}{MEETING_FORMS.get(last_vote.entry, last_vote.name)}"
+        text += f"\n表决结果：{meeting}，{without_spaces(last_vote.sentence)}"
     return text

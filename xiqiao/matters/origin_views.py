@@ -1,4 +1,4 @@
-"""Pages that turn the task of a meeting into a matter. `outreach` uses their forms for the notes of visits."""
+"""Page that turns the task of a meeting into a matter. `outreach` reuses its forms for the notes of visits."""
 
 from collections.abc import Callable
 
@@ -7,7 +7,6 @@ from flask_login import current_user
 
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
@@ -16,16 +15,16 @@ from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects import PROJECT_READERS
 from xiqiao.matters.reports import report_matter
+from xiqiao.matters.tasks import convert_task, refuse_converted
 from xiqiao.meetings.policy import came_of_criticism
 from xiqiao.meetings.task_views import visible_task
-from xiqiao.meetings.tasks import close_task, set_task_target
 from xiqiao.organisation.models import Unit
 
 origins = Blueprint("matter_origin", __name__)
 
 
 class SmallMatterForm(Form):
-    """Form for a 微实事 that comes from a task or a visit. Its text is written anew, for other readers."""
+    """Form for a 微实事 that comes from a task or a visit."""
 
     track = Track.SMALL
     text = text_field("要办什么事", 2000, "请写明要办什么事。", rows=3)
@@ -77,22 +76,14 @@ def from_task(task_id: int) -> Response:
     """Turn the task of a meeting into a matter, and close the task."""
     task = visible_task(task_id)
     require("begin_matter_at", task.unit)
-    if task.target is not None:
-        raise RuleBroken("这项任务已经转为事项。")
+    refuse_converted(task)
     form = chosen_form()
     may_copy_text = not came_of_criticism(task)
     if may_copy_text and not form.is_submitted():
         form.text.data = task.text
-
-    def begin() -> Matter:
-        matter = form.begin(task.unit, MatterOrigin.TASK, task.id)
-        set_task_target(task, matter.reference._replace(title=matter.title), drawn_from=task.version, by=current_user)
-        close_task(task, f"已转为{matter.reference.title}", by=current_user, at=now())
-        return matter
-
     return ask_text(
         form,
-        begin,
+        lambda: convert_task(task, form.begin(task.unit, MatterOrigin.TASK, task.id), by=current_user, at=now()),
         unit=task.unit,
         restricted_text="" if may_copy_text else task.text,
         back=(url_for("task.show", task_id=task.id), "会议任务"),
@@ -107,10 +98,10 @@ def ask_text(
     restricted_text: str,
     back: tuple[str, str],
 ) -> Response:
-    """Ask for the text of a matter that comes from a task or a visit.
+    """Show the form for a matter that comes from a task or a visit, and call `begin` when it is posted.
 
-    `restricted_text`: text that the new readers may not see. It is shown beside the form, and not copied into it.
-    `back`: address and name of the page before.
+    `restricted_text` is source text that the matter's readers may not see. It is shown beside the form instead of being
+    copied into it.
     """
     if isinstance(form, SmallMatterForm):
         village = queries.village_of(unit)

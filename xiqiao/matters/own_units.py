@@ -1,4 +1,4 @@
-"""Units of the signed-in person: their home, and those for which they may begin a matter."""
+"""Units of the signed-in person: the home unit, and the units for which the person may begin a matter."""
 
 from flask_login import current_user
 from sqlalchemy import select
@@ -12,7 +12,7 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, town
 
-#: Tracks that staff of a unit can begin. 微实事 can be reported by everybody.
+#: Tracks that only staff can begin. Everybody can report a 微实事.
 STAFF_TRACKS = (Track.VILLAGE, Track.COOPERATIVE, Track.PROJECT)
 #: Kinds of units that may use a track. The other tracks are for any unit.
 DECIDING_KINDS = {
@@ -23,19 +23,23 @@ NO_UNITS = "还没有录入单位，暂时不能登记。"
 
 
 def find_branch() -> Unit | None:
-    """Return the branch of this person as a member."""
-    of_member = select(Unit).join(Member, Member.branch_id == Unit.id).where(Member.id == (current_user.member_id or 0))
-    return db.session.scalar(of_member)
+    """Return the branch to which the person belongs as a Party member."""
+    if current_user.member_id is None:
+        return None
+    branches = select(Unit).join(Member, Member.branch_id == Unit.id)
+    return db.session.scalar(branches.where(Member.id == current_user.member_id))
 
 
 def find_home() -> Unit | None:
-    """Return `find_branch`, else the unit of the account, else the town."""
-    of_account = select(Unit).where(Unit.id == (current_user.unit_id or 0))
-    return find_branch() or db.session.scalar(of_account) or town()
+    """Return the person's branch, else the unit of the account, else the town."""
+    branch = find_branch()
+    if branch is not None:
+        return branch
+    return db.session.get(Unit, current_user.unit_id) if current_user.unit_id else town()
 
 
 def home_unit() -> Unit:
-    """Return `find_home`. Raises RuleBroken before any unit was entered."""
+    """Return the person's home unit. Raises RuleBroken if no unit exists yet."""
     home = find_home()
     if home is None:
         raise RuleBroken(NO_UNITS)
@@ -43,11 +47,11 @@ def home_unit() -> Unit:
 
 
 def units_to_begin_at(track: Track) -> list[Unit]:
-    """Return the units for which this person may begin such a matter."""
+    """Return the units for which the person may begin a matter of this track."""
     if track not in DECIDING_KINDS:
         return recorded_units(current_user)
-    deciding = db.session.scalars(all_units().where(Unit.kind.in_(DECIDING_KINDS[track])))
-    return [unit for unit in deciding if may("begin_matter_at", unit)]
+    deciding_units = db.session.scalars(all_units().where(Unit.kind.in_(DECIDING_KINDS[track])))
+    return [unit for unit in deciding_units if may("begin_matter_at", unit)]
 
 
 def tracks_to_begin() -> list[Track]:

@@ -1,4 +1,7 @@
-"""Rules of reading and handling matters. Reporters are known to the holder and the office alone."""
+"""Permissions for reading and handling matters. Only the holder and the office may see who reported a matter.
+
+The docstrings of the rules are in Chinese, because users read them.
+"""
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS, serves
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
@@ -32,15 +35,16 @@ def may_read_matter(person: Person, matter: Matter) -> Verdict:
     """查看事项：党建办、镇领导、复核人、纪检；承办单位；本单位（已合并的，并入的单位）或上级的书记、文书、审核人，直接交镇的除外；重点项目还有责任单位和它的下级。"""
     if serves(person, matter.holder, town=(*OFFICE, *READERS)):
         return True
-    if matter.responsible is not None and (
-        holds_any(person, LOCAL, at=matter.responsible)
-        or any(path.startswith(matter.responsible.path) for path in person.reach(*LOCAL))
-    ):
+    if matter.responsible is not None and _works_above_or_within(person, matter.responsible):
         return True
     units = () if matter.is_direct else (matter.unit, matter.holder)
     if any(holds_any(person, LOCAL, at=successor_of(unit)) for unit in units):
         return True
     return No("事项由承办单位、所在单位和党建办查看。")
+
+
+def _works_above_or_within(person: Person, unit: Unit) -> bool:
+    return holds_any(person, LOCAL, at=unit) or any(path.startswith(unit.path) for path in person.reach(*LOCAL))
 
 
 @rule
@@ -75,5 +79,5 @@ def may_read_reporter(person: Person, matter: Matter) -> Verdict:
 @rule
 def may_read_matter_files(person: Person, matter: Matter) -> Verdict:
     """查看事项的附件：能看事项的人；群众反映的事，受理时没有勾选“照片也给他们看”的，只给承办单位和党建办。"""
-    is_shown = not matter.is_reported or matter.report is None or matter.report.shows_files
-    return may_read_matter(person, matter) if is_shown else may_read_reporter(person, matter)
+    is_for_all_readers = not matter.is_reported or matter.report is None or matter.report.shows_files
+    return may_read_matter(person, matter) if is_for_all_readers else may_read_reporter(person, matter)

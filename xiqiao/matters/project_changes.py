@@ -28,46 +28,47 @@ from xiqiao.matters.queries import visible_matters, working_unit_name
 from xiqiao.matters.steps import MatterEvent, is_milestone, next_step
 from xiqiao.organisation.models import Unit
 
-#: Name of the only milestone, if nobody has planned any.
+#: Name of the default milestone of a plan that has no others.
 COMPLETION = "完成"
 Milestones = Sequence[tuple[date, str]]
 
 
-def propose(need: Matter, text: str, title: str = "", *, edit: Edit) -> Matter:
-    """Turn a need into a candidate for the list. The need is answered as before.
+def propose(report: Matter, text: str, title: str = "", *, edit: Edit) -> Matter:
+    """Create a candidate project from a report. The report is still answered as usual.
 
-    Its reporter, their words, and the visit or task stay with the need: `title` and `text` are written for the
-    readers of the list.
+    The project gets a new `title` and `text`, because its readers may not see the reporter's words. It does not link to
+    the visit or task from which the report came.
     """
-    need.check_version(edit.drawn_from)
+    report.check_version(edit.drawn_from)
     project = begin_matter(
         Track.PROJECT,
-        need.unit,
-        title=title or need.title,
+        report.unit,
+        title=title or report.title,
         text=text,
-        origin=need.origin,
-        theme=need.theme,
+        origin=report.origin,
+        theme=report.theme,
         by=edit.by,
         at=edit.at,
     )
-    for matter, other, reason in ((need, project, text), (project, need, "")):  # each names the other
+    # Each of the two matters gets an event that links to the other.
+    for matter, other, reason in ((report, project, text), (project, report, "")):
         sentence = f"{other.track.label} {other.code}"
         event = add_event(
             matter, MatterEvent.PROPOSED, text=reason, edit=edit, sentence=sentence, facts={"other": other.id}
         )
-        event.by_unit = working_unit_name(edit.by, need.holder)
+        event.by_unit = working_unit_name(edit.by, report.holder)
         store_change(matter)
-    record("matter.proposed", by=edit.by, about=need, project=project.code)
+    record("matter.proposed", by=edit.by, about=report, project=project.code)
     return project
 
 
 def linked_matter_id(matter: Matter) -> int | None:
-    """Return the id of the project that was made of a need, or of the need of a project."""
+    """Return the id of the project that was proposed from this report, or of the report behind this project."""
     return next((step.details["other"] for step in matter.steps if step.entry == MatterEvent.PROPOSED.value), None)
 
 
 def linked_matter(matter: Matter, person: Person) -> Matter | None:
-    """Return the matter of `linked_matter_id`, if this person may read it."""
+    """Return the linked project or report, if the person may read it."""
     linked_id = linked_matter_id(matter)
     return db.session.scalar(visible_matters(person).where(Matter.id == linked_id)) if linked_id else None
 
@@ -83,10 +84,10 @@ def plan_project(
     on: date | None = None,
     theme: str | None = None,
 ) -> None:
-    """Do 定责: store the plan of a project. Later changes need a `reason`, and replace the open milestones.
+    """Store the plan of a project (定责). A later change needs a `reason`, and replaces the open milestones.
 
-    A plan without milestones gets one, 完成, on its last day. `facts` are values of `ProjectSheet`. The sheet's `unit`
-    is the name of the responsible unit, unless `facts` name a department of the town. Raises Outdated, RuleBroken.
+    `facts` maps fields of `ProjectSheet` to their values. A plan without milestones gets a single one, 完成, on
+    its last day. Raises Outdated, RuleBroken.
     """
     ends_on = facts["ends_on"]
     _refuse_wrong_days(milestones, starts_on=facts["starts_on"], ends_on=ends_on)
@@ -96,6 +97,7 @@ def plan_project(
     is_first_plan = step is not None and step.entry == MILESTONES
     if not reason and not is_first_plan:
         raise RuleBroken("请写明为什么调整。", "reason")
+    # The sheet names the responsible unit, unless the facts name a town department, which is not a `Unit`.
     if unit != project.responsible and facts.get("unit") in (None, sheet_now(project).unit):
         facts = {**facts, "unit": unit.short_name}
     new_facts, changes = _changed_facts(sheet_now(project), facts)
@@ -155,9 +157,8 @@ def _changed_facts(sheet: ProjectSheet, facts: Mapping[str, Any]) -> tuple[dict[
     """Return the changed facts, and the changes in words: 计划资金：25万元 → 30万元."""
     old = vars(sheet)
     new = {name: value for name, value in facts.items() if _fact_text(value) != _fact_text(old[name])}
-    return new, "；".join(
-        f"{LABELS[name]}：{_fact_text(old[name])} → {_fact_text(value)}" for name, value in new.items()
-    )
+    changes = (f"{LABELS[name]}：{_fact_text(old[name])} → {_fact_text(value)}" for name, value in new.items())
+    return new, "；".join(changes)
 
 
 def _fact_text(value: Any) -> str:

@@ -28,13 +28,16 @@ from xiqiao.matters.projects import LABELS, PROJECT_READERS, ProjectState, money
 from xiqiao.matters.step_days import refuse_turn
 from xiqiao.matters.step_forms import StepForm, day_done, themes_for
 from xiqiao.matters.steps import is_milestone, open_steps
-from xiqiao.matters.typed_plans import amount_of, milestone
+from xiqiao.matters.typed_plans import amount_of, parse_milestone
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 
+#: Depth of the units directly below the town.
+VILLAGE_DEPTH = 1
+
 
 class ProjectTitleForm(StepForm):
-    """Form with the name of a project, which everybody who gets the list reads."""
+    """Form for the name of a project, which all recipients of the list can read."""
 
     title = text_field("项目名称", 60, "请填写项目名称。", hint=ReadBy(PROJECT_READERS))
 
@@ -55,7 +58,7 @@ class SelectionForm(ProjectTitleForm):
 
 
 class ProposalForm(ProjectTitleForm):
-    """Form to propose a project. Its text is written anew, as the words of the report are not for its readers."""
+    """Form to propose a project. It asks for a new text, as readers of projects may not see the reporter's words."""
 
     text = text_field("要办什么、为什么", 300, "请写明要办什么、为什么。", hint=ReadBy(PROJECT_READERS), rows=3)
 
@@ -115,7 +118,9 @@ class PlanForm(StepForm):
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
         units = db.session.scalars(all_units())
-        offered_units = [unit for unit in units if unit.depth < 2 or unit in (matter.unit, matter.responsible)]
+        offered_units = [
+            unit for unit in units if unit.depth <= VILLAGE_DEPTH or unit in (matter.unit, matter.responsible)
+        ]
         form.responsible.choices = choices((unit.id, unit.short_name) for unit in offered_units)
         form.theme.choices = themes_for(matter)
         if matter.responsible:  # a changed plan is valid from today
@@ -126,8 +131,8 @@ class PlanForm(StepForm):
         return form
 
     def milestones(self) -> Milestones:
-        """Read the milestones. Raises ValueError with a sentence."""
-        return [milestone(line, today()) for line in self.lines.data]
+        """Parse the milestones. Raises ValueError with a message for the user."""
+        return [parse_milestone(line, today()) for line in self.lines.data]
 
     def validate_lines(self, _field: LinesField) -> None:
         try:
@@ -164,7 +169,7 @@ class PlanForm(StepForm):
 
     def enter(self, matter: Matter, step: Step) -> None:
         refuse_stale_edit(matter, self.edit)
-        refuse_turn(matter, step)  # later changes are an act of their own, with another rule
+        refuse_turn(matter, step)  # later changes go through the act `plan`, which needs another permission
         self.plan(matter)
 
 

@@ -1,4 +1,4 @@
-"""Papers of 重点项目: the lines of the yearly list, and the monthly bulletin. Neither names who proposed a project."""
+"""Papers of 重点项目: the yearly list and the monthly bulletin. Neither names the person who proposed a project."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -9,6 +9,7 @@ from xiqiao.core.db import db
 from xiqiao.core.paper import Block, Heading, Note, Paper, Signed, Table, paragraph
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import day
+from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.matters.projects import ProjectSnapshot, ProjectState, money
 from xiqiao.matters.steps import MatterEvent, is_milestone
 from xiqiao.meetings.duties import Period
@@ -21,11 +22,28 @@ COLUMNS = {
     "牵头领导": 11, "责任单位": 12, "配合单位": 13, "起止时间": 15, "里程碑": 28, "进度": 11, "存在问题": 14,
     "完成情况": 16, "群众评价": 11, "是否公示": 9,
 }  # fmt: skip
+LEFT_ALIGNED = ("来源", "主要内容与举措", "预期目标", "资金", "里程碑", "存在问题", "完成情况")
 LIST_TITLE = "“我为群众办实事”重点项目"
 
 
-def list_line(number: int, snapshot: ProjectSnapshot) -> dict[str, str]:
-    """Return a line of the list, by its columns."""
+def list_rows(projects: Sequence[ProjectSnapshot]) -> list[list[str]]:
+    """Return the numbered rows of the yearly list, in the order of `COLUMNS`."""
+    return [[str(number), *project_cells(snapshot).values()] for number, snapshot in enumerate(projects, 1)]
+
+
+def list_paper(title: str, rows: list[list[str]]) -> Paper:
+    left_aligned = tuple(number for number, heading in enumerate(COLUMNS) if heading in LEFT_ALIGNED)
+    table = Table(list(COLUMNS), rows, widths=list(COLUMNS.values()), left=left_aligned, size=8)
+    return Paper(title, [table], is_wide=True)
+
+
+def list_workbook(title: str, rows: list[list[str]], exported_by: str, on: date) -> bytes:
+    footer = f"说明：{exported_by} 于 {on:%Y-%m-%d} 导出，共 {len(rows)} 个项目。"
+    return write_workbook([Sheet("重点项目", list(COLUMNS), rows, title=title, footer=[footer], widest=12)])
+
+
+def project_cells(snapshot: ProjectSnapshot) -> dict[str, str]:
+    """Return the texts of a project by column heading, with phone numbers masked."""
     project = snapshot.project
     sheet = snapshot.sheet
     spent = f"已用{money(sheet.spent)}" if sheet.spent is not None else ""
@@ -38,8 +56,7 @@ def list_line(number: int, snapshot: ProjectSnapshot) -> dict[str, str]:
         for step in snapshot.milestones
         if step.until
     )
-    line = {
-        "序号": str(number),
+    cells = {
         "项目名称": project.title,
         "类别": project.theme,
         "来源": sheet.brought or f"{project.unit.short_name}{project.origin.label}，{day(project.begun_on)}",
@@ -58,13 +75,13 @@ def list_line(number: int, snapshot: ProjectSnapshot) -> dict[str, str]:
         "群众评价": rating.label if rating else "",
         "是否公示": "是" if sheet.is_public else "",
     }
-    return {head: without_phones(text) for head, text in line.items()}
+    return {heading: without_phones(text) for heading, text in cells.items()}
 
 
 def sheet_facts(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:
-    """Return label and text of the facts, without those that the page of the project shows anyway."""
-    labels_above = ("序号", "项目名称", "类别", "来源", "里程碑", "进度")
-    return [(label, text) for label, text in list_line(0, snapshot).items() if text and label not in labels_above]
+    """Return the label and text of each fact that the page of the project does not show elsewhere."""
+    shown_elsewhere = ("项目名称", "类别", "来源", "里程碑", "进度")
+    return [(label, text) for label, text in project_cells(snapshot).items() if text and label not in shown_elsewhere]
 
 
 #: Sections of the bulletin, each with its states, and its columns besides name and unit.
@@ -81,22 +98,22 @@ def bulletin(month: Period, on: date, projects: Sequence[ProjectSnapshot], autho
     blocks = list[Block]()
     for name, (states, columns) in BULLETIN_SECTIONS.items():
         heads = ("项目名称", "责任单位", *columns)
-        widths = (34, 22, *[100 // len(columns)] * len(columns))
+        widths = (34, 22, *[100 // len(columns)] * len(columns))  # in millimetres; the further columns share 100
         rows = []
         for project in projects:
             if project.state in states:
-                line = list_line(0, project) | {"本月进展": _progress_since(project, month.since)}
-                rows.append([line[head] for head in heads])
+                cells = project_cells(project) | {"本月进展": _progress_since(project, month.since)}
+                rows.append([cells[head] for head in heads])
         if rows:
             counts.append(f"{name} {len(rows)} 个")
-            blocks += [Heading(name), Table(heads, rows, widths, left=(0, 2, 3, 4), size=12)]
+            blocks += [Heading(name), Table(heads, rows, widths=widths, left=(0, 2, 3, 4), size=12)]
     total = f"清单上共有 {len(projects)} 个项目：{'，'.join(counts)}。" if projects else "清单上还没有项目。"
     period = Note(f"{month.label}（截至{day(on)}）")
     return Paper(f"{LIST_TITLE}进展通报", [period, paragraph(total), *blocks, Signed(author, day(on))], is_letter=True)
 
 
 def _progress_since(snapshot: ProjectSnapshot, since: date) -> str:
-    """Return the milestones that were reached since then, and the reported progress, in words."""
+    """Describe the milestones reached and the progress reported since that day."""
     steps = [step for step in snapshot.done_steps if step.done_on and step.done_on >= since and not step.is_skipped]
     milestones = (f"完成{step.name.removeprefix('完成')}" for step in steps if is_milestone(step))
     reports = (step.text.rstrip("。") for step in steps if step.entry == MatterEvent.PROGRESS.value)

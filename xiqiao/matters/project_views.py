@@ -1,4 +1,4 @@
-"""重点项目 of a year: the list, to read, print and download, and the monthly bulletins."""
+"""Pages of 重点项目: the list of a year and the monthly bulletins."""
 
 from datetime import date
 
@@ -9,37 +9,38 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.pages import page
-from xiqiao.core.paper import Paper, Table
 from xiqiao.imports import exports
-from xiqiao.matters.project_papers import COLUMNS, LIST_TITLE, bulletin, bulletin_author, list_line
+from xiqiao.matters.project_papers import LIST_TITLE, bulletin, bulletin_author, list_paper, list_rows, list_workbook
 from xiqiao.matters.projects import ProjectState, projects_on, urgency
 from xiqiao.meetings.duties import Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
 
+EARLIEST_YEAR = 2000
+
 bp = Blueprint("project", __name__, url_prefix="/projects")
 
 
-def day_in(year: int) -> date:
-    """Return the day as of which the list of a year is shown. Aborts for a year to come."""
-    if not 2000 <= year <= today().year:
+def report_day_or_404(year: int) -> date:
+    """Return the day as of which the list of a year is shown: its last day, or today. Future years give 404."""
+    if not EARLIEST_YEAR <= year <= today().year:
         abort(404)
     return min(today(), date(year, 12, 31))
 
 
-def month_in(year: int, month: int) -> Period:
-    """Return a month that has begun."""
-    if not 1 <= month <= 12 or day_in(year) < date(year, month, 1):
+def month_or_404(year: int, month: int) -> Period:
+    """Return the month as a period. Invalid and future months give 404."""
+    if not 1 <= month <= 12 or report_day_or_404(year) < date(year, month, 1):
         abort(404)
     return period_of(Rhythm.MONTH, date(year, month, 1))
 
 
 @bp.get("")
 @bp.get("/<int:year>")
-def of_year(year: int = 0) -> Response:
-    """Show the list of a year: late projects first, then by their next day."""
+def of_year(year: int | None = None) -> Response:
+    """Show the list of a year, by default this year. Late projects come first."""
     require("read_matters")
     year = year or today().year
-    on = day_in(year)
+    on = report_day_or_404(year)
     projects, candidates = projects_on(current_user, on)
     projects.sort(key=urgency)
     return page(
@@ -54,33 +55,29 @@ def of_year(year: int = 0) -> Response:
     )
 
 
-def back_to(year: int) -> tuple[str, str]:
+def _back_link(year: int) -> tuple[str, str]:
     return url_for("project.of_year", year=year), "重点项目"
 
 
 @exports.papers_at(bp, "/<int:year>/list", "xlsx")
 def print_list(year: int, form: str) -> Response:
+    """Show the list of a year for printing, or send it as a workbook."""
     require("read_matters")
-    projects, _ = projects_on(current_user, day_in(year))
-    rows = [[*list_line(number, snapshot).values()] for number, snapshot in enumerate(projects, 1)]
+    projects, _ = projects_on(current_user, report_day_or_404(year))
+    rows = list_rows(projects)
     title = f"{year}年{LIST_TITLE}清单"
-    table = Table(list(COLUMNS), rows, list(COLUMNS.values()), left=(3, 4, 5, 7, 12, 14, 15), size=8)
 
     def workbook() -> bytes:
         record_access("access.matters_exported", by=current_user, count=len(projects), filters=title)
-        footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，共 {len(projects)} 个项目。"
-        return exports.write_workbook(
-            [exports.Sheet("重点项目", list(COLUMNS), rows, title=title, footer=[footer], widest=12)]
-        )
+        return list_workbook(title, rows, exported_by=current_user.name, on=today())
 
-    papers = [Paper(title, [table], is_wide=True)]
     return exports.papers_page(
         form,
         title,
-        papers=papers,
+        papers=[list_paper(title, rows)],
         file_name=title,
         labels={"xlsx": "下载 Excel"},
-        back=back_to(year),
+        back=_back_link(year),
         workbook=workbook,
     )
 
@@ -89,7 +86,7 @@ def print_list(year: int, form: str) -> Response:
 def month_bulletin(year: int, month: int, form: str) -> Response:
     """Show the bulletin of a month, as of its last day or today."""
     require("read_bulletin")
-    period = month_in(year, month)
+    period = month_or_404(year, month)
     on = min(period.until, today())
     projects, _ = projects_on(current_user, on)
     paper = bulletin(period, on=on, projects=projects, author=bulletin_author())
@@ -99,5 +96,5 @@ def month_bulletin(year: int, month: int, form: str) -> Response:
         papers=[paper],
         file_name=f"重点项目月报 {year}-{month:02d}",
         labels={"docx": "下载 Word"},
-        back=back_to(year),
+        back=_back_link(year),
     )

@@ -1,15 +1,15 @@
-"""重点项目 of 我为群众办实事: the facts and the state of a project on a day.
+"""重点项目 of 我为群众办实事: the facts and the state of a project on a given day.
 
-A project is a matter of one track. Each of its steps has a day, and the facts that it changed. So the bulletin of a
-past month has the facts of its last day, whenever it is printed.
+Each step of a project stores its day and the facts that it changed. The bulletin of a past month can therefore be
+rebuilt at any time by replaying the steps up to its last day.
 """
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import cached_property
-from typing import Annotated, Any, get_type_hints
+from typing import Annotated, Any, NamedTuple, get_type_hints
 
 from sqlalchemy import Select, or_, select
 from sqlalchemy.orm import selectinload
@@ -23,12 +23,12 @@ from xiqiao.matters.steps import MatterEvent, is_milestone
 from xiqiao.organisation.models import Unit
 
 TEN_THOUSAND = 10_000
-#: Hint at each field whose words go into the list.
+#: Hint for every form field whose text is printed in the list.
 PROJECT_READERS = "镇领导、村（社区）都看得到，会印进清单；不写群众的姓名和家事"
 
 
 def money(amount: Decimal | None) -> str:
-    """Return a sum in words: 12.5万元, 800元; "" if there is none."""
+    """Format an amount in yuan: 12.5万元, 800元. None gives ""."""
     if amount is None:
         return ""
     if amount >= TEN_THOUSAND and amount % 100 == 0:
@@ -37,7 +37,7 @@ def money(amount: Decimal | None) -> str:
 
 
 class ProjectState(Labelled):
-    """进度. It follows from the milestones, unless the office sets another one with a reason."""
+    """State of a project (进度). It is derived from the milestones, unless the office overrides it."""
 
     LATE = "late", "滞后"
     RUNNING = "running", "推进中"
@@ -46,45 +46,49 @@ class ProjectState(Labelled):
     DONE = "done", "已完成"
 
 
+class Fact(NamedTuple):
+    """Label of a field of `ProjectSheet`, and the function that parses its JSON value."""
+
+    label: str
+    parse: Callable[[Any], Any] = str
+
+
 @dataclass(frozen=True)
 class ProjectSheet:
-    """Facts of a project on the list. Money is in yuan.
+    """Facts of a project on the list. Amounts are in yuan.
 
-    Each fact is annotated with its label, and with the function that reads it from the JSON of a step, if it is not
-    text. `state`: set by the office, and valid until the next milestone is reached.
+    Each field is annotated with a `Fact`. The field names are the JSON keys in `Step.facts`, and must not change.
     """
 
-    brought: Annotated[str, "来源"] = ""
-    unit: Annotated[str, "责任单位"] = ""
-    leader: Annotated[str, "牵头领导"] = ""
-    partners: Annotated[str, "配合单位"] = ""
-    measures: Annotated[str, "主要内容与举措"] = ""
-    goal: Annotated[str, "预期目标"] = ""
-    reach: Annotated[str, "受益范围"] = ""
-    planned: Annotated[Decimal | None, "计划资金", Decimal] = None
-    source: Annotated[str, "资金来源"] = ""
-    spent: Annotated[Decimal | None, "已用资金", Decimal] = None
-    starts_on: Annotated[date | None, "开始日期", date.fromisoformat] = None
-    ends_on: Annotated[date | None, "完成时限", date.fromisoformat] = None
-    problem: Annotated[str, "存在问题"] = ""
-    is_public: Annotated[bool, "已公示", bool] = False
-    state: Annotated[ProjectState | None, "进度", ProjectState] = None
+    brought: Annotated[str, Fact("来源")] = ""
+    unit: Annotated[str, Fact("责任单位")] = ""
+    leader: Annotated[str, Fact("牵头领导")] = ""
+    partners: Annotated[str, Fact("配合单位")] = ""
+    measures: Annotated[str, Fact("主要内容与举措")] = ""
+    goal: Annotated[str, Fact("预期目标")] = ""
+    reach: Annotated[str, Fact("受益范围")] = ""
+    planned: Annotated[Decimal | None, Fact("计划资金", Decimal)] = None
+    source: Annotated[str, Fact("资金来源")] = ""
+    spent: Annotated[Decimal | None, Fact("已用资金", Decimal)] = None
+    starts_on: Annotated[date | None, Fact("开始日期", date.fromisoformat)] = None
+    ends_on: Annotated[date | None, Fact("完成时限", date.fromisoformat)] = None
+    problem: Annotated[str, Fact("存在问题")] = ""
+    is_public: Annotated[bool, Fact("已公示", bool)] = False
+    #: Override by the office, which lasts until the next milestone is reached.
+    state: Annotated[ProjectState | None, Fact("进度", ProjectState)] = None
 
     @property
     def is_overspent(self) -> bool:
         return self.spent is not None and self.planned is not None and self.spent > self.planned
 
 
-#: Label and reader of each fact. Texts need no reader, so `str` stands in for it.
-FACTS = {
-    name: (*kind.__metadata__, str)[:2] for name, kind in get_type_hints(ProjectSheet, include_extras=True).items()
-}
-LABELS = {name: label for name, (label, _) in FACTS.items()}
+FACTS = {name: hint.__metadata__[0] for name, hint in get_type_hints(ProjectSheet, include_extras=True).items()}
+LABELS = {name: fact.label for name, fact in FACTS.items()}
 
 
 def facts_in(values: Mapping[str, Any]) -> dict[str, Any]:
     """Read the facts of a sheet from the JSON of a step."""
-    return {name: read(values[name]) for name, (_, read) in FACTS.items() if values.get(name) not in (None, "")}
+    return {name: fact.parse(values[name]) for name, fact in FACTS.items() if values.get(name) not in (None, "")}
 
 
 @dataclass(frozen=True)
@@ -97,13 +101,13 @@ class ProjectSnapshot:
 
     @cached_property
     def done_steps(self) -> list[Step]:
-        """Return the steps done by then, in the order of their days."""
+        """Return the steps done up to the day of the snapshot, in chronological order."""
         steps = [step for step in self.project.steps if step.done_on is not None and step.done_on <= self.on]
         return sorted(steps, key=lambda step: (step.done_on, step.entered_at, step.id or LARGEST_ID))
 
     @cached_property
     def sheet(self) -> ProjectSheet:
-        """Return the facts that these steps have set. A state that the office has set is valid until the next step."""
+        """Replay the changes of the done steps. Reaching a milestone clears the office's override of the state."""
         facts: dict[str, Any] = {}
         for step in self.done_steps:
             if step.entry in (TEXT, EVALUATION) and not step.is_skipped:
@@ -130,7 +134,7 @@ class ProjectSnapshot:
 
     @property
     def dropping_step(self) -> Step | None:
-        """Return the step 不再办理, unless the project was taken up again."""
+        """Return the event that dropped the project, unless the project was reopened afterwards."""
         events = (MatterEvent.DROPPED.value, MatterEvent.REOPENED.value)
         last = next((step for step in reversed(self.done_steps) if step.entry in events), None)
         return last if last and last.entry == MatterEvent.DROPPED.value else None
@@ -178,7 +182,7 @@ def sheet_now(project: Matter) -> ProjectSheet:
 def projects_on(person: Person, on: date) -> tuple[list[ProjectSnapshot], list[Matter]]:
     """Return the projects on the list of that day in the order of their numbers, and the open candidates.
 
-    The list also has unfinished projects of former years, and those that were finished in that year.
+    The list includes projects of earlier years that had not ended before the year began.
     """
     return _projects_of(visible_matters(person), on)
 

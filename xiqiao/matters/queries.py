@@ -1,4 +1,4 @@
-"""Queries for matters: by the rights of a person, and by the filters of lists."""
+"""Queries for matters, and for the units that handle them."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -22,9 +22,9 @@ from xiqiao.organisation.models import Unit, UnitKind, first_level_of
 from xiqiao.organisation.queries import all_units, find_units, handed_to, ids_inside, is_above, merged_into
 from xiqiao.rulebook.queries import in_force
 
-#: Relations that a row of a list needs.
+#: Loader options for a row of a list.
 ROW = (joinedload(Matter.unit), joinedload(Matter.holder), joinedload(Matter.responsible))
-#: Relations that the page of a matter needs. One joined read is faster than further ones for few rows.
+#: Loader options for the page of a matter. With so few rows, joins are faster than separate queries.
 WHOLE = (
     *ROW,
     joinedload(Matter.report),
@@ -37,12 +37,12 @@ WHOLE = (
 
 def clock() -> Clock:
     days = known_days()
-    return Clock(today(), add_working_days(today(), in_force(SOON_DAYS), days).day, days)
+    return Clock(today=today(), soon=add_working_days(today(), in_force(SOON_DAYS), days).day, days=days)
 
 
 @built_once
 def visible_matters(person: Person) -> Select[Matter]:
-    """Return `may_read_matter` as a condition. A test compares the two."""
+    """Select the matters that the person may read. A test checks that this agrees with `policy.may_read_matter`."""
     matters = select(Matter)
     if holds_any(person, (*OFFICE, *READERS)):
         return matters
@@ -54,17 +54,17 @@ def visible_matters(person: Person) -> Select[Matter]:
     is_in_units = or_(Matter.unit_id.in_(unit_ids), Matter.unit_id.in_(merged), Matter.holder_id.in_(merged))
     units_above = select(Unit.id).where(is_above(paths))
     is_their_project = or_(Matter.responsible_id.in_(unit_ids), Matter.responsible_id.in_(units_above))
-    is_shown = and_(is_in_units, Matter.is_direct.is_(False))
-    return matters.where(or_(Matter.holder_id.in_(unit_ids), is_shown, is_their_project))
+    is_local_matter = and_(is_in_units, Matter.is_direct.is_(False))
+    return matters.where(or_(Matter.holder_id.in_(unit_ids), is_local_matter, is_their_project))
 
 
 def is_held_by(person: Person, on: date) -> ColumnElement[bool]:
-    """Return the condition that the person's units hold the matter, or units without staff below them."""
+    """Return the condition that the holder is one of the person's units, or an unstaffed unit below them."""
     return Matter.holder_id.in_(cared_units(person, on))
 
 
 def may_read_reporter_condition(person: Person) -> ColumnElement[bool]:
-    """Return `may_read_reporter` as a condition. A test compares the two."""
+    """Return `policy.may_read_reporter` as an SQL condition. A test checks that the two agree."""
     return _may_read_reporter_on(person, today())
 
 
@@ -109,7 +109,7 @@ def ids_with_complaint(matters: Iterable[Matter]) -> set[int]:
 
 
 def needs_call() -> ColumnElement[bool]:
-    """Return the condition that a reporter has to be called, as they left a phone and have no account.
+    """Return the condition that a reporter must be phoned, having left a phone number and no account.
 
     Reporters of joined matters count too.
     """
@@ -127,7 +127,7 @@ def working_days_before(day: date, count: int) -> date:
 
 
 def reported_by(person: Person) -> Select[Matter]:
-    """Return the reports of this person, the newest first."""
+    """Select the reports of this person, the newest first."""
     reports = select(Matter).join(Report, Report.matter_id == Matter.id).where(Report.account_id == person.id)
     return reports.options(joinedload(Matter.report), joinedload(Matter.holder)).order_by(Matter.id.desc())
 
@@ -137,30 +137,30 @@ def of_units(column: InstrumentedAttribute[int] | InstrumentedAttribute[int | No
     return column.in_(ids_inside([unit.path for unit in find_units(words)]))
 
 
-def has_lamp(lamp: Lamp, time: Clock) -> ColumnElement[bool]:
-    """Return `Clock.lamp` of open matters as a condition."""
+def has_lamp(lamp: Lamp, deadline_clock: Clock) -> ColumnElement[bool]:
+    """Return the condition that an open matter has this lamp; see `Clock.lamp`."""
     due = {
-        Lamp.LATE: Matter.due_on < time.today,
-        Lamp.SOON: Matter.due_on.between(time.today, time.soon),
-        Lamp.ON_TIME: Matter.due_on > time.soon,
+        Lamp.LATE: Matter.due_on < deadline_clock.today,
+        Lamp.SOON: Matter.due_on.between(deadline_clock.today, deadline_clock.soon),
+        Lamp.ON_TIME: Matter.due_on > deadline_clock.soon,
     }
     return and_(Matter.state == MatterState.OPEN, due[lamp])
 
 
 def was_accepted() -> ColumnElement[bool]:
-    """Return the condition that 受理 is done, so that the title is for everybody."""
+    """Return the condition that 受理 is done, which makes the title public."""
     return exists().where(Step.matter_id == Matter.id, Step.entry == ACCEPT, Step.done_on.is_not(None))
 
 
 def successor_of(unit: Unit) -> Unit:
-    """Return the unit. If it has ended, return its successor, or without one the next unit above."""
+    """Return the unit if it still exists; otherwise its successor, or its parent if it has no successor."""
     while unit.ended_on is not None:
         unit = db.session.get_one(Unit, unit.successor_id or unit.parent_id)
     return unit
 
 
 def public_phone(unit: Unit) -> str:
-    """Return the phone that the unit gives to everybody, or that of its village."""
+    """Return the public phone number of the unit, or else that of its village."""
     return unit.phone or village_of(unit).phone
 
 
@@ -195,7 +195,7 @@ def acting_unit(unit: Unit) -> Unit:
 
 
 def working_unit_name(person: Person | None, unit: Unit) -> str:
-    """Return the name of the unit for which this person deals with the matter, or "" for its reporter."""
+    """Return the name of the unit for which the person acts at `unit`, or "" if the person is not staff there."""
     paths = [path for path in person.reach(*LOCAL) if unit.path.startswith(path)] if person else []
     if paths:
         return db.session.scalars(select(Unit.short_name).where(Unit.path == max(paths, key=len))).one()
@@ -203,12 +203,12 @@ def working_unit_name(person: Person | None, unit: Unit) -> str:
 
 
 def village_of(unit: Unit) -> Unit:
-    """Return the village or community of a unit, or the unit itself if it stands outside of them."""
+    """Return the village or community of a unit, or the unit itself if it belongs to none."""
     return db.session.scalar(select(Unit).where(Unit.path == first_level_of(unit.path))) or unit
 
 
 def handled_as(matter: Matter) -> Matter:
-    """Return the matter that answers this one: the last to which it was joined, or the matter itself."""
+    """Follow the joins from this matter, and return the matter in which it is answered."""
     while matter.joined_to_id is not None:
         query = select(Matter).where(Matter.id == matter.joined_to_id).options(*WHOLE)
         matter = db.session.scalars(query).unique().one()
@@ -227,13 +227,13 @@ def joined_into(matter: Matter) -> list[Matter]:
 
 
 def read_whole(matter: Matter) -> Matter:
-    """Read the matter again, with all that its page shows."""
+    """Reload the matter with all relations that its page needs."""
     query = select(Matter).where(Matter.id == matter.id).options(*WHOLE)
     return db.session.scalars(query, execution_options={"populate_existing": True}).unique().one()
 
 
 def visible_matter(matter_id: int) -> Matter:
-    """Return a matter with all that its page shows. Abort if the person may not read it."""
+    """Load a matter with all relations that its page needs. Abort if the person may not read it."""
     matter = one_or_404(visible_matters(person_here()).options(*WHOLE), matter_id)
     require("read_matter", matter)
     return matter

@@ -13,13 +13,15 @@ from xiqiao.core.forms import Form
 from xiqiao.files.chosen import inspect_chosen, named_in
 from xiqiao.files.store import store_unlogged
 from xiqiao.files.uploads import Received
-from xiqiao.matters.models import Matter
+from xiqiao.matters.models import Matter, MatterOrigin
+from xiqiao.matters.reports import report_matter
 from xiqiao.matters.settings import MOST_FILES
 from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Place
 
 
 class ReportForm(Form):
-    """Report of a 微实事. The page folds all fields but the first two."""
+    """Form for a report (微实事). The page collapses all fields except the first two."""
 
     text = text_field("什么事", 2000, "请写明是什么事。", hint="例如：村口第二盏路灯不亮", rows=3)
     place = text_field("在哪里", 100, hint="例如：东一祠堂旁边")
@@ -29,7 +31,7 @@ class ReportForm(Form):
 
 
 class PublicReportForm(ReportForm):
-    """Public form for a report. `website` is a trap for programs: people do not see it."""
+    """Public form for a report. `website` is a hidden honeypot field that catches bots."""
 
     website = StringField("这一栏请留空")
 
@@ -37,20 +39,35 @@ class PublicReportForm(ReportForm):
         if field.data:
             raise ValidationError("这一栏请留空，再提交一次。")
 
+    def create_report(self, station: Place) -> Matter:
+        return report_matter(
+            station.unit,
+            text=self.text.data,
+            place=self.place.data,
+            name=self.name.data,
+            phone=self.phone.data,
+            is_direct=self.is_direct.data,
+            origin=MatterOrigin.STATION,
+            origin_id=station.id,
+            by=None,
+            at=now(),
+        )
+
 
 class MatterObjectionForm(Form):
     objection = text_field("为什么还是要办", 2000, "请写明为什么还是要办。", rows=2)
 
 
 def inspect_photographs() -> list[Received]:
-    """Check the photographs of this form before anything is written, since that takes long."""
+    """Validate the uploaded photographs. Call this before any write, since it is slow."""
     return inspect_chosen("photo", limit=MOST_FILES)
 
 
 def photograph_values(received: Sequence[Received], send_to: str) -> dict[str, Any]:
-    """Return the values for the photographs of a refused form.
+    """Return the template values for the photograph field.
 
-    Those that were uploaded before are kept. The others have to be chosen again, since browsers empty the field.
+    After a refused form, photographs that were uploaded in advance are kept. Photographs that came with the form must
+    be chosen again, since browsers clear file inputs.
     """
     sent_names = named_in("photo")
     sent_before = [name for name, photograph in zip(sent_names, received, strict=False) if photograph.inspected]
@@ -59,10 +76,7 @@ def photograph_values(received: Sequence[Received], send_to: str) -> dict[str, A
 
 
 def add_photographs(matter: Matter, received: Sequence[Received]) -> Matter:
-    """Add the photographs to a new report, and return it.
-
-    Raises RuleBroken for an unsuitable one, so that nothing is saved and the form stays.
-    """
+    """Attach the photographs to a new report, and return the report. Raises RuleBroken for an invalid file."""
     by = current_user if current_user.is_authenticated else None
     for photograph in received:
         if photograph.inspected is None:
@@ -74,19 +88,34 @@ def add_photographs(matter: Matter, received: Sequence[Received]) -> Matter:
 
 
 class SignedInReportForm(ReportForm):
-    """Form for reports of people who are signed in. Staff of other units also report for callers, and choose a unit."""
+    """Report form for signed-in people. Staff can also choose a unit, and report on behalf of a caller."""
 
     unit_id = ChosenField("哪个单位", coerce=int)
     is_for_caller = BooleanField("替来电来访的群众登记")
 
     def offer(self, units: Collection[Unit]) -> None:
-        """Offer these units. A person with only one needs no choice, and reports for nobody else."""
+        """Set the choices of units. A person with a single unit gets neither that field nor the box for callers."""
         self.unit_id.choices = choices((unit.id, unit.short_name) for unit in units)
         if len(units) < 2:
             del self.unit_id
             del self.is_for_caller
 
     def is_for_somebody_else(self) -> bool:
-        """Return whether a clerk reports for a caller: the box is ticked, or the name is another one."""
+        """Return whether a clerk reports for a caller, by ticking the box or by entering another person's name."""
         is_named = self.name.data not in ("", current_user.name)
         return "is_for_caller" in self and (is_named or bool(self.is_for_caller.data))
+
+    def create_report(self, unit: Unit) -> Matter:
+        is_for_caller = self.is_for_somebody_else()
+        return report_matter(
+            unit,
+            text=self.text.data,
+            place=self.place.data,
+            name=self.name.data,
+            phone=self.phone.data,
+            is_direct=self.is_direct.data,
+            origin=MatterOrigin.CALL if is_for_caller else MatterOrigin.ACCOUNT,
+            account=None if is_for_caller else current_user,
+            by=current_user,
+            at=now(),
+        )

@@ -1,27 +1,20 @@
 """Public pages: report a 微实事 at a station, and follow it by its receipt.
 
-The receipt is an address with a code. It shows the state of the report, and takes the rating. A wrong code is answered
-with 404, and so is the form until the office opens it.
+A receipt is a URL with a secret code. Its page shows the state of the report and takes the rating. A wrong code gives
+404, and so does the form until the office enables it.
 """
 
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
-from xiqiao.accounts.models import Account
 from xiqiao.core.authority import outward, outward_url
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import Edit
 from xiqiao.matters.closing import can_object, is_rateable, object_to_dropping, rate
-from xiqiao.matters.models import (
-    Matter,
-    MatterOrigin,
-    MatterState,
-    Satisfaction,
-)
+from xiqiao.matters.models import Matter, MatterState, Satisfaction
 from xiqiao.matters.queries import handled_as
 from xiqiao.matters.report_forms import (
     MatterObjectionForm,
@@ -30,7 +23,7 @@ from xiqiao.matters.report_forms import (
     inspect_photographs,
     photograph_values,
 )
-from xiqiao.matters.reports import find_by_receipt, open_reports_at, progress_of, report_matter
+from xiqiao.matters.reports import find_by_receipt, open_reports_at, progress_values, reporter_account
 from xiqiao.matters.settings import ELSEWHERE, PUBLIC_FORM
 from xiqiao.matters.stations import find_station
 from xiqiao.matters.step_forms import RatingForm
@@ -42,7 +35,7 @@ receipts = Blueprint("report_receipt", __name__, url_prefix="/m/<code>")
 
 
 def station_or_404(code: str) -> Place:
-    """Return the station of this code, if the office has opened the form to the net."""
+    """Return the station of this code, if the office has enabled the public form."""
     station = find_station(code) if in_force(PUBLIC_FORM) else None
     return station or abort(404)
 
@@ -50,28 +43,13 @@ def station_or_404(code: str) -> Place:
 @stations.route("", methods=["GET", "POST"])
 @outward
 def report(code: str) -> Response:
-    station_or_404(code)
+    station_or_404(code)  # refuse a wrong code before the slow check of the photographs
     photographs = inspect_photographs()
-    station = station_or_404(code)  # the check of photographs ended the transaction
+    station = station_or_404(code)  # that check ends the transaction, so the station is loaded again
     form = PublicReportForm()
-
-    def create_report() -> Matter:
-        matter = report_matter(
-            station.unit,
-            text=form.text.data,
-            place=form.place.data,
-            name=form.name.data,
-            phone=form.phone.data,
-            is_direct=form.is_direct.data,
-            origin=MatterOrigin.STATION,
-            origin_id=station.id,
-            by=None,
-            at=now(),
-        )
-        return add_photographs(matter, photographs)
-
-    if form.accepts(create_report):
-        say(f"已收到，谢谢您。{f'照片 {len(photographs)} 张。' if photographs else ''}")
+    if form.accepts(lambda: add_photographs(form.create_report(station), photographs)):
+        photograph_count_text = f"照片 {len(photographs)} 张。" if photographs else ""
+        say(f"已收到，谢谢您。{photograph_count_text}")
         return go("report_receipt.show", code=form.made.report.receipt)
     return page(
         "matters/station_report.html",
@@ -80,7 +58,7 @@ def report(code: str) -> Response:
         code=code,
         form=form,
         elsewhere=in_force(ELSEWHERE),
-        in_hand=open_reports_at(station),
+        open_reports=open_reports_at(station),
         may_join=False,
         **photograph_values(photographs, url_for("station_report.send_photograph", code=code)),
     )
@@ -94,8 +72,8 @@ def send_photograph(code: str) -> Response:
     return keep_chosen("photo")
 
 
-def matter_or_404(code: str) -> tuple[Matter, Matter]:
-    """Return the report of this receipt, and the matter that answers it."""
+def report_and_handled_matter(code: str) -> tuple[Matter, Matter]:
+    """Return the report of this receipt, and the matter that answers it. Abort with 404 for a wrong code."""
     own_matter = find_by_receipt(code) or abort(404)
     return own_matter, handled_as(own_matter)
 
@@ -105,24 +83,23 @@ def matter_or_404(code: str) -> tuple[Matter, Matter]:
 @outward
 def show(code: str) -> Response:
     """Show the state of a report, and take the reporter's rating, or the objection to a matter that was dropped."""
-    own_matter, matter = matter_or_404(code)
-    account_id = own_matter.report.account_id if own_matter.report else None
-    by = current_user if current_user.is_authenticated else db.session.get(Account, account_id or 0)
+    own_matter, matter = report_and_handled_matter(code)
+    by = current_user if current_user.is_authenticated else reporter_account(own_matter)
     form: Form = MatterObjectionForm() if can_object(matter) else RatingForm()
     edit = Edit(by=by, at=now(), drawn_from=matter.version)
 
-    def act() -> None:
+    def save() -> None:
         if isinstance(form, RatingForm):
             rate(matter, satisfaction=form.satisfaction.data, text=form.text.data, own_matter=own_matter, edit=edit)
         else:
             object_to_dropping(own_matter, matter, objection=form.objection.data, edit=edit)
 
-    if form.accepts(act):
-        is_over = "satisfaction" in form and form.satisfaction.data is not Satisfaction.DISSATISFIED
-        say("谢谢，已经记下。" if is_over else "已经记下，会接着办。")
+    if form.accepts(save):
+        is_satisfied = "satisfaction" in form and form.satisfaction.data is not Satisfaction.DISSATISFIED
+        say("谢谢，已经记下。" if is_satisfied else "已经记下，会接着办。")
         return go("report_receipt.show", code=code)
-    if form.is_submitted():
-        own_matter, matter = matter_or_404(code)
+    if form.is_submitted():  # the refused action was rolled back, so the matters are loaded again
+        own_matter, matter = report_and_handled_matter(code)
     return page(
         "matters/receipt.html",
         form.status,
@@ -130,5 +107,5 @@ def show(code: str) -> Response:
         form=form,
         url=outward_url("report_receipt.show", code=code),
         is_rateable=matter.state is not MatterState.DROPPED and is_rateable(own_matter, matter),
-        **progress_of(own_matter),
+        **progress_values(own_matter),
     )

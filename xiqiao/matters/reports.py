@@ -1,11 +1,11 @@
-"""Reports (微实事) of people who are signed in, of callers, and by the code at the door of a 党群服务站."""
+"""Reports (微实事), which come from signed-in people, from callers, or through the QR code of a 党群服务站."""
 
 import re
 from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, func, or_, select, true
+from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person, may
@@ -45,13 +45,13 @@ from xiqiao.organisation.models import Unit, first_level_of
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.resources.models import Place
 
-#: Most reports of one person that are looked at for news.
+#: Only this many of a person's newest reports are checked for news.
 MOST_CHECKED = 20
-#: Most open reports that are listed above the form for a new one.
+#: Maximum number of open reports listed above the form for a new report.
 MOST_LISTED = 3
-#: Longest title made of a report's first sentence.
+#: Maximum length of a title that is made from a report's first sentence.
 LONGEST_TITLE = 24
-#: Number before the first of several things: 1、 or 一.
+#: Leading number of a list item, such as “1、” or “一.”.
 NUMERAL = re.compile(r"\A\s*(?:\d{1,2}|[一二三四五六七八九十]{1,3})\s*[、.．)）]\s*(?!\d)")
 
 
@@ -63,14 +63,15 @@ def reports_with_news(person: Person) -> list[Matter]:
         matter = handled_as(own_matter)
         if matter.state is MatterState.DROPPED:
             return matter.ended_on is not None and matter.ended_on >= since
-        return own_matter.is_open or is_rateable(own_matter, matter)  # the query chose open reports that are answered
+        # `reports_to_check` selects an open report only if it is answered.
+        return own_matter.is_open or is_rateable(own_matter, matter)
 
     return [own_matter for own_matter in db.session.scalars(reports_to_check(person, since)) if has_news(own_matter)]
 
 
 @built_once
 def reports_to_check(person: Person, since: date) -> Select[Matter]:
-    """Select the reports that may have news. `since`: first day of those that were dropped."""
+    """Select the person's reports that may have news. Reports dropped before `since` are left out."""
     was_dropped = and_(Matter.state == MatterState.DROPPED, Matter.ended_on >= since)
     is_to_rate = and_(Matter.state == MatterState.OPEN, is_answered())
     may_have_news = or_(is_to_rate, Matter.state == MatterState.JOINED, was_dropped)
@@ -100,8 +101,8 @@ def report_matter(
 ) -> Matter:
     """Begin a 微实事. `text` and `place` are in the reporter's own words.
 
-    `name`, `phone`: of the reporter, if given; by default those of `account`.
-    Raises RuleBroken if this station has had too many reports today.
+    The reporter's `name` and `phone` default to those of `account`. Raises RuleBroken if the unit's stations have
+    received too many reports today.
     """
     if origin is MatterOrigin.STATION:
         refuse_flood(unit, local(at).date())
@@ -130,7 +131,7 @@ def report_matter(
 
 
 def refuse_flood(unit: Unit, today: date) -> None:
-    """Limit the reports of a day, against programs. Phones share addresses, so there is no limit by address."""
+    """Limit the anonymous reports per unit and day, against bots. Phones share IP addresses, so these are not used."""
     reports = select(func.count(Matter.id)).where(Matter.unit_id == unit.id, Matter.begun_on == today)
     if db.session.scalars(reports.where(Matter.origin == MatterOrigin.STATION)).one() >= REPORTS_A_DAY:
         raise RuleBroken("今天从这里反映的事太多，收不下了。内容还在下面，请明天再提交，急事请打上面的电话。")
@@ -144,19 +145,31 @@ def find_by_receipt(code: str) -> Matter | None:
     return matter if is_proved(code, RECEIPT, key=matter.id, nonce=matter.report.nonce) else None
 
 
+def reporter_account(matter: Matter) -> Account | None:
+    account_id = matter.report.account_id if matter.report else None
+    return db.session.get(Account, account_id) if account_id else None
+
+
 def open_reports_at(station: Place) -> Sequence[Matter]:
     """Return the newest open reports that came by the code of this station."""
     return _newest_open_reports(Matter.origin == MatterOrigin.STATION, Matter.origin_id == station.id)
 
 
-def open_reports_near(unit: Unit, only_id: int | None = None) -> Sequence[Matter]:
-    """Return the newest open reports of the unit's village, or the one of them with this id."""
-    in_village = Matter.unit_id.in_(ids_inside([first_level_of(unit.path) or unit.path]))
-    return _newest_open_reports(in_village, true() if only_id is None else Matter.id == only_id)
+def open_reports_near(unit: Unit) -> Sequence[Matter]:
+    """Return the newest open reports of the unit's village."""
+    return _newest_open_reports(_is_near(unit))
+
+
+def find_open_report_near(unit: Unit, matter_id: int) -> Matter | None:
+    return next(iter(_newest_open_reports(_is_near(unit), Matter.id == matter_id)), None)
+
+
+def _is_near(unit: Unit) -> ColumnElement[bool]:
+    return Matter.unit_id.in_(ids_inside([first_level_of(unit.path) or unit.path]))
 
 
 def _newest_open_reports(*conditions: ColumnElement[bool]) -> Sequence[Matter]:
-    """Return the newest open reports with these conditions. Everybody may read their titles."""
+    """Return the newest open reports that meet the conditions and whose titles are public."""
     is_public = and_(Matter.track == Track.SMALL, Matter.is_direct.is_(False), was_accepted())
     reports = select(Matter).where(*conditions, is_public, is_to_do())
     return db.session.scalars(reports.order_by(Matter.id.desc()).limit(MOST_LISTED)).all()
@@ -168,7 +181,7 @@ def readable_reports(matter: Matter) -> list[Report]:
     return [reported.report for reported in (matter, *joined_matters) if reported.report]
 
 
-def progress_of(own_matter: Matter) -> dict[str, Any]:
+def progress_values(own_matter: Matter) -> dict[str, Any]:
     """Return the state of a report as template values, for its receipt and for phone calls."""
     matter = handled_as(own_matter)
     project_id = linked_matter_id(matter) if matter.is_reported else None

@@ -1,6 +1,6 @@
 """Search for matters, on the search page and in the list of matters.
 
-The words of a report are searched only for its reporter, and for people who may read them.
+The original text of a report is searched only for its reporter, and for people who may read that text.
 """
 
 from collections.abc import Iterator, Sequence
@@ -16,22 +16,22 @@ from xiqiao.matters.models import PROVISIONAL_TITLE, Matter, MatterState, Track
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.search_index import with_terms
-from xiqiao.matters.wording import known_thing
+from xiqiao.matters.wording import known_object
 from xiqiao.meetings.search_index import terms_of
 from xiqiao.organisation.models import Unit
 
 
-def _has_words(count: int, person: Person) -> ColumnElement[bool]:
+def _has_words(word_count: int, person: Person) -> ColumnElement[bool]:
     """Return the condition that each word is in the title, the holder's name, or the readable text of the report.
 
-    `count`: number of the words, which are parameters of the statement.
+    The words themselves are bound later as parameters, so that the statement can be cached.
     """
     code = cast(Matter.year, String) + "-" + cast(Matter.serial, String)
-    label = case(*((Matter.track == track, track.label) for track in Track))
+    track_label = case(*((Matter.track == track, track.label) for track in Track))
     may_read = may_read_reporter_condition(person)
     conditions = []
-    for number in range(count):
-        in_title = has_word(number, Matter.title, code, label)
+    for number in range(word_count):
+        in_title = has_word(number, Matter.title, code, track_label)
         in_holder = Matter.holder_id.in_(select(Unit.id).where(is_unit(number, Unit.short_name)))
         in_report = and_(may_read, has_word(number, Matter.text, Matter.place))
         conditions.append(or_(in_title, in_holder, in_report))
@@ -45,35 +45,35 @@ def with_words(matters: Select[Matter], person: Person, search_text: str) -> Sel
     return matters.where(or_(Matter.id.in_(by_content), _has_words(len(words), person))).params(parameters(words))
 
 
-def _matters(count: int, person: Person) -> Any:
-    """Select the matters that fit: those with all words in the title first, then open ones."""
-    matters = select(Matter).join(Unit, Unit.id == Matter.holder_id).where(_has_words(count, person))
+def _matching_matters(word_count: int, person: Person) -> Any:
+    """Select the matching matters. Those with all words in the title come first, then open ones."""
+    matters = select(Matter).join(Unit, Unit.id == Matter.holder_id).where(_has_words(word_count, person))
     is_visible = visible_matters(person).whereclause
     if is_visible is not None:
-        matters = matters.where(is_visible)  # the slowest condition is the last one
+        matters = matters.where(is_visible)  # added last, because it is the slowest condition
     text = case((may_read_reporter_condition(person), Matter.text), else_="")
     matters = matters.with_only_columns(Matter.id, Matter.title, Matter.track, Matter.state, Unit.short_name, text)
-    is_elsewhere = case((has_all_words(count, Matter.title), 0), else_=1)
-    return matters.order_by(is_elsewhere, Matter.state != MatterState.OPEN, Matter.id.desc())
+    rank = case((has_all_words(word_count, Matter.title), 0), else_=1)
+    return matters.order_by(rank, Matter.state != MatterState.OPEN, Matter.id.desc())
 
 
 @finds("办事", "read_matters", "matter.index", state="all")
 def matters_called(person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for matter_id, title, track, state, holder, text in find_rows(_matters, words, person):
+    for matter_id, title, track, state, holder, text in find_rows(_matching_matters, words, person):
         name = title_of(text) if text and PROVISIONAL_TITLE.fullmatch(title) else title
         yield Hit(name, url_for("matter_step.show", matter_id=matter_id), f"{track.label}，{holder}，{state.label}")
 
 
 @finds("页面", "list_matters")
 def form_for_report(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    """Offer the form for a report if the words name a known thing, such as a lamp."""
-    thing = known_thing(" ".join(words))
-    if thing:
-        yield Hit("反映一件事", url_for("matter.new"), f"{thing}有问题，在这里说")
+    """Offer the report form if the words name an object that people often report, such as a streetlight."""
+    object_name = known_object(" ".join(words))
+    if object_name:
+        yield Hit("反映一件事", url_for("matter.new"), f"{object_name}有问题，在这里说")
 
 
-def _own_reports(count: int, person: Person) -> Any:
-    return reported_by(person).where(has_all_words(count, Matter.text, Matter.place))
+def _own_reports(word_count: int, person: Person) -> Any:
+    return reported_by(person).where(has_all_words(word_count, Matter.text, Matter.place))
 
 
 @finds("办事", "list_matters")

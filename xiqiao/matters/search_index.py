@@ -1,4 +1,4 @@
-"""Full-text index of matters. It has only the texts that all their readers may see."""
+"""Full-text index of matters. It contains only text that every reader of the matter may see."""
 
 from collections.abc import Iterator, Sequence
 
@@ -21,12 +21,12 @@ from xiqiao.meetings.search_index import (
     rows_of,
 )
 
-#: Most matters shown among the hits of a search in the records.
+#: Maximum number of matters among the results of the full-text search in meeting records.
 MOST_SHOWN = 5
 
 
 def index_matter(matter: Matter) -> None:
-    """Replace the matter's rows in the index by its present text."""
+    """Replace the matter's rows in the index with its current text."""
     if matter.passage_id is None:
         passage = SearchPassage(is_criticism=False)
         db.session.add(passage)
@@ -38,10 +38,11 @@ def index_matter(matter: Matter) -> None:
 
 
 def index_rows(matter: Matter) -> list[str]:
-    """Return the rows of the index in a fixed order, without the words of villagers."""
-    need_texts = () if matter.is_reported or matter.responsible_id is not None else (matter.place, matter.text)
+    """Return the index rows of a matter in a fixed order, without any text that reporters wrote."""
+    is_restricted = matter.is_reported or matter.responsible_id is not None  # a planned project has more readers
+    own_texts = () if is_restricted else (matter.place, matter.text)
     step_texts = sorted(step.text for step in matter.steps if not step.is_of_reporter)
-    return rows_of(without_phones("\n".join([matter.title, matter.code, *need_texts, *step_texts])))
+    return rows_of(without_phones("\n".join([matter.title, matter.code, *own_texts, *step_texts])))
 
 
 def index_all_matters() -> int:

@@ -26,17 +26,17 @@ from xiqiao.rulebook.definitions import YES_NO, Choice, Definition, First, Lines
 GROUP = "办事"
 OFFICE_HABIT = "办公惯例，由党建办定"
 HERE = Path(__file__).parent
-#: Most reports a day by the code of one station.
+#: Maximum number of reports that the stations of one unit accept in a day.
 REPORTS_A_DAY = 100
-#: Most photographs of one report.
+#: Maximum number of photographs in one report.
 MOST_FILES = 3
-#: Longest time between a vote and the day on which its matter was begun.
+#: A matter can use a recorded vote that was taken at most this long before the matter began.
 LONGEST_WAIT_AFTER_VOTE = timedelta(days=90)
-#: Usual beginning of members' meetings, in minutes. The record has the true one.
+#: Default start of a members' meeting, in minutes after midnight.
 MEETING_MINUTE = 19 * 60 + 30
-#: Time for which reporters are reminded of a dropped matter, on the desk or by phone.
+#: After a matter is dropped, desks show a reminder about it for this long.
 REMINDER_TIME = timedelta(days=7)
-#: Names of small things. A report is about the first one that it names.
+#: Objects that people often report. If a report names several, the earliest in this list is used.
 SMALL_THINGS = [
     "路灯", "井盖", "公交站", "下水道", "排水沟", "水沟", "水龙头", "水管", "自来水", "垃圾", "公厕", "厕所",
     "停车", "路面", "护栏", "电线", "健身器材", "篮球场", "桥", "树", "灯",
@@ -133,14 +133,14 @@ ENTRIES = {
     SELECTION: "列入清单或不列入", MILESTONES: "责任和里程碑", EVALUATION: "完成情况和群众评价", NOTHING: "不用填",
     LISTED: "清单规定的表决", **VOTES,
 }  # fmt: skip
-#: 会议形式 of each vote.
+#: Name of the meeting (会议形式) that takes each kind of vote.
 MEETING_FORMS = {
     "voting.village_proposal": "党组织委员会会议", "voting.village_consultation": "村“两委”会议",
     "voting.village_members": "党员大会", "voting.resolution": "党员大会", "voting.committee": "支部委员会会议",
     "voting.villagers": "村民会议", "voting.households": "村民会议（户代表）", "voting.representatives": "村民代表会议",
     "voting.collective": "集体经济组织成员（代表）大会", "voting.cooperative_households": "户代表会议",
 }  # fmt: skip
-#: Columns of the steps of a track. 工作日: time for the step; 0 if it has no limit of its own.
+#: Columns of the table in which the office edits a track. 工作日 is 0 for a step without its own deadline.
 STEP_TABLE = RuleTable(
     (
         ("步骤", Wording(12)),
@@ -169,7 +169,7 @@ DECISION_LINES = RuleTable(
     ),
     most=100, is_sorted=False,
 )  # fmt: skip
-#: List for a new installation, in the format in which the office pastes its own.
+#: Default list for a new installation. The file has the format in which the office pastes its own list.
 FIRST_DECISIONS = DECISION_LINES.parse((HERE / "decision_list.csv").read_text("utf-8"))
 
 DECISION_LIST = declare(

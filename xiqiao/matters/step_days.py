@@ -1,4 +1,4 @@
-"""Days on which steps were done. The true day of a step that is entered late lies between those of its neighbours."""
+"""Validation and defaults for the day of a step. A step that is entered late must fit between its neighbours."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -19,9 +19,9 @@ def day_error(on: date, today: date) -> str:
 
 
 def first_day(step: Step) -> date | None:
-    """Return the day by which steps are ordered: when it was done, or when a notice was posted.
+    """Return the day by which steps are ordered: the day of posting for a notice, else the day of completion.
 
-    None for steps that are open or skipped, and for those without an entry.
+    Open, skipped and automatic steps have no such day.
     """
     if step.is_skipped or step.entry == NOTHING:
         return None
@@ -29,7 +29,7 @@ def first_day(step: Step) -> date | None:
 
 
 def raised_on(matter: Matter) -> date:
-    """Return the day on which the matter was raised, which a step that was entered late may put earlier."""
+    """Return the day on which the matter began, or the day of its earliest step if that is earlier."""
     days = map(first_day, steps_of_track(matter))
     return min([matter.begun_on, *filter(None, days)])
 
@@ -45,7 +45,7 @@ def neighbours(step: Step, steps: Iterable[Step]) -> tuple[Step | None, Step | N
 
 
 def refuse_turn(matter: Matter, step: Step) -> None:
-    """Raise RuleBroken for a step whose turn it is not, or whose vote failed."""
+    """Raise RuleBroken if the step is out of order, or follows a vote that no longer counts."""
     if step not in steps_to_do(matter.steps):
         current = steps_now(matter.steps)[-1]
         raise RuleBroken(f"现在要办的是“{current.name}”，“{step.name}”不能在这时候办。")
@@ -53,7 +53,7 @@ def refuse_turn(matter: Matter, step: Step) -> None:
 
 
 def refuse_day(matter: Matter, step: Step, on: date, today: date) -> None:
-    """Raise RuleBroken for a day that does not lie between the neighbours, or a step whose turn it is not.
+    """Raise RuleBroken if the step is out of order, or its day does not fit between its neighbours.
 
     Milestones may be done in any order.
     """
@@ -66,13 +66,14 @@ def refuse_day(matter: Matter, step: Step, on: date, today: date) -> None:
 def order_error(matter: Matter, step: Step, on: date) -> str:
     """Return the reason why the day is before the previous step or after the following one, or ""."""
     previous, following = neighbours(step, _steps_in_order(matter))
-    if previous is None and on < matter.begun_on < matter.since:  # the day of the proposal was entered by a person
+    is_backdated = matter.begun_on < matter.since  # somebody entered a proposal date in the past
+    if previous is None and is_backdated and on < matter.begun_on:
         return f"日期早于提出日期{day(matter.begun_on)}。提出日期写错的，登记“不再办理”，重新登记。"
     if previous and previous.done_on and on < previous.done_on:
         return f"日期早于上一步“{previous.name}”的{day(previous.done_on)}。"
-    until = first_day(following) if following else None
-    if following and until and on > until:
-        return f"日期晚于下一步“{following.name}”的{day(until)}。"
+    following_day = first_day(following) if following else None
+    if following and following_day and on > following_day:
+        return f"日期晚于下一步“{following.name}”的{day(following_day)}。"
     return ""
 
 
@@ -85,7 +86,10 @@ def taken_back_copy(matter: Matter, step: Step) -> Step | None:
 
 
 def proposed_day(matter: Matter, step: Step, today: date) -> date:
-    """Propose the former day of a step that was taken back, else today, or the nearest day between its neighbours."""
+    """Return the default day of a step: its old day if it was taken back, else today.
+
+    The day is moved if it does not fit between the neighbouring steps.
+    """
     old_step = taken_back_copy(matter, step)
     on = (old_step.done_on if old_step else None) or today
     previous, following = neighbours(step, _steps_in_order(matter))

@@ -1,4 +1,4 @@
-"""Forms of steps, filled with known values."""
+"""Choose the form of a step, and fill it with defaults."""
 
 from typing import Any
 
@@ -54,12 +54,12 @@ def form_class(matter: Matter, step: Step) -> type[StepForm]:
 
 
 def form_for(matter: Matter, step: Step) -> StepForm:
-    """Return the form of this step: the posted one, or one with known values."""
+    """Return the form of a step, with the posted data or else with defaults."""
     form = form_class(matter, step).for_step(matter, step)
     if step.entry == RATING:
-        calls = sum(bool(report.phone) and report.account_id is None for report in readable_reports(matter))
-        if calls > 1:
-            form.satisfaction.description = f"有{calls}位反映人要打电话，都打过再登记；有一位不满意就选“不满意”"
+        call_count = sum(bool(report.phone) and report.account_id is None for report in readable_reports(matter))
+        if call_count > 1:
+            form.satisfaction.description = f"有{call_count}位反映人要打电话，都打过再登记；有一位不满意就选“不满意”"
     if not form.is_submitted():
         fill_defaults(form, matter, step)
     return form
@@ -70,7 +70,8 @@ def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
     if "on" in form:
         form.on.data = proposed_day(matter, step, today())
     old_step = taken_back_copy(matter, step)
-    if old_step and step.entry != RATING:  # votes are counted anew
+    # A step that was taken back supplies its old texts and attendance. Ratings and vote counts must be entered again.
+    if old_step and step.entry != RATING:
         fill_empty_fields(
             form, text=old_step.text, remark=old_step.remark, entitled=old_step.expected, present=old_step.present
         )
@@ -79,7 +80,7 @@ def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
         fill_empty_fields(form, entitled=similar_step.expected, where=similar_step.notice_place)
     if is_vote(step) and "text" in form and not form.text.data:
         texts = [vote.text for vote in last_round(matter.steps) if is_vote(vote) and vote.done_on and vote.text]
-        if texts:  # usually the next body decides the same
+        if texts:  # each meeting usually decides on the same text as the one before
             form.text.data = texts[-1]
             form.text.description = "照上一次表决写好的，有变的请改"
 
@@ -92,7 +93,7 @@ def fill_empty_fields(form: StepForm, **defaults: Any) -> None:
 
 
 def last_similar_step(matter: Matter, step: Step) -> Step | None:
-    """Return this unit's last finished step of the same kind; its figures are proposed again."""
+    """Return the last finished step of the same kind in any matter of the same unit."""
     query = select(Step).join(Matter, Step.matter_id == Matter.id).where(Matter.unit_id == matter.unit_id)
     query = query.where(Step.entry == step.entry, Step.done_on.is_not(None))
     return db.session.scalars(query.order_by(Step.id.desc()).limit(1)).first()

@@ -1,4 +1,4 @@
-"""Forms of the steps of a matter. `vote_forms` and `project_forms` have those of votes and projects."""
+"""Forms for the steps of a matter. Forms for votes and projects are in `vote_forms` and `project_forms`."""
 
 from dataclasses import replace
 from types import SimpleNamespace
@@ -28,20 +28,22 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import children, town
 from xiqiao.rulebook.queries import in_force
 
-#: Hint at the choice of a holder, who can then read the reporter's words.
+#: Hint for the field that chooses a holder.
 HANDED_TO = ReadByFew("谁办，谁就看得到反映人的原话和电话")
-#: Readers of notes and reasons.
+#: Hint for notes and reasons, which says who can read them.
 READ_BY = ReadBy("能看这件事的人都看得到，不写群众的姓名和家事")
+#: Value of the choice that the holder does the work itself.
+OWN_UNIT = 0
 
 
 def themes_for(matter: Matter) -> list[Any]:
-    """Return the choices of 类别: none, that of the matter, and those of the office."""
+    """Return the choices of 类别: an empty one, the matter's current theme, and the office's themes."""
     themes = dict.fromkeys([matter.theme, *in_force(THEMES)])
     return choices([("", "不选"), *((theme, theme) for theme in themes if theme)])
 
 
 def _last_step_text(matter: Matter) -> str:
-    """Return the last finished step in words, without phones or the words of a reporter, which few may read."""
+    """Describe the last finished step, without phone numbers or a reporter's words."""
     done_steps = [step for step in matter.steps if step.entered_at]
     last = max(done_steps, key=lambda step: (step.entered_at, step.id), default=None)
     if last is None:
@@ -55,32 +57,29 @@ class StepForm(EditForm):
 
     @property
     def edit(self) -> Edit:
-        """Return the person, the time and the version of this form."""
         return Edit(by=current_user, at=now(), drawn_from=self.version.data)
 
     @classmethod
     def stored_values(cls, matter: Matter) -> dict[str, Any]:
-        """Return the stored values that the form edits, by field. They fill it, and are shown after a stale save."""
+        """Return the stored values by field name. They fill the form, and are shown after an edit conflict."""
         return {}
 
     @classmethod
     def stored_record(cls, matter: Matter) -> SimpleNamespace:
-        """Return the record that a stale form shows beside its own values. Its `text` is by default the last step."""
+        """Return the stored side of an edit conflict. Unless the form edits `text`, it shows the last step there."""
         values = {"text": _last_step_text(matter), **cls.stored_values(matter)}
         return SimpleNamespace(version=matter.version, **values)
 
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
-        """Return the form for this matter."""
         return cls(version=matter.version, **cls.stored_values(matter))
 
     @classmethod
     def for_step(cls, matter: Matter, step: Step) -> Self:
-        """Return the form for this step."""
         return cls.for_matter(matter)
 
     def enter(self, matter: Matter, step: Step) -> str | None:
-        """Do the step with the values of the form. Return a message if it needs more than the usual one."""
+        """Do the step with the form's values. Return a message for the user, or None for the default message."""
         finish_step(matter, step, text=self.data.get("text", ""), on=self.data.get("on"), edit=self.edit)
         return None
 
@@ -91,7 +90,7 @@ class HandForm(StepForm):
 
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
-        """Offer the units directly below its holder, every village, and the town."""
+        """Offer the holder's direct subunits and all villages, if they have staff, and the town."""
         form = super().for_matter(matter)
         town_unit = town()
         units = dict.fromkeys([*(unit for unit, _ in children(matter.holder)), *db.session.scalars(villages())])
@@ -154,7 +153,7 @@ class NoticeForm(StepForm):
 
     @classmethod
     def for_step(cls, matter: Matter, step: Step) -> Self:
-        """Fill the first notice with the plan and its last vote. The notice of the result has to be written."""
+        """Prefill the first notice with the plan and its last vote. The second, about the result, starts empty."""
         if any(notice.entry == NOTICE and notice.done_on for notice in last_round(matter.steps)):
             form = cls(version=matter.version)
             form.text.description = ReadBy("贴出来谁都看得到；写办成了什么、花了多少钱")
@@ -170,7 +169,7 @@ class NoticeForm(StepForm):
             on=self.on.data,
             edit=self.edit,
         )
-        if step.until is not None and step.until <= today():  # entered afterwards
+        if step.until is not None and step.until <= today():  # the notice is entered after it has ended
             remark = self.remark.data or "无"
             end_notice(matter, step, remark, edit=replace(self.edit, drawn_from=matter.version))
             return None
@@ -219,15 +218,17 @@ class ReportTitleForm(StepForm):
 
 
 class AcceptForm(HandForm, ReportTitleForm):
+    """Form for 受理, which sets the public title and may hand the report over in the same request."""
+
     asks_first = "title"
-    to = SelectField("谁来办", coerce=int, default=0, description=HANDED_TO)
+    to = SelectField("谁来办", coerce=int, default=OWN_UNIT, description=HANDED_TO)
     theme = SelectField("类别")
-    text = None
+    text = None  # removes the field that `HandForm` has
 
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
         form = super().for_matter(matter)
-        form.to.choices = [*choices([(0, f"{matter.holder.short_name}自己办")]), *form.to.choices]
+        form.to.choices = [*choices([(OWN_UNIT, f"{matter.holder.short_name}自己办")]), *form.to.choices]
         form.theme.choices = themes_for(matter)
         return form
 
@@ -235,7 +236,7 @@ class AcceptForm(HandForm, ReportTitleForm):
         accept(
             matter,
             step,
-            to=db.session.get(Unit, self.to.data),
+            to=None if self.to.data == OWN_UNIT else db.session.get_one(Unit, self.to.data),
             theme=self.theme.data,
             title=self.title.data,
             shows_files=self.data.get("shows_files", False),

@@ -18,16 +18,18 @@ from xiqiao.matters.project_changes import linked_matter
 from xiqiao.matters.project_papers import sheet_facts
 from xiqiao.matters.projects import project_snapshot
 from xiqiao.matters.queries import acting_unit, clock, joined_into, visible_matter
-from xiqiao.matters.reports import progress_of, readable_reports
+from xiqiao.matters.reports import progress_values, readable_reports
 from xiqiao.matters.step_days import proposed_day, raised_on
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.step_forms import StepForm
-from xiqiao.matters.steps import MatterEvent, next_step, omissions, open_steps, steps_to_do
+from xiqiao.matters.steps import MatterEvent, history, next_step, omissions, open_steps, steps_to_do
 from xiqiao.matters.vote_forms import StartRecordForm
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.matters.votes import begin_record, is_members_vote
 from xiqiao.matters.wording import text_for_others
 from xiqiao.meetings.queries import usual_place
+
+MOST_ATTACHMENTS = 20
 
 bp = Blueprint("matter_step", __name__, url_prefix="/matters/<int:matter_id>")
 
@@ -55,7 +57,7 @@ def go_after_change(matter: Matter) -> Response:
 @bp.route("/<act>", methods=["GET", "POST"])
 def do_act(matter_id: int, act: str) -> Response:
     """Show the form of an act, and do it."""
-    matter_act = ACTS.get("taking-back" if act == "record" else act) or abort(404)  # `record` is an old address
+    matter_act = ACTS.get("taking-back" if act == "record" else act) or abort(404)  # old links use `record`
     matter = visible_matter(matter_id) if matter_act.is_for_authors else handled_matter(matter_id)
     if matter_act.rule:
         require(matter_act.rule)
@@ -70,7 +72,7 @@ def do_act(matter_id: int, act: str) -> Response:
 
 @bp.get("")
 def show(matter_id: int) -> Response:
-    return matter_page(visible_matter(matter_id), request.args.get("step", type=int))
+    return matter_page(visible_matter(matter_id), step_id=request.args.get("step", type=int))
 
 
 def matter_page(
@@ -79,10 +81,7 @@ def matter_page(
     refused_form: StepForm | None = None,
     start_form: StartRecordForm | None = None,
 ) -> Response:
-    """Show the matter with the form of this step, or else of the next one.
-
-    `refused_form`: form of the step that was refused. `start_form`: refused form of a meeting record.
-    """
+    """Show the matter with the form of this step, or else of the next one. A form that is passed shows its errors."""
     possible_steps = steps_to_do(matter.steps) if matter.is_open else []
     proposed_step = next_step(matter.steps) if matter.is_open else None
     step = next((step for step in possible_steps if step.id == step_id), proposed_step)
@@ -91,24 +90,23 @@ def matter_page(
     # A refused form stays, unless somebody else has done its step meanwhile.
     if step is not None and may_handle and (refused_form is None or step.id != step_id):
         form = _new_form(matter, step, refused_form)
-    time = clock()
-    is_project = matter.track is Track.PROJECT
-    snapshot = project_snapshot(matter, on=time.today, today=time.today) if is_project else None
-    done_steps = [done_step for done_step in matter.steps if done_step.done_on and not done_step.is_passed_over]
+    deadline_clock = clock()
+    snapshot = project_snapshot(matter, on=today(), today=today()) if matter.track is Track.PROJECT else None
+    has_joins = any(event.entry == MatterEvent.JOINED.value for event in matter.steps)
     return page(
         "matters/show.html",
-        max([200, *(sent_form.status for sent_form in (form, start_form) if sent_form)]),
+        max((sent_form.status for sent_form in (form, start_form) if sent_form), default=200),
         matter=matter,
         raised_on=raised_on(matter),
         acting_unit=acting_unit(matter.holder),
-        clock=time,
+        clock=deadline_clock,
         possible_steps=possible_steps,
         open_steps=open_steps(matter.steps),
-        done_steps=sorted(done_steps, key=lambda done_step: (done_step.entered_at, done_step.position, done_step.id)),
+        done_steps=history(matter.steps),
         step=step if may_handle else None,
-        message=text_for_others(matter) if may_handle and may("read_reporter", matter) else "",
+        forwarding_text=text_for_others(matter) if may_handle and may("read_reporter", matter) else "",
         form=form,
-        deadline=deadline_of(matter.steps, matter.since, time.days),
+        deadline=deadline_of(matter.steps, matter.since, deadline_clock.days),
         acts=acts_for(matter),
         similar_reports=similar_reports(matter, current_user) if may_handle else [],
         start_form=start_form or _start_form(matter, step),
@@ -117,17 +115,14 @@ def matter_page(
         snapshot=snapshot,
         sheet=sheet_facts(snapshot) if snapshot else [],
         linked_matter=linked_matter(matter, current_user),
-        joined_matters=joined_into(matter) if MatterEvent.JOINED.value in {step.entry for step in matter.steps} else [],
+        joined_matters=joined_into(matter) if has_joins else [],
     )
 
 
 def _new_form(matter: Matter, step: Step, refused_form: StepForm | None) -> StepForm:
-    """Return a form that was not sent yet.
-
-    It shows the errors of a refused form whose step somebody else did meanwhile.
-    """
+    """Return a fresh form for the step. If somebody else has done the step of `refused_form`, show its errors here."""
     form = form_for(matter, step)
-    form.version.data = matter.version  # not that of the posted form
+    form.version.data = matter.version  # replaces the stale version in the request
     form.version.raw_data = None
     if refused_form is not None:
         form.form_errors = refused_form.form_errors or [Outdated().sentence]
@@ -163,7 +158,7 @@ def start_record(matter_id: int, step_id: int) -> Response:
     if form.accepts(
         lambda: begin_record(matter, step, on=form.on.data, place=usual_place(matter.unit), by=current_user, at=now())
     ):
-        if form.made.is_settled:  # the page says what it lacks
+        if form.made.is_settled:  # a final record cannot be edited, so there is nothing to do on its page
             return go("matter_step.show", matter_id=matter_id)
         say(f"在这份记录里登记到会和表决“{step.name}”，定稿后从那里回来。")
         return go("meeting.show", meeting_id=form.made.id)
@@ -172,11 +167,13 @@ def start_record(matter_id: int, step_id: int) -> Response:
 
 @bp.post("/reporter")
 def read_reporter(matter_id: int) -> Response:
-    """Show names and phones of the reporters, which is logged, and what to tell them."""
+    """Show the reporters' names and phones, with the state of the report. The access is logged."""
     matter = visible_matter(matter_id)
     require("read_reporter", matter)
     record("matter.reporter_read", by=current_user, about=matter)
-    return page("matters/reporter.html", reports=readable_reports(matter), opened_matter=matter, **progress_of(matter))
+    return page(
+        "matters/reporter.html", reports=readable_reports(matter), opened_matter=matter, **progress_values(matter)
+    )
 
 
 def matter_with_files(matter_id: int) -> Matter:
@@ -193,7 +190,7 @@ serve_files(
         page="matter_step.show",
         find_editable=handled_matter,
         find_readable=matter_with_files,
-        most_files=20,
-        refusal_if_full="一件事最多 20 个附件。",
+        most_files=MOST_ATTACHMENTS,
+        refusal_if_full=f"一件事最多 {MOST_ATTACHMENTS} 个附件。",
     ),
 )

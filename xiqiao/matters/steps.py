@@ -1,6 +1,6 @@
-"""Steps of a matter: the next ones, and those that a decision left out.
+"""Order of the steps of a matter: which come next, and which a decision has omitted.
 
-The office sets the steps of each track, and 重要事项清单 (`settings`). A matter keeps the rules of its first day.
+The office sets the steps of each track in `settings`. A matter keeps the steps that applied on its first day.
 """
 
 from collections.abc import Iterable, Sequence
@@ -9,22 +9,16 @@ from typing import NamedTuple
 
 from xiqiao.core.db import LARGEST_ID, Labelled
 from xiqiao.core.text import shortened
-from xiqiao.matters.models import (
-    LISTED,
-    NOTICE,
-    RATING,
-    TEXT,
-    Level,
-    Skipping,
-    Step,
-    Track,
-)
+from xiqiao.matters.models import LISTED, NOTICE, RATING, TEXT, Level, Skipping, Step, Track
 from xiqiao.matters.settings import DECISION_LIST, TRACK_STEPS, VOTES
 from xiqiao.rulebook.queries import in_force
 
-#: A reopened matter repeats its steps in a new round. A position is the round times this, plus the place in the track.
+#: A reopened matter repeats its steps in a new round: position = round number * ROUND + place in the track.
 ROUND = 1000
-#: Meetings that a decision needs, whatever steps the office has set, and the votes that count as each.
+#: Position of all events, which have no place in the track.
+EVENT_POSITION = 0
+#: Meetings that every decision needs, however the office has set up the track, with the voting rules that count
+#: as each meeting.
 MEETINGS = {
     Track.VILLAGE: {
         "党组织提议": ("village_proposal", "committee"),
@@ -60,13 +54,15 @@ EVENTS = {event.value for event in MatterEvent}
 
 
 class ListedDecision(NamedTuple):
-    """Line of 重要事项清单. `decided_by`: value of its track; `rule`: key of the voting rule for the assembly."""
+    """Row of the list of important decisions (重要事项清单)."""
 
     code: str
     theme: str
     title: str
+    #: Value of the decision's `Track`.
     decided_by: str
     prior_procedure: str
+    #: Key of the voting rule for the final assembly.
     rule: str
     notice_days: int
     is_asset: bool
@@ -80,7 +76,7 @@ def decision_list(on: date) -> list[ListedDecision]:
 def steps_of(track: Track, decision: ListedDecision | None, on: date) -> list[Step]:
     """Return the steps of a matter that begins that day. A listed decision has the vote that the list asks for."""
     vote = decision.rule if decision else "voting.representatives"
-    lines = in_force(TRACK_STEPS[track], on)
+    rows = in_force(TRACK_STEPS[track], on)
     return [
         Step(
             position=number,
@@ -90,12 +86,12 @@ def steps_of(track: Track, decision: ListedDecision | None, on: date) -> list[St
             entry=vote if entry == LISTED else entry,
             skipping=Skipping(skipping),
         )
-        for number, (name, level, days, entry, skipping) in enumerate(lines, 1)
+        for number, (name, level, days, entry, skipping) in enumerate(rows, 1)
     ]
 
 
 def open_steps(steps: Iterable[Step]) -> list[Step]:
-    """Return the open steps in their order. Milestones share a position, and are in the order of their days."""
+    """Return the open steps in their order. Milestones share a position, and are sorted by deadline."""
     return sorted(
         (step for step in steps if step.done_on is None),
         key=lambda step: (step.position, step.until or date.min, step.id or LARGEST_ID),
@@ -112,7 +108,7 @@ def is_vote(step: Step) -> bool:
 
 
 def steps_now(steps: Iterable[Step]) -> list[Step]:
-    """Return the steps that can be done now: the next necessary one, after the optional ones before it."""
+    """Return the steps that can be done now: the next mandatory step, preceded by any open optional steps."""
     current = []
     for step in open_steps(steps):
         current.append(step)
@@ -130,7 +126,7 @@ def steps_to_do(steps: Iterable[Step]) -> list[Step]:
 
 
 def taken_back_name(name: str) -> str:
-    """Return the name of a step that was taken back. It is stored and searched for, and must not be reworded."""
+    """Return the name of a step that was taken back. Stored steps are matched by it, so the wording must not change."""
     return f"{shortened(name, 15)}（已撤回）"
 
 
@@ -150,18 +146,24 @@ def rating_step(steps: Sequence[Step]) -> Step | None:
 
 
 def last_round(steps: Iterable[Step]) -> list[Step]:
-    """Return the steps of the track, without other events. Of a reopened matter, return only the latest round."""
+    """Return the steps of the latest round, without events."""
     track_steps = [step for step in steps if step.entry not in EVENTS]
     latest = max((step.position for step in track_steps), default=0) // ROUND
     return [step for step in track_steps if step.position // ROUND == latest]
 
 
+def history(steps: Iterable[Step]) -> list[Step]:
+    """Return the done steps and events in the order of their entry, without optional steps that were passed over."""
+    done_steps = (step for step in steps if step.done_on and not step.is_passed_over)
+    return sorted(done_steps, key=lambda step: (step.entered_at, step.position, step.id))
+
+
 def omissions(track: Track, steps: Iterable[Step]) -> list[str]:
     """Return the names of the steps that a decision left out. Only its last round counts."""
     round_steps = last_round(steps)
-    done = [step for step in round_steps if step.done_on and not step.is_skipped]
-    votes = {step.entry.removeprefix("voting.") for step in done}
-    notices = [step for step in done if step.entry == NOTICE]
+    done_steps = [step for step in round_steps if step.done_on and not step.is_skipped]
+    votes = {step.entry.removeprefix("voting.") for step in done_steps}
+    notices = [step for step in done_steps if step.entry == NOTICE]
     names = [name for name, kinds in MEETINGS[track].items() if votes.isdisjoint(kinds)]
     names += NOTICES[len(notices) :]
     names += [step.name for step in round_steps if step.is_skipped and step.skipping is not Skipping.FREELY]

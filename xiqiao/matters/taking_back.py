@@ -1,9 +1,9 @@
-"""撤回: take back a step that was entered wrongly, and correct the text of a step.
+"""撤回: take back a step that was entered wrongly, or correct the text of a step.
 
 The step stays on the page, crossed out, with the reason. In a decision any step can be taken back; in reports and
 projects only the last one.
 
-`core/taking_back.py` is not used here: it forgets an act after 30 days, and a decision takes months.
+`core/taking_back.py` is not used here, because it keeps an act for only 30 days and a decision takes months.
 """
 
 from collections.abc import Iterable
@@ -39,13 +39,12 @@ from xiqiao.matters.step_days import first_day
 from xiqiao.matters.steps import EVENTS, ROUND, MatterEvent, is_milestone, last_round, open_steps
 from xiqiao.organisation.models import Unit
 
-#: Tracks of which only the last step can be taken back.
 LAST_STEP_ONLY = (Track.SMALL, Track.PROJECT)
-#: Events before which no step can be taken back.
+#: Events that change the course of a matter. In `LAST_STEP_ONLY` tracks they block taking back earlier steps.
 TURNING_EVENTS = {
     event.value for event in (MatterEvent.RETURN, MatterEvent.REOPENED, MatterEvent.PARTED, MatterEvent.PLANNED)
 }
-#: Events that cannot be taken back themselves. A note with a satisfaction is the rating of a joined reporter.
+#: Events that cannot be taken back. Notes are listed because the rating of a joined report is stored as a note.
 FIXED_EVENTS = {*TURNING_EVENTS, MatterEvent.NOTE.value}
 
 
@@ -59,9 +58,8 @@ def steps_to_take_back(matter: Matter, person: Person | None) -> list[Step]:
     else:
         present_round = last_round(matter.steps)
         candidates = [step for step in entered_steps if step in present_round or step.entry == MatterEvent.FAILED.value]
-    return _steps_owned_by(
-        [step for step in candidates if step.entry not in FIXED_EVENTS or is_reopening(step)], person
-    )
+    reversible_steps = [step for step in candidates if step.entry not in FIXED_EVENTS or is_reopening(step)]
+    return _steps_owned_by(matter, reversible_steps, person)
 
 
 def is_reopening(step: Step) -> bool:
@@ -70,7 +68,7 @@ def is_reopening(step: Step) -> bool:
 
 
 def _is_entered(step: Step) -> bool:
-    """Return whether a person did or skipped the step, or posted its notice; not if the program closed it."""
+    """Return whether a person, rather than the program, did or skipped the step or posted its notice."""
     if step.entry in EVENTS:
         return step.entry in (*TURNING_EVENTS, MatterEvent.FAILED.value) or step.satisfaction is not None
     return step.entry != NOTHING and not step.is_passed_over and (step.done_on or first_day(step)) is not None
@@ -81,8 +79,11 @@ def _entry_order(step: Step) -> tuple[bool, datetime | None, int]:
     return step.entered_at is None, step.entered_at, step.id
 
 
-def _steps_owned_by(steps: Iterable[Step], person: Person | None) -> list[Step]:
-    """Return the steps of the person and their units; for the office all. Ratings belong to the person alone."""
+def _steps_owned_by(matter: Matter, steps: Iterable[Step], person: Person | None) -> list[Step]:
+    """Return the steps entered by the person or their units, or all steps for the office.
+
+    A rating belongs only to the person who entered it.
+    """
     if person is None:
         return []
     own_units = set(db.session.scalars(select(Unit.id).where(Unit.path.in_(person.reach(*LOCAL)))))
@@ -104,7 +105,7 @@ def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
     staff_notes = (
         step for step in steps_with_text if not step.is_of_reporter and step.entry != MatterEvent.FAILED.value
     )
-    return _steps_owned_by(sorted(staff_notes, key=_entry_order, reverse=True), person)
+    return _steps_owned_by(matter, sorted(staff_notes, key=_entry_order, reverse=True), person)
 
 
 def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
@@ -119,9 +120,9 @@ def rewrite(matter: Matter, step_id: int, text: str, edit: Edit) -> None:
 
 
 def take_back(matter: Matter, text: str, step_id: int | None = None, *, edit: Edit) -> None:
-    """Take back the last step, or the one with this id: it is open again, at the same unit, with the same deadline.
+    """Reopen the last step, or the step with this id, at the same unit and with the same deadline.
 
-    `text` is the reason. Raises Outdated, and RuleBroken if other people did the step or have continued after it.
+    `text` is the reason. Raises Outdated, and RuleBroken if the step is somebody else's or later steps depend on it.
     """
     matter.check_version(edit.drawn_from)
     step = next((step for step in steps_to_take_back(matter, edit.by) if step_id in (None, step.id)), None)
@@ -179,7 +180,7 @@ def _reopen_step(matter: Matter, step: Step, at: datetime) -> None:
 
 
 def _deadline_start_of(matter: Matter, step: Step) -> date:
-    """Return the start of the deadline that the step had, counted back from its last day."""
+    """Return the day from which the step's deadline was counted, by counting back from that deadline."""
     if step.due_on is None or not step.days or step.skipping is Skipping.FREELY:
         return matter.since
     return max(working_days_before(step.due_on, step.days + step.more_days), matter.begun_on)
@@ -191,9 +192,9 @@ def _remove_steps(matter: Matter, steps: Iterable[Step]) -> None:
 
 
 def _remove_round(matter: Matter, rating: Step) -> None:
-    """Undo 不满意: remove the round of steps that it added, except for those after the rating."""
-    number, place = divmod(rating.position, ROUND)
-    open_steps_after = [step for step in matter.steps if step.position // ROUND > number and step.done_on is None]
+    """Undo a rating of 不满意, which added a round: remove the repeated steps, and move the later ones back."""
+    round_number, place = divmod(rating.position, ROUND)
+    open_steps_after = [step for step in matter.steps if step.position // ROUND > round_number and step.done_on is None]
     _remove_steps(matter, [step for step in open_steps_after if step.position % ROUND <= place])
     for step in open_steps_after:
-        step.position = number * ROUND + step.position % ROUND
+        step.position = round_number * ROUND + step.position % ROUND

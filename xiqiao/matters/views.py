@@ -17,8 +17,7 @@ from xiqiao.matters.projects import public_projects
 from xiqiao.matters.reports import reports_with_news, title_of
 from xiqiao.meetings.policy import recorded_units
 
-#: Most of the person's own reports that the page lists.
-MOST_OWN = 20
+MOST_OWN_REPORTS = 20
 
 bp = Blueprint("matter", __name__, url_prefix="/matters")
 
@@ -39,7 +38,7 @@ def index() -> Response:
         except RuleBroken as error:
             form.words.errors = [error.sentence]
             status = 422
-    own_reports = db.session.scalars(queries.reported_by(current_user).limit(MOST_OWN)).all()
+    own_reports = db.session.scalars(queries.reported_by(current_user).limit(MOST_OWN_REPORTS)).all()
     branch = find_branch()
     tracks = tracks_to_begin() if form.track.data else []
     return page(
@@ -47,9 +46,9 @@ def index() -> Response:
         status,
         form=form,
         matters=matters,
-        complained_of=queries.ids_with_complaint(matters.rows) if matters else (),
+        ids_with_complaint=queries.ids_with_complaint(matters.rows) if matters else (),
         own_reports=own_reports,
-        news=reports_with_news(current_user) if own_reports else [],
+        reports_with_news=reports_with_news(current_user) if own_reports else [],
         decisions=first_rows(queries.public_decisions(branch)).rows,
         projects=[] if may_read else public_projects(branch),
         staff_unit=staff_units[0] if staff_units else None,

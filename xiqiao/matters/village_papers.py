@@ -1,4 +1,4 @@
-"""Papers of a village or 经济社: notices, 四议两公开登记表, and the poster of the matters done in a month."""
+"""Papers of a village or 经济社: notices, 四议两公开登记表, the monthly poster, and 重要事项清单."""
 
 import re
 from collections.abc import Iterator
@@ -12,12 +12,13 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signed, Table, paragraph
 from xiqiao.core.text import day, numeral
+from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.matters.models import MOTIVES, NOTICE, Matter, MatterState, Step, Track
 from xiqiao.matters.notices import plan_text, without_spaces
 from xiqiao.matters.queries import ROW, public_phone
-from xiqiao.matters.settings import MEETING_FORMS, PUBLIC_FORM, VOTES
+from xiqiao.matters.settings import DECISION_LINES, MEETING_FORMS, PUBLIC_FORM, VOTES
 from xiqiao.matters.step_days import raised_on
-from xiqiao.matters.steps import ROUND, last_round
+from xiqiao.matters.steps import ROUND, decision_list, last_round
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.meetings.duties import Period
 from xiqiao.organisation.models import Unit, UnitKind
@@ -29,14 +30,19 @@ WRITING_SPACE = "\n" * 4
 SIGNATURES_IN_A_ROW = 6
 #: More rows would not fit on the sheet.
 MOST_SIGNATURE_ROWS = 4
-#: Body that signs the notices of a unit of this kind: by law the villagers' own, not the Party.
+FEWEST_SIGNATURE_ROWS = 2
+#: Officials of the town attend the meetings from this step of the track on.
+FIRST_STEP_WITH_TOWN = 3
+#: Width of the column of labels, in millimetres.
+LABEL_WIDTH = 36
+#: By law, notices are signed by the self-governing body and not by the Party organisation.
 PUBLISHERS = {
     UnitKind.VILLAGE: "村民委员会",
     UnitKind.COMMUNITY: "居民委员会",
     UnitKind.COOPERATIVE_BRANCH: "经济社",
 }
-#: Label at the beginning of a paragraph: 表决结果：.
-LABELLED_LINE = re.compile(r"(\w{4,6}：)?(.*)")
+#: Line of a notice, which may begin with a label such as “表决结果：”.
+LABELLED_LINE = re.compile(r"(?P<label>\w{4,6}：)?(?P<text>.*)")
 
 
 def form_papers(matter: Matter) -> list[Paper]:
@@ -48,7 +54,7 @@ def form_papers(matter: Matter) -> list[Paper]:
     steps = [_blank_step(step) if step in invalid else step for step in last_round(matter.steps)]
     title = f"{'村级' if matter.track is Track.VILLAGE else '经济社'}重大事务“{matter.track.label}”决策实施登记表"
     return [
-        Paper(title, [Note(f"（{numeral(number)}）{step.name}"), Facts(list(_facts(matter, step)), 36)])
+        Paper(title, [Note(f"（{numeral(number)}）{step.name}"), Facts(list(_facts(matter, step)), LABEL_WIDTH)])
         for number, step in enumerate(steps, 1)
     ]
 
@@ -60,11 +66,11 @@ def _blank_step(step: Step) -> Step:
 def notice_paper(matter: Matter, step: Step) -> Paper:
     """Return the notice, with its days and the phone for opinions."""
     matches = (LABELLED_LINE.fullmatch(line) for line in step.text.split("\n"))
-    paragraphs = [paragraph(match[2], match[1] or "") for match in matches if match]
+    paragraphs = [paragraph(match["text"], match["label"] or "") for match in matches if match]
     period = paragraph(f"{_period_text(step.since, step.until)}。", "公开时间：")
     phone = public_phone(matter.unit)
-    address = f"打{matter.unit.short_name}{phone}，" if phone else f"向{matter.unit.short_name}"
-    contact = paragraph(f"请在公开期内{address}或者向镇党建办反映。", "有意见的：")
+    addressee = f"打{matter.unit.short_name}{phone}，" if phone else f"向{matter.unit.short_name}"
+    contact = paragraph(f"请在公开期内{addressee}或者向镇党建办反映。", "有意见的：")
     signed = Signed(publisher(matter.unit), day(step.since) if step.since else "")
     return Paper(f"{matter.title}\n{step.name}", [*paragraphs, period, contact, Gap(), signed], is_letter=True)
 
@@ -95,8 +101,8 @@ def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
     if step.remark:
         yield "不同意见", step.remark
     signature_rows = ceil(step.present / SIGNATURES_IN_A_ROW) if step.present else MOST_SIGNATURE_ROWS
-    yield "参会人员签字", "\n\n" * min(max(signature_rows, 2), MOST_SIGNATURE_ROWS)
-    if step.entry in VOTES and step.position % ROUND > 2:  # the town attends from the third step on
+    yield "参会人员签字", "\n\n" * min(max(signature_rows, FEWEST_SIGNATURE_ROWS), MOST_SIGNATURE_ROWS)
+    if step.entry in VOTES and step.position % ROUND >= FIRST_STEP_WITH_TOWN:
         yield "乡镇参会人员签字（含职务）", "\n" * 2
 
 
@@ -129,18 +135,25 @@ def finished_paper(unit: Unit, month: Period, title: str) -> Paper:
             rows.append((matter.title, matter.unit.short_name, *days))
     content: list[Block] = [paragraph("这个月还没有办好的事。")]
     if rows:
-        content = [Table(("什么事", "哪里的事", "提出", "办好"), rows, (66, 30, 30, 30), left=(0,), height=9)]
+        content = [Table(("什么事", "哪里的事", "提出", "办好"), rows, widths=(66, 30, 30, 30), left=(0,), height=9)]
     if month.since <= today() <= month.until:
         open_matters = db.session.scalars(matters.where(Matter.state == MatterState.OPEN)).all()
         if open_matters:
             content.append(paragraph(f"还有{len(open_matters)}件正在办。"))
-    contacts = []
-    if in_force(PUBLIC_FORM):
-        contacts.append("到服务站扫码")
     phone = public_phone(unit)
+    contacts = ["到服务站扫码"] if in_force(PUBLIC_FORM) else []
     if phone:
         contacts.append(f"打{phone}")
     if contacts:
         content.append(paragraph(f"有事请{'，或者'.join(contacts)}。"))
     signed = Signed(publisher(unit), day(min(month.until, today())))
     return Paper(title, [*content, Gap(), signed], is_letter=True)
+
+
+def decision_workbook(on: date) -> bytes:
+    """Return the list of important decisions (重要事项清单) that is in force on that day."""
+    name = "重要事项清单"
+    headers = [header for header, _ in DECISION_LINES.columns]
+    kinds = [kind for _, kind in DECISION_LINES.columns]
+    rows = [[kind.show(value) for kind, value in zip(kinds, decision, strict=True)] for decision in decision_list(on)]
+    return write_workbook([Sheet(name, headers, rows, title=name, footer=[f"{on:%Y-%m-%d} 的清单。"])])

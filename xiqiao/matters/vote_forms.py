@@ -21,15 +21,19 @@ from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
 from xiqiao.meetings.votes.rules import decision_rule_on
 
+#: Value of the choice “请选择”, which the form refuses.
+NO_VOTE = 0
+
 
 class StartRecordForm(Form):
     on = DayField("开会日期", [not_blank("请填写开会日期。")], is_past=True, default=today, id="record-on")
 
 
 def is_counted_on_paper(matter: Matter, step: Step) -> bool:
-    """Return whether the form asks for figures, and not for a recorded vote.
+    """Return whether the form asks for figures rather than for a vote from a meeting record.
 
-    Members' votes are chosen from the records, if there are any. Others always need figures.
+    A members' vote is chosen from the records if there are any, unless the user asks to enter figures. A posted form is
+    recognised by its fields.
     """
     if "vote" in request.form:
         return False
@@ -96,18 +100,20 @@ class CountForm(StepForm):
 
 
 class RecordForm(StepForm):
-    vote = SelectField("哪次会议的表决", [NumberRange(1, message="请选择是哪次表决。")], coerce=int)
+    """Form to choose a vote from the records of meetings."""
+
+    vote = SelectField("哪次会议的表决", [NumberRange(min=1, message="请选择是哪次表决。")], coerce=int)
 
     @classmethod
     def for_step(cls, matter: Matter, step: Step) -> Self:
-        """Return the form, and choose the vote that has the name of this matter."""
+        """Return the form, with the vote preselected whose subject is the title of the matter."""
         form = cls.for_matter(matter)
         votes = recorded_votes(matter, step)
         vote_choices = [(vote.id, _vote_text(vote)) for vote in votes]
-        form.vote.choices = choices([(0, "请选择"), *vote_choices]) if vote_choices else []
+        form.vote.choices = choices([(NO_VOTE, "请选择"), *vote_choices]) if vote_choices else []
         if "vote" not in request.form:
-            same_name = [vote.id for vote in votes if comparable_name(vote.subject) == comparable_name(matter.title)]
-            form.vote.data = same_name[0] if same_name else 0
+            matching_ids = [vote.id for vote in votes if comparable_name(vote.subject) == comparable_name(matter.title)]
+            form.vote.data = matching_ids[0] if matching_ids else NO_VOTE
         return form
 
     def enter(self, matter: Matter, step: Step) -> None:

@@ -1,4 +1,4 @@
-"""Votes that steps took over from the records of meetings, and whether they still count."""
+"""Votes that steps have copied from meeting records, and whether they still count."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -22,7 +22,7 @@ def record_of(vote: Vote) -> Meeting:
 
 
 def is_vote_of(step: Step, vote: Vote) -> bool:
-    """Return whether the step took over this vote. Old steps do not have its id, so their text is compared."""
+    """Return whether the step copied this vote. Steps from older releases lack its id, and are matched by text."""
     vote_id = step.details.get("vote")
     if vote_id:
         return bool(vote_id == vote.id)
@@ -30,15 +30,17 @@ def is_vote_of(step: Step, vote: Vote) -> bool:
 
 
 def vote_of(step: Step) -> Vote | None:
-    """Return the vote that this step took over."""
+    """Return the recorded vote that this step copied, if any."""
+    if step.meeting_id is None:
+        return None
     votes = db.session.scalars(select(Vote).where(Vote.meeting_id == step.meeting_id)).all()
     return next((vote for vote in votes if is_vote_of(step, vote)), None)
 
 
 def taken_elsewhere(matter: Matter, votes: Sequence[Vote]) -> dict[int, str]:
-    """Return the titles of other matters, by the ids of the votes that they took over. Dropped matters do not count."""
-    meetings = {vote.meeting_id for vote in votes}
-    query = select(Step, Matter.title).join(Matter, Step.matter_id == Matter.id).where(Step.meeting_id.in_(meetings))
+    """Map the id of each vote that another matter uses to that matter's title. Dropped matters do not count."""
+    meeting_ids = {vote.meeting_id for vote in votes}
+    query = select(Step, Matter.title).join(Matter, Step.matter_id == Matter.id).where(Step.meeting_id.in_(meeting_ids))
     query = query.where(Step.entry.in_(VOTES), Step.done_on.is_not(None))
     steps = db.session.execute(query.where(Matter.id != matter.id, Matter.state != MatterState.DROPPED)).all()
     return {vote.id: title for vote in votes for step, title in steps if is_vote_of(step, vote)}
@@ -66,7 +68,7 @@ def copy_of(vote: Vote) -> VoteCopy:
 
 
 class InvalidVote(NamedTuple):
-    """Step whose vote no longer counts, because its record was changed or voided. `reason`: sentence for the page."""
+    """Step whose vote no longer counts because its record was changed or voided, with a message for the user."""
 
     step: Step
     reason: str
@@ -80,20 +82,21 @@ def invalid_votes(steps: Iterable[Step]) -> Iterator[InvalidVote]:
             if not _is_valid(step, meeting):
                 reason = (
                     f"“{step.name}”的表决现在不作数：《{meeting.sitting.title}》的记录作废、改过，或者还没有再定稿。"
+                    "记录定稿后还有这条提示的，请撤回这一步，重新登记。"
                 )
-                yield InvalidVote(step, f"{reason}记录定稿后还有这条提示的，请撤回这一步，重新登记。")
+                yield InvalidVote(step, reason)
 
 
 def _is_valid(step: Step, meeting: Meeting) -> bool:
     """Return whether the record of the meeting still has the vote of this step."""
     vote = vote_of(step)
-    if vote is None:
+    if vote is None:  # valid only if the figures were typed in, and not copied from a vote that is now deleted
         return meeting.state is not MeetingState.VOID and not step.details.get("vote")
-    is_changed = vote.decision_key == step.entry and _differs_from_vote(step, vote)
+    is_changed = vote.decision_key == step.entry and _has_changed(step, vote)
     return meeting.is_settled and vote.outcome is Outcome.PASSED and not is_changed
 
 
-def _differs_from_vote(step: Step, vote: Vote) -> bool:
+def _has_changed(step: Step, vote: Vote) -> bool:
     stored = VoteCopy(
         on=step.done_on, sentence=step.sentence, remark=step.remark, expected=step.expected, present=step.present
     )

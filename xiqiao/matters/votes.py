@@ -1,7 +1,7 @@
-"""Votes on a matter: figures that somebody enters, or a vote from the record of a meeting.
+"""Votes on a matter, either typed in as figures or copied from a meeting record.
 
-Votes of members are taken over from the record. The figures of villagers and households are entered here. Both follow
-the same rules (docs/rules.md#votes). The next step can only be done once the vote has passed.
+Party members' votes are usually copied from the record, while villagers' and households' votes are typed in. Both
+follow the same rules (docs/rules.md#votes). The next step can only be done once the vote has passed.
 """
 
 import re
@@ -60,7 +60,7 @@ def enter_votes(
     *,
     edit: Edit,
 ) -> voting.Verdict:
-    """Count the votes by the rule of that day. If they failed, the step stays open.
+    """Count the votes by the rule of that day. If the vote fails, the step stays open.
 
     Raises Outdated, and RuleBroken for impossible figures.
     """
@@ -103,27 +103,26 @@ def recorded_votes(matter: Matter, step: Step) -> list[Vote]:
 
 @dataclass(frozen=True)
 class MatterAtMeeting:
-    """Matter on the page of the meeting that votes on it.
-
-    `is_waiting` is true until the step takes over the vote, and `is_asked` until the vote is recorded.
-    `invalid_reason` says why a vote that was taken over no longer counts; it is empty while the vote counts.
-    """
+    """Matter on the page of the meeting that votes on it."""
 
     matter: Matter
     step: Step
+    #: True until the step has copied the vote.
     is_waiting: bool
+    #: True until the meeting has recorded a vote on the matter.
     is_asked: bool
+    #: Reason why a copied vote no longer counts; empty while it counts.
     invalid_reason: str
 
 
 def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
-    """Return the matters for the page of a record, as far as the person may read them."""
+    """Return the matters that a meeting votes on, limited to those that the signed-in person may read."""
     steps = db.session.execute(_steps_at_meeting(person_here()), {"meeting": meeting.id})
-    recorded = {(vote.decision_key, comparable_name(vote.subject)) for vote in meeting.votes}
+    recorded_subjects = {(vote.decision_key, comparable_name(vote.subject)) for vote in meeting.votes}
     matters = []
     for matter, step in steps:
         is_waiting = step.done_on is None
-        is_asked = is_waiting and (step.entry, comparable_name(matter.title)) not in recorded
+        is_asked = is_waiting and (step.entry, comparable_name(matter.title)) not in recorded_subjects
         invalid = [] if is_waiting or meeting.is_open else invalid_votes(matter.steps)
         invalid_reason = next((vote.reason for vote in invalid if vote.step is step), "")
         matters.append(
@@ -140,7 +139,7 @@ def _steps_at_meeting(person: Person) -> Rows:
 
 
 def comparable_name(text: str) -> str:
-    """Return the text without spaces and signs, to compare names."""
+    """Remove spaces and punctuation, so that names can be compared."""
     return re.sub(r"\W", "", text)
 
 
@@ -176,10 +175,11 @@ def take_over_vote(matter: Matter, step: Step, vote: Vote, edit: Edit) -> None:
 def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person, at: datetime) -> Meeting:
     """Begin the record of the members' meeting with the matter on its agenda.
 
-    If that day already has a record, add the matter to it. Records that are kept elsewhere have no votes here.
+    If the unit already has a record for that day, add the matter to it. Records kept in another system are ignored,
+    since they cannot hold votes.
     """
     refuse_closed(matter)
-    refuse_day(matter, step, on=on, today=local(at).date())  # the vote could not be taken over later
+    refuse_day(matter, step, on=on, today=local(at).date())  # otherwise the vote would be refused later
     kinds = [kind_of("members_meeting")]
     records = [meeting for meeting in records_like(matter.unit, kinds, on) if meeting.is_kept_here]
     if records:
@@ -199,7 +199,7 @@ def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person
 
 
 def _with_item(meeting: Meeting, title: str, by: Person, at: datetime) -> Meeting:
-    """Add the matter to the agenda, unless the record is one text or already final."""
+    """Add the matter to the agenda, unless the record is final or is a single text without items."""
     titles = {item.title for item in meeting.sitting.items}
     if titles.isdisjoint({title, MINUTES}) and not refusal_of(refuse_fixed, meeting):
         add_item(meeting, title, by=by, at=at)
