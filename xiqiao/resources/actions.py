@@ -20,7 +20,7 @@ from xiqiao.resources.settings import CLOSED_AHEAD
 from xiqiao.resources.uses import plans_with
 
 T = TypeVar("T", bound=Resource)
-#: Labels of the lists of a lecturer, which have tables of their own.
+#: Labels for the log of a lecturer's list attributes, which have no column to carry a label.
 LIST_LABELS = {"topics": "课题", "audiences": "可以走进"}
 
 
@@ -63,7 +63,7 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
 
 
 def renew_key(resource: Resource) -> None:
-    """Renew the search key, which holds the names of the stops of a route too."""
+    """Recompute the search key. The key of a route includes the names of its stops."""
     resource.search_key = search_key(resource.name, resource.search_words)
 
 
@@ -72,9 +72,9 @@ def _unit_of(resource: Resource) -> Unit | None:
 
 
 def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) -> None:
-    """Refuse an ended unit, and a name that another resource of the unit has, or another route."""
+    """Refuse a unit that has ended, and a name that is taken within the unit or, for a route, anywhere."""
     model: Any = type(resource)
-    namesakes = select(model).where(model.name == name, model.id != (resource.id or 0))
+    namesakes = select(model).where(model.name == name, model.id.is_distinct_from(resource.id))
     if unit is not None:
         if unit.ended_on is not None:
             raise RuleBroken(f"{unit.short_name}已经撤销或并入其他组织，请选别的单位。", "unit_id")
@@ -87,7 +87,7 @@ def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) ->
 
 
 def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, today: date, by: Person | None) -> None:
-    """Close a resource after its last day, `on`. Refused while later plans need it."""
+    """Close a resource, with `on` as its last day of use. Raises RuleBroken while later events need it."""
     resource.check_version(drawn_from)
     if resource.closed_on is not None:
         raise RuleBroken(f"{resource.name}已经停用了。")
@@ -106,7 +106,7 @@ def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, 
 
 
 def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> None:
-    """Take back the closing; the log keeps it."""
+    """Put a closed resource back into use. Raises Outdated, RuleBroken."""
     resource.check_version(drawn_from)
     if resource.closed_on is None:
         raise RuleBroken(f"{resource.name}没有停用。")
@@ -129,7 +129,7 @@ def save_lesson(
     drawn_from: int | None,
     by: Person | None,
 ) -> Lesson:
-    """Save a lesson, new or changed; without a file the former one stays. Raises Outdated, RuleBroken."""
+    """Save a new or changed lesson. If `file` is None, the current file is kept. Raises Outdated, RuleBroken."""
     lesson.check_version(drawn_from)
     values = {"title": title, "speaker": speaker, "minutes": minutes, "address": address, "file": file or lesson.file}
     if not address and values["file"] is None:
@@ -144,6 +144,6 @@ def save_lesson(
 
 
 def remove_lesson(lesson: Lesson, *, by: Person) -> None:
-    """Delete a lesson; the log keeps its facts. The bytes of its file stay, since other records may hold the same."""
+    """Delete a lesson. Its file is kept, since other records may use the same content."""
     record("lesson.removed", by=by, about=lesson.reference, speaker=lesson.speaker, address=lesson.address)
     db.session.delete(lesson)

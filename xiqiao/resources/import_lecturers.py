@@ -34,24 +34,23 @@ BETWEEN_TOPICS = re.compile(r"[\n;；]+")
 
 #: Facts of a lecturer besides name and unit, with their labels.
 FACTS = {"introduction": "介绍", "phone": "手机", **LIST_LABELS}
-TOPICS = also(
+TOPIC_HEADERS = also(
     "宣讲题目 宣讲主题 授课主题 授课题目 宣讲课题 主题 可讲课题 授课内容"
     " 宣讲内容 授课专题 宣讲专题 专题 授课课题 主讲课程 题目 课程"
 )
-#: Header of the first of several columns for topics.
-FIRST_TOPICS = tuple(f"{word}{number}" for word in ("课题", *TOPICS) for number in "1一")
+#: Headers such as 课题1, for lists that have several topic columns.
+NUMBERED_TOPIC_HEADERS = tuple(f"{word}{number}" for word in ("课题", *TOPIC_HEADERS) for number in "1一")
 
 
 def topics(cell: Any) -> cells.Value:
-    """Read topics, one a line or with ；between.
+    """Read topics that are separated by line breaks or semicolons.
 
-    A leading number is removed only if it is the position of its line, so that 12.4国家宪法日 stays whole.
+    A leading number is removed only if it equals the topic's position, so that 12.4国家宪法日 stays whole.
     """
     lines = filter(None, map(str.strip, BETWEEN_TOPICS.split(str(cells.paragraphs(2000)(cell) or ""))))
     titles = [re.sub(rf"^({number}|{numeral(number)})\s*[.、．]\s*", "", line) for number, line in enumerate(lines, 1)]
-    if error := too_long(
-        max(titles, key=len, default=""), LONGEST_TOPIC, f"每个课题最多 {LONGEST_TOPIC} 个字，每行写一个。"
-    ):
+    longest_title = max(titles, key=len, default="")
+    if error := too_long(longest_title, LONGEST_TOPIC, f"每个课题最多 {LONGEST_TOPIC} 个字，每行写一个。"):
         raise ValueError(error)
     return "\n".join(filter(None, titles)) or None
 
@@ -66,21 +65,21 @@ class _Lecturers(Register):
         self.seen: set[tuple[int, str]] = set()
 
     def outcome(self, row: Row) -> RowOutcome:
-        """Find the unit of a lecturer. People from elsewhere belong to the town.
+        """Return the outcome of a row, after finding the lecturer's unit. Outside lecturers belong to the town.
 
-        If the cell has more than the name of the unit, such as 东一党支部书记, it goes into the introduction.
+        If the unit cell holds more than a unit's name, such as 东一党支部书记, its text is added to the introduction.
         """
-        word = str(row.values["unit"])
-        match = self.units.find_for_row(row, word)
-        if row.chosen_unit(word) != word or match.unit:  # the person has chosen the unit, or the cell is its name
+        unit_text = str(row.values["unit"])
+        match = self.units.find_for_row(row, unit_text)
+        if row.chosen_unit(unit_text) != unit_text or match.unit:  # chosen in the preview, or named exactly
             return super().outcome(row)
-        units = (self.units.find(name).unit for name in names_in(word))
+        units = (self.units.find(name).unit for name in names_in(unit_text))
         unit = next((unit for unit in units if unit), None)
         if unit is None and not match.similar:
             unit = self.units.town_unit
         if unit is None:
             return super().outcome(row)
-        introduction = "；".join(filter(None, (word, str(row.values.get("introduction") or ""))))
+        introduction = "；".join(filter(None, (unit_text, str(row.values.get("introduction") or ""))))
         if error := too_long(introduction, LONGEST_INTRODUCTION):
             return conflict(row, f"单位和介绍合起来{error}")
         outcome = self.outcome_at(unit, replace(row, values=row.values | {"introduction": introduction}))
@@ -95,7 +94,7 @@ class _Lecturers(Register):
         old = _facts_of(lecturer) if lecturer else {}
         audiences, unknown_words = audiences_in(str(row.values.get("audiences") or ""))
         if set(audiences) == set(old.get("audiences", ())):
-            audiences = []  # only in another order
+            audiences = []  # a different order is not a change
         new: dict[str, Any] = {
             "introduction": row.values.get("introduction"),
             "phone": row.values.get("phone"),
@@ -104,7 +103,8 @@ class _Lecturers(Register):
         }
         new = {key: value for key, value in new.items() if value and value != old.get(key)}
         changes = {} if lecturer else {"所在单位": ("", unit.name)}
-        changes |= {FACTS[key]: (_display_text(old.get(key)), _display_text(value)) for key, value in new.items()}
+        for key, value in new.items():
+            changes[FACTS[key]] = (_display_text(key, old.get(key)), _display_text(key, value))
         if unknown_words:
             changes[DOUBT] = ("", f"“{'、'.join(unknown_words)}”不在可选的里面，没有读入")
         if lecturer is None:
@@ -122,15 +122,15 @@ def _facts_of(lecturer: Lecturer) -> dict[str, Any]:
     }
 
 
-def _display_text(value: Any) -> str:
+def _display_text(key: str, value: Any) -> str:
     """Return a fact for the preview; a phone is masked."""
-    if isinstance(value, str) and value.isdecimal():
+    if key == "phone":
         return masked_phone(value)
     return "；".join(value) if isinstance(value, tuple) else value or ""
 
 
 def audiences_in(text: str) -> tuple[list[str], list[str]]:
-    """Return the audiences that a cell names, and its unknown words. 村 stands for 村（社区）."""
+    """Return the audiences that a cell names, and the words that match none. 进村 matches 村（社区）."""
     words = [word for part in re.split(r"[、，,;；/\s]+|和|及", text) if (word := part.removeprefix("进"))]
     audiences = in_force(AUDIENCES)
 
@@ -160,8 +160,8 @@ class LecturersImporter(ResourcesImporter):
         column_of(Lecturer, "introduction",
                   aliases=also("职务 职称 职务/职称 简介 专长 擅长领域 擅长 研究方向 专业领域"),
                   hint="职务、专长", example="老党员，党龄五十年以上"),
-        Column("topics", "课题", cells.lenient(topics), TOPICS + FIRST_TOPICS, hint="每行一个", is_listed=True,
-               example="一名老党员的入党故事"),
+        Column("topics", "课题", cells.lenient(topics), TOPIC_HEADERS + NUMBERED_TOPIC_HEADERS,
+               hint="每行一个", is_listed=True, example="一名老党员的入党故事"),
         Column("audiences", "可以走进", cells.lenient(cells.text(200)),
                also("宣讲对象 授课对象 走进 可宣讲对象 面向对象 服务对象 适合对象 对象"),
                example="校园、企业"),

@@ -22,7 +22,7 @@ from xiqiao.resources.queries import all_lessons
 
 
 def web_address(cell: Any) -> cells.Value:
-    """Read an address; http:// may be missing."""
+    """Read a URL, adding http:// if the scheme is missing."""
     text = str(cells.text(500)(cell) or "")
     text = f"http://{text}" if re.match(r"[\w-]+(\.[\w-]+)+(/|$)", text, re.ASCII) else text
     if text and not re.fullmatch(r"https?://[^\s/]+\.\S+", text):
@@ -31,20 +31,22 @@ def web_address(cell: Any) -> cells.Value:
 
 
 class _Lessons(Register):
+    """Known lessons, identified by title and speaker."""
+
     def __init__(self, today: date) -> None:
         super().__init__(today)
-        self.lessons = {
+        self.known_lessons = {
             (signless(title), speaker) for title, speaker in db.session.execute(select(Lesson.title, Lesson.speaker))
         }
 
     def outcome(self, row: Row) -> RowOutcome:
         title = str(row.values["title"])
         identity = (signless(title), str(row.values["speaker"]))
-        if identity in self.lessons:
+        if identity in self.known_lessons:
             return RowOutcome(Action.SAME, title, row)
         if not row.values.get("address"):
             return conflict(row, "没有视频网址。只有讲稿或课件的，请在党史大课堂登记。")
-        self.lessons.add(identity)
+        self.known_lessons.add(identity)
         facts = {name: value for name, value in row.values.items() if value and name != "title"}
         return RowOutcome(Action.NEW, title, row, changes=changes_between(Lesson, {}, facts), plan=dict(row.values))
 

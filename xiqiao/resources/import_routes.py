@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from sqlalchemy import Select, select
@@ -22,22 +23,22 @@ from xiqiao.resources.models import Place, Route, Stop, attribute_labels
 from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.queries import all_places, all_routes, all_stops, routes
 from xiqiao.resources.settings import ROUTE_THEMES
-from xiqiao.resources.stops import MOST_KILOMETRES, MOST_STOPS, add_stop
+from xiqiao.resources.stops import MOST_KILOMETRES, MOST_STOPS, add_stop, rounded_metres
 from xiqiao.rulebook.queries import in_force
 
 
-def kilometres(cell: Any) -> cells.Value:
-    """Read 2.5 or 2.5公里 as metres."""
+def read_distance(cell: Any) -> cells.Value:
+    """Read kilometres such as 2.5 or 2.5公里, and return metres."""
     text = plain_signs(cells.text_of(cell)).removesuffix("公里").strip()
     if not text:
         return None
     if not re.fullmatch(r"\d+(\.\d+)?", text, re.ASCII) or float(text) > MOST_KILOMETRES:
         raise ValueError(f"请填 0 到 {MOST_KILOMETRES} 之间的公里数，例如 2.5。")
-    return round(float(text) * 10) * 100
+    return rounded_metres(Decimal(text))
 
 
 def stop_name(cell: Any) -> cells.Value:
-    """Read the name of a stop without its number and its time: ①官山书屋（40分钟）. 12.4宪法广场 has no number."""
+    """Read a stop's name, dropping its number and duration: ①官山书屋（40分钟）. 12.4宪法广场 stays whole."""
     text = re.sub(r"^\s*([①-⑳]|\d{1,2}\s*(、|[.．](?!\d)))\s*", "", cells.text_of(cell))
     name = re.sub(r"\s*[(（]约?[\d半]+个?(分钟?|小时)[)）]$", "", text)
     title = cells.text(60)(name)
@@ -45,12 +46,12 @@ def stop_name(cell: Any) -> cells.Value:
 
 
 def split_stops(text: str) -> Sequence[str]:
-    """Split 东一党群服务站→官山书屋."""
+    """Split a cell with several stops at its arrows: 东一党群服务站→官山书屋."""
     return [part.strip() for part in re.split(r"→|➔|⇒|-+>|——+", text) if part.strip()] or [text]
 
 
 class _Routes(Register):
-    """Existing routes, and those to which earlier rows have added stops."""
+    """Existing routes, and the state of the new routes that earlier rows of the workbook have begun."""
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
@@ -105,7 +106,8 @@ class RoutesImporter(ModelImporter):
         column_of(Stop, "story", aliases=also("讲解要点 讲解内容 简介")),
         column_of(Stop, "teaching"),
         column_of(Stop, "stay_minutes", aliases=also("停留 停留时间 参观时间"), example="40"),
-        Column("next_metres", "路程（公里）", cells.lenient(kilometres), hint="到下一站；最后一站不填", example="2.5"),
+        Column("next_metres", "路程（公里）", cells.lenient(read_distance), hint="到下一站；最后一站不填",
+               example="2.5"),
         Column("next_minutes", "路上（分钟）", column_of(Stop, "next_minutes").read, hint="到下一站", example="10"),
         column_of(Stop, "notes", hint="", example="要提前三天预约；雨天改到室内"),
     )  # fmt: skip
@@ -119,7 +121,7 @@ class RoutesImporter(ModelImporter):
                     "story": stop.story,
                     "teaching": stop.teaching,
                     "stay_minutes": stop.stay_minutes,
-                    "next_metres": stop.next_km,  # the column is in kilometres
+                    "next_metres": stop.next_km,  # the column is in read_distance
                     "next_minutes": stop.next_minutes,
                     "notes": stop.notes,
                 }
@@ -147,7 +149,7 @@ class RoutesImporter(ModelImporter):
         return add_stop(route, stop, by=confirmed.by)
 
     def why_not_undo(self, traces: Sequence[dict[str, Any]]) -> list[str]:
-        """Refuse also if a route was edited, or got further stops."""
+        """Add an obstacle for each route that was edited, or got further stops, after the import."""
         imported_ids = {trace["id"] for trace in traces}
         obstacles = super().why_not_undo(traces)
         for route in dict.fromkeys(stop.route for stop in load_records(traces, self.instances()).values()):
@@ -156,7 +158,7 @@ class RoutesImporter(ModelImporter):
         return obstacles
 
     def remove(self, stop: Stop) -> None:
-        """Remove a stop, and with its last one the route."""
+        """Remove a stop, and also its route if no other stop is left."""
         route = stop.route
         route.stops.remove(stop)
         db.session.delete(stop)

@@ -23,7 +23,8 @@ from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind
 from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.queries import all_places, is_open
 
-ACCESS = {kind.label: kind.value for kind in PlaceAccess} | {
+MOST_UNITS_NAMED = 5
+ACCESS_WORDS = {kind.label: kind.value for kind in PlaceAccess} | {
     "对外开放": "open",
     "开放": "open",
     "不用预约": "open",
@@ -35,7 +36,7 @@ ACCESS = {kind.label: kind.value for kind in PlaceAccess} | {
 def outcome_of(
     row: Row, title: str, resource: Place | Lecturer | None, old: dict[str, Any], new: dict[str, Any], changes: Changes
 ) -> RowOutcome:
-    """Return the outcome of a row: a new resource, an unchanged one, or one whose `old` values become the `new`."""
+    """Return the outcome of a row. `old` and `new` hold only the values that differ."""
     if resource is None:
         return RowOutcome(Action.NEW, title, row, changes=changes, plan={"new": new})
     if not new:
@@ -44,14 +45,14 @@ def outcome_of(
 
 
 def with_unit(attributes: dict[str, Any]) -> dict[str, Any]:
-    """Replace the id of the unit, if there is one, by the unit."""
+    """Replace `unit_id` in the attributes by the loaded `unit`."""
     if unit_id := attributes.pop("unit_id", None):
         attributes["unit"] = db.session.get_one(Unit, unit_id)
     return attributes
 
 
 class ResourcesImporter(ModelImporter):
-    """Importer of places and lecturers, which are entered and corrected by the actions of their pages."""
+    """Base importer for places and lecturers. It saves them through the same actions as their pages."""
 
     other_models = (Unit,)
 
@@ -70,12 +71,12 @@ class ResourcesImporter(ModelImporter):
 
 
 def access_below(header: str) -> cells.Reader:
-    """Return the reader for this header: 是 means booking below 是否预约, and open below 是否开放."""
+    """Return the reader for this header. 是 means “booking” under 是否预约, but “open” under 是否开放."""
     if "预约" in header:
         answers = {"是": PlaceAccess.BOOKING.value, "否": PlaceAccess.OPEN.value}
     else:
         answers = {"是": PlaceAccess.OPEN.value}
-    return cells.lenient(cells.choice(ACCESS | answers))
+    return cells.lenient(cells.choice(ACCESS_WORDS | answers))
 
 
 class _PlaceRegister(Register):
@@ -90,18 +91,18 @@ class _PlaceRegister(Register):
         name = str(row.values["name"])
         places = self.places.find(name, unit)
         if len(places) > 1:
-            units = "、".join(place.unit.short_name for place in places[:5])
+            units = "、".join(place.unit.short_name for place in places[:MOST_UNITS_NAMED])
             return conflict(row, f"{unit.short_name}有 {len(places)} 处阵地叫“{name}”（{units}），请写明是哪个单位的。")
         place = places[0] if places else None
         kind_text = str(row.values.get("kind") or "")
         question = f"“{kind_text}”是哪一类阵地？" if kind_text else "没有写类别的阵地是哪一类？"
         kind = _kind_called(kind_text)
-        if place is None:  # a guess never replaces the kind of a known place
-            kind = kind or _kind_in(name) or _kind_called(row.answers.get(question, ""))
+        if place is None:  # only the kind of a new place is guessed from its name
+            kind = kind or _kind_from_name(name) or _kind_called(row.answers.get(question, ""))
             if kind is None:
                 return conflict(row, "看不出是哪一类阵地，请说明。", {question: [kind.label for kind in PlaceKind]})
         else:
-            unit = place.unit  # the list may name the village of a branch's place
+            unit = place.unit  # the list may name the village, although the place belongs to a branch in it
             name = place.name
         identity = (unit.id, signless(name))
         if identity in self.seen:
@@ -120,8 +121,8 @@ class _PlaceRegister(Register):
         return outcome_of(row, name, resource=place, old=old, new=new, changes=changes)
 
 
-def _kind_in(name: str) -> str | None:
-    """Return the kind with which the name of a place ends."""
+def _kind_from_name(name: str) -> str | None:
+    """Return the kind whose label ends the name of a place."""
     return next((kind.value for kind in PlaceKind if name.endswith(kind.label)), None)
 
 
@@ -156,7 +157,7 @@ class PlacesImporter(ResourcesImporter):
                   hint="", example="村委会大榕树往里 50 米，门口可停车"),
         column_of(Place, "opening_hours", aliases=also("服务时间"),
                   hint="", example="工作日 8:30–12:00、14:30–17:30"),
-        column_of(Place, "access", read=cells.lenient(cells.choice(ACCESS)), reader_for=access_below,
+        column_of(Place, "access", read=cells.lenient(cells.choice(ACCESS_WORDS)), reader_for=access_below,
                   aliases=also("是否预约 是否需要预约 是否对外开放 是否开放 对外开放"),
                   hint="对外开放、需要预约", example="需要预约"),
         column_of(Place, "capacity", aliases=also("可容纳人数 容纳"), example="60"),

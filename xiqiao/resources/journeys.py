@@ -7,17 +7,17 @@ from typing import Any
 
 @dataclass(frozen=True)
 class Journey:
-    """Time and length of a route. `is_whole`: all figures are known."""
+    """Total time and distance of a route. `is_complete` is false if some stop lacks a figure."""
 
     minutes: int
     metres: int
-    is_whole: bool
+    is_complete: bool
 
     @property
     def duration(self) -> str:
-        """Return the time in words, in steps of ten minutes: 约 3 小时 40 分."""
+        """Return the time as text, from one hour on rounded to ten minutes: 约 3 小时 40 分."""
         rounded = minutes_text(self.minutes if self.minutes < 60 else round(self.minutes, -1))
-        return f"{'约' if self.is_whole else '至少'} {rounded}" if self.minutes else ""
+        return f"{'约' if self.is_complete else '至少'} {rounded}" if self.minutes else ""
 
     @property
     def words(self) -> str:
@@ -26,11 +26,12 @@ class Journey:
 
 
 def journey_of(stops: Sequence[Any]) -> Journey:
-    """Add up the times at the stops, and the ways between them."""
-    between = stops[:-1]
-    minutes = [stop.stay_minutes for stop in stops] + [stop.next_minutes for stop in between]
-    metres = [stop.next_metres for stop in between]
-    return Journey(sum(filter(None, minutes)), sum(filter(None, metres)), None not in minutes + metres)
+    """Add up the times at the stops, and the times and distances between them."""
+    stops_before_last = stops[:-1]
+    minutes = [stop.stay_minutes for stop in stops] + [stop.next_minutes for stop in stops_before_last]
+    metres = [stop.next_metres for stop in stops_before_last]
+    is_complete = None not in minutes + metres
+    return Journey(minutes=sum(filter(None, minutes)), metres=sum(filter(None, metres)), is_complete=is_complete)
 
 
 def minutes_text(minutes: int) -> str:

@@ -1,5 +1,6 @@
 """Pages of the lecturers (讲师团)."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from flask import Blueprint, Response
@@ -28,6 +29,8 @@ from xiqiao.resources.views import (
     word_choices,
 )
 
+NO_MEMBER = 0
+
 
 class LecturerForm(ResourceForm):
     name = field_of(Lecturer.name, **NO_AUTOCOMPLETE)
@@ -38,11 +41,22 @@ class LecturerForm(ResourceForm):
     phone = phone_field(Lecturer.phone)
     member_id = RadioField(
         label_of(Lecturer.member_id),
-        coerce=lambda key: int(key or 0),
+        coerce=lambda key: int(key or NO_MEMBER),
         description="是同一个人就选上，讲师本人登录后能看到自己的完整号码",
     )
 
+    def offer_members(self, members: Sequence[Member]) -> None:
+        """Offer the members to whom the lecturer can be linked, or drop the field if there are none."""
+        options = [
+            (member.id, f"{member.display_name}，{member.branch.short_name if member.branch else '无支部'}")
+            for member in members
+        ]
+        self.member_id.choices = choices([(NO_MEMBER, "不关联"), *options])
+        if not members:
+            self.drop("member_id")
+
     def attributes(self) -> dict[str, Any]:
+        member_id = self.data.get("member_id")
         return {
             "name": self.name.data,
             "unit": db.session.get_one(Unit, self.unit_id.data),
@@ -50,7 +64,7 @@ class LecturerForm(ResourceForm):
             "topics": self.topics.data,
             "audiences": self.audiences.data,
             "phone": self.phone.data,
-            "member": db.session.get(Member, self.data.get("member_id", 0)),
+            "member": db.session.get_one(Member, member_id) if member_id else None,
         }
 
 
@@ -79,7 +93,7 @@ def index() -> Response:
 
 
 def editable_lecturer(lecturer_id: int) -> Lecturer:
-    """Return a lecturer, for people who may change lecturers."""
+    """Return the lecturer. Abort unless the person may edit lecturers."""
     require("keep_lecturers")
     return one_or_404(all_lecturers(), lecturer_id)
 
@@ -93,7 +107,7 @@ def show(lecturer_id: int) -> Response:
 
 @bp.route("/new", methods=["GET", "POST"])
 @bp.route("/<int:lecturer_id>/edit", methods=["GET", "POST"])
-@bp.route("/<int:lecturer_id>/member", endpoint="tie", methods=["GET", "POST"])  # a former address of the field
+@bp.route("/<int:lecturer_id>/member", endpoint="tie", methods=["GET", "POST"])  # kept for old links
 def edit(lecturer_id: int | None = None) -> Response:
     require("keep_lecturers")
     lecturer = None if lecturer_id is None else one_or_404(all_lecturers(), lecturer_id)
@@ -101,14 +115,7 @@ def edit(lecturer_id: int | None = None) -> Response:
     form.audiences.choices = word_choices(AUDIENCES, lecturer.audiences if lecturer else ())
     offer_units(form.unit_id, lambda unit: True)
     offer_present_unit(form.unit_id, lecturer)
-    members = members_to_link(lecturer) if lecturer else ()
-    options = [
-        (member.id, f"{member.display_name}，{member.branch.short_name if member.branch else '无支部'}")
-        for member in members
-    ]
-    form.member_id.choices = choices([(0, "不关联"), *options])
-    if not members:
-        form.drop("member_id")
+    form.offer_members(members_to_link(lecturer) if lecturer else ())
     return edit_page(form, lecturer, Lecturer)
 
 

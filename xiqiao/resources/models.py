@@ -15,7 +15,7 @@ from xiqiao.resources.journeys import Journey, distance_text, journey_of, minute
 
 #: Labels of the resources, by `Reference.kind`.
 KIND_LABELS = {"place": "阵地", "route": "红色线路", "lecturer": "讲师"}
-#: Constraint of tables whose rows can be closed: there is a reason if, and only if, there is a day.
+#: Check constraint of `Closable` tables: the day and the reason of a closing are set together.
 CLOSING_EXPLAINED = "(closed_on IS NULL) = (closing_reason IS NULL)"
 LONGEST_INTRODUCTION = 300
 
@@ -47,18 +47,17 @@ class PlaceAccess(Labelled):
 
 
 class Closable(Versioned):
-    """Base of places, routes and lecturers, which can be closed. `closed_on` is the last day of use.
+    """Base of places, routes and lecturers, which are closed rather than deleted."""
 
-    `search_key`: the name in characters, pinyin and initials, and the words of `search_words`.
-    """
-
+    #: The name in characters, pinyin and initials, followed by the subclass's `search_words`.
     search_key: Mapped[str] = mapped_column(String(2000))
+    #: Last day of use.
     closed_on: Mapped[date | None]
     closing_reason: Mapped[str | None] = mapped_column(String(200))
 
     @property
     def reference(self) -> Reference:
-        row: Any = self  # the columns are those of its table
+        row: Any = self  # these attributes are declared by the subclasses
         return Reference(row.__tablename__, row.id, row.name)
 
     @property
@@ -113,7 +112,7 @@ class Place(Model, Closable):
 
 
 class Route(Model, Closable):
-    """红色线路. `theme`: one of `ROUTE_THEMES` at the time when it was chosen."""
+    """Study route (红色线路). It keeps its `theme` even if the office later removes that from `ROUTE_THEMES`."""
 
     __table_args__ = (CheckConstraint(CLOSING_EXPLAINED, name="closing_explained"), NUMBERS_ONCE)
 
@@ -133,14 +132,14 @@ class Route(Model, Closable):
 
     @property
     def teaching(self) -> str:
-        """Return the teaching of each stop, one on a line."""
+        """Return the teaching content of all stops, one line for each."""
         return "\n".join(f"{stop.title}：{stop.teaching}" for stop in self.stops if stop.teaching)
 
 
 class Stop(Model, Versioned):
-    """途经点: a registered Place, or any other place by its name. Positions count from 1 without gaps.
+    """Stop of a route (途经点): a registered `Place`, or any other place given by name.
 
-    `next_minutes` and `next_metres` are the way to the following stop.
+    Positions count from 1 without gaps. `next_minutes` and `next_metres` measure the way to the next stop.
     """
 
     __tablename__ = "route_stop"
@@ -183,7 +182,7 @@ class Stop(Model, Versioned):
 
 
 class Lecturer(Model, Named, Closable):
-    """讲师. `phone` is for booking; people who may not book see it masked (`policy`)."""
+    """Lecturer (讲师). People who may not book lecturers see `phone` masked (`policy.may_read_lecturer_phone`)."""
 
     __table_args__ = (
         Index("ix_lecturer_strokes", "name_strokes", "id"),
@@ -196,7 +195,7 @@ class Lecturer(Model, Named, Closable):
     introduction: Mapped[str] = described(
         "介绍", String(LONGEST_INTRODUCTION), hint="职务、专长，例如：镇委党校兼职教师", default=""
     )
-    #: The log masks values with the label 手机.
+    #: The label must stay 手机, because the audit log masks values by that label.
     phone: Mapped[str | None] = described(
         "手机", String(20), hint="约课用；党建办和各支部的书记、文书看得到，其他人看到的是打星号的"
     )
@@ -245,14 +244,14 @@ class LecturerTopic(Model):
 
 
 class LecturerAudience(Model):
-    """One of the 五个走进 that a lecturer visits."""
+    """Kind of audience that a lecturer visits, such as schools (`settings.AUDIENCES`)."""
 
     lecturer_id: Mapped[int] = mapped_column(ForeignKey("lecturer.id"), index=True)
     audience: Mapped[str] = mapped_column(String(20), index=True)
 
 
 class Lesson(Model, Versioned):
-    """慕课 of 党史大课堂: the address of a video, a document, or both. Nobody counts who looks at it."""
+    """Online lesson (慕课) of 党史大课堂: a video URL, a document, or both."""
 
     __table_args__ = (CheckConstraint("length(address) > 0 OR file_id IS NOT NULL", name="not_empty"), NUMBERS_ONCE)
 

@@ -1,4 +1,4 @@
-"""Find the place that a list means, by any of its names."""
+"""Match the place names in imported lists to registered places."""
 
 import re
 from collections import defaultdict
@@ -8,22 +8,22 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_names import UnitFinder, signless
 from xiqiao.resources.models import Place
 
-#: Ends of names that people leave out: 新河中心（含文明实践站）, 西一经济社党群服务站.
-NOTE = re.compile(r"(?<=.)[(（][^()（）]*[)）]$")
-KIND_OF_PLACE = re.compile(r"(?<=.)(党群)?服务(中心|站)$")
+#: Endings that people often omit from a name: a note in brackets, and the kind of the place.
+TRAILING_NOTE = re.compile(r"(?<=.)[(（][^()（）]*[)）]$")
+TRAILING_KIND = re.compile(r"(?<=.)(党群)?服务(中心|站)$")
 
 
 def bare_name(name: str) -> str:
-    """Return the name as a list of stations has it: 西一经济社 for 西一经济社党群服务站."""
-    return KIND_OF_PLACE.sub("", NOTE.sub("", name))
+    """Strip a trailing note and the kind of place from a name: 西一经济社党群服务站 becomes 西一经济社."""
+    return TRAILING_KIND.sub("", TRAILING_NOTE.sub("", name))
 
 
 class PlaceFinder:
-    """Index of places by name. `places`: with their units loaded; `units`: index of the names of units."""
+    """Index of places by their possible spellings. The places must have their units loaded."""
 
     def __init__(self, places: Iterable[Place], units: UnitFinder) -> None:
         self.by_name: dict[str, list[Place]] = defaultdict(list)
-        #: Places by unit, and by their name without that of the unit: 党群服务站.
+        #: The key is the unit's id and the place's name without the unit's name, such as 党群服务站.
         self.by_unit_and_name: dict[tuple[int, str], list[Place]] = defaultdict(list)
         self.by_bare_name: dict[str, list[Place]] = defaultdict(list)
         for place in places:
@@ -40,14 +40,14 @@ class PlaceFinder:
                 self.by_bare_name[short_name].append(place)
 
     def find_similar(self, name: str, unit: Unit | None) -> list[Place]:
-        """Return the places of this name, else those of the name without its note, else those of the bare name."""
-        if places := self.find(name, unit) or self.find(NOTE.sub("", name), unit):
+        """Like `find`, but fall back to the name without its note, and then to the `bare_name`."""
+        if places := self.find(name, unit) or self.find(TRAILING_NOTE.sub("", name), unit):
             return places
         places = self.by_bare_name.get(signless(bare_name(name)), [])
         return [place for place in places if unit is None or unit.contains(place.unit)]
 
     def find(self, name: str, unit: Unit | None) -> list[Place]:
-        """Return the places that may be meant: of the unit itself, else below it; anywhere without a unit."""
+        """Return the places of this name at the unit, or else below it. If `unit` is None, search the whole town."""
         places = self.by_name.get(signless(name), [])
         if unit is None:
             return places

@@ -88,7 +88,7 @@ def read_place(place_id: int) -> Place:
 
 
 def editable_place(place_id: int) -> Place:
-    """Return a place, for people who may change it."""
+    """Return the place. Abort unless the person may edit it."""
     place = read_place(place_id)
     require("keep_place", place)
     return place
@@ -105,13 +105,17 @@ def show(place_id: int) -> Response:
 def edit(place_id: int | None = None) -> Response:
     if place_id is None:
         require("add_place")
-    place = None if place_id is None else editable_place(place_id)
+        place = None
+    else:
+        place = editable_place(place_id)
     form = PlaceForm.drawn(place)
     offer_units(form.unit_id, lambda unit: bool(may("have_place", unit)))
     offer_present_unit(form.unit_id, place)
     if place is not None:
         return edit_page(form, place, Place)
-    return edit_page(form, None, Place, then=lambda new_place: url_for("place.index", village=new_place.unit_id))
+    return edit_page(
+        form, resource=None, model=Place, then=lambda new_place: url_for("place.index", village=new_place.unit_id)
+    )
 
 
 serve_closing(bp, "/<int:place_id>", editable_place)

@@ -20,7 +20,7 @@ from xiqiao.resources.models import Lecturer, LecturerAudience, Lesson, Place, P
 from xiqiao.resources.settings import ROUTE_THEMES
 from xiqiao.rulebook.queries import in_force
 
-#: Most log entries on the page of a resource.
+#: Maximum number of log entries on the page of a resource.
 ENTRIES_SHOWN = 50
 
 
@@ -61,14 +61,14 @@ def all_lecturers(audience: str = "") -> Select[Lecturer]:
     return query.where(Lecturer.audience_rows.any(LecturerAudience.audience == audience)) if audience else query
 
 
-def all_lessons(words: str = "") -> Select[Lesson]:
-    """Select all lessons, or those with these words, the newest first."""
+def all_lessons(search_text: str = "") -> Select[Lesson]:
+    """Select the lessons, the newest first, optionally filtered by a search text."""
     lessons = select(Lesson).options(joinedload(Lesson.file)).order_by(Lesson.id.desc())
-    return lessons.where(matching(Lesson.search_key, words)) if words else lessons
+    return lessons.where(matching(Lesson.search_key, search_text)) if search_text else lessons
 
 
 def is_open(model: Any, on: date) -> ColumnElement[bool]:
-    """SQL: the place, route or lecturer is not closed before that day."""
+    """Return the condition that a place, route or lecturer was not closed before that day."""
     return or_(model.closed_on.is_(None), model.closed_on >= on)
 
 
@@ -84,7 +84,7 @@ def routes(on: date | None = None) -> Select[Route]:
 
 
 def lecturers(on: date | None = None) -> Select[Lecturer]:
-    """Select the lecturers who may be asked on a day, today by default."""
+    """Select the lecturers who can be booked on a day, today by default."""
     return all_lecturers().where(is_open(Lecturer, on or today()))
 
 
@@ -93,8 +93,13 @@ def routes_through(place_id: int, on: date) -> list[Route]:
     return list(db.session.scalars(routes(on).where(Route.stops.any(Stop.place_id == place_id))))
 
 
-def filter_resources(query: Select[Any], model: Any, *, words: str, state: str, unit_id: int = 0) -> Select[Any]:
-    """Narrow a list of resources. `state`: "closed", "all", or "" for those in use. `unit_id`: 0 for any unit."""
+def filter_resources(
+    query: Select[Any], model: Any, *, words: str, state: str, unit_id: int | None = None
+) -> Select[Any]:
+    """Filter a list of resources by search text, state and unit. Empty arguments do not filter.
+
+    The exception is `state`, which is "closed" or "all", and by default selects the resources in use.
+    """
     if words:
         query = query.where(matching(model.search_key, words))
     if unit_id:
@@ -105,13 +110,13 @@ def filter_resources(query: Select[Any], model: Any, *, words: str, state: str, 
 
 
 def villages_and_unit(unit_id: int) -> Sequence[Unit]:
-    """Return the villages and communities, and this unit."""
-    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(unit_id, LARGEST_ID))
+    """Return the villages and communities, plus the unit with this id."""
+    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(unit_id, LARGEST_ID))  # the id comes from the URL
     return db.session.scalars(all_units().where(is_offered)).all()
 
 
 def members_to_link(lecturer: Lecturer) -> Sequence[Member]:
-    """Return the linked member, and the present members of the lecturer's name who are no other lecturer."""
+    """Return the member linked to the lecturer, and all present members of that name not linked to any lecturer."""
     linked_ids = select(Lecturer.member_id).where(Lecturer.member_id.is_not(None))
     is_namesake = has_name(lecturer.name) & Member.standing.in_(PRESENT) & Member.id.not_in(linked_ids)
     members = select(Member).where(or_(Member.id == lecturer.member_id, is_namesake))

@@ -18,13 +18,15 @@ from xiqiao.core.paging import first_rows
 from xiqiao.resources.models import Place, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops, filter_resources, places, routes
 from xiqiao.resources.settings import ROUTE_THEMES
-from xiqiao.resources.stops import MOST_KILOMETRES, add_stop, edit_stop, move_stop, remove_stop
+from xiqiao.resources.stops import MOST_KILOMETRES, add_stop, edit_stop, move_stop, remove_stop, rounded_metres
 from xiqiao.resources.views import NO_AUTOCOMPLETE, ResourceFilter, ResourceForm, edit_page, serve_closing, word_choices
 
-#: Purpose of the codes in addresses for schools.
-PUBLIC = "public_route"
-#: These addresses stand on posters and never change, so their codes are signed without a nonce.
+#: Purpose string with which the public URLs of routes are signed (core/ids.py).
+CODE_PURPOSE = "public_route"
+#: The URLs are printed on posters and must never change, so their codes have no nonce.
 NO_NONCE = ""
+#: Value of the choice for a stop that is not a registered place.
+NO_PLACE = 0
 
 
 class RouteForm(ResourceForm):
@@ -52,25 +54,24 @@ class RouteStopForm(EditForm):
     notes = field_of(Stop.notes, **NO_AUTOCOMPLETE)
 
     def offer(self, stop: Stop | None = None) -> None:
-        """Offer the places in use and the stop's own one; say that people outside read the texts."""
+        """Offer the places in use and the stop's current place. Add hints that the texts are public."""
         self.story.description = ReadBy("学校等外面的人也看得到；写到人的，先征得本人同意")
         self.teaching.description = ReadBy(f"{self.teaching.description}；外面的人也看得到")
         offered_places = list(db.session.scalars(places()))
         if stop is not None and stop.place is not None and stop.place not in offered_places:
             offered_places.append(stop.place)
         names = ((place.id, f"{place.unit.short_name} / {place.name}") for place in offered_places)
-        self.place_id.choices = choices([(0, "不在名录里（在下面写名称）"), *names])
+        self.place_id.choices = choices([(NO_PLACE, "不在名录里（在下面写名称）"), *names])
 
     def attributes(self) -> dict[str, Any]:
-        """Return the values to store, by attribute. Kilometres are rounded to one decimal."""
         return {
-            "place": db.session.get(Place, self.place_id.data),
+            "place": None if self.place_id.data == NO_PLACE else db.session.get_one(Place, self.place_id.data),
             "name": self.name.data,
             "story": self.story.data,
             "teaching": self.teaching.data,
             "stay_minutes": self.stay_minutes.data,
             "next_minutes": self.next_minutes.data,
-            "next_metres": None if self.next_km.data is None else round(self.next_km.data * 10) * 100,
+            "next_metres": None if self.next_km.data is None else rounded_metres(self.next_km.data),
             "notes": self.notes.data,
         }
 
@@ -102,7 +103,7 @@ def index() -> Response:
 
 
 def editable_route(route_id: int) -> Route:
-    """Return a route, for people who may change it."""
+    """Return the route. Abort unless the person may edit routes."""
     require("keep_routes")
     return one_or_404(all_routes(), route_id)
 
@@ -111,7 +112,7 @@ def editable_route(route_id: int) -> Route:
 def show(route_id: int) -> Response:
     require("read_resources")
     route = one_or_404(all_routes(), route_id)
-    public_url = outward_url("route.show_outside", code=code_for(PUBLIC, key=route.id, nonce=NO_NONCE))
+    public_url = outward_url("route.show_outside", code=code_for(CODE_PURPOSE, key=route.id, nonce=NO_NONCE))
     return page("resources/route.html", route=route, today=today(), public_url=public_url)
 
 
@@ -119,10 +120,10 @@ def show(route_id: int) -> Response:
 @outward
 def show_outside(code: str) -> Response:
     """Show a route in use to anybody who has its address, such as a school."""
-    route = one_or_404(routes(), id_in(code) or 0)
-    if not is_proved(code, PUBLIC, key=route.id, nonce=NO_NONCE):
+    route_id = id_in(code)
+    if route_id is None or not is_proved(code, CODE_PURPOSE, key=route_id, nonce=NO_NONCE):
         abort(404)
-    return page("resources/public_route.html", route=route)
+    return page("resources/public_route.html", route=one_or_404(routes(), route_id))
 
 
 @bp.route("/routes/new", methods=["GET", "POST"])
@@ -147,7 +148,7 @@ serve_closing(bp, "/routes/<int:route_id>", editable_route)
 
 
 def editable_stop(stop_id: int) -> Stop:
-    """Return a stop, for people who may change its route."""
+    """Return the stop. Abort unless the person may edit routes."""
     require("keep_routes")
     return one_or_404(all_stops(), stop_id)
 
@@ -171,7 +172,7 @@ def new_stop(route_id: int) -> Response:
         form,
         lambda: add_stop(route, Stop(**form.attributes()), position=form.after.data, by=current_user),
         "已加上这一站。",
-        back_to_stops(route_id, (form.after.data or 0) + 1),
+        back_to_stops(route_id, position=(form.after.data or 0) + 1),
         heading="加一站",
         intro=route.name,
         submit="加上",
@@ -188,7 +189,7 @@ def change_stop(stop_id: int) -> Response:
         form,
         lambda: edit_stop(stop, form.attributes(), drawn_from=form.version.data, by=current_user),
         "已保存。",
-        back_to_stops(stop.route_id, stop.position),
+        back_to_stops(stop.route_id, position=stop.position),
         record=stop,
         heading="修改途经点",
         intro=f"{stop.route.name}，第 {stop.position} 站",
@@ -212,7 +213,7 @@ def drop_stop(stop_id: int) -> Response:
         form,
         lambda: remove_stop(stop, drawn_from=form.version.data, by=current_user),
         f"已删除：{stop.title}。",
-        back_to_stops(stop.route_id, stop.position),
+        back_to_stops(stop.route_id, position=stop.position),
         record=stop,
         heading="删除途经点",
         intro=(

@@ -27,16 +27,16 @@ LISTS: dict[ResourceModel, tuple[Any, Any]] = {
 
 @cached(Place, Route, Lecturer, Unit, RuleRow)
 def _catalogue(model: ResourceModel, on: date) -> Catalogue[Any]:
-    """List the resources in use on a day. The shortest name comes first, since it is nearest to the typed words."""
-    select_all, note = LISTS[model]
-    query = select_all(on).with_only_columns(model.id, model.name, note, model.search_key)
+    """List the resources in use on a day. Short names come first, as they match a search word most closely."""
+    select_in_use, note_column = LISTS[model]
+    query = select_in_use(on).with_only_columns(model.id, model.name, note_column, model.search_key)
     rows = db.session.execute(query.order_by(None).order_by(func.length(model.name), model.id))
     return Catalogue((row, row.search_key) for row in rows)
 
 
 def _hits(model: ResourceModel, label: str, words: Sequence[str]) -> Iterator[Hit]:
-    for key, name, note, search_key in _catalogue(model, today()).first(words):
-        arguments: dict[str, Any] = {f"{model.__tablename__}_id": key}
+    for resource_id, name, note, search_key in _catalogue(model, today()).first(words):
+        arguments: dict[str, Any] = {f"{model.__tablename__}_id": resource_id}
         url = url_for(f"{model.__tablename__}.show", **arguments)
         yield Hit(name, url, note=f"{label}，{note}" if note else label, names=search_key)
 

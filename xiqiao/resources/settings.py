@@ -32,7 +32,6 @@ AUDIENCES: Definition[list[str]] = declare(
     ],
     explanation="登记讲师时勾选可以走进哪里。",
 )
-#: The last day of a resource may be at most this far ahead.
+#: A closing can be scheduled at most this far in advance.
 CLOSED_AHEAD = timedelta(days=366)
-#: Most photographs of a place.
 MOST_PHOTOGRAPHS = 6

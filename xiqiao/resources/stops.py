@@ -1,6 +1,7 @@
 """Add, change, move and remove the stops of a route."""
 
 from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
 
 from xiqiao.audit.record import NONE, apply_changes, log_text, record
@@ -10,14 +11,14 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.resources.actions import renew_key
 from xiqiao.resources.models import Place, Route, Stop, attribute_labels
 
-#: The sketch of a route has room for so many stops on one sheet.
+#: The printed sketch of a route has room for this many stops.
 MOST_STOPS = 30
-#: Longest way from one stop to the next.
+#: Maximum distance from one stop to the next.
 MOST_KILOMETRES = 200
 
 
 def add_stop(route: Route, stop: Stop, *, position: int | None = None, by: Person | None) -> Stop:
-    """Add a stop behind this position: 0 for the beginning, None for the end."""
+    """Insert a stop after the stop at `position`. Position 0 puts it first, and None puts it last."""
     if len(route.stops) >= MOST_STOPS:
         raise RuleBroken(f"一条线路最多 {MOST_STOPS} 站，请另设一条线路。")
     _refuse_nameless(stop.name, stop.place)
@@ -28,7 +29,7 @@ def add_stop(route: Route, stop: Stop, *, position: int | None = None, by: Perso
 
 
 def edit_stop(stop: Stop, values: Mapping[str, Any], *, drawn_from: int | None, by: Person | None) -> None:
-    """Change a stop. `values`: all its attributes."""
+    """Set all attributes of a stop to `values`. Raises Outdated, RuleBroken."""
     stop.check_version(drawn_from)
     _refuse_nameless(values["name"], values["place"])
     if changes := apply_changes(stop, values):
@@ -43,13 +44,13 @@ def _refuse_nameless(name: str, place: Place | None) -> None:
 
 
 def move_stop(stop: Stop, *, up: bool, by: Person | None) -> None:
-    """Exchange the stop with the one before (`up`) or behind it."""
-    old = stop.position
+    """Swap the stop with the previous one if `up` is true, else with the next one."""
+    old_position = stop.position
     move_row(stop.route.stops, stop, -1 if up else 1)
-    if stop.position == old:
+    if stop.position == old_position:
         raise RuleBroken("已经是第一站了。" if up else "已经是最后一站了。")
     renew_key(stop.route)
-    record("route.stop_moved", by=by, about=stop.route.reference, stop=stop.title, old=old, new=stop.position)
+    record("route.stop_moved", by=by, about=stop.route.reference, stop=stop.title, old=old_position, new=stop.position)
 
 
 def remove_stop(stop: Stop, *, drawn_from: int | None, by: Person | None) -> None:
@@ -74,3 +75,8 @@ def _renumber(route: Route) -> None:
     for number, stop in enumerate(route.stops, 1):
         stop.position = number
     renew_key(route)
+
+
+def rounded_metres(kilometres: Decimal) -> int:
+    """Convert kilometres to metres, rounded to the 100 metres that pages show."""
+    return int(round(kilometres * 1000, -2))

@@ -19,10 +19,10 @@ class ResourcesOnUnits(UnitHooks):
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         counts = []
-        for model, measure in ((Place, "处阵地"), (Lecturer, "名讲师")):
+        for model, measure_words in ((Place, "处阵地"), (Lecturer, "名讲师")):
             resources = _resources_of(model, unit, since=on + timedelta(days=1))
             if count := db.session.scalar(select(func.count()).select_from(resources.subquery())):
-                counts.append(f"{count} {measure}")
+                counts.append(f"{count} {measure_words}")
         remaining = "、".join(counts)
         return f"还有 {remaining}属于这里，请先停用或改到别的单位。" if remaining else None
 

@@ -1,7 +1,7 @@
-"""Uses of places, routes and lecturers, which people see before they close one.
+"""Uses of places, routes and lecturers, which are shown before a resource is closed.
 
-Plans such as events prevent the closing; routes through a place do not. Packages that this one may not import register
-a function that finds their plans.
+Planned events prevent the closing; routes through a place do not. This package cannot import the calendar, so the
+calendar registers a function that finds its events.
 """
 
 from collections.abc import Callable
@@ -16,13 +16,13 @@ from xiqiao.resources.queries import routes_through
 
 @dataclass(frozen=True)
 class Use:
-    """Something that needs a place, route or lecturer. `url`: its page, if it has one."""
+    """Event or route that needs a resource. `url` is empty if it has no page."""
 
     sentence: str
     url: str = ""
 
 
-#: Returns the plans that need a resource on that day or later, the next first.
+#: Function that returns the plans that need a resource on a given day or later, in chronological order.
 FindPlans = Callable[[Reference, date], list[Use]]
 #: A dict as an ordered set, since each `create_app` registers the same functions again.
 _finders: dict[FindPlans, None] = {}
@@ -33,7 +33,7 @@ def register_plans(find: FindPlans) -> None:
 
 
 def uses_of(resource: Reference, since: date) -> list[Use]:
-    """Return the plans that need a resource on that day or later, and before them the routes through a place."""
+    """Return the routes through a place, followed by the plans that need the resource on that day or later."""
     routes = routes_through(resource.id, since) if resource.kind == "place" else []
     uses = [Use(f"红色线路“{route.name}”经过这里", url_for("route.show", route_id=route.id)) for route in routes]
     return uses + plans_with(resource, since)

@@ -22,13 +22,13 @@ from xiqiao.rulebook.definitions import Definition
 from xiqiao.rulebook.queries import in_force
 
 STATES = choices([("", "使用中"), ("closed", "已停用"), ("all", "全部")])
-#: HTML attribute, so that browsers do not offer what was typed for another place or lecturer.
+#: Stops browsers from suggesting values that were typed for another place or lecturer.
 NO_AUTOCOMPLETE = {"autocomplete": "off"}
 
 
-def word_choices(setting: Definition[list[str]], present_words: Iterable[str] = ()) -> list[SelectChoice]:
-    """Return the words of a rule as options. `present_words`: the resource's own, even if the rule dropped them."""
-    return choices((word, word) for word in dict.fromkeys([*in_force(setting), *present_words]))
+def word_choices(setting: Definition[list[str]], current_values: Iterable[str] = ()) -> list[SelectChoice]:
+    """Return a setting's values as choices, plus a resource's current values even if the setting has dropped them."""
+    return choices((word, word) for word in dict.fromkeys([*in_force(setting), *current_values]))
 
 
 class ResourceForm(EditForm):
@@ -50,7 +50,7 @@ class ResourceFilter(PageNumber):
 
 
 def _villages(_form: QueryForm, field: SelectField) -> list[SelectChoice]:
-    """Offer villages, communities and the chosen unit, whose page may have led here."""
+    """Offer the villages and communities, plus the chosen unit, since a branch's page can link to its own places."""
     return choices([(0, "全镇"), *((unit.id, unit.short_name) for unit in villages_and_unit(field.data))])
 
 
@@ -59,7 +59,7 @@ class VillageFilter(ResourceFilter):
 
 
 def offer_present_unit(field: SelectField, resource: Place | Lecturer | None) -> None:
-    """Add the present unit of the resource to the choices. It may have ended, or belong to somebody else."""
+    """Add the resource's current unit to the choices, even if it has ended or is not one of the person's units."""
     if resource is not None and resource.unit_id not in {choice.value for choice in field.choices or ()}:
         field.choices = [*(field.choices or ()), *choices([(resource.unit_id, resource.unit.name)])]
 
@@ -81,12 +81,13 @@ def edit_page(
     form: ResourceForm,
     resource: Resource | None,
     model: ResourceModel,
+    *,
     then: Callable[[Any], str] = url_of,
     **context: Any,
 ) -> Response:
-    """Show and save the form of a resource; None for a new one. `then`: returns the URL of the next page."""
-    name = str(request.blueprint)
-    back_link = (url_of(resource), resource.name) if resource else (url_for(f"{name}.index"), KIND_LABELS[name])
+    """Show and save the form of a resource, or of a new one if `resource` is None. `then` gives the next URL."""
+    kind = str(request.blueprint)  # each kind of resource has a blueprint of its name
+    back_link = (url_of(resource), resource.name) if resource else (url_for(f"{kind}.index"), KIND_LABELS[kind])
     verb = "修改" if resource else "登记"
     return ask(
         form,
@@ -95,24 +96,24 @@ def edit_page(
         back_link,
         record=resource,
         then=then,
-        heading=verb + KIND_LABELS[name],
+        heading=verb + KIND_LABELS[kind],
         submit="保存" if resource else verb,
-        draft=f"{name}:{resource.id if resource else 'new'}",
+        draft=f"{kind}:{resource.id if resource else 'new'}",
         **context,
     )
 
 
 def serve_closing(bp: Blueprint, path: str, find_resource: Callable[..., Resource]) -> None:
-    """Add the pages to close and reopen a resource.
+    """Register the routes that close and reopen a resource.
 
-    `find_resource`: returns the resource that the address names, or refuses people who may not change it.
+    `find_resource` is called with the URL arguments, and must abort if the person may not edit the resource.
     """
-    bp.add_url_rule(f"{path}/close", "close", lambda **key: _close(find_resource(**key)), methods=["GET", "POST"])
-    bp.add_url_rule(f"{path}/reopen", "reopen", lambda **key: _reopen(find_resource(**key)), methods=["POST"])
+    bp.add_url_rule(f"{path}/close", "close", lambda **ids: _close(find_resource(**ids)), methods=["GET", "POST"])
+    bp.add_url_rule(f"{path}/reopen", "reopen", lambda **ids: _reopen(find_resource(**ids)), methods=["POST"])
 
 
 def _close(resource: Resource) -> Response:
-    """Ask for last day and reason, and show the later uses of the resource."""
+    """Ask for the last day and the reason, and show the later uses of the resource."""
     form = ClosingForm.drawn(resource, data={"on": today()})
     since = (form.on.data or today()) + timedelta(days=1)
     has_movable_plans = isinstance(resource, Place) and plans_with(resource.reference, since)
