@@ -15,7 +15,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts import leave_post, take_post
-from xiqiao.network.first_week import MOST_NAMED, steps
+from xiqiao.network.first_week import MOST_NAMED, setup_steps
 from xiqiao.network.units import name_within
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Term, Unit, UnitKind
@@ -336,13 +336,13 @@ def request_context(app):
 
 
 def test_the_steps_count_what_is_there(request_context):
-    by_title = {step.title: step for step in steps(today())}
+    by_title = {step.title: step for step in setup_steps(today())}
     assert by_title["党支部登记了党员"].is_done
     assert (by_title["单位登记了书记"].done, by_title["单位登记了书记"].total) == (3, 13)
     assert not by_title["设了党小组的支部，党员都编了组"].is_done
     assert by_title["账号已激活"].is_done
     db.session.execute(update(Unit).where(Unit.kind == "party_group").values(ended_on=today(), ending="dissolved"))
-    assert not [step for step in steps(today()) if "党小组" in step.title], "it could never be done"
+    assert not [step for step in setup_steps(today()) if "党小组" in step.title], "it could never be done"
 
 
 def test_in_an_empty_office_nothing_is_done_and_the_next_step_is_to_enter_the_units(request_context):
@@ -351,7 +351,7 @@ def test_in_an_empty_office_nothing_is_done_and_the_next_step_is_to_enter_the_un
     db.session.execute(update(Account).values(member_id=None))
     db.session.execute(update(Unit).values(ended_on=today(), ending="dissolved"))
     never_activated()
-    first_steps = steps(today())
+    first_steps = setup_steps(today())
     assert [step.is_done for step in first_steps] == [False] * len(first_steps)
     assert first_steps[0].title == "录入村、社区和党支部"
 

@@ -1,1 +1,1 @@
-"""三级党建网络 as people see it: the tree, a unit with all that belongs to it, and the first week of an office."""
+"""Pages of the Party network (三级党建网络): the tree of units, their figures and cards, and the initial setup."""

@@ -1,4 +1,4 @@
-"""展示卡: save 一村一品 of a unit, and 三亮 of a member."""
+"""Save display cards (展示卡): a unit's brand (一村一品) and a member's pledge (三亮)."""
 
 from xiqiao.audit.record import apply_changes, record
 from xiqiao.core.authority import Person
@@ -18,7 +18,7 @@ def save_brand(
     drawn_from: int | None,
     by: Person,
 ) -> None:
-    """Save the card of a unit. `photo` replaces the former one, `removes_photo` removes it."""
+    """Save the card of a unit. Its photo is kept unless it is replaced, removed, or the brand is cleared."""
     unit.check_version(drawn_from)
     if photo and not brand:
         raise RuleBroken("请填写特色项目，照片才能保存。", "brand")
@@ -30,7 +30,7 @@ def save_brand(
 
 
 def save_pledge(member: Member, pledge: str, *, by: Person) -> None:
-    """Save a member's own words, which never enter the log; "" withdraws the card."""
+    """Save a member's pledge; an empty text withdraws the card. The text is never logged."""
     if pledge and not member.is_present:
         raise RuleBroken(f"登记为{member.standing.label}，不能写三亮卡。")
     member.pledge = pledge

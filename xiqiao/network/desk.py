@@ -1,4 +1,4 @@
-"""Lines of the desk about units: terms that end, and the first week."""
+"""To-do items about units: terms of office that end, and the initial setup (建档)."""
 
 from collections.abc import Iterator
 
@@ -13,34 +13,35 @@ from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo, register_t
 from xiqiao.core.text import one_or_many
 from xiqiao.members.models import Member, Post
 from xiqiao.network.dues import terms_to_watch
-from xiqiao.network.first_week import steps
+from xiqiao.network.first_week import setup_steps
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.terms import announced_until
 
 
-def _terms(account: Account) -> Iterator[TodoItem]:
+def _term_items(account: Account) -> Iterator[TodoItem]:
     terms = db.session.execute(terms_to_watch(account, announced_until(today()))).all()
+    if not terms:
+        return
     due = min(term.due_on for term, _ in terms)
     title = one_or_many([unit.short_name for _, unit in terms], "{}该换届了", "{} 个单位该换届了")
     yield organisation_todo(title, "请筹备换届", action="查看名单", url=url_for("network.terms"), due=due)
 
 
-def _first_week(_account: Account) -> Iterator[TodoItem]:
-    """Yield the next step of 建档, until there are members, posts and an enabled unit."""
+def _setup_items(_account: Account) -> Iterator[TodoItem]:
+    """Yield the next step of the setup, until members and posts exist and at least one unit is enabled."""
     query = select(and_(exists(Member.id), exists(Post.id)), exists(Unit.id).where(Unit.enabled_on.isnot(None)))
     has_people, is_enabled = db.session.execute(query).one()
     if has_people and is_enabled:
         return
-    open_steps = [step for step in steps(today()) if not step.is_done]
+    open_steps = [step for step in setup_steps(today()) if not step.is_done]
     if has_people:  # only the 启用日期 are missing
         open_steps = [step for step in open_steps if step.url == url_for("network.enable")]
     if open_steps:
         step = open_steps[0]
-        detail = f"{step.title}：{step.done} / {step.total}"
-        yield organisation_todo(f"建档下一步：{step.action}", detail, action="去办", url=step.url)
+        yield organisation_todo(f"建档下一步：{step.action}", step.progress_text, action="去办", url=step.url)
 
 
 register_todo_sources(
-    TodoSource(_terms, roles=(*LOCAL, *OFFICE), query=terms_to_watch, until=announced_until),
-    TodoSource(_first_week, roles=OFFICE),
+    TodoSource(_term_items, roles=(*LOCAL, *OFFICE), query=terms_to_watch, until=announced_until),
+    TodoSource(_setup_items, roles=OFFICE),
 )

@@ -1,6 +1,4 @@
-"""展示卡: 一村一品 of a village or branch, and 三亮 of members who want it, to read and to print."""
-
-from operator import attrgetter
+"""Pages of the display cards (展示卡): units' brands (一村一品) and members' pledges (三亮)."""
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
@@ -8,8 +6,7 @@ from flask_wtf.file import FileField
 from wtforms import BooleanField, IntegerField, StringField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.accounts.roles import BRANCH, by_unit
-from xiqiao.core.authority import No, Person, Verdict, require, rule
+from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, db, one_or_404
 from xiqiao.core.fields import field_of
@@ -26,24 +23,6 @@ from xiqiao.network.queries import brand_cards, members_with_branch, pledge_card
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
-by_unit("keep_brand", "填写和撤下一村一品：党建办；本单位或上级的书记、文书、审核人。", "一村一品由本单位填写。")
-
-
-@rule
-def may_give_pledge(person: Person) -> Verdict:
-    """写自己的三亮卡：党员本人，自愿。"""
-    return person.member_id is not None or No("三亮卡由党员本人写，您的账号没有对应的党员。")
-
-
-by_unit(
-    "withdraw_pledge",
-    "撤下三亮卡：本人，随时；党建办；本支部或上级的书记、文书。",
-    "三亮卡由本人撤下。",
-    BRANCH,
-    unit_of=attrgetter("branch"),
-    is_own=True,
-)
-
 
 class BrandForm(EditForm):
     brand = field_of(Unit.brand)
@@ -51,7 +30,7 @@ class BrandForm(EditForm):
     upload = FileField(
         "照片", render_kw={"accept": "image/jpeg,image/png,image/webp", "data-behaviour": "smaller-photographs"}
     )
-    is_bare = BooleanField("去掉现在的照片")
+    removes_photo = BooleanField("去掉现在的照片", name="is_bare", id="is_bare")
 
 
 class PledgeForm(Form):
@@ -59,7 +38,7 @@ class PledgeForm(Form):
 
 
 class DisplayFilter(PageNumber):
-    """All cards, those of some branches, or the `card` of one unit or member."""
+    """Filter for cards. `card` is the id of a single unit or member; `unit` is part of a branch's name."""
 
     card = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
     unit = StringField("支部", [Optional(), Length(max=40)], default="")
@@ -79,21 +58,21 @@ def brands() -> Response:
 @bp.route("/units/<int:unit_id>/brand", methods=["GET", "POST"])
 def edit_brand(unit_id: int) -> Response:
     require("keep_brand", unit_or_404(unit_id))
-    received = inspect_upload(only_images=True)
-    unit = unit_or_404(unit_id)
+    upload = inspect_upload(only_images=True)
+    unit = unit_or_404(unit_id)  # loaded again, because inspecting the upload ends the transaction
     form = BrandForm.drawn(unit)
     if unit.brand_photo_id is None:
-        del form.is_bare
+        form.drop("removes_photo")
     return ask(
         form,
         lambda: save_brand(
             unit,
             brand=form.brand.data,
             brand_text=form.brand_text.data,
-            removes_photo=form.data.get("is_bare", False),
+            removes_photo=form.data.get("removes_photo", False),
             drawn_from=form.version.data,
             by=current_user,
-            photo=store_upload(received),
+            photo=store_upload(upload),
         ),
         "已保存。",
         (url_for("network.show", unit_id=unit.id), unit.short_name),
@@ -108,8 +87,8 @@ def edit_brand(unit_id: int) -> Response:
 def brand_photograph(unit_id: int) -> Response:
     """Send the photograph of a brand; with `?small` its thumbnail."""
     require("read_network")
-    file = db.session.get(File, unit_or_404(unit_id).brand_photo_id or 0) or abort(404)
-    return send(file, thumbnail="small" in request.args)
+    photo_id = unit_or_404(unit_id).brand_photo_id or abort(404)
+    return send(db.session.get_one(File, photo_id), thumbnail="small" in request.args)
 
 
 @bp.get("/pledges")

@@ -1,6 +1,6 @@
-"""Dues of a unit (需要办理): missing posts, terms that end, and rules about its size.
+"""Things that are due in a unit (需要办理): vacant posts, terms that end, and rules about its size.
 
-They are only explained, and forbid nothing (docs/rules.md#size-and-terms).
+They are advice only, and block nothing (docs/rules.md#size-and-terms).
 """
 
 from collections.abc import Iterator, Mapping
@@ -24,7 +24,7 @@ from xiqiao.organisation.settings import BRANCH_LEAST, BRANCH_MOST, COMMITTEE_FR
 from xiqiao.organisation.terms import announced_until, terms_due
 from xiqiao.rulebook.queries import in_force
 
-#: Least members of a 党总支 and of a 基层党委, with their source.
+#: Minimum numbers of members of a 党总支 and of a 基层党委, and the regulation that sets them.
 GENERAL_BRANCH_LEAST = 50
 COMMITTEE_LEAST = 100
 SIZE_RULES = "《中国共产党党和国家机关基层组织工作条例》等：党员50人以上设总支部，100人以上设基层委员会，经批准可以不足"
@@ -32,7 +32,7 @@ SIZE_RULES = "《中国共产党党和国家机关基层组织工作条例》等
 
 @dataclass(frozen=True)
 class Due:
-    """Something that is due in a unit. `url`: page where it is done; "" if there is only an explanation."""
+    """Advice about a unit, with the regulation that it cites. `action` and `url` link to a page that settles it."""
 
     sentence: str
     source: str = ""
@@ -47,7 +47,7 @@ def terms_to_watch(person: Person, until: date) -> Select[Term, Unit]:
 
 
 def dues_of(unit: Unit, on: date, posts: list[Post], term: Term | None, counts: Mapping[Standing, int]) -> list[Due]:
-    """Return what is due in the unit on that day. It names people who lost a post, so only its keepers may read it."""
+    """Return the advice for a unit on that day. It may name people who lost a post, so callers check `keep_posts`."""
     if unit.ended_on is not None or unit.form is UnitForm.OFFICE or unit.is_functional:
         return []
     lost_posts = why_not_in_office(unit, posts, on)
@@ -61,9 +61,11 @@ def dues_of(unit: Unit, on: date, posts: list[Post], term: Term | None, counts: 
 
 
 def _post_dues(unit: Unit, posts: list[Post], lost_posts: Mapping[int, str], on: date) -> Iterator[Due]:
-    head = PostKind.GROUP_LEADER if unit.form is UnitForm.GROUP else PostKind.SECRETARY
-    if head in post_kinds_for(unit) and head not in {post.kind for post in (*posts, *posts_to_come(unit.id, on))}:
-        yield Due(f"还没有登记{head.label}。", action="登记任职", url=url_for("post.take", unit_id=unit.id))
+    leading_post = PostKind.GROUP_LEADER if unit.form is UnitForm.GROUP else PostKind.SECRETARY
+    if leading_post in post_kinds_for(unit) and leading_post not in {
+        post.kind for post in (*posts, *posts_to_come(unit.id, on))
+    }:
+        yield Due(f"还没有登记{leading_post.label}。", action="登记任职", url=url_for("post.take", unit_id=unit.id))
     for post in posts:
         if post.member_id in lost_posts:
             sentence = f"{post.member.name}还登记着{post.kind.label}：{lost_posts[post.member_id]}"
@@ -73,13 +75,13 @@ def _post_dues(unit: Unit, posts: list[Post], lost_posts: Mapping[int, str], on:
 def _term_dues(unit: Unit, term: Term | None, on: date) -> Iterator[Due]:
     if unit.kind is UnitKind.PARTY_GROUP:
         return
-    action = {"action": "登记换届", "url": url_for("term.begin", unit_id=unit.id)}
+    link = {"action": "登记换届", "url": url_for("term.begin", unit_id=unit.id)}
     if term is None:
-        yield Due("还没有登记本届的当选日期，无法提醒换届。", **action)
+        yield Due("还没有登记本届的当选日期，无法提醒换届。", **link)
     elif term.due_on < on:
-        yield Due(f"本届{day(term.due_on)}任期已满，还没有登记换届。", term.basis, **action)
+        yield Due(f"本届{day(term.due_on)}任期已满，还没有登记换届。", term.basis, **link)
     elif term.due_on <= announced_until(on):
-        yield Due(f"本届{day(term.due_on)}任期届满，请筹备换届。", term.basis, **action)
+        yield Due(f"本届{day(term.due_on)}任期届满，请筹备换届。", term.basis, **link)
 
 
 def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_own_committee: bool) -> Iterator[Due]:
@@ -114,8 +116,8 @@ def _size_dues(form: UnitForm, counts: Mapping[Standing, int], has_own_committee
 
 
 def _group_dues(unit: Unit) -> Iterator[Due]:
-    ungrouped = (Member.branch_id == unit.id, Member.group_id.is_(None), Member.standing.in_(PRESENT))
-    count = db.session.scalar(select(func.count(Member.id)).where(*ungrouped)) if unit.is_branch else 0
+    is_ungrouped = (Member.branch_id == unit.id, Member.group_id.is_(None), Member.standing.in_(PRESENT))
+    count = db.session.scalar(select(func.count(Member.id)).where(*is_ungrouped)) if unit.is_branch else 0
     if count and (groups := groups_of(unit.id)):
         target = groups[0] if len(groups) == 1 else unit
         url = url_for("fact_group.assign", unit_id=target.id) if may("enrol_member", unit) else ""

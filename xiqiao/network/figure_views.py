@@ -1,4 +1,4 @@
-"""基本情况（某日）: the pages of figures, and of the members behind one."""
+"""Pages of a unit's statistics on a given day (基本情况), and of the members behind each figure."""
 
 from typing import Any
 
@@ -17,20 +17,22 @@ from xiqiao.members.party_age import party_age
 from xiqiao.network.figures import AWAY, UNKNOWN, Census, age_bands, branch_names, party_age_bands, sentence, tables
 from xiqiao.organisation.queries import state_on
 
+MOST_YEARS = 200
+
 
 class FigureQuery(PageNumber):
-    """Address of a figure: the day, and values of `Census.columns`."""
+    """Query arguments that identify a figure: the day, and values of `Census.columns`."""
 
     on = DayField("截至", [Optional()])
     standing = StringField("", [Optional(), AnyOf(("full", "probationary"))], default="")
     sex = StringField("", [Optional(), AnyOf(("male", "female"))], default="")
-    age = IntegerField("", [Optional(), NumberRange(UNKNOWN, 200)])
-    party_age = IntegerField("", [Optional(), NumberRange(UNKNOWN, 200)])
+    age = IntegerField("", [Optional(), NumberRange(UNKNOWN, MOST_YEARS)])
+    party_age = IntegerField("", [Optional(), NumberRange(UNKNOWN, MOST_YEARS)])
     flow = StringField("", [Optional(), AnyOf(("away", "hosted"))], default="")
 
     @property
     def values(self) -> dict[str, Any]:
-        """Return the values of `Census.columns` that the address sets."""
+        """Return the values of `Census.columns` that the query sets."""
         values = {
             "standing": self.standing.data,
             "sex": self.sex.data,
@@ -50,7 +52,7 @@ class FigureQuery(PageNumber):
             Sex(self.sex.data).label if self.sex.data else "",
             (age_bands() | {UNKNOWN: "出生年月未登记"}).get(self.age.data, ""),
             (party_ages | {UNKNOWN: "无党龄"}).get(self.party_age.data, ""),
-            AWAY[0] if self.flow.data else "",
+            AWAY.label if self.flow.data else "",
         ]
         return "、".join(filter(None, conditions))
 
@@ -95,5 +97,5 @@ def people(unit_id: int) -> Response:
         form=form,
         members=members,
         branches=branch_names(members.rows, on),
-        years={member.id: party_age(member.party_age_from, on) for member in members.rows},
+        party_ages={member.id: party_age(member.party_age_from, on) for member in members.rows},
     )

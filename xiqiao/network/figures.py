@@ -1,10 +1,10 @@
-"""基本情况（某日）: the census of a unit, its tables, and the sentence to copy."""
+"""Statistics of a unit on a given day (基本情况): its census, the tables, and a summary sentence."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from itertools import pairwise
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Select, String, and_, case, func, select, type_coerce
 from sqlalchemy.orm import joinedload
@@ -20,20 +20,33 @@ from xiqiao.organisation.models import UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import states_on
 from xiqiao.rulebook.queries import in_force
 
-#: Key of members whose date is not registered.
+#: Band of members who have no birth date, or no Party age.
 UNKNOWN = -1
-#: Forms of units that count as 党组织. A 党小组 is part of one, and a 工作机构 is none.
+#: Forms of units that count as Party organisations (党组织). Groups and offices do not.
 ORGANISATIONS = (UnitForm.COMMITTEE, UnitForm.GENERAL_BRANCH, UnitForm.BRANCH, UnitForm.JOINT_BRANCH)
-#: Label of a row or column, and the values that its members share.
-Group = tuple[str, dict[str, Any]]
-TOTAL: Group = ("合计", {})
-FULL: Group = ("正式", {"standing": "full"})
-PROBATIONARY: Group = ("预备", {"standing": "probationary"})
-MALE: Group = ("男", {"sex": "male"})
-FEMALE: Group = ("女", {"sex": "female"})
-AWAY: Group = ("外出流动", {"flow": "away"})
-NO_BIRTH: Group = ("未登记", {"age": UNKNOWN})
-NO_PARTY_AGE: Group = ("无党龄（预备）", {"party_age": UNKNOWN})
+
+
+class Group(NamedTuple):
+    """Row or column of a table, with the values of `Census.columns` that its members share."""
+
+    label: str
+    values: dict[str, Any]
+
+
+class FigureTable(NamedTuple):
+    title: str
+    rows: list[Group]
+    columns: list[Group]
+
+
+TOTAL = Group("合计", {})
+FULL = Group("正式", {"standing": "full"})
+PROBATIONARY = Group("预备", {"standing": "probationary"})
+MALE = Group("男", {"sex": "male"})
+FEMALE = Group("女", {"sex": "female"})
+AWAY = Group("外出流动", {"flow": "away"})
+NO_BIRTH = Group("未登记", {"age": UNKNOWN})
+NO_PARTY_AGE = Group("无党龄（预备）", {"party_age": UNKNOWN})
 
 
 def bands(steps: list[int], unit: str) -> dict[int, str]:
@@ -54,14 +67,13 @@ def party_age_bands() -> dict[int, str]:
 
 @dataclass(frozen=True)
 class CensusFigures:
-    """Counts of a census.
+    """Counts of a census."""
 
-    `cells` count `people` by the columns of `Census`. `organisations` count `units` by kind and form, the functional
-    ones apart, since nobody's 组织关系 is there. `hosted` are the guests (流入).
-    """
-
+    #: One row for each combination of `Census.columns`, with its count in `people`.
     cells: Sequence[Any]
+    #: One row for each combination of `kind`, `form` and `is_functional`, with its count in `units`.
     organisations: Sequence[Any]
+    #: Number of guests (流入党员), whose membership is registered elsewhere.
     hosted: int
 
     def people(self, **values: Any) -> int:
@@ -69,7 +81,7 @@ class CensusFigures:
         return sum(cell.people for cell in self.cells if all(getattr(cell, name) == values[name] for name in values))
 
     def units(self, *forms: UnitForm, kind: UnitKind | None = None) -> int:
-        """Count the 党组织 of these forms, or of all, without the 功能型 ones."""
+        """Count the organisations of these forms, by default all. Functional (功能型) branches are not counted."""
         return sum(
             row.units
             for row in self.organisations
@@ -90,16 +102,16 @@ class CensusFigures:
         return [form for form in ORGANISATIONS if self.units(form)]
 
 
-def tables(figures: CensusFigures) -> list[tuple[str, list[Group], list[Group]]]:
-    """Return title, rows and columns of each table. Members without a date of birth are a row of their own."""
-    ages: list[Group] = [(label, {"age": key}) for key, label in age_bands().items()]
-    party_ages: list[Group] = [(label, {"party_age": key}) for key, label in party_age_bands().items()]
+def tables(figures: CensusFigures) -> list[FigureTable]:
+    """Return the tables by sex, age and Party age. Members without the needed date get a row of their own."""
+    ages = [Group(label, {"age": key}) for key, label in age_bands().items()]
+    party_ages = [Group(label, {"party_age": key}) for key, label in party_age_bands().items()]
     ages += [NO_BIRTH] if figures.people(age=UNKNOWN) else []
     party_ages += [NO_PARTY_AGE] if figures.people(party_age=UNKNOWN) else []
     return [
-        ("党员", [("党员", {}), MALE, FEMALE, AWAY], [TOTAL, FULL, PROBATIONARY]),
-        ("年龄", ages, [TOTAL, FULL, PROBATIONARY, FEMALE]),
-        ("党龄", party_ages, [TOTAL, MALE, FEMALE]),
+        FigureTable("党员", rows=[Group("党员", {}), MALE, FEMALE, AWAY], columns=[TOTAL, FULL, PROBATIONARY]),
+        FigureTable("年龄", rows=ages, columns=[TOTAL, FULL, PROBATIONARY, FEMALE]),
+        FigureTable("党龄", rows=party_ages, columns=[TOTAL, MALE, FEMALE]),
     ]
 
 
@@ -112,7 +124,9 @@ def sentence(figures: CensusFigures, unit_name: str, on: date) -> str:
     people = figures.people()
     groups = ((label, figures.people(**values)) for label, values in (FULL, PROBATIONARY, FEMALE, AWAY))
     counts = "、".join(f"{label}党员{count}名" for label, count in groups if count)
-    parts.append(f"{'' if parts else '共有'}党员{people}名{f'，其中{counts}' if people else ''}")
+    opening = "" if parts else "共有"
+    breakdown = f"，其中{counts}" if people else ""
+    parts.append(f"{opening}党员{people}名{breakdown}")
     if figures.hosted:
         parts.append(f"另有流入党员{figures.hosted}名（组织关系在外）")
     return f"截至{day(on)}，{unit_name}{'；'.join(parts)}。"
@@ -120,26 +134,26 @@ def sentence(figures: CensusFigures, unit_name: str, on: date) -> str:
 
 @dataclass(frozen=True)
 class Census:
-    """The members of a unit on a day, and how each is counted."""
+    """Queries that count and list the members of a unit on a day."""
 
     state: UnitState
     on: date
 
     @property
     def units(self) -> Select[UnitState]:
-        """Select the states of the unit and of all that stood below it on that day."""
+        """Select the states of the unit and of all units below it on that day."""
         return states_on(self.on).where(UnitState.path.startswith(self.state.path, autoescape=True))
 
     @property
     def belonging(self) -> ColumnElement[bool]:
-        """Condition: 组织关系 here, as in `roll`; in a 党小组 its own people, in a 功能型 branch nobody."""
+        """Return the condition that a member is registered here (组织关系), or belongs to this 党小组."""
         kind = FactKind.GROUP if self.state.kind is UnitKind.PARTY_GROUP else FactKind.AFFILIATION
         unit_ids = self.units.where(UnitState.is_functional.is_(False)).with_only_columns(UnitState.unit_id)
         return and_(belongs_to(unit_ids, self.on, kind), is_in_party(self.on))
 
     @property
     def hosted(self) -> ColumnElement[bool]:
-        """Condition 流入: takes part here by 流动党员活动证 and belongs elsewhere."""
+        """Return the condition that a member is a guest here (流入) and is registered elsewhere."""
         units = self.units.with_only_columns(UnitState.unit_id)
         is_guest = belongs_to(units, self.on, FactKind.HOSTED)
         return and_(is_guest, ~belongs_to(units, self.on), ~has_fact(self.on, *ENDED))
@@ -162,7 +176,7 @@ class Census:
         return case((column.is_(None), UNKNOWN), *steps, else_=0)
 
     def people(self, values: Mapping[str, Any]) -> Select[Member]:
-        """Select the members behind a figure, by name. `values`: their values of `columns`, or flow="hosted"."""
+        """Select the members who have these values of `columns`, in name order. flow="hosted" selects the guests."""
         value_conditions = [column == values[name] for name, column in self.columns.items() if name in values]
         conditions = [self.hosted] if values.get("flow") == "hosted" else [self.belonging, *value_conditions]
         return select(Member).where(*conditions).options(joinedload(Member.branch)).order_by(*name_order())
@@ -175,15 +189,16 @@ class Census:
         cells = select(*member_columns.c, func.count().label("people")).group_by(*member_columns.c)
         organisation_columns = (UnitState.kind, UnitState.form, UnitState.is_functional)
         units = self.units.where(UnitState.form.in_(ORGANISATIONS))
-        organisations = units.with_only_columns(*organisation_columns, func.count().label("units")).group_by(
-            *organisation_columns
-        )
+        unit_counts = units.with_only_columns(*organisation_columns, func.count().label("units"))
+        organisations = unit_counts.group_by(*organisation_columns)
         hosted = db.session.scalar(select(func.count(Member.id)).where(self.hosted)) or 0
-        return CensusFigures(db.session.execute(cells).all(), db.session.execute(organisations).all(), hosted)
+        return CensusFigures(
+            cells=db.session.execute(cells).all(), organisations=db.session.execute(organisations).all(), hosted=hosted
+        )
 
 
 def branch_names(members: Iterable[Member], on: date) -> dict[int, str]:
-    """Return member id → name of the branch that had their 组织关系 on that day."""
+    """Return the name of each member's branch on that day, by member id."""
     branches = (
         states_on(on)
         .join(Fact, Fact.unit_id == UnitState.unit_id)

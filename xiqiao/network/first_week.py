@@ -1,8 +1,9 @@
-"""建档: the steps by which an office begins, and the progress of each."""
+"""Initial setup (建档): the steps that a new office has to do, and the progress of each."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
 
 from flask import url_for
@@ -19,89 +20,86 @@ from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
 
-#: Most names of missing things; the rest is a number.
+#: Maximum number of unfinished units or members that a step lists by name.
 MOST_NAMED = 10
 
 
 @dataclass(frozen=True)
 class FirstWeekStep:
-    """Step of 建档: `done` of `total`. `missing`: the first few that are not done, each with its address."""
+    """Step of the setup with its progress."""
 
     title: str
     done: int
     total: int
     action: str
     url: str
+    #: Name and URL of the first few units or members that are not done.
     missing: tuple[tuple[str, str], ...] = ()
 
     @property
     def is_done(self) -> bool:
         return self.total > 0 and self.done >= self.total
 
+    @property
+    def progress_text(self) -> str:
+        return f"{self.title}：{self.done} / {self.total}"
+
+
+def _is_active() -> ColumnElement[bool]:
+    return and_(Unit.ended_on.is_(None), ~Unit.is_functional)
+
 
 def holds_meetings() -> ColumnElement[bool]:
-    """SQL: the unit exists today, and holds meetings of its own."""
-    return and_(Unit.ended_on.is_(None), ~Unit.is_functional, Unit.form.not_in((UnitForm.GROUP, UnitForm.OFFICE)))
+    """Return the condition that a unit exists today and holds meetings of its own."""
+    return and_(_is_active(), Unit.form.not_in((UnitForm.GROUP, UnitForm.OFFICE)))
 
 
-def steps(on: date) -> list[FirstWeekStep]:
+def setup_steps(on: date) -> list[FirstWeekStep]:
     """Return the steps in the order in which an office does them."""
-    is_living = and_(Unit.ended_on.is_(None), ~Unit.is_functional)
-    is_present = Member.standing.in_(PRESENT)
-    is_branch = and_(is_living, Unit.form.in_(BRANCH_FORMS))
-    has_member = exists().where(Member.branch_id == Unit.id, is_present)
+    is_branch = and_(_is_active(), Unit.form.in_(BRANCH_FORMS))
+    has_member = exists().where(Member.branch_id == Unit.id, Member.standing.in_(PRESENT))
     has_term = exists().where(Term.unit_id == Unit.id, Term.ended_on.is_(None))
     has_secretary = posts_on(on).where(Post.unit_id == Unit.id, Post.kind == PostKind.SECRETARY).exists()
-    # Only branches that have groups: a branch without them needs none (支部工作条例第九条).
-    branches_with_groups = select(Unit.parent_id).where(Unit.kind == UnitKind.PARTY_GROUP, is_living)
-    grouping = _step(
+    is_enabled = Unit.enabled_on.is_not(None)
+    branch_count = _count(Unit, is_branch)
+    units_url = _import_url("units")
+    unit_step = partial(_step, model=Unit, condition=holds_meetings())
+    grouping = _grouping_step()
+    return [
+        FirstWeekStep(
+            "录入村、社区和党支部", done=branch_count, total=max(branch_count, 1), action="导入单位", url=units_url
+        ),
+        _step("党支部登记了党员", Unit, is_branch, is_done=has_member, action="导入党员", url=_import_url("members")),
+        unit_step("单位登记了书记", is_done=has_secretary, action="导入职务", url=_import_url("posts")),
+        unit_step("单位登记了本届和换届日期", is_done=has_term, action="导入换届时间", url=units_url),
+        unit_step("单位填了启用日期", is_done=is_enabled, action="填写启用日期", url=url_for("network.enable")),
+        *([grouping] if grouping.total else []),
+        _activation_step(),
+    ]
+
+
+def _grouping_step() -> FirstWeekStep:
+    """Count only members of branches that have groups, since a branch need not have any (支部工作条例第九条)."""
+    branches_with_groups = select(Unit.parent_id).where(Unit.kind == UnitKind.PARTY_GROUP, _is_active())
+    return _step(
         "设了党小组的支部，党员都编了组",
         Member,
-        and_(is_present, Member.branch_id.in_(branches_with_groups)),
+        and_(Member.standing.in_(PRESENT), Member.branch_id.in_(branches_with_groups)),
         is_done=Member.group_id.is_not(None),
         action="查看党员名单",
         url=url_for("member.index"),
     )
-    branch_count = _count(Unit, is_branch)
-    in_use = Account.disabled_at.is_(None)
-    activated_count = _count(Account, in_use, Account.password_hash.is_not(None))
-    return [
-        FirstWeekStep(
-            "录入村、社区和党支部",
-            done=branch_count,
-            total=max(branch_count, 1),
-            action="导入单位",
-            url=_import_of("units"),
-        ),
-        _step("党支部登记了党员", Unit, is_branch, is_done=has_member, action="导入党员", url=_import_of("members")),
-        _step(
-            "单位登记了书记", Unit, holds_meetings(), is_done=has_secretary, action="导入职务", url=_import_of("posts")
-        ),
-        _step(
-            "单位登记了本届和换届日期",
-            Unit,
-            holds_meetings(),
-            is_done=has_term,
-            action="导入换届时间",
-            url=_import_of("units"),
-        ),
-        _step(
-            "单位填了启用日期",
-            Unit,
-            holds_meetings(),
-            is_done=Unit.enabled_on.is_not(None),
-            action="填写启用日期",
-            url=url_for("network.enable"),
-        ),
-        *([grouping] if grouping.total else []),
-        FirstWeekStep(
-            "账号已激活",
-            done=activated_count,
-            total=_count(Account, in_use),
-            action="打印激活条",
-            url=url_for("network.first_week", _anchor="slips"),
-        ),
-    ]
+
+
+def _activation_step() -> FirstWeekStep:
+    is_in_use = Account.disabled_at.is_(None)
+    return FirstWeekStep(
+        "账号已激活",
+        done=_count(Account, is_in_use, Account.password_hash.is_not(None)),
+        total=_count(Account, is_in_use),
+        action="打印激活条",
+        url=url_for("network.first_week", _anchor="slips"),
+    )
 
 
 def inactive_accounts() -> Sequence[Any]:
@@ -129,13 +127,13 @@ def next_of_first_week(batch: Batch) -> Iterator[NextStep]:
     if not may("read_first_week"):
         return
     import_url = url_for("imports.upload", kind=batch.kind)
-    open_steps = [step for step in steps(today()) if not step.is_done and step.url != import_url]
+    open_steps = [step for step in setup_steps(today()) if not step.is_done and step.url != import_url]
     if open_steps:
         step = open_steps[0]
-        yield NextStep(step.action, step.url, "去办", f"{step.title}：{step.done} / {step.total}")
+        yield NextStep(title=step.action, url=step.url, action="去办", detail=step.progress_text)
 
 
-def _import_of(kind: str) -> str:
+def _import_url(kind: str) -> str:
     """Return the address of this import, or the list of imports for people who may not use it."""
     return url_for("imports.upload", kind=kind) if may(f"import_{kind}") else url_for("imports.index")
 
@@ -143,7 +141,7 @@ def _import_of(kind: str) -> str:
 def _step(
     title: str, model: type[Unit | Member], condition: Any, *, is_done: Any, action: str, url: str
 ) -> FirstWeekStep:
-    """Count the units or members with this condition, and those that are done. Name the first of the others."""
+    """Return a step that counts the units or members that meet `condition`, and lists the first unfinished ones."""
     total = _count(model, condition)
     open_count = _count(model, condition, ~is_done)
     order = Unit.path if model is Unit else Member.id

@@ -1,4 +1,4 @@
-"""Queries for 展示卡: 一村一品 of units, and 三亮 of members."""
+"""Queries for the display cards: units' brands (一村一品) and members' pledges (三亮)."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date

@@ -19,46 +19,50 @@ from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit
 
-#: Text between the name of a unit and the thing that is searched there.
-FORM_FIRST = re.compile("^(经济社|股份社)?(党?总支部?|党?支部|党委|村?委会|居委会)?的?")
-POSTS = tuple(kind.label for kind in PostKind)
+#: Filler after the name of a unit, such as 支部的 in 东一支部的党课.
+UNIT_SUFFIX = re.compile("^(经济社|股份社)?(党?总支部?|党?支部|党委|村?委会|居委会)?的?")
+POST_LABELS = tuple(kind.label for kind in PostKind)
 
 
 @cached(Unit, Post, Member)
 def _units(on: date) -> Catalogue[Any]:
-    """List the units with their secretaries of that day; the shortest name is nearest to what was typed."""
+    """List the units with their secretaries on that day. Short names come first, as they match most closely."""
     parent = aliased(Unit)
     heads = posts_on(on).join(Member).where(Post.kind == PostKind.SECRETARY)
     head = heads.with_only_columns(Post.unit_id, func.min(Member.name).label("name")).group_by(Post.unit_id).subquery()
-    columns = Unit.id, Unit.short_name, Unit.search_key, Unit.kind, parent.short_name, parent.parent_id, head.c.name
+    parent_columns = parent.short_name.label("parent_name"), parent.parent_id.label("grandparent_id")
+    columns = Unit.id, Unit.short_name, Unit.search_key, Unit.kind, *parent_columns, head.c.name.label("secretary")
     units = select(*columns).outerjoin(parent, parent.id == Unit.parent_id).outerjoin(head, head.c.unit_id == Unit.id)
-    living = units.where(Unit.ended_on.is_(None)).order_by(func.length(Unit.short_name), Unit.path)
-    return Catalogue((unit, unit.search_key) for unit in db.session.execute(living))
+    current_units = units.where(Unit.ended_on.is_(None)).order_by(func.length(Unit.short_name), Unit.path)
+    return Catalogue((unit, unit.search_key) for unit in db.session.execute(current_units))
 
 
 @cached(Unit)
-def _names() -> frozenset[str]:
+def _unit_names() -> frozenset[str]:
     return frozenset(db.session.scalars(select(Unit.short_name).where(Unit.ended_on.is_(None))))
 
 
 @splits_words
-def _after_a_unit(word: str) -> list[str]:
-    """Split 东一党课 and 东一支部的党课 behind the unit. A post is dropped: 东二书记 finds 东二."""
-    names = _names()
+def _split_after_unit(word: str) -> list[str]:
+    """Split a word after a leading unit name: 东一支部的党课 gives 东一 and 党课. 东二书记 gives only 东二."""
+    names = _unit_names()
     if word.isascii() or unit_word(word) in names:
         return [word]
     for end in range(len(word), 1, -1):
         if any(f"{word[:end]}{form}" in names for form in ("", "村", "社区")):
-            word_behind = FORM_FIRST.sub("", word[end:], count=1)
-            return [word[:end], word_behind] if word_behind and word_behind not in POSTS else [word[:end]]
+            remainder = UNIT_SUFFIX.sub("", word[end:], count=1)
+            return [word[:end], remainder] if remainder and remainder not in POST_LABELS else [word[:end]]
     return [word]
 
 
 @finds("单位", "read_network", "network.index")
 def units_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for key, name, search_key, kind, parent, grandparent, secretary in _units(today()).first([*map(unit_word, words)]):
-        form = "" if kind.label == name else kind.label  # 党建办
-        details = [parent if grandparent else "", form, f"书记{secretary}" if secretary else ""]
-        names = " ".join((search_key, *(word for word in words if unit_word(word) == folded(name))))
-        note = "，".join(filter(None, details))
-        yield Hit(name, url_for("network.show", unit_id=key), note=note, names=names)
+    for unit in _units(today()).first([unit_word(word) for word in words]):
+        parent_name = unit.parent_name if unit.grandparent_id else ""  # the town is not worth naming
+        kind_label = "" if unit.kind.label == unit.short_name else unit.kind.label
+        secretary = f"书记{unit.secretary}" if unit.secretary else ""
+        note = "，".join(filter(None, (parent_name, kind_label, secretary)))
+        # A typed form such as 东一党支部 counts as a name of 东一 when the hits are ranked.
+        typed_names = [word for word in words if unit_word(word) == folded(unit.short_name)]
+        names = " ".join((unit.search_key, *typed_names))
+        yield Hit(unit.short_name, url_for("network.show", unit_id=unit.id), note=note, names=names)

@@ -1,4 +1,4 @@
-"""The office's settings of 基本情况: into which bands years are put."""
+"""The office's settings for statistics (基本情况): the bands of age and Party age."""
 
 from xiqiao.rulebook.definitions import First, Steps, declare
 

@@ -1,4 +1,4 @@
-"""The units below the town as tiles, and the numbers of their members."""
+"""Data for the pages of units: the tiles of the town's overview, and the numbers of members."""
 
 import re
 from typing import Any, NamedTuple
@@ -10,39 +10,43 @@ from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
 from xiqiao.organisation.queries import all_units, ids_inside
 
-#: Kinds of units directly below the town, in their order.
-PARTS = {
+#: Headings of the overview, by the kind of the units directly below the town.
+SECTION_HEADINGS = {
     UnitKind.VILLAGE: "村",
     UnitKind.COMMUNITY: "社区",
     UnitKind.ORGAN_BRANCH: "机关",
     UnitKind.ENTERPRISE_BRANCH: "两新组织",
 }
+#: Start of a numbered name, such as 一社 or 第二支部.
 NUMBERED = re.compile("第?[一二三四五六七八九十0-9]+.")
 
 
 class Tile(NamedTuple):
-    """A unit right below the town, and the units `inside` it with short names: 上塘一社 is 一社 in 上塘村."""
+    """Unit directly below the town, with the units inside it and their shortened names (`name_within`)."""
 
     unit: Any
     inside: list[tuple[Any, str]]
 
 
 def tiles_below(root: Unit) -> tuple[list[Any], dict[str, list[Tile]]]:
-    """Return the offices of the town, and the other units by kind, without groups."""
+    """Return the town's offices, and the tiles of the other units by heading. Groups (党小组) are left out."""
     columns = Unit.id, Unit.path, Unit.parent_id, Unit.kind, Unit.form, Unit.short_name
-    living = all_units().where(Unit.kind != UnitKind.PARTY_GROUP, Unit.parent_id.is_not(None))
-    rows = db.session.execute(living.with_only_columns(*columns).order_by(None).order_by(Unit.id)).all()
+    current_units = all_units().where(Unit.kind != UnitKind.PARTY_GROUP, Unit.parent_id.is_not(None))
+    rows = db.session.execute(current_units.with_only_columns(*columns).order_by(None).order_by(Unit.id)).all()
     tiles = {row.path: Tile(row, []) for row in rows if row.parent_id == root.id}
     for row in rows:
         if row.parent_id != root.id and (tile := tiles.get(first_level_of(row.path))):
             tile.inside.append((row, name_within(row.short_name, tile.unit.short_name)))
-    offices = [tile.unit for tile in tiles.values() if tile.unit.kind not in PARTS]
-    parts = {name: [tile for tile in tiles.values() if tile.unit.kind is kind] for kind, name in PARTS.items()}
-    return offices, {name: units for name, units in parts.items() if units}
+    offices = [tile.unit for tile in tiles.values() if tile.unit.kind not in SECTION_HEADINGS]
+    sections = {}
+    for kind, heading in SECTION_HEADINGS.items():
+        if section_tiles := [tile for tile in tiles.values() if tile.unit.kind is kind]:
+            sections[heading] = section_tiles
+    return offices, sections
 
 
 def name_within(name: str, village: str) -> str:
-    """Return the name of a unit without that of its village, if it is numbered there."""
+    """Strip the village's name from a numbered unit: 上塘一社 in 上塘村 becomes 一社. Other names stay whole."""
     for prefix in (village, village.removesuffix("社区").removesuffix("村")):
         if name.startswith(prefix) and NUMBERED.match(name, len(prefix)):
             return name.removeprefix(prefix)

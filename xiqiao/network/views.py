@@ -3,8 +3,7 @@
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
 
-from xiqiao.accounts.roles import OFFICE
-from xiqiao.core.authority import by_roles, may, require
+from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import DayField, label_of, not_blank
@@ -17,7 +16,7 @@ from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.members.post_queries import posts_held, posts_to_come
 from xiqiao.network.dues import dues_of, terms_to_watch
-from xiqiao.network.first_week import inactive_accounts, proposed_first_day, steps, units_to_enable
+from xiqiao.network.first_week import inactive_accounts, proposed_first_day, setup_steps, units_to_enable
 from xiqiao.network.units import standing_counts, tiles_below
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import (
@@ -33,14 +32,7 @@ from xiqiao.organisation.terms import announced_until, latest_term, present_term
 from xiqiao.organisation.units import enable_units
 from xiqiao.organisation.views import UnitSearch, unit_or_404
 
-by_roles(
-    "read_first_week",
-    "查看建档进度（缺什么、下一步）：党建办、系统管理员。",
-    (*OFFICE, "system_admin"),
-    "建档进度由党建办和系统管理员查看。",
-)
-
-#: Most units that a phone lists. Above this number it lists only villages, whose pages have their branches.
+#: If the town has more units than this, phones show only the villages and not their branches.
 MOST_ON_A_PHONE = 40
 
 bp = Blueprint("network", __name__)
@@ -53,21 +45,21 @@ def index() -> Response:
     root = town()
     units = find_units(form.words.data)
     units_above_by_id = units_above_each(units)
-    offices, parts = tiles_below(root) if root and not form.words.data else ([], {})
+    offices, tiles_by_kind = tiles_below(root) if root and not form.words.data else ([], {})
     return page(
         "network/index.html",
         form=form,
         root=root,
         offices=offices,
-        parts=parts,
-        is_long=sum(1 + len(tile.inside) for tiles in parts.values() for tile in tiles) > MOST_ON_A_PHONE,
+        tiles_by_kind=tiles_by_kind,
+        is_long=sum(1 + len(tile.inside) for tiles in tiles_by_kind.values() for tile in tiles) > MOST_ON_A_PHONE,
         hits=[(unit, units_above_by_id[unit.id][1:]) for unit in units],  # without the town
     )
 
 
 @bp.get("/network/<int:unit_id>/below")
 def below(unit_id: int) -> Response:
-    """Redirect a former address of the units in a village to its page."""
+    """Redirect an obsolete URL to the page of the unit."""
     require("read_network")
     return go("network.show", unit_id=unit_or_404(unit_id).id)
 
@@ -81,23 +73,26 @@ def show(unit_id: int) -> Response:
     counts = standing_counts(unit)
     quarter = period_of(Rhythm.QUARTER, today())
     has_duties = unit.form in BRANCH_FORMS and not unit.is_functional and unit.ended_on is None
-    shows_duties = has_duties and may("read_duties", unit)
+    duty_board = None
+    if has_duties and may("read_duties", unit):
+        duty_board = branch_board(unit, board_of([unit.path], quarter), quarter=quarter, today=today())
     dues = []
-    if may("keep_posts", unit):  # a term that begins soon is registered, so nothing is due for it
+    if may("keep_posts", unit):
+        # The newest term may begin in the future; then no election is due any more.
         dues = dues_of(unit, today(), posts=posts, term=newest_term, counts=counts)
     return page(
         "network/show.html",
         unit=unit,
         above=units_above(unit),
-        rows=children(unit),
-        former=former_children(unit),
+        children=children(unit),
+        former_children=former_children(unit),
         states=states_of(unit),
         posts=posts,
         term=present_term(unit.id, today()),
-        latest=newest_term,
-        to_come=posts_to_come(unit.id, today()),
+        newest_term=newest_term,
+        future_posts=posts_to_come(unit.id, today()),
         counts=counts,
-        branch=branch_board(unit, board_of([unit.path], quarter), quarter, today()) if shows_duties else None,
+        branch=duty_board,
         dues=dues,
         successor=unit_or_404(unit.successor_id) if unit.successor_id else None,
     )
@@ -105,7 +100,7 @@ def show(unit_id: int) -> Response:
 
 @bp.get("/network/terms")
 def terms() -> Response:
-    """换届提醒: the terms of one's own units that end soon or are over."""
+    """List the terms of the person's units that end soon or have ended (换届提醒)."""
     require("read_network")
     terms_and_units = db.session.execute(terms_to_watch(current_user, announced_until(today()))).all()
     return page("network/terms.html", terms=terms_and_units, today=today())
@@ -114,7 +109,7 @@ def terms() -> Response:
 @bp.get("/first-week")
 def first_week() -> Response:
     require("read_first_week")
-    return page("network/first_week.html", steps=steps(today()), inactive_accounts=inactive_accounts())
+    return page("network/first_week.html", steps=setup_steps(today()), inactive_accounts=inactive_accounts())
 
 
 class EnableForm(Form):
@@ -127,7 +122,7 @@ class EnableForm(Form):
 
 @bp.route("/first-week/enable", methods=["GET", "POST"])
 def enable() -> Response:
-    """Fill in the 启用日期 of all units that have none. That of a single unit is changed on its page."""
+    """Set the 启用日期 of all units that have none. A single unit's date is changed on its own page."""
     require("import_units")
     form = EnableForm(data={"enabled_on": proposed_first_day()})
     units = units_to_enable()
@@ -136,5 +131,7 @@ def enable() -> Response:
         return go("network.first_week")
     back = url_for("network.first_week"), "建档进度"
     intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_names(unit.short_name for unit in units)}。"
-    nothing = [] if units else ["单位都填了启用日期。"]  # arguments of the macro `empty`
-    return page("ui/ask.html", form.status, form=form, heading="启用单位", intro=intro, back=back, nothing=nothing)
+    empty_message = [] if units else ["单位都填了启用日期。"]  # `ui/ask.html` shows it instead of the form
+    return page(
+        "ui/ask.html", form.status, form=form, heading="启用单位", intro=intro, back=back, nothing=empty_message
+    )

@@ -1,5 +1,5 @@
-"""直联: a team visits its village on a fixed day (驻点), or all teams visit theirs under one theme (主题).
+"""Outreach (直联): teams of officials visit the villages.
 
-Team and day are a series of the calendar, and a theme with its period is an event. A note is a `Visit`, of which a
-matter may come.
+Each team visits its village on a fixed weekday (驻点), which is stored as a calendar series. In a themed campaign
+(主题), stored as an event, all teams visit under one theme. A team's note is a `Visit`, and can become a matter.
 """

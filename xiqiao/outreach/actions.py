@@ -1,4 +1,4 @@
-"""Give a village its team and day, begin a theme, and write down what a team heard."""
+"""Assign a village its team and weekday, begin a themed campaign, and save the notes of visits."""
 
 from datetime import date, datetime
 from types import SimpleNamespace
@@ -24,21 +24,21 @@ from xiqiao.members.visits import is_writer, make_visit
 from xiqiao.organisation.models import Unit
 from xiqiao.outreach.queries import arrangements, matters_of, theme_on
 
-#: Usual time and place since the first teams of 2014: Tuesdays from 15:00 to 18:30.
+#: Default time and place of a team's visit: Tuesdays from 15:00 to 18:30.
 USUAL_ARRANGEMENT: dict[str, Any] = {
     "weekday": 1,
     "starts_minute": 15 * 60,
     "ends_minute": 18 * 60 + 30,
     "place_words": "村（居）委会办公室",
 }
-#: Theme of the calendar for visits, until the office chooses another.
-THEME = "为群众办实事"
+#: Calendar theme under which visits are filed, until the office chooses another.
+DEFAULT_CALENDAR_THEME = "为群众办实事"
 
 
 def arrangement_of(series: Series | None) -> SimpleNamespace:
-    """Return the values for the form of a village's team: those of its present series, or the usual ones.
+    """Return the values for the form of a village's team: those of its current series, or the defaults.
 
-    Each change makes a new series, so the id of the series serves as the version.
+    Each change creates a new series, so the id of the series serves as the version. It is 0 without a series.
     """
     if series is None:
         return SimpleNamespace(version=0, **USUAL_ARRANGEMENT)
@@ -58,14 +58,17 @@ def arrangement_of(series: Series | None) -> SimpleNamespace:
 def _plan(
     kind_key: str, unit: Unit, team: list[Member], *, since: date, until: date, title: str = "", **details: Any
 ) -> Plan:
-    """Return the plan of a team's visit. `details`: its other values. Raises RuleBroken for a year without themes."""
+    """Return the calendar plan of a team's visit. `details` are further arguments of `Plan`.
+
+    Raises RuleBroken if the year has no calendar theme.
+    """
     kind = calendar.kind_of(kind_key)
     active_themes = calendar.themes(since.year)
     if not active_themes:
         raise RuleBroken(f"{since.year}年没有启用的主题，请先在日程的“主题和类别”里加一个。")
     theme = calendar.usual_theme([kind], since.year)
     if theme is None:
-        theme = next((theme for theme in active_themes if theme.name == THEME), active_themes[-1])
+        theme = next((theme for theme in active_themes if theme.name == DEFAULT_CALENDAR_THEME), active_themes[-1])
     return Plan(
         title=title or kind.name,
         theme=theme,
@@ -95,7 +98,7 @@ def arrange(
     at: datetime,
     today: date,
 ) -> Series:
-    """Give the village this team from today on, or from tomorrow on if it has another. Raises RuleBroken."""
+    """Assign a team to the village from today, or from tomorrow if it replaces another. Raises RuleBroken."""
     if ends_minute <= starts_minute:
         raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
     former_series = arrangements(unit)
@@ -111,10 +114,9 @@ def arrange(
         contact=contact,
         contact_phone=contact_phone,
     )
-    repeat_rule = RepeatRule(Repeat.WEEKLY, weekday=weekday)
     series = new_series(
         event_plan,
-        repeat_rule,
+        RepeatRule(Repeat.WEEKLY, weekday=weekday),
         shift=Shift.LATER,
         since=since,
         until=None,
@@ -123,14 +125,13 @@ def arrange(
         units=[unit],
     )
     if former_series:
-        return change_following(
-            former_series[-1], since, replacement=series, reason="驻点安排有调整", by=by, at=at, today=today
-        )
+        reason = "驻点安排有调整"
+        return change_following(former_series[-1], since, replacement=series, reason=reason, by=by, at=at, today=today)
     return plan_series(series, by=by, at=at, today=today)
 
 
 def begin_theme(town: Unit, title: str, since: date, until: date, content: str, *, by: Person, at: datetime) -> Event:
-    """Begin a 主题直联 and tell all teams of it. Raises RuleBroken."""
+    """Publish a themed campaign (主题直联) to all teams. Raises RuleBroken."""
     if until < since:
         raise RuleBroken("最后一天早于开始的日期。", "last_day")
     team = list(dict.fromkeys(member for series in arrangements() for member in series.invitees))
@@ -162,9 +163,10 @@ def write_visit(
     drawn_from: int | None,
     by: Person,
 ) -> Visit:
-    """Save a note of the village's team. `visit`: the note to correct; None for a new one.
+    """Save a note of the village's team. Pass `visit` to correct an existing note.
 
-    The note belongs to the 主题直联 of its day, unless `is_apart`. Raises Outdated; RuleBroken for a day to come.
+    The note belongs to the themed campaign that runs on its day, unless `is_apart` is true. Raises Outdated, and
+    RuleBroken for a future day.
     """
     if visit is None:
         visit = Visit(unit=unit, member=None, planned_for=made_on, planned_by_name=by.name, version=1)
@@ -181,7 +183,7 @@ def write_visit(
 
 
 def withdraw_note(visit: Visit, *, by: Person) -> None:
-    """Delete a note. Raises RuleBroken for the words of others, or if a matter came of it."""
+    """Delete a note. Raises RuleBroken if somebody else wrote in it, or if it has become a matter."""
     if not is_writer(visit, by):
         raise RuleBroken("别人写过的记录不能删除。")
     if matters_of([visit]):

@@ -1,4 +1,4 @@
-"""Everybody knows which team of 直联 comes when; its notes are for the team, the village and the office."""
+"""Permissions of 直联. Schedules are visible to everybody; notes only to the team, the village and the office."""
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, serves
 from xiqiao.core.authority import No, Person, Verdict, holds_any, rule

@@ -1,9 +1,9 @@
-"""Teams of 直联 with their villages and days, their notes, and the matters that came of the notes."""
+"""Queries for the teams of 直联, their notes, and the matters created from those notes."""
 
 from collections.abc import Iterable
 from datetime import date
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select
+from sqlalchemy import ColumnElement, Select, and_, false, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
@@ -20,28 +20,30 @@ from xiqiao.organisation.queries import ids_inside
 
 
 def is_outreach() -> ColumnElement[bool]:
-    """SQL: the series is the 驻点直联 of a village, at present or later."""
+    """Return the condition that a series is a current or future 驻点直联."""
+    # A series that was replaced before it began ends before its first day.
     not_over = or_(Series.until.is_(None), and_(Series.until >= today(), Series.until >= Series.since))
     return and_(Series.kinds.any(Kind.key == OUTREACH), not_over)
 
 
 def arrangements(unit: Unit | None = None) -> list[Series]:
-    """Return the series of the teams, of all villages or of one. A new team comes after the one that it follows."""
+    """Return the series of the teams, of one village or of all, in the order of their first days."""
     teams = select(Series).where(is_outreach()).options(selectinload(Series.invitees)).order_by(Series.since, Series.id)
     return list(db.session.scalars(teams.where(Series.unit_id == unit.id) if unit else teams))
 
 
 def villages_of(person: Person) -> Select[int]:
     """Select the ids of the villages on whose team the person is."""
-    return select(Series.unit_id).where(is_outreach(), Series.invitees.any(Member.id == (person.member_id or 0)))
+    is_on_team = Series.invitees.any(Member.id == person.member_id) if person.member_id else false()
+    return select(Series.unit_id).where(is_outreach(), is_on_team)
 
 
 def visible_notes(person: Person) -> Select[Visit]:
     """Select the notes that `may_keep_outreach` lets this person read, the newest first."""
     visits = select(Visit).where(Visit.unit_id.is_not(None)).options(joinedload(Visit.unit))
     if not holds_any(person, OFFICE):
-        local = Visit.unit_id.in_(ids_inside(person.reach(*LOCAL)))
-        visits = visits.where(or_(Visit.unit_id.in_(villages_of(person)), local))
+        is_in_own_units = Visit.unit_id.in_(ids_inside(person.reach(*LOCAL)))
+        visits = visits.where(or_(Visit.unit_id.in_(villages_of(person)), is_in_own_units))
     return visits.order_by(Visit.made_on.desc(), Visit.id.desc())
 
 
@@ -54,9 +56,9 @@ def find_visible_note(visit_id: int, person: Person) -> Visit | None:
 
 
 def matters_of(visits: Iterable[Visit]) -> dict[int | None, Matter]:
-    """Return the matters that came of these visits, by the id of the visit."""
-    of_visits = Matter.origin == MatterOrigin.VISIT, Matter.origin_id.in_([visit.id for visit in visits])
-    matters = db.session.scalars(select(Matter).where(*of_visits).options(*ROW, joinedload(Matter.report)))
+    """Return the matters that were created from these visits, by the id of the visit."""
+    conditions = Matter.origin == MatterOrigin.VISIT, Matter.origin_id.in_([visit.id for visit in visits])
+    matters = db.session.scalars(select(Matter).where(*conditions).options(*ROW, joinedload(Matter.report)))
     return {matter.origin_id: matter for matter in matters}
 
 
@@ -74,9 +76,10 @@ def theme_on(day: date) -> Event | None:
     return db.session.scalars(themed_events().where(Event.day <= day, Event.last_day >= day)).first()
 
 
-def notes_of_theme(theme_id: int) -> Select[Visit]:
+def notes_of_theme(theme: Event | None) -> Select[Visit]:
     """Select all notes of a 主题直联, village by village. Only `visible_notes` may be shown with their text."""
-    notes = select(Visit).join(Visit.unit).where(Visit.event_id == theme_id).options(joinedload(Visit.unit))
+    is_of_theme = Visit.event_id == theme.id if theme else false()
+    notes = select(Visit).join(Visit.unit).where(is_of_theme).options(joinedload(Visit.unit))
     return notes.order_by(Unit.path, Visit.made_on, Visit.id)
 
 
@@ -93,11 +96,11 @@ def next_team_day(teams: Iterable[Series]) -> Event | None:
 
 
 def source_visit(matter: Matter) -> Visit | None:
-    """Return the note of a team or the home visit from which a matter came, if the signed-in person may read it."""
-    if matter.origin is not MatterOrigin.VISIT:
+    """Return the team note or home visit from which a matter was created, if the signed-in person may read it."""
+    if matter.origin is not MatterOrigin.VISIT or matter.origin_id is None:
         return None
-    units = joinedload(Visit.unit), joinedload(Visit.member).joinedload(Member.branch)
-    visit = db.session.get(Visit, matter.origin_id or 0, options=units)
+    loader_options = joinedload(Visit.unit), joinedload(Visit.member).joinedload(Member.branch)
+    visit = db.session.get(Visit, matter.origin_id, options=loader_options)
     if visit is None:
         return None
     may_read = may("keep_outreach", visit.unit) if visit.unit else may("keep_visit", visit.member)

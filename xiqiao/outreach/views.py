@@ -1,4 +1,4 @@
-"""Pages of 驻点直联 and 主题直联, and matters that come of their notes."""
+"""Pages of 驻点直联 and 主题直联, and the page that turns a note into a matter."""
 
 from datetime import date
 from typing import Self
@@ -58,7 +58,9 @@ class ArrangementForm(EditForm):
     content = text_field("分工", 200, hint="例如：陈立民为主体责任人，镇交通办、妇联参加")
     contact = field_of(Series.contact)
     contact_phone = phone_field(Series.contact_phone, "电话")
-    weekday = SelectField("星期几", coerce=int, choices=choices((n, f"周{word}") for n, word in enumerate(WEEKDAYS)))
+    weekday = SelectField(
+        "星期几", coerce=int, choices=choices((index, f"周{name}") for index, name in enumerate(WEEKDAYS))
+    )
     starts_minute = ClockField("开始", [not_blank("请填写开始时间。")])
     ends_minute = ClockField("结束", [not_blank("请填写结束时间。")], start_field="starts_minute")
     place_words = text_field("地点", 60, "请填写地点。")
@@ -67,7 +69,7 @@ class ArrangementForm(EditForm):
 class ThemedForm(Form):
     title = text_field("主题", 60, if_empty="请填写主题。", hint="例如：反诈宣传")
     since = DayField("从哪天起", [not_blank("请填写开始的日期。")], is_planned=True)
-    #: The calendar refuses a period that is too long at the field `last_day`.
+    #: Named `last_day` because the calendar reports a too long period under that field name.
     last_day = DayField("最后一天", [not_blank("请填写最后一天。")], is_planned=True, name="until")
     content = text_field("要做什么", 2000, hint="团队在手机上看得到", rows=4)
 
@@ -87,7 +89,7 @@ class TeamVisitForm(EditForm):
 
     @classmethod
     def drawn_for(cls, visit: Visit | None, made_on: date, theme: Event | None) -> Self:
-        """Draw the form. If a theme is running, offer a box by which the writer keeps the note out of the theme."""
+        """Return the form. While a themed campaign runs, it has a box to keep the note out of the campaign."""
         form = cls(obj=visit, data={"made_on": made_on, "is_apart": visit is not None and visit.event_id is None})
         form.is_apart.label.text = f"和“{theme.title}”无关" if theme else ""
         if theme is None:
@@ -104,7 +106,7 @@ bp = Blueprint("outreach", __name__, url_prefix="/outreach")
 
 @bp.get("")
 def index() -> Response:
-    """List the villages that one visits, then one's own, then the others."""
+    """List the villages: first those that the person visits, then the person's own, then the others."""
     require("read_network")
     teams = {team.unit_id: team for team in arrangements()}
     home = find_home()
@@ -122,7 +124,7 @@ def show(unit_id: int) -> Response:
     unit = one_or_404(villages(), unit_id)
     form = PageNumber.read()
     visits = first_rows(visible_notes_at(unit, current_user), form.number.data)
-    teams = arrangements(unit)  # a former one may still have its day today
+    teams = arrangements(unit)  # a team that is replaced tomorrow may still visit today
     return page(
         "outreach/show.html",
         unit=unit,
@@ -174,10 +176,10 @@ def plan_team(unit_id: int) -> Response:
 
 @bp.route("/<int:unit_id>/visits/new", methods=["GET", "POST"])
 @bp.route("/visits/<int:visit_id>", methods=["GET", "POST"])
-def write(unit_id: int = 0, visit_id: int = 0) -> Response:
+def write(unit_id: int | None = None, visit_id: int | None = None) -> Response:
     """Write or correct a note. People who did not write it can only add to it."""
     visit = one_or_404(visible_notes(person_here()), visit_id) if visit_id else None
-    unit = visit.unit if visit and visit.unit else one_or_404(villages(), unit_id)
+    unit = visit.unit if visit and visit.unit else one_or_404(villages(), unit_id or abort(404))
     require("keep_outreach", unit)
     made_on = visit.made_on if visit and visit.made_on else today()
     running_theme = theme_on(made_on)
@@ -226,12 +228,12 @@ def withdraw(visit_id: int) -> Response:
 
 @bp.get("/themes")
 def theme() -> Response:
-    """Show the latest theme, or the one that is asked for. The list is no ranking, and only their readers see notes."""
+    """Show the requested campaign, by default the latest. The text of a note is shown only to its readers."""
     require("read_themed_outreach")
     form = ThemeQuery.read()
     events = db.session.scalars(themed_events()).all()
     theme_event = next((event for event in events if event.id == form.theme.data), events[0] if events else None)
-    visits = first_rows(notes_of_theme(theme_event.id if theme_event else 0), form.number.data, LONG_PAGE)
+    visits = first_rows(notes_of_theme(theme_event), form.number.data, LONG_PAGE)
     return page(
         "outreach/theme.html",
         theme=theme_event,
@@ -239,7 +241,7 @@ def theme() -> Response:
         form=form,
         notes=visits,
         town=town(),
-        readable=readable_ids(visits.rows, current_user),
+        readable_ids=readable_ids(visits.rows, current_user),
         matters=matters_of(visits.rows),
     )
 
@@ -270,7 +272,7 @@ def plan_theme() -> Response:
 
 @origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
 def from_visit(visit_id: int) -> Response:
-    """Turn a note of a home visit or of a village's team into one matter, however often it is pressed."""
+    """Turn the note of a home visit or a team into a matter. If it already has one, go to that matter."""
     team_visit = find_visible_note(visit_id, person_here())
     visit = team_visit or visit_or_404(visit_id)
     unit = visit.visited_unit or home_unit()
