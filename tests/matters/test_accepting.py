@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.matters.telling import LINE, accepted, begun, done, edit, load, reported, unit
+from tests.matters.telling import LINE, accepted, begun, done, edit, load, refusal, reported, unit
 from xiqiao.core.clock import today
 from xiqiao.matters.accepting import rename
 from xiqiao.matters.models import Matter
@@ -65,3 +65,8 @@ def test_a_line_is_mended_and_of_a_decision_the_former_words_stay():
         rename(matter, "村口的路灯", edit=edit(matter))
         assert load(matter.id).title == "村口的路灯"
         assert [step.text for step in load(matter.id).steps if step.name == "更正"] == kept
+
+
+def test_a_typed_title_is_never_taken_for_a_provisional_one():
+    assert "日期" in refusal(accepted, reported(), title="路灯不亮，12月22日")
+    assert begun(title="召开村民大会，3月5日").has_title

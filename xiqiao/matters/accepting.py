@@ -3,8 +3,9 @@
 from dataclasses import replace
 
 from xiqiao.audit.record import record
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.actions import Edit, add_event, finish_step, hand_over, store_change
-from xiqiao.matters.models import HAND, Matter, Step
+from xiqiao.matters.models import HAND, Matter, Step, is_provisional_title
 from xiqiao.matters.steps import MatterEvent, steps_now
 from xiqiao.matters.tasks import copy_title_to_tasks
 from xiqiao.organisation.models import Unit
@@ -12,6 +13,8 @@ from xiqiao.organisation.models import Unit
 
 def retitle(matter: Matter, title: str) -> None:
     """Rename the matter, and update its title in the tasks that link to it."""
+    if is_provisional_title(title, matter.track):
+        raise RuleBroken("请不要用“，几月几日”结尾；日期可以写在前面。", "title")
     matter.title = title
     copy_title_to_tasks(matter)
 

@@ -32,7 +32,8 @@ EVALUATION = "evaluation"
 NOTHING = "nothing"
 #: Placeholder in a track for the vote that 重要事项清单 prescribes.
 LISTED = "listed"
-#: Titles that `provisional_title` makes. They are stored without another mark, so their form must not change.
+#: Form of the titles from `provisional_title`. No column marks them, so `accepting.retitle` refuses typed titles of
+#: this form.
 PROVISIONAL_TITLE = re.compile(r".+，\d\d?月\d\d?日")
 IS_JOINED = text("joined_to_id IS NOT NULL")
 HAS_RECORD = text("meeting_id IS NOT NULL")
@@ -58,6 +59,11 @@ class MatterState(Labelled):
 def provisional_title(unit: Unit, on: date) -> str:
     """Return the placeholder title of a report until somebody writes a public one: 东一，12月22日."""
     return f"{unit.short_name}，{on.month}月{on.day}日"
+
+
+def is_provisional_title(title: str, track: Track) -> bool:
+    """Only reports, and projects that older releases created from reports, can have a provisional title."""
+    return track in (Track.SMALL, Track.PROJECT) and PROVISIONAL_TITLE.fullmatch(title) is not None
 
 
 class MatterOrigin(Labelled):
@@ -192,7 +198,7 @@ class Matter(Model, Versioned):
     @property
     def has_title(self) -> bool:
         """Return whether somebody has written a title for other readers."""
-        return PROVISIONAL_TITLE.fullmatch(self.title) is None
+        return not is_provisional_title(self.title, self.track)
 
     @property
     def is_reported(self) -> bool:

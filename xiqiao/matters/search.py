@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, Select, String, and_, case, cast, or_, sel
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
 from xiqiao.core.search import Hit, find_rows, finds, has_all_words, has_word, is_unit, parameters
-from xiqiao.matters.models import PROVISIONAL_TITLE, Matter, MatterState, Track
+from xiqiao.matters.models import Matter, MatterState, Track, is_provisional_title
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.search_index import with_terms
@@ -60,7 +60,7 @@ def _matching_matters(word_count: int, person: Person) -> Any:
 @finds("办事", "read_matters", "matter.index", state="all")
 def matters_called(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     for matter_id, title, track, state, holder, text in find_rows(_matching_matters, words, person):
-        name = title_of(text) if text and PROVISIONAL_TITLE.fullmatch(title) else title
+        name = title_of(text) if text and is_provisional_title(title, track) else title
         yield Hit(name, url_for("matter_step.show", matter_id=matter_id), f"{track.label}，{holder}，{state.label}")
 
 
