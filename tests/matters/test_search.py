@@ -1,6 +1,7 @@
 """Matters in the one search: the likeliest first, by words that one may read, and all of them in the list."""
 
 import pytest
+from sqlalchemy import insert, select
 
 from tests.matters.telling import LAMP, accepted, account, answered, edit, load, reported, unit
 from xiqiao.core.authority import verdict
@@ -8,10 +9,11 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.closing import drop
 from xiqiao.matters.models import MatterOrigin
-from xiqiao.matters.queries import visible_matters
+from xiqiao.matters.queries import of_units, visible_matters
 from xiqiao.matters.reports import report_matter
 from xiqiao.matters.search import matters_called, own_reports, with_words
 from xiqiao.organisation.mergers import end_unit
+from xiqiao.organisation.models import Unit
 
 pytestmark = pytest.mark.both_engines
 
@@ -75,3 +77,21 @@ def test_titles_come_first_then_open_matters_then_the_newest(app, person):
         _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
         drop(over, "修好了", edit(over))
         assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]
+
+
+def test_punctuation_alone_matches_no_matter(context, person):
+    reported()
+    office = person("lin")
+    assert db.session.scalars(with_words(visible_matters(office), office, "？？")).all() == []
+
+
+def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):
+    branch = dict(db.session.execute(select(Unit.__table__).where(Unit.id == unit("东一").id)).one()._mapping)
+    ids = range(1000, 1031)
+    copies = [
+        branch
+        | {"id": key, "path": f"/1/{key}/", "name": f"同名{key}", "short_name": f"同名{key}", "search_key": "同名"}
+        for key in ids
+    ]
+    db.session.execute(insert(Unit), copies)
+    assert set(db.session.scalars(select(Unit.id).where(of_units(Unit.id, "同名")))) == set(ids)

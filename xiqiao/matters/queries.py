@@ -13,13 +13,14 @@ from xiqiao.calendar.working_days import add_working_days, previous_working_day
 from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, once_a_transaction, one_or_404
+from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import built_once
 from xiqiao.matters.deadlines import Clock, Lamp
 from xiqiao.matters.models import ACCEPT, ANSWER, RATING, Matter, MatterState, Report, Satisfaction, Step, Track
 from xiqiao.matters.settings import SOON_DAYS
 from xiqiao.meetings.models import Meeting
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
-from xiqiao.organisation.queries import all_units, find_units, handed_to, ids_inside, is_above, merged_into
+from xiqiao.organisation.queries import all_units, handed_to, ids_inside, is_above, merged_into
 from xiqiao.rulebook.queries import in_force
 
 #: Loader options for a row of a list.
@@ -134,7 +135,10 @@ def reported_by(person: Person) -> Select[Matter]:
 
 def of_units(column: InstrumentedAttribute[int] | InstrumentedAttribute[int | None], words: str) -> ColumnElement[bool]:
     """Return the condition that the column holds a unit with these words in its name, or a unit below it."""
-    return column.in_(ids_inside([unit.path for unit in find_units(words)]))
+    named_unit = aliased(Unit)
+    inner_unit = aliased(Unit)
+    unit_ids = select(inner_unit.id).join(named_unit, inner_unit.path.startswith(named_unit.path))
+    return column.in_(unit_ids.where(names_have(named_unit.search_key, words), named_unit.ended_on.is_(None)))
 
 
 def has_lamp(lamp: Lamp, deadline_clock: Clock) -> ColumnElement[bool]:

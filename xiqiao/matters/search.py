@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import ColumnElement, Select, String, and_, case, cast, or_, select
+from sqlalchemy import ColumnElement, Select, String, and_, case, cast, false, or_, select
 
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
@@ -39,10 +39,13 @@ def _has_words(word_count: int, person: Person) -> ColumnElement[bool]:
 
 
 def with_words(matters: Select[Matter], person: Person, search_text: str) -> Select[Matter]:
-    """Filter matters by the search or the full text. Raises RuleBroken for too many words."""
-    by_content = with_terms(select(Matter), terms_of(search_text)).with_only_columns(Matter.id)
+    """Keep the matters that match the words, or whose full text does. Raises RuleBroken for too many words."""
+    terms = terms_of(search_text)  # punctuation alone gives no terms
+    is_in_full_text = (
+        Matter.id.in_(with_terms(select(Matter), terms).with_only_columns(Matter.id)) if terms else false()
+    )
     words = folded(search_text).split()
-    return matters.where(or_(Matter.id.in_(by_content), _has_words(len(words), person))).params(parameters(words))
+    return matters.where(or_(is_in_full_text, _has_words(len(words), person))).params(parameters(words))
 
 
 def _matching_matters(word_count: int, person: Person) -> Any:
