@@ -184,3 +184,9 @@ def test_what_was_decided_or_answered_is_not_written_over():
     assert rewritable_steps(answered(), account("wen")) == []
     proposed = done(begun(Track.COOPERATIVE, at="东一", listed_as="社1"), "五户提出。")
     assert rewritable_steps(proposed, account("wen")) == []
+
+
+def test_a_namesake_in_another_unit_cannot_take_back_a_step():
+    matter = accepted(reported())
+    account("feng").name = account("wen").name
+    assert (offered(matter, "wen"), offered(matter, "feng")) == (["受理"], [])

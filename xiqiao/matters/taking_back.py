@@ -34,7 +34,7 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.queries import holder_at, working_days_before
+from xiqiao.matters.queries import holder_at, working_days_before, working_unit_name
 from xiqiao.matters.step_days import first_day
 from xiqiao.matters.steps import EVENTS, ROUND, MatterEvent, is_milestone, last_round, open_steps
 from xiqiao.organisation.models import Unit
@@ -91,8 +91,13 @@ def _steps_owned_by(matter: Matter, steps: Iterable[Step], person: Person | None
     return [
         step
         for step in steps
-        if step.by_name == person.name or (step.entry != RATING and (is_office or step.unit_id in own_units))
+        if (step.entry != RATING and (is_office or step.unit_id in own_units)) or _is_author(person, step, matter)
     ]
+
+
+def _is_author(person: Person, step: Step, matter: Matter) -> bool:
+    """Steps store no account, so the author is recognised by name and unit, which tells namesakes apart."""
+    return step.by_name == person.name and step.by_unit == working_unit_name(person, holder_at(step, matter))
 
 
 def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
