@@ -219,3 +219,8 @@ def test_two_lecturers_in_one_cell_are_two_people(context, person):
         assert {row.action for row in rows} == {Action.NEW}
     (row,) = staged_rows(taken_in(book([head, ["郑荷\n关宁", east, None, None]]), "名单.xlsx", "lecturers"))
     assert (row.action, "请给每个人单独一行" in str(row.row_findings)) == (Action.ERROR, True)
+
+
+def test_a_word_that_fits_several_kinds_leaves_the_kind_of_a_known_place(take_in):
+    confirmed(take_in(["东一之家", "党群服务中心", "东一"]))
+    assert actions(take_in(["东一之家", "党群服务", "东一"])) == [Action.SAME]

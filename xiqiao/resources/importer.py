@@ -127,8 +127,9 @@ def _kind_from_name(name: str) -> str | None:
 
 
 def _kind_called(word: str) -> str | None:
-    """Return the kind whose label contains this word: 服务站."""
-    return next((kind.value for kind in PlaceKind if word and word in kind.label), None)
+    """Return the only kind whose label contains this word, such as 服务站. An ambiguous word gives None."""
+    kinds = [kind.value for kind in PlaceKind if word and word in kind.label]
+    return kinds[0] if len(kinds) == 1 else None
 
 
 class PlacesImporter(ResourcesImporter):
