@@ -33,7 +33,7 @@ def test_the_list_is_asked_by_whatever_it_shows(visitor, in_db, matter):
         ("state=done", False),
         ("theme=环境", False),
         ("mine=y", True),
-        ("words=%25%27%22--", True),
+        ("words=%25%27%22--", False),
         (f"words=微实事+{today().year}-1", True),
         ("lamp=nonsense", True),
         ("number=99", False),
