@@ -16,7 +16,8 @@ from xiqiao.imports.batches import confirm, roll_back
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
-from xiqiao.matters.importer import ProjectsImporter, is_finished, money_below
+from xiqiao.matters.import_cells import is_finished, money_below
+from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_changes import plan_project
 from xiqiao.matters.project_papers import COLUMNS, list_rows, project_cells

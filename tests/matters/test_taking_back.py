@@ -10,7 +10,7 @@ from tests.meetings.conftest import loaded as record_loaded
 from tests.once import told_once
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
-from xiqiao.matters.actions import Edit, add_note, skip_step
+from xiqiao.matters.actions import Edit, add_note, finish_step, skip_step
 from xiqiao.matters.closing import rate, reopen
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.notices import post_notice
@@ -187,6 +187,7 @@ def test_what_was_decided_or_answered_is_not_written_over():
 
 
 def test_a_namesake_in_another_unit_cannot_take_back_a_step():
-    matter = accepted(reported())
+    matter = reported()
+    finish_step(matter, next_step(matter.steps), edit=Edit(person("wen"), now(), matter.version))
     account("feng").name = account("wen").name
     assert (offered(matter, "wen"), offered(matter, "feng")) == (["受理"], [])

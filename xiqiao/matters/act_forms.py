@@ -10,8 +10,9 @@ from wtforms.validators import NumberRange
 from xiqiao.core.fields import ChosenField, ReadByFew, choices, not_blank, text_field
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import brief_day, shortened
-from xiqiao.matters.joining import display_title, joinable_to
+from xiqiao.matters.joining import joinable_to
 from xiqiao.matters.models import Matter, Step, Track
+from xiqiao.matters.reports import display_title
 from xiqiao.matters.step_days import first_day
 from xiqiao.matters.step_forms import READ_BY, StepForm
 from xiqiao.matters.steps import MatterEvent, is_vote

@@ -46,7 +46,7 @@ from xiqiao.matters.queries import (
 )
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
-from xiqiao.matters.step_days import first_day, refuse_day, refuse_turn
+from xiqiao.matters.step_days import refuse_day, refuse_turn
 from xiqiao.matters.steps import (
     EVENT_POSITION,
     ListedDecision,
@@ -57,7 +57,6 @@ from xiqiao.matters.steps import (
     rating_step,
     steps_now,
     steps_of,
-    taken_back_name,
 )
 from xiqiao.organisation.models import Unit, first_level_of
 from xiqiao.organisation.queries import town
@@ -401,24 +400,6 @@ def send_back(matter: Matter, text: str, edit: Edit) -> None:
     store_change(matter)
     db.session.flush()
     record("matter.sent_back", by=edit.by, about=matter, reason=text)
-
-
-def cross_out(step: Step, matter: Matter, at: datetime) -> None:
-    """Turn a step that was taken back into a note that keeps its text."""
-    sentences = [step.sentence, step.satisfaction.label if step.satisfaction else ""]
-    if step.entry == NOTICE and step.since and step.posted_until:
-        sentences.append(f"{day(step.since)}至{day(step.posted_until)}公开")
-    step.sentence = "；".join(filter(None, sentences))
-    step.done_on = first_day(step) or step.done_on or local(at).date()
-    step.entered_at = step.entered_at or at
-    step.facts = facts_as_json({"of_reporter": True} if step.is_of_reporter else {})
-    step.satisfaction = None
-    step.entry = MatterEvent.NOTE.value
-    step.name = taken_back_name(step.name)
-    step.position = EVENT_POSITION
-    step.is_skipped = False
-    step.since = None
-    step.until = None
 
 
 def open_copy(step: Step, position: int) -> Step:

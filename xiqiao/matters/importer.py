@@ -8,11 +8,8 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Select, and_, delete, or_, select
 
-from xiqiao.calendar.plan_days import part_of_year
 from xiqiao.core.authority import Person
-from xiqiao.core.characters import plain_signs
 from xiqiao.core.clock import local, today
-from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.text import day as day_text
 from xiqiao.imports import cells
@@ -21,13 +18,13 @@ from xiqiao.imports.columns import UNIT, Column
 from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
+from xiqiao.matters.import_cells import is_finished, money_below, parse_milestones, parse_period, read_period
 from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Step, Track
-from xiqiao.matters.project_changes import COMPLETION, plan_project, report_progress
+from xiqiao.matters.project_changes import plan_project, report_progress
 from xiqiao.matters.project_papers import project_cells
 from xiqiao.matters.projects import (
     LABELS,
     PROJECT_READERS,
-    TEN_THOUSAND,
     ProjectSnapshot,
     facts_in,
     money,
@@ -36,7 +33,6 @@ from xiqiao.matters.projects import (
 )
 from xiqiao.matters.queries import WHOLE
 from xiqiao.matters.steps import next_step
-from xiqiao.matters.typed_plans import FIRST_AMOUNT, amount_of, parse_milestone
 from xiqiao.meetings.search_index import SearchPassage
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.listed_units import ListedUnits
@@ -44,17 +40,6 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 from xiqiao.organisation.unit_names import FoundUnits, signless
 
-#: Matches a whole progress cell that means “finished”. Excel stores 100% as 1.
-FINISHED = re.compile(
-    r"(已经?|全部|全面|按期|如期|提前|项目|进度|完成率?)*(完成|办结|完工|竣工|交付|验收)(并?(投入使用|通过验收|验收(合格|通过)?))?了?(100%)?"
-    r"|(已经?|进度|完成率?)*100%(完成)?|已(投入使用|通过验收)|1|√|是"
-)
-#: Separator between the start and the end of a period.
-RANGE = re.compile(r"至|到|—+|–|~|～|(?<=\d)-(?=\d{4})|(?<=[月日])-")
-WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
-YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
-#: Start of the spent amount in a cell that also has the planned one.
-SPENT = re.compile(r"[,;(]?\s*已(?:用|支出|投入)")
 #: Note on a unit's role, leading (牵头) or supporting (配合), before or after its name.
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
 #: Separator of several responsible units.
@@ -62,41 +47,6 @@ BETWEEN_UNITS = re.compile(r"[、，,;；/\n]|(?<=[村区部会委办局所站�
 #: The list of a new year is made in this month or later.
 FIRST_MONTH_OF_NEW_LIST = 4
 MONEY_COLUMNS = ("planned", "spent")
-
-
-def read_period(cell: Any) -> cells.Value:
-    """Read a day, a month or a period as text. A number is an Excel serial date or a date such as 20260630."""
-    if isinstance(cell, dict) and cell.get("dayless"):
-        return str(cell["d"])[: len("YYYY-MM")]  # a date cell that is formatted as a month
-    is_number = isinstance(cell, int | float) and not isinstance(cell, bool)
-    is_number = is_number or (isinstance(cell, str) and re.fullmatch(r"\d{5}|\d{8}", cell) is not None)
-    return cells.partial_date(cell) if is_number else cells.text_of(cell) or None
-
-
-def money_below(header: str) -> Reader:
-    """Return the reader for a column of amounts, such as 25 or 25万元（镇财政），已用20万元.
-
-    The header gives the unit of bare numbers. A cell value must be a string, so the reader joins the planned amount,
-    its source and the spent amount with tabs.
-    """
-    bare_unit = None
-    if "万" in header:
-        bare_unit = TEN_THOUSAND
-    elif "元" in header:
-        bare_unit = 1
-
-    def read(cell: Any) -> cells.Value:
-        text = plain_signs(cells.text_of(cell))
-        if not text or text in cells.NOTHING:
-            return None
-        text = re.sub(r"^(总?投资额?|预算|概算)", "", text)
-        planned, _, spent = SPENT.sub("\t", text, count=1).partition("\t")
-        first = FIRST_AMOUNT.match(planned)
-        amount = amount_of(first[0] if first else planned, bare_unit)
-        source = planned[first.end() :].strip(" ,、().") if first else ""
-        return f"{amount}\t{source}\t{amount_of(spent.strip(' ,).'), bare_unit) if spent else ''}"
-
-    return lenient(read)
 
 
 def column(key: str, aliases: str = "", example: str = "", *, read: Reader | None = None, **options: Any) -> Column:
@@ -262,7 +212,7 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
     if signless(name) in listed_names:
         return RowOutcome(Action.SAME, name, row)
     listed_names.add(signless(name))
-    period = _period(texts["ends_on"], year, today)
+    period = parse_period(texts["ends_on"], year, today)
     first, last = period or (date(year, 1, 1), date(year, 12, 31))
     plan = {"unit_id": responsible.unit.id, **_plan(texts, first=first, last=last, year=year, today=today)}
     changes = {
@@ -283,7 +233,7 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
 
 def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today: date) -> dict[str, Any]:
     """Return the JSON values that `ProjectsImporter.enter` needs. `texts` has the row's cells by column key."""
-    milestones, unparsed_milestones = _milestones(texts["milestones"], until=last, year=year, today=today)
+    milestones, unparsed_milestones = parse_milestones(texts["milestones"], until=last, year=year, today=today)
     is_done = is_finished(texts["progress"] or texts["result"])
     progress = [] if is_done else [texts["progress"], texts["result"]]
     planned, source, spent = (texts["planned"] or "\t\t").split("\t")
@@ -301,43 +251,3 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
         "measures": "\n".join(filter(None, (texts["measures"], unparsed_milestones))),
         "told": "；".join(filter(None, progress)),
     }
-
-
-def is_finished(progress: str) -> bool:
-    return FINISHED.fullmatch(re.sub(r"\.0+(?=%)|[\s(),.;:]", "", plain_signs(progress))) is not None
-
-
-def _period(text: str, year: int, today: date) -> tuple[date, date] | None:
-    """Return the first and last day of a period, or None if it cannot be parsed. The default is the whole year."""
-    first = date(year, 1, 1)
-    last = date(year, 12, 31)
-    if WHOLE_YEAR.fullmatch(text.strip()):
-        return first, last
-    missing_year = "" if re.match(r"\s*\d{4}", text) else f"{year}年"
-    parts = [part for part in RANGE.split(text) if part.strip()]
-    since = first
-    until = last
-    try:
-        if parts and (year_end := YEAR_END.search(parts[-1])):
-            until = date(int(year_end[1] or year), 12, 31)
-        elif parts:
-            until, _ = parse_milestone(f"{parts[-1]} {COMPLETION}", today, year)  # the parser requires a name
-        if len(parts) > 1:
-            since = PartialDate.parse(missing_year + parts[0].strip()).first
-    except ValueError:
-        part = part_of_year(missing_year + text)  # 第三季度, 春节前
-        return (first, part[1]) if part else None
-    return min(since, until), until
-
-
-def _milestones(text: str, until: date, year: int, today: date) -> tuple[list[tuple[str, str]], str]:
-    """Return the milestones as JSON. If they cannot be parsed or end too late, return their text instead."""
-    try:
-        milestones = [
-            parse_milestone(line.strip("✓ "), today, year) for line in re.split(r"[\n；;]", text) if line.strip()
-        ]
-    except ValueError:
-        milestones = []
-    if not milestones or max(on for on, _ in milestones) > until:
-        return [], f"节点：{text}" if text else ""
-    return [(on.isoformat(), name) for on, name in milestones], ""

@@ -9,16 +9,15 @@ from datetime import datetime
 from sqlalchemy import or_
 
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person, may, require, verdict
+from xiqiao.core.authority import Person, require, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.text import shortened
 from xiqiao.matters.actions import Edit, add_event, refuse_stale_edit, update_state
 from xiqiao.matters.closing import start_after_pause
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
 from xiqiao.matters.queries import ROW, read_whole, visible_matter, visible_matters
-from xiqiao.matters.reports import find_open_report_near, title_of
+from xiqiao.matters.reports import find_open_report_near
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.search_index import tokens
 from xiqiao.organisation.models import first_level_of
@@ -27,8 +26,6 @@ from xiqiao.organisation.queries import ids_inside
 MOST_COMPARED = 200
 MOST_SHOWN_ON_PAGE = 3
 MOST_OFFERED_IN_FORM = 20
-#: Characters of a title that fit on one line of a phone.
-PHONE_LINE_LENGTH = 12
 #: From this `likeness` on, two reports are probably about the same problem.
 LEAST_LIKENESS = 0.4
 
@@ -104,13 +101,6 @@ def separate(matter: Matter, edit: Edit) -> None:
     update_state(matter, start_after_pause(matter, joined_on, local(edit.at).date()), edit.at)
     matter.bump()
     record("matter.parted", by=edit.by, about=matter)
-
-
-def display_title(matter: Matter) -> str:
-    """Return the title. Until there is one, return the reporter's first words, if this person may read them."""
-    if matter.has_title or not may("read_reporter", matter):
-        return matter.title
-    return shortened(title_of(matter.text), PHONE_LINE_LENGTH)
 
 
 def is_open_report(matter: Matter) -> bool:

@@ -35,7 +35,7 @@ def may_read_matter(person: Person, matter: Matter) -> Verdict:
     """查看事项：党建办、镇领导、复核人、纪检；承办单位；本单位（已合并的，并入的单位）或上级的书记、文书、审核人，直接交镇的除外；重点项目还有责任单位和它的下级。"""
     if serves(person, matter.holder, town=(*OFFICE, *READERS)):
         return True
-    if matter.responsible is not None and _works_above_or_within(person, matter.responsible):
+    if matter.responsible is not None and _has_role_above_or_within(person, matter.responsible):
         return True
     units = () if matter.is_direct else (matter.unit, matter.holder)
     if any(holds_any(person, LOCAL, at=successor_of(unit)) for unit in units):
@@ -43,7 +43,7 @@ def may_read_matter(person: Person, matter: Matter) -> Verdict:
     return No("事项由承办单位、所在单位和党建办查看。")
 
 
-def _works_above_or_within(person: Person, unit: Unit) -> bool:
+def _has_role_above_or_within(person: Person, unit: Unit) -> bool:
     return holds_any(person, LOCAL, at=unit) or any(path.startswith(unit.path) for path in person.reach(*LOCAL))
 
 

@@ -6,6 +6,7 @@ from typing import Any
 from flask_login import current_user
 from wtforms import BooleanField, StringField, ValidationError
 
+from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, contact_field, text_field
@@ -17,7 +18,6 @@ from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.reports import report_matter
 from xiqiao.matters.settings import MOST_FILES
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Place
 
 
 class ReportForm(Form):
@@ -29,6 +29,21 @@ class ReportForm(Form):
     phone = contact_field("电话", "办好了打给您；不留也能办")
     is_direct = BooleanField("直接交镇里办，村（社区）看不到")
 
+    def save(self, unit: Unit, origin: MatterOrigin, *, by: Account | None, **source: Any) -> Matter:
+        """Create the report. `source` has the reporter's `account` or the station's `origin_id`."""
+        return report_matter(
+            unit,
+            text=self.text.data,
+            place=self.place.data,
+            name=self.name.data,
+            phone=self.phone.data,
+            is_direct=self.is_direct.data,
+            origin=origin,
+            by=by,
+            at=now(),
+            **source,
+        )
+
 
 class PublicReportForm(ReportForm):
     """Public form for a report. `website` is a hidden honeypot field that catches bots."""
@@ -38,20 +53,6 @@ class PublicReportForm(ReportForm):
     def validate_website(self, field: StringField) -> None:
         if field.data:
             raise ValidationError("这一栏请留空，再提交一次。")
-
-    def create_report(self, station: Place) -> Matter:
-        return report_matter(
-            station.unit,
-            text=self.text.data,
-            place=self.place.data,
-            name=self.name.data,
-            phone=self.phone.data,
-            is_direct=self.is_direct.data,
-            origin=MatterOrigin.STATION,
-            origin_id=station.id,
-            by=None,
-            at=now(),
-        )
 
 
 class MatterObjectionForm(Form):
@@ -106,16 +107,6 @@ class SignedInReportForm(ReportForm):
         return "is_for_caller" in self and (is_named or bool(self.is_for_caller.data))
 
     def create_report(self, unit: Unit) -> Matter:
-        is_for_caller = self.is_for_somebody_else()
-        return report_matter(
-            unit,
-            text=self.text.data,
-            place=self.place.data,
-            name=self.name.data,
-            phone=self.phone.data,
-            is_direct=self.is_direct.data,
-            origin=MatterOrigin.CALL if is_for_caller else MatterOrigin.ACCOUNT,
-            account=None if is_for_caller else current_user,
-            by=current_user,
-            at=now(),
-        )
+        if self.is_for_somebody_else():
+            return self.save(unit, MatterOrigin.CALL, by=current_user)
+        return self.save(unit, MatterOrigin.ACCOUNT, by=current_user, account=current_user)

@@ -14,7 +14,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import Edit
 from xiqiao.matters.closing import can_object, is_rateable, object_to_dropping, rate
-from xiqiao.matters.models import Matter, MatterState, Satisfaction
+from xiqiao.matters.models import Matter, MatterOrigin, MatterState, Satisfaction
 from xiqiao.matters.queries import handled_as
 from xiqiao.matters.report_forms import (
     MatterObjectionForm,
@@ -47,7 +47,12 @@ def report(code: str) -> Response:
     photographs = inspect_photographs()
     station = station_or_404(code)  # that check ends the transaction, so the station is loaded again
     form = PublicReportForm()
-    if form.accepts(lambda: add_photographs(form.create_report(station), photographs)):
+
+    def save() -> Matter:
+        matter = form.save(station.unit, MatterOrigin.STATION, by=None, origin_id=station.id)
+        return add_photographs(matter, photographs)
+
+    if form.accepts(save):
         photograph_count_text = f"照片 {len(photographs)} 张。" if photographs else ""
         say(f"已收到，谢谢您。{photograph_count_text}")
         return go("report_receipt.show", code=form.made.report.receipt)

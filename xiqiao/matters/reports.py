@@ -15,6 +15,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import id_in, is_proved, new_nonce
 from xiqiao.core.phones import without_phones
 from xiqiao.core.statements import built_once
+from xiqiao.core.text import shortened
 from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.closing import is_rateable
 from xiqiao.matters.models import (
@@ -51,6 +52,8 @@ MOST_CHECKED = 20
 MOST_LISTED = 3
 #: Maximum length of a title that is made from a report's first sentence.
 LONGEST_TITLE = 24
+#: Characters of a title that fit on one line of a phone.
+PHONE_LINE_LENGTH = 12
 #: Leading number of a list item, such as “1、” or “一.”.
 NUMERAL = re.compile(r"\A\s*(?:\d{1,2}|[一二三四五六七八九十]{1,3})\s*[、.．)）]\s*(?!\d)")
 
@@ -83,6 +86,13 @@ def title_of(text: str) -> str:
     sentences = re.split(r"[。！？!?；;\n]", NUMERAL.sub("", without_phones(text)).strip())
     title = sentences[0].strip(" ，,、")
     return title if len(title) <= LONGEST_TITLE else f"{title[: LONGEST_TITLE - 1]}…"
+
+
+def display_title(matter: Matter) -> str:
+    """Return the title. Until there is one, return the reporter's first words, if this person may read them."""
+    if matter.has_title or not may("read_reporter", matter):
+        return matter.title
+    return shortened(title_of(matter.text), PHONE_LINE_LENGTH)
 
 
 def report_matter(

@@ -41,9 +41,8 @@ def _has_words(word_count: int, person: Person) -> ColumnElement[bool]:
 def with_words(matters: Select[Matter], person: Person, search_text: str) -> Select[Matter]:
     """Keep the matters that match the words, or whose full text does. Raises RuleBroken for too many words."""
     terms = terms_of(search_text)  # punctuation alone gives no terms
-    is_in_full_text = (
-        Matter.id.in_(with_terms(select(Matter), terms).with_only_columns(Matter.id)) if terms else false()
-    )
+    full_text_ids = with_terms(select(Matter), terms).with_only_columns(Matter.id)
+    is_in_full_text = Matter.id.in_(full_text_ids) if terms else false()
     words = folded(search_text).split()
     return matters.where(or_(is_in_full_text, _has_words(len(words), person))).params(parameters(words))
 

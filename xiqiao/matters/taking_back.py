@@ -17,14 +17,15 @@ from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.text import brief_day
-from xiqiao.matters.actions import Edit, add_event, cross_out, open_copy, store_change, update_state
+from xiqiao.core.text import brief_day, day
+from xiqiao.matters.actions import Edit, add_event, facts_as_json, open_copy, store_change, update_state
 from xiqiao.matters.models import (
     ACCEPT,
     ANSWER,
     HAND,
     MILESTONES,
     NOTHING,
+    NOTICE,
     RATING,
     TEXT,
     Matter,
@@ -36,7 +37,16 @@ from xiqiao.matters.models import (
 )
 from xiqiao.matters.queries import holder_at, working_days_before, working_unit_name
 from xiqiao.matters.step_days import first_day
-from xiqiao.matters.steps import EVENTS, ROUND, MatterEvent, is_milestone, last_round, open_steps
+from xiqiao.matters.steps import (
+    EVENT_POSITION,
+    EVENTS,
+    ROUND,
+    MatterEvent,
+    is_milestone,
+    last_round,
+    open_steps,
+    taken_back_name,
+)
 from xiqiao.organisation.models import Unit
 
 LAST_STEP_ONLY = (Track.SMALL, Track.PROJECT)
@@ -96,8 +106,13 @@ def _steps_owned_by(matter: Matter, steps: Iterable[Step], person: Person | None
 
 
 def _is_author(person: Person, step: Step, matter: Matter) -> bool:
-    """Steps store no account, so the author is recognised by name and unit, which tells namesakes apart."""
-    return step.by_name == person.name and step.by_unit == working_unit_name(person, holder_at(step, matter))
+    """Return whether the person entered the step.
+
+    Steps store no account, so the name is compared, and the unit tells namesakes apart. Reporters have no unit.
+    """
+    if step.by_name != person.name:
+        return False
+    return not step.by_unit or step.by_unit == working_unit_name(person, holder_at(step, matter))
 
 
 def rewritable_steps(matter: Matter, person: Person | None) -> list[Step]:
@@ -137,7 +152,7 @@ def take_back(matter: Matter, text: str, step_id: int | None = None, *, edit: Ed
     if is_reopening(step):
         _close_again(matter, step, edit.at)
     elif step.entry in EVENTS:
-        cross_out(step, matter, edit.at)
+        _cross_out(step, matter, edit.at)
     else:
         _reopen_step(matter, step, edit.at)
     add_event(matter, MatterEvent.NOTE, text=text, edit=edit, name="撤回")
@@ -145,11 +160,29 @@ def take_back(matter: Matter, text: str, step_id: int | None = None, *, edit: Ed
     record("matter.reopened", by=edit.by, about=matter, reason=f"撤回“{name}”，{text}")
 
 
+def _cross_out(step: Step, matter: Matter, at: datetime) -> None:
+    """Turn a step that was taken back into a note that keeps its text."""
+    sentences = [step.sentence, step.satisfaction.label if step.satisfaction else ""]
+    if step.entry == NOTICE and step.since and step.posted_until:
+        sentences.append(f"{day(step.since)}至{day(step.posted_until)}公开")
+    step.sentence = "；".join(filter(None, sentences))
+    step.done_on = first_day(step) or step.done_on or local(at).date()
+    step.entered_at = step.entered_at or at
+    step.facts = facts_as_json({"of_reporter": True} if step.is_of_reporter else {})
+    step.satisfaction = None
+    step.entry = MatterEvent.NOTE.value
+    step.name = taken_back_name(step.name)
+    step.position = EVENT_POSITION
+    step.is_skipped = False
+    step.since = None
+    step.until = None
+
+
 def _close_again(matter: Matter, reopening: Step, at: datetime) -> None:
     """Close a matter that was reopened by mistake, with the day on which it had ended."""
     ended_on = date.fromisoformat(reopening.details["ended_on"])
     _remove_steps(matter, open_steps(matter.steps))
-    cross_out(reopening, matter, at)
+    _cross_out(reopening, matter, at)
     db.session.flush()
     update_state(matter, ended_on, at)
 
@@ -177,7 +210,7 @@ def _reopen_step(matter: Matter, step: Step, at: datetime) -> None:
         matter.responsible = None
     if step.satisfaction is Satisfaction.DISSATISFIED and step.entry == RATING:
         _remove_round(matter, step)
-    cross_out(step, matter, at)
+    _cross_out(step, matter, at)
     matter.steps.append(new_step)
     db.session.flush()
     matter.holder = holder_at(step, matter)

@@ -31,7 +31,7 @@ SIGNATURES_IN_A_ROW = 6
 #: More rows would not fit on the sheet.
 MOST_SIGNATURE_ROWS = 4
 FEWEST_SIGNATURE_ROWS = 2
-#: Officials of the town attend the meetings from this step of the track on.
+#: Town officials attend the meetings of this step and of later ones.
 FIRST_STEP_WITH_TOWN = 3
 #: Width of the column of labels, in millimetres.
 LABEL_WIDTH = 36

@@ -17,7 +17,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.typed_names import names_of
 from xiqiao.members.visits import is_writer, make_visit
@@ -53,6 +53,12 @@ def arrangement_of(series: Series | None) -> SimpleNamespace:
         ends_minute=series.ends_minute,
         place_words=series.place_words,
     )
+
+
+def refuse_stale_arrangement(series: Series | None, drawn_from: int | None) -> None:
+    """Raise Outdated if the village's team has changed since its form was loaded."""
+    if drawn_from != arrangement_of(series).version:
+        raise Outdated
 
 
 def _plan(

@@ -14,7 +14,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.db import LARGEST_ID, db, one_or_404
-from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
 from xiqiao.core.forms import EditForm, Form, PageNumber, ask
 from xiqiao.core.pages import go, page, say
@@ -28,7 +28,14 @@ from xiqiao.members.typed_names import members_named
 from xiqiao.members.visit_views import AdditionForm, visit_or_404
 from xiqiao.members.visits import add_to_note, is_writer
 from xiqiao.organisation.queries import town
-from xiqiao.outreach.actions import arrange, arrangement_of, begin_theme, withdraw_note, write_visit
+from xiqiao.outreach.actions import (
+    arrange,
+    arrangement_of,
+    begin_theme,
+    refuse_stale_arrangement,
+    withdraw_note,
+    write_visit,
+)
 from xiqiao.outreach.queries import (
     arrangements,
     find_visible_note,
@@ -145,8 +152,7 @@ def plan_team(unit_id: int) -> Response:
     form = ArrangementForm.drawn(arrangement)
 
     def save() -> None:
-        if form.version.data != arrangement.version:
-            raise Outdated
+        refuse_stale_arrangement(series, drawn_from=form.version.data)
         arrange(
             unit,
             members_named(form.team.data, "team", series.invitees if series else []),

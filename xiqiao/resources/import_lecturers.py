@@ -23,7 +23,7 @@ from xiqiao.organisation.list_importer import Register
 from xiqiao.organisation.listed_units import names_in
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.actions import LIST_LABELS
-from xiqiao.resources.importer import ResourcesImporter, outcome_of, with_unit
+from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
 from xiqiao.resources.models import LONGEST_INTRODUCTION, Lecturer
 from xiqiao.resources.queries import all_lecturers
 from xiqiao.resources.settings import AUDIENCES

@@ -1,27 +1,24 @@
-"""Import of places: enter new ones and correct known ones. `ResourcesImporter` is also the base for lecturers."""
+"""Import of places: enter new ones and correct known ones."""
 
-from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
 from sqlalchemy import Select, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.audit.record import Changes
-from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, also
 from xiqiao.imports.described import attributes_of, changes_between, column_of, values_of
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
+from xiqiao.imports.importers import RowOutcome, conflict
 from xiqiao.imports.rows import Row
-from xiqiao.organisation.list_importer import ModelImporter, Register
+from xiqiao.organisation.list_importer import Register
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_names import signless
-from xiqiao.resources.actions import add_resource, edit_resource
-from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind
+from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
+from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 from xiqiao.resources.place_names import PlaceFinder
-from xiqiao.resources.queries import all_places, is_open
+from xiqiao.resources.queries import all_places
 
 MOST_UNITS_NAMED = 5
 ACCESS_WORDS = {kind.label: kind.value for kind in PlaceAccess} | {
@@ -31,43 +28,6 @@ ACCESS_WORDS = {kind.label: kind.value for kind in PlaceAccess} | {
     "需预约": "booking",
     "预约": "booking",
 }
-
-
-def outcome_of(
-    row: Row, title: str, resource: Place | Lecturer | None, old: dict[str, Any], new: dict[str, Any], changes: Changes
-) -> RowOutcome:
-    """Return the outcome of a row. `old` and `new` hold only the values that differ."""
-    if resource is None:
-        return RowOutcome(Action.NEW, title, row, changes=changes, plan={"new": new})
-    if not new:
-        return RowOutcome(Action.SAME, title, row, target_id=resource.id, changes=changes)
-    return RowOutcome(Action.UPDATE, title, row, target_id=resource.id, changes=changes, plan={"old": old, "new": new})
-
-
-def with_unit(attributes: dict[str, Any]) -> dict[str, Any]:
-    """Replace `unit_id` in the attributes by the loaded `unit`."""
-    if unit_id := attributes.pop("unit_id", None):
-        attributes["unit"] = db.session.get_one(Unit, unit_id)
-    return attributes
-
-
-class ResourcesImporter(ModelImporter):
-    """Base importer for places and lecturers. It saves them through the same actions as their pages."""
-
-    other_models = (Unit,)
-
-    def attribute_values(self, values: dict[str, Any]) -> dict[str, Any]:
-        """Convert JSON values to those of attributes."""
-        raise NotImplementedError
-
-    def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        return db.session.scalars(self.instances().where(is_open(self.model, day))).unique()
-
-    def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Any:
-        return add_resource(self.model(**self.attribute_values(plan["new"])), by=confirmed.by)
-
-    def correct(self, resource: Any, values: dict[str, Any], confirmed: Confirmed) -> None:
-        edit_resource(resource, self.attribute_values(values), drawn_from=resource.version, by=confirmed.by)
 
 
 def access_below(header: str) -> cells.Reader:

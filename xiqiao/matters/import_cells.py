@@ -1,0 +1,104 @@
+"""Parsers for the cells of imported lists of 重点项目: amounts, periods, milestones and progress."""
+
+import re
+from datetime import date
+from typing import Any
+
+from xiqiao.calendar.plan_days import part_of_year
+from xiqiao.core.characters import plain_signs
+from xiqiao.core.dates import PartialDate
+from xiqiao.imports import cells
+from xiqiao.imports.cells import Reader, lenient
+from xiqiao.matters.project_changes import COMPLETION
+from xiqiao.matters.projects import (
+    TEN_THOUSAND,
+)
+from xiqiao.matters.typed_plans import FIRST_AMOUNT, amount_of, parse_milestone
+
+#: Matches a whole progress cell that means “finished”. Excel stores 100% as 1.
+FINISHED = re.compile(
+    r"(已经?|全部|全面|按期|如期|提前|项目|进度|完成率?)*(完成|办结|完工|竣工|交付|验收)(并?(投入使用|通过验收|验收(合格|通过)?))?了?(100%)?"
+    r"|(已经?|进度|完成率?)*100%(完成)?|已(投入使用|通过验收)|1|√|是"
+)
+#: Separator between the start and the end of a period.
+RANGE = re.compile(r"至|到|—+|–|~|～|(?<=\d)-(?=\d{4})|(?<=[月日])-")
+WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
+YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
+#: Start of the spent amount in a cell that also has the planned one.
+SPENT = re.compile(r"[,;(]?\s*已(?:用|支出|投入)")
+
+
+def read_period(cell: Any) -> cells.Value:
+    """Read a day, a month or a period as text. A number is an Excel serial date or a date such as 20260630."""
+    if isinstance(cell, dict) and cell.get("dayless"):
+        return str(cell["d"])[: len("YYYY-MM")]  # a date cell that is formatted as a month
+    is_number = isinstance(cell, int | float) and not isinstance(cell, bool)
+    is_number = is_number or (isinstance(cell, str) and re.fullmatch(r"\d{5}|\d{8}", cell) is not None)
+    return cells.partial_date(cell) if is_number else cells.text_of(cell) or None
+
+
+def money_below(header: str) -> Reader:
+    """Return the reader for a column of amounts, such as 25 or 25万元（镇财政），已用20万元.
+
+    The header gives the unit of bare numbers. A cell value must be a string, so the reader joins the planned amount,
+    its source and the spent amount with tabs.
+    """
+    bare_unit = None
+    if "万" in header:
+        bare_unit = TEN_THOUSAND
+    elif "元" in header:
+        bare_unit = 1
+
+    def read(cell: Any) -> cells.Value:
+        text = plain_signs(cells.text_of(cell))
+        if not text or text in cells.NOTHING:
+            return None
+        text = re.sub(r"^(总?投资额?|预算|概算)", "", text)
+        planned, _, spent = SPENT.sub("\t", text, count=1).partition("\t")
+        amount_match = FIRST_AMOUNT.match(planned)
+        amount = amount_of(amount_match[0] if amount_match else planned, bare_unit)
+        source = planned[amount_match.end() :].strip(" ,、().") if amount_match else ""
+        spent_amount = amount_of(spent.strip(" ,)."), bare_unit) if spent else ""
+        return f"{amount}\t{source}\t{spent_amount}"
+
+    return lenient(read)
+
+
+def is_finished(progress: str) -> bool:
+    return FINISHED.fullmatch(re.sub(r"\.0+(?=%)|[\s(),.;:]", "", plain_signs(progress))) is not None
+
+
+def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
+    """Return the first and last day of a period, or None if it cannot be parsed. The default is the whole year."""
+    first = date(year, 1, 1)
+    last = date(year, 12, 31)
+    if WHOLE_YEAR.fullmatch(text.strip()):
+        return first, last
+    year_prefix = "" if re.match(r"\s*\d{4}", text) else f"{year}年"
+    parts = [part for part in RANGE.split(text) if part.strip()]
+    since = first
+    until = last
+    try:
+        if parts and (year_end := YEAR_END.search(parts[-1])):
+            until = date(int(year_end[1] or year), 12, 31)
+        elif parts:
+            until, _ = parse_milestone(f"{parts[-1]} {COMPLETION}", today, year)  # the parser requires a name
+        if len(parts) > 1:
+            since = PartialDate.parse(year_prefix + parts[0].strip()).first
+    except ValueError:
+        season = part_of_year(year_prefix + text)  # such as 第三季度 or 春节前
+        return (first, season[1]) if season else None
+    return min(since, until), until
+
+
+def parse_milestones(text: str, until: date, year: int, today: date) -> tuple[list[tuple[str, str]], str]:
+    """Return the milestones as JSON. If they cannot be parsed or end too late, return their text instead."""
+    try:
+        milestones = [
+            parse_milestone(line.strip("✓ "), today, year) for line in re.split(r"[\n；;]", text) if line.strip()
+        ]
+    except ValueError:
+        milestones = []
+    if not milestones or max(on for on, _ in milestones) > until:
+        return [], f"节点：{text}" if text else ""
+    return [(on.isoformat(), name) for on, name in milestones], ""
