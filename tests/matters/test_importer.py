@@ -16,7 +16,7 @@ from xiqiao.imports.batches import confirm, roll_back
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
-from xiqiao.matters.import_cells import is_finished, money_below
+from xiqiao.matters.import_cells import is_finished, money_below, parse_period
 from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_changes import plan_project
@@ -201,3 +201,15 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
     facts = {"starts_on": None, "ends_on": date(2027, 3, 31)}
     plan_project(lights, unit("西樵镇"), facts, [], "雨季", edit=edit(lights, "lin"))
     assert printed() == there, "another last day changes nothing of who answers for it"
+
+
+@pytest.mark.parametrize(
+    ("text", "last"),
+    [
+        ("2025年3月至11月", date(2025, 11, 30)),
+        ("2025年3月至年底", date(2025, 12, 31)),
+        ("2026年11月至3月", date(2027, 3, 31)),
+    ],
+)
+def test_the_end_of_a_period_takes_its_year_from_the_start(text, last):
+    assert parse_period(text, year=2026, today=date(2026, 5, 1))[1] == last

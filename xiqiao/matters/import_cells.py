@@ -10,9 +10,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.imports import cells
 from xiqiao.imports.cells import Reader, lenient
 from xiqiao.matters.project_changes import COMPLETION
-from xiqiao.matters.projects import (
-    TEN_THOUSAND,
-)
+from xiqiao.matters.projects import TEN_THOUSAND
 from xiqiao.matters.typed_plans import FIRST_AMOUNT, amount_of, parse_milestone
 
 #: Matches a whole progress cell that means “finished”. Excel stores 100% as 1.
@@ -70,29 +68,35 @@ def is_finished(progress: str) -> bool:
 
 def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
     """Return the first and last day of a period, or None if it cannot be parsed. The default is the whole year."""
-    first = date(year, 1, 1)
-    last = date(year, 12, 31)
-    if WHOLE_YEAR.fullmatch(text.strip()):
-        return first, last
+    since = date(year, 1, 1)
+    parts = [part.strip() for part in RANGE.split(text) if part.strip()]
+    if not parts or WHOLE_YEAR.fullmatch(text.strip()):
+        return since, date(year, 12, 31)
     year_prefix = "" if re.match(r"\s*\d{4}", text) else f"{year}年"
-    parts = [part for part in RANGE.split(text) if part.strip()]
-    since = first
-    until = last
     try:
-        if parts and (year_end := YEAR_END.search(parts[-1])):
-            until = date(int(year_end[1] or year), 12, 31)
-        elif parts:
-            until, _ = parse_milestone(f"{parts[-1]} {COMPLETION}", today, year)  # the parser requires a name
         if len(parts) > 1:
-            since = PartialDate.parse(year_prefix + parts[0].strip()).first
+            since = PartialDate.parse(year_prefix + parts[0]).first
+        until = _last_day(parts[-1], since.year, today)
+        if until < since and not year_prefix:  # 2026年11月至3月 ends in the next year
+            until = _last_day(parts[-1], since.year + 1, today)
     except ValueError:
         season = part_of_year(year_prefix + text)  # such as 第三季度 or 春节前
-        return (first, season[1]) if season else None
+        return (date(year, 1, 1), season[1]) if season else None
     return min(since, until), until
 
 
+def _last_day(text: str, default_year: int, today: date) -> date:
+    if year_end := YEAR_END.search(text):
+        return date(int(year_end[1] or default_year), 12, 31)
+    last_day, _ = parse_milestone(f"{text} {COMPLETION}", today, default_year)  # the parser requires a name
+    return last_day
+
+
 def parse_milestones(text: str, until: date, year: int, today: date) -> tuple[list[tuple[str, str]], str]:
-    """Return the milestones as JSON. If they cannot be parsed or end too late, return their text instead."""
+    """Return the milestones as JSON, and the unparsed text.
+
+    If any line is invalid or ends after `until`, there are no milestones, and the whole text is returned as a note.
+    """
     try:
         milestones = [
             parse_milestone(line.strip("✓ "), today, year) for line in re.split(r"[\n；;]", text) if line.strip()
