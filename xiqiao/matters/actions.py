@@ -36,14 +36,7 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.queries import (
-    ROW,
-    holder_at,
-    joined_into,
-    successor_of,
-    village_of,
-    working_unit_name,
-)
+from xiqiao.matters.queries import ROW, holder_at, joined_into, successor_of, village_of, working_unit_name
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
 from xiqiao.matters.step_days import refuse_day, refuse_turn

@@ -17,12 +17,7 @@ from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.joining import join_public_report
 from xiqiao.matters.models import MOTIVES, Matter, MatterOrigin, Track
 from xiqiao.matters.own_units import NO_UNITS, STAFF_TRACKS, home_unit, tracks_to_begin, units_to_begin_at
-from xiqiao.matters.report_forms import (
-    SignedInReportForm,
-    add_photographs,
-    inspect_photographs,
-    photograph_values,
-)
+from xiqiao.matters.report_forms import SignedInReportForm, add_photographs, inspect_photographs, photograph_values
 from xiqiao.matters.reports import open_reports_near
 from xiqiao.matters.settings import DECIDED_BY, ELSEWHERE
 from xiqiao.matters.step_days import day_error

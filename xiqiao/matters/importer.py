@@ -22,15 +22,7 @@ from xiqiao.matters.import_cells import is_finished, money_below, parse_mileston
 from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Step, Track
 from xiqiao.matters.project_changes import plan_project, report_progress
 from xiqiao.matters.project_papers import project_cells
-from xiqiao.matters.projects import (
-    LABELS,
-    PROJECT_READERS,
-    ProjectSnapshot,
-    facts_in,
-    money,
-    projects_on,
-    sheet_now,
-)
+from xiqiao.matters.projects import LABELS, PROJECT_READERS, ProjectSnapshot, facts_in, money, projects_on, sheet_now
 from xiqiao.matters.queries import WHOLE
 from xiqiao.matters.steps import next_step
 from xiqiao.meetings.search_index import SearchPassage

@@ -46,7 +46,7 @@ class ProjectState(Labelled):
     DONE = "done", "已完成"
 
 
-class Fact(NamedTuple):
+class SheetField(NamedTuple):
     """Label of a field of `ProjectSheet`, and the function that parses its JSON value."""
 
     label: str
@@ -57,25 +57,25 @@ class Fact(NamedTuple):
 class ProjectSheet:
     """Facts of a project on the list. Amounts are in yuan.
 
-    Each field is annotated with a `Fact`. The field names are the JSON keys in `Step.facts`, and must not change.
+    Each field is annotated with a `SheetField`. The field names are the JSON keys in `Step.facts`, and must not change.
     """
 
-    brought: Annotated[str, Fact("来源")] = ""
-    unit: Annotated[str, Fact("责任单位")] = ""
-    leader: Annotated[str, Fact("牵头领导")] = ""
-    partners: Annotated[str, Fact("配合单位")] = ""
-    measures: Annotated[str, Fact("主要内容与举措")] = ""
-    goal: Annotated[str, Fact("预期目标")] = ""
-    reach: Annotated[str, Fact("受益范围")] = ""
-    planned: Annotated[Decimal | None, Fact("计划资金", Decimal)] = None
-    source: Annotated[str, Fact("资金来源")] = ""
-    spent: Annotated[Decimal | None, Fact("已用资金", Decimal)] = None
-    starts_on: Annotated[date | None, Fact("开始日期", date.fromisoformat)] = None
-    ends_on: Annotated[date | None, Fact("完成时限", date.fromisoformat)] = None
-    problem: Annotated[str, Fact("存在问题")] = ""
-    is_public: Annotated[bool, Fact("已公示", bool)] = False
+    brought: Annotated[str, SheetField("来源")] = ""
+    unit: Annotated[str, SheetField("责任单位")] = ""
+    leader: Annotated[str, SheetField("牵头领导")] = ""
+    partners: Annotated[str, SheetField("配合单位")] = ""
+    measures: Annotated[str, SheetField("主要内容与举措")] = ""
+    goal: Annotated[str, SheetField("预期目标")] = ""
+    reach: Annotated[str, SheetField("受益范围")] = ""
+    planned: Annotated[Decimal | None, SheetField("计划资金", Decimal)] = None
+    source: Annotated[str, SheetField("资金来源")] = ""
+    spent: Annotated[Decimal | None, SheetField("已用资金", Decimal)] = None
+    starts_on: Annotated[date | None, SheetField("开始日期", date.fromisoformat)] = None
+    ends_on: Annotated[date | None, SheetField("完成时限", date.fromisoformat)] = None
+    problem: Annotated[str, SheetField("存在问题")] = ""
+    is_public: Annotated[bool, SheetField("已公示", bool)] = False
     #: Override by the office, which lasts until the next milestone is reached.
-    state: Annotated[ProjectState | None, Fact("进度", ProjectState)] = None
+    state: Annotated[ProjectState | None, SheetField("进度", ProjectState)] = None
 
     @property
     def is_overspent(self) -> bool:

@@ -6,18 +6,7 @@ from sqlalchemy import select
 
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.models import (
-    ACCEPT,
-    ANSWER,
-    EVALUATION,
-    HAND,
-    MILESTONES,
-    NOTICE,
-    RATING,
-    SELECTION,
-    Matter,
-    Step,
-)
+from xiqiao.matters.models import ACCEPT, ANSWER, EVALUATION, HAND, MILESTONES, NOTICE, RATING, SELECTION, Matter, Step
 from xiqiao.matters.project_forms import EvaluationForm, MilestoneForm, PlanForm, SelectionForm
 from xiqiao.matters.reports import readable_reports
 from xiqiao.matters.step_days import proposed_day, taken_back_copy

@@ -26,7 +26,7 @@ UNKNOWN = -1
 ORGANISATIONS = (UnitForm.COMMITTEE, UnitForm.GENERAL_BRANCH, UnitForm.BRANCH, UnitForm.JOINT_BRANCH)
 
 
-class Group(NamedTuple):
+class MemberGroup(NamedTuple):
     """Row or column of a table, with the values of `Census.columns` that its members share."""
 
     label: str
@@ -35,18 +35,18 @@ class Group(NamedTuple):
 
 class FigureTable(NamedTuple):
     title: str
-    rows: list[Group]
-    columns: list[Group]
+    rows: list[MemberGroup]
+    columns: list[MemberGroup]
 
 
-TOTAL = Group("合计", {})
-FULL = Group("正式", {"standing": "full"})
-PROBATIONARY = Group("预备", {"standing": "probationary"})
-MALE = Group("男", {"sex": "male"})
-FEMALE = Group("女", {"sex": "female"})
-AWAY = Group("外出流动", {"flow": "away"})
-NO_BIRTH = Group("未登记", {"age": UNKNOWN})
-NO_PARTY_AGE = Group("无党龄（预备）", {"party_age": UNKNOWN})
+TOTAL = MemberGroup("合计", {})
+FULL = MemberGroup("正式", {"standing": "full"})
+PROBATIONARY = MemberGroup("预备", {"standing": "probationary"})
+MALE = MemberGroup("男", {"sex": "male"})
+FEMALE = MemberGroup("女", {"sex": "female"})
+AWAY = MemberGroup("外出流动", {"flow": "away"})
+NO_BIRTH = MemberGroup("未登记", {"age": UNKNOWN})
+NO_PARTY_AGE = MemberGroup("无党龄（预备）", {"party_age": UNKNOWN})
 
 
 def bands(steps: list[int], unit: str) -> dict[int, str]:
@@ -104,12 +104,12 @@ class CensusFigures:
 
 def tables(figures: CensusFigures) -> list[FigureTable]:
     """Return the tables by sex, age and Party age. Members without the needed date get a row of their own."""
-    ages = [Group(label, {"age": key}) for key, label in age_bands().items()]
-    party_ages = [Group(label, {"party_age": key}) for key, label in party_age_bands().items()]
+    ages = [MemberGroup(label, {"age": key}) for key, label in age_bands().items()]
+    party_ages = [MemberGroup(label, {"party_age": key}) for key, label in party_age_bands().items()]
     ages += [NO_BIRTH] if figures.people(age=UNKNOWN) else []
     party_ages += [NO_PARTY_AGE] if figures.people(party_age=UNKNOWN) else []
     return [
-        FigureTable("党员", rows=[Group("党员", {}), MALE, FEMALE, AWAY], columns=[TOTAL, FULL, PROBATIONARY]),
+        FigureTable("党员", rows=[MemberGroup("党员", {}), MALE, FEMALE, AWAY], columns=[TOTAL, FULL, PROBATIONARY]),
         FigureTable("年龄", rows=ages, columns=[TOTAL, FULL, PROBATIONARY, FEMALE]),
         FigureTable("党龄", rows=party_ages, columns=[TOTAL, MALE, FEMALE]),
     ]

@@ -121,7 +121,7 @@ class RoutesImporter(ModelImporter):
                     "story": stop.story,
                     "teaching": stop.teaching,
                     "stay_minutes": stop.stay_minutes,
-                    "next_metres": stop.next_km,  # the column is in read_distance
+                    "next_metres": stop.next_km,  # the column is in kilometres
                     "next_minutes": stop.next_minutes,
                     "notes": stop.notes,
                 }
