@@ -24,7 +24,7 @@ def test_the_time_is_asked_for_at_its_field_as_soon_as_somebody_came_late(visito
 
     words = f"{in_db(came_late)} 20:10 到，请填写表决时间，到会人数按这一刻算。"
     feng = visitor("feng")
-    assert words in feng.open(url(key))
+    assert "暂缓、对应议题" in feng.open(url(key)), "the time is not folded away with them"
     answer = take(feng, key, status=422, in_favour="", dissent="李某：路太窄")
     assert f"表决时间：{words}" in answer
     assert "请填写赞成票数" in answer, "all that is missing is said at once"
@@ -114,8 +114,8 @@ def test_the_sentence_answers_while_figures_are_typed_and_saves_nothing(visitor,
     assert votes() == []
 
 
-def test_attendance_that_is_not_marked_is_said_before_anything_is_typed(visitor, in_db):
+def test_attendance_that_is_not_marked_is_refused_once_by_the_action(visitor, in_db):
     key = in_db(lambda: started("东一").id)
     feng = visitor("feng")
-    assert "没有登记到会情况" in feng.open(url(key))
-    assert "没有登记到会情况" in take(feng, key, status=422, in_favour=1)
+    assert "没有登记到会情况" not in feng.open(url(key))
+    assert take(feng, key, status=422, in_favour=1).html.count("没有登记到会情况") == 1

@@ -172,10 +172,15 @@ def _draw_rule_and_roll(meeting: Meeting, entered_vote: Vote) -> None:
     """Store today's rule with the vote, and the people who were there at its minute."""
     decision_rule = rule_at(meeting, entered_vote.decision_key)
     refuse(why_not_here(meeting, decision_rule))
-    roll = draw_roll(meeting.attendance, decision_rule.rule, entered_vote.minute)
-    refuse_untimed(meeting.attendance, decision_rule.rule, entered_vote.minute)
+    entered_vote.roll = _timed_roll(meeting, decision_rule.rule, entered_vote.minute).as_json()
     entered_vote.rule = decision_rule.as_json()
-    entered_vote.roll = roll.as_json()
+
+
+def _timed_roll(meeting: Meeting, rule: VotingRule, minute: int | None) -> VotingRoll:
+    """Return the roll at that minute. Raises RuleBroken if attendance is unmarked or a needed time is missing."""
+    roll = draw_roll(meeting.attendance, rule, minute)
+    refuse_untimed(meeting.attendance, rule, minute)
+    return roll
 
 
 def _complete_figures(entered_vote: Vote, rule: VotingRule, candidates: Sequence[CandidateResult]) -> None:
@@ -403,20 +408,13 @@ def is_changed(vote: Vote, meeting: Meeting) -> bool:
 
 
 def attendance_sentence(
-    meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None, *, minute: int | None
-) -> tuple[str, bool]:
-    """Return a sentence on the attendance, and True; or the reason why it cannot be counted yet, and False.
-
-    For a stored vote its own roll counts, for a new one the people who are there at `minute`.
-    """
-    rule = decision_rule.rule
+    meeting: Meeting, rule: VotingRule, stored_vote: Vote | None, *, minute: int | None
+) -> str | None:
+    """Describe the attendance at a stored vote, or else at this minute. Return None if it cannot be counted yet."""
     if rule.body is Body.OTHERS:
-        return "应到和实到不在本系统的名册上，请在下面填写。", True
+        return "应到和实到不在本系统的名册上，请在下面填写。"
     try:
-        roll = VotingRoll.from_json(vote.roll) if vote else draw_roll(meeting.attendance, rule, minute)
-        if vote is None:
-            refuse(why_not_here(meeting, decision_rule))
-            refuse_untimed(meeting.attendance, rule, minute)
-    except RuleBroken as error:
-        return error.sentence, False
-    return f"{find_quorum(rule, figures_of(roll)).words}。", True
+        roll = VotingRoll.from_json(stored_vote.roll) if stored_vote else _timed_roll(meeting, rule, minute)
+    except RuleBroken:
+        return None
+    return f"{find_quorum(rule, figures_of(roll)).words}。"

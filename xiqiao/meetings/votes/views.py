@@ -2,7 +2,7 @@
 
 import re
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
@@ -327,17 +327,16 @@ def _initial_values(meeting: Meeting) -> dict[str, Any]:
 def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None = None) -> Response:
     """Show the form on its own page, or on the page of the record."""
     stored_vote = None if form.data.get("recounts") else vote
-    attendance_text, is_counted = attendance_sentence(meeting, decision_rule, stored_vote, minute=form.minute.data)
     context = {
         "form": form,
         "meeting": meeting,
         "decision_rule": decision_rule,
         "vote": vote,
-        "attendance_text": attendance_text,
-        "is_counted": is_counted,
+        "attendance_text": attendance_sentence(meeting, decision_rule.rule, stored_vote, minute=form.minute.data),
         "is_changed": vote is not None and is_changed(vote, meeting),
         "early": early_text(form.data.get("member_id"), meeting.day, decision_rule.key),
-        **_result_for_form(form, meeting, decision_rule, vote),
+        # A refused form already shows its refusal.
+        "preview": None if form.errors else _preview(form, meeting, decision_key=decision_rule.key, vote=vote),
     }
     if not is_target("new-vote"):
         return page("meetings/vote.html", form.status, **context)
@@ -376,19 +375,26 @@ def sentence(meeting_id: int, vote_id: int | None) -> Response:
     form = _vote_form(meeting, decision_rule, vote)
     form.validate()
     fallback = go("meeting.show", meeting_id=meeting_id)  # no form without scripts posts here
-    return part("meetings/_vote_sentence.html", fallback, **_result_for_form(form, meeting, decision_rule, vote))
+    preview = _preview(form, meeting, decision_key=decision_rule.key, vote=vote)
+    return part("meetings/_vote_sentence.html", fallback, preview=preview)
 
 
-def _result_for_form(
-    form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None
-) -> dict[str, Any]:
-    """Return the sentence for the typed figures, or what is missing."""
+class Preview(NamedTuple):
+    """Notice below the figures of the form."""
+
+    sentence: str
+    kind: str
+    remarks: tuple[str, ...] = ()
+
+
+def _preview(form: VoteForm, meeting: Meeting, *, decision_key: str, vote: Vote | None) -> Preview:
+    """Return the result of the typed figures, or the reason why there is none yet."""
     if vote is not None and not (form.is_submitted() or form.recounts.data):
-        return {"answer": vote.sentence, "kind": MESSAGE_KINDS[vote.outcome], "remarks": ()}
+        return Preview(vote.sentence, MESSAGE_KINDS[vote.outcome])
     if form.lacking_text:
-        return {"answer": form.lacking_text, "kind": "info", "remarks": ()}
+        return Preview(form.lacking_text, "info")
     try:
-        verdict = fill_in_result(meeting, form.vote(decision_rule.key), vote, recounts=form.data.get("recounts", False))
+        verdict = fill_in_result(meeting, form.vote(decision_key), vote, recounts=form.data.get("recounts", False))
     except RuleBroken as error:
-        return {"answer": error.sentence, "kind": "bad", "remarks": ()}
-    return {"answer": verdict.sentence, "kind": MESSAGE_KINDS[verdict.outcome], "remarks": verdict.remarks}
+        return Preview(error.sentence, "bad")
+    return Preview(verdict.sentence, MESSAGE_KINDS[verdict.outcome], verdict.remarks)
