@@ -58,6 +58,15 @@ def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up
     assert "登记转正" not in visitor("mai").open(f"/meetings/{key}"), "it is the branch's to do"
 
 
+def test_the_form_tells_nothing_of_a_member_whom_it_does_not_offer(visitor, key, in_db):
+    in_db(still_on_probation)
+    with in_db:
+        lines = {line.name: line for line in loaded(key).attendance}
+        lines["麦小苗"].standing, lines["何炳坤"].standing = lines["何炳坤"].standing, lines["麦小苗"].standing
+        member_id = lines["麦小苗"].member_id
+    assert EARLY not in visitor("feng").post(url(key, "confirmation"), status=422, member_id=str(member_id))
+
+
 def test_接收_leads_to_the_form_of_the_register_with_the_name_in_it(visitor, key, many, in_db, finalise):
     feng = visitor("feng")
     ballot = {"method": "secret_ballot", "subject": "", "in_favour": many}

@@ -167,6 +167,11 @@ class VoteForm(EditForm):
         return names.get(self.member_id.data, "")
 
     @property
+    def chosen_member_id(self) -> int | None:
+        """Return the id of the chosen 预备党员; None for anybody whom the form does not offer."""
+        return self.data.get("member_id") if self.person else None
+
+    @property
     def lacking_text(self) -> str:
         """Return what is missing before the figures can be computed; the subject may come later."""
         if self.data.get("in_favour") is None and not self.data.get("candidates"):
@@ -185,7 +190,7 @@ class VoteForm(EditForm):
             decision_key=decision,
             subject=self.subject.data or subject_on(decision, self.person),
             person_name=self.person,
-            member_id=typed.get("member_id") or None,
+            member_id=self.chosen_member_id,
             introducers=typed.get("introducers", ""),
             item_id=self.item_id.data or None,
             method=Method(self.method.data),
@@ -334,7 +339,7 @@ def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, vo
         "vote": vote,
         "attendance_text": attendance_sentence(meeting, decision_rule.rule, stored_vote, minute=form.minute.data),
         "is_changed": vote is not None and is_changed(vote, meeting),
-        "early": early_text(form.data.get("member_id"), meeting.day, decision_rule.key),
+        "early_text": early_text(form.chosen_member_id, meeting.day, decision_rule.key),
         # A refused form already shows its refusal.
         "preview": None if form.errors else _preview(form, meeting, decision_key=decision_rule.key, vote=vote),
     }
