@@ -149,12 +149,19 @@ def _contradiction(vote: Vote, reading: VoteReading, verdict: Verdict) -> str:
 
 
 def is_about(stored_vote: Vote, new_vote: Vote) -> bool:
-    """Return whether both votes are on the same subject or person."""
+    """Return whether a vote in the text is this stored vote.
+
+    Recorders often type a shorter or longer subject than the text has. But 修路 and 修路资金 may also be two votes, so a
+    similar subject counts only if the figures do not differ.
+    """
     if new_vote.person_name:
         return stored_vote.person_name == new_vote.person_name and stored_vote.decision_key == new_vote.decision_key
     if not new_vote.subject:
         return has_same_figures(stored_vote, new_vote)
-    return new_vote.subject in stored_vote.subject or stored_vote.subject in new_vote.subject
+    if new_vote.subject == stored_vote.subject:
+        return True
+    is_similar = new_vote.subject in stored_vote.subject or stored_vote.subject in new_vote.subject
+    return is_similar and (new_vote.in_favour is None or has_same_figures(stored_vote, new_vote))
 
 
 def has_same_figures(stored_vote: Vote, new_vote: Vote) -> bool:
