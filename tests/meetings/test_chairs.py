@@ -2,10 +2,13 @@
 
 import pytest
 
+from tests.actions import confirm
+from tests.cast import account
+from tests.meetings.conftest import loaded
 from tests.meetings.ready import awaiting, member_named
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.models import Confirmation, Meeting
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind
 
@@ -24,6 +27,15 @@ def test_the_secretary_is_asked_and_says_why(visitor, in_db, hold, kind):
     assert "请确认会议记录" in wen.open("/")
     wen.fill_in(confirmation, why_not=kind.label)
     assert f"主持人{kind.label}，由书记确认（温家兴）" in wen.open(f"/meetings/{key}")
+
+
+def test_a_secretary_without_a_member_is_not_taken_for_a_recorder_without_one(in_db, hold):
+    key = hold(awaiting, "东一", chair="何炳坤")
+    with in_db:
+        meeting, secretary = loaded(key), account("wen")
+        meeting.recorder_id = secretary.member_id = None
+        confirm(meeting, Confirmation.DELEGATE, why_not="已去世", by=secretary)
+        assert meeting.is_settled
 
 
 def test_who_wrote_the_record_does_not_confirm_it_in_the_place_of_a_dead_chair(visitor, in_db, hold):

@@ -95,7 +95,8 @@ def confirm(
     _refuse_unready(meeting, at)
     if confirmation is Confirmation.PAPER:
         _refuse_signature(meeting, signed_on=signed_on, at=at)
-    if why_not and by is not None and by.member_id == meeting.recorder_id:
+    is_recorder = by is not None and by.member_id is not None and by.member_id == meeting.recorder_id
+    if why_not and is_recorder:
         raise RuleBroken("您是记录人，主持人又不在了：请别的书记确认。", "why_not")
     meeting.attendance = meeting.roll
     meeting.marks_before = None
