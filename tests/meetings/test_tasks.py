@@ -202,10 +202,10 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     handing_on = partial(feng.fill_in, f"/tasks/{key}/owner", owner_name="何炳坤", reason="换届")
     assert "会议以后" in handing_on(status=422, since=str(HELD))
     assert "本来就由" in handing_on(status=422, owner_name="温家兴")
-    handing_on()
+    handing_on(owner_name="何炳坤同志")
     assert "不能更早" in handing_on(status=422, owner_name="冯月好", since="昨天")
     shown = feng.open(f"/tasks/{key}")
-    assert "起由何炳坤办理，原来是温家兴。原因：换届" in shown
+    assert "起由何炳坤同志办理，原来是温家兴。原因：换届" in shown
     assert "把路量好" in hebo.open("/tasks")
     assert "温家兴" in feng.open(f"/meetings/{record}/versions/1")
     assert "温家兴：把路量好" in feng.open(f"/meetings/{record}"), "as the paper has it"

@@ -12,7 +12,8 @@ from xiqiao.core.names import bare_name
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.rolls import invited_circle
 from xiqiao.members.models import Member
-from xiqiao.members.queries import is_eligible
+from xiqiao.members.queries import eligible_members, is_eligible
+from xiqiao.organisation.models import Unit
 
 
 def _only_match(people: Iterable[Sequence[Any]], name: str) -> int | None:
@@ -43,3 +44,9 @@ def on_roll_or_beside(meeting: Meeting, name: str) -> int | None:
         return member_id
     roll = [(line.member_id, bare_name(line.name)) for line in meeting.attendance]
     return _only_match([*roll, *beside_roll(meeting)], name)
+
+
+def among_members(unit: Unit, names: Iterable[str]) -> list[int | None]:
+    """Look up each name among today's members of the unit, as `on_roll` does on a roll."""
+    members = [(member.id, member.name) for member in db.session.scalars(eligible_members(unit))]
+    return [_only_match(members, name) for name in names]

@@ -16,17 +16,15 @@ from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.audit.record import actor_name, changed_values, record
 from xiqiao.calendar.working_days import Days, working_days_between
 from xiqiao.core.authority import Person, holds_any, may, person_here
-from xiqiao.core.characters import unspaced
 from xiqiao.core.clock import local
-from xiqiao.core.db import Reference, db, grouped_rows
+from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
 from xiqiao.meetings.policy import came_of_criticism
 from xiqiao.meetings.queries import GIVEN_AT
-from xiqiao.meetings.roll_names import on_roll_or_beside
+from xiqiao.meetings.roll_names import among_members, on_roll_or_beside
 from xiqiao.meetings.snapshot import DONE
-from xiqiao.members.queries import eligible_members
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.organisation.unit_hooks import UnitHooks
@@ -209,7 +207,7 @@ def hand_on_task(
         raise RuleBroken(f"上一次改由别人办理是{last_change}，日期不能更早。", "since")
     task.owners_before = [*former_owners, (since.isoformat(), old_name)]
     task.owner_name = owner_name
-    task.owners = _owners_today(task, owner_name)
+    task.owners = _owner_rows(among_members(task.unit, names_in(owner_name)), task.owners)
     _add_note(task, f"{day(since)}起由{owner_name}办理，原来是{old_name}。原因：{reason}", by=by, at=at)
     task.bump()
     record(
@@ -221,17 +219,6 @@ def hand_on_task(
         since=day(since),
         reason=_logged_text(task, reason),
     )
-
-
-def _owners_today(task: Task, owner_name: str) -> list[TaskOwner]:
-    """Find the owners among the members of today, without names that several people share."""
-    owner_by_member = {owner.member_id: owner for owner in task.owners}
-    names = {unspaced(name) for name in names_in(owner_name)}
-    member_ids = grouped_rows(
-        (unspaced(member.name), member.id) for member in db.session.scalars(eligible_members(task.unit))
-    )
-    owner_ids = [member_ids[name][0] for name in sorted(names) if len(member_ids.get(name, ())) == 1]
-    return [owner_by_member.get(key) or TaskOwner(member_id=key) for key in owner_ids]
 
 
 def withdraw_task(task: Task, *, by: Person) -> None:
@@ -249,11 +236,14 @@ def names_in(owner_name: str) -> list[str]:
 
 
 def _owners(meeting: Meeting, owner_name: str, old_owners: Sequence[TaskOwner] = ()) -> list[TaskOwner]:
+    return _owner_rows([on_roll_or_beside(meeting, name) for name in names_in(owner_name)], old_owners)
+
+
+def _owner_rows(member_ids: Sequence[int | None], old_owners: Sequence[TaskOwner]) -> list[TaskOwner]:
+    """Return a row for each member, reusing existing rows. None is a name that matched nobody."""
     owner_by_member = {owner.member_id: owner for owner in old_owners}
-    member_ids = (on_roll_or_beside(meeting, name) for name in dict.fromkeys(names_in(owner_name)))
-    return [
-        owner_by_member.get(key) or TaskOwner(member_id=key) for key in dict.fromkeys(member_ids) if key is not None
-    ]
+    known_ids = dict.fromkeys(filter(None, member_ids))
+    return [owner_by_member.get(member_id) or TaskOwner(member_id=member_id) for member_id in known_ids]
 
 
 def _refuse_early(meeting: Meeting, due_on: date | None) -> None:
