@@ -6,6 +6,7 @@ from datetime import date
 from docx import Document
 from sqlalchemy import select
 
+from tests.actions import void
 from tests.meetings.conftest import started, unit_named
 from tests.meetings.duties import begin
 from tests.meetings.ready import finalised
@@ -41,6 +42,8 @@ def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, i
     assert answer.location.endswith(page)
     assert "请报送" not in feng.open("/"), "no older one is asked for"
     assert "再报送一次" not in feng.open(page).html.partition("由冯月好报送")[2].partition("</p>")[0]
+    in_db(lambda: void(finalised("东一", day=date(YEAR, 8, 1), title="记重了的会"), "重复"))
+    assert "以后又有记录定稿" not in feng.open(page)
     in_db(lambda: finalised("第一小组", day=date(YEAR, 9, 1), title="后来的会").id)
     assert "以后又有记录定稿，请再报送一次" in feng.open(page)
     for login in ("feng", "liang", "zhou"):
