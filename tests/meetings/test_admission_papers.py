@@ -7,6 +7,7 @@ import pytest
 from tests.meetings.conftest import committed
 from tests.meetings.ready import member_named, ready
 from xiqiao.core.paper import text_of
+from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.vote_papers import papers_of_vote, request_paper, resolution_paper
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.retention import retention_of
@@ -63,6 +64,12 @@ def test_each_decision_has_its_ballot_its_resolution_and_its_request(context, ke
     assert f"赞成 {vote['in_favour']} 票" in resolution
     assert "入党介绍人：李丽华、黄国权" in resolution
     assert request.startswith("中共西樵镇委员会：")
+
+
+def test_introducers_are_named_with_their_applicant_where_there_are_several(context):
+    record, vote = vote_in(decided(ADMISSION, "梁晓岚", introducers="李丽华"))
+    record.votes.append({**vote, "person_name": "黄示例", "introducers": ""})
+    assert "入党介绍人：梁晓岚：李丽华" in text_of(record_papers(record)[0].blocks)
 
 
 def test_what_did_not_pass_is_neither_written_down_there_nor_asked_for(context):

@@ -176,7 +176,8 @@ def _ordinal(record: Record, kinds: Sequence[RecordedKind]) -> str:
 def _introducers(record: Record) -> str:
     """Name the 入党介绍人; leave room to write them by hand if nobody recorded them."""
     votes = [vote for vote in record.votes if vote.get("introducers")]
-    if len(votes) == 1:
+    has_one_person = sum(vote["decision_key"] in ON_PERSONS for vote in record.votes) == 1
+    if votes and has_one_person:
         return str(votes[0]["introducers"])
     if votes:
         return "\n".join(f"{vote['person_name']}：{vote['introducers']}" for vote in votes)
