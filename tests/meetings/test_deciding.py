@@ -21,11 +21,11 @@ from xiqiao.meetings.records import record_of
 from xiqiao.meetings.votes.deciding import (
     correct_vote,
     is_changed,
-    shown_votes,
     take_vote,
     vote_doubts,
     why_not_at_minute,
 )
+from xiqiao.meetings.votes.display import shown_votes
 from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.meetings.votes.settings import DECISIONS

@@ -1,4 +1,4 @@
-"""Votes that the text of a record mentions: their figures, and the result by the rule."""
+"""Turn a vote that was read from the text of a record into an unsaved `Vote`, and check it against the rule."""
 
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
@@ -34,8 +34,8 @@ NAMED_DECISIONS = {
     "election": ELECTION,
     "officers": OFFICERS,
 }
-#: Words for a decision that was not taken.
-FAILED = ("没有通过", "未通过", "未获通过", "不通过")
+#: Phrases that contain 通过 but mean the opposite.
+NOT_PASSED = ("没有通过", "未通过", "未获通过", "不通过")
 
 
 def unsaved_vote(
@@ -45,10 +45,11 @@ def unsaved_vote(
     decision = decision_of(reading, rules)
     rule = rules[decision].rule if decision else None
     counts_written = rule is not None and rule.counts_written
+    # A 支委会 that discusses an admission takes an ordinary decision, which names no person.
     person = reading.person if decision == NAMED_DECISIONS.get(reading.decision, "") else ""
     return Vote(
         decision_key=decision,
-        subject=_subject_of(mention, reading, person),
+        subject=_subject_of(mention, reading, is_on_person=bool(person)),
         person_name=person,
         member_id=on_roll(meeting, person) if decision in ON_PROBATION else None,
         item_id=mention.item.id if mention.item else None,
@@ -69,12 +70,9 @@ def unsaved_vote(
     )
 
 
-def _subject_of(mention: Mention, reading: VoteReading, person: str) -> str:
-    """Return the subject in the text, else that of a decision on a person, else the title of the item.
-
-    `person`: on whom a rule of their own decides. The official words then replace those in the text.
-    """
-    if reading.subject and not person:
+def _subject_of(mention: Mention, reading: VoteReading, *, is_on_person: bool) -> str:
+    """Return the official subject of a decision on a person, else the subject in the text, else the item title."""
+    if reading.subject and not is_on_person:
         return reading.subject
     item_title = mention.item.title if mention.item and not mention.item.is_minutes else ""
     return subject_on(NAMED_DECISIONS.get(reading.decision, ""), reading.person) or item_title
@@ -111,9 +109,9 @@ def figures_text(vote: Vote) -> str:
 
 
 class VoteCheck(NamedTuple):
-    """Check of a vote in the text. `why_not`: reason why its form has to be opened, or ""; `result`: by the rule."""
-
+    #: Reason why the vote cannot be entered without opening its form; "" if it can.
     why_not: str
+    #: Label of the outcome by the rule.
     result: str = ""
 
 
@@ -142,7 +140,7 @@ def _contradiction(vote: Vote, reading: VoteReading, verdict: Verdict) -> str:
     if reading.elected and set(reading.elected) != elected:
         by_rule = "、".join(sorted(elected)) or "没有人"
         return f"文字写着{'、'.join(reading.elected)}当选，按规则当选的是{by_rule}，请核对"
-    has_passed_in_text = "通过" in reading.words and not any(words in reading.words for words in FAILED)
+    has_passed_in_text = "通过" in reading.words and not any(phrase in reading.words for phrase in NOT_PASSED)
     if has_passed_in_text and verdict.outcome is not Outcome.PASSED and not vote.candidates:
         return f"文字写着通过，按规则要 {verdict.needed} 票"
     return ""
@@ -151,8 +149,8 @@ def _contradiction(vote: Vote, reading: VoteReading, verdict: Verdict) -> str:
 def is_about(stored_vote: Vote, new_vote: Vote) -> bool:
     """Return whether a vote in the text is this stored vote.
 
-    Recorders often type a shorter or longer subject than the text has. But 修路 and 修路资金 may also be two votes, so a
-    similar subject counts only if the figures do not differ.
+    Recorders often type a shorter or longer subject than the text has. But two votes may have similar subjects too,
+    so a subject that contains the other counts only if the figures do not differ.
     """
     if new_vote.person_name:
         return stored_vote.person_name == new_vote.person_name and stored_vote.decision_key == new_vote.decision_key

@@ -1,1 +1,1 @@
-"""表决和选举: what was put to the vote, by which rule, counted how, and the sentence that says so."""
+"""Votes (表决), elections (选举) and the grading of members (民主测评) at a meeting."""

@@ -27,8 +27,9 @@ from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS, Assessment, Grade
 
 
 class AssessmentForm(Form):
-    """Tallies and the grade of each full member; `for_meeting` adds the fields of everybody."""
+    """Form for the tallies and the grade of each full member. Create it with `for_meeting`."""
 
+    #: Fingerprint of the stored rows when the form was drawn.
     seen = HiddenField()
     others = BooleanField("没有选等次的，都评定为合格")
 
@@ -38,14 +39,12 @@ class AssessmentForm(Form):
         grades = choices([("", "未评定"), *((grade.value, grade.label) for grade in Grade)])
         fields: dict[str, Any] = {}
         for line, row in tallies_by_member(meeting):
-            for name, word, count in zip(TALLIES, TALLY_WORDS, row.counts, strict=True):
-                fields[f"{name}_{line.member_id}"] = figure(f"{line.name} {word}", default=count if row.id else None)
+            for name, label, count in zip(TALLIES, TALLY_WORDS, row.counts, strict=True):
+                fields[f"{name}_{line.member_id}"] = figure(f"{line.name} {label}", default=count if row.id else None)
             grade = row.grade.value if row.grade else ""
             fields[f"grade_{line.member_id}"] = SelectField(f"{line.name} 评定等次", choices=grades, default=grade)
-        form: AssessmentForm = type("AssessmentOfMeetingForm", (cls,), fields)(
-            data={"seen": fingerprint(meeting.assessments)}
-        )
-        return form
+        form_class: type[AssessmentForm] = type("AssessmentOfMeetingForm", (cls,), fields)
+        return form_class(data={"seen": fingerprint(meeting.assessments)})
 
     def assessments(self, meeting: Meeting) -> list[Assessment]:
         """Return the typed tallies and grades."""
@@ -62,7 +61,9 @@ class AssessmentForm(Form):
         """List the people whose rows were changed meanwhile. The form keeps the typed values."""
         self.refuse(error)
         self.conflicts = [
-            Conflict(row.name, row.summary_text, stored_row.summary_text, f"excellent_{row.member_id}")
+            Conflict(
+                row.name, mine=row.summary_text, theirs=stored_row.summary_text, field_id=f"excellent_{row.member_id}"
+            )
             for row, (_, stored_row) in zip(self.assessments(record), tallies_by_member(record), strict=True)
             if row.summary_text != stored_row.summary_text
         ]
@@ -93,5 +94,5 @@ def save(meeting_id: int) -> Response:
         meeting=meeting,
         tallies=dict(zip(TALLIES, TALLY_WORDS, strict=True)),
         people=members_to_grade(meeting.attendance),
-        sheets=count_raters(meeting.attendance),
+        rater_count=count_raters(meeting.attendance),
     )

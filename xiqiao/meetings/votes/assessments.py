@@ -1,6 +1,6 @@
-"""民主测评: tallies of each member's sheets, and the grade that was then given.
+"""民主测评: the tallies of each member's anonymous sheets, and the grade that the member was given.
 
-Who gave which grade is never asked. 预备党员 take part and get no grade (docs/rules.md#reviews).
+预备党员 fill in sheets but get no grade (docs/rules.md#reviews).
 """
 
 import hashlib
@@ -42,20 +42,22 @@ def tallies_by_member(meeting: Meeting) -> list[tuple[Attendance, Assessment]]:
 
 
 def count_raters(lines: Iterable[Attendance]) -> int:
-    """Return how many sheets there can be for one member: 预备党员 fill them in too."""
+    """Count the members present, including 预备党员. Each of them fills in one sheet."""
     return sum(line.was_there for line in lines if line.standing in MEMBERS)
 
 
-def refuse_tally(row: Assessment, sheets: int) -> None:
-    """Raise RuleBroken, at the first figure of this member, for more sheets than people."""
+def refuse_tally(row: Assessment, rater_count: int) -> None:
+    """Raise RuleBroken if the tallies of a member add up to more than the number of raters."""
     total = sum(row.counts)
-    if total > sheets:
+    if total > rater_count:
         terms = " + ".join(f"{word} {count}" for word, count in zip(TALLY_WORDS, row.counts, strict=True))
-        raise RuleBroken(f"{row.name}：{terms} = {total} 票，多于到会的 {sheets} 人。", f"excellent_{row.member_id}")
+        raise RuleBroken(
+            f"{row.name}：{terms} = {total} 票，多于到会的 {rater_count} 人。", f"excellent_{row.member_id}"
+        )
 
 
 def share_warning(full_members: int, excellent: int, share: Fraction) -> str | None:
-    """Warn if more people are 优秀 than the usual share of full members, rounded down. The rule says 一般."""
+    """Warn if more members are 优秀 than the share allows. It is no refusal, as the rule says 一般 (usually)."""
     allowed = int(share * full_members)
     if excellent <= allowed:
         return None
@@ -64,30 +66,29 @@ def share_warning(full_members: int, excellent: int, share: Fraction) -> str | N
 
 
 def is_review(meeting: Meeting) -> bool:
-    """Return whether members are assessed at this meeting, or were."""
+    """Return whether the meeting is a 民主评议, or has assessments although its kind was changed."""
     return bool(meeting.assessments) or any(kind.key == REVIEW_KIND for kind in meeting.sitting.kinds)
 
 
 def excellent_warning(meeting: Meeting) -> str | None:
     excellent = sum(row.grade is Grade.EXCELLENT for row in meeting.assessments)
-    return share_warning(
-        len(members_to_grade(meeting.attendance)), excellent, Fraction(in_force(EXCELLENT_SHARE, meeting.day))
-    )
+    share = Fraction(in_force(EXCELLENT_SHARE, meeting.day))
+    return share_warning(full_members=len(members_to_grade(meeting.attendance)), excellent=excellent, share=share)
 
 
 def tally_contradiction(meeting: Meeting) -> str:
     """Return why the tallies contradict the attendance; "" if they do not."""
-    sheets = count_raters(meeting.attendance)
-    impossible_rows = [row for row in meeting.assessments if sum(row.counts) > sheets]
+    rater_count = count_raters(meeting.attendance)
+    impossible_rows = [row for row in meeting.assessments if sum(row.counts) > rater_count]
     if not impossible_rows:
         return ""
     largest_total = max(sum(row.counts) for row in impossible_rows)
     names = first_names(row.name for row in impossible_rows)
-    return f"{names}的测评票有 {largest_total} 张，多于到会的 {sheets} 人。请更正到会情况或者民主测评。"
+    return f"{names}的测评票有 {largest_total} 张，多于到会的 {rater_count} 人。请更正到会情况或者民主测评。"
 
 
 def review_doubts(meeting: Meeting) -> Iterator[str]:
-    """Yield what is worth a second look in a 民主评议."""
+    """Yield warnings about missing grades and about too many 优秀."""
     if not is_review(meeting):
         return
     if not meeting.assessments:
@@ -106,24 +107,24 @@ def fingerprint(rows: Iterable[Assessment]) -> str:
 
 
 def save_assessment(meeting: Meeting, entered_rows: Iterable[Assessment], *, seen: str, by: Person | None) -> None:
-    """Replace all tallies of the meeting. Empty ones are not stored.
+    """Replace all tallies of the meeting. Empty rows are not stored.
 
-    `seen`: `fingerprint` of the stored rows when the form was drawn. Raises Outdated, RuleBroken.
+    Raises Outdated if `seen` is not the `fingerprint` of the stored rows, and RuleBroken for impossible tallies.
     """
     refuse_settled(meeting)
     if seen != fingerprint(meeting.assessments):
         raise Outdated
-    lines = {line.member_id: line for line in members_to_grade(meeting.attendance)}
-    sheets = count_raters(meeting.attendance)
+    line_by_member = {line.member_id: line for line in members_to_grade(meeting.attendance)}
+    rater_count = count_raters(meeting.attendance)
     rows = [row for row in entered_rows if any(row.counts) or row.grade]
     for row in rows:
-        if row.member_id not in lines:
+        if row.member_id not in line_by_member:
             raise RuleBroken("只有本支部的正式党员评定等次。")
-        row.position = lines[row.member_id].position
-        row.name = lines[row.member_id].name
-        refuse_tally(row, sheets)
+        row.position = line_by_member[row.member_id].position
+        row.name = line_by_member[row.member_id].name
+        refuse_tally(row, rater_count)
     meeting.assessments.clear()
-    db.session.flush()  # the rows go before others of the same members come
+    db.session.flush()  # delete the old rows first, because each member may have only one
     meeting.assessments = rows
     db.session.flush()
     record("assessment.saved", by=by, about=meeting, count=len(rows))

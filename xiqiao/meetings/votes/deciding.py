@@ -1,7 +1,7 @@
-"""Record, correct and withdraw votes, and count them by the people who were there at that minute.
+"""Record, correct and withdraw votes. A vote is counted against the people who were present at its minute.
 
-A vote stores its rule and its roll. Later changes of the office's rules or of the attendance do not change its result.
-A correction counts by today's rule and attendance only if the recorder asks for that, or changes the minute.
+A vote stores its rule and its roll, so later changes of the rules or of the attendance do not change its result. A
+correction uses the current rule and attendance only if the recorder asks for that or changes the minute.
 """
 
 import json
@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 
 from xiqiao.audit.models import canonical
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person, may
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import minute_of
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -20,7 +20,6 @@ from xiqiao.core.text import first_names
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import Meeting, refuse_settled
-from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
 from xiqiao.meetings.votes.rules import DecisionRule, close_share, early_text, rule_at, why_not_here
@@ -32,30 +31,27 @@ from xiqiao.meetings.votes.voting import (
     Verdict,
     decide,
     elect,
-    find_quorum,
     refuse_count,
     refuse_election,
     refuse_figures,
     refuse_method,
-    result_label,
-    written_opinions_text,
 )
 
-PeopleByName = tuple[tuple[int, str], ...]
+#: Member id and name of each person.
+People = tuple[tuple[int, str], ...]
 
 
 @dataclass(frozen=True)
 class VotingRoll:
-    """People who are counted at a vote. `entitled`, `present`: id and name of each person who may vote.
+    """People who are counted at a vote. The fields mean the same as in `voting.Figures`.
 
-    `members`, `members_present`: numbers of 应到会党员 and 实到会党员.
-    The roll is empty if people vote who are not in the register (Body.OTHERS): their numbers are typed with the vote.
+    The roll is empty if the voters are not in the register (Body.OTHERS); the recorder then types their numbers.
     """
 
     members: int = 0
     members_present: int = 0
-    entitled: PeopleByName = ()
-    present: PeopleByName = ()
+    entitled: People = ()
+    present: People = ()
 
     def as_json(self) -> str:
         return canonical(asdict(self))
@@ -68,19 +64,19 @@ class VotingRoll:
 
 
 def draw_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
-    """Return the people who are counted at that minute. Raises RuleBroken if the attendance of one is not marked."""
+    """Return the people who are counted at that minute. Raises RuleBroken if one of them is not marked yet."""
     if rule.body is Body.OTHERS:
         return VotingRoll()
-    # Counted as absent, they would make the numbers wrong.
+    # Treating unmarked people as absent could wrongly fail the quorum.
     unmarked = [line.name for line in lines if line.presence is None and is_counted(line, rule)]
     if unmarked:
         raise RuleBroken(f"还有 {len(unmarked)} 人没有登记到会情况（{first_names(unmarked)}），登记以后才能记录表决。")
     present_ids = {line.member_id for line in lines if line.was_there_at(minute, counts_online=rule.counts_online)}
-    expected = {line.member_id for line in lines if line.is_expected}
+    expected_ids = {line.member_id for line in lines if line.is_expected}
     entitled = tuple((line.member_id, line.name) for line in lines if may_vote(line, rule))
     present = tuple((member_id, name) for member_id, name in entitled if member_id in present_ids)
     return VotingRoll(
-        members=len(expected), members_present=len(expected & present_ids), entitled=entitled, present=present
+        members=len(expected_ids), members_present=len(expected_ids & present_ids), entitled=entitled, present=present
     )
 
 
@@ -91,7 +87,7 @@ def may_vote(line: Attendance, rule: VotingRule) -> bool:
 
 
 def is_counted(line: Attendance, rule: VotingRule) -> bool:
-    return may_vote(line, rule) or (line.is_expected and _asks_members(rule))
+    return may_vote(line, rule) or (line.is_expected and _is_quorum_of_members(rule))
 
 
 def refuse_untimed(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> None:
@@ -109,29 +105,28 @@ def late_and_early_people(lines: Sequence[Attendance], rule: VotingRule) -> list
         if is_counted(line, rule) and line.was_there_at(None, counts_online=rule.counts_online):
             arrival = f"{clock_of(line.arrived_minute)} 到" if line.arrived_minute is not None else ""
             departure = f"{clock_of(line.left_minute)} 离开" if line.left_minute is not None else ""
-            if moves := "、".join(filter(None, (arrival, departure))):
-                texts.append(f"{line.name} {moves}")
+            if times := "、".join(filter(None, (arrival, departure))):
+                texts.append(f"{line.name} {times}")
     return texts
 
 
 def _counted_people(roll: VotingRoll, rule: VotingRule) -> tuple[object, ...]:
     """Return the people and numbers that the rule looks at, to compare two rolls."""
-    members = (roll.members, roll.members_present) if _asks_members(rule) else ()
+    members = (roll.members, roll.members_present) if _is_quorum_of_members(rule) else ()
     return (dict(roll.entitled).keys(), dict(roll.present).keys(), members)
 
 
-def _asks_members(rule: VotingRule) -> bool:
+def _is_quorum_of_members(rule: VotingRule) -> bool:
     return rule.quorum is not None and rule.quorum.body is Body.MEMBERS
 
 
 def fill_in_result(
     meeting: Meeting, entered_vote: Vote, stored_vote: Vote | None = None, *, recounts: bool = False
 ) -> Verdict:
-    """Compute the result of a vote that the recorder entered, and write it into its columns.
+    """Compute the result of an entered vote and write it into its columns. Raises RuleBroken for impossible input.
 
-    `stored_vote`: the vote that is corrected. Its rule and roll are used again, unless `recounts` is set or the minute
-    was changed. Raises RuleBroken for impossible figures, and if the time is missing but somebody came late or left
-    early.
+    When `stored_vote` is being corrected, its rule and roll are reused, unless `recounts` is set or the minute
+    changed.
     """
     refuse(why_not_at_minute(meeting, entered_vote.minute), "minute")
     if entered_vote.item_id is not None and entered_vote.item_id not in {item.id for item in meeting.sitting.items}:
@@ -142,9 +137,9 @@ def fill_in_result(
     else:
         _draw_rule_and_roll(meeting, entered_vote)
     rule = DecisionRule.from_json(entered_vote.rule).rule
-    # As typed: a 0 counts here, unlike in `candidate_results`.
+    # A typed 0 stays 0 here, whereas `candidate_results` reads two stored zeros as missing.
     candidates = [
-        CandidateResult(candidate.name, candidate.in_favour, candidate.against, candidate.abstained)
+        CandidateResult(candidate.name, candidate.in_favour, against=candidate.against, abstained=candidate.abstained)
         for candidate in entered_vote.candidates
     ]
     refuse_method(rule, entered_vote.method)
@@ -152,7 +147,7 @@ def fill_in_result(
     figures = _figures_of_vote(entered_vote)
     if rule.is_election:
         refuse_election(rule, figures, entered_vote.method, seats=entered_vote.seats or 0, candidates=candidates)
-        refuse_count(rule, figures, entered_vote.method, candidates, scrutineer=entered_vote.scrutineer)
+        refuse_count(rule, figures, entered_vote.method, candidates=candidates, scrutineer=entered_vote.scrutineer)
     else:
         refuse_figures(rule, figures, entered_vote.method)
     verdict = verdict_on(meeting, entered_vote, candidates)
@@ -169,14 +164,14 @@ def fill_in_result(
 
 
 def _draw_rule_and_roll(meeting: Meeting, entered_vote: Vote) -> None:
-    """Store today's rule with the vote, and the people who were there at its minute."""
+    """Store the rule of the meeting's day in the vote, and the people who were present at its minute."""
     decision_rule = rule_at(meeting, entered_vote.decision_key)
     refuse(why_not_here(meeting, decision_rule))
-    entered_vote.roll = _timed_roll(meeting, decision_rule.rule, entered_vote.minute).as_json()
+    entered_vote.roll = timed_roll(meeting, decision_rule.rule, entered_vote.minute).as_json()
     entered_vote.rule = decision_rule.as_json()
 
 
-def _timed_roll(meeting: Meeting, rule: VotingRule, minute: int | None) -> VotingRoll:
+def timed_roll(meeting: Meeting, rule: VotingRule, minute: int | None) -> VotingRoll:
     """Return the roll at that minute. Raises RuleBroken if attendance is unmarked or a needed time is missing."""
     roll = draw_roll(meeting.attendance, rule, minute)
     refuse_untimed(meeting.attendance, rule, minute)
@@ -203,11 +198,13 @@ def _complete_figures(entered_vote: Vote, rule: VotingRule, candidates: Sequence
 def _has_all_votes(vote: Vote, candidates: Sequence[CandidateResult]) -> bool:
     """Return whether valid votes and spoilt ballots add up to the people present.
 
-    Candidates whom voters wrote onto the ballot are left out: only their 赞成 are counted.
+    Write-in candidates have only 赞成, so they are ignored if any other candidate has all three figures.
     """
-    totals = {result.total for result in candidates if result.is_checked} or {result.total for result in candidates}
-    totals = totals or {vote.in_favour + vote.against + vote.abstained}
-    return totals == {vote.present - vote.invalid}
+    valid_ballots = vote.present - vote.invalid
+    if not candidates:
+        return vote.in_favour + vote.against + vote.abstained == valid_ballots
+    complete_results = [result for result in candidates if result.is_complete]
+    return all(result.total == valid_ballots for result in complete_results or candidates)
 
 
 def has_derived_ballots(vote: Vote) -> bool:
@@ -241,7 +238,14 @@ def verdict_on(meeting: Meeting, vote: Vote, candidates: Sequence[CandidateResul
     rule = DecisionRule.from_json(vote.rule).rule
     figures = _figures_of_vote(vote)
     if rule.is_election:
-        return elect(rule, figures, vote.seats or 0, candidates, is_deferred=vote.is_deferred, teller=vote.teller)
+        return elect(
+            rule,
+            figures,
+            seats=vote.seats or 0,
+            candidates=candidates,
+            is_deferred=vote.is_deferred,
+            teller=vote.teller,
+        )
     return decide(rule, figures, is_deferred=vote.is_deferred, close=close_share(meeting.day))
 
 
@@ -253,13 +257,13 @@ def candidate_results(vote: Vote) -> list[CandidateResult]:
     """Return the figures of the candidates; 反对 and 弃权 are None if neither is stored."""
     results = []
     for candidate in vote.candidates:
-        has_all_votes = candidate.against or candidate.abstained
+        is_complete = candidate.against or candidate.abstained
         results.append(
             CandidateResult(
                 candidate.name,
                 in_favour=candidate.in_favour,
-                against=candidate.against if has_all_votes else None,
-                abstained=candidate.abstained if has_all_votes else None,
+                against=candidate.against if is_complete else None,
+                abstained=candidate.abstained if is_complete else None,
             )
         )
     return results
@@ -276,7 +280,7 @@ def figures_of(roll: VotingRoll) -> Figures:
 
 
 def why_not_at_minute(meeting: Meeting, minute: int | None) -> str:
-    """Return why there can be no vote at that minute: it is outside the meeting. Return "" if it is within."""
+    """Return a refusal if that minute is outside the meeting, else ""."""
     if minute is None:
         return ""
     start = minute_of(meeting.sitting.starts_at)
@@ -292,22 +296,19 @@ def why_not_at_minute(meeting: Meeting, minute: int | None) -> str:
 
 
 def refuse_early(meeting: Meeting, entered_vote: Vote, *, is_early: bool) -> None:
-    """Raise RuleBroken for a vote on 转正 before the 预备期 is over, unless the recorder confirmed it (`is_early`)."""
+    """Raise RuleBroken for a vote before the end of the 预备期, unless the recorder ticked `is_early`."""
     if not is_early and (early := early_text(entered_vote.member_id, meeting.day, entered_vote.decision_key)):
         raise RuleBroken(f"{early}请核对；会上确实表决了的，勾选后再保存。", "is_early")
 
 
 def take_vote(meeting: Meeting, entered_vote: Vote, *, is_early: bool = False, by: Person | None) -> Vote:
-    """Record a vote. `is_early`: the recorder confirmed that it was held before the 预备期 was over.
-
-    Raises RuleBroken if the attendance is not marked, and for impossible figures.
-    """
+    """Record a vote. Raises RuleBroken if the attendance is not marked or the figures are impossible."""
     refuse_settled(meeting)
     refuse_early(meeting, entered_vote, is_early=is_early)
     fill_in_result(meeting, entered_vote)
-    last = db.session.scalar(select(func.max(Vote.position)).where(Vote.meeting_id == meeting.id))
+    last_position = db.session.scalar(select(func.max(Vote.position)).where(Vote.meeting_id == meeting.id))
     entered_vote.meeting_id = meeting.id
-    entered_vote.position = (last or 0) + 1
+    entered_vote.position = (last_position or 0) + 1
     db.session.add(entered_vote)
     db.session.flush()
     record("vote.taken", by=by, about=meeting, subject=entered_vote.subject, sentence=entered_vote.sentence)
@@ -324,10 +325,7 @@ def correct_vote(
     drawn_from: int | None,
     by: Person | None,
 ) -> None:
-    """Replace the figures of a vote. The kind of decision cannot change.
-
-    `recounts`: count by today's rule and attendance. Raises Outdated, RuleBroken.
-    """
+    """Replace the figures of a vote; see `fill_in_result` for `recounts`. Raises Outdated, RuleBroken."""
     refuse_settled(meeting)
     vote.check_version(drawn_from)
     refuse_early(meeting, entered_vote, is_early=is_early)
@@ -352,49 +350,17 @@ def withdraw_vote(meeting: Meeting, vote: Vote, *, drawn_from: int | None, by: P
     db.session.flush()
 
 
-class ShownVote:
-    """Vote as a page shows it. `at`: its time, such as 20:15, or ""; `opinions`: sentence on the written opinions.
-
-    `lines`: the rule, and the result of each candidate. `is_changed`: the attendance was changed after the vote.
-    `is_withheld`: 不同意见 are hidden, because the vote is about criticism that this person may not read.
-    """
-
-    def __init__(self, vote: Vote, meeting: Meeting) -> None:
-        self.vote = vote
-        self.decision_rule = DecisionRule.from_json(vote.rule)
-        self.remarks = remarks_on(vote, meeting)
-        self.at = clock_of(vote.minute) if vote.minute is not None else ""
-        self.opinions = written_opinions_text(vote.written, vote.written_against, vote.written_abstained)
-        self.lines = [
-            *self.decision_rule.lines,
-            *(f"{candidate.name}：{candidate.sentence}" for candidate in vote.candidates),
-        ]
-        self.result = result_label(vote.outcome, (candidate.outcome for candidate in vote.candidates))
-        self.is_changed = is_changed(vote, meeting)
-        self.is_withheld = is_of_criticism(vote, meeting) and not may("read_criticism", meeting)
-
-
-def shown_votes(meeting: Meeting) -> list[ShownVote]:
-    return [ShownVote(vote, meeting) for vote in meeting.votes]
-
-
 def vote_doubts(vote: Vote, meeting: Meeting) -> Iterator[str]:
-    """Yield sentences on a stored vote that the recorder should check, such as 迟到 or 早退 that were marked later."""
+    """Yield warnings about a stored vote, such as a late arrival that was marked after it."""
     decision_rule = DecisionRule.from_json(vote.rule)
     if why_not := why_not_at_minute(meeting, vote.minute):
         yield why_not
     if why_not := why_not_here(meeting, decision_rule):  # the kind of meeting was changed
         yield f"{why_not}请核对会议类别。"
-    moves = late_and_early_people(meeting.attendance, decision_rule.rule) if vote.minute is None else []
-    if moves:
-        yield f"没有写表决时间，而有人迟到、早退（{'、'.join(moves)}），请更正。"
+    people = late_and_early_people(meeting.attendance, decision_rule.rule) if vote.minute is None else []
+    if people:
+        yield f"没有写表决时间，而有人迟到、早退（{'、'.join(people)}），请更正。"
     yield from remarks_on(vote, meeting)
-
-
-def is_of_criticism(vote: Vote, meeting: Meeting) -> bool:
-    """Return whether the vote is about criticism, by its item, or without an item by the kind of meeting."""
-    item = next((item for item in meeting.sitting.items if item.id == vote.item_id), None)
-    return item.is_criticism if item else is_for_criticism(meeting.sitting.kinds)
 
 
 def is_changed(vote: Vote, meeting: Meeting) -> bool:
@@ -405,16 +371,3 @@ def is_changed(vote: Vote, meeting: Meeting) -> bool:
         return _counted_people(draw_roll(meeting.attendance, rule, vote.minute), rule) != _counted_people(roll, rule)
     except RuleBroken:
         return True
-
-
-def attendance_sentence(
-    meeting: Meeting, rule: VotingRule, stored_vote: Vote | None, *, minute: int | None
-) -> str | None:
-    """Describe the attendance at a stored vote, or else at this minute. Return None if it cannot be counted yet."""
-    if rule.body is Body.OTHERS:
-        return "应到和实到不在本系统的名册上，请在下面填写。"
-    try:
-        roll = VotingRoll.from_json(stored_vote.roll) if stored_vote else _timed_roll(meeting, rule, minute)
-    except RuleBroken:
-        return None
-    return f"{find_quorum(rule, figures_of(roll)).words}。"

@@ -11,19 +11,18 @@ from xiqiao.core.fields import ParsedField, clean_text, not_blank
 from xiqiao.core.names import bare_name
 from xiqiao.meetings.votes.voting import CandidateResult
 
-#: Limits of a number of votes or people: no more than live in the township.
 FIGURE_LIMITS = NumberRange(0, 999_999, "请填写不小于 0 的整数。")
 MOST_CANDIDATES = 30
 LONGEST_LINE = 80
 LONGEST_SUBJECT = 100
 SEPARATORS = "[ ,，、:：;；]*"
-#: No digit is part of a name, but of the note that tells namesakes apart: 李强（2组）.
+#: A name contains no word of a tally. Digits are allowed only in the note that tells namesakes apart: 李强（2组）.
 NAME = re.compile(r"(?!.*(?:[-不票]|反对|弃权|赞成|同意))[^\d(（]{1,40}(?:[(（].{1,20}[)）])?")
 
 
-def _votes_pattern(mark: str) -> str:
+def _votes_pattern(label: str) -> str:
     """Return a pattern of the votes of one kind: 35, 反对4票, 4票反对."""
-    return rf"{SEPARATORS}(?:(?:{mark})?票?数?{SEPARATORS})(?<!\d)(\d{{1,6}}) ?票?(?:(?:{mark})(?! ?\d))?"
+    return rf"{SEPARATORS}(?:(?:{label})?票?数?{SEPARATORS})(?<!\d)(\d{{1,6}}) ?票?(?:(?:{label})(?! ?\d))?"
 
 
 #: 罗耀祥 35 4 1; 罗耀祥：赞成35票，反对4票，弃权1票.
@@ -64,6 +63,6 @@ class CandidatesField(ParsedField):
 
 
 def figure(label: str, *, required_text: str = "", default: int | None = None) -> IntegerField:
-    """Return a field for a number. `required_text`: refusal of an empty field, which is allowed without it."""
+    """Return a field for a count. It is required only if `required_text`, the error for an empty field, is given."""
     is_filled = not_blank(required_text) if required_text else Optional()
     return IntegerField(label, [is_filled, FIGURE_LIMITS], default=default)

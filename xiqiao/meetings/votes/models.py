@@ -1,4 +1,4 @@
-"""表决、选举、民主测评: figures as counted in the room. Nobody's own vote is ever stored."""
+"""Models of votes, elections and 民主测评. Only totals are stored, never how one person voted."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Versioned
 from xiqiao.core.names import bare_name
 
-#: Columns for the tallies of one member. `TALLY_WORDS` are their labels.
+#: Columns of `Assessment` that hold tallies, in the order of their labels in `TALLY_WORDS`.
 TALLIES = ("excellent", "qualified", "basic", "unqualified", "invalid")
 
 
@@ -29,10 +29,7 @@ class Outcome(Labelled):
 
 
 class Vote(Model, Versioned):
-    """表决 on one subject, or 选举 with candidates. `rule`, `roll`: `DecisionRule` and `VotingRoll` as JSON.
-
-    The figures mean the same as in `voting.Figures`.
-    """
+    """表决 on one subject, or 选举 with candidates. The figures mean the same as in `voting.Figures`."""
 
     __table_args__ = (
         Index("ix_vote_meeting", "meeting_id", "position"),
@@ -48,16 +45,19 @@ class Vote(Model, Versioned):
     item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id", ondelete="SET NULL"))
     position: Mapped[int]
     subject: Mapped[str] = mapped_column(String(100))
-    #: Person whom it is about, at 接收 and 转正; with `member_id` if the register has them.
+    #: The person being voted on (接收, 转正). `member_id` is None if the person is not in the register.
     person_name: Mapped[str] = mapped_column(String(40), default="")
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"), index=True)
-    #: 入党介绍人, at 接收 and 转正.
+    #: 入党介绍人 of that person.
     introducers: Mapped[str] = mapped_column(String(40), default="")
     #: Key of the rule that applies.
     decision_key: Mapped[str] = mapped_column(String(64))
+    #: `DecisionRule` as JSON.
     rule: Mapped[str] = mapped_column(Text)
+    #: `VotingRoll` as JSON.
     roll: Mapped[str] = mapped_column(Text)
     method: Mapped[Method]
+    #: Time of the vote in minutes from midnight.
     minute: Mapped[int | None]
     entitled: Mapped[int]
     present: Mapped[int]
@@ -78,7 +78,7 @@ class Vote(Model, Versioned):
     scrutineer: Mapped[str] = mapped_column(String(40), default="")
     teller: Mapped[str] = mapped_column(String(40), default="")
     dissent: Mapped[str] = mapped_column(Text, default="")
-    #: The meeting put the decision off (党章第十七条). Equal votes at an election are DEFERRED without that.
+    #: The meeting put the decision off (党章第十七条). A tied election is DEFERRED even if this is False.
     is_deferred: Mapped[bool] = mapped_column(default=False)
     outcome: Mapped[Outcome]
     sentence: Mapped[str] = mapped_column(Text)
@@ -88,7 +88,7 @@ class Vote(Model, Versioned):
     )
 
     def __init__(self, **values: Any) -> None:
-        """Set missing figures to 0 at once: they are used before the row is stored."""
+        """Apply the column defaults now, because the result is computed before the row is inserted."""
         columns: Any = Vote.__table__.columns
         defaults = {column.key: column.default.arg for column in columns if column.default is not None}
         super().__init__(**defaults | values)
@@ -98,8 +98,8 @@ class Vote(Model, Versioned):
 
         Missing figures are stored as 0. Two zeros are real only if every valid ballot was for the candidate.
         """
-        sheets = self.present if self.returned is None else self.returned - self.invalid
-        is_known = candidate.against or candidate.abstained or candidate.in_favour == sheets
+        valid_ballots = self.present if self.returned is None else self.returned - self.invalid
+        is_known = candidate.against or candidate.abstained or candidate.in_favour == valid_ballots
         return (candidate.against, candidate.abstained) if is_known else ("—", "—")
 
 
@@ -143,7 +143,7 @@ TALLY_WORDS = (*(grade.label for grade in Grade), "废票")
 
 
 class Assessment(Model):
-    """民主测评 of one member: tallies only. `grade` is 评定意见 of the committee or the meeting, once there is one."""
+    """民主测评 of one member: the tallies, and the grade (评定意见) once it has been given."""
 
     __table_args__ = (UniqueConstraint("meeting_id", "member_id"),)
 

@@ -1,4 +1,4 @@
-"""表决规则: how one kind of decision is taken, as short lines that a clerk can read and change. Pure.
+"""Parser of voting rules (表决规则), which the office writes as five kinds of short lines. Pure.
 
     到会：实到会有表决权 ≥ 1/2 应到会有表决权
     通过：赞成 > 1/2 应到会有表决权
@@ -6,8 +6,8 @@
     线上：可以表决
     方法：举手、无记名投票
 
-≥ may be typed as >= or 至少, and > as 超过. Several lines 通过 must all hold: the stricter of them decides. The lines
-are stored in this order, so that office, database and log have one notation.
+≥ may be typed as >= or 至少, and > as 超过. If there are several 通过 lines, a vote must satisfy all of them. The lines
+are always stored in the order above.
 """
 
 import re
@@ -42,7 +42,7 @@ class Body(Labelled):
     ELECTORS = "electors", "有选举权"
     COMMITTEE = "committee", "委员"
     MEMBERS = "members", "党员"
-    #: People on no roll of ours, such as villagers: the recorder types 应到 and 实到.
+    #: People outside the register, such as villagers. The recorder types their 应到 and 实到.
     OTHERS = "others", ""
 
     @property
@@ -56,13 +56,13 @@ class Body(Labelled):
 
 @dataclass(frozen=True)
 class Threshold:
-    """Share of a number of people, in whole people. `is_strict`: more than it (超过); else at least (至少)."""
+    """Share of a number of people that must be exceeded (超过) if it is strict, or else reached (至少)."""
 
     part: Fraction
     is_strict: bool
 
     def needed(self, of: int) -> int:
-        """Return the fewest that suffice: of 30, at least half is 15, more than half 16; of 31, either is 16."""
+        """Return the smallest sufficient count: at least half of 30 is 15, more than half is 16."""
         return floor(self.part * of) + 1 if self.is_strict else ceil(self.part * of)
 
     def is_met(self, count: int, of: int) -> bool:
@@ -99,7 +99,7 @@ class Quorum:
 
 @dataclass(frozen=True)
 class Majority:
-    """Share of 赞成 among those who should have come, or among those who came."""
+    """Required share of 赞成 among the expected people (应到), or among those present (实到)."""
 
     threshold: Threshold
     body: Body
@@ -118,14 +118,14 @@ class VotingRule:
     counts_written: bool
     counts_online: bool
     methods: tuple[Method, ...]
-    #: 接收 or 转正 is decided. The key of the rule says so, not its lines.
+    #: The vote is on the membership of a person (接收, 转正). Set by `DecisionRule` from its key.
     is_admission: bool = False
-    #: A committee elects its 书记 and 副书记. The key says this too.
+    #: A committee elects its 书记 and 副书记. Set by `DecisionRule` from its key.
     is_of_officers: bool = False
 
     @property
     def body(self) -> Body:
-        """Return who votes."""
+        """Return the group of people who vote."""
         return self.majorities[0].body
 
     @property
@@ -144,17 +144,17 @@ class VotingRule:
 
     @property
     def summary(self) -> str:
-        """Return the lines as one, without that on written opinions where they do not count."""
+        """Join the lines. The line 书面意见 is left out if written opinions do not count."""
         *thresholds, written_opinions, online, methods = self.lines
         return "；".join([*thresholds, *([written_opinions] if self.counts_written else []), online, methods])
 
 
-BODY_BY_PRESENT = {body.present: body for body in Body} | {"到会委员": Body.COMMITTEE}  # in the words of the 条例
+BODY_BY_PRESENT = {body.present: body for body in Body} | {"到会委员": Body.COMMITTEE}  # the regulation writes 到会委员
 BODY_BY_EXPECTED = {body.expected: body for body in Body}
 
 
 def _parse_comparison(content: str) -> tuple[str, Threshold, str]:
-    """Split 赞成 > 1/2 应到 into what is counted, the share, and the people of whom it is a share."""
+    """Split 赞成 > 1/2 应到 into the left word, the threshold and the right word."""
     match = COMPARISON.fullmatch(content)
     if match is None:
         raise ValueError
@@ -189,7 +189,7 @@ def _parse_methods(content: str) -> tuple[Method, ...]:
 
 
 #: Parser of each line, by its title. It raises KeyError or ValueError for a wrong line.
-READERS: dict[str, Callable[[str], Any]] = {
+LINE_PARSERS: dict[str, Callable[[str], Any]] = {
     "到会": _parse_quorum,
     "通过": _parse_majority,
     "书面意见": {word: value for value, word in WRITTEN_OPINIONS.items()}.__getitem__,
@@ -204,11 +204,11 @@ def parse_rule(text: str) -> VotingRule:
 
     Cached: each page of a record needs all rules of the office.
     """
-    parts: dict[str, list[Any]] = {title: [] for title in READERS}
+    parts: dict[str, list[Any]] = {title: [] for title in LINE_PARSERS}
     for line in filter(str.strip, text.splitlines()):
         title, _, content = unicodedata.normalize("NFKC", line).partition(":")
         try:
-            parts[title.strip()].append(READERS[title.strip()](content.strip()))
+            parts[title.strip()].append(LINE_PARSERS[title.strip()](content.strip()))
         except (KeyError, ValueError, ZeroDivisionError):
             raise ValueError(f"看不懂“{line.strip()[:30]}”。{HOW_TO_WRITE}") from None
     if missing := [title for title, values in parts.items() if not values]:

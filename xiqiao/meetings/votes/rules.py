@@ -1,6 +1,6 @@
-"""Rules of decisions (declared in `settings`) as they stood on a day, and the meetings that can take each decision.
+"""Voting rules in force on a day (declared in `settings`), and which meetings may take which decision.
 
-Votes on one person, such as 接收 or 转正, have words of their own, and a 转正 waits for the end of the 预备期.
+Decisions on one person, such as 接收 or 转正, have a fixed subject, and a 转正 is not due before the 预备期 ends.
 """
 
 import json
@@ -24,10 +24,11 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import UnitKind
 from xiqiao.rulebook.queries import in_force, line_in_force
 
-#: Programs of others import these from here too.
+#: Aliases for external programs, which import the three classes from this module.
 Majority = notation.Majority
 Quorum = notation.Quorum
 Threshold = notation.Threshold
+
 RESOLUTION = "voting.resolution"
 ADMISSION = "voting.admission"
 CONFIRMATION = "voting.confirmation"
@@ -46,7 +47,7 @@ USUAL = (RESOLUTION, ADMISSION, CONFIRMATION, COMMITTEE, ELECTION)
 
 @dataclass(frozen=True)
 class DecisionRule:
-    """Rule of a decision as it stood on a day. A vote stores it, so that later changes do not affect its result."""
+    """Rule of a decision on one day. A vote stores a copy, so that later changes do not affect its result."""
 
     key: str
     label: str
@@ -63,7 +64,7 @@ class DecisionRule:
         )
 
     def as_json(self) -> str:
-        """Return canonical JSON: the same rule is the same text."""
+        """Return canonical JSON, so that equal rules have equal text."""
         return canonical(asdict(self) | {"valid_from": self.valid_from.isoformat()})
 
     @classmethod
@@ -79,9 +80,9 @@ def decision_rule_on(key: str, on: date) -> DecisionRule:
     definition = next((decision for decision in DECISIONS if decision.key == key), None)
     if definition is None:
         raise RuleBroken("请选择表决事项的种类。", "decision")
-    line = line_in_force(definition, on)
+    row = line_in_force(definition, on)
     return DecisionRule(
-        key, label=definition.label, lines=tuple(line.value), valid_from=line.valid_from, source=line.source
+        key, label=definition.label, lines=tuple(row.value), valid_from=row.valid_from, source=row.source
     )
 
 
@@ -90,7 +91,7 @@ def close_share(on: date) -> Fraction:
 
 
 def subject_on(decision: str, name: str) -> str:
-    """Return the subject of a decision on a person, in the words of the record; "" for other decisions."""
+    """Return the official subject of a decision on a person; "" for other decisions or without a name."""
     subjects = {
         ADMISSION: f"接收{name}为预备党员",
         CONFIRMATION: f"{name}转为正式党员",
@@ -101,9 +102,9 @@ def subject_on(decision: str, name: str) -> str:
 
 
 def early_text(member_id: int | None, on: date, decision: str) -> str:
-    """Return a sentence if somebody's 预备期 was not over on that day, else "".
+    """Return a warning if the member's 预备期 was not over on that day, else "".
 
-    取消预备党员资格 waits for no day.
+    A member may be dismissed (取消预备党员资格) at any time, so that decision never gets the warning.
     """
     if decision == DISMISSAL:
         return ""
@@ -119,7 +120,7 @@ def decisions_at(meeting: Meeting) -> list[DecisionRule]:
 
 
 def rule_at(meeting: Meeting, key: str) -> DecisionRule:
-    """Return the rule of a decision at this meeting. Only votes of a 党员大会 are called 决议 of the branch."""
+    """Return the rule of a decision at this meeting. A 决议 outside a 党员大会 gets another label."""
     decision_rule = decision_rule_on(key, meeting.day)
     if key != RESOLUTION:
         return decision_rule

@@ -1,4 +1,4 @@
-"""Quorum and majority of each decision that is put to the vote, as rows of the office (docs/rules.md#votes).
+"""Quorum and majority of each kind of decision, declared as rules that the office can edit (docs/rules.md#votes).
 
 A source ends with 待办公室核对 if the rule could not be checked against the text of the regulation.
 """
@@ -27,6 +27,7 @@ def _decision(
     written_opinions: str = "不计",
     online: str = "可以表决",
 ) -> Definition[list[str]]:
+    """Declare the rule `voting.<key>` with its initial value, written as `notation` describes."""
     lines = [
         f"到会：{quorum}",
         *(f"通过：赞成 {majority}" for majority in majorities),
@@ -34,8 +35,8 @@ def _decision(
         f"线上：{online}",
         f"方法：{methods}",
     ]
-    first = First(parse_rule("\n".join(lines)).lines, source)
-    return declare(f"voting.{key}", label, group=GROUP, kind=VotingRuleKind(), first=[first], explanation=explanation)
+    initial = First(parse_rule("\n".join(lines)).lines, source)
+    return declare(f"voting.{key}", label, group=GROUP, kind=VotingRuleKind(), first=[initial], explanation=explanation)
 
 
 DECISIONS = (

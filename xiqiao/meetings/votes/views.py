@@ -23,18 +23,16 @@ from xiqiao.meetings.queries import kept_meeting, load_meeting
 from xiqiao.meetings.self_saving import with_updated_parts
 from xiqiao.meetings.votes.assessments import probationary_members
 from xiqiao.meetings.votes.deciding import (
-    attendance_sentence,
     candidate_results,
     correct_vote,
     fill_in_result,
     has_derived_ballots,
     is_changed,
-    is_of_criticism,
     refuse_untimed,
-    shown_votes,
     take_vote,
     withdraw_vote,
 )
+from xiqiao.meetings.votes.display import attendance_sentence, is_of_criticism, shown_votes
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, CandidatesField, figure
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
@@ -56,24 +54,29 @@ from xiqiao.meetings.votes.rules import (
 from xiqiao.meetings.votes.voting import BALLOTS
 
 SUBJECT_LENGTH = Length(max=LONGEST_SUBJECT, message="最多 100 个字。")
-#: Fields on the subject. The result can be computed without them.
+#: A list separator, or a space between two Chinese names.
+SEVERAL_NAMES = re.compile(r"[、，,;；/]|[^\W\dA-Za-z]{2}\s+[^\W\dA-Za-z]{2}")
+#: Fields that describe the subject; the result can be computed without them.
 SUBJECT_FIELDS = ("subject", "person_name", "member_id", "is_early")
 #: Label of the field for the person on probation.
 PERSON_LABELS = {CONFIRMATION: "谁转正", EXTENSION: "延长谁的预备期", DISMISSAL: "取消谁的预备党员资格"}
-#: Kind of message for each outcome.
+#: Style of the notice for each outcome.
 MESSAGE_KINDS = {Outcome.PASSED: "good", Outcome.FAILED: "warn", Outcome.DEFERRED: "info"}
+#: Values of the choices 其他人 and 不对应议题.
+OTHER_PERSON = 0
+NO_ITEM = 0
 
 
 class VoteForm(EditForm):
     """Form for a vote or election. `offer` removes the fields that its kind does not have."""
 
-    #: Person whom it is about: at 接收 a typed name, at 转正 one of the 预备党员 on the roll, or 0 for anybody else.
+    #: The person being voted on is typed for 接收, and chosen among the 预备党员 on the roll for 转正.
     person_name = text_field("接收谁", 40, "请填写姓名。")
     member_id = RadioField("谁转正", [not_blank("请选择是谁。")], coerce=int)
     is_early = BooleanField("会上确实表决了")
     introducers = StringField("入党介绍人", [Length(max=40, message="最多 40 个字。")], render_kw={"list": "people"})
     subject = StringField("表决事项", [not_blank("请写明表决的是什么。"), SUBJECT_LENGTH])
-    item_id = SelectField("对应议题", coerce=int, default=0)
+    item_id = SelectField("对应议题", coerce=int, default=NO_ITEM)
     method = RadioField("表决方法", [not_blank("请选择表决方法。")])
     minute = ClockField("表决时间", [Optional()], description="例如 20:15；有人迟到、早退的要填，到会人数按这一刻算")
     entitled = figure("应到", required_text="请填写应到人数。")
@@ -106,13 +109,14 @@ class VoteForm(EditForm):
         """Set the choices, and remove the fields that this kind of decision does not have."""
         rule = decision_rule.rule
         self._offer_people(meeting, decision_rule.key)
-        stored_item_id = self.item_id.object_data  # it may have become criticism since, which hides 不同意见
+        # Keep the stored item even if it is criticism by now: dropping it would make 不同意见 readable for everybody.
+        stored_item_id = self.item_id.object_data
         items = [
             (item.id, item.title)
             for item in meeting.sitting.items
             if not item.is_criticism or item.id == stored_item_id
         ]
-        self.item_id.choices = choices([(0, "不对应议题"), *items])
+        self.item_id.choices = choices([(NO_ITEM, "不对应议题"), *items])
         self.method.choices = of_enum(rule.methods)
         if self.method.data is None and len(rule.methods) == 1:
             self.method.data = rule.methods[0].value
@@ -128,7 +132,7 @@ class VoteForm(EditForm):
             self.drop("issued", "returned", "invalid", "scrutineer", "teller")
 
     def _offer_people(self, meeting: Meeting, decision: str) -> None:
-        """Offer the people whom the decision may be about. Their name then makes the subject."""
+        """Offer the people who may be voted on. The subject is then optional, as it follows from the name."""
         people = probationary_members(meeting.attendance) if decision in ON_PROBATION else []
         is_new = not self.is_submitted() and self.version.data is None
         if decision != ADMISSION:
@@ -137,7 +141,9 @@ class VoteForm(EditForm):
             self.drop("introducers")
         if people:
             self.member_id.label.text = PERSON_LABELS[decision]
-            self.member_id.choices = choices([*((line.member_id, line.name) for line in people), (0, "其他人")])
+            self.member_id.choices = choices(
+                [*((line.member_id, line.name) for line in people), (OTHER_PERSON, "其他人")]
+            )
             if is_new and len(people) == 1:
                 self.member_id.data = people[0].member_id
         else:
@@ -151,11 +157,11 @@ class VoteForm(EditForm):
 
     def validate_person_name(self, field: StringField) -> None:
         field.data = bare_name(field.data or "")
-        if re.search(r"[、，,;；/]|[^\W\dA-Za-z]{2}\s+[^\W\dA-Za-z]{2}", field.data):
+        if SEVERAL_NAMES.search(field.data):
             raise ValidationError("逐个讨论、逐个表决：这里只写一个人，中间不要空格；下一位另记一次。")
 
     def validate_subject(self, field: StringField) -> None:
-        if self.data.get("member_id") == 0 and not field.data:
+        if self.data.get("member_id") == OTHER_PERSON and not field.data:
             raise ValidationError("请写明是谁、表决的是什么。")
 
     @property
@@ -163,7 +169,7 @@ class VoteForm(EditForm):
         """Return the name of the person whom the vote is about, if there is one."""
         if "member_id" not in self:
             return self.data.get("person_name") or ""
-        names = {choice.value: str(choice.label) for choice in self.member_id.choices if choice.value != 0}
+        names = {choice.value: str(choice.label) for choice in self.member_id.choices if choice.value != OTHER_PERSON}
         return names.get(self.member_id.data, "")
 
     @property
@@ -173,7 +179,7 @@ class VoteForm(EditForm):
 
     @property
     def lacking_text(self) -> str:
-        """Return what is missing before the figures can be computed; the subject may come later."""
+        """Say what is still missing to compute the result; "" if nothing is."""
         if self.data.get("in_favour") is None and not self.data.get("candidates"):
             return "票数填好以后，这里显示结果。"
         errors = [
@@ -183,8 +189,8 @@ class VoteForm(EditForm):
             return "请选择表决方法。"
         return "".join(map(str, errors))
 
-    def vote(self, decision: str) -> Vote:
-        """Make the vote from the form. An empty number of votes is 0, an empty number of sheets is unknown."""
+    def entered_vote(self, decision: str) -> Vote:
+        """Build an unsaved vote. An empty count of votes becomes 0; an empty count of ballots stays None."""
         typed = self.data  # without the fields that `offer` removed
         return Vote(
             decision_key=decision,
@@ -216,15 +222,15 @@ class VoteForm(EditForm):
 
 
 def form_values(vote: Vote) -> dict[str, Any]:
-    """Return the values of a vote for its form, without those that the program derives again."""
+    """Return the values of a vote for its form. A subject or ballot count that was derived is left empty."""
     subject = "" if vote.subject == subject_on(vote.decision_key, vote.person_name) else vote.subject
     return {
         **{column.name: getattr(vote, column.name) for column in Vote.__table__.columns},
         "subject": subject,
         **(dict.fromkeys(("issued", "returned")) if has_derived_ballots(vote) else {}),
-        "member_id": vote.member_id or 0,
-        "is_early": vote.member_id is not None,  # else it would not have been written down
-        "item_id": vote.item_id or 0,
+        "member_id": vote.member_id or OTHER_PERSON,
+        "is_early": vote.member_id is not None,  # an early vote cannot have been stored without this tick
+        "item_id": vote.item_id or NO_ITEM,
         "method": vote.method.value if vote.method else None,
         "candidates": candidate_results(vote),
     }
@@ -236,7 +242,7 @@ for _filter in (shown_votes, usual_decisions, only_item):
 
 
 def vote_of(meeting: Meeting, vote_id: int) -> Vote:
-    """Return a vote. For one about criticism the person needs the right to read it, as the form shows 不同意见."""
+    """Return a vote of the meeting. Its form shows 不同意见, so a vote on criticism needs the right to read that."""
     vote = find_or_404(meeting.votes, vote_id)
     if is_of_criticism(vote, meeting):
         require("read_criticism", meeting)
@@ -273,13 +279,13 @@ def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
     """Show the form of a vote, and save it when it is sent."""
     if request.method != "POST":
         refuse_settled(meeting)
-    meeting_id = meeting.id  # after a refusal both are read again
+    meeting_id = meeting.id  # a refusal rolls back, so meeting and vote are then read again by id
     vote_id = vote.id if vote else None
     form = _vote_form(meeting, decision_rule, vote)
     stored_vote = SimpleNamespace(**form_values(vote)) if vote else None  # to compare with the form in a conflict
 
     def save() -> None:
-        entered_vote = form.vote(decision_rule.key)
+        entered_vote = form.entered_vote(decision_rule.key)
         is_early = form.data.get("is_early", False)
         if vote is None:
             take_vote(meeting, entered_vote, is_early=is_early, by=current_user)
@@ -298,7 +304,7 @@ def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
         say("已更正表决。" if vote_id else "已记录表决。")
         return votes_response(meeting_id)
     meeting = kept_meeting(meeting_id)
-    return _vote_page(form, meeting, decision_rule, vote_of(meeting, vote_id) if vote_id else None)
+    return _vote_page(form, meeting, decision_rule, vote=vote_of(meeting, vote_id) if vote_id else None)
 
 
 def _vote_form(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None = None) -> VoteForm:
@@ -309,15 +315,16 @@ def _vote_form(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
     form.offer(meeting, decision_rule)
     if vote is None:
         form.drop("recounts")
-        if refusal := refusal_of(refuse_untimed, meeting.attendance, decision_rule.rule, None):
+        if refusal := refusal_of(lambda: refuse_untimed(meeting.attendance, decision_rule.rule, minute=None)):
             form.needs(minute=refusal)
     return form
 
 
 def _initial_values(meeting: Meeting) -> dict[str, Any]:
-    """Return the first values of a new vote: of the proposal `?said=`, the item `?item=`, or else the only item.
+    """Return the initial values of a new vote.
 
-    `?subject=`: subject of a matter that the meeting decides on. Its item has the same title.
+    They come from the proposal in `?said=`, else from the agenda item in `?item=`. Otherwise the subject is
+    `?subject=`, and the item is the one with that title or the only one.
     """
     if proposed_vote := Proposals(meeting).vote_for_form(request.args.get("said", "")):
         return form_values(proposed_vote) | {"is_early": False}
@@ -326,10 +333,10 @@ def _initial_values(meeting: Meeting) -> dict[str, Any]:
         return {"item_id": chosen_item.id, "subject": chosen_item.title}
     subject = request.args.get("subject", "")[:LONGEST_SUBJECT]
     item = next((item for item in items.values() if item.title == subject), only_item(meeting))
-    return {"item_id": item.id if item and item.id in items else 0, "subject": subject}
+    return {"item_id": item.id if item and item.id in items else NO_ITEM, "subject": subject}
 
 
-def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None = None) -> Response:
+def _vote_page(form: VoteForm, meeting: Meeting, decision_rule: DecisionRule, *, vote: Vote | None) -> Response:
     """Show the form on its own page, or on the page of the record."""
     stored_vote = None if form.data.get("recounts") else vote
     context = {
@@ -373,7 +380,7 @@ def withdraw(meeting_id: int, vote_id: int) -> Response:
 @bp.post("/sentence", defaults={"vote_id": None})
 @bp.post("/<int:vote_id>/sentence")
 def sentence(meeting_id: int, vote_id: int | None) -> Response:
-    """Return the sentence of the figures typed so far; nothing is saved."""
+    """Show the result of the figures typed so far; nothing is saved."""
     meeting = kept_meeting(meeting_id)
     vote = vote_of(meeting, vote_id) if vote_id is not None else None
     decision_rule = DecisionRule.from_json(vote.rule) if vote else requested_rule(meeting)
@@ -399,7 +406,9 @@ def _preview(form: VoteForm, meeting: Meeting, *, decision_key: str, vote: Vote 
     if form.lacking_text:
         return Preview(form.lacking_text, "info")
     try:
-        verdict = fill_in_result(meeting, form.vote(decision_key), vote, recounts=form.data.get("recounts", False))
+        verdict = fill_in_result(
+            meeting, form.entered_vote(decision_key), vote, recounts=form.data.get("recounts", False)
+        )
     except RuleBroken as error:
         return Preview(error.sentence, "bad")
     return Preview(verdict.sentence, MESSAGE_KINDS[verdict.outcome], verdict.remarks)

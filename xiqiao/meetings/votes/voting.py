@@ -1,9 +1,9 @@
 """Results of 表决 and 选举 by the office's rules, with the sentence for the record. Pure.
 
-A close vote is only pointed out: the meeting decides whether to put it off (暂缓).
+A close vote only gets a remark; the meeting itself decides whether to defer it (暂缓).
 
-At an election the candidates with most votes take the seats, if they have as many as the rule asks for; else a seat
-stays empty. Candidates with equal votes for the last seat stand again.
+At an election the candidates with the most votes take the seats, provided that they reach the majority of the rule.
+Otherwise a seat stays empty. A tie for the last seat needs another ballot.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -16,27 +16,28 @@ from xiqiao.meetings.votes.models import Method, Outcome
 from xiqiao.meetings.votes.notation import Body, Majority, VotingRule
 
 BALLOTS = (Method.OPEN_BALLOT, Method.SECRET_BALLOT)
-DEFER = "会议决定暂缓作出决定，下次再表决"
+DEFERRED_TEXT = "会议决定暂缓作出决定，下次再表决"
+#: With fewer votes a difference of one vote, such as 2 to 1, is not close.
+FEWEST_FOR_CLOSE = 4
 
 
 @dataclass(frozen=True)
 class Figures:
-    """Figures of a vote. `entitled`: 应到 people with a vote; `present`: those of them who came.
+    """Numbers of people and votes at one vote."""
 
-    `in_favour`: 赞成 in the room; `written`, `written_against`, `written_abstained`: valid written opinions of people
-    who did not come. `issued`, `returned`: sheets, of a ballot alone. `members`, `members_present`: 应到会党员 and
-    实到会党员, where a rule asks.
-    """
-
+    #: People with a vote who were expected (应到), and how many of them came (实到).
     entitled: int
     present: int
     in_favour: int = 0
     against: int = 0
     abstained: int = 0
     invalid: int = 0
+    #: Written opinions in favour, handed in by absent people.
     written: int = 0
+    #: Ballots issued and returned; None for a vote without ballots.
     issued: int | None = None
     returned: int | None = None
+    #: 应到会党员 and 实到会党员, including those without a vote. Only some quorums use them.
     members: int = 0
     members_present: int = 0
     written_against: int = 0
@@ -60,27 +61,34 @@ class Figures:
 
 @dataclass(frozen=True)
 class QuorumFound:
-    """Result of the attendance check. `needed`: the least number of people, None if the rule asks for none."""
+    """Result of the attendance check."""
 
     is_met: bool
+    #: Smallest sufficient number of people; None if the rule has no quorum.
     needed: int | None
     words: str
 
 
 @dataclass(frozen=True)
 class Verdict:
-    """Result of a vote. `needed`: least number of 赞成. `is_close`: 党章第十七条 suggests to put the decision off."""
+    """Result of a vote."""
 
+    #: Whether enough people were present.
     quorum: bool
+    #: Smallest number of 赞成 that passes.
     needed: int
     outcome: Outcome
     sentence: str
+    #: Both sides are so close that 党章第十七条 suggests deferring the decision.
     is_close: bool = False
     remarks: tuple[str, ...] = ()
 
 
 def decide(rule: VotingRule, figures: Figures, *, is_deferred: bool = False, close: Fraction) -> Verdict:
-    """Return the verdict on the figures, which have passed `refuse_figures`. `close`: as in `_is_close`."""
+    """Return the verdict on figures that have passed `refuse_figures`.
+
+    The vote counts as close if both sides differ by no more than the share `close` of the votes.
+    """
     quorum = find_quorum(rule, figures)
     needed = needed_votes(rule, figures)
     votes = figures.in_favour + (figures.written if rule.counts_written else 0)
@@ -90,14 +98,14 @@ def decide(rule: VotingRule, figures: Figures, *, is_deferred: bool = False, clo
     outcome_text = outcome.label
     if is_deferred:
         outcome = Outcome.DEFERRED
-        outcome_text = DEFER
+        outcome_text = DEFERRED_TEXT
     if not quorum.is_met:
         sentence = f"{quorum.words}；到会人数不够，表决无效，{outcome_text}。"
         return Verdict(quorum=False, needed=needed, outcome=outcome, sentence=sentence)
     written_text = f"，加书面赞成 {figures.written} 份，" if votes > figures.in_favour else ""
     count_text = f"赞成 {figures.in_favour} 票" + (f"{written_text}共 {votes} 票" if written_text else "")
     sentence = f"{quorum.words}；{count_text}，{_majorities_text(rule, figures, votes)}，{outcome_text}。"
-    is_close = _is_close(votes, votes_against, close)
+    is_close = _is_close(in_favour=votes, against=votes_against, share=close)
     remarks = []
     if figures.present + figures.written < needed:
         remarks.append(f"到会的 {figures.present} 人全部赞成{written_text}也不够 {needed} 票。")
@@ -120,7 +128,7 @@ def find_quorum(rule: VotingRule, figures: Figures) -> QuorumFound:
     expected = figures.entitled
     present = figures.present
     voters_text = ""
-    if rule.quorum.body is Body.MEMBERS:  # also those who have no vote
+    if rule.quorum.body is Body.MEMBERS:  # this quorum also counts members without a vote
         expected = figures.members
         present = figures.members_present
         voters_text = f"；其中{attendance_text}"
@@ -159,13 +167,10 @@ def written_opinions_text(in_favour: int, against: int, abstained: int) -> str:
     return "，".join(f"{word} {count} 份" for word, count in opinions if count)
 
 
-def _is_close(in_favour: int, against: int, close: Fraction) -> bool:
-    """Return whether both sides are close (双方人数接近): apart by the share `close` of the votes, or by one vote.
-
-    2 to 1 of three votes does not count as close.
-    """
+def _is_close(*, in_favour: int, against: int, share: Fraction) -> bool:
+    """Return whether both sides differ by at most this share of the votes, or by a single vote (双方人数接近)."""
     votes = in_favour + against
-    greatest_difference = max(Fraction(1 if votes > 3 else 0), close * votes)
+    greatest_difference = max(Fraction(1 if votes >= FEWEST_FOR_CLOSE else 0), share * votes)
     return in_favour > 0 and against > 0 and abs(in_favour - against) <= greatest_difference
 
 
@@ -178,28 +183,30 @@ def refuse_method(rule: VotingRule, method: Method) -> None:
 def refuse_figures(rule: VotingRule, figures: Figures, method: Method) -> None:
     """Raise RuleBroken for figures that contradict each other, with the sum in words."""
     refuse_people(rule, figures)
-    cast = _sum_text(figures)
-    people = _people_text(rule, figures.present)
+    sum_text = _sum_text(figures)
+    people_text = _people_text(rule, figures.present)
     uncounted = figures.present - figures.total
-    is_counted = figures.total > 0 or not figures.lacks_ballots
-    if not is_counted and not find_quorum(rule, figures).is_met:
-        return  # too few came, and nobody voted: that is a record too
+    was_held = figures.total > 0 or not figures.lacks_ballots
+    if not was_held and not find_quorum(rule, figures).is_met:
+        return  # a vote that was not held for lack of a quorum may be recorded without figures
     if uncounted < 0:
-        raise RuleBroken(f"{cast}，多于{people}。", "in_favour")
+        raise RuleBroken(f"{sum_text}，多于{people_text}。", "in_favour")
     if method not in BALLOTS:
         if uncounted:
-            raise RuleBroken(f"{cast}，{people}里还有 {uncounted} 人没有算进去；没有表示的算弃权。", "abstained")
+            raise RuleBroken(
+                f"{sum_text}，{people_text}里还有 {uncounted} 人没有算进去；没有表示的算弃权。", "abstained"
+            )
         return
     if figures.lacks_ballots and uncounted > figures.invalid:
         raise RuleBroken(
-            f"{cast}，{people}里还有 {uncounted - figures.invalid} 人没有算进去：弃权的填在“弃权”里；"
+            f"{sum_text}，{people_text}里还有 {uncounted - figures.invalid} 人没有算进去：弃权的填在“弃权”里；"
             "有废票、有人没有投票的，要填发出和收回的票数。",
             "abstained",
         )
-    valid = refuse_sheets(rule, figures)
-    if figures.total != valid:
-        comparison = "多于" if figures.total > valid else "少于"
-        raise RuleBroken(f"{cast}，{comparison}有效票 {valid} 张。", "in_favour")
+    valid_ballots = refuse_sheets(rule, figures)
+    if figures.total != valid_ballots:
+        comparison = "多于" if figures.total > valid_ballots else "少于"
+        raise RuleBroken(f"{sum_text}，{comparison}有效票 {valid_ballots} 张。", "in_favour")
 
 
 def refuse_people(rule: VotingRule, figures: Figures) -> None:
@@ -222,7 +229,7 @@ def refuse_people(rule: VotingRule, figures: Figures) -> None:
 
 
 def refuse_sheets(rule: VotingRule, figures: Figures) -> int:
-    """Return the number of valid sheets. Raises RuleBroken for impossible ones."""
+    """Return the number of valid ballots. Raises RuleBroken if the numbers of ballots are impossible."""
     issued = figures.issued
     returned = figures.returned
     invalid = figures.invalid
@@ -239,7 +246,7 @@ def refuse_sheets(rule: VotingRule, figures: Figures) -> int:
 
 @dataclass(frozen=True)
 class CandidateResult:
-    """Votes of a candidate. If 赞成 alone was written down, the others are None and no sum is checked."""
+    """Votes of a candidate. If only 赞成 was written down, the other two are None."""
 
     name: str
     in_favour: int
@@ -247,7 +254,7 @@ class CandidateResult:
     abstained: int | None = None
 
     @property
-    def is_checked(self) -> bool:
+    def is_complete(self) -> bool:
         return self.against is not None or self.abstained is not None
 
     @property
@@ -255,11 +262,11 @@ class CandidateResult:
         return self.in_favour + (self.against or 0) + (self.abstained or 0)
 
     def __str__(self) -> str:
-        other_votes = f" {self.against or 0} {self.abstained or 0}" if self.is_checked else ""
+        other_votes = f" {self.against or 0} {self.abstained or 0}" if self.is_complete else ""
         return f"{self.name} {self.in_favour}{other_votes}"
 
 
-Standing = CandidateResult  # the name by which programs of others import it
+Standing = CandidateResult  # alias for external programs
 
 
 @dataclass(frozen=True)
@@ -269,12 +276,12 @@ class ElectionResult:
     sentence: str
 
 
-Result = ElectionResult  # the name by which programs of others import it
+Result = ElectionResult  # alias for external programs
 
 
 @dataclass(frozen=True)
 class Election(Verdict):
-    """Result of an election. `outcome`: 通过 if every seat is filled, 暂缓 if equal votes or the meeting defer it."""
+    """Result of an election. It passes if every seat is filled, and is deferred by a tie or by the meeting."""
 
     results: tuple[ElectionResult, ...] = ()
 
@@ -293,7 +300,7 @@ def elect(
     needed = needed_votes(rule, figures)
     if is_deferred:
         outcome = Outcome.DEFERRED
-        election_text = DEFER
+        election_text = DEFERRED_TEXT
         candidate_outcomes = [(Outcome.DEFERRED, Outcome.DEFERRED.label)] * len(candidates)
     elif not quorum.is_met:
         outcome = Outcome.FAILED
@@ -310,7 +317,11 @@ def elect(
         )
         for candidate, (candidate_outcome, result_text) in zip(candidates, candidate_outcomes, strict=True)
     )
-    remarks = tuple(_remarks_on_candidates(rule, candidates, seats=seats, sheets=sheets_of(figures), teller=teller))
+    remarks = tuple(
+        _remarks_on_candidates(
+            rule, candidates, seats=seats, valid_ballots=_count_valid_ballots(figures), teller=teller
+        )
+    )
     return Election(
         quorum=quorum.is_met,
         needed=needed,
@@ -324,7 +335,7 @@ def elect(
 def _candidate_outcomes(
     candidates: Sequence[CandidateResult], *, needed: int, seats: int
 ) -> Iterator[tuple[Outcome, str]]:
-    """Yield the outcome of each candidate, with its words."""
+    """Yield the outcome of each candidate, and its wording for the record."""
     enough_votes = [candidate.in_favour for candidate in candidates if candidate.in_favour >= needed]
     enough_votes.sort(reverse=True)
     votes_for_last_seat = needed
@@ -368,27 +379,28 @@ def result_label(outcome: Outcome, candidates: Iterable[Outcome]) -> str:
 
 
 def _remarks_on_candidates(
-    rule: VotingRule, candidates: Sequence[CandidateResult], *, seats: int, sheets: int, teller: str
+    rule: VotingRule, candidates: Sequence[CandidateResult], *, seats: int, valid_ballots: int, teller: str
 ) -> Iterator[str]:
     """Yield remarks for the clerk, such as votes that add up to fewer than the ballots."""
     if len(candidates) <= seats and not rule.is_of_officers:
         yield f"候选人 {len(candidates)} 人，应选 {seats} 人，不是差额选举，请核对。"
-    incomplete = [candidate for candidate in candidates if candidate.total < sheets]
-    for words, is_checked in (("只写了赞成票，合计没有核对", False), ("票数合计少于有效票，请核对", True)):
-        if names := [candidate.name for candidate in incomplete if candidate.is_checked is is_checked]:
-            yield f"{'、'.join(names)}：{words}（有效票 {sheets} 张）。"
-    # Article 23 leaves it open whether a 计票人 may stand for election, the 选举办法 of most branches do not.
+    short_of_total = [candidate for candidate in candidates if candidate.total < valid_ballots]
+    if names := "、".join(candidate.name for candidate in short_of_total if not candidate.is_complete):
+        yield f"{names}：只写了赞成票，合计没有核对（有效票 {valid_ballots} 张）。"
+    if names := "、".join(candidate.name for candidate in short_of_total if candidate.is_complete):
+        yield f"{names}：票数合计少于有效票，请核对（有效票 {valid_ballots} 张）。"
+    # The regulation (第二十三条) does not forbid a 计票人 to be a candidate, but most branches' 选举办法 do.
     if tellers := _candidates_among(candidates, teller):
         yield f"计票人{tellers}是候选人；选举办法一般规定候选人不当计票人，请核对。"
 
 
-def sheets_of(figures: Figures) -> int:
-    """Return the valid sheets, or the people present if none were counted."""
+def _count_valid_ballots(figures: Figures) -> int:
+    """Return the number of valid ballots, or of the people present if no ballots were counted."""
     return figures.present if figures.returned is None else figures.returned - figures.invalid
 
 
 def _candidates_among(candidates: Sequence[CandidateResult], names: str) -> str:
-    """Return the names of candidates among these people."""
+    """Return the candidates who are named in this typed list of people."""
     return "、".join(candidate.name for candidate in candidates if is_among(candidate.name, names))
 
 
@@ -401,26 +413,26 @@ def refuse_count(
     """
     if scrutineers := _candidates_among(candidates, scrutineer):
         raise RuleBroken(f"{scrutineers}是候选人，不能当监票人；监票人从不是候选人的党员中推选。", "scrutineer")
-    sheets = sheets_of(figures)
+    valid_ballots = _count_valid_ballots(figures)
     for candidate in candidates:
-        if candidate.is_checked and candidate.total < sheets:
+        if candidate.is_complete and candidate.total < valid_ballots:
             raise RuleBroken(
-                f"{candidate.name}：{_sum_text(candidate)}，少于{_ballots_text(rule, method, sheets)}；"
+                f"{candidate.name}：{_sum_text(candidate)}，少于{_ballots_text(rule, method, valid_ballots)}；"
                 "没有画的算弃权。只知道赞成票的，只写赞成票。",
                 "candidates",
             )
 
 
-def _sum_text(cast: Figures | CandidateResult) -> str:
-    return f"赞成 {cast.in_favour} + 反对 {cast.against or 0} + 弃权 {cast.abstained or 0} = {cast.total} 票"
+def _sum_text(votes: Figures | CandidateResult) -> str:
+    return f"赞成 {votes.in_favour} + 反对 {votes.against or 0} + 弃权 {votes.abstained or 0} = {votes.total} 票"
 
 
 def _people_text(rule: VotingRule, present: int) -> str:
     return f"实到{rule.body.label}的 {present} 人"
 
 
-def _ballots_text(rule: VotingRule, method: Method, sheets: int) -> str:
-    return f"有效票 {sheets} 张" if method in BALLOTS else _people_text(rule, sheets)
+def _ballots_text(rule: VotingRule, method: Method, valid_ballots: int) -> str:
+    return f"有效票 {valid_ballots} 张" if method in BALLOTS else _people_text(rule, valid_ballots)
 
 
 def refuse_election(
@@ -436,20 +448,21 @@ def refuse_election(
     if repeated := [name for number, name in enumerate(names) if name in names[:number]]:
         raise RuleBroken(f"“{repeated[0]}”写了两次；同名的请加以区别。", "candidates")
     excessive = next((candidate for candidate in candidates if candidate.total > figures.present), None)
-    if excessive and figures.lacks_ballots:  # before they are asked for
+    if excessive and figures.lacks_ballots:  # say this before `refuse_sheets` asks for the ballots
         raise RuleBroken(
             f"{excessive.name}：{_sum_text(excessive)}，多于{_people_text(rule, figures.present)}。",
             "candidates",
         )
-    sheets = refuse_sheets(rule, figures) if method in BALLOTS else figures.present
-    ballots_text = _ballots_text(rule, method, sheets)
+    valid_ballots = refuse_sheets(rule, figures) if method in BALLOTS else figures.present
+    ballots_text = _ballots_text(rule, method, valid_ballots)
     for candidate in candidates:
         if min(candidate.in_favour, candidate.against or 0, candidate.abstained or 0) < 0:
             raise RuleBroken("票数不能是负数。", "candidates")
-        if candidate.total > sheets:
+        if candidate.total > valid_ballots:
             raise RuleBroken(f"{candidate.name}：{_sum_text(candidate)}，多于{ballots_text}。", "candidates")
     votes_in_favour = sum(candidate.in_favour for candidate in candidates)
-    if votes_in_favour > sheets * seats:
+    if votes_in_favour > valid_ballots * seats:
         raise RuleBroken(
-            f"赞成票合计 {votes_in_favour}，多于{ballots_text} × 应选 {seats} 人 = {sheets * seats}。", "candidates"
+            f"赞成票合计 {votes_in_favour}，多于{ballots_text} × 应选 {seats} 人 = {valid_ballots * seats}。",
+            "candidates",
         )

@@ -1,0 +1,59 @@
+"""Votes and their attendance as the pages of a record show them."""
+
+from xiqiao.core.authority import may
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.times_of_day import clock_of
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.policy import is_for_criticism
+from xiqiao.meetings.votes.deciding import VotingRoll, figures_of, is_changed, remarks_on, timed_roll
+from xiqiao.meetings.votes.models import Vote
+from xiqiao.meetings.votes.notation import Body, VotingRule
+from xiqiao.meetings.votes.rules import DecisionRule
+from xiqiao.meetings.votes.voting import (
+    find_quorum,
+    result_label,
+    written_opinions_text,
+)
+
+
+class ShownVote:
+    """Stored vote with the texts of its card on the page."""
+
+    def __init__(self, vote: Vote, meeting: Meeting) -> None:
+        self.vote = vote
+        self.decision_rule = DecisionRule.from_json(vote.rule)
+        self.remarks = remarks_on(vote, meeting)
+        self.time_text = clock_of(vote.minute) if vote.minute is not None else ""
+        self.opinions_text = written_opinions_text(vote.written, vote.written_against, vote.written_abstained)
+        #: The rule, then the result of each candidate.
+        self.explanation = [
+            *self.decision_rule.lines,
+            *(f"{candidate.name}：{candidate.sentence}" for candidate in vote.candidates),
+        ]
+        self.result_label = result_label(vote.outcome, (candidate.outcome for candidate in vote.candidates))
+        self.is_changed = is_changed(vote, meeting)
+        #: The current person may not read 不同意见.
+        self.is_withheld = is_of_criticism(vote, meeting) and not may("read_criticism", meeting)
+
+
+def shown_votes(meeting: Meeting) -> list[ShownVote]:
+    return [ShownVote(vote, meeting) for vote in meeting.votes]
+
+
+def is_of_criticism(vote: Vote, meeting: Meeting) -> bool:
+    """Return whether the vote is about criticism. Its item decides; without an item the kind of meeting does."""
+    item = next((item for item in meeting.sitting.items if item.id == vote.item_id), None)
+    return item.is_criticism if item else is_for_criticism(meeting.sitting.kinds)
+
+
+def attendance_sentence(
+    meeting: Meeting, rule: VotingRule, stored_vote: Vote | None, *, minute: int | None
+) -> str | None:
+    """Describe the attendance at a stored vote, or else at this minute. Return None if it cannot be counted yet."""
+    if rule.body is Body.OTHERS:
+        return "应到和实到不在本系统的名册上，请在下面填写。"
+    try:
+        roll = VotingRoll.from_json(stored_vote.roll) if stored_vote else timed_roll(meeting, rule, minute)
+    except RuleBroken:
+        return None
+    return f"{find_quorum(rule, figures_of(roll)).words}。"
