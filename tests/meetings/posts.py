@@ -141,7 +141,7 @@ STORES_NOTHING = {"vote.sentence"}
 #: Actions on settled records.
 OF_SETTLED = {"transition.archive", "transition.reopen", "transition.void", "transition.restore"}
 #: Actions on records that wait for their chair (test_transition_views).
-OF_AWAITING = {"transition.return_it"}
+OF_AWAITING = {"transition.give_back"}
 #: Actions that need an event (test_event_record_views).
 OF_EVENTS = {"meeting.choose_event", "meeting.withdraw_event"}
 #: Actions that need a proposal or a photograph (test_proposal_views, test_photograph_views).

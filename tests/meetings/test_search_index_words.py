@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from xiqiao.meetings.search import excerpts
+from xiqiao.meetings.search_excerpts import excerpts
 from xiqiao.meetings.search_index import LONGEST_TERM, fold_text, rows_of, terms_of, tokens
 
 #: Few characters, so that texts and terms meet often; among them signs, other widths, cases and what becomes two.
@@ -21,7 +21,7 @@ def finds(rows: list[str], term) -> bool:
         found = row.split()
         for place in range(len(found) - size + 1):
             *before, last = found[place : place + size]
-            if (*before, last) == term.tokens or (term.is_open and (*before, last[:1]) == term.tokens):
+            if (*before, last) == term.tokens or (term.is_prefix and (*before, last[:1]) == term.tokens):
                 return True
     return False
 
@@ -45,14 +45,14 @@ def test_tokens(text, expected):
 
 
 @pytest.mark.parametrize(
-    ("words", "expected", "is_open"),
+    ("words", "expected", "is_prefix"),
     [("党费", ["党费"], False), ("党", ["党"], True), ("党员大会", ["党员", "员大", "大会"], False),
      ("AED", ["aed"], False), ("AED培训", ["aed", "培训"], False), ("培训AED", ["培训", "训", "aed"], False),
      ("10月", ["10", "月"], True)],
 )  # fmt: skip
-def test_a_term_is_a_phrase_of_tokens(words, expected, is_open):
+def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
     (term,) = terms_of(words)
-    assert (list(term.tokens), term.is_open) == (expected, is_open)
+    assert (list(term.tokens), term.is_prefix) == (expected, is_prefix)
 
 
 @given(HAN, st.text("党费员会〇", min_size=1, max_size=6))

@@ -9,19 +9,20 @@ from xiqiao.rulebook.queries import in_force
 
 
 def retention_of(meeting: Meeting) -> str:
-    """Return the longest retention by its kinds and votes, such as 10年 or 永久."""
-    order = list(TERMS)
-    return TERMS[max(_terms(meeting), key=order.index)]
+    """Return the longest retention that its kinds and votes require of a record, such as 10年 or 永久."""
+    shortest_first = list(TERMS)
+    return TERMS[max(_terms(meeting), key=shortest_first.index)]
 
 
 def _terms(meeting: Meeting) -> Iterator[str]:
-    """Yield the retention (`settings.TERMS`) by each rule that applies."""
+    """Yield a key of `TERMS` for each retention rule that applies to the record."""
     decisions = {vote.decision_key for vote in meeting.votes}
     if decisions.intersection(ON_PERSONS):
         yield in_force(RETENTION_OF_ADMISSIONS, meeting.day)
     if decisions & {ELECTION, OFFICERS}:
         yield in_force(RETENTION["committee_election"], meeting.day)
-    terms_of_added = {str(key): str(term) for key, term in in_force(RETENTION_OF_ADDED, meeting.day)}
-    keys = [kind.key for kind in meeting.sitting.kinds]
-    for key in keys or [""]:
-        yield terms_of_added.get(key) or in_force(RETENTION.get(key, RETENTION_OF_OTHERS), meeting.day)
+    if not meeting.sitting.kinds:
+        yield in_force(RETENTION_OF_OTHERS, meeting.day)
+    term_by_added_kind = {str(key): str(term) for key, term in in_force(RETENTION_OF_ADDED, meeting.day)}
+    for kind in meeting.sitting.kinds:
+        yield term_by_added_kind.get(kind.key) or in_force(RETENTION.get(kind.key, RETENTION_OF_OTHERS), meeting.day)

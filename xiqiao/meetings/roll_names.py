@@ -17,19 +17,19 @@ from xiqiao.organisation.models import Unit
 
 
 def _only_match(people: Iterable[Sequence[Any]], name: str) -> int | None:
-    """Return the id of the only person with this name; None if there are none or several."""
+    """Return the id in the only (id, name) pair with this name; None if there are none or several."""
     spellings = {unspaced(name), unspaced(bare_name(name))}
     member_ids = [member_id for member_id, member_name in people if unspaced(member_name) in spellings]
     return member_ids[0] if len(member_ids) == 1 else None
 
 
 def on_roll(meeting: Meeting, name: str) -> int | None:
-    """Find a member on the roll by name, with or without a title. Return None for no match or several."""
+    """Return the id of the only member of this name on the roll, or None. A title such as 同志 is ignored."""
     return _only_match([(line.member_id, line.name) for line in meeting.attendance], name)
 
 
 def beside_roll(meeting: Meeting) -> list[Row[int, str]]:
-    """Return members of the branch who are not on its committee but may get tasks from it."""
+    """Return id and name of the branch members outside the committee, who may get tasks at a 支委会."""
     if invited_circle(meeting.sitting.kinds) is not Whose.COMMITTEE:
         return []
     committee_ids = {line.member_id for line in meeting.attendance}
@@ -38,7 +38,7 @@ def beside_roll(meeting: Meeting) -> list[Row[int, str]]:
 
 
 def on_roll_or_beside(meeting: Meeting, name: str) -> int | None:
-    """Find the member as `on_roll` does, else among all members of the branch."""
+    """Look up a name on the roll first, then also among the members that `beside_roll` returns."""
     member_id = on_roll(meeting, name)
     if member_id is not None:
         return member_id

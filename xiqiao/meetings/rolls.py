@@ -1,6 +1,6 @@
-"""The roll of a record: the people who were invited on its day, as the register has them.
+"""The roll of a record: the people who were invited, taken from the register for the day of the meeting.
 
-Attendance is filled in only from 签到 and 请假 at the event. The roll can be read anew; marks of the recorder are kept.
+Attendance is prefilled from 签到 and 请假 at the event. Refreshing the roll keeps the recorder's marks.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -24,12 +24,12 @@ from xiqiao.members.roll_queries import distinguish_namesakes, roll
 from xiqiao.members.rolls import RollLine, RollStanding
 from xiqiao.organisation.models import Unit
 
-#: Most people on a roll. Larger units record by branch.
+#: Maximum number of people on a roll. A larger unit keeps one record for each branch.
 LONGEST_ROLL = 500
 
 
 def invited_circle(kinds: Collection[Kind]) -> Whose:
-    """Return the people invited to a meeting of these kinds: all members if one kind invites them."""
+    """Return the widest circle of people that any of these kinds of meeting invites."""
     return widest_circle([kind.whose for kind in kinds])
 
 
@@ -48,9 +48,9 @@ def groups_that_meet(units: Sequence[Unit], kinds: Collection[Kind]) -> list[Uni
 
 
 def call_roll(unit: Unit, kinds: Collection[Kind], on: date) -> list[RollLine]:
-    """Return the roll of the day by name; of a committee with the secretary first.
+    """Return the roll of that day, ordered by name, or for a committee with the secretary first.
 
-    Raises RuleBroken if it is empty or too long for one room.
+    Raises RuleBroken if the roll is empty or too long.
     """
     lines = [line for line in _roll_lines(unit, kinds, on) if line.standing is not RollStanding.GONE]
     if not lines:
@@ -66,7 +66,7 @@ def expected_by_roll(unit: Unit, kinds: Collection[Kind], on: date) -> int:
 
 
 def _roll_lines(unit: Unit, kinds: Collection[Kind], on: date) -> list[RollLine]:
-    """Return the roll; of a committee one line a member, whatever posts they hold (《支部工作条例》第十二条)."""
+    """Return the roll. A committee member with several posts gets one line (《支部工作条例》第十二条)."""
     if invited_circle(kinds) is not Whose.COMMITTEE:
         return roll(unit, on, at_meeting=True)
     post_by_member: dict[int, Post] = {}
@@ -89,7 +89,7 @@ def _roll_lines(unit: Unit, kinds: Collection[Kind], on: date) -> list[RollLine]
 
 
 class RollChanges(NamedTuple):
-    """Names that a new roll adds and removes, and a phrase for each sort of change."""
+    """Changes that a new roll would make: the added and removed names, and phrases for the page."""
 
     added: str
     removed: str
@@ -100,10 +100,12 @@ def roll_changes(meeting: Meeting, new_roll: Sequence[RollLine]) -> RollChanges:
     """Compare the roll of a record with a new one."""
     old_lines = {line.member_id: line for line in meeting.attendance}
     new_lines = {line.member_id: line for line in new_roll}
-    added = "、".join(line.name for key, line in new_lines.items() if key not in old_lines)
-    removed = "、".join(line.name for key, line in old_lines.items() if key not in new_lines)
+    added = "、".join(line.name for member_id, line in new_lines.items() if member_id not in old_lines)
+    removed = "、".join(line.name for member_id, line in old_lines.items() if member_id not in new_lines)
     changed = "、".join(
-        line.name for key, line in new_lines.items() if key in old_lines and _rights(line) != _rights(old_lines[key])
+        line.name
+        for member_id, line in new_lines.items()
+        if member_id in old_lines and _rights(line) != _rights(old_lines[member_id])
     )
     names_by_label = {"加入": added, "去掉": removed, "应到或表决资格有变化的：": changed}
     return RollChanges(added, removed, [f"{label}{names}" for label, names in names_by_label.items() if names])
@@ -114,7 +116,7 @@ def _rights(line: RollLine | Attendance) -> tuple[bool, ...]:
 
 
 def outdated_roll(meeting: Meeting) -> list[str]:
-    """Describe the changes that 重新核对名册 would make; a talk among a few has none."""
+    """Describe the changes that 重新核对名册 would make. Meetings for a few invited people are not checked."""
     if not meeting.is_kept_here or meeting.sitting.is_for_some:
         return []
     try:
@@ -124,9 +126,9 @@ def outdated_roll(meeting: Meeting) -> list[str]:
 
 
 def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
-    """Read the roll of the day anew, after the register or the date was corrected. Return the changes in words.
+    """Read the roll again after the register or the date was corrected, and describe the changes.
 
-    People keep their marks, also if they left the roll and return. New 签到 and 请假 are filled in.
+    People keep their marks, even if they leave the roll and return later. New 签到 and 请假 are filled in.
     """
     refuse_settled(meeting)
     new_roll = call_roll(meeting.unit, meeting.sitting.kinds, meeting.day)
@@ -142,7 +144,7 @@ def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
 
 
 def attendance_lines(new_roll: Sequence[RollLine], old_lines: Mapping[int, Attendance]) -> list[Attendance]:
-    """Return the lines of the roll. `old_lines`: by member, with the marks that people keep."""
+    """Return an attendance row for each line of the roll. Rows in `old_lines` are reused with their marks."""
     rows = [old_lines.get(line.member_id) or Attendance(member_id=line.member_id) for line in new_roll]
     for position, (row, line) in enumerate(zip(rows, new_roll, strict=True), 1):
         row.position = position
@@ -157,7 +159,7 @@ def attendance_lines(new_roll: Sequence[RollLine], old_lines: Mapping[int, Atten
 
 
 def _event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
-    """Map members to presence and note by their 签到 or 请假 at an event. 签到 counts if there are both."""
+    """Map member ids to presence and note, from 签到 and 请假 at an event. 签到 wins if there are both."""
     event = db.session.get_one(Event, event_id)
     replies = db.session.scalars(select(Reply).where(Reply.event_id == event_id, Reply.answer == Answer.EXCUSED))
     excused = {reply.member_id: (Presence.ABSENT, reply.reason) for reply in replies if event.is_answered_by(reply)}
@@ -166,7 +168,7 @@ def _event_answers(event_id: int) -> dict[int, tuple[Presence, str]]:
 
 
 def mark_from_event(meeting: Meeting) -> list[str]:
-    """Mark people without a mark from 签到 and 请假 at the event. Return a phrase with their number, if any."""
+    """Mark the unmarked people from 签到 and 请假 at the event. Return a phrase for the page if there were any."""
     answers = _event_answers(meeting.sitting.event_id) if meeting.sitting.event_id else {}
     answered_lines = [line for line in meeting.attendance if line.presence is None and line.member_id in answers]
     for line in answered_lines:

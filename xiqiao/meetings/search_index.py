@@ -56,15 +56,17 @@ from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.models import AgendaItem, Meeting, Sitting, Task, TaskNote
 from xiqiao.meetings.votes.models import Vote
 
-#: Most characters of a term. Longer ones are refused, not cut.
+#: Maximum length of a search term. A longer one is refused.
 LONGEST_TERM = 60
 MOST_TERMS = 8
-#: PostgreSQL silently drops positions after 16,383 and the 256th occurrence of a token in a row.
-ROW_TOKENS = 4000
-MOST_OF_ONE = 250
+#: Limits of one index row. PostgreSQL silently drops positions beyond 16,383, and more than 255 repeats of a token.
+MOST_TOKENS_PER_ROW = 4000
+MOST_REPEATS_PER_ROW = 250
+#: A run of ASCII letters and digits, or of other letters such as Chinese characters.
 RUN = re.compile(r"[a-z0-9]+|[^\W_a-z0-9]+")
-#: Most rows of a passage. The largest request, of 2 MB, makes 4,000 if it repeats one character.
-MOST_ROWS = 10_000
+#: Size of the range of row ids that each passage owns. The largest request (2 MB) needs at most 4,000 rows.
+ROW_IDS_PER_PASSAGE = 10_000
+#: A token and its positions in the text form of a `tsvector`.
 LEXEME = re.compile(r"'([^']*)':([\d,]+)")
 #: FTS5 table with its hidden column of the same name, which MATCH needs.
 FTS = table("search_text", column("rowid", Integer), column("search_text"))
@@ -74,9 +76,9 @@ FTS_ROWS = table("search_text_docsize", column("id"))
 SITTING_COLUMNS = ("title", "place", "observers")
 TASK_COLUMNS = ("text", "problem", "closing_note")
 VOTE_COLUMNS = ("subject", "dissent")
-#: Sittings that are indexed at a time.
+#: Number of sittings that are indexed in one step.
 BATCH = 100
-#: Key in the session for sittings that `indexed_at_once` will index.
+#: Key in `Session.info` for the ids of the sittings that `indexed_at_once` will index.
 WAITING = "waiting for the index"
 
 
@@ -119,30 +121,29 @@ def rows_of(text: str) -> list[str]:
 
 
 def _end_of_row(all_tokens: Sequence[str], start: int) -> int:
-    end = min(len(all_tokens), start + ROW_TOKENS)
+    end = min(len(all_tokens), start + MOST_TOKENS_PER_ROW)
     counts: Counter[str] = Counter()
     for index in range(start, end):
         counts[all_tokens[index]] += 1
-        if counts[all_tokens[index]] > MOST_OF_ONE:
+        if counts[all_tokens[index]] > MOST_REPEATS_PER_ROW:
             return index
     return end
 
 
 @dataclass(frozen=True)
 class SearchTerm:
-    """Word of a search as consecutive tokens. `is_open`: the last one is only the beginning of a token.
-
-    `pattern` finds it in the text. Between Chinese and ASCII (AED培训) it allows signs and spaces.
-    """
+    """One word of a search, as consecutive tokens."""
 
     tokens: tuple[str, ...]
-    is_open: bool
+    #: The last token is a single character, which matches any token that begins with it.
+    is_prefix: bool
+    #: Finds the term in folded text. Punctuation is allowed between Chinese and ASCII runs, as in AED-培训.
     pattern: re.Pattern[str] = field(compare=False)
 
 
-def terms_of(words: str) -> list[SearchTerm]:
+def terms_of(search_text: str) -> list[SearchTerm]:
     """Return the terms of a search. Raises RuleBroken for too many or too long ones."""
-    groups = [RUN.findall(word) for word in re.findall(r"[^\W_]+", fold_text(words))]
+    groups = [RUN.findall(word) for word in re.findall(r"[^\W_]+", fold_text(search_text))]
     if any(sum(map(len, runs)) > LONGEST_TERM for runs in groups):
         raise RuleBroken(f"每个词最多 {LONGEST_TERM} 个字。", "words")
     terms = list(dict.fromkeys(map(_term_of, groups)))
@@ -152,16 +153,19 @@ def terms_of(words: str) -> list[SearchTerm]:
 
 
 def _term_of(runs: Sequence[str]) -> SearchTerm:
-    *earlier_runs, last = runs
+    *earlier_runs, last_run = runs
     term_tokens = [token for run in earlier_runs for token in _tokens_of(run)]
-    is_word = last.isascii()
-    term_tokens += _tokens_of(last) if is_word or len(last) == 1 else _tokens_of(last)[:-1]
+    if last_run.isascii() or len(last_run) == 1:
+        term_tokens += _tokens_of(last_run)
+    else:  # the final single character is a token only where the run ends, and the text may go on
+        term_tokens += _tokens_of(last_run)[:-1]
+    is_prefix = len(last_run) == 1 and not last_run.isascii()
     pattern = r"[\W_]*".join(rf"(?<![a-z0-9]){run}(?![a-z0-9])" if run.isascii() else run for run in runs)
-    return SearchTerm(tuple(term_tokens), is_open=not is_word and len(last) == 1, pattern=re.compile(pattern))
+    return SearchTerm(tuple(term_tokens), is_prefix=is_prefix, pattern=re.compile(pattern))
 
 
 class Tokens(TypeDecorator[str]):
-    """Tokens separated by spaces. A `tsvector` gets each with its position, so that PostgreSQL does not parse them."""
+    """Column of space-separated tokens. PostgreSQL gets them with positions, so that it does not parse them."""
 
     impl = Text
     cache_ok = True
@@ -172,24 +176,25 @@ class Tokens(TypeDecorator[str]):
     def process_bind_param(self, value: str | None, dialect: Dialect) -> str | None:
         if value is None or dialect.name != "postgresql":
             return value
-        return " ".join(f"'{token}':{place}" for place, token in enumerate(value.split(), 1))
+        return " ".join(f"'{token}':{position}" for position, token in enumerate(value.split(), 1))
 
     def process_result_value(self, value: str | None, dialect: Dialect) -> str | None:
         if value is None or dialect.name != "postgresql":
             return value
-        placed = [(int(place), token) for token, places in LEXEME.findall(value) for place in places.split(",")]
-        return " ".join(token for _, token in sorted(placed))
+        positioned = [
+            (int(position), token) for token, positions in LEXEME.findall(value) for position in positions.split(",")
+        ]
+        return " ".join(token for _, token in sorted(positioned))
 
 
 class SearchPassage(Model):
-    """Text in the search index. `sitting_id`: None for a passage of another feature.
-
-    `meeting_id`: record of the unit to which the text belongs; `is_criticism`: only for people who may read criticism.
-    """
+    """One indexed text. Its foreign keys say where it comes from."""
 
     __table_args__ = (Index("ix_search_passage_sitting", "sitting_id"),)
 
+    #: None for a passage of another feature.
     sitting_id: Mapped[int | None] = mapped_column(ForeignKey("sitting.id", ondelete="CASCADE"))
+    #: None for a text that all records of the sitting share.
     meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id", ondelete="CASCADE"), index=True)
     item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id", ondelete="CASCADE"), index=True)
     task_id: Mapped[int | None] = mapped_column(ForeignKey("task.id", ondelete="CASCADE"), index=True)
@@ -211,7 +216,7 @@ class SearchRow(Base):
 
     __table_args__ = (
         Index("ix_search_row_passage", "passage_id"),
-        CheckConstraint(f"id / {MOST_ROWS} = passage_id", name="id_tells_passage"),
+        CheckConstraint(f"id / {ROW_IDS_PER_PASSAGE} = passage_id", name="id_tells_passage"),
         Index("ix_search_row_tokens", "tokens", postgresql_using="gin").ddl_if(dialect="postgresql"),
     )
 
@@ -227,20 +232,20 @@ def _is_sqlite() -> bool:
 def phrase_of(term: SearchTerm) -> str:
     """Return the term in the query language of the database."""
     if _is_sqlite():
-        return f'"{" ".join(term.tokens)}"{" *" if term.is_open else ""}'
-    return " <-> ".join(f"'{token}'" for token in term.tokens) + (":*" if term.is_open else "")
+        return f'"{" ".join(term.tokens)}"{" *" if term.is_prefix else ""}'
+    return " <-> ".join(f"'{token}'" for token in term.tokens) + (":*" if term.is_prefix else "")
 
 
 def passages_with(phrase: str | BindParameter[str]) -> Select[int]:
     """Select the ids of passages with this phrase, which `phrase_of` returned."""
     if _is_sqlite():
-        return select(FTS.c.rowid // MOST_ROWS).where(FTS.c.search_text.op("MATCH")(phrase))
+        return select(FTS.c.rowid // ROW_IDS_PER_PASSAGE).where(FTS.c.search_text.op("MATCH")(phrase))
     value = literal(phrase, String) if isinstance(phrase, str) else phrase
     return select(SearchRow.passage_id).where(SearchRow.tokens.op("@@")(cast(value, TSQUERY)))
 
 
-class PassagePlace(NamedTuple):
-    """Key of a passage. With `sitting_id` alone: title, place and 列席 of the sitting."""
+class PassageKey(NamedTuple):
+    """Key of a passage. A key with only `sitting_id` means the title, place and 列席 of the sitting."""
 
     sitting_id: int
     meeting_id: int | None = None
@@ -251,7 +256,7 @@ class PassagePlace(NamedTuple):
 
 
 class PassageContent(NamedTuple):
-    """Indexed content of a passage. `rows`: its tokens (`rows_of`)."""
+    """Indexed content of a passage, with its tokens as `rows_of` splits them."""
 
     is_criticism: bool
     rows: list[str]
@@ -304,55 +309,53 @@ def indexed_at_once() -> Iterator[None]:
 
 def index_sittings(connection: Connection, sitting_ids: Collection[int]) -> None:
     """Update the changed passages of these sittings."""
-    for some_ids in split_keys(sorted(sitting_ids), BATCH):
-        _index_batch(connection, some_ids)
+    for batch_ids in split_keys(sorted(sitting_ids), BATCH):
+        _index_batch(connection, batch_ids)
 
 
 def _index_batch(connection: Connection, sitting_ids: Collection[int]) -> None:
     current = current_passages(connection, sitting_ids)
     indexed = stored_passages(connection, sitting_ids)
-    outdated_ids = [stored.id for place, stored in indexed.items() if current.get(place) != stored.content]
+    outdated_ids = [stored.id for key, stored in indexed.items() if current.get(key) != stored.content]
     if outdated_ids:
         connection.execute(DELETE_PASSAGES, {"keys": outdated_ids})
-    for place, content in current.items():
-        if place not in indexed or indexed[place].content != content:
-            passage = {**place._asdict(), "is_criticism": content.is_criticism}
+    for key, content in current.items():
+        if key not in indexed or indexed[key].content != content:
+            passage = {**key._asdict(), "is_criticism": content.is_criticism}
             add_rows(connection, connection.execute(INSERT_PASSAGE, passage).scalar_one(), content.rows)
 
 
 def add_rows(connection: Connection, passage_id: int, rows: Iterable[str]) -> None:
     """Store the tokens of a new passage (`rows_of`)."""
     values = [
-        {"id": passage_id * MOST_ROWS + number, "passage_id": passage_id, "tokens": row}
+        {"id": passage_id * ROW_IDS_PER_PASSAGE + number, "passage_id": passage_id, "tokens": row}
         for number, row in enumerate(rows, 1)
     ]
     if values:
         connection.execute(INSERT_ROWS, values)
 
 
-def current_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassagePlace, PassageContent]:
+def current_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassageKey, PassageContent]:
     """Return the passages of these sittings as the index should have them."""
-    texts: dict[PassagePlace, tuple[bool, str]] = {}
+    texts: dict[PassageKey, tuple[bool, str]] = {}
     sittings, items, votes, tasks, notes = (
         connection.execute(statement, {"keys": [*sitting_ids]}) for statement in INDEXED_ROWS
     )
     for sitting in sittings:
-        texts[PassagePlace(sitting_id=sitting.id)] = False, columns_text(sitting, SITTING_COLUMNS)
+        texts[PassageKey(sitting_id=sitting.id)] = False, columns_text(sitting, SITTING_COLUMNS)
     for item in items:
-        place = PassagePlace(sitting_id=item.sitting_id, item_id=item.id)
-        texts[place] = item.is_criticism, f"{item.title}\n{item_text(item)}"
+        key = PassageKey(sitting_id=item.sitting_id, item_id=item.id)
+        texts[key] = item.is_criticism, f"{item.title}\n{item_text(item)}"
     for vote in votes:
-        place = PassagePlace(sitting_id=vote.sitting_id, meeting_id=vote.meeting_id, vote_id=vote.id)
-        texts[place] = bool(vote.is_criticism), columns_text(vote, VOTE_COLUMNS)
+        key = PassageKey(sitting_id=vote.sitting_id, meeting_id=vote.meeting_id, vote_id=vote.id)
+        texts[key] = bool(vote.is_criticism), columns_text(vote, VOTE_COLUMNS)
     for task in tasks:
-        place = PassagePlace(sitting_id=task.sitting_id, meeting_id=task.meeting_id, task_id=task.id)
-        texts[place] = bool(task.is_criticism), columns_text(task, TASK_COLUMNS)
+        key = PassageKey(sitting_id=task.sitting_id, meeting_id=task.meeting_id, task_id=task.id)
+        texts[key] = bool(task.is_criticism), columns_text(task, TASK_COLUMNS)
     for note in notes:
-        place = PassagePlace(
-            sitting_id=note.sitting_id, meeting_id=note.meeting_id, task_id=note.task_id, note_id=note.id
-        )
-        texts[place] = bool(note.is_criticism), note.text
-    return {place: PassageContent(is_criticism, rows_of(text)) for place, (is_criticism, text) in texts.items()}
+        key = PassageKey(sitting_id=note.sitting_id, meeting_id=note.meeting_id, task_id=note.task_id, note_id=note.id)
+        texts[key] = bool(note.is_criticism), note.text
+    return {key: PassageContent(is_criticism, rows_of(text)) for key, (is_criticism, text) in texts.items()}
 
 
 KEYS: BindParameter[int] = bindparam("keys", expanding=True)
@@ -367,12 +370,12 @@ INSERT_PASSAGE = insert(SearchPassage).returning(SearchPassage.id)
 INSERT_ROWS = insert(SearchRow)
 
 
-def _of_records(statement: Rows, table: type[Task | Vote]) -> Rows:
-    """Add to votes or tasks their sitting, and whether their item is criticism."""
+def _with_sitting(statement: Rows, model: type[Task | Vote]) -> Rows:
+    """Restrict votes or tasks to the sittings in `KEYS`; add the sitting id and `is_criticism` of their item."""
     return (
         statement.add_columns(Meeting.sitting_id, AgendaItem.is_criticism)
-        .join(Meeting, table.meeting_id == Meeting.id)
-        .outerjoin(AgendaItem, table.item_id == AgendaItem.id)
+        .join(Meeting, model.meeting_id == Meeting.id)
+        .outerjoin(AgendaItem, model.item_id == AgendaItem.id)
         .where(Meeting.sitting_id.in_(KEYS))
     )
 
@@ -381,17 +384,17 @@ def _of_records(statement: Rows, table: type[Task | Vote]) -> Rows:
 INDEXED_ROWS: tuple[Rows, ...] = (
     select(Sitting.__table__).where(Sitting.id.in_(KEYS)),
     select(AgendaItem.__table__).where(AgendaItem.sitting_id.in_(KEYS)),
-    _of_records(select(Vote.__table__), Vote),
-    _of_records(select(Task.__table__), Task),
-    _of_records(select(TaskNote.__table__, Task.meeting_id).join(Task, TaskNote.task_id == Task.id), Task),
+    _with_sitting(select(Vote.__table__), Vote),
+    _with_sitting(select(Task.__table__), Task),
+    _with_sitting(select(TaskNote.__table__, Task.meeting_id).join(Task, TaskNote.task_id == Task.id), Task),
 )
 
 
-def stored_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassagePlace, StoredPassage]:
+def stored_passages(connection: Connection, sitting_ids: Collection[int]) -> dict[PassageKey, StoredPassage]:
     """Return the indexed passages of these sittings."""
-    passages: dict[PassagePlace, StoredPassage] = {}
+    passages: dict[PassageKey, StoredPassage] = {}
     for row in connection.execute(STORED_PASSAGES, {"keys": [*sitting_ids]}):
-        place = PassagePlace(
+        key = PassageKey(
             sitting_id=row.sitting_id,
             meeting_id=row.meeting_id,
             item_id=row.item_id,
@@ -399,7 +402,7 @@ def stored_passages(connection: Connection, sitting_ids: Collection[int]) -> dic
             vote_id=row.vote_id,
             note_id=row.note_id,
         )
-        passage = passages.setdefault(place, StoredPassage(row.id, PassageContent(row.is_criticism, [])))
+        passage = passages.setdefault(key, StoredPassage(row.id, PassageContent(row.is_criticism, [])))
         if row.tokens is not None:
             passage.content.rows.append(row.tokens)
     return passages
@@ -410,35 +413,35 @@ def rebuild() -> int:
     rebuild_fts = "INSERT INTO search_text (search_text) VALUES ('rebuild')"
     db.session.execute(text(rebuild_fts if _is_sqlite() else "REINDEX INDEX ix_search_row_tokens"))
     db.session.commit()
-    keys = db.session.scalars(select(Sitting.id).order_by(Sitting.id)).all()
-    for sitting_ids in split_keys(keys, BATCH):
+    all_ids = db.session.scalars(select(Sitting.id).order_by(Sitting.id)).all()
+    for sitting_ids in split_keys(all_ids, BATCH):
         index_sittings(db.session.connection(), sitting_ids)
         db.session.commit()
-    return len(keys)
+    return len(all_ids)
 
 
 def differences() -> Iterator[str]:
     """Yield a sentence for each difference between index and records."""
-    keys = db.session.scalars(select(Sitting.id).order_by(Sitting.id)).all()
+    all_ids = db.session.scalars(select(Sitting.id).order_by(Sitting.id)).all()
     connection = db.session.connection()
-    for sitting_ids in split_keys(keys, BATCH):
+    for sitting_ids in split_keys(all_ids, BATCH):
         current = current_passages(connection, sitting_ids)
         indexed = stored_passages(connection, sitting_ids)
-        for place in sorted(current.keys() | indexed.keys(), key=lambda place: [key or 0 for key in place]):
-            if place not in indexed:
-                yield f"{_place_text(place)}没有收录。"
-            elif place not in current:
-                yield f"{_place_text(place)}已经没有了，还收录着。"
-            elif current[place] != indexed[place].content:
-                yield f"{_place_text(place)}收录的内容与记录不一致。"
+        for key in sorted(current.keys() | indexed.keys(), key=lambda key: [part or 0 for part in key]):
+            if key not in indexed:
+                yield f"{_passage_label(key)}没有收录。"
+            elif key not in current:
+                yield f"{_passage_label(key)}已经没有了，还收录着。"
+            elif current[key] != indexed[key].content:
+                yield f"{_passage_label(key)}收录的内容与记录不一致。"
     if _is_sqlite():
         row_ids = select(SearchRow.id)
         fts_ids = select(FTS_ROWS.c.id)
-        for key in (*db.session.scalars(row_ids.except_(fts_ids)), *db.session.scalars(fts_ids.except_(row_ids))):
-            yield f"索引第 {key} 行与数据库的检索表不一致。"
+        for row_id in (*db.session.scalars(row_ids.except_(fts_ids)), *db.session.scalars(fts_ids.except_(row_ids))):
+            yield f"索引第 {row_id} 行与数据库的检索表不一致。"
 
 
-def _place_text(place: PassagePlace) -> str:
-    kinds = (("议题", place.item_id), ("表决", place.vote_id), ("任务进展", place.note_id), ("任务", place.task_id))
-    part = next((f"{label} {key}" for label, key in kinds if key), "名称、地点和列席")
-    return f"会议 {place.sitting_id} 的{part}"
+def _passage_label(key: PassageKey) -> str:
+    kinds = (("议题", key.item_id), ("表决", key.vote_id), ("任务进展", key.note_id), ("任务", key.task_id))
+    part = next((f"{label} {row_id}" for label, row_id in kinds if row_id), "名称、地点和列席")
+    return f"会议 {key.sitting_id} 的{part}"

@@ -1,7 +1,8 @@
-"""Answers to the autosaving forms of a record: saved, refused, or changed by somebody else meanwhile.
+"""Responses to the autosaving forms of a record: saved, refused, or in conflict with somebody else's change.
 
-The answer carries the new version of the record, and htmx swaps it without touching the fields. After a conflict the
-form keeps its old version, so that autosaving cannot overwrite anybody. Only the button beside the two texts can.
+The response carries the new version of the record, and htmx swaps it in without touching the fields. After a
+conflict the form keeps its old version, so autosaving cannot overwrite the other change. Only the button beside the
+two texts can.
 """
 
 from collections.abc import Callable
@@ -17,48 +18,55 @@ from xiqiao.meetings.models import Meeting
 
 @dataclass(frozen=True)
 class FormAnswer:
-    """Answer to an autosaving form. `id`: of the form on its page; `draft`: key of the draft on the device."""
+    """Result of saving an autosaving form."""
 
+    #: HTML id of the form.
     id: str
+    #: Key of the draft in the storage of the browser.
     draft: str
     form: EditForm
     #: Version of the record that the form shows.
     drawn_from: int | None
     saved_at: datetime | None = None
-    #: After a conflict a button replaces the typed text by the stored one.
+    #: After a conflict, offer a button that replaces the typed text with the stored one.
     offers_stored: bool = False
-    #: Sentence about values that are saved only by the button.
+    #: Notice about values that autosaving skips and only the save button stores.
     unsaved_text: str = ""
-    #: The program ticked 含批评意见 because of the typed words.
+    #: 含批评意见 was ticked automatically, because the typed text looks like criticism.
     has_new_criticism: bool = False
-    #: Hashes of the marks in the form (`attendance_actions.fingerprints`).
+    #: Hashes of the attendance marks in the form (`attendance_actions.fingerprints`).
     mark_hashes: str = ""
+
+
+def _decision_field(form: EditForm) -> str:
+    """Return the name under which the button that resolves a conflict posts the newer version."""
+    return f"{form.version.name}-decided"
 
 
 def version_to_replace(form: EditForm) -> int | None:
     """Return the version from which the form was drawn, or the newer one that its writer chose to overwrite."""
-    version: int | None = request.form.get(f"{form.version.name}-decided", type=int) or form.version.data
+    version: int | None = request.form.get(_decision_field(form), type=int) or form.version.data
     return version
 
 
 def has_resolved_conflict(form: EditForm) -> bool:
     """Return whether the writer chose one of two conflicting texts."""
-    return f"{form.version.name}-decided" in request.form
+    return _decision_field(form) in request.form
 
 
 def saves_itself() -> bool:
-    """Return whether the form was sent by autosaving, not by a button."""
+    """Return whether the request came from autosaving. Buttons post a field `act`, and autosaving does not."""
     return "act" not in request.form
 
 
 def save_response(answer: FormAnswer, without_htmx: Callable[[], Response], meeting: Meeting | None = None) -> Response:
-    """Render the answer, which htmx puts into its place in the form; without htmx return `without_htmx()`.
+    """Render the result for htmx to swap into the form; without htmx return `without_htmx()`.
 
-    `meeting`: the saved record, to update the other parts of its page too.
+    Pass the saved `meeting` to update the other parts of its page too.
     """
     if not wants_part():
         return without_htmx()
-    # The page of 到会 saves by this function too, and shows only the counts beside its form.
+    # The attendance page uses this function too, but has only its counts to update.
     is_minutes_page = meeting is not None and current_page_path().endswith("/minutes")
     html = render_template(
         "meetings/_save_response.html", answer=answer, meeting=meeting, is_minutes_page=is_minutes_page
@@ -67,7 +75,7 @@ def save_response(answer: FormAnswer, without_htmx: Callable[[], Response], meet
 
 
 def with_updated_parts(response: Response, meeting: Meeting) -> Response:
-    """Add the parts of the page beside the form to the response."""
+    """Append the other parts of the minutes page to an htmx response, as out-of-band swaps."""
     if wants_part():
         parts = render_template("meetings/_updated_parts.html", meeting=meeting, is_minutes_page=True, workflow=None)
         response.set_data(response.get_data(as_text=True) + parts)

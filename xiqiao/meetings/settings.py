@@ -9,9 +9,9 @@ from xiqiao.rulebook.definitions import YES_NO, Choice, Definition, First, Numbe
 GROUP = "会议档案"
 PARTY_LIFE = "组织生活"
 BRANCH_WORK = "《中国共产党支部工作条例（试行）》"
-#: Terms of retention, the shortest first.
+#: Retention periods, the shortest first.
 TERMS = {"ten": "10年", "thirty": "30年", "permanent": "永久"}
-KINDS_OF_TERM = Choice(TERMS)
+TERM_CHOICE = Choice(TERMS)
 ORDER_8 = "《机关文件材料归档范围和文书档案保管期限规定》（国家档案局令第8号）"
 BY_ANALOGY = f"{ORDER_8}没有列支部会议记录，参照一般会议材料"
 
@@ -30,13 +30,13 @@ def _retention_rule(key: str, name: str, term: str, source: str) -> Definition[s
         f"meetings.retention_{key}",
         f"保管期限：{name}",
         group=GROUP,
-        kind=KINDS_OF_TERM,
+        kind=TERM_CHOICE,
         first=[First(term, source)],
         explanation="一份记录有几个类别的，按最长的算。期满只提示，系统不会自己销毁任何记录。",
     )
 
 
-#: Rules of retention by kind. RETENTION_OF_ADDED is for kinds that the office added, RETENTION_OF_OTHERS for the rest.
+#: Retention rules of the built-in kinds of meeting, by key.
 RETENTION = {
     key: _retention_rule(key=key, name=name, term="ten", source=BY_ANALOGY)
     for key, name in {
@@ -58,7 +58,7 @@ RETENTION_OF_OTHERS = _retention_rule(key="others", name="其他类别", term="t
 
 
 def other_kinds() -> dict[str, str]:
-    """Return the kinds that have no rule of their own, by key."""
+    """Map key to name for the kinds of meeting that have no rule in `RETENTION`."""
     return {key: name for key, name in kind_names().items() if key not in RETENTION}
 
 
@@ -66,7 +66,7 @@ RETENTION_OF_ADDED: Definition[list[KindLine]] = declare(
     "meetings.retention_added",
     "保管期限：办公室增加的类别",
     group=GROUP,
-    kind=KindTable(other_kinds, {"保管期限": KINDS_OF_TERM}),
+    kind=KindTable(other_kinds, {"保管期限": TERM_CHOICE}),
     first=[First([], BY_ANALOGY)],
     explanation="办公室自己增加的会议类别，一个类别一行；没有写的，按“其他类别”的期限。",
 )
@@ -111,9 +111,9 @@ YEARBOOK_DAY = declare(
     first=[First(10, "有的市要求次年1月10日前报送")],
     explanation="上一年的支部工作手册在1月几日前报送。没有报送的，支部和上级的工作台一直提醒。",
 )
-#: Time in which a meeting can be recorded. Older papers belong to the archive.
+#: Maximum age of a meeting that can still be recorded: about ten years.
 OLDEST_MEETING = timedelta(days=3660)
-#: Most periods named in a field of 应开会议. Above this it shows their number.
+#: Maximum number of periods that a cell of the 应开会议 table names. If there are more, it shows a count.
 MOST_NAMED = 3
 
 FREQUENCIES: Definition[list[KindLine]] = declare(
@@ -138,27 +138,27 @@ FREQUENCIES: Definition[list[KindLine]] = declare(
     ],
     explanation="党支部和党小组在一个月、一个季度、一年里一般要开哪些会；不要求次数的类别不写。改动从生效日以后开始的月、季、年起适用。",
 )
-#: Days of notice for meetings that need preparation.
+#: Number of days before the end of a period from which the desk reminds of a meeting that is still due.
 NOTICE_DAYS = {
     rhythm: declare(
-        f"meetings.duty_notice_days{key}",
+        f"meetings.duty_notice_days{key_suffix}",
         f"应开会议提前提醒：{rhythm.label}一次的",
         group=PARTY_LIFE,
         kind=Number("天", 1, 180),
         first=[First(days, source)],
         explanation="到期前多少天，书记、文书的工作台开始提醒还没有开的会。",
     )
-    for rhythm, key, days, source in (
+    for rhythm, key_suffix, days, source in (
         (Rhythm.MONTH, "", 10, "办公惯例"),
         (Rhythm.QUARTER, "_quarter", 20, "办公惯例"),
         (Rhythm.YEAR, "_year", 60, "办公惯例；《支部工作条例》第十七条：组织生活会一般在第四季度召开"),
     )
 }
-#: Most time between an event and a record that may belong to it without a link.
+#: An unlinked record may belong to an event only if their days are at most this far apart.
 MOST_DAYS_FROM_EVENT = timedelta(days=7)
 #: Time within which repeated saves by the same person are logged once.
 WRITING_SPELL = timedelta(minutes=30)
-#: Time before the due date at which the desk shows a task.
+#: The desk shows a task this long before it is due.
 TASKS_AHEAD = timedelta(days=7)
-#: Most meetings without a record that have a line each on the desk.
+#: Maximum number of unrecorded meetings that the desk lists one by one.
 LINES_ON_DESK = 3

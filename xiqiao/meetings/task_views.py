@@ -38,8 +38,8 @@ from xiqiao.meetings.tasks import (
     put_off_task,
     reopen_task,
     set_task_target,
-    shown_target,
     target_choices,
+    target_link,
     visible_tasks,
     withdraw_task,
     working_days_late,
@@ -47,8 +47,8 @@ from xiqiao.meetings.tasks import (
 from xiqiao.meetings.views import LoggedFilter
 
 STATE_CHOICES = [("open", "没有办结"), ("closed", "已办结"), ("all", "全部")]
-#: Messages after a follow-up, by the last part of its address.
-FOLLOW_UPS = {"notes": "已登记进展。", "closing": "任务已办结。", "reopening": "任务已重开。"}
+#: Success messages, by the last part of the address.
+FOLLOW_UP_MESSAGES = {"notes": "已登记进展。", "closing": "任务已办结。", "reopening": "任务已重开。"}
 
 
 class TaskNoteForm(Form):
@@ -66,13 +66,14 @@ class HandOnForm(Form):
 
 
 class TargetForm(EditForm):
-    """Choice of the matter or project that a task became. `references`: by value of the field."""
+    """Form for linking a task to a matter or project."""
 
+    #: Possible targets by the value of their choice.
     references: dict[str, Reference]
     target = SelectField("转为", default="")
 
     @classmethod
-    def of(cls, task: Task) -> "TargetForm":
+    def for_task(cls, task: Task) -> "TargetForm":
         form = cls(obj=stored_target(task))
         targets = target_choices(task, current_user)
         form.references = {value: reference for value, (_, reference) in targets.items()}
@@ -122,13 +123,13 @@ def visible_task(task_id: int) -> Task:
 def index() -> Response:
     require("list_tasks")
     form = TaskFilter.read()
-    found = first_rows(form.tasks(), form.number.data)
+    listing = first_rows(form.tasks(), form.number.data)
     days = known_days()
-    days_late_by_task = {task.id: working_days_late(task, today(), days) for task in found.rows}
+    days_late_by_task = {task.id: working_days_late(task, today(), days) for task in listing.rows}
     return page(
         "meetings/tasks.html",
         form=form,
-        found=found,
+        listing=listing,
         days_late_by_task=days_late_by_task,
         today=today(),
         filter_arguments=form.filter_arguments(),
@@ -140,11 +141,11 @@ def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_tasks")
     form = TaskFilter.read()
-    listed = read_for_workbook(form.tasks(), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。")
-    record_access("access.tasks_exported", by=current_user, count=len(listed), filters=form.conditions_text)
+    listed_rows = read_for_workbook(form.tasks(), f"符合条件的任务多于 {ROWS_MOST} 项，请先筛选。")
+    record_access("access.tasks_exported", by=current_user, count=len(listed_rows), filters=form.conditions_text)
     days = known_days()
-    rows = [task_cells(task, working_days_late(task, today(), days)) for task in listed]
-    return list_download(form.title, TASK_HEADERS, rows, "项")
+    rows = [task_cells(task, working_days_late(task, today(), days)) for task in listed_rows]
+    return list_download(form.title, headers=TASK_HEADERS, rows=rows, count_text="项")
 
 
 @tasks.get("/tasks/<int:task_id>")
@@ -153,10 +154,10 @@ def show(task_id: int) -> Response:
 
 
 def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = None) -> Response:
-    """Show a task. `target_form`: refused form, if any."""
+    """Show a task. Pass a `target_form` that was refused to show its errors."""
     days_late = working_days_late(task, today(), known_days())
     if target_form is None and may("keep_task", task):
-        target_form = TargetForm.of(task)
+        target_form = TargetForm.for_task(task)
     status = max(form.status, target_form.status if target_form else 200)
     return page(
         "meetings/task.html",
@@ -166,7 +167,7 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
         days_late=days_late,
         today=today(),
         target_form=target_form,
-        target=shown_target(task, current_user),
+        target_link=target_link(task, current_user),
         is_withheld=is_withheld(task),
     )
 
@@ -181,7 +182,7 @@ def follow_up(task_id: int, how: str) -> Response:
     require("note_task" if how == "notes" else "keep_task", task)
     if how == "closing" and not form.text.data:
         form.text.data = "办好了"
-        form.text.raw_data = None
+        form.text.raw_data = None  # so that the validator sees the default instead of the empty input
 
     def action() -> None:
         if how == "closing":
@@ -195,7 +196,7 @@ def follow_up(task_id: int, how: str) -> Response:
             put_off_task(task, form.due_on.data, form.text.data, by=current_user, at=now())
 
     if form.accepts(action):
-        say(FOLLOW_UPS[how])
+        say(FOLLOW_UP_MESSAGES[how])
         if "meeting" in request.form:  # the button was on the page of this record
             return go("minutes.edit", meeting_id=request.form.get("meeting", 0, int), _anchor="agenda")
         return go("task.show", task_id=task_id)
@@ -204,7 +205,7 @@ def follow_up(task_id: int, how: str) -> Response:
 
 @tasks.route("/tasks/<int:task_id>/owner", methods=["GET", "POST"])
 def hand_on(task_id: int) -> Response:
-    """Give a task to another person, who may then read its problem; so the current person must be allowed to."""
+    """Give a task to other people. They can then read its criticism, so only a reader of criticism may do this."""
     task = visible_task(task_id)
     require("keep_task", task)
     if is_withheld(task):
@@ -220,8 +221,8 @@ def hand_on(task_id: int) -> Response:
     return ask(
         form,
         action,
-        str,
-        (url_for("task.show", task_id=task_id), "返回"),
+        done=lambda message: message,
+        back=(url_for("task.show", task_id=task_id), "返回"),
         heading="改由别人办理",
         intro=f"{task.text}。现在由{task.owner_name}办理；会议记录不用重新打开，上面的名字不变。",
     )
@@ -232,7 +233,7 @@ def choose_target(task_id: int) -> Response:
     """Link the task to the matter or project that it became."""
     task = visible_task(task_id)
     require("keep_task", task)
-    form = TargetForm.of(task)
+    form = TargetForm.for_task(task)
     target = form.references.get(form.target.data)
     if form.accepts(
         lambda: set_task_target(task, target, drawn_from=form.version.data, by=current_user), stored_target(task)
@@ -242,8 +243,8 @@ def choose_target(task_id: int) -> Response:
     return task_page(visible_task(task_id), TaskNoteForm(formdata=None), form)
 
 
-def item_in_address(meeting: Meeting) -> AgendaItem | None:
-    """Return the item with the id `?item=`; None without it."""
+def requested_item(meeting: Meeting) -> AgendaItem | None:
+    """Return the agenda item that `?item=` names, if any."""
     item_id = request.args.get("item", "")
     return readable_item(meeting, id_of(item_id) or abort(404)) if item_id else None
 
@@ -255,7 +256,7 @@ def give(meeting_id: int) -> Response:
     form = TaskForm.with_hints(is_criticism=holds_criticism(meeting))
     if request.method != "POST":
         refuse_settled(meeting)
-    item = item_in_address(meeting)
+    item = requested_item(meeting)
     if form.accepts(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
         say("任务已交办。")
         warn_of_unknown_names(form.made)
@@ -266,7 +267,7 @@ def give(meeting_id: int) -> Response:
     if is_target("tasks"):
         return _back_to_record(meeting, form)
     return page(
-        "meetings/give_task.html", form.status, meeting=meeting, task=None, item=item_in_address(meeting), form=form
+        "meetings/give_task.html", form.status, meeting=meeting, task=None, item=requested_item(meeting), form=form
     )
 
 

@@ -1,7 +1,7 @@
 """Queries for tasks (任务), and actions on them (docs/rules.md#reviews).
 
-A task can be corrected while its record is open; later it is followed up with notes and closed. It may become a matter
-or project of another feature.
+A task can be corrected while its record is open. Afterwards it gets progress notes and is closed. It can be linked
+to a target: the matter or project that was started because of it.
 """
 
 import re
@@ -29,7 +29,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.organisation.unit_hooks import UnitHooks
 
-#: Texts in place of a task and its outcome, for people who may not read criticism.
+#: Placeholders in the log for the texts of a task that came from criticism.
 WITHHELD_TITLE = "批评与自我批评中交办的任务"
 WITHHELD_TEXT = "（只给本支部和党建办查看）"
 #: Relations that a list shows.
@@ -43,8 +43,9 @@ WHOLE_TASK = (
 
 
 class TargetKind(Protocol):
-    """Kind of record that a task can become. `key`: kind of its References; `label`: its name, such as 重要事项."""
+    """Kind of record, in another feature, that can be the target of a task."""
 
+    #: `Reference.kind` of its records.
     key: str
     label: str
 
@@ -55,7 +56,6 @@ class TargetKind(Protocol):
         """Return the address of its page; "" if the person may not read it."""
 
 
-#: Registered kinds by key.
 _target_kinds: dict[str, TargetKind] = {}
 
 
@@ -65,9 +65,9 @@ def register_task_target(kind: TargetKind) -> None:
 
 
 def target_choices(task: Task, person: Person) -> dict[str, tuple[str, Reference]]:
-    """Map form values (`kind:id`) to label and reference of each record that the task can become.
+    """Map the form value (`kind:id`) of each possible target to its label and reference.
 
-    The present target is included in any case.
+    The current target is always included, so that saving the form does not drop it.
     """
     targets = {
         f"{target.kind}:{target.id}": (f"{target_kind.label}：{target.title}", target)
@@ -79,14 +79,21 @@ def target_choices(task: Task, person: Person) -> dict[str, tuple[str, Reference
     return targets
 
 
-def shown_target(task: Task, person: Person) -> tuple[str, str]:
-    """Return label and address of the record that a task became; no address if the person may not read it."""
-    target_kind = _target_kinds.get(task.target.kind) if task.target else None
-    return (target_kind.label, target_kind.url(task.target, person)) if target_kind and task.target else ("", "")
+class TargetLink(NamedTuple):
+    kind_label: str
+    #: "" if the person may not read the target.
+    url: str
+
+
+def target_link(task: Task, person: Person) -> TargetLink | None:
+    if task.target is None or task.target.kind not in _target_kinds:
+        return None
+    target_kind = _target_kinds[task.target.kind]
+    return TargetLink(target_kind.label, url=target_kind.url(task.target, person))
 
 
 class LoggedTask(NamedTuple):
-    """Task as the log names it, without its text if it came of criticism."""
+    """Task as the log names it, without its text if it came from criticism."""
 
     reference: Reference
     unit_path: str
@@ -98,12 +105,12 @@ def _logged_task(task: Task) -> LoggedTask:
     return LoggedTask(reference, task.unit.path)
 
 
-def _logged_text(task: Task, words: str) -> str:
-    return WITHHELD_TEXT if came_of_criticism(task) else words
+def _logged_text(task: Task, text: str) -> str:
+    return WITHHELD_TEXT if came_of_criticism(task) else text
 
 
 def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | None, by: Person) -> None:
-    """Store the record that a task became, or None. The task stays open. Raises Outdated."""
+    """Link the task to a target, or unlink it. The task stays open. Raises Outdated."""
     task.check_version(drawn_from)
     kind = target.kind if target else None
     target_id = target.id if target else None
@@ -130,7 +137,7 @@ def visible_tasks(person: Person) -> Select[Task]:
 
 
 def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only_rectifying: bool) -> Select[Task]:
-    """Select the visible tasks for a list. `is_closed` None: open and closed ones."""
+    """Select the visible tasks for a list. If `is_closed` is None, open and closed tasks are both listed."""
     tasks = visible_tasks(person).options(*LISTED_TASK)
     if is_closed is not None:
         tasks = tasks.where(Task.closed_on.is_not(None) if is_closed else Task.closed_on.is_(None))
@@ -154,8 +161,8 @@ def working_days_late(task: Task, today: date, days: Days) -> int:
 def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Person | None, at: datetime) -> Task:
     """Store a new task (交办). Owners on the roll get it on their desks. Raises RuleBroken."""
     refuse_settled(meeting)
-    _refuse_early(meeting, task.due_on)
-    task.owners = _owners(meeting, task.owner_name)  # before `task.meeting`, since it sends a query
+    _refuse_due_before_meeting(meeting, task.due_on)
+    task.owners = _owners(meeting, task.owner_name)  # query first: setting `task.meeting` would autoflush
     task.created_at = at
     task.unit = meeting.unit
     task.meeting = meeting
@@ -168,10 +175,10 @@ def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Pers
 
 
 def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: Person) -> None:
-    """Correct a task while its record is open. `entered_task`: unsaved, with the new values. Raises Outdated."""
+    """Copy the values of the unsaved `entered_task` to a task whose record is still open. Raises Outdated."""
     refuse_settled(task.meeting)
     task.check_version(drawn_from)
-    _refuse_early(task.meeting, entered_task.due_on)
+    _refuse_due_before_meeting(task.meeting, entered_task.due_on)
     changes = changed_values(_logged_values(task), _logged_values(entered_task))
     if not changes:
         return
@@ -246,7 +253,7 @@ def _owner_rows(member_ids: Sequence[int | None], old_owners: Sequence[TaskOwner
     return [owner_by_member.get(member_id) or TaskOwner(member_id=member_id) for member_id in known_ids]
 
 
-def _refuse_early(meeting: Meeting, due_on: date | None) -> None:
+def _refuse_due_before_meeting(meeting: Meeting, due_on: date | None) -> None:
     if due_on is not None and due_on < meeting.day:
         raise RuleBroken("期限不能早于会议的日期。", "due_on")
 
@@ -262,10 +269,7 @@ def note_progress(task: Task, text: str, *, by: Person, at: datetime) -> None:
 
 
 def close_task(task: Task, note: str, *, done_on: date | None = None, by: Person, at: datetime) -> None:
-    """Close a task (办结) with its outcome; later meetings do not follow it up.
-
-    `done_on`: today by default. Raises RuleBroken.
-    """
+    """Close a task (办结) with its outcome, today unless `done_on` is given. Later meetings do not follow it up."""
     _refuse_closed(task)
     if done_on is not None and not task.meeting.day <= done_on <= local(at).date():
         raise RuleBroken("办结的日期应在交办任务的会议以后、今天以前。", "done_on")
@@ -273,6 +277,7 @@ def close_task(task: Task, note: str, *, done_on: date | None = None, by: Person
 
 
 def end_task(task: Task, note: str, *, done_on: date | None = None, by: Person | None, at: datetime) -> None:
+    """Close a task without the checks of `close_task`."""
     task.closed_on = done_on or local(at).date()
     task.closing_note = note
     task.bump()
@@ -295,7 +300,7 @@ def reopen_task(task: Task, reason: str, *, by: Person | None, at: datetime) -> 
 def put_off_task(task: Task, due_on: date | None, reason: str, *, by: Person | None, at: datetime) -> None:
     """Change the due date (延期), also when the record is final. Raises RuleBroken."""
     _refuse_closed(task)
-    _refuse_early(task.meeting, due_on)
+    _refuse_due_before_meeting(task.meeting, due_on)
     old_text = due_text(task)
     task.due_on = due_on
     new_text = due_text(task)
@@ -329,11 +334,11 @@ class TasksOnUnits(UnitHooks):
     """Merger hook: the open tasks of a unit go to its successor."""
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        open_tasks = update(Task).where(Task.unit_id == unit.id, Task.closed_on.is_(None))
-        db.session.execute(open_tasks.values(unit_id=successor.id))
+        statement = update(Task).where(Task.unit_id == unit.id, Task.closed_on.is_(None))
+        db.session.execute(statement.values(unit_id=successor.id))
 
 
 def is_withheld(task: Task) -> bool:
-    """Return whether the task came of criticism that this person may not read. Owners may read their own tasks."""
+    """Return whether the task came from criticism that this person may not read. Owners may read their own tasks."""
     may_read = task.is_owned_by(person_here().member_id) or may("read_criticism", task.meeting)
     return came_of_criticism(task) and not may_read

@@ -26,8 +26,9 @@ from xiqiao.meetings.workflow import Workflow, can_chair_sign_in
 
 
 class ConfirmForm(Form):
-    """Form for confirming a record. `seen`: digest of the content that the page showed."""
+    """Form for confirming a record."""
 
+    #: Hash of the content that the page showed.
     seen = HiddenField()
 
 
@@ -44,8 +45,6 @@ class GiveBackForm(Form):
 
 
 bp = Blueprint("transition", __name__, url_prefix="/meetings/<int:meeting_id>")
-
-
 bp.add_app_template_global(Workflow, "workflow_of")
 bp.add_app_template_filter(can_chair_sign_in)
 bp.add_app_template_filter(retention_of)
@@ -91,8 +90,8 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
 
     if form.accepts(action):
         say(f"{confirmation_text(confirmation, why_not)}，《{meeting.sitting.title}》定稿。")
-        if confirmation is not Confirmation.PAPER and (waiting := records_to_confirm(current_user)):
-            return go("transition.confirm", meeting_id=waiting[0].id)
+        if confirmation is not Confirmation.PAPER and (waiting_records := records_to_confirm(current_user)):
+            return go("transition.confirm", meeting_id=waiting_records[0].id)
         return go("meeting.show", meeting_id=meeting.id)
     meeting = visible_meeting(meeting.id)
     form.seen.data = digest_now(meeting)
@@ -101,14 +100,14 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
         form.status,
         meeting=meeting,
         form=form,
-        how=confirmation,
+        confirmation=confirmation,
         record=read_record(meeting),
         workflow=Workflow(meeting),
     )
 
 
 def meeting_for(meeting_id: int, rule: str) -> Meeting:
-    """Return the record if the rule allows it to this person; else abort."""
+    """Return the record if the current person passes this authority rule for it; else abort."""
     meeting = visible_meeting(meeting_id)
     require(rule, meeting)
     return meeting
@@ -119,7 +118,7 @@ def back_to(meeting: Meeting) -> tuple[str, str]:
 
 
 @bp.route("/giving-back", methods=["GET", "POST"])
-def return_it(meeting_id: int) -> Response:
+def give_back(meeting_id: int) -> Response:
     """Give the record back for changes (退回修改)."""
     meeting = meeting_for(meeting_id, "confirm_meeting")
     form = GiveBackForm()
@@ -182,15 +181,20 @@ def restore(meeting_id: int) -> Response:
 
 @bp.get("/versions")
 def versions(meeting_id: int) -> Response:
-    """List the versions, each with its changes."""
+    """List the versions, each with its changes from the one before."""
     meeting = visible_meeting(meeting_id)
     contents = [readable_content(content_in(version), meeting) for version in meeting.versions]
-    changes = [[], *(differences(old, new) for old, new in pairwise(contents))] if contents else []
-    unfinished_changes = []
+    changes_by_number = {number: differences(old, new) for number, (old, new) in enumerate(pairwise(contents), 2)}
+    draft_changes = []
     if meeting.is_open and contents:
-        unfinished_changes = differences(contents[-1], readable_content(content_of(meeting), meeting))
-    rows = list(zip(meeting.versions, map(is_unchanged, meeting.versions), changes, strict=True))
-    return page("meetings/versions.html", meeting=meeting, versions=rows[::-1], since=unfinished_changes)
+        draft_changes = differences(contents[-1], readable_content(content_of(meeting), meeting))
+    return page(
+        "meetings/versions.html",
+        meeting=meeting,
+        is_unchanged=is_unchanged,
+        changes_by_number=changes_by_number,
+        draft_changes=draft_changes,
+    )
 
 
 @bp.get("/versions/<int:number>")
@@ -199,12 +203,12 @@ def version(meeting_id: int, number: int) -> Response:
     frozen = frozen_version(meeting, number)
     content = content_in(frozen)
     record = Record(readable_content(content, meeting))
-    reads_files = bool(record.files) and bool(may("read_criticism", meeting) or not withholds_files(content))
+    shows_files = bool(record.files) and bool(may("read_criticism", meeting) or not withholds_files(content))
     return page(
         "meetings/version.html",
         meeting=meeting,
         version=frozen,
         record=record,
         is_unchanged=is_unchanged(frozen),
-        reads_files=reads_files,
+        shows_files=shows_files,
     )

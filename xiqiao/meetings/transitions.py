@@ -39,8 +39,7 @@ from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import Content, content_of, digest_of
 from xiqiao.meetings.tasks import end_task, reopen_task
 
-#: Text of the confirmation in versions of records that are kept elsewhere, which no chair confirms here. Their column
-#: `confirmation` is PAPER.
+#: Confirmation text of a record that is kept elsewhere. No chair confirms it here, and it is stored as PAPER.
 AS_ENTERED = "按另存的材料登记"
 
 
@@ -74,7 +73,7 @@ def confirmation_by(person: Person, meeting: Meeting) -> Confirmation:
 
 
 def confirmation_text(confirmation: Confirmation, why_not: str = "") -> str:
-    """Describe the confirmation. `why_not`: reason why the chair cannot confirm any more, such as 已去世."""
+    """Describe the confirmation, with the reason (such as 已去世) if the chair can no longer confirm."""
     return f"主持人{why_not}，由书记确认" if why_not else confirmation.label
 
 
@@ -89,7 +88,8 @@ def confirm(
 ) -> MeetingVersion:
     """Finalise a record (定稿): count, number and freeze it. Raises RuleBroken if something is missing.
 
-    `why_not`: reason why the chair cannot confirm it; `signed_on`: day on which the chair signed the paper.
+    A secretary who confirms because the chair no longer can gives the reason in `why_not`. A confirmation on paper
+    needs `signed_on`, the day of the chair's signature.
     """
     _refuse_kept_elsewhere(meeting)
     _refuse_unready(meeting, at)
@@ -98,7 +98,7 @@ def confirm(
     is_recorder = by is not None and by.member_id is not None and by.member_id == meeting.recorder_id
     if why_not and is_recorder:
         raise RuleBroken("您是记录人，主持人又不在了：请别的书记确认。", "why_not")
-    meeting.attendance = meeting.roll
+    meeting.attendance = meeting.roll  # a talk among a few drops the people who were not marked
     meeting.marks_before = None
     figures = counts(meeting.attendance)
     meeting.expected = figures.expected
@@ -106,8 +106,8 @@ def confirm(
     meeting.entitled = figures.entitled
     meeting.entitled_present = figures.entitled_present
     meeting.number = numbers_of([meeting]).get(meeting.id)
-    words = confirmation_text(confirmation, why_not)
-    return _finalise(meeting, confirmation, how_confirmed=words, signed_on=signed_on, by=by, at=at)
+    how_confirmed = confirmation_text(confirmation, why_not)
+    return _finalise(meeting, confirmation, how_confirmed=how_confirmed, signed_on=signed_on, by=by, at=at)
 
 
 def finalise_entered(meeting: Meeting, *, by: Person | None, at: datetime) -> MeetingVersion:
@@ -204,10 +204,10 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     if not meeting.versions and not meeting.is_kept_here:
         freeze(meeting, at=meeting.finalised_at or at, by_name=meeting.created_by_name)
     if meeting.versions:
-        last = meeting.versions[-1]
-        last.reopened_at = at
-        last.reopened_by_name = actor_name(by)
-        last.reopen_reason = reason
+        last_version = meeting.versions[-1]
+        last_version.reopened_at = at
+        last_version.reopened_by_name = actor_name(by)
+        last_version.reopen_reason = reason
     meeting.state = MeetingState.DRAFT
     meeting.finalised_at = None
     if meeting.is_kept_here and meeting.sitting.is_for_some:  # 定稿 removed the people without a mark
@@ -236,7 +236,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
 
 
 def restore(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
-    """Restore a void record (恢复) with its state and tasks.
+    """Restore a void record (恢复) as a draft or as final, and reopen the tasks that voiding closed.
 
     Raises RuleBroken if its event has another record by now.
     """
@@ -265,8 +265,8 @@ def _refuse_kept_elsewhere(meeting: Meeting) -> None:
 def _refuse_unready(meeting: Meeting, at: datetime) -> None:
     refuse_settled(meeting)
     refuse_all(RuleBroken(sentence, section) for sentence, section in unready(meeting))
-    if (ends := meeting.sitting.ends_at) is not None and ends > at:
-        raise RuleBroken(f"会议到 {local(ends):%H:%M} 才结束。提前散会的，请先改结束时间。", "facts")
+    if (ends_at := meeting.sitting.ends_at) is not None and ends_at > at:
+        raise RuleBroken(f"会议到 {local(ends_at):%H:%M} 才结束。提前散会的，请先改结束时间。", "facts")
 
 
 def _refuse_signature(meeting: Meeting, signed_on: date | None, at: datetime) -> None:
@@ -288,8 +288,10 @@ def mark_event_held(meeting: Meeting, by: Person | None, at: datetime) -> None:
 
 
 def _mark_unrecorded(meeting: Meeting, by: Person | None, at: datetime) -> None:
-    """Ask for the record of the event again, unless another unit has a final one."""
-    event = db.session.get(Event, meeting.sitting.event_id or 0, options=[joinedload(Event.unit)])
+    """Mark the event of the record as lacking a record, unless another unit has a final one."""
+    event_id = meeting.sitting.event_id
+    if event_id is None:
+        return
     other_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED), Meeting.id != meeting.id)
-    if event is not None and db.session.scalar(other_records.where(Sitting.event_id == event.id).limit(1)) is None:
-        mark_unrecorded(event, by=by, at=at)
+    if db.session.scalar(other_records.where(Sitting.event_id == event_id).limit(1)) is None:
+        mark_unrecorded(db.session.get_one(Event, event_id, options=[joinedload(Event.unit)]), by=by, at=at)

@@ -1,4 +1,4 @@
-"""换单位: the page that moves a draft to the unit that held the meeting."""
+"""Page for 换单位: move a draft that was begun under the wrong unit to the unit that held the meeting."""
 
 from flask import Response, url_for
 from flask_login import current_user
@@ -19,7 +19,6 @@ class OtherUnitForm(Form):
 
 @bp.route("/<int:meeting_id>/unit", methods=["GET", "POST"])
 def change_unit(meeting_id: int) -> Response:
-    """Move a draft that was begun under the wrong unit to the one that held the meeting (换单位)."""
     meeting = kept_meeting(meeting_id)
     form = OtherUnitForm()
     units = units_for(meeting, current_user)
@@ -28,8 +27,10 @@ def change_unit(meeting_id: int) -> Response:
     return ask(
         form,
         lambda: move_to_unit(meeting, find_or_404(units, form.unit_id.data), by=current_user, at=now()),
-        lambda changes: f"已改为{meeting.unit.short_name}的记录。" + "".join(f"名册{change}。" for change in changes),
-        (url_for("meeting.show", meeting_id=meeting_id), meeting.sitting.title),
+        done=lambda changes: (
+            f"已改为{meeting.unit.short_name}的记录。" + "".join(f"名册{change}。" for change in changes)
+        ),
+        back=(url_for("meeting.show", meeting_id=meeting_id), meeting.sitting.title),
         then=url_for("minutes.edit", meeting_id=meeting_id),
         heading="换单位",
         intro=f"现在记在{meeting.unit.short_name}名下。内容和任务都保留，名册换成那个单位当天的，两边都有的人保留到会情况。",

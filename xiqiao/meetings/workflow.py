@@ -1,4 +1,4 @@
-"""State of a record on its way to 定稿 and beyond, as its pages show it."""
+"""Checks and next steps that the pages of a record show before and after 定稿."""
 
 from functools import cached_property
 
@@ -27,8 +27,9 @@ class Workflow:
         self.late_entry_text = late_entry_text(meeting)
         self.is_chair = took_chair(person_here(), meeting)
         self.shows_checks = meeting.is_open and (may_keep or may_confirm)
-        #: Changes by 重新核对名册: 加入何大；去掉李二
+        #: Changes that 重新核对名册 would make, such as 加入何大；去掉李二.
         self.roll_changes = ""
+        #: Each obstacle to 定稿, with the section of the page where it is mended.
         self.missing: list[tuple[str, str]] = []
         self.hints: list[str] = []
         self._meeting = meeting
@@ -45,4 +46,4 @@ class Workflow:
 
 
 def can_chair_sign_in(meeting: Meeting) -> bool:
-    return bool(db.session.scalar(select(can_sign_in(meeting.chair_id or 0))))
+    return meeting.chair_id is not None and bool(db.session.scalar(select(can_sign_in(meeting.chair_id))))
