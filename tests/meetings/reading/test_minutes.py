@@ -32,6 +32,8 @@ def test_what_is_read_is_quoted_as_it_was_written():
         ("潘丽萍外出看病请假。", "因病", "外出看病"),
         ("潘丽萍因外出务工请假。", "外出务工", ""),
         ("除潘丽萍住院以外全体到会。", "因病", "住院"),
+        ("缺席：潘丽萍（住院，何伟强陪护）。", "因病", "住院，何伟强陪护"),
+        ("出席：刘\ue863、李少芬。潘丽萍住院请假。", "因病", "住院"),
     ],
 )
 def test_an_absence_keeps_its_reason_in_whole_words(text, reason, note):
