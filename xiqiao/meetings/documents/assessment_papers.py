@@ -12,10 +12,21 @@ from xiqiao.meetings.snapshot import FULL_MEMBER, PROBATIONARY_MEMBER, Content
 from xiqiao.meetings.votes.models import TALLIES, Grade
 
 NO_GRADE = "预备党员，不评定等次"
+#: Headings with their widths in millimetres.
+SUMMARY_COLUMNS = {
+    "序号": 13,
+    "姓名": 25,
+    "优秀": 16,
+    "合格": 16,
+    "基本合格": 22,
+    "不合格": 18,
+    "废票": 16,
+    "评定等次": 30,
+}
 
 
 def assessment_paper(record: Record, _mark: str = "") -> Paper:
-    """Draw a blank 民主测评表 for the roll of the record."""
+    """Draw a blank 民主测评表 for the roll of the record. A blank form carries no draft mark."""
     return assessment_sheet(
         record.unit,
         record.starts.date(),
@@ -30,7 +41,7 @@ def assessment_sheet(unit: str, on: date, *, full_members: Sequence[str], probat
     rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(full_members, 1)]
     blocks: list[Block] = [
         Note(f"{unit}　　{on.year}年{on.month}月"),
-        Table(heads, rows, (16, 36, 26, 26, 26, 26), height=9),
+        Table(heads, rows, widths=(16, 36, 26, 26, 26, 26), height=9),
     ]
     if probationary_members:
         blocks.append(Note(f"预备党员不评定等次：{'、'.join(probationary_members)}。"))
@@ -43,38 +54,37 @@ def summary_paper(record: Record, mark: str = "") -> Paper:
     if not record.assessments:
         raise RuleBroken("这份记录没有登记民主测评。")
     blocks = (
-        Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_text}")], 24),
-        grades_table(record, list(summary_rows(record)), (13, 25, 16, 16, 22, 18, 16, 30)),
+        Facts([("单位", record.unit), ("会议", f"{record.title}，{record.time_text}")], width=24),
+        grades_table(record, list(summary_rows(record)), SUMMARY_COLUMNS),
         paragraph(summary_sentence(record)),
         Signatures(("监票人", "计票人", "党支部书记"), has_seal=True),
     )
     return Paper("民主评议党员汇总表", blocks, mark)
 
 
-def grades_table(record: Record, rows: Sequence[Sequence[str]], widths: Sequence[int]) -> Table:
-    """Return the rows below their heads, without the columns of tallies if nobody wrote any down.
-
-    `widths`: of all columns; without one for 序号, the rows have no numbers.
-    """
-    heads = ("序号", "姓名", *(grade.label for grade in Grade), "废票", "评定等次")[-len(widths) :]
+def grades_table(record: Record, rows: Sequence[Sequence[str]], columns: dict[str, int]) -> Table:
+    """Draw rows that end with the tallies and the grade. If no tallies were recorded, the grade takes their room."""
+    heads = list(columns)
+    widths = list(columns.values())
     if not record.has_tallies:
-        first_tally = len(widths) - len(TALLIES) - 1
-        heads = (*heads[:first_tally], heads[-1])
-        widths = (*widths[:first_tally], sum(widths[first_tally:]))
+        first_tally = heads.index(Grade.EXCELLENT.label)
+        heads = [*heads[:first_tally], heads[-1]]
+        widths = [*widths[:first_tally], sum(widths[first_tally:])]
         rows = [[*row[:first_tally], row[-1]] for row in rows]
-    return Table(heads, rows, widths, size=12)
+    return Table(tuple(heads), rows, tuple(widths), size=12)
 
 
 def summary_rows(record: Record) -> Iterator[list[str]]:
-    """Yield full members with their tallies, then 预备党员, then the sums.
+    """Yield the numbered rows of the full members, then those of the 预备党员, then the totals.
 
-    Namesakes are told apart by the order of the roll.
+    A frozen assessment has only a name, so namesakes are matched in the order of the roll.
     """
     assessments = grouped_rows((row["name"], row) for row in record.assessments)
     rows = []
     for name in _names(record, FULL_MEMBER):
         assessment = assessments[name].pop(0) if assessments[name] else None
         rows.append([name, *_cells(assessment)])
+    # Assessments of people who have since left the roll.
     rows += [[row["name"], *_cells(row)] for namesakes in assessments.values() for row in namesakes]
     rows += [[name, *([""] * len(TALLIES)), NO_GRADE] for name in _names(record, PROBATIONARY_MEMBER)]
     yield from ([str(number), *row] for number, row in enumerate(rows, 1))
@@ -83,7 +93,7 @@ def summary_rows(record: Record) -> Iterator[list[str]]:
 
 
 def _cells(assessment: Content | None) -> list[str]:
-    """Return the cells of one member; somebody who was not assessed has none."""
+    """Return the tallies and the grade of one member."""
     if assessment is None:
         return [*([""] * len(TALLIES)), "没有测评"]
     return [*(str(assessment[name]) for name in TALLIES), assessment["grade"] or "未评定"]
@@ -94,11 +104,11 @@ def summary_sentence(record: Record) -> str:
     grades = Counter(row["grade"] for row in record.assessments)
     full_members = _names(record, FULL_MEMBER)
     probationary_members = _names(record, PROBATIONARY_MEMBER)
-    words = "，".join(f"{grade.label} {grades[grade.label]} 人" for grade in Grade)
+    grades_text = "，".join(f"{grade.label} {grades[grade.label]} 人" for grade in Grade)
     ungraded = len(full_members) - sum(grades[grade.label] for grade in Grade)
     ungraded_text = f"，未评定 {ungraded} 人" if ungraded > 0 else ""
     probationary_text = f"预备党员 {len(probationary_members)} 人，不评定等次。" if probationary_members else ""
-    return f"正式党员 {len(full_members)} 人：{words}{ungraded_text}。{probationary_text}"
+    return f"正式党员 {len(full_members)} 人：{grades_text}{ungraded_text}。{probationary_text}"
 
 
 def _names(record: Record, standing: str) -> list[str]:

@@ -20,17 +20,16 @@ from xiqiao.meetings.tasks import due_text
 
 
 class FiledList(NamedTuple):
-    """List that is printed, signed and filed, or downloaded as a workbook. `widths`, `left`: as in `Table`.
-
-    `file_label`: label of the links to its files. `count_text`: end of its last line, after the number of rows.
-    """
+    """Layout and wording of a list that is printed for filing or downloaded as a workbook."""
 
     title: str
+    #: Label of the download links.
     file_label: str
     heads: Sequence[str]
     widths: Sequence[int]
-    left: Sequence[int]
+    left_aligned_columns: Sequence[int]
     signers: Sequence[str]
+    #: Text after the number of rows in the footer of the workbook.
     count_text: str
     empty_text: str
 
@@ -41,7 +40,7 @@ ARCHIVE_LIST = FiledList(
     file_label="目录",
     heads=("序号", "文号/责任者", "题名", "日期", "页数", "保管期限", "备注"),
     widths=(14, 50, 72, 25, 14, 21, 29),
-    left=(1, 2, 6),
+    left_aligned_columns=(1, 2, 6),
     signers=("整理人", "检查人"),
     count_text="份。",
     empty_text="这一年没有已定稿的会议记录。",
@@ -51,7 +50,7 @@ RECTIFICATION = FiledList(
     file_label="整改清单",
     heads=("序号", "查出的问题", "整改措施", "责任人", "整改时限", "完成情况", "会议"),
     widths=(12, 48, 49, 20, 37, 32, 27),
-    left=(1, 2, 5, 6),
+    left_aligned_columns=(1, 2, 5, 6),
     signers=("党支部书记", "填表人"),
     count_text="项。含个人信息，用后妥善保管。",
     empty_text="没有写明问题的任务。在交办任务时写上查出的问题，就列入整改清单。",
@@ -60,23 +59,23 @@ RECTIFICATION = FiledList(
 WITHHELD_PROBLEM = "（批评与自我批评中查出，只给本支部和党建办查看）"
 
 
-def filed_paper(filed: FiledList, rows: Rows, *, owner: str) -> Paper:
-    """Draw a numbered list. `owner`: unit and year, or the meeting, above the list."""
+def filed_paper(layout: FiledList, rows: Rows, *, owner: str) -> Paper:
+    """Draw a numbered list. `owner` is printed above it and names the unit with the year or the meeting."""
     texts = [[str(number), *map(str, row)] for number, row in enumerate(rows, 1)]
-    table = Table(filed.heads, texts, filed.widths, filed.left, size=11)
-    return Paper(filed.title, (Note(owner, is_small=True), table, Signatures(filed.signers)), is_wide=True)
+    table = Table(layout.heads, texts, widths=layout.widths, left=layout.left_aligned_columns, size=11)
+    return Paper(layout.title, (Note(owner, is_small=True), table, Signatures(layout.signers)), is_wide=True)
 
 
-def _filed_workbook(filed: FiledList, rows: Rows, *, owner: str) -> bytes:
-    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 生成，共 {len(rows)} {filed.count_text}"
+def _filed_workbook(layout: FiledList, rows: Rows, *, owner: str) -> bytes:
+    footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 生成，共 {len(rows)} {layout.count_text}"
     numbered_rows = [(number, *row) for number, row in enumerate(rows, 1)]
-    title = f"{owner}{filed.title}"
-    return write_workbook([Sheet(filed.title, filed.heads, numbered_rows, title=title, footer=[footer])])
+    title = f"{owner}{layout.title}"
+    return write_workbook([Sheet(layout.title, layout.heads, numbered_rows, title=title, footer=[footer])])
 
 
 def filed_page(
-    form: str,
-    filed: FiledList,
+    file_type: str,
+    layout: FiledList,
     rows: Rows,
     *,
     owner: str,
@@ -84,22 +83,22 @@ def filed_page(
     back: tuple[str, str],
     year: int | None = None,
 ) -> Response:
-    """Show a numbered list, or send it as a file."""
+    """Show a numbered list if `file_type` is "", else send it as a "docx" or "xlsx" file."""
     return papers_page(
-        form,
-        filed.title,
-        [filed_paper(filed, rows, owner=owner)] if rows or form else [],
+        file_type,
+        layout.title,
+        [filed_paper(layout, rows, owner=owner)] if rows or file_type else [],
         file_name=file_name,
-        labels={"docx": f"{filed.file_label}（Word）", "xlsx": f"{filed.file_label}（Excel）"},
+        labels={"docx": f"{layout.file_label}（Word）", "xlsx": f"{layout.file_label}（Excel）"},
         back=back,
-        workbook=lambda: _filed_workbook(filed, rows, owner=owner),
-        empty_text=filed.empty_text,
+        workbook=lambda: _filed_workbook(layout, rows, owner=owner),
+        empty_text=layout.empty_text,
         url_arguments={"year": year} if year else None,
     )
 
 
 def archive_rows(meetings: Iterable[Meeting]) -> list[list[Value]]:
-    """Return the rows of 归档文件目录. Days have eight digits, by the rules of filing; pages are left open."""
+    """Return the rows of 归档文件目录. Filing rules ask for eight-digit dates; 页数 is filled in by hand."""
     rows: list[list[Value]] = []
     for meeting in meetings:
         record = record_of(meeting, reads_criticism=False)
@@ -135,7 +134,7 @@ def rectifications(
                 ]
 
 
-def _state_text(task: Task, today: date, *, is_hidden: bool = False) -> str:
+def _state_text(task: Task, today: date, *, is_hidden: bool) -> str:
     """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）"""
     if task.closed_on is not None:
         return f"{day(task.closed_on)}办结" + ("" if is_hidden else f"：{task.closing_note}")

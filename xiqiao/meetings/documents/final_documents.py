@@ -1,6 +1,6 @@
 """Word file of a finalised version, drawn from its frozen content.
 
-Earlier versions of the program drew it once and stored it; such a file is still served.
+Earlier releases of this program stored the file. Where such a file exists, it is served instead.
 """
 
 from datetime import datetime
@@ -24,18 +24,16 @@ from xiqiao.meetings.snapshot import content_in
 
 
 class FinalDocument(Model):
-    """Stored Word file of a version. The database refuses to change or remove a row.
-
-    `is_whole`: with criticism. A version without criticism has one file for everybody.
-    """
+    """Word file that an earlier release stored for a version. The database refuses to change or delete it."""
 
     __tablename__ = "official_document"
     __table_args__ = (UniqueConstraint("version_id", "is_whole"),)
 
     version_id: Mapped[int] = mapped_column(ForeignKey("meeting_version.id"))
+    #: False for the copy from which criticism was removed.
     is_whole: Mapped[bool]
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))
-    #: Digest of the document as it was made. The row of the file could be changed to point elsewhere.
+    #: Hash of the file, repeated here because the row in `file` is not protected against changes.
     sha256: Mapped[str] = mapped_column(String(64))
     drawn_at: Mapped[datetime]
 
@@ -44,26 +42,28 @@ class FinalDocument(Model):
 
 @job("meetings.draw_document")
 def draw_document(**_: Any) -> None:
-    """Do nothing: jobs of earlier versions may still be in the queue."""
+    """Do nothing. The job stays registered because an earlier release may have left it in the queue."""
 
 
 def template_of(version: MeetingVersion) -> Template | None:
-    """Return the office's template that held when the version was finalised.
+    """Return the office's template that was in use when the version was finalised, if any.
 
-    Records of several kinds follow the program's own form, with all sheets in one file.
+    A record of several kinds has none: it uses the built-in form, with all sheets in one file.
     """
-    keys = [kind["key"] for kind in content_in(version)["kinds"]]
-    kind = db.session.scalar(select(Kind).where(Kind.key == keys[0])) if len(keys) == 1 else None
+    kinds = content_in(version)["kinds"]
+    if len(kinds) != 1:
+        return None
+    kind = db.session.scalar(select(Kind).where(Kind.key == kinds[0]["key"]))
     return templates_at(version.frozen_at, [kind]).get((kind.id, DocumentKind.RECORD)) if kind else None
 
 
 def final_document(version: MeetingVersion, *, reads_criticism: bool) -> bytes:
     """Return the stored file for this reader, or draw it. Raises RuleBroken for a bad template."""
     content = content_in(version)
-    readable = content if reads_criticism else without_criticism(content)
-    is_whole = readable == content
+    readable_content = content if reads_criticism else without_criticism(content)
+    is_whole = readable_content == content
     if stored_document := db.session.scalar(select(FinalDocument).filter_by(version_id=version.id, is_whole=is_whole)):
         return path_of(stored_document.file.digest).read_bytes()
-    record = Record(readable)
+    record = Record(readable_content)
     template = template_of(version)
     return office_document(template, record) if template else word_of(record_papers(record))

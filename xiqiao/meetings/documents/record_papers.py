@@ -1,7 +1,7 @@
-"""会议记录 and 签到表 of a record. 会议纪要 and the papers of votes are in modules of their own.
+"""Papers of a record: 会议记录, its photographs, and 签到表.
 
-会议记录 follows the official form (docs/rules.md#records); the `Layout` of a kind says which facts stand above and who
-signs. No party document fixes a form for all: an office with forms of its own hands in templates.
+会议记录 follows the official form (docs/rules.md#records). The `Layout` of each kind of meeting says which facts are in
+the head and who signs. An office that has other forms can upload Word templates.
 """
 
 import io
@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
+from itertools import combinations
 
 from flask import url_for
 from PIL import Image
@@ -32,48 +33,48 @@ from xiqiao.rulebook.queries import in_force
 #: Labels of all facts that the head of a sheet can show, in this order.
 HEAD = ("单位", "次数", "一并召开", "主题", "议题", "题目", "授课人", "谈话人", "谈话对象", "时间", "地点", "主持人",
         "记录人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到", "入党介绍人")  # fmt: skip
-#: Labels of the subject. Of equal texts only the first is printed.
+#: Labels that name the subject. If several have the same text, only the first is printed.
 SUBJECTS = ("主题", "题目", "议题")
 SIGNERS = ("主持人", "授课人", "谈话人", "谈话对象", "监票人", "计票人", "记录人")
-#: 谈心谈话 has no chair, and nobody is counted.
+#: Labels that are left out for 谈心谈话, which has no chair and no head count.
 NOT_OF_TALKS = {"次数", "一并召开", "主持人", "列席", "人数", "参会人员", "缺席及原因", "不计入应到"}
-#: Title of the item that is the 党课, if the meeting had others.
+#: Finds the 党课 among several agenda items by its title.
 LECTURE_TITLE = re.compile("党课|[讲授上微]课")
-#: Text that keeps the line of a fact, to be written by hand.
+#: A full-width space. Empty facts are dropped, so this keeps a line that is filled in by hand.
 BLANK_TO_FILL_IN = "　"
-#: Widths of the grades below a record, from the name to the grade.
-GRADES_WIDTHS = (30, 18, 18, 24, 21, 18, 27)
+PRINTED_PIXELS = (1200, 1200)
+#: Headings of the table 民主测评 with their widths in millimetres.
+GRADE_COLUMNS = {"姓名": 30, "优秀": 18, "合格": 18, "基本合格": 24, "不合格": 21, "废票": 18, "评定等次": 27}
 
 
 @dataclass(frozen=True)
 class Layout:
-    """Layout of a kind of meeting on paper. `own_labels`: labels of `HEAD` that not every layout has.
+    """Layout of one kind of meeting on paper."""
 
-    `heading`: above the text.
-    """
-
-    own_labels: tuple[str, ...] = ("议题",)
+    #: Labels of `HEAD` that are printed only if the layout names them.
+    extra_labels: tuple[str, ...] = ("议题",)
+    #: Heading above the text of the meeting.
     heading: str = "会议内容"
     signatures: tuple[str, ...] = ("主持人", "记录人")
 
 
 #: Layout of the 会议记录表 of 天津市委组织部.
 STANDARD = Layout()
-#: 党员大会 that decides on entering the Party, told by its votes. 《发展党员工作细则》第十九、二十、三十二条.
-ADMISSION_LAYOUT = Layout(("议题", "入党介绍人"))
-#: 《支部工作条例》第十六条, 第十九条 and 《基层组织选举工作条例》.
+#: Layout of a 党员大会 that voted on a membership (《发展党员工作细则》第十九、二十、三十二条).
+ADMISSION_LAYOUT = Layout(extra_labels=("议题", "入党介绍人"))
+#: Layouts by kind of meeting (《支部工作条例》第十六条、第十九条; 《基层组织选举工作条例》).
 LAYOUTS = {
-    "party_lecture": Layout(("题目", "授课人"), "授课内容", ("主持人", "授课人", "记录人")),
-    "party_day": Layout(("主题",), "活动内容"),
+    "party_lecture": Layout(("题目", "授课人"), heading="授课内容", signatures=("主持人", "授课人", "记录人")),
+    "party_day": Layout(("主题",), heading="活动内容"),
     "committee_election": Layout(signatures=("主持人", "监票人", "计票人", "记录人")),
-    "talk": Layout(("谈话人", "谈话对象"), "谈话内容", ("谈话人", "谈话对象")),
+    "talk": Layout(("谈话人", "谈话对象"), heading="谈话内容", signatures=("谈话人", "谈话对象")),
 }
-OWN_LABELS = {label for layout in (ADMISSION_LAYOUT, *LAYOUTS.values()) for label in layout.own_labels}
+EXTRA_LABELS = {label for layout in (ADMISSION_LAYOUT, *LAYOUTS.values()) for label in layout.extra_labels}
 
 
 @dataclass(frozen=True)
 class RecordSheet:
-    """Sheet of a record for one or several of its kinds. `labels`: of all facts that its head may show."""
+    """Sheet of a record for one or several of its kinds, with their layouts merged."""
 
     kinds: Sequence[RecordedKind]
     labels: Sequence[str]
@@ -90,7 +91,7 @@ def sheet_title(kind: str) -> str:
 
 
 def sheets_of(record: Record) -> list[RecordSheet]:
-    """Return one sheet for all kinds, or 党课 apart from a 党员大会 where the office keeps it so."""
+    """Return one sheet for all kinds. A 党课 held with a 党员大会 gets its own, if the office has that rule."""
     kinds = record.sheet_kinds
     lecture_kinds = [kind for kind in kinds if kind.key == "party_lecture"]
     has_assembly = any(kind.key == "members_meeting" for kind in kinds)
@@ -103,7 +104,7 @@ def sheets_of(record: Record) -> list[RecordSheet]:
 def sheet_of(record: Record, kinds: Sequence[RecordedKind]) -> RecordSheet:
     """Merge the layouts of these kinds."""
     layouts = [layout_of(record, kind.key) for kind in kinds]
-    omitted_labels = OWN_LABELS - {label for layout in layouts for label in layout.own_labels}
+    omitted_labels = EXTRA_LABELS - {label for layout in layouts for label in layout.extra_labels}
     if layouts == [LAYOUTS["talk"]]:
         omitted_labels |= NOT_OF_TALKS
     signers = {signer for layout in layouts for signer in layout.signatures}
@@ -125,18 +126,17 @@ def facts_of(record: Record, sheet: RecordSheet) -> list[tuple[str, str]]:
     """Return the known facts for the head of the sheet."""
     all_facts = all_facts_of(record, sheet.kinds)
     facts = {label: all_facts[label] for label in sheet.labels if all_facts[label]}
-    subject_labels = dict[str, str]()  # by text
-    for label in SUBJECTS:
-        if label in facts:
-            subject_labels.setdefault(facts[label], label)
-    return [(label, text) for label, text in facts.items() if label not in SUBJECTS or subject_labels[text] == label]
+    for label, later_label in combinations(SUBJECTS, 2):
+        if label in facts and facts.get(later_label) == facts[label]:
+            del facts[later_label]
+    return list(facts.items())
 
 
 def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str]:
     """Return all facts that the head of a sheet of these kinds may show."""
-    is_named = record.title != "、".join(record.kinds)
-    name = record.title if is_named else ""
-    subjects = "\n".join(record.subjects) or name
+    has_default_title = record.title == "、".join(record.kinds)
+    own_title = "" if has_default_title else record.title
+    subjects = "\n".join(record.subjects) or own_title
     lecture_items = [item for item in record.agenda if LECTURE_TITLE.search(item["title"])]
     presenters = dict.fromkeys(item["presenter"] for item in lecture_items or record.agenda if item["presenter"])
     pasted_lecture = _pasted_lecture(record)
@@ -146,7 +146,7 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
         "单位": record.unit,
         "次数": _ordinal(record, kinds),
         "一并召开": "、".join(kind.name for kind in record.sheet_kinds if kind not in kinds),
-        "主题": name or subjects,
+        "主题": own_title or subjects,
         "议题": subjects,
         "题目": pasted_lecture.title or "\n".join(item["title"] for item in lecture_items) or subjects,
         "时间": record.time_text,
@@ -166,11 +166,11 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
 
 
 def _ordinal(record: Record, kinds: Sequence[RecordedKind]) -> str:
-    """Return 第几次. The number counts meetings of the first kind, so that other sheets have none."""
-    first = record.sheet_kinds[0]
-    if not record.ordinal or first not in kinds:
+    """Return 第几次. Records are numbered by their first_kind kind, so a sheet without that kind has no number."""
+    first_kind = record.sheet_kinds[0]
+    if not record.ordinal or first_kind not in kinds:
         return ""
-    return record.ordinal if len(kinds) == 1 else f"{first.name}{record.ordinal}"
+    return record.ordinal if len(kinds) == 1 else f"{first_kind.name}{record.ordinal}"
 
 
 def _introducers(record: Record) -> str:
@@ -210,9 +210,9 @@ def record_blocks(record: Record, sheet: RecordSheet) -> Iterator[Block]:
     yield Heading(sheet.heading)
     yield from meeting_blocks(record)
     if record.assessments:
-        yield Heading("民主测评", 2)
+        yield Heading("民主测评", level=2)
         rows = [[row["name"], *(str(row[name]) for name in TALLIES), row["grade"]] for row in record.assessments]
-        yield grades_table(record, rows, GRADES_WIDTHS)
+        yield grades_table(record, rows, GRADE_COLUMNS)
     if names := [file["name"] for file in record.files if not _is_photograph(file)]:
         yield Note(f"附件：{'、'.join(names)}")
     if record.checked_text:
@@ -223,7 +223,7 @@ def record_blocks(record: Record, sheet: RecordSheet) -> Iterator[Block]:
 
 
 def _is_photograph(file: Content) -> bool:
-    """Return whether a file has a caption, which may be empty."""
+    """Return whether a file is a photograph. Only photographs have a caption, though it may be empty."""
     return file.get("words") is not None
 
 
@@ -247,14 +247,14 @@ def photograph_papers(record: Record, mark: str = "") -> list[Paper]:
 def as_jpeg(digest: str) -> bytes:
     """Return the picture as JPEG, no larger than it is printed."""
     image: Image.Image = Image.open(path_of(digest))
-    image.thumbnail((1200, 1200))
+    image.thumbnail(PRINTED_PIXELS)
     target = io.BytesIO()
     image.convert("RGB").save(target, "JPEG", quality=80)
     return target.getvalue()
 
 
 def sign_in_sheet(record: Record, _mark: str = "") -> Paper:
-    """Draw the sheet to sign: everybody on the roll, then guests. It is printed beforehand, so it has no `_mark`."""
+    """Draw the 签到表 for the roll and the guests. It is printed before the meeting and carries no draft mark."""
     facts = [
         ("会议", f"{record.title}（{'、'.join(record.kinds)}）"),
         ("单位", record.unit),

@@ -38,7 +38,7 @@ def of_record(meeting_id: int, form: str) -> Response:
 
 @papers_at(bp, "/books/<int:unit_id>/rectification", "docx", "xlsx")
 def of_year(unit_id: int, form: str) -> Response:
-    """Show the 整改清单 of a year. A file with names is logged."""
+    """Show the 整改清单 of a year. A download is logged, because it contains a year of names."""
     unit = unit_for("read_yearbooks", unit_id)
     year = YearQuery.read().year.data
     rows = _rectification_rows(records_of_year(unit, year))

@@ -1,4 +1,7 @@
-"""会议纪要 by GB/T 9704-2012 §10.3: what was decided, not who said what. Its head is the office's own paper."""
+"""会议纪要 in the format of GB/T 9704-2012 §10.3. It lists the decisions and leaves out the speeches.
+
+The letterhead is not drawn, because the office prints on its own stationery.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -10,27 +13,27 @@ from xiqiao.meetings.documents.topic_blocks import UNFINISHED, result_sentence
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.records import Record, RecordedAbsence, Topic
 
-#: Sentences of pasted minutes in which the assembly decides, not somebody in it.
+#: A sentence of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
 DECIDED = re.compile(
     r"(?:(?<=[。\n])|^)[ 　]*(?:经[^。，\n]*，)?(?:决议|(?:会议|大会|支部)(?:一致)?(?:决定|同意|议定|明确))[^。\n]*。?"
 )
 
 
 def minutes_paper(record: Record, mark: str = "") -> Paper:
-    """Draw 会议纪要: when and where, what was decided, who came. Without criticism, as it leaves the branch."""
+    """Draw 会议纪要. Criticism is left out, because the paper is passed on outside the branch."""
     record = record.passed_on
     blocks_by_topic = [[*_decision_blocks(record, topic)] for topic in record.topics]
     lead = "现将会议议定事项纪要如下：" if any(blocks_by_topic) else ""
     blocks: list[Block] = [paragraph(_opening(record) + lead)]
-    # An item may have numbers of its own, which would begin anew below ours.
+    # Do not number the headings if the text below them is numbered 一、二、 too.
     has_numbers = any(block.text.startswith("一、") for topic_blocks in blocks_by_topic for block in topic_blocks)
+    is_numbered = record.is_numbered and not has_numbers
     for number, (topic, topic_blocks) in enumerate(zip(record.topics, blocks_by_topic, strict=True), 1):
         if number > 1 or not topic.is_minutes:
-            is_numbered = record.is_numbered and not has_numbers
             blocks.append(Heading(f"{numeral(number)}、{topic.title}" if is_numbered else topic.heading))
         blocks += topic_blocks
     people = zip(("出席：", "请假：", "缺席：", "列席："), attendance_names(record), strict=True)
-    blocks += [Gap(), *(paragraph(names, lead, is_hanging=True) for lead, names in people if names), Gap()]
+    blocks += [Gap(), *(paragraph(names, label, is_hanging=True) for label, names in people if names), Gap()]
     blocks.append(Signed(record.unit, day(record.starts.date())))
     return Paper(f"{record.title}纪要", blocks, mark, is_letter=True)
 
@@ -50,9 +53,10 @@ def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
     if item:
         yield from (paragraph(record.followed_text(task)) for task in item["followed"])
         if topic.is_minutes:
-            tasks = "".join(task["text"] for task in topic.tasks)
+            # A decision that was entered as a task is printed with the tasks below.
+            tasks_text = "".join(task["text"] for task in topic.tasks)
             sentences = DECIDED.findall(without_marks(item["text"]))
-            yield from (paragraph(sentence) for sentence in sentences if sentence.strip("。") not in tasks)
+            yield from (paragraph(sentence) for sentence in sentences if sentence.strip("。") not in tasks_text)
         else:
             yield from record.blocks(item["text"])
         yield from _with_decision_lead(record.blocks(item["decision"]))
@@ -65,7 +69,7 @@ def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
 
 
 def _with_decision_lead(blocks: Sequence[Block]) -> list[Block]:
-    """Begin with 会议决定：, which is part of the sentence and not emphasised."""
+    """Prefix the blocks with 会议决定： in ordinary type, unlike `topic_blocks.with_lead`."""
     if not blocks:
         return []
     lead = Run("会议决定：")

@@ -19,16 +19,17 @@ from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import Content
 from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS
 
+#: Values of an agenda item for a topic that has only votes or tasks.
 NO_ITEM: Content = {"presenter": "", "text": "", "points": "", "decision": "", "followed": []}
-NUMBER = "序号"
+ROW_NUMBER = "序号"
 EXAMPLE_MARK = "样例：人名和内容都是编的，只用来看版式"
 EXAMPLE_FILE = Path(__file__).parent / "sample_record.json"
-#: Character after which a template begins a new paragraph in the style of the field.
+#: In a value this character starts a new Word paragraph with the style of the field.
 NEW_PARAGRAPH = "\a"
 
 
 def office_document(template: Template, record: Record, draft_line: str = "") -> bytes:
-    """Fill a template with a record. `draft_line`: line on drafts that says who printed them and when."""
+    """Fill a template with a record. A draft gets `draft_line` as its page header."""
     kind_names = {kind["key"]: kind["name"] for kind in record.content["kinds"]}
     kind = kind_names.get(template.kind.key, template.kind.name)
     return fill_template(bytes_of(template), record, kind, mark=draft_line)
@@ -43,14 +44,15 @@ class SheetSource(NamedTuple):
 
 @dataclass(frozen=True)
 class TemplateField:
-    """Field of a template. `of`: function that returns its value from the source, or its key in a row.
+    """Field that a template may use.
 
-    With `fields` it is a list: `of` returns its rows, and `fields` are the fields of each row, beside its 序号.
+    A field with `fields` is a list. Its getter returns the rows, and each row has those fields and a 序号.
     """
 
     name: str
     meaning: str
-    of: Callable[[Any], Any] | str
+    #: Function that reads the value from the source or row, or the key of a text in the row.
+    getter: Callable[[Any], Any] | str
     fields: tuple["TemplateField", ...] = ()
 
 
@@ -105,7 +107,7 @@ VOTE = (
     TemplateField("结果", "通过、未通过、暂缓", "result"),
     TemplateField("说明", "人数和票数怎么算的一句话", "sentence"),
     TemplateField("不同意见", "表决时的不同意见", "dissent"),
-    TemplateField("候选人", "选举时的每名候选人", itemgetter("candidates"), CANDIDATE),
+    TemplateField("候选人", "选举时的每名候选人", itemgetter("candidates"), fields=CANDIDATE),
 )
 TASK = (
     TemplateField("内容", "要办的事", "text"),
@@ -124,8 +126,8 @@ ITEM = (
     TemplateField("内容", "议题的内容", "text"),
     TemplateField("发言", "每人一段", "points"),
     TemplateField("决议", "议定的事项", "decision"),
-    TemplateField("表决", "这项议题的表决", itemgetter("votes"), VOTE),
-    TemplateField("任务", "这项议题交办的任务", itemgetter("tasks"), TASK),
+    TemplateField("表决", "这项议题的表决", itemgetter("votes"), fields=VOTE),
+    TemplateField("任务", "这项议题交办的任务", itemgetter("tasks"), fields=TASK),
 )
 ROLL_LINE = (
     TemplateField("姓名", "党员姓名", "name"),
@@ -171,29 +173,29 @@ FIELDS: tuple[TemplateField, ...] = (
     TemplateField("附件", "附件的名称", lambda source: "、".join(file["name"] for file in source.record.files)),
     TemplateField("确认", "主持人怎样确认的；草稿为空", attrgetter("record.confirmation")),
     TemplateField("录入", "什么时候由谁录入", attrgetter("record.begun")),
-    TemplateField("议程", "每项议题，以及没有对应议题的表决和任务", _agenda, ITEM),
-    TemplateField("表决", "所有表决", attrgetter("record.votes"), VOTE),
-    TemplateField("任务", "所有任务", lambda source: source.record.content["tasks"], TASK),
+    TemplateField("议程", "每项议题，以及没有对应议题的表决和任务", _agenda, fields=ITEM),
+    TemplateField("表决", "所有表决", attrgetter("record.votes"), fields=VOTE),
+    TemplateField("任务", "所有任务", lambda source: source.record.content["tasks"], fields=TASK),
     TemplateField("整改", "写明了问题的任务",
-         lambda source: [task for task in source.record.content["tasks"] if task["problem"]], TASK),
-    TemplateField("名册", "当日名册上的每个人", lambda source: source.record.content["roll"], ROLL_LINE),
-    TemplateField("缺席人员", "应到没有到的每个人", attrgetter("record.absent"), ABSENCE),
-    TemplateField("测评", "民主测评的每名党员", attrgetter("record.assessments"), ASSESSMENT),
+         lambda source: [task for task in source.record.content["tasks"] if task["problem"]], fields=TASK),
+    TemplateField("名册", "当日名册上的每个人", lambda source: source.record.content["roll"], fields=ROLL_LINE),
+    TemplateField("缺席人员", "应到没有到的每个人", attrgetter("record.absent"), fields=ABSENCE),
+    TemplateField("测评", "民主测评的每名党员", attrgetter("record.assessments"), fields=ASSESSMENT),
 )  # fmt: skip
 
 
 def field_names(fields: Sequence[TemplateField] = FIELDS) -> Fields:
-    """Return the names of the fields, with those of its rows for a list, and None for a text."""
-    return {field.name: {NUMBER: None, **field_names(field.fields)} if field.fields else None for field in fields}
+    """Map the name of each field to None, or for a list to the names of its row fields."""
+    return {field.name: {ROW_NUMBER: None, **field_names(field.fields)} if field.fields else None for field in fields}
 
 
 def values_of(source: Any, fields: Sequence[TemplateField] = FIELDS) -> dict[str, Any]:
-    """Return the values of the fields by name, and a list of such values for a list."""
+    """Map the name of each field to its value. The value of a list is one such mapping for each row."""
     values: dict[str, Any] = {}
     for field in fields:
-        value = _text(source, field.of) if isinstance(field.of, str) else field.of(source)
+        value = _text(source, field.getter) if isinstance(field.getter, str) else field.getter(source)
         if field.fields:
-            value = [{NUMBER: str(number), **values_of(row, field.fields)} for number, row in enumerate(value, 1)]
+            value = [{ROW_NUMBER: str(number), **values_of(row, field.fields)} for number, row in enumerate(value, 1)]
         values[field.name] = value
     return values
 
@@ -206,9 +208,10 @@ def field_descriptions(fields: Sequence[TemplateField] = FIELDS, path: str = "")
 
 
 def try_template(content: bytes, kind: str) -> bytes:
-    """Return the example as this template shows it. Raises RuleBroken if anything is wrong with the file.
+    """Fill a template with an empty record and with the example, and return the example.
 
-    Takes a second: call it outside the write queue.
+    Raises RuleBroken if anything is wrong with the file. It takes about a second, so call it outside the write
+    queue.
     """
     refuse_template(content)
     refuse_without_fields(content)
@@ -217,8 +220,8 @@ def try_template(content: bytes, kind: str) -> bytes:
 
 
 def fill_template(content: bytes, record: Record, kind: str, *, mark: str) -> bytes:
-    """Fill a template with a record, whose texts may have formatting. `mark`: header of a draft or an example."""
-    document = fill(content, field_names(), values_of(SheetSource(record, kind)), mark)
+    """Fill a template with a record, and apply the formatting of its texts. `mark` becomes the page header."""
+    document = fill(content, field_names(), values=values_of(SheetSource(record, kind)), mark=mark)
     texts = (item[name] for item in record.agenda for name in ("text", "points", "decision"))
     has_formatting = any(without_marks(text) != text for text in texts)
     return form_texts(document) if has_formatting else document
@@ -230,7 +233,7 @@ def example_record(kind: str) -> Record:
 
 
 def empty_record(kind: str) -> Record:
-    """Return a record that was just begun, which a template has to fit too."""
+    """Return a record with nothing filled in yet. A template must work for that too."""
     content = example_record(kind).content
     nobody = {"id": None, "name": ""}
     empty_values = {

@@ -1,4 +1,4 @@
-"""Pages for 文书模板: upload a template, try it, put it in use and take it back."""
+"""Pages for 文书模板: upload a Word template, preview it, put it in use and withdraw it."""
 
 from flask import Blueprint, Response, abort
 from flask_login import current_user
@@ -72,6 +72,7 @@ def fields() -> Response:
 
 @bp.get("/starters/<document>.docx")
 def starting(document: str) -> Response:
+    """Download the built-in form as a template to start from."""
     require("keep_templates")
     document_kind = document_or_404(document)
     return as_download(starter_template(document_kind), f"{document_kind.label}模板.docx")
@@ -79,7 +80,7 @@ def starting(document: str) -> Response:
 
 @bp.route("/<int:kind_id>/<document>", methods=["GET", "POST"])
 def show(kind_id: int, document: str) -> Response:
-    """Show the versions of a template, and keep an uploaded one that passed its trial."""
+    """Show the versions of a template. An uploaded file is stored as a new version if it can be filled."""
     require("keep_templates")
     kind = one_or_404(select(Kind), kind_id)
     document_kind = document_or_404(document)
@@ -117,6 +118,7 @@ def file(template_id: int) -> Response:
 
 @bp.get("/versions/<int:template_id>/example.docx")
 def example(template_id: int) -> Response:
+    """Download the template filled with an invented record."""
     template = template_or_404(template_id)
     content = try_template(bytes_of(template), template.kind.name)
     return as_download(content, f"{template.kind.name}{template.document.label}样例.docx")
@@ -125,7 +127,7 @@ def example(template_id: int) -> Response:
 @bp.post("/versions/<int:template_id>/use", defaults={"puts_in_use": True})
 @bp.post("/versions/<int:template_id>/withdrawal", defaults={"puts_in_use": False})
 def change(template_id: int, puts_in_use: bool) -> Response:
-    """Put a template in use, or withdraw it. It is tried before it is used, since fields may have changed."""
+    """Put a template in use, or withdraw it. It is checked again first, since the fields may have changed."""
     template = template_or_404(template_id)
     if puts_in_use:
         content = bytes_of(template)

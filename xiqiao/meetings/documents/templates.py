@@ -1,6 +1,6 @@
-"""文书模板: versions of the office's own Word files, which replace the program's forms.
+"""文书模板: versions of the office's own Word files, which replace the built-in forms.
 
-Nothing is deleted, so the template of any earlier moment can be found.
+Nothing is deleted, so the template that was in use at any earlier moment can be found.
 """
 
 from collections.abc import Iterable
@@ -53,13 +53,14 @@ class Template(Model):
 
 
 class TemplateUse(Model):
-    """Choice of a template from a moment on. `template_id` None: the program's own form. Rows are never changed."""
+    """Entry in the history of which template is in use. Rows are never changed."""
 
     __tablename__ = "document_template_use"
     __table_args__ = (Index("ix_document_template_use_which", "kind_id", "document", "began_at"),)
 
     kind_id: Mapped[int] = mapped_column(ForeignKey("event_kind.id"))
     document: Mapped[DocumentKind]
+    #: None means the built-in form.
     template_id: Mapped[int | None] = mapped_column(ForeignKey("document_template.id"), index=True)
     began_at: Mapped[datetime]
     by_name: Mapped[str] = mapped_column(String(64))
@@ -74,13 +75,13 @@ def versions_of(kind_id: int, document_kind: DocumentKind) -> list[Template]:
 
 
 def uses_of(kind_id: int, document_kind: DocumentKind) -> list[TemplateUse]:
-    """Return the choices of a template, the newest first."""
+    """Return the history of which template was in use, the newest entry first."""
     query = select(TemplateUse).filter_by(kind_id=kind_id, document=document_kind)
     return list(db.session.scalars(query.order_by(TemplateUse.id.desc())))
 
 
 def templates_at(at: datetime, kinds: Iterable[Kind]) -> dict[tuple[int, DocumentKind], Template]:
-    """Return the templates in use at that moment, by id of the kind and document."""
+    """Return the templates in use at that moment, keyed by the id of the kind of meeting and the document."""
     query = select(TemplateUse).where(TemplateUse.kind_id.in_([kind.id for kind in kinds]))
     uses = db.session.scalars(query.where(TemplateUse.began_at <= at).order_by(TemplateUse.id))
     newest = {(use.kind_id, use.document): use.template for use in uses}
@@ -89,8 +90,8 @@ def templates_at(at: datetime, kinds: Iterable[Kind]) -> dict[tuple[int, Documen
 
 def templates_for(meeting: Meeting) -> dict[tuple[int, DocumentKind], Template]:
     """Return the templates for a record. A finalised one keeps those that were in use when it was finalised."""
-    last = meeting.versions[-1] if meeting.versions else None
-    at = last.frozen_at if last and last.reopened_at is None else now()
+    last_version = meeting.versions[-1] if meeting.versions else None
+    at = last_version.frozen_at if last_version and last_version.reopened_at is None else now()
     return templates_at(at, meeting.sitting.kinds)
 
 
@@ -119,11 +120,12 @@ def add_template(
 
 
 def change_use(template: Template, *, puts_in_use: bool, by: Person, at: datetime) -> None:
-    """Put a template in use, or go back to the program's own form. Finalised records keep theirs."""
+    """Put a template in use, or go back to the built-in form. Finalised records keep their template."""
     current_template = templates_at(at, [template.kind]).get((template.kind_id, template.document))
-    if puts_in_use == (current_template is template):
-        reason = "已经在用。" if puts_in_use else "不在用，不需要停用。"
-        raise RuleBroken(f"第 {template.number} 版{reason}")
+    if puts_in_use and current_template is template:
+        raise RuleBroken(f"第 {template.number} 版已经在用。")
+    if not puts_in_use and current_template is not template:
+        raise RuleBroken(f"第 {template.number} 版不在用，不需要停用。")
     db.session.add(
         TemplateUse(
             kind_id=template.kind_id,
@@ -144,7 +146,7 @@ def change_use(template: Template, *, puts_in_use: bool, by: Person, at: datetim
 
 
 def starter_template(document_kind: DocumentKind) -> bytes:
-    """Return a template to begin with: the program's own form, with fields in the place of what is filled in."""
+    """Return the built-in form as a template, for the office to adapt."""
     return (Path(__file__).parent / "starters" / f"{document_kind.value}.docx").read_bytes()
 
 

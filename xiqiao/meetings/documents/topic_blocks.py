@@ -19,9 +19,9 @@ HEAD_LINE = re.compile(
     "(?:会议)?(?:时间|地点|主持人?|记录人?|(?:参加|参会|到会|出席|缺席|请假|列席|应到|实到)(?:人员|情况|人数|党员)?)"
     "[ 　]*[：:][^。]*。?"
 )
-#: First line that is the title of pasted minutes: 党员大会会议记录. A numbered line or a sentence is text.
+#: Title in the first line of pasted minutes: 党员大会会议记录. A numbered line or a sentence does not match.
 TITLE_LINE = re.compile(r"(?![（(]?[一二三四五六七八九十\d]{1,2}[、.．）)])[^，。了\n]*记录")
-#: Place and people in a line of the head: 东一祠堂, 温家兴.
+#: Captures the place or the people that such a line names.
 NAMED_IN_HEAD = re.compile("(?:地点|主持人?|记录人?|列席(?:人员)?)[：:] *([^ 　，。]+)")
 #: End of the sentence of an election. Sentences are stored, so `voting.elect` must not reword it.
 OUTCOME_AT_THE_END = re.compile(f"，(?:{'|'.join(OUTCOMES)})。$")
@@ -34,7 +34,8 @@ def meeting_blocks(record: Record) -> Iterator[Block]:
     for number, topic in enumerate(record.topics, 1):
         presenter = f"（{topic.item['presenter']}）" if topic.item and topic.item["presenter"] else ""
         if number > 1 or presenter or not topic.is_minutes:
-            yield Heading(f"{f'{number}. ' if record.is_numbered else ''}{topic.heading}{presenter}", 3)
+            numbering = f"{number}. " if record.is_numbered else ""
+            yield Heading(f"{numbering}{topic.heading}{presenter}", level=3)
         yield from topic_blocks(record, topic)
     if not record.topics:
         yield paragraph("没有写议题。" if record.is_kept_here else f"内容在{record.kept_at or record.source}。")
@@ -72,20 +73,23 @@ def written_blocks(item: AgendaItem, meeting: Meeting) -> list[Block]:
 
 
 def without_head(blocks: Sequence[Block], head_facts: str) -> list[Block]:
-    """Leave out the head of minutes that were pasted whole, except lines with a name that is not in `head_facts`."""
+    """Drop the title and the head lines of pasted minutes, which the paper already prints at its top.
+
+    A head line is kept if it names a place or a person that `head_facts` lacks.
+    """
     if blocks and TITLE_LINE.fullmatch(blocks[0].text):
         blocks = blocks[1:]
     head_lines = [*takewhile(lambda block: HEAD_LINE.fullmatch(block.text), blocks)]
-    new_lines = []
+    kept_lines = []
     for block in head_lines:
         names = "、".join(NAMED_IN_HEAD.findall(block.text)).split("、")
         if any(name not in head_facts for name in names):
-            new_lines.append(block)
-    return [*new_lines, *blocks[len(head_lines) :]]
+            kept_lines.append(block)
+    return [*kept_lines, *blocks[len(head_lines) :]]
 
 
 def with_lead(lead: str, blocks: Sequence[Block]) -> list[Block]:
-    """Put the word before the first paragraph, or above a table."""
+    """Put a label such as 决议： before the first paragraph, or above a leading table."""
     if not blocks:
         return []
     first_block, *other_blocks = blocks
@@ -99,11 +103,11 @@ def vote_blocks(record: Record) -> list[Block]:
 
 
 def _blocks_of_vote(vote: Content, heading: str = "") -> Iterator[Block]:
-    """Yield result and figures of a vote. `heading`: words above it, which its subject does not repeat."""
+    """Yield the result and the figures of a vote. Its subject is left out if it equals the heading above."""
     method = "，".join(filter(None, (vote["method"], vote["at"])))
     result = f"{method}。" if vote["subject"] == heading else f"{vote['subject']}（{method}）。"
     result += result_sentence(vote)
-    figures = "".join(_figures(vote))
+    figures = "".join(_figure_sentences(vote))
     if vote["candidates"]:
         yield paragraph(result, "表决：")
         yield candidates_table(vote)
@@ -115,7 +119,7 @@ def _blocks_of_vote(vote: Content, heading: str = "") -> Iterator[Block]:
 
 
 def result_sentence(vote: Content) -> str:
-    """Return the sentence of a vote. That of an election ends with the people elected, and without 通过."""
+    """Return the sentence of a vote. For an election the final 通过, 未通过 or 暂缓 is cut off."""
     sentence = str(vote["sentence"])
     return OUTCOME_AT_THE_END.sub("。", sentence) if vote["candidates"] else sentence
 
@@ -129,10 +133,10 @@ def candidates_table(vote: Content) -> Table:
     for candidate in vote["candidates"]:
         votes = [str(candidate[name]) for name in ("in_favour", "against", "abstained")]
         rows.append([candidate["name"], *votes, candidate_result(candidate)])
-    return Table(("姓名", "赞成", "反对", "弃权", "结果"), rows, (44, 26, 26, 26, 34), size=12)
+    return Table(("姓名", "赞成", "反对", "弃权", "结果"), rows, widths=(44, 26, 26, 26, 34), size=12)
 
 
-def _figures(vote: Content) -> Iterator[str]:
+def _figure_sentences(vote: Content) -> Iterator[str]:
     """Yield the other figures: 反对 1 票，弃权 0 票。发出选票 21 张，收回 21 张，有效 20 张，废票 1 张。"""
     if not vote["candidates"] and (vote["in_favour"] or vote["against"] or vote["abstained"]):
         yield f"反对 {vote['against']} 票，弃权 {vote['abstained']} 票。"
@@ -145,10 +149,10 @@ def _figures(vote: Content) -> Iterator[str]:
 
 
 def opinions_on(vote: Content) -> str:
-    """Describe written opinions. Records of the first layout know only those in favour."""
+    """Describe the written opinions. Layouts before 5 stored only those in favour."""
     return written_opinions_text(vote["written"], vote.get("written_against", 0), vote.get("written_abstained", 0))
 
 
 def tellers_of(vote: Content) -> list[tuple[str, str]]:
-    """Return 监票人 and 计票人, as far as they were written down."""
+    """Return role and name of the 监票人 and the 计票人, if they were recorded."""
     return [(role, vote[name]) for role, name in (("监票人", "scrutineer"), ("计票人", "teller")) if vote[name]]

@@ -1,6 +1,7 @@
-"""Documents of records: pages to print, Word files, text to copy, and forms that the meeting fills in by hand.
+"""Documents of records: pages to print, Word files, text to copy, and blank forms for the meeting.
 
-Those of a settled record show its frozen version. They follow the office's template, or else the program's own form.
+The documents of a finalised record show its frozen version. Word files follow the office's template if there is
+one, and the built-in form otherwise.
 """
 
 import re
@@ -32,7 +33,7 @@ from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_for
 from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks
-from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, ballot_papers, papers_of_vote
+from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, ballot_papers, election_ballot, papers_of_vote
 from xiqiao.meetings.documents.workbooks import (
     MEETING_HEADERS,
     ROWS_MOST,
@@ -57,16 +58,15 @@ VOTE_ADDRESS = "/<int:meeting_id>/documents/votes/<int:vote_id>"
 
 
 class RecordPaper(NamedTuple):
-    """Paper that every record can have. `draw`: takes the record, and the mark of a draft, which blank forms ignore.
-
-    `template`: the office may have a Word file of its own for it. `is_logged`: the access is logged, since the paper
-    tells everybody's grade.
-    """
+    """Paper that is offered for every record."""
 
     name: str
+    #: Takes the record and the mark of a draft.
     draw: Callable[[Record, str], Paper | list[Paper]]
     advice: str = ""
-    template: DocumentKind | None = None
+    #: Set if the office may upload a Word template for this paper.
+    document_kind: DocumentKind | None = None
+    #: Each access is logged, because the paper shows everybody's grade.
     is_logged: bool = False
 
 
@@ -94,12 +94,12 @@ class BallotQuery(QueryForm):
 
 #: Papers by the last part of their address.
 PAPERS = {
-    "record": RecordPaper("会议记录", record_papers, template=DocumentKind.RECORD),
-    "minutes": RecordPaper("会议纪要", minutes_paper, template=DocumentKind.MINUTES),
-    "sign-in": RecordPaper("签到表", sign_in_sheet, template=DocumentKind.SIGN_IN),
-    "assessment": RecordPaper("空白测评表", assessment_paper, "每名到会党员一张，打印时在“份数”里填到会人数。"),
+    "record": RecordPaper("会议记录", record_papers, document_kind=DocumentKind.RECORD),
+    "minutes": RecordPaper("会议纪要", minutes_paper, document_kind=DocumentKind.MINUTES),
+    "sign-in": RecordPaper("签到表", sign_in_sheet, document_kind=DocumentKind.SIGN_IN),
+    "assessment": RecordPaper("空白测评表", assessment_paper, advice="每名到会党员一张，打印时在“份数”里填到会人数。"),
     "ballot": RecordPaper(
-        "空白选票", ballot_papers, "打印时在“份数”里填有选举权的人数；一张纸印两张的填一半，沿虚线裁开。"
+        "空白选票", ballot_papers, advice="打印时在“份数”里填有选举权的人数；一张纸印两张的填一半，沿虚线裁开。"
     ),
     "assessment-summary": RecordPaper("民主评议党员汇总表", summary_paper, is_logged=True),
 }
@@ -111,10 +111,9 @@ def draft_line(meeting: Meeting) -> str:
 
 
 def requested_template(meeting: Meeting, document_kind: DocumentKind) -> Template | None:
-    """Return the template of the kind `?kind=`, else of the first kind; None for the program's own form.
+    """Return the template for the kind of meeting in `?kind=`, or else for the first kind.
 
-    `?form=plain` asks for that form. A record of several kinds has it too, with all sheets in one file, unless one kind
-    is asked for.
+    Return None for the built-in form. It is used with `?form=plain`, and by default for the 会议记录 of several kinds.
     """
     if request.args.get("form") == "plain":
         return None
@@ -126,19 +125,14 @@ def requested_template(meeting: Meeting, document_kind: DocumentKind) -> Templat
     return templates_for(meeting).get((first_kind.id, document_kind)) if first_kind else None
 
 
-def word_links(meeting: Meeting, *, of_record: bool) -> Iterator[tuple[str, str]]:
-    """Yield label and address of each Word file, those that follow a template first.
-
-    `of_record`: of the record itself, else of the papers beside it.
-    """
+def word_links(meeting: Meeting, *keys: str) -> Iterator[tuple[str, str]]:
+    """Yield label and address of each Word file of these `PAPERS`, the templates before the built-in form."""
     templates = templates_for(meeting)
-    for key, paper in PAPERS.items():
-        is_record = paper.template is DocumentKind.RECORD
-        if paper.template is None or is_record is not of_record:
-            continue
+    for key in keys:
+        paper = PAPERS[key]
         url = partial(url_for, "meeting_document.paper", meeting_id=meeting.id, key=key, form="docx")
-        kinds = meeting.sitting.kinds if is_record else meeting.sitting.kinds[:1]
-        kinds_with_template = [kind for kind in kinds if (kind.id, paper.template) in templates]
+        kinds = meeting.sitting.kinds if paper.document_kind is DocumentKind.RECORD else meeting.sitting.kinds[:1]
+        kinds_with_template = [kind for kind in kinds if (kind.id, paper.document_kind) in templates]
         for kind in kinds_with_template:
             yield f"{paper.name}（Word，{kind.name}的模板）", url(kind=kind.key)
         if kinds_with_template:
@@ -157,12 +151,12 @@ def list_file() -> Response:
     """Download the filtered list. The download is logged, as it has names."""
     require("list_meetings")
     form = RecordFilter.read()
-    too_many = f"符合条件的记录多于 {ROWS_MOST} 份，请先按年度或单位筛选。"
-    meetings = read_for_workbook(select_records(form).options(*LISTED), too_many)
+    too_many_text = f"符合条件的记录多于 {ROWS_MOST} 份，请先按年度或单位筛选。"
+    meetings = read_for_workbook(select_records(form).options(*LISTED), too_many_text)
     record_access("access.meetings_exported", by=current_user, count=len(meetings), filters=form.conditions_text)
     numbers = numbers_of(meetings)
     rows = [meeting_cells(meeting, numbers.get(meeting.id)) for meeting in meetings]
-    return list_download("会议记录列表", MEETING_HEADERS, rows, "份")
+    return list_download("会议记录列表", headers=MEETING_HEADERS, rows=rows, count_text="份")
 
 
 @documents.get("/<int:meeting_id>/documents")
@@ -175,8 +169,8 @@ def index(meeting_id: int) -> Response:
         record=record,
         fields=platform_fields(record),
         whole_text=whole_text(record),
-        record_files=word_links(meeting, of_record=True),
-        other_files=word_links(meeting, of_record=False),
+        record_files=word_links(meeting, "record"),
+        other_files=word_links(meeting, "minutes", "sign-in"),
     )
 
 
@@ -189,7 +183,7 @@ def print_one(meeting_id: int) -> Response:
 def print_many() -> Response:
     """Print the ticked records, each on its own sheets.
 
-    The office gets them without criticism, since it passes them on.
+    The office gets them without criticism, because it passes such prints on to others.
     """
     require("list_meetings")
     return _print_page(ticked_records(), url_for("meeting.index"), is_passed_on=holds_any(current_user, OFFICE))
@@ -203,9 +197,9 @@ def _print_page(meetings: Sequence[Meeting], back: str, *, is_passed_on: bool = 
         papers += record_papers(record.passed_on if is_passed_on else record, draft_line(meeting))
     advice = f"{len(meetings)} 份记录，{len(papers)} 张表。"
     return papers_page(
-        "",
-        "打印会议记录",
-        papers,
+        form="",  # the page, not a file
+        name="打印会议记录",
+        papers=papers,
         file_name="",
         labels={},
         back=(back, "返回"),
@@ -222,10 +216,10 @@ def version_file(meeting_id: int, number: int) -> Response:
     if meeting.source is not Source.HERE:
         abort(404)
     _log_grades_access(meeting, Record(content_in(version)))
-    return _official_file(meeting, version)
+    return _frozen_word_file(meeting, version)
 
 
-def _official_file(meeting: Meeting, version: MeetingVersion) -> Response:
+def _frozen_word_file(meeting: Meeting, version: MeetingVersion) -> Response:
     content = final_document(version, reads_criticism=bool(may("read_criticism", meeting)))
     name = Record(content_in(version)).file_name("会议记录")
     return as_download(content, f"{name} 第{version.number}版.docx")
@@ -243,7 +237,7 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
     meeting = visible_meeting(meeting_id)
     record_paper = PAPERS.get(key) or abort(404)
     record = read_record(meeting)
-    if form and (file := _office_file(meeting, record, record_paper)):
+    if form and (file := _frozen_or_template_file(meeting, record, record_paper)):
         return file
     query = BallotQuery.read() if key == "ballot" else None
     ballots = query.ballots(record.unit, record.starts.date()) if query else []
@@ -263,31 +257,31 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
     )
 
 
-def _office_file(meeting: Meeting, record: Record, record_paper: RecordPaper) -> Response | None:
-    """Return the Word file by the office's template, if there is one. Log the access to people's grades.
+def _frozen_or_template_file(meeting: Meeting, record: Record, record_paper: RecordPaper) -> Response | None:
+    """Return the Word file of the frozen version or from a template; None if the built-in form has to be drawn.
 
-    The file of a settled record is that of its version, unless another form is asked for.
+    Every download of a 会议记录 with grades is logged here.
     """
-    if record_paper.template is None:
+    if record_paper.document_kind is None:
         return None
-    template = requested_template(meeting, record_paper.template)
-    if record_paper.template is DocumentKind.RECORD:
+    template = requested_template(meeting, record_paper.document_kind)
+    if record_paper.document_kind is DocumentKind.RECORD:
         _log_grades_access(meeting, record)
         last_version = meeting.versions[-1] if meeting.is_settled and meeting.versions else None
         if last_version and meeting.source is Source.HERE and template == template_of(last_version):
-            return _official_file(meeting, last_version)
+            return _frozen_word_file(meeting, last_version)
     if template is None:
         return None
-    is_blank = record_paper.template is DocumentKind.SIGN_IN  # printed before anything is written
-    # 会议纪要 leaves the branch, so that it has no criticism.
-    readable = record.passed_on if record_paper.template is DocumentKind.MINUTES else record
-    content = office_document(template, readable, "" if is_blank else draft_line(meeting))
+    is_blank = record_paper.document_kind is DocumentKind.SIGN_IN  # a blank form carries no draft mark
+    # 会议纪要 is passed on outside the branch, so criticism is removed.
+    printed_record = record.passed_on if record_paper.document_kind is DocumentKind.MINUTES else record
+    content = office_document(template, printed_record, "" if is_blank else draft_line(meeting))
     return as_download(content, f"{record.file_name(record_paper.name)}.docx")
 
 
 @papers_at(documents, "/planned/<int:event_id>/<key>", "docx")
 def planned_paper(event_id: int, key: str, form: str) -> Response:
-    """Show 选票 and 测评表 before the meeting, by the roll of its day."""
+    """Show the blank 选票 or 测评表 of an event that has no record yet, using the roll of its day."""
     if key not in ("ballot", "assessment"):
         abort(404)
     event = recorded_event(event_id)
@@ -295,15 +289,15 @@ def planned_paper(event_id: int, key: str, form: str) -> Response:
     papers = list[Paper]()
     count_texts = list[str]()
     for unit in recording_units(event, current_user):
-        name = unit_as_of(unit, event.day).name
+        unit_name = unit_as_of(unit, event.day).name
         lines = call_roll(unit, event.kinds, event.day)
         if query:
-            papers += query.ballots(name, event.day) or [ballot(name, event.day)]
+            papers += query.ballots(unit_name, event.day) or [election_ballot(unit_name, event.day)]
             count_texts.append(f"{unit.short_name}有选举权的 {sum(line.is_entitled_to_elect for line in lines)} 人")
         else:
             names = grouped_rows((line.standing, line.name) for line in lines)
             sheet = assessment_sheet(
-                name,
+                unit_name,
                 event.day,
                 full_members=names[RollStanding.FULL],
                 probationary_members=names[RollStanding.PROBATIONARY],

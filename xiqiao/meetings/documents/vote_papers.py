@@ -1,10 +1,10 @@
-"""Papers of votes: blank 选票 and 表决票, 报告单, and after a vote on one person 决议 and 请示.
+"""Papers of votes: blank ballots (选票, 表决票), the 报告单, and the 决议 and 请示 after a vote on one person.
 
-Ballots are not signed. In the 决议 the branch writes by hand how the person did.
+The 决议 has empty lines for 主要表现, which the branch fills in by hand.
 """
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -17,12 +17,13 @@ from xiqiao.meetings.votes.models import Outcome
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION
 from xiqiao.organisation.queries import town, unit_as_of
 
-#: Most candidates for two ballots on a page.
+#: Two ballots fit on a page if they have at most this many candidates.
 SHORT_BALLOT = 6
 #: Number of empty rows on a blank ballot.
 ROWS_TO_WRITE = 8
 UNSIGNED = "本票不署名。"
-ON_PERSON = re.compile("接收|转正|正式党员|预备")
+#: Words in a typed subject that ask for a 表决票 instead of an election ballot.
+MEMBERSHIP_WORDS = re.compile("接收|转正|正式党员|预备")
 PROBATION_ENCLOSURES = ("中国共产党入党志愿书", "本人的书面转正申请", "预备期培养教育考察材料")
 
 
@@ -30,25 +31,30 @@ def ballot_papers(record: Record, _mark: str = "") -> list[Paper]:
     """Draw a ballot for each election and each vote on a person; a blank one if there are none yet."""
     on = record.starts.date()
     elections = [vote for vote in record.votes if vote["candidates"]]
-    votes_on_persons = [vote for vote in record.votes if vote.get("person_name")]
     papers = []
     for vote in elections:
         names = [candidate["name"] for candidate in vote["candidates"]]
-        papers.append(ballot(record.unit, on, names, subject=vote["subject"], seats=vote["seats"]))
-    for vote in votes_on_persons:
-        papers.append(person_ballot(record.unit, on, vote["person_name"], subject=vote["subject"]))
-    return papers or [ballot(record.unit, on)]
+        papers.append(election_ballot(record.unit, on, names, subject=vote["subject"], seats=vote["seats"]))
+    papers += [_ballot_of_vote(record, vote) for vote in record.votes if vote.get("person_name")]
+    return papers or [election_ballot(record.unit, on)]
 
 
-def ballot(unit: str, on: date, names: Sequence[str] = (), subject: str = "", seats: int | None = None) -> Paper:
-    """Draw the ballot of an election with so many `seats`, or 表决票 if one person is admitted or confirmed."""
-    if len(names) == 1 and ON_PERSON.search(subject):
+def ballot(unit: str, on: date, names: Sequence[str], subject: str = "", seats: int | None = None) -> Paper:
+    """Draw a ballot for names that were typed before the vote was recorded, when its kind is not known yet."""
+    if len(names) == 1 and MEMBERSHIP_WORDS.search(subject):
         return person_ballot(unit, on, names[0], subject=subject)
+    return election_ballot(unit, on, names, subject=subject, seats=seats)
+
+
+def election_ballot(
+    unit: str, on: date, names: Sequence[str] = (), *, subject: str = "", seats: int | None = None
+) -> Paper:
+    """Draw a 选票. Without names it has empty rows."""
     blocks: list[Block] = [Note(f"{unit}　　{day(on)}")]
     if subject_text := "，".join(filter(None, (subject, f"应选 {seats} 名" if seats else ""))):
         blocks.append(Note(subject_text))
     rows = [[name, "", "", ""] for name in names or [""] * ROWS_TO_WRITE]
-    blocks.append(Table(("候选人姓名", "赞成", "反对", "弃权"), rows, (60, 32, 32, 32), height=8))
+    blocks.append(Table(("候选人姓名", "赞成", "反对", "弃权"), rows, widths=(60, 32, 32, 32), height=8))
     if names:
         blocks.append(Note("另选他人：＿＿＿＿＿＿＿＿　＿＿＿＿＿＿＿＿"))
     blocks += [
@@ -63,7 +69,7 @@ def person_ballot(unit: str, on: date, name: str, subject: str = "") -> Paper:
     blocks: list[Block] = [
         Note(f"{unit}　　{day(on)}"),
         *([Note(f"表决事项：{subject}")] if subject else []),
-        Table(("姓名", "赞成", "反对", "弃权"), [[name, "", "", ""]], (60, 32, 32, 32), height=12),
+        Table(("姓名", "赞成", "反对", "弃权"), [[name, "", "", ""]], widths=(60, 32, 32, 32), height=12),
         Note(f"在同意的一格内画“○”，只选一格，多画的无效。{UNSIGNED}", is_small=True),
     ]
     return Paper("表　决　票", blocks, copies=2)
@@ -73,7 +79,7 @@ def vote_paper(record: Record, vote: Content) -> Paper:
     """Draw 表决结果报告单, which the tellers sign."""
     title = "选举结果报告单" if vote["candidates"] else "表决结果报告单"
     tables = [candidates_table(vote)] if vote["candidates"] else []
-    return Paper(title, (Facts(vote_facts(record, vote), 44), *tables, Signatures(("监票人", "计票人"))))
+    return Paper(title, (Facts(vote_facts(record, vote), width=44), *tables, Signatures(("监票人", "计票人"))))
 
 
 def vote_facts(record: Record, vote: Content) -> list[tuple[str, str]]:
@@ -102,53 +108,51 @@ def vote_facts(record: Record, vote: Content) -> list[tuple[str, str]]:
 
 
 class DecisionWords(NamedTuple):
-    """Words of the papers for a decision on a person, with {} for the name.
+    """Wording of the papers for a decision on a person. {} is the place of the name."""
 
-    `column`: heading of the 决议 in the 入党志愿书. `topic`, `decision`: what was discussed and decided.
-    `letter`: title of the 请示; `enclosures`: papers that go up with it.
-    """
-
-    column: str
+    #: Heading of the 决议, as it is printed in the 入党志愿书.
+    resolution_title: str
     topic: str
     decision: str
-    letter: str
+    request_title: str
+    #: Papers that are sent with the 请示.
     enclosures: tuple[str, ...]
 
 
 DECISION_WORDS = {
     ADMISSION: DecisionWords(
-        column="支部大会通过接收申请人为预备党员的决议",
+        resolution_title="支部大会通过接收申请人为预备党员的决议",
         topic="讨论{}同志的入党问题",
         decision="同意接收{}同志为中共预备党员",
-        letter="关于接收{}同志为中共预备党员的请示",
+        request_title="关于接收{}同志为中共预备党员的请示",
         enclosures=("中国共产党入党志愿书", "入党申请书", "政治审查材料", "培养教育考察材料"),
     ),
     CONFIRMATION: DecisionWords(
-        column="支部大会通过预备党员\n能否转为正式党员的决议",
+        resolution_title="支部大会通过预备党员\n能否转为正式党员的决议",
         topic="讨论{}同志的转正问题",
         decision="同意{}同志转为中共正式党员",
-        letter="关于{}同志转为中共正式党员的请示",
+        request_title="关于{}同志转为中共正式党员的请示",
         enclosures=PROBATION_ENCLOSURES,
     ),
     EXTENSION: DecisionWords(
-        column="支部大会通过延长预备期的决议",
+        resolution_title="支部大会通过延长预备期的决议",
         topic="讨论{}同志的转正问题",
         decision="延长{}同志的预备期＿＿＿＿（半年至一年）",
-        letter="关于延长{}同志预备期的请示",
+        request_title="关于延长{}同志预备期的请示",
         enclosures=PROBATION_ENCLOSURES,
     ),
     DISMISSAL: DecisionWords(
-        column="支部大会通过取消预备党员资格的决议",
+        resolution_title="支部大会通过取消预备党员资格的决议",
         topic="讨论取消{}同志预备党员资格的问题",
         decision="取消{}同志的预备党员资格",
-        letter="关于取消{}同志预备党员资格的请示",
+        request_title="关于取消{}同志预备党员资格的请示",
         enclosures=("中国共产党入党志愿书", "预备期培养教育考察材料", "支部委员会的审查意见"),
     ),
 }
 
 
 def _figures_text(vote: Content) -> str:
-    """Say how many came and how they voted, if the vote has passed: 应到会有表决权的正式党员 9 名，实到会 8 名 …"""
+    """Describe attendance and figures of a vote that has passed."""
     opinions = opinions_on(vote)
     opinions_text = f"；会前书面意见{opinions}" if opinions else ""
     return (
@@ -175,7 +179,7 @@ def resolution_paper(record: Record, vote: Content) -> Paper:
         paragraph(record.unit, "支部名称："),
         Signed("党支部书记（签字）：　　　　　　", "　　　　年　　月　　日"),
     )
-    return Paper(decision_words.column, blocks, is_letter=True)
+    return Paper(decision_words.resolution_title, blocks, is_letter=True)
 
 
 def request_paper(record: Record, vote: Content) -> Paper:
@@ -197,27 +201,27 @@ def request_paper(record: Record, vote: Content) -> Paper:
         Gap(),
         Signed(record.unit, "　　　　年　　月　　日"),
     )
-    return Paper(decision_words.letter.format(name), blocks, is_letter=True)
+    return Paper(decision_words.request_title.format(name), blocks, is_letter=True)
 
 
-#: Name and drawing of each paper, by the last part of its address.
+def _ballot_of_vote(record: Record, vote: Content) -> Paper:
+    return person_ballot(record.unit, record.starts.date(), name=vote["person_name"], subject=vote["subject"])
+
+
+#: Name of each paper and the function that draws it, by the last part of its address.
 VOTE_PAPERS: dict[str, tuple[str, Callable[[Record, Content], Paper]]] = {
     "report": ("报告单", vote_paper),
-    "ballot": (
-        "表决票",
-        lambda record, vote: person_ballot(
-            record.unit, record.starts.date(), name=vote["person_name"], subject=vote["subject"]
-        ),
-    ),
+    "ballot": ("表决票", _ballot_of_vote),
     "resolution": ("写入入党志愿书的决议", resolution_paper),
     "request": ("报党委的请示", request_paper),
 }
 
 
-def papers_of_vote(vote: Content) -> Iterator[tuple[str, str]]:
-    """Yield key and name of each paper of a vote: of one on a person also those that its outcome allows."""
-    is_on_person = vote["decision_key"] in DECISION_WORDS and vote.get("person_name")
-    has_passed = OUTCOMES[vote["outcome"]] is Outcome.PASSED
-    for key, (name, _) in VOTE_PAPERS.items():
-        if key == "report" or (is_on_person and (key == "ballot" or has_passed)):
-            yield key, name
+def papers_of_vote(vote: Content) -> list[tuple[str, str]]:
+    """Return key and name of each paper that is available for a vote."""
+    keys = ["report"]
+    if vote["decision_key"] in DECISION_WORDS and vote.get("person_name"):
+        keys.append("ballot")
+        if OUTCOMES[vote["outcome"]] is Outcome.PASSED:
+            keys += ["resolution", "request"]
+    return [(key, VOTE_PAPERS[key][0]) for key in keys]

@@ -20,23 +20,26 @@ from xiqiao.organisation.models import Unit
 T = TypeVar("T")
 MEETING_HEADERS = ("单位", "日期", "名称", "类别", "状态", "来源", "应到", "实到", "主持人", "记录人", "第几次",
                    "定稿时间", "已录上级平台")  # fmt: skip
-#: Most rows of a workbook: some years of a whole town.
+#: Maximum number of rows in a workbook. It is enough for several years of the whole town.
 ROWS_MOST = 20_000
 TASK_HEADERS = ("单位", "任务", "整改", "责任人", "期限", "情况", "逾期工作日", "办结日期", "会议", "会议日期")
 DUTY_HEADERS = ("单位", "会议", "时间", "截止", "应开次数", "情况", "还差次数", "记录日期", "不计的原因")
 SUMMARY_HEADERS = ("会议", "时间", "截止", "应开的支部、党小组", "没有完成的", "情况")
 
 
-def read_for_workbook(statement: Select[T], too_many: str) -> list[T]:
+def read_for_workbook(statement: Select[T], too_many_text: str) -> list[T]:
     """Read all rows of a list. Raises RuleBroken if they are too many for one workbook."""
     rows = list(db.session.scalars(statement.limit(ROWS_MOST + 1)).unique())
     if len(rows) > ROWS_MOST:
-        raise RuleBroken(too_many)
+        raise RuleBroken(too_many_text)
     return rows
 
 
 def list_download(title: str, headers: Sequence[str], rows: Sequence[Sequence[Value]], count_text: str) -> Response:
-    """Return a list as a workbook; its last line says who took it and when."""
+    """Send a list as a workbook whose footer says who exported it and when.
+
+    `count_text` is the measure word after the number of rows, such as 份.
+    """
     footer = (
         f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，共 {len(rows)} {count_text}。含个人信息，用后妥善保管。"
     )
@@ -47,7 +50,6 @@ def list_download(title: str, headers: Sequence[str], rows: Sequence[Sequence[Va
 def meeting_cells(meeting: Meeting, number: int | None) -> list[Value]:
     """Return the row of a record. Drafts have no figures yet."""
     sitting = meeting.sitting
-    entered_at = meeting.on_platform_at
     return [
         meeting.unit.name,
         meeting.day.isoformat(),
@@ -61,7 +63,7 @@ def meeting_cells(meeting: Meeting, number: int | None) -> list[Value]:
         meeting.recorder_name,
         None if meeting.is_open else number,
         f"{local(meeting.finalised_at):%Y-%m-%d %H:%M}" if meeting.finalised_at else "",
-        f"{local(entered_at):%Y-%m-%d}" if entered_at else "",
+        f"{local(meeting.on_platform_at):%Y-%m-%d}" if meeting.on_platform_at else "",
     ]
 
 
@@ -81,7 +83,7 @@ def task_cells(task: Task, days_late: int) -> list[Value]:
 
 
 def duty_workbook(unit: Unit, period: Period) -> bytes:
-    """Write the duties of a branch or group; for other units the sums, and the missing duties below."""
+    """Write the duties of a branch or 党小组. A higher unit gets totals, and a sheet of the unmet duties."""
     title = f"{unit.name}{period.label}应开会议"
     footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出。一般要开的会，记录定稿后才计；不作排名。"
     board = board_of([unit.path], period)
@@ -91,25 +93,28 @@ def duty_workbook(unit: Unit, period: Period) -> bytes:
         lacking = board.lacking(today())
         if len(lacking) > ROWS_MOST:
             raise RuleBroken(f"没有完成的多于 {ROWS_MOST} 项，请按季度导出。")
-        lines = [
-            (
-                board.name(line.rule),
-                line.period.label,
-                line.period.until.isoformat(),
-                line.counted,
-                line.lacking,
-                line.state.label,
-            )
-            for line in board.lines(today())
-        ]
         sheets = [
-            Sheet(name="应开会议", headers=SUMMARY_HEADERS, rows=lines, title=title, footer=[footer]),
+            Sheet(name="应开会议", headers=SUMMARY_HEADERS, rows=_summary_rows(board), title=title, footer=[footer]),
             _duty_sheet(name="待办和逾期", title=f"{title}：待办和逾期", board=board, duties=lacking, footer=footer),
         ]
     return write_workbook(sheets)
 
 
-def _duty_sheet(name: str, title: str, board: DutyBoard, duties: Iterable[Duty], footer: str) -> Sheet:
+def _summary_rows(board: DutyBoard) -> list[list[Value]]:
+    return [
+        [
+            board.name(line.rule),
+            line.period.label,
+            line.period.until.isoformat(),
+            line.counted,
+            line.lacking,
+            line.state.label,
+        ]
+        for line in board.lines(today())
+    ]
+
+
+def _duty_sheet(*, name: str, title: str, board: DutyBoard, duties: Iterable[Duty], footer: str) -> Sheet:
     rows: list[list[Value]] = [
         [
             duty.debtor.name,

@@ -19,29 +19,26 @@ from xiqiao.files.store import send
 from xiqiao.imports.exports import papers_at, papers_page
 from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, archive_rows, filed_page
 from xiqiao.meetings.documents.yearbook import (
-    Yearbook,
     count_records_of_year,
     last_submission,
     missing_yearbooks,
     records_of_year,
     submit_yearbook,
     yearbook_name,
-    yearbook_paper,
-    yearbook_workbook,
 )
+from xiqiao.meetings.documents.yearbook_papers import Yearbook, yearbook_paper, yearbook_workbook
 from xiqiao.meetings.views import own_units_page, unit_for
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import children
 from xiqiao.organisation.views import unit_or_404
 
+#: This year and the ten before it, for which records may be entered.
+YEARS_OFFERED = 11
 KEEP_SAFE = "含个人信息，用后妥善保管。批评与自我批评的内容不在其中。"
 
 
 class YearQuery(QueryForm):
-    """Choice of a year, as far back as records may be entered. Default: this year, in January the last.
-
-    `number`: of the page of a list.
-    """
+    """Choice of a year. The default is this year, or in January the previous one."""
 
     year = SelectField("年度", coerce=int)
     number = page_number()
@@ -49,7 +46,9 @@ class YearQuery(QueryForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.year.default = today().year - 1 if today().month == 1 else today().year
-        self.year.choices = choices((year, f"{year}年") for year in range(today().year, today().year - 11, -1))
+        self.year.choices = choices(
+            (year, f"{year}年") for year in range(today().year, today().year - YEARS_OFFERED, -1)
+        )
 
 
 bp = Blueprint("yearbook", __name__, url_prefix="/meetings/books")
@@ -75,17 +74,17 @@ def show(unit_id: int) -> Response:
         form=form,
         year=year,
         count=count,
-        settled=settled_count,
+        settled_count=settled_count,
         is_branch=is_branch,
         submission=last_submission(unit, year) if is_branch else None,
         missing=missing_yearbooks(unit, year),
-        below=[child for child, _ in children(unit)],
+        child_units=[child for child, _ in children(unit)],
     )
 
 
 @papers_at(bp, "/<int:unit_id>/book", "docx", "xlsx")
 def printed(unit_id: int, form: str) -> Response:
-    """Show or download the book. The access is logged, as it has a year of names."""
+    """Show or download the yearbook. The access is logged, because it contains a year of names."""
     unit = unit_for("read_yearbooks", unit_id)
     book = Yearbook(unit, YearQuery.read().year.data, today())
     record_access(
@@ -144,7 +143,7 @@ def missing(unit_id: int) -> Response:
         form=form,
         year=year,
         yearbooks=yearbooks,
-        found=slice_of(yearbooks, form.number.data),
+        listing=slice_of(yearbooks, form.number.data),
     )
 
 
@@ -152,7 +151,7 @@ def missing(unit_id: int) -> Response:
 def archive_list(unit_id: int, form: str) -> Response:
     unit = unit_for("read_yearbooks", unit_id)
     year = YearQuery.read().year.data
-    rows = archive_rows(records_of_year(unit, year, is_settled=True))
+    rows = archive_rows(records_of_year(unit, year, only_settled=True))
     return filed_page(
         form,
         ARCHIVE_LIST,
