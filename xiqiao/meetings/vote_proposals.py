@@ -1,5 +1,6 @@
 """Turn a vote that was read from the text of a record into an unsaved `Vote`, and check it against the rule."""
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
@@ -34,8 +35,8 @@ NAMED_DECISIONS = {
     "election": ELECTION,
     "officers": OFFICERS,
 }
-#: Phrases that contain 通过 but mean the opposite.
-NOT_PASSED = ("没有通过", "未通过", "未获通过", "不通过")
+#: 未通过, 没有通过, 未能通过 and the like.
+NOT_PASSED = re.compile("[未没不][有获能予]?通过")
 
 
 def unsaved_vote(
@@ -140,10 +141,12 @@ def _contradiction(vote: Vote, reading: VoteReading, verdict: Verdict) -> str:
     if reading.elected and set(reading.elected) != elected:
         by_rule = "、".join(sorted(elected)) or "没有人"
         return f"文字写着{'、'.join(reading.elected)}当选，按规则当选的是{by_rule}，请核对"
-    has_passed_in_text = "通过" in reading.words and not any(phrase in reading.words for phrase in NOT_PASSED)
-    if has_passed_in_text and verdict.outcome is not Outcome.PASSED and not vote.candidates:
-        return f"文字写着通过，按规则要 {verdict.needed} 票"
-    return ""
+    if vote.candidates or "通过" not in reading.words:
+        return ""
+    has_passed_in_text = NOT_PASSED.search(reading.words) is None
+    if has_passed_in_text == (verdict.outcome is Outcome.PASSED):
+        return ""
+    return f"文字写着{'通过' if has_passed_in_text else '没有通过'}，按规则要 {verdict.needed} 票"
 
 
 def is_about(stored_vote: Vote, new_vote: Vote) -> bool:
