@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from tests.meetings.reading.examples import HELD, PEOPLE, examples, in_lines, read
-from xiqiao.meetings.reading.facts import read_lecture
+from xiqiao.meetings.reading.facts import day_in, read_lecture
 from xiqiao.meetings.reading.text import Minutes, RollName
 
 
@@ -52,6 +52,11 @@ def test_an_absence_keeps_its_reason_in_whole_words(text, reason, note):
 )
 def test_a_secretary_who_chairs_an_election_is_not_its_subject(text, decision):
     assert [vote.decision for vote in read(text).votes] == [decision]
+
+
+@pytest.mark.parametrize("times", ["19:10-20:30", "19:30-21:00"])
+def test_a_span_of_time_is_not_the_day_of_the_meeting(times):
+    assert day_in(f"时间：{times}，12月18日", HELD) == HELD
 
 
 def test_nobody_is_given_a_task_whose_name_others_have_too():
