@@ -157,7 +157,7 @@ def _term_of(runs: Sequence[str]) -> SearchTerm:
     term_tokens = [token for run in earlier_runs for token in _tokens_of(run)]
     if last_run.isascii() or len(last_run) == 1:
         term_tokens += _tokens_of(last_run)
-    else:  # the final single character is a token only where the run ends, and the text may go on
+    else:  # drop the trailing single-character token: the index has it only where a run ends
         term_tokens += _tokens_of(last_run)[:-1]
     is_prefix = len(last_run) == 1 and not last_run.isascii()
     pattern = r"[\W_]*".join(rf"(?<![a-z0-9]){run}(?![a-z0-9])" if run.isascii() else run for run in runs)
@@ -427,7 +427,7 @@ def differences() -> Iterator[str]:
     for sitting_ids in split_keys(all_ids, BATCH):
         current = current_passages(connection, sitting_ids)
         indexed = stored_passages(connection, sitting_ids)
-        for key in sorted(current.keys() | indexed.keys(), key=lambda key: [part or 0 for part in key]):
+        for key in sorted(current.keys() | indexed.keys(), key=lambda ids: [row_id or 0 for row_id in ids]):
             if key not in indexed:
                 yield f"{_passage_label(key)}没有收录。"
             elif key not in current:

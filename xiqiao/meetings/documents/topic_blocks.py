@@ -150,7 +150,9 @@ def _figure_sentences(vote: Content) -> Iterator[str]:
 
 def opinions_on(vote: Content) -> str:
     """Describe the written opinions. Layouts before 5 stored only those in favour."""
-    return written_opinions_text(vote["written"], vote.get("written_against", 0), vote.get("written_abstained", 0))
+    return written_opinions_text(
+        vote["written"], against=vote.get("written_against", 0), abstained=vote.get("written_abstained", 0)
+    )
 
 
 def tellers_of(vote: Content) -> list[tuple[str, str]]:

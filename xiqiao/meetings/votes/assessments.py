@@ -26,17 +26,16 @@ MEMBERS = (RollStanding.FULL, RollStanding.PROBATIONARY)
 
 
 def members_to_grade(lines: Iterable[Attendance]) -> list[Attendance]:
-    """Return people who get a grade: full members of this branch, also if they were absent."""
+    """Return the full members of the branch, who get a grade even if they were absent."""
     return [line for line in lines if line.standing is RollStanding.FULL]
 
 
 def probationary_members(lines: Iterable[Attendance]) -> list[Attendance]:
-    """Return 预备党员, who get no grade."""
     return [line for line in lines if line.standing is RollStanding.PROBATIONARY]
 
 
 def tallies_by_member(meeting: Meeting) -> list[tuple[Attendance, Assessment]]:
-    """Return people who get a grade with their stored row, or an empty one."""
+    """Pair each member who gets a grade with the stored assessment, or with an empty one."""
     rows = {row.member_id: row for row in meeting.assessments}
     return [(line, rows.get(line.member_id) or Assessment()) for line in members_to_grade(meeting.attendance)]
 
@@ -57,7 +56,7 @@ def refuse_tally(row: Assessment, rater_count: int) -> None:
 
 
 def share_warning(full_members: int, excellent: int, share: Fraction) -> str | None:
-    """Warn if more members are 优秀 than the share allows. It is no refusal, as the rule says 一般 (usually)."""
+    """Warn if more members are 优秀 than the share allows. The rule says 一般 (usually), so this never refuses."""
     allowed = int(share * full_members)
     if excellent <= allowed:
         return None

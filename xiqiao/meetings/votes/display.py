@@ -9,11 +9,7 @@ from xiqiao.meetings.votes.deciding import VotingRoll, figures_of, is_changed, r
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
 from xiqiao.meetings.votes.rules import DecisionRule
-from xiqiao.meetings.votes.voting import (
-    find_quorum,
-    result_label,
-    written_opinions_text,
-)
+from xiqiao.meetings.votes.voting import find_quorum, result_label, written_opinions_text
 
 
 class ShownVote:
@@ -24,7 +20,9 @@ class ShownVote:
         self.decision_rule = DecisionRule.from_json(vote.rule)
         self.remarks = remarks_on(vote, meeting)
         self.time_text = clock_of(vote.minute) if vote.minute is not None else ""
-        self.opinions_text = written_opinions_text(vote.written, vote.written_against, vote.written_abstained)
+        self.opinions_text = written_opinions_text(
+            vote.written, against=vote.written_against, abstained=vote.written_abstained
+        )
         #: The rule, then the result of each candidate.
         self.explanation = [
             *self.decision_rule.lines,
