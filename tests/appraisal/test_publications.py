@@ -37,10 +37,9 @@ from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, Publication, PublicationKind
 from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
-from xiqiao.appraisal.results.published import latest_publication
+from xiqiao.appraisal.results.published import latest_publication, published_notice_end
 from xiqiao.appraisal.results.result_papers import certificates_document
 from xiqiao.appraisal.results.review import decide_star, decided_stars
-from xiqiao.appraisal.results.sign_offs import published_notice_end
 from xiqiao.appraisal.results.station_star import explained_star
 from xiqiao.appraisal.results.summary import summary_workbook
 from xiqiao.appraisal.rounds.lifecycle import advance

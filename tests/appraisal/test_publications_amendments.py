@@ -8,9 +8,8 @@ from tests.once import told_once
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
 from xiqiao.appraisal.results.models import PublicationKind
 from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment, waiting_amendment
-from xiqiao.appraisal.results.published import latest_publication, published_amendments
+from xiqiao.appraisal.results.published import latest_publication, published_amendments, published_notice_end
 from xiqiao.appraisal.results.review import decide_star
-from xiqiao.appraisal.results.sign_offs import published_notice_end
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.stages import Stage

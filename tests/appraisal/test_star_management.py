@@ -10,7 +10,7 @@ from tests.appraisal.rounds import add_past_star, loaded, loaded_station, office
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal import star_views as star_management
 from xiqiao.appraisal.models import ChangeKind, Station
-from xiqiao.appraisal.results.sign_offs import sign_list
+from xiqiao.appraisal.results.signed_lists import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.star_record import last_day

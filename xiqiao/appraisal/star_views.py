@@ -29,7 +29,8 @@ from xiqiao.core.forms import EditForm, QueryForm, ask, page_number
 from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.paper import Paper
-from xiqiao.imports.exports import Sheet, papers_at, papers_page, write_workbook
+from xiqiao.imports.downloads import papers_at, papers_page
+from xiqiao.imports.exports import Sheet, write_workbook
 
 
 class YearFilter(QueryForm):

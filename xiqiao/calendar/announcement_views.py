@@ -17,7 +17,7 @@ from xiqiao.calendar.views import day_or_404, owner_text
 from xiqiao.core.authority import outward_url, require
 from xiqiao.core.pages import page
 from xiqiao.core.word import word_of
-from xiqiao.imports.exports import as_download
+from xiqiao.imports.downloads import as_download
 
 #: Most changes of an event that have a text to copy.
 CHANGES_SHOWN = 5

@@ -19,9 +19,6 @@ from openpyxl.worksheet.worksheet import Worksheet
 from xiqiao.core.characters import for_documents
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.text import shortened
-from xiqiao.imports.downloads import as_download as as_download
-from xiqiao.imports.downloads import papers_at as papers_at
-from xiqiao.imports.downloads import papers_page as papers_page
 from xiqiao.imports.importers import Importer
 from xiqiao.imports.tables import HELP_SHEET
 

@@ -12,7 +12,7 @@ from xiqiao.core.authority import outward_url, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import find_or_404, one_or_404
 from xiqiao.core.pages import page
-from xiqiao.imports.exports import as_download, papers_at, papers_page
+from xiqiao.imports.downloads import as_download, papers_at, papers_page
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
 from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin

@@ -15,7 +15,7 @@ from xiqiao.core.forms import PageNumber, ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
 from xiqiao.core.text import first_names
-from xiqiao.imports.exports import as_download
+from xiqiao.imports.downloads import as_download
 from xiqiao.meetings.documents.workbooks import duty_workbook
 from xiqiao.meetings.duties import DutyRule, Period, period_of
 from xiqiao.meetings.duty_actions import (

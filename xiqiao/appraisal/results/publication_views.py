@@ -14,6 +14,7 @@ from xiqiao.appraisal.results.publications import (
     amendment_blockers,
     amendment_paper,
     confirm_amendment,
+    phone_warnings,
     prepare_amendment,
     publications_of,
     read_stored,
@@ -30,7 +31,7 @@ from xiqiao.appraisal.results.published import (
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import latest_minute
 from xiqiao.appraisal.results.sign_off_forms import SignOffForm
-from xiqiao.appraisal.results.sign_offs import phone_warnings, signing_blockers, waiting_sign_off
+from xiqiao.appraisal.results.sign_offs import signing_blockers, waiting_sign_off
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.audit.record import record_access

@@ -7,12 +7,13 @@ If a star changes during the 公示, one person prepares a 更正公告 and anot
 period for the amended stations, which must end before 定级.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
-from flask import current_app
+from flask import current_app, url_for
 from markupsafe import Markup
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
@@ -277,3 +278,14 @@ def amendment_paper(amendment: Amendment, day: date) -> Paper:
 def _amended_star_text(star: AmendedStar) -> str:
     change = f"由{STARS[star.old_star]}更正为{STARS[star.new_star]}"
     return f"{star.station.name}（{star.station.unit_name}）{change}。理由：{star.reason.rstrip('。')}。"
+
+
+def phone_warnings(step: Stage) -> Iterator[Markup]:
+    """Warn if the contact for objections has no phone number, since a published notice cannot be changed."""
+    contact = in_force(CONTACT)
+    has_phone = re.search(r"\d{5}", re.sub(r"[-\s()（）]", "", contact))  # hotlines such as 12345 have five digits
+    if step is Stage.NOTICE and not has_phone:
+        warning = Markup(
+            "反映异议的联系方式是“{}”，没有电话。要写的先在<a href='{}'>规则“{}”</a>里补上，发布以后不能再改。"
+        )
+        yield warning.format(contact, url_for("rules.show", key=CONTACT.key), CONTACT.label)

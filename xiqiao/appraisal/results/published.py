@@ -101,3 +101,7 @@ def periods_of(round_id: int, station_id: int | None = None) -> Iterator[tuple[d
 def last_objection_day(round_id: int) -> date | None:
     """Return the last day on which somebody may object to a star."""
     return max((until for _, until in periods_of(round_id)), default=None)
+
+
+def published_notice_end(round_id: int) -> date | None:
+    return next((until for _, until in periods_of(round_id)), None)

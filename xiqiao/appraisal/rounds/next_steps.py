@@ -9,7 +9,8 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.review import lines_of
-from xiqiao.appraisal.results.sign_offs import content_blockers, has_outdated_signature, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.results.sign_offs import content_blockers, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.queries import count_open_objections, judged_stations, own_judge, round_for

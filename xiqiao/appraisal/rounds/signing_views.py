@@ -8,7 +8,8 @@ from xiqiao.appraisal.results.queries import refuse_outdated, required_set
 from xiqiao.appraisal.results.result_papers import signed_list
 from xiqiao.appraisal.results.review import record_votes, tied_group
 from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
-from xiqiao.appraisal.results.sign_offs import confirm_sign_off, sign_list, take_back_signing
+from xiqiao.appraisal.results.sign_offs import confirm_sign_off
+from xiqiao.appraisal.results.signed_lists import sign_list, take_back_signing
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.round_page import round_page
@@ -17,7 +18,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, say
 from xiqiao.core.word import word_of
-from xiqiao.imports.exports import as_download
+from xiqiao.imports.downloads import as_download
 
 signings = Blueprint("signed_list", __name__, url_prefix="/rounds/<int:round_id>")
 

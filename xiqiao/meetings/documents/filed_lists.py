@@ -10,7 +10,8 @@ from flask_login import current_user
 from xiqiao.core.clock import today
 from xiqiao.core.paper import Note, Paper, Signatures, Table
 from xiqiao.core.text import day
-from xiqiao.imports.exports import Sheet, Value, papers_page, write_workbook
+from xiqiao.imports.downloads import papers_page
+from xiqiao.imports.exports import Sheet, Value, write_workbook
 from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.models import Meeting, Source, Task
 from xiqiao.meetings.policy import came_of_criticism

@@ -6,7 +6,8 @@ from flask_login import current_user
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
-from xiqiao.imports.exports import Value, papers_at
+from xiqiao.imports.downloads import papers_at
+from xiqiao.imports.exports import Value
 from xiqiao.meetings.documents.filed_lists import RECTIFICATION, filed_page, rectifications
 from xiqiao.meetings.documents.views import back_to
 from xiqiao.meetings.documents.yearbook import records_of_year

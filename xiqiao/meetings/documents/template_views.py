@@ -18,7 +18,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import send
 from xiqiao.files.uploads import clean_file_name, inspect
 from xiqiao.files.word_templates import LARGEST
-from xiqiao.imports.exports import as_download
+from xiqiao.imports.downloads import as_download
 from xiqiao.meetings.documents.template_fields import field_descriptions, try_template
 from xiqiao.meetings.documents.templates import (
     DocumentKind,

@@ -25,7 +25,7 @@ from xiqiao.core.names import bare_name
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
-from xiqiao.imports.exports import as_download, papers_at, papers_page
+from xiqiao.imports.downloads import as_download, papers_at, papers_page
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, summary_paper
 from xiqiao.meetings.documents.final_documents import final_document, template_of
 from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers, sign_in_sheet

@@ -10,7 +10,8 @@ from sqlalchemy import Select
 from xiqiao.core.clock import local, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.exports import Sheet, Value, as_download, write_workbook
+from xiqiao.imports.downloads import as_download
+from xiqiao.imports.exports import Sheet, Value, write_workbook
 from xiqiao.meetings.duties import Duty, DutyBoard, Period
 from xiqiao.meetings.duty_queries import board_of
 from xiqiao.meetings.duty_table import is_branch_or_group

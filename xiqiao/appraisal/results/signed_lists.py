@@ -1,0 +1,65 @@
+"""签好了: register that the judges signed the list of stars on paper, or undo that."""
+
+from datetime import date, datetime
+
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.results.blockers import star_blockers
+from xiqiao.appraisal.results.models import ResultSet
+from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
+from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed, lines_of
+from xiqiao.appraisal.results.sign_offs import prepare_sign_off
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.audit.record import record
+from xiqiao.core import clock
+from xiqiao.core.authority import Person
+from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.text import day
+
+
+def sign_list(round_: Round, met_on: date, minute: str = "", *, by: Person, at: datetime) -> None:
+    """Register the signed list, and decide all undecided stars as computed.
+
+    In a short round without a minute, the stars take effect on that day. Otherwise the list counts as the first of two
+    signatures.
+    """
+    results = valid_set(round_)
+    is_review = round_.stage is Stage.DELIBERATING
+    if results and is_review:
+        refuse_outdated(results)
+        if undecided := [line.result.station for line in lines_of(results) if line.decision is None]:
+            decide_as_computed(round_, undecided, minute=minute or f"{day(met_on)}{SIGNED_LIST}", by=by, at=at)
+    is_only_signature = is_review and round_.is_short and not minute
+    if results and is_only_signature:
+        _note_signing(round_, results, met_on, by=by, at=at)
+    else:
+        prepare_sign_off(round_, minute=minute, met_on=met_on, by=by, at=at)
+
+
+def _note_signing(round_: Round, results: ResultSet, signed_on: date, *, by: Person, at: datetime) -> None:
+    if round_.signed_on and not has_outdated_signature(round_, results):
+        raise RuleBroken(f"这份名单{day(round_.signed_on)}已经签好。")
+    refuse("".join(star_blockers(round_, results)))
+    if signed_on < clock.local(round_.stage_since).date() or signed_on > clock.local(at).date():
+        raise RuleBroken("签字日期要在评分结束以后、今天以前。", "met_on")
+    round_.signed_on = signed_on
+    round_.signed_by_name = by.name
+    round_.signed_number = results.number
+    round_.bump()
+    record("round.signed", by=by, about=round_.reference, day=day(signed_on), count=len(lines_of(results)))
+
+
+def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
+    """Return whether the list changed after it was signed, and so has to be signed again."""
+    return bool(round_.signed_on and results and results.number != round_.signed_number)
+
+
+def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:
+    """Remove the signature of a short round. Its stars are no longer valid."""
+    round_.check_version(drawn_from)
+    if round_.signed_on is None or round_.stage is not Stage.DELIBERATING:
+        raise RuleBroken("没有可以撤回的签字登记。")
+    round_.signed_on = None
+    round_.signed_by_name = None
+    round_.signed_number = None
+    round_.bump()
+    record("round.signing_withdrawn", by=by, about=round_.reference)
