@@ -41,6 +41,11 @@ def test_a_thing_is_found_as_the_log_names_it_and_every_page_that_is_read_is_rec
     assert "=score_sheet 7）" in auditor.open("/log?act=access.log_read")
 
 
+def test_latin_letters_are_also_looked_for_in_titles(visitor, in_db):
+    in_db(lambda: record("suggestion.made", by=None, about=Reference("file", 7, "通知.pdf")))
+    assert "通知.pdf（file 7）" in visitor("ashen").open("/log?thing=pdf")
+
+
 def test_who_was_refused_stands_in_the_log_with_the_reason_and_the_address(visitor):
     visitor("mai").open("/system", status=403)
     html = visitor("ashen").open("/log?act=access.refused").html

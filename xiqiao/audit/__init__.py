@@ -1,5 +1,5 @@
-"""留痕: the log, which the system writes by itself and nobody can change.
+"""留痕: the append-only audit log, whose entries are chained by their hashes.
 
-Every action leaves one entry in its own transaction (`record`); access to sensitive pages, refusals and failed
-sign-ins leave one after the request (`record_access`). Entries are chained by their hashes.
+An action writes its entry in its own transaction (`record`). Sensitive pages, refusals and failed sign-ins write theirs
+after the request (`record_access`).
 """

@@ -14,10 +14,11 @@ from xiqiao.core.db import Base, Reference
 
 #: Each row names its algorithm, so that a later one can continue the chain.
 ALGORITHM = "sha256/canonical-json/1"
+#: Value of `prev` in the first entry.
 GENESIS = "0" * 64
-#: Value of text columns for no record and no unit. They are never empty, since some databases store '' as NULL.
+#: Placeholder for an entry without a subject or a unit. Some databases would store an empty text as NULL.
 NOTHING = "-"
-#: The columns that the hash covers; one more would need another algorithm.
+#: The columns that the hash covers. Adding one requires a new `ALGORITHM`.
 COVERED = (
     "seq", "at", "act", "actor_id", "actor_name", "unit_path", "ref_kind", "ref_id", "ref_title", "details",
     "algorithm", "prev",
@@ -25,9 +26,9 @@ COVERED = (
 
 
 class Entry(Base):
-    """Entry of the log. `details`: its facts as canonical JSON; `prev`: hash of the entry before.
+    """Entry of the log, chained to the previous entry by the hash in `prev`.
 
-    Names of people and things are stored as they were, so that old entries stay readable.
+    Names are copied into the entry, so that it stays readable after a person or a record is renamed.
     """
 
     __tablename__ = "audit_entry"
@@ -48,6 +49,7 @@ class Entry(Base):
     ref_kind: Mapped[str] = mapped_column(String(32))
     ref_id: Mapped[int]
     ref_title: Mapped[str] = mapped_column(String(200))
+    #: The facts of the act, as canonical JSON.
     details: Mapped[str] = mapped_column(Text)
     algorithm: Mapped[str] = mapped_column(String(32), default=ALGORITHM)
     prev: Mapped[str] = mapped_column(String(64))
@@ -67,12 +69,12 @@ class Entry(Base):
         return describe(self.act, self.ref_title, self.facts)
 
     def payload(self) -> dict[str, Any]:
-        """Return all that the hash covers, as it is exported."""
+        """Return the hashed columns, as they are exported."""
         return payload_of({name: getattr(self, name) for name in COVERED})
 
 
 def payload_of(values: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the values of `COVERED` with the time as text."""
+    """Return the hashed columns with the time formatted as UTC text."""
     return {**values, "at": values["at"].astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")}
 
 
@@ -81,5 +83,5 @@ def hash_of(payload: Mapping[str, Any]) -> str:
 
 
 def canonical(value: Any) -> str:
-    """Return JSON in one spelling: keys sorted, no spaces, characters as they are."""
+    """Return canonical JSON: sorted keys, no spaces and no ASCII escapes."""
     return json.dumps(value, ensure_ascii=False, sort_keys=True, separators=(",", ":"))

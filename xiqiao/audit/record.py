@@ -1,11 +1,6 @@
-"""Write entries of the log: in the action's transaction, or after the request if nothing was changed.
-
-Refused people leave an entry too: who tried what, and why not.
-"""
+"""Append entries to the log: in the transaction of an action, or after a request that changed nothing."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date
-from decimal import Decimal
 from functools import partial
 from typing import Any, cast
 
@@ -15,59 +10,38 @@ from sqlalchemy import Table, insert, select
 from sqlalchemy.orm import Session, SessionTransaction
 
 from xiqiao.audit.catalogue import CATALOGUE
+from xiqiao.audit.changes import NONE, Changes, apply_changes, changed_values, log_text
 from xiqiao.audit.models import ALGORITHM, GENESIS, NOTHING, Entry, canonical, hash_of, payload_of
 from xiqiao.core import clock
 from xiqiao.core.app import afterwards
 from xiqiao.core.authority import Person, Refused
-from xiqiao.core.db import Reference, db, description_of
+from xiqiao.core.db import Reference, db
 from xiqiao.core.errors import error_response
 from xiqiao.core.phones import masked_phone, without_phones
-from xiqiao.core.text import day
 
-#: Text in the log for an empty value.
-NONE = "无"
+__all__ = [
+    "LAST",
+    "NONE",
+    "Changes",
+    "actor_name",
+    "apply_changes",
+    "changed_values",
+    "init_refusals",
+    "log_text",
+    "record",
+    "record_access",
+    "record_each",
+]
+
 #: Name of the actor if no person acts, as in commands on the server and jobs.
 SYSTEM = "系统"
 TABLE = cast(Table, Entry.__table__)
 INSERT = insert(TABLE)
 LAST = select(TABLE.c.seq, TABLE.c.hash).order_by(TABLE.c.seq.desc()).limit(1)
-Changes = dict[str, tuple[str, str]]
-
-
-def apply_changes(row: Any, values: Mapping[str, Any], labels: Mapping[str, str] | None = None) -> Changes:
-    """Set the attributes of a row, and return those that changed. `labels`: of those without a described column."""
-    changes = {}
-    for name, new in values.items():
-        old = getattr(row, name)
-        if old != new:
-            label = (labels or {}).get(name) or description_of(type(row), name).label
-            changes[label] = (log_text(old), log_text(new))
-            setattr(row, name, new)
-    return changes
-
-
-def changed_values(old_values: Mapping[str, Any], new_values: Mapping[str, Any]) -> Changes:
-    """Return the values that changed, by label."""
-    return {
-        label: (log_text(old), log_text(new_values[label]))
-        for label, old in old_values.items()
-        if old != new_values[label]
-    }
-
-
-def log_text(value: Any) -> str:
-    """Return a value as the log prints it."""
-    if value is None or value == "" or value == ():
-        return NONE
-    if isinstance(value, bool):
-        return "是" if value else "否"
-    if isinstance(value, date):
-        return day(value)
-    if isinstance(value, tuple):
-        return "、".join(value)
-    if isinstance(value, Decimal):
-        return f"{value.normalize():f}"
-    return str(getattr(value, "label", getattr(value, "name", value)))
+#: Least number of digits with which a bare number is masked. Local phone numbers have no area code.
+PHONE_DIGITS_LEAST = 6
+#: Longest title or path that an entry stores.
+LONGEST_TEXT = 200
 
 
 def actor_name(by: Person | None) -> str:
@@ -77,8 +51,8 @@ def actor_name(by: Person | None) -> str:
 def record(act: str, *, by: Person | None, about: Any = None, unit_path: str = NOTHING, **facts: Any) -> None:
     """Append an entry to the log in the current transaction.
 
-    `about`: a Reference, or a record with the attribute `reference`, and with `unit_path` or `unit`. `facts`: exactly
-    the keys of the act in the catalogue.
+    The subject `about` is a Reference, or a row that has `reference` and either `unit_path` or `unit`. The facts must
+    have exactly the keys that the catalogue lists for the act.
     """
     record_each(act, [facts], by=by, about=about, unit_path=unit_path)
 
@@ -91,8 +65,8 @@ def record_each(
     about: Any = None,
     unit_path: str = NOTHING,
 ) -> None:
-    """Record an act several times, one entry for each of these facts, in one statement."""
-    append(db.session(), act, facts_by_entry, shared_columns=_shared_columns(by, about, unit_path))
+    """Append one entry for each set of facts, in a single statement."""
+    _append(db.session(), act, facts_by_entry, shared_columns=_shared_columns(by, about, unit_path))
 
 
 def record_access(act: str, *, by: Person | None, about: Reference | None = None, **facts: Any) -> None:
@@ -100,7 +74,7 @@ def record_access(act: str, *, by: Person | None, about: Reference | None = None
 
     If the entry cannot be written, the answer is 503: no sensitive page is shown without an entry.
     """
-    afterwards(partial(append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING)))
+    afterwards(partial(_append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING)))
 
 
 def _shared_columns(by: Person | None, about: Any, unit_path: str) -> dict[str, Any]:
@@ -115,21 +89,21 @@ def _shared_columns(by: Person | None, about: Any, unit_path: str) -> dict[str, 
         "unit_path": unit_path or NOTHING,
         "ref_kind": about.kind if about else NOTHING,
         "ref_id": about.id if about else 0,
-        "ref_title": about.title[:200] if about else NOTHING,
+        "ref_title": about.title[:LONGEST_TEXT] if about else NOTHING,
     }
 
 
-def append(
+def _append(
     session: Session, act: str, facts_by_entry: Sequence[Mapping[str, Any]], *, shared_columns: Mapping[str, Any]
 ) -> None:
-    """Insert an entry for each of these facts. Only one transaction writes at a time, so the chain cannot fork.
+    """Insert an entry for each set of facts. Only one transaction writes at a time, so the chain cannot fork.
 
-    The entries are inserted past the session: an object that waits there makes the next query flush all others.
+    The insert bypasses the ORM, because a pending object would make the next query flush the whole session.
     """
     keys = CATALOGUE[act].keys
     rows: list[dict[str, Any]] = []
-    first, prev = _end_of_chain(session)
-    for seq, facts in enumerate(facts_by_entry, first):
+    first_seq, prev = _end_of_chain(session)
+    for seq, facts in enumerate(facts_by_entry, first_seq):
         if facts.keys() != keys:
             raise TypeError(f"{act} needs {sorted(keys)}, got {sorted(facts)}")
         details = canonical(_masked(facts))
@@ -138,15 +112,15 @@ def append(
         rows.append({**row, "hash": prev})
     if rows:
         session.connection().execute(INSERT, rows)
-    session.info["end_of_chain"] = _transaction(session), first + len(facts_by_entry), prev
+    session.info["end_of_chain"] = _transaction(session), first_seq + len(facts_by_entry), prev
 
 
 def _end_of_chain(session: Session) -> tuple[int, str]:
-    """Return the next number and the hash before it. They are read once a transaction, as nobody else can append."""
+    """Return the next number and the last hash. Both are cached for the current transaction."""
     transaction, seq, prev = session.info.get("end_of_chain", (None, 0, ""))
     if transaction is not None and transaction is _transaction(session):
         return seq, prev
-    session.flush()  # callers read ids of what they made
+    session.flush()  # callers rely on this to get the ids of their new rows
     last = session.connection().execute(LAST).first()
     return (last.seq + 1, last.hash) if last else (1, GENESIS)
 
@@ -165,14 +139,17 @@ def _masked(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _masked_text(text: str) -> str:
-    """Mask a value that may be a phone number. A column of phones also holds those without an area code."""
-    return masked_phone(text) if text.isdecimal() and len(text) > 5 else without_phones(text)
+    return masked_phone(text) if text.isdecimal() and len(text) >= PHONE_DIGITS_LEAST else without_phones(text)
 
 
 def init_refusals(app: Flask) -> None:
     @app.errorhandler(Refused)
     def answer_refusal(error: Refused) -> Response:
         record_access(
-            "access.refused", by=current_user, reason=error.reason, method=request.method, path=request.path[:200]
+            "access.refused",
+            by=current_user,
+            reason=error.reason,
+            method=request.method,
+            path=request.path[:LONGEST_TEXT],
         )
         return error_response(403, sentence=error.reason)

@@ -1,4 +1,4 @@
-"""撤回 of an act by the person who did it, offered on the page that follows the act."""
+"""Undo (撤回) of a person's own act, which the page after the act offers."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -19,27 +19,28 @@ T = TypeVar("T")
 UNDO_TIME = timedelta(days=1)
 
 
-def _own_acts(by: Person) -> str:
-    """Return how the subjects of this person's acts begin. The name of the act follows."""
+def _key_prefix(by: Person) -> str:
+    """Return the prefix of the keys under which this person's acts are remembered."""
     return f"own:{by.id}:"
 
 
 def undoable(name: str, action: Callable[[], T], *, by: Person) -> T:
-    """Run an action, and offer its undo on the next page. `name`: the act in one word, such as 归档."""
+    """Run an action, and offer to undo it on the next page. The name is one word for the button, such as 归档."""
     at = now()
-    subject = _own_acts(by) + name
-    with remembered(subject, at):
+    key = _key_prefix(by) + name
+    with remembered(key, at):
         result = action()
-    if act := remembered_act(subject, at):
+    if act := remembered_act(key, at):
         offer_undo(f"撤回{name}", url_for("undo.undo", act_id=act.id))
     return result
 
 
 def own_act(act_id: int, by: Person) -> RememberedAct | None:
-    """Return an act that this person did a short time ago, if it is not undone yet."""
+    """Return the act if this person did it and may still undo it."""
     act = db.session.get(RememberedAct, act_id)
-    is_open = act is not None and act.about.startswith(_own_acts(by)) and act.at >= now() - UNDO_TIME
-    return act if is_open else None
+    if act is None or not act.about.startswith(_key_prefix(by)):
+        return None
+    return act if act.at >= now() - UNDO_TIME else None
 
 
 def name_of(act: RememberedAct) -> str:
