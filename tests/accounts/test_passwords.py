@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from xiqiao.accounts.passwords import hash_password, is_guessable, verify_password, why_not_password
+from xiqiao.accounts.passwords import hash_password, is_guessable, is_right_password, why_not_password
 
 NAMES = {"login": "fengyuehao", "name": "冯月好"}
 
@@ -50,10 +50,10 @@ def test_a_hash_is_argon2id_with_the_written_cost():
 
 def test_only_the_password_itself_verifies():
     stored = hash_password("Café 桥")
-    assert verify_password(stored, "Café 桥")  # composed and decomposed are one
-    assert not verify_password(stored, "cafe 桥")
-    assert not verify_password(None, "a password that nobody has")
-    assert not verify_password("not a hash", "x")
+    assert is_right_password(stored, "Café 桥")  # composed and decomposed are one
+    assert not is_right_password(stored, "cafe 桥")
+    assert not is_right_password(None, "a password that nobody has")
+    assert not is_right_password("not a hash", "x")
 
 
 @given(st.text(min_size=1, max_size=200), st.text(max_size=20), st.text(max_size=10))

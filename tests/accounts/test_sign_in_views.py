@@ -236,6 +236,14 @@ def test_another_password_needs_the_old_one_and_ends_what_is_open_elsewhere(visi
     this_browser.open("/me")
 
 
+def test_guesses_of_the_present_password_are_limited_as_at_the_sign_in(visitor):
+    browser = visitor("feng")
+    new_passwords = dict.fromkeys(("password", "repeated"), "osmanthus on the terrace")
+    for _ in range(5):
+        browser.post("/me/password", current="wrong", status=422, **new_passwords)
+    assert "尝试次数太多" in browser.post("/me/password", current=PASSWORD, status=422, **new_passwords)
+
+
 def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db, visitor):
     person = visitor("feng")
     page = person.open("/me/second-factor")

@@ -1,6 +1,5 @@
 """Accounts, sessions, activation slips and grants.
 
-An account is opened by the system administrator, activated by a printed one-time slip, and given roles by the
-security administrator; the audit administrator reads what both did. These three have no other role; the
-office may let one person be both system and security administrator (`settings.py`).
+The system administrator opens an account, its owner activates it with a printed one-time slip, and the security
+administrator gives it roles. The audit administrator reads the log. Administrators hold no other roles (`roles.py`).
 """

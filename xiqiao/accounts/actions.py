@@ -5,6 +5,7 @@ import secrets
 from collections.abc import Container
 from datetime import datetime, timedelta
 from itertools import count
+from textwrap import wrap
 
 from sqlalchemy import select, update
 
@@ -14,7 +15,8 @@ from xiqiao.accounts.models import Account, ActivationSlip, digest
 from xiqiao.accounts.queries import account_by_identifier, account_of_member
 from xiqiao.accounts.sessions import end_sessions
 from xiqiao.accounts.settings import SLIP_DAYS
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -27,6 +29,9 @@ from xiqiao.rulebook.queries import in_force
 #: Letters and digits that are not mistaken for each other on paper (no 0 O 1 I L).
 ALPHABET = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"
 SLIP_LENGTH = 16
+SLIP_GROUP_LENGTH = 4
+#: Most letters of a generated login. The column also needs room for a number.
+LONGEST_PINYIN = 30
 
 
 def open_account(
@@ -41,12 +46,12 @@ def open_account(
     by: Person | None,
     at: datetime,
 ) -> Account:
-    """Open an account without a password; without a login it gets the name in pinyin.
+    """Open an account without a password. The default login is the name in pinyin.
 
-    Raises RuleBroken (`refuse_taken`).
+    Raises RuleBroken if another account has the login, the phone or the member.
     """
     login = login or free_login(name, set(db.session.scalars(select(Account.login))))
-    refuse_taken(login, phone, member)
+    refuse_taken(login=login, phone=phone, member=member)
     account = Account(
         login=login,
         name=name,
@@ -64,32 +69,32 @@ def open_account(
 
 
 def open_account_for(member: Member, *, by: Person, at: datetime) -> Account:
-    """Open an account by the register; leave out a phone that signs in somebody else, as in some families."""
+    """Open an account with the data of a member. A phone that another account has, as in families, is left out."""
     phone = None if member.phone and account_by_identifier(member.phone) else member.phone
-    return open_account(None, member.name, unit=member.branch, member=member, phone=phone, by=by, at=at)
+    return open_account(login=None, name=member.name, unit=member.branch, member=member, phone=phone, by=by, at=at)
 
 
 def free_login(name: str, taken_logins: Container[str]) -> str:
-    """Return the name in pinyin, with a number if somebody has that login."""
-    base = re.sub(r"[^a-z]", "", pinyin_key(name).lower())[:30] or "user"
+    """Return the name in pinyin, followed by a number if that login is taken."""
+    base = re.sub(r"[^a-z]", "", pinyin_key(name).lower())[:LONGEST_PINYIN] or "user"
     numbered = (f"{base}{number}" for number in count(2))
     return base if base not in taken_logins else next(login for login in numbered if login not in taken_logins)
 
 
-def refuse_taken(login: str | None, phone: str | None, member: Member | None, except_id: int = 0) -> None:
-    """Raise RuleBroken if another account signs in by this login or phone, or is that of this member."""
-    for field, word, value in (("login", "账号名", login), ("phone", "手机号", phone)):
+def refuse_taken(*, login: str | None, phone: str | None, member: Member | None, except_id: int | None = None) -> None:
+    """Raise RuleBroken if another account has this login, this phone or this member."""
+    for field, label, value in (("login", "账号名", login), ("phone", "手机号", phone)):
         if value and (owner := account_by_identifier(value)) and owner.id != except_id:
-            raise RuleBroken(f"已有账号使用这个{word}。", field)
+            raise RuleBroken(f"已有账号使用这个{label}。", field)
     if member and (owner := account_of_member(member.id)) and owner.id != except_id:
         raise RuleBroken(f"{member.display_name}已有账号 {owner.login}。确是同名的另一个人，请填出生年月。", "name")
 
 
 def issue_slip(account: Account, *, by: Person | None, at: datetime, reason: str | None = None) -> tuple[str, datetime]:
-    """Issue a one-time slip; return its code, which is stored as a digest, and when it expires.
+    """Issue a one-time activation slip, and return its code and the time at which it expires.
 
-    Older slips become void. The old password keeps working until the slip is used, so a lost slip locks nobody out.
-    Only the command on the server gives a `reason`.
+    Older slips become void. The old password works until the slip is used, so a lost slip locks nobody out.
+    A slip with a `reason` is logged as issued by a command on the server.
     """
     if account.is_guest:
         raise RuleBroken(f"{account.name}用评委条评分，不用激活。")
@@ -101,7 +106,7 @@ def issue_slip(account: Account, *, by: Person | None, at: datetime, reason: str
         record("account.slip_issued_on_server", by=by, about=account.reference, until=day(expires_at), reason=reason)
     else:
         record("account.slip_issued", by=by, about=account.reference, until=day(expires_at))
-    return "-".join(code[start : start + 4] for start in range(0, SLIP_LENGTH, 4)), expires_at
+    return "-".join(wrap(code, SLIP_GROUP_LENGTH)), expires_at
 
 
 def edit_account(
@@ -115,10 +120,7 @@ def edit_account(
     drawn_from: int | None,
     by: Person,
 ) -> None:
-    """Change the columns that identify the person.
-
-    Raises Outdated, and RuleBroken if phone or member belong to another.
-    """
+    """Change the personal data. Raises Outdated, or RuleBroken if another account has the phone or the member."""
     account.check_version(drawn_from)
     refuse_taken(login=None, phone=phone, member=member, except_id=account.id)
     values = {"name": name, "phone": phone, "birth_month": birth_month, "unit": unit, "member": member}
@@ -149,7 +151,7 @@ def enable_account(account: Account, reason: str, *, drawn_from: int | None, by:
 
 
 def reset_second_factor(account: Account, *, by: Person, at: datetime) -> None:
-    """Remove the second factor of a lost phone. In 等保模式 the next sign-in asks to enrol again."""
+    """Remove the second factor, for example after a phone was lost. Raises RuleBroken if there is none."""
     if account.totp_secret is None:
         raise RuleBroken("这个账号没有启用动态口令。")
     account.totp_secret = None

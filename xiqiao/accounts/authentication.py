@@ -1,6 +1,6 @@
-"""Signing in, step by step: password, second factor, and a new password where one is due.
+"""Steps of signing in: password, second factor, activation slip and new password.
 
-A password is verified between two transactions, so that nobody waits in the write queue for a hash.
+A password is verified between two transactions, so that writers do not wait while its hash is computed.
 """
 
 from datetime import datetime, timedelta
@@ -12,10 +12,10 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.essential_roles import is_shut_out
 from xiqiao.accounts.grant_queries import effective_grants
 from xiqiao.accounts.models import Account, ActivationSlip, Session, digest
-from xiqiao.accounts.passwords import hash_password, verify_password, why_not_password
+from xiqiao.accounts.passwords import hash_password, is_right_password, why_not_password
 from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.roles import ADMINISTRATORS
-from xiqiao.accounts.sessions import end_sessions, open_session
+from xiqiao.accounts.sessions import current_session, end_sessions, open_session
 from xiqiao.accounts.settings import DENGBAO_MODE, GUESS_MINUTES, PASSWORD_DAYS
 from xiqiao.accounts.throttling import is_locked, is_throttled, record_failure
 from xiqiao.audit.record import record
@@ -27,14 +27,14 @@ from xiqiao.rulebook.queries import in_force
 
 #: Sentence for every failure. It does not say which part was wrong.
 WRONG = "账号或密码不对，或账号暂时不能登录。"
-NO_SLIP = "激活码不对，或已过期、已使用。请向制发人要一张新的。"
+INVALID_SLIP = "激活码不对，或已过期、已使用。请向制发人要一张新的。"
 #: Time for which one code of the second factor is valid (RFC 6238).
 TOTP_SECONDS = 30
-#: Steps between the password and the desk.
+#: Steps that may follow the password before the sign-in is complete (`Session.pending`).
 ACTIVATION = "activation"
 SECOND_FACTOR = "second-factor"
 ENROL = "enrol"
-NEW_PASSWORD = "new-password"  # noqa: S105  # no password
+NEW_PASSWORD = "new-password"  # noqa: S105  # the name of a step
 
 
 class Throttled(RuleBroken):
@@ -51,20 +51,24 @@ def check_password(login: str, password: str, at: datetime) -> Account:
     """
     with reading():
         account = account_by_identifier(login)
-        throttled = is_throttled(login, account, at)
+        is_blocked = is_throttled(login, account, at)
         stored_hash = account.password_hash if account else None
         account_id = account.id if account else None
         db.session.rollback()
-    if throttled:
+    if is_blocked:
         raise Throttled
-    is_right = verify_password(stored_hash, password)
+    is_right = is_right_password(stored_hash, password)
     account = db.session.get(Account, account_id) if account_id is not None else None
-    if account is not None and is_right and account.password_hash == stored_hash:
-        if is_open_to(account, at) and not is_locked(account, at):
-            return account
-        reason = "账号已锁定" if is_open_to(account, at) else "账号已停用，或者本人已离开"
+    if account is None:
+        reason = "没有这个账号"
+    elif not is_right or account.password_hash != stored_hash:  # the password may have changed meanwhile
+        reason = "密码不对"
+    elif not is_open_to(account, at):
+        reason = "账号已停用，或者本人已离开"
+    elif is_locked(account, at):
+        reason = "账号已锁定"
     else:
-        reason = "密码不对" if account else "没有这个账号"
+        return account
     record_failure(login, account, reason=reason, at=at)
     raise RuleBroken(WRONG)
 
@@ -90,14 +94,17 @@ def next_step(account: Account, *, has_second_factor: bool, at: datetime) -> str
     if in_force(DENGBAO_MODE) and not account.totp_secret:
         return ENROL
     changed_at = account.password_changed_at
-    # abs(): a day far ahead was stored while the clock was wrong, so nobody knows the age of the password.
+    # A time far in the future was stored while the clock was wrong. That password counts as expired too.
     if in_force(DENGBAO_MODE) and changed_at and abs(at - changed_at) > timedelta(days=in_force(PASSWORD_DAYS)):
         return NEW_PASSWORD
     return None
 
 
-def check_second_factor(account: Account, code: str, at: datetime) -> bool:
-    """Return whether the six digits are right. Digits are good once; the phone's clock may be 30 seconds off."""
+def try_one_time_code(account: Account, code: str, at: datetime) -> bool:
+    """Use up a code of the second factor, and return whether it was valid. A failure is counted and logged.
+
+    The codes before and after the present one are valid too, since the clock of a phone may be off.
+    """
     if is_throttled(account.login, account, at):
         return False
     step = int(at.timestamp()) // TOTP_SECONDS
@@ -122,9 +129,9 @@ def add_second_factor(account: Account, secret: str, code: str, at: datetime) ->
 
 
 def set_password(account: Account, password: str, *, act: str, at: datetime) -> None:
-    """Set a password and end every session of the account; the caller opens the new one.
+    """Set a password, log it as `act`, and end every session of the account. Raises RuleBroken.
 
-    `act` is the audit act: `account.activated` or `account.password_changed`. Raises RuleBroken.
+    The caller opens the new session.
     """
     is_administrator = any(grant.role in ADMINISTRATORS for grant in effective_grants(account.id, local(at).date()))
     why_not = why_not_password(password, login=account.login, name=account.name, is_administrator=is_administrator)
@@ -137,10 +144,22 @@ def set_password(account: Account, password: str, *, act: str, at: datetime) -> 
 
 
 def renew_password(account: Account, password: str, at: datetime) -> None:
-    """Replace the password by another one. Raises RuleBroken."""
-    if verify_password(account.password_hash, password):
+    """Set a password that differs from the present one. Raises RuleBroken."""
+    if is_right_password(account.password_hash, password):
         raise RuleBroken("新密码不能和现在的一样。", "password")
     set_password(account, password, act="account.password_changed", at=at)
+
+
+def change_password(account: Account, *, old_password: str, new_password: str, at: datetime) -> None:
+    """Change the password of the signed-in account, and keep only this browser signed in. Raises RuleBroken."""
+    if is_throttled(account.login, account, at):
+        raise Throttled
+    if not is_right_password(account.password_hash, old_password):
+        record_failure(account.login, account, reason="修改密码时，现在的密码不对", at=at)
+        raise RuleBroken("现在的密码不对。", "current")
+    session = current_session()
+    renew_password(account, new_password, at)
+    open_session(account, remember=bool(session and session.is_remembered), pending=None, at=at)
 
 
 def usable_slip(code: str, at: datetime) -> ActivationSlip:
@@ -149,14 +168,14 @@ def usable_slip(code: str, at: datetime) -> ActivationSlip:
     statement = select(ActivationSlip).where(ActivationSlip.digest == digest(plain_code))
     slip = db.session.scalar(statement.options(joinedload(ActivationSlip.account)))
     if slip is None or not slip.is_usable(at) or not is_open_to(slip.account, at):
-        raise RuleBroken(NO_SLIP, "code")
+        raise RuleBroken(INVALID_SLIP, "code")
     return slip
 
 
 def activate_account(account: Account, slip_id: int | None, password: str, at: datetime) -> None:
-    """Set the first password; only then is the slip used up. Raises RuleBroken."""
+    """Set a password with an activation slip, and mark the slip as used. Raises RuleBroken."""
     slip = db.session.get(ActivationSlip, slip_id) if slip_id else None
     if slip is None or slip.account_id != account.id or not slip.is_usable(at):
-        raise RuleBroken(NO_SLIP, "password")
+        raise RuleBroken(INVALID_SLIP, "password")
     set_password(account, password, act="account.activated", at=at)
     slip.used_at = at

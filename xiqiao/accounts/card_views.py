@@ -17,6 +17,7 @@ bp = Blueprint("card", __name__)
 
 @bp.route("/members/<int:member_id>/card", methods=["GET", "POST"])
 def show(member_id: int) -> Response:
+    """Show the card of a member. A POST issues a new card."""
     member = member_for("keep_card", member_id)
     if request.method == "POST":
         issue_card(member, by=current_user, at=now())

@@ -1,6 +1,6 @@
-"""个人卡: an address for one member's own schedule and replies, without a password.
+"""个人卡: a secret address at which a member sees their schedule and replies, without a password.
 
-A card is good until it is revoked; a member has one at a time.
+A member has at most one valid card, and it does not expire.
 """
 
 from datetime import datetime
@@ -18,12 +18,12 @@ from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.queries import members_of
 from xiqiao.organisation.models import Unit
 
+#: Part of the signature of a code, so that the code of a card is valid for nothing else.
 PURPOSE = "card"
+LONGEST_REASON = 100
 
 
 class Card(Model):
-    """Personal card. A new one makes the older one void."""
-
     __tablename__ = "personal_card"
     __table_args__ = (
         Index("ix_personal_card_member", "member_id", "revoked_at"),
@@ -35,7 +35,7 @@ class Card(Model):
     issued_at: Mapped[datetime]
     issued_by_name: Mapped[str] = mapped_column(String(64))
     revoked_at: Mapped[datetime | None]
-    revoked_reason: Mapped[str | None] = mapped_column(String(100))
+    revoked_reason: Mapped[str | None] = mapped_column(String(LONGEST_REASON))
 
     member: Mapped[Member] = relationship(lazy="raise_on_sql")
 
@@ -48,21 +48,21 @@ class Card(Model):
         return outward_url("announcement_schedule.show", code=self.code)
 
 
-#: The card names the branch and its public phone.
+#: A printed card shows the name and the public phone of the branch.
 WITH_BRANCH = joinedload(Card.member).joinedload(Member.branch)
 
 
 def card_of(code: str) -> Card | None:
     """Return the card with this code, if it was not revoked and its holder is a present member."""
-    key = id_in(code)
-    card = db.session.get(Card, key, options=[WITH_BRANCH]) if key else None
+    card_id = id_in(code)
+    card = db.session.get(Card, card_id, options=[WITH_BRANCH]) if card_id else None
     if card is None or not is_proved(code, PURPOSE, key=card.id, nonce=card.nonce):
         return None
     return card if card.revoked_at is None and card.member.is_present else None
 
 
 def valid_cards(member_ids: list[int]) -> dict[int, Card]:
-    """Return the cards of these members that were not revoked, by member."""
+    """Map the ids of these members to their cards that were not revoked."""
     cards = select(Card).where(Card.member_id.in_(member_ids), Card.revoked_at.is_(None))
     return {card.member_id: card for card in db.session.scalars(cards.options(WITH_BRANCH))}
 
@@ -82,9 +82,8 @@ def issue_card(member: Member, *, by: Person, at: datetime) -> Card:
 
 
 def revoke_card(card: Card, reason: str, *, by: Person, at: datetime) -> None:
-    """Make a card void: its address is not found any more."""
     card.revoked_at = at
-    card.revoked_reason = shortened(reason, 100)
+    card.revoked_reason = shortened(reason, LONGEST_REASON)
     record("card.revoked", by=by, about=card.member.reference, reason=reason)
 
 

@@ -17,7 +17,7 @@ def address_here() -> str:
 
 
 def device_label() -> str:
-    """Return the system, for the list of own sessions."""
+    """Return the name of the browser's operating system, for the list of sessions and the log."""
     agent = request.headers.get("User-Agent", "")
     systems = (
         ("Android", "安卓"),
@@ -27,7 +27,7 @@ def device_label() -> str:
         ("Mac OS", "苹果电脑"),
         ("Linux", "Linux 电脑"),
     )
-    return next((label for mark, label in systems if mark in agent), "未知设备")
+    return next((label for keyword, label in systems if keyword in agent), "未知设备")
 
 
 def known_device(account: Account | None) -> str | None:
@@ -39,7 +39,7 @@ def known_device(account: Account | None) -> str | None:
 
 
 def remember_device(account: Account, at: datetime) -> str | None:
-    """Remember this browser for the account; return the secret for a device cookie, or None if it has one."""
+    """Remember this browser for the account. Return the value for a new device cookie, or None if it has one."""
     stored_device = request.cookies.get(DEVICE_COOKIE)
     device = stored_device or secrets.token_urlsafe(24)
     if known_device(account) is None:

@@ -1,4 +1,4 @@
-"""Roles that are never empty: their holders, and the check before somebody loses one."""
+"""Essential roles, which must always have a holder: vacancies, and the check before a holder is removed."""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -23,13 +23,13 @@ class RoleUse(IntEnum):
     NONE = 0
     #: The account was not activated yet.
     NOT_ACTIVATED = 1
-    #: The administrator left, and signs in until there is another one.
+    #: The administrator has left the town, but may sign in until there is a successor.
     UNTIL_REPLACED = 2
     FULL = 3
 
 
 def use_of(grant: Grant) -> RoleUse:
-    """Return how far the holder can use the role. Needs the unit, and the account with its member."""
+    """Return how far the holder can use the role. The unit, the account and its member must be loaded."""
     account = grant.account
     if not account.is_active or not grant.is_for_town:
         return RoleUse.NONE
@@ -39,7 +39,7 @@ def use_of(grant: Grant) -> RoleUse:
 
 
 def own_grants(roles: Collection[Role]) -> list[Grant]:
-    """Return the grants of these roles that were neither ended nor lent, each with its account and member."""
+    """Return the grants of these roles, without ended and delegated ones. Each has its account and member loaded."""
     grants = select(Grant).where(Grant.ended_at.is_(None), Grant.role.in_(roles), Grant.delegated_from_id.is_(None))
     with_member = joinedload(Grant.account).joinedload(Account.member)
     statement = grants.options(with_member, joinedload(Grant.unit, innerjoin=True))
@@ -47,14 +47,14 @@ def own_grants(roles: Collection[Role]) -> list[Grant]:
 
 
 def roles_in_use(roles: Collection[Role], on: date) -> set[Role]:
-    """Return those of the roles that somebody of the present staff holds on that day and can fully use."""
+    """Return the given roles that have a holder who can fully use them on that day."""
     return {grant.role for grant in own_grants(roles) if grant.is_effective(on) and use_of(grant) is RoleUse.FULL}
 
 
 def vacancies() -> list[Role]:
-    """Return the essential roles in which nobody of today's staff can sign in.
+    """Return the essential roles that nobody can fully use today.
 
-    The roles for second signature and approval count only after their first grant: a new instance has no round yet.
+    Verifier and approver count only once they have been granted, since a new installation does not need them yet.
     """
     given_roles = set(db.session.scalars(select(Grant.role).where(Grant.role.in_(ESSENTIAL)).distinct()))
     vacant = (ADMINISTRATORS | given_roles) - roles_in_use(ESSENTIAL, today())
@@ -69,13 +69,14 @@ def is_shut_out(account: Account, on: date) -> bool:
     member = db.session.get(Member, account.member_id) if account.member_id else None
     if member is None or member.standing in HERE:
         return False
-    own_roles = {grant.role for grant in effective_grants(account.id, on)} & ADMINISTRATORS
-    return own_roles <= roles_in_use(own_roles, on)
+    admin_roles = {grant.role for grant in effective_grants(account.id, on)} & ADMINISTRATORS
+    irreplaceable_roles = admin_roles - roles_in_use(admin_roles, on)
+    return not irreplaceable_roles
 
 
 @contextmanager
 def keeping_essential_roles() -> Iterator[None]:
-    """Undo the change within and raise RuleBroken if it leaves an essential role without anybody who can fill it."""
+    """Roll back the block and raise RuleBroken if it leaves an essential role with a worse holder, or none."""
     with db.session.begin_nested():
         old_uses = _lasting_uses()
         yield

@@ -1,7 +1,7 @@
-"""Answers to requests without a sign-in, mostly after it expired.
+"""Responses to requests without a sign-in, which has usually expired.
 
-A safe request goes to the sign-in page. An unsafe one keeps what was typed: under HTMX the sign-in opens as a dialog
-over the page, for the account that the page was drawn for; without scripts the refusal shows the long fields.
+A GET is redirected to the sign-in page. A POST must not lose the typed text: with HTMX a sign-in dialog opens over the
+page, and without scripts the error page repeats the long fields.
 """
 
 from flask import Flask, Response, abort, jsonify, make_response, render_template, request
@@ -16,7 +16,7 @@ from xiqiao.accounts.devices import DEVICE_COOKIE
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import account_by_public_id
 from xiqiao.accounts.sessions import SECRET, current_session
-from xiqiao.accounts.sign_in_views import PASSWORD, bp
+from xiqiao.accounts.sign_in_views import PASSWORD_VALIDATORS, bp
 from xiqiao.core.app import SAFE_METHODS
 from xiqiao.core.authority import SignInNeeded, public, require, serves_anonymous
 from xiqiao.core.clock import now
@@ -30,15 +30,15 @@ from xiqiao.core.pages import go, swap_into, trigger, wants_part
 
 
 class SignInAgainForm(Form):
-    """Form of the dialog over a page whose session expired, for the account of that page."""
+    """Form of the sign-in dialog. The hidden field holds the public id of the account."""
 
     account = HiddenField()
-    password = PasswordField("密码", PASSWORD)
+    password = PasswordField("密码", PASSWORD_VALIDATORS)
     code = StringField("动态口令", [Optional(), Length(max=10)], filters=[plain_digits])
 
 
 def after_sign_in_text() -> str:
-    """Return what the person does after a new sign-in. On a page that saves by itself they press no button again."""
+    """Return the advice on what to do after the new sign-in. A page that saves itself needs no second press."""
     if "X-Saves-Itself" in request.headers:
         return "填写的内容会自动保存"
     return "自动保存的内容接着保存，其他的请再按一次刚才的按钮"
@@ -47,7 +47,7 @@ def after_sign_in_text() -> str:
 @bp.post("/sign-in/again")
 @public
 def sign_in_again() -> Response:
-    """Open a new session above the page whose session expired, for the same account; the page stays as it is."""
+    """Open a new session for the same account from the dialog, without reloading the page below it."""
     at = now()
     form = SignInAgainForm()
     account = account_by_public_id(form.account.data) or abort(404)
@@ -55,14 +55,14 @@ def sign_in_again() -> Response:
         if not form.validate_on_submit():
             raise RuleBroken("请填写密码。")
         authentication.check_password(account.login, form.password.data, at)
-        if account.totp_secret and not authentication.check_second_factor(account, form.code.data or "", at):
+        if account.totp_secret and not authentication.try_one_time_code(account, form.code.data or "", at):
             raise RuleBroken("动态口令不对，请用手机上最新的一组。")
     except RuleBroken as error:
         return sign_in_dialog(account, 422, error=error.sentence)
     if authentication.next_step(account, has_second_factor=True, at=at):
         return go("sign_in.sign_in")
     authentication.begin_session(account, remember=False, has_second_factor=True, at=at)
-    response = make_response("") if wants_part() else go("home.desk")  # 31-token.js says what to do next
+    response = make_response("") if wants_part() else go("home.desk")  # 31-token.js shows the advice
     return with_new_token(response, account)
 
 
@@ -72,7 +72,7 @@ def with_new_token(response: Response, account: Account) -> Response:
 
 
 def sign_in_dialog(account: Account, status: int, error: str = "") -> Response:
-    """Open the sign-in above the page. #dialog stands outside the parts that pages replace."""
+    """Return the sign-in dialog. Its target #dialog is outside all parts that HTMX replaces."""
     html = render_template(
         "errors/_sign_in.html",
         account=account,
@@ -86,7 +86,7 @@ def sign_in_dialog(account: Account, status: int, error: str = "") -> Response:
 @bp.get("/session/remaining")
 @public
 def remaining() -> Response:
-    """Return the seconds left of this session. Asking is no activity."""
+    """Return the remaining seconds of this session. This request does not count as activity."""
     session = current_session()
     seconds = int(session.remaining(now()).total_seconds()) if session else 0
     return jsonify(seconds=max(seconds, 0))
@@ -107,9 +107,9 @@ csrf = CSRFProtect()
 def init_anonymous(app: Flask) -> None:
     @app.before_request
     def derive_token() -> None:
-        """Derive the CSRF token of a known device from its cookie while nobody is signed in.
+        """Derive the CSRF token from the device cookie while nobody is signed in.
 
-        Otherwise a late answer could set another cookie and end a new sign-in.
+        A random token would need a new session cookie, and a late response with it would overwrite a new sign-in.
         """
         device = request.cookies.get(DEVICE_COOKIE)
         if device and SECRET not in cookie:
@@ -121,28 +121,28 @@ def init_anonymous(app: Flask) -> None:
 
     @app.errorhandler(CSRFError)
     def csrf_failed(_error: CSRFError) -> Response:
-        """Answer a wrong token. Runs before the sign-in is checked: an expired cookie takes the token with it."""
+        """Respond to a wrong token. An expired sign-in also ends here, since the token expires with the cookie."""
         if not current_user.is_authenticated and not serves_anonymous(app, request.endpoint):
             return answer_anonymous()
-        if current_user.is_authenticated and wants_part() and drawn_for() == current_user.public_id:
+        if current_user.is_authenticated and wants_part() and page_owner_id() == current_user.public_id:
             sentence = f"页面的安全标记已更新，{after_sign_in_text()}。"
             return with_new_token(error_response(400, sentence=sentence), current_user)
         return error_response(400, sentence="页面已过期，这次没有保存。")
 
 
-def drawn_for() -> str:
-    """Return the public id of the account for which the page was drawn."""
+def page_owner_id() -> str:
+    """Return the public id of the account for which the sending page was rendered."""
     public_id = request.headers.get("X-Drawn-For") or request.form.get("drawn_for", "")
-    return public_id.replace("\0", "")  # PostgreSQL compares no text that has one
+    return public_id.replace("\0", "")  # PostgreSQL rejects texts with NUL
 
 
 def answer_anonymous() -> Response:
     if request.method in SAFE_METHODS and not wants_part():
         return go("sign_in.sign_in", next=request.full_path.rstrip("?"))
-    if request.headers.get("X-Polling"):  # the page asked by itself, so it stays as it is
+    if request.headers.get("X-Polling"):  # a poll must not change the page
         return swap_into(make_response("", 401), "this", "none")
     db.session.rollback()
-    account = account_by_public_id(drawn_for())
+    account = account_by_public_id(page_owner_id())
     if account is None or not wants_part():
         return error_response(401)
     return sign_in_dialog(account, 401)

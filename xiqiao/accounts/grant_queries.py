@@ -1,4 +1,4 @@
-"""Queries for grants, and for the units for which people with grants work."""
+"""Queries for grants, and for the units that their holders look after."""
 
 from datetime import date
 from typing import Any
@@ -20,23 +20,23 @@ WHOLE_GRANTS = select(Grant).options(joinedload(Grant.unit), joinedload(Grant.ac
 
 
 def is_open_grant(on: Any, grant: Any = Grant) -> ColumnElement[bool]:
-    """SQL: a grant that was not ended, and whose last day is not over; it may begin later."""
+    """Return the condition that a grant is in force on that day or begins later."""
     return and_(grant.ended_at.is_(None), or_(grant.until.is_(None), grant.until >= on))
 
 
 def is_in_force(on: Any, grant: Any = Grant) -> ColumnElement[bool]:
-    """SQL: a grant that counts on that day (`Grant.is_effective`)."""
+    """Return `Grant.is_effective` as an SQL condition."""
     return and_(grant.since <= on, is_open_grant(on, grant))
 
 
 _LENDER = aliased(Grant)
-#: Without `not_in`, which SQLAlchemy compiles anew for each request.
+#: The lender has left the town. This avoids `not_in`, which SQLAlchemy compiles anew for each request.
 _LENDER_LEFT = exists().where(
     Account.id == _LENDER.account_id,
     Member.id == Account.member_id,
     *(Member.standing != standing for standing in HERE),
 )
-#: Asked at every request, so built once: building it costs more than running it.
+#: Every request runs this statement, and building it costs more than running it.
 _EFFECTIVE = (
     select(Grant)
     .outerjoin(_LENDER, Grant.delegated_from_id == _LENDER.id)
@@ -51,7 +51,7 @@ _EFFECTIVE = (
 
 
 def effective_grants(account_id: int, on: date) -> list[Grant]:
-    """Return the grants in force on a day; lent ones only while the lender is here and has the role."""
+    """Return the grants in force on a day. A lent grant counts only while the lender is here and has the role."""
     return list(db.session.scalars(_EFFECTIVE, {"account_id": account_id, "on": on}))
 
 
@@ -62,14 +62,14 @@ def with_grants(account: Account, on: date) -> Account:
 
 
 def open_grants_on(on: date, *conditions: ColumnElement[bool]) -> Select[Grant]:
-    """Select the grants in force or to come on that day, by role, place and holder."""
+    """Select the grants that are in force on that day or begin later, ordered by role, unit and holder."""
     grants = select(Grant).join(Grant.account).join(Grant.unit).where(is_open_grant(on), *conditions)
     statement = grants.options(contains_eager(Grant.account), contains_eager(Grant.unit))
     return statement.order_by(Grant.role, Unit.path, *name_order())
 
 
 def open_grants(*conditions: ColumnElement[bool]) -> list[Grant]:
-    """Return the grants in force or to come today, by role, place and holder."""
+    """Return the grants that are in force today or begin later, ordered by role, unit and holder."""
     return list(db.session.scalars(open_grants_on(today(), *conditions)))
 
 
@@ -80,17 +80,17 @@ def grants_lent_by(account_id: int) -> list[Grant]:
 
 
 def expiring_grants(on: date, until: date) -> list[Grant]:
-    """Return the own grants that end by then and are not followed by a longer one."""
-    longer = aliased(Grant)
-    is_followed = exists().where(
-        longer.account_id == Grant.account_id,
-        longer.role == Grant.role,
-        longer.unit_id == Grant.unit_id,
-        longer.ended_at.is_(None),
-        or_(longer.until.is_(None), longer.until > Grant.until),
-        longer.delegated_from_id.is_(None),
+    """Return the grants that end between these days, except loans and grants that were already renewed."""
+    renewal = aliased(Grant)
+    is_renewed = exists().where(
+        renewal.account_id == Grant.account_id,
+        renewal.role == Grant.role,
+        renewal.unit_id == Grant.unit_id,
+        renewal.ended_at.is_(None),
+        or_(renewal.until.is_(None), renewal.until > Grant.until),
+        renewal.delegated_from_id.is_(None),
     )
-    return open_grants(Grant.delegated_from_id.is_(None), Grant.until.between(on, until), ~is_followed)
+    return open_grants(Grant.delegated_from_id.is_(None), Grant.until.between(on, until), ~is_renewed)
 
 
 def roles_to_come(account_id: int, on: date) -> set[Role]:
@@ -100,16 +100,16 @@ def roles_to_come(account_id: int, on: date) -> set[Role]:
 
 @built_once
 def units_with_staff(on: date) -> Select[int]:
-    """Select the ids of units for which somebody with an account works."""
+    """Select the ids of the units at which an active account holds a local role."""
     is_staff = and_(Account.disabled_at.is_(None), is_still_here(), Grant.role.in_([Role(role) for role in LOCAL]))
     return select(Grant.unit_id).join(Grant.account).where(is_in_force(on), is_staff)
 
 
 @built_once
 def cared_units(person: Person, on: date) -> Select[int]:
-    """Select the units that this person cares for: their own, and those below without nearer staff.
+    """Select the ids of the person's own units, and of the units below them that have no staff of their own.
 
-    The office cares for the town. Merged units are left to their successors.
+    The office's own unit is the town. A merged unit is left to the staff of its successor.
     """
     is_own = and_(Unit.id.in_(person.own_units(*LOCAL)), Unit.ended_on.is_(None))
     if holds_any(person, OFFICE):

@@ -5,7 +5,7 @@ from flask_login import current_user
 from wtforms import SelectField
 from wtforms.validators import Optional
 
-from xiqiao.accounts.account_views import account_or_404, back_to_account, offered_units
+from xiqiao.accounts.account_views import NO_CHOICE, account_or_404, back_to_account, offered_units
 from xiqiao.accounts.grant_queries import WHOLE_GRANTS, grants_lent_by, open_grants
 from xiqiao.accounts.grants import default_unit, delegate, end_grant, give_grant
 from xiqiao.accounts.me_views import me
@@ -14,7 +14,7 @@ from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.role_differences import (
     accept_difference,
     all_differences,
-    differences,
+    grant_missing_roles,
     heads_without_account,
     open_questions,
 )
@@ -37,7 +37,7 @@ class GrantForm(Form):
     unit_id = SelectField(
         "单位（含下级）",
         coerce=int,
-        choices=lambda: choices([(0, "按角色"), *offered_units()]),
+        choices=lambda: choices([(NO_CHOICE, "按角色"), *offered_units()]),
         description="按角色：书记、文书、审核人管自己的单位，其他角色管全镇",
     )
     since = DayField("从", [not_blank("请填写开始日期。")])
@@ -57,11 +57,11 @@ bp = Blueprint("grants", __name__)
 
 @bp.route("/accounts/<int:account_id>/grants/new", methods=["GET", "POST"])
 @bp.route("/accounts/grants", methods=["GET", "POST"])
-def give(account_id: int = 0) -> Response:
+def give(account_id: int | None = None) -> Response:
     """Give a role to one account, or to those that were ticked in the list (`?accounts=`)."""
     require("give_grant")
-    ticked = ticked_ids("accounts")
-    accounts = [account_or_404(key) for key in ([account_id] if account_id else ticked)]
+    ticked_account_ids = ticked_ids("accounts")
+    accounts = [account_or_404(key) for key in ([account_id] if account_id else ticked_account_ids)]
     names = "、".join(account.display_name for account in accounts)
     form = GrantForm(since=today())
 
@@ -87,7 +87,7 @@ def give(account_id: int = 0) -> Response:
         heading="授权",
         submit="授权",
         intro=f"给{names}授权，村和支部的角色对所选单位及其下级有效，党建办的对全镇有效。对方下一次操作时生效。",
-        form_url=url_for("grants.give", account_id=account_id or None, accounts=ticked),
+        form_url=url_for("grants.give", account_id=account_id, accounts=ticked_account_ids),
         nothing=() if accounts else ["没有勾选账号。请在账号名单里勾选。"],
     )
 
@@ -128,7 +128,7 @@ def lend(grant_id: int) -> Response:
             by=current_user,
             at=now(),
         ),
-        lambda lent: f"已委托给{lent.account.name}。",
+        lambda loan: f"已委托给{loan.account.name}。",
         (url_for("me.show"), "我的账号"),
         heading="临时委托",
         submit="委托",
@@ -155,7 +155,7 @@ def end_delegation(grant_id: int) -> Response:
 
 @bp.route("/grants/review", methods=["GET", "POST"])
 def review() -> Response:
-    """Show all grants on a sheet to be signed, and the differences between roles and posts. Half-yearly."""
+    """Show the half-yearly review: all grants on a sheet to sign, and the differences between roles and posts."""
     require("give_grant")
     grants = open_grants()
     if request.method == "POST":
@@ -175,22 +175,10 @@ def review() -> Response:
 
 @bp.post("/grants/review/posts")
 def give_by_posts() -> Response:
-    """Give the role to every 书记 whom the page showed (`posts`) as lacking it."""
+    """Give the role 书记 to the holders of the posts that the review page listed as lacking it."""
     require("give_grant")
-    shown_ids = request.form.get("posts", "").split()
-    lacking = [difference for difference in differences() if difference.post and str(difference.post.id) in shown_ids]
-    for difference in lacking:
-        give_grant(
-            difference.account,
-            difference.role,
-            difference.unit,
-            since=today(),
-            until=None,
-            reason=difference.basis,
-            by=current_user,
-            at=now(),
-        )
-    say(f"已给 {len(lacking)} 名书记授权。")
+    count = grant_missing_roles(request.form.get("posts", "").split(), by=current_user, at=now())
+    say(f"已给 {count} 名书记授权。")
     return go("grants.review")
 
 
@@ -201,7 +189,7 @@ class AcceptedDifferencesForm(Form):
 
 @bp.route("/grants/review/accepted", methods=["GET", "POST"])
 def accept() -> Response:
-    """Accept differences between roles and posts. `?key=`: prefix of those that are ticked beforehand."""
+    """Accept differences between roles and posts. The choices whose key begins with `?key=` are ticked at first."""
     require("give_grant")
     questions = open_questions()
     prefix = request.args.get("key")
@@ -230,11 +218,11 @@ def accept() -> Response:
 def permissions() -> Response:
     require("read_permissions")
     form = WordsForm.read()
-    lines = [line for line in permission_lines() if form.fits(f"{line.action} {line.sentence}")]
-    features = grouped_rows((line.feature, line) for line in lines)
+    matches = [rule for rule in permission_lines() if form.fits(f"{rule.action} {rule.sentence}")]
+    features = grouped_rows((rule.feature, rule) for rule in matches)
     return page("accounts/permissions.html", form=form, features=features, role_count=len(Role))
 
 
 def _next_path() -> str:
-    """Return the list from which a button was pressed, if any."""
+    """Return the local path to which the form asks to return, or "" without one."""
     return local_path(request.form.get("next")) or ""

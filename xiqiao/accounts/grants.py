@@ -22,7 +22,7 @@ from xiqiao.rulebook.queries import in_force
 
 
 def why_no_role(account: Account, role: Role) -> str:
-    """Return why the roles that the account has exclude this one; "" if they do not."""
+    """Return why the other roles of the account exclude this role, or "" if they do not."""
     clash = why_not_together(roles_to_come(account.id, today()), role, in_force(ADMIN_SPLIT))
     return f"{account.name}：{clash}" if clash else ""
 
@@ -39,10 +39,7 @@ def give_grant(
     at: datetime,
     lent_from: Grant | None = None,
 ) -> Grant:
-    """Give a role at a unit. A loan of the same role does not stand in its way.
-
-    Raises RuleBroken, for example for one's own account, or against the separation of 三员.
-    """
+    """Give a role at a unit. Raises RuleBroken, for example against the separation of 三员."""
     if by is not None and by.id == account.id:
         raise RuleBroken("不能给自己授权。")
     if account.disabled_at is not None:
@@ -50,9 +47,7 @@ def give_grant(
     if until is not None and until < since:
         raise RuleBroken("结束日期早于开始日期。", "until")
     refuse(why_no_role(account, role), "role")
-    same_grants = open_grants(Grant.account_id == account.id, Grant.role == role, Grant.unit_id == unit.id)
-    taken_spans = [(old.since, old.until) for old in same_grants if lent_from or not old.delegated_from_id]
-    if within((since, until), taken_spans):
+    if within((since, until), _held_spans(account, role, unit, with_loans=lent_from is not None)):
         raise RuleBroken(f"{account.name}在这段时间已经有这项授权。", "role")
     grant = Grant(
         account=account,
@@ -79,10 +74,16 @@ def give_grant(
     return grant
 
 
+def _held_spans(account: Account, role: Role, unit: Unit, *, with_loans: bool) -> list[tuple[date, date | None]]:
+    """Return the first and last days for which the account already has this role at the unit."""
+    grants = open_grants(Grant.account_id == account.id, Grant.role == role, Grant.unit_id == unit.id)
+    return [(grant.since, grant.until) for grant in grants if with_loans or grant.delegated_from_id is None]
+
+
 def delegate(
     grant: Grant, receiver: Account | None, *, since: date, until: date, reason: str, by: Person, at: datetime
 ) -> Grant:
-    """Lend one's own grant for some days (临时委托). It ends with the lender's at the latest. Raises RuleBroken."""
+    """Lend one's own grant for some days (临时委托). The loan ends with the grant at the latest. Raises RuleBroken."""
     if receiver is None:
         raise RuleBroken("没有这个账号，请核对后再填。", "login")
     if grant.delegated_from_id is not None:
@@ -97,7 +98,7 @@ def delegate(
 
 
 def end_grant(grant: Grant, reason: str, *, by: Person, at: datetime) -> int:
-    """End a grant and all that was lent from it; return how many ended.
+    """End a grant and its loans, and return the number of ended grants.
 
     Raises RuleBroken for one's own role, and for the last holder of an essential role.
     """
@@ -115,10 +116,10 @@ def end_grant(grant: Grant, reason: str, *, by: Person, at: datetime) -> int:
 def may_hold(grant: Grant) -> bool:
     """Return whether the holder of a grant could be given it now."""
     other_grants = open_grants(Grant.account_id == grant.account_id, Grant.id != grant.id)
-    is_twice = any(other.role is grant.role and other.unit_id == grant.unit_id for other in other_grants)
+    is_duplicate = any(other.role is grant.role and other.unit_id == grant.unit_id for other in other_grants)
     clash = why_not_together({other.role for other in other_grants}, grant.role, in_force(ADMIN_SPLIT))
     is_usable = grant.account.is_active and not is_shut_out(grant.account, today())
-    return is_usable and not (grant.unit.ended_on or is_twice or clash)
+    return is_usable and not (grant.unit.ended_on or is_duplicate or clash)
 
 
 def default_unit(role: Role, account: Account) -> Unit:

@@ -1,4 +1,4 @@
-"""Import of accounts. They get neither a password nor a role, and are linked to their members."""
+"""Import of accounts. A new account is linked to its member, and has neither a password nor a role."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -28,7 +28,6 @@ from xiqiao.organisation.models import Unit
 
 
 def read_login(cell: Any) -> cells.Value:
-    """Read a login: a letter first, then letters, digits, points and dashes."""
     login = normal_login(cells.text_of(cell))
     if login and not LOGIN.fullmatch(login):
         raise ValueError("账号名以字母开头，只用字母、数字、点和横线。")
@@ -40,15 +39,19 @@ class AccountRegister(PeopleRegister):
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
-        self.owners = grouped_rows((member.phone, member) for member in self.members if member.phone)
-        #: Accounts by login, by phone and by the id of the member.
-        self.accounts = dict[Any, Account]()
+        self.members_by_phone = grouped_rows((member.phone, member) for member in self.members if member.phone)
+        #: A login begins with a letter and a phone with a digit, so they never collide.
+        self.accounts_by_identifier = dict[str, Account]()
+        self.accounts_by_member_id = dict[int, Account]()
         for account in db.session.scalars(select(Account).order_by(Account.id)):
             self._add(account)
 
     def _add(self, account: Account) -> None:
-        keys = (account.login, account.phone, account.member_id)
-        self.accounts.update(dict.fromkeys(filter(None, keys), account))
+        self.accounts_by_identifier[account.login] = account
+        if account.phone:
+            self.accounts_by_identifier[account.phone] = account
+        if account.member_id:
+            self.accounts_by_member_id[account.member_id] = account
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:
         name = str(row.values.get("name") or "")
@@ -56,18 +59,19 @@ class AccountRegister(PeopleRegister):
         login = str(row.values.get("login") or "")
         members = [member for member in self.people_of(row, unit) if is_member_of(member, unit)]
         member = members[0] if len(members) == 1 else None
-        account = self.accounts.get(member.id) if member else None
-        account = account or self.accounts.get(phone) or self.accounts.get(login)
+        account = self.accounts_by_member_id.get(member.id) if member else None
+        account = account or self.accounts_by_identifier.get(phone) or self.accounts_by_identifier.get(login)
         if account is not None and is_called(account.name, name):
             return RowOutcome(Action.SAME, name, row, target_id=account.id)
         if account is not None:
             return conflict(row, f"手机号或账号名和{account.name}的账号 {account.login} 一样，请核对。")
         if len(members) > 1:
             return conflict(row, f"{unit.short_name}有 {len(members)} 个叫这个名字的党员，请补上出生年月。")
-        owners = self.owners[phone]
-        if owners and not any(is_called(owner.name, name) for owner in owners):  # the owner of the phone could sign in
-            return conflict(row, f"{phone} 在名册里是{owners[0].name}的手机，请核对。")
-        login = login or free_login(name, self.accounts)
+        phone_owners = self.members_by_phone[phone]
+        # A phone also serves as a login, so it must not be that of another member.
+        if phone_owners and not any(is_called(owner.name, name) for owner in phone_owners):
+            return conflict(row, f"{phone} 在名册里是{phone_owners[0].name}的手机，请核对。")
+        login = login or free_login(name, self.accounts_by_identifier)
         return self._new_outcome(row, unit, name=name, login=login, member=member)
 
     def _new_outcome(self, row: Row, unit: Unit, *, name: str, login: str, member: Member | None) -> RowOutcome:
@@ -110,7 +114,7 @@ class AccountsImporter(ModelImporter):
     )  # fmt: skip
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        """Yield the accounts of units; people from outside are entered one by one."""
+        """Yield the active accounts that belong to a unit. The others cannot be imported."""
         active = select(Account).join(Account.unit).where(Account.disabled_at.is_(None))
         for account in db.session.scalars(active.options(contains_eager(Account.unit)).order_by(Account.id)):
             yield {
@@ -132,7 +136,7 @@ class AccountsImporter(ModelImporter):
             unit_id=plan["unit_id"],
             phone=plan.get("phone"),
             member_id=plan["member_id"],
-            birth_month=(plan.get("birth") or "")[:7] or None,
+            birth_month=plan["birth"][: len("1960-07")] if plan.get("birth") else None,
             opened_at=confirmed.at,
         )
         db.session.add(account)

@@ -7,22 +7,21 @@ from wtforms import PasswordField
 from xiqiao.accounts import authentication
 from xiqiao.accounts.grant_queries import grants_lent_by, open_grants
 from xiqiao.accounts.models import Grant
-from xiqiao.accounts.passwords import verify_password
-from xiqiao.accounts.sessions import current_session, end_sessions, open_session, open_sessions, sessions_of
-from xiqiao.accounts.sign_in_views import PASSWORD, NewPasswordForm, second_factor_page
-from xiqiao.audit.record import record
+from xiqiao.accounts.sessions import current_session, open_sessions, sessions_of, sign_out_session, sign_out_sessions
+from xiqiao.accounts.sign_in_views import PASSWORD_VALIDATORS, NewPasswordForm, enrol_second_factor
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, one_or_404
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import ask
 from xiqiao.core.pages import go, page, say
 from xiqiao.organisation.models import Unit
 
+SIGNED_OUT_ELSEWHERE = "本人在其他设备退出"
+
 
 class ChangePasswordForm(NewPasswordForm):
     asks_first = "current"
-    current = PasswordField("现在的密码", PASSWORD, render_kw={"autocomplete": "current-password"})
+    current = PasswordField("现在的密码", PASSWORD_VALIDATORS, render_kw={"autocomplete": "current-password"})
 
 
 me = Blueprint("me", __name__, url_prefix="/me")
@@ -34,10 +33,10 @@ def show() -> Response:
     return page(
         "accounts/me.html",
         unit=db.session.get(Unit, current_user.unit_id) if current_user.unit_id else None,
-        to_come=open_grants(Grant.account_id == current_user.id, Grant.since > today()),
-        lent=grants_lent_by(current_user.id),
+        future_grants=open_grants(Grant.account_id == current_user.id, Grant.since > today()),
+        lent_grants=grants_lent_by(current_user.id),
         sessions=open_sessions(current_user.id, now()),
-        current=current_session(),
+        current_session=current_session(),
     )
 
 
@@ -45,47 +44,42 @@ def show() -> Response:
 def end_session(session_id: int) -> Response:
     require("keep_own_account")
     session = one_or_404(sessions_of(current_user.id), session_id)
-    session.ended_at = session.ended_at or now()
-    _record_ended(1)
+    sign_out_session(session, reason=SIGNED_OUT_ELSEWHERE, by=current_user, at=now())
     return go("me.show")
 
 
 @me.post("/sessions/end-others")
 def end_others() -> Response:
     require("keep_own_account")
-    count = end_sessions(current_user.id, now(), except_session=current_session())
-    _record_ended(count)
+    count = sign_out_sessions(
+        current_user, reason=SIGNED_OUT_ELSEWHERE, except_session=current_session(), by=current_user, at=now()
+    )
     say(f"已退出其他 {count} 处登录。")
     return go("me.show")
-
-
-def _record_ended(count: int) -> None:
-    reason = "本人在其他设备退出"
-    record("account.sessions_ended", by=current_user, about=current_user.reference, count=count, reason=reason)
 
 
 @me.route("/password", methods=["GET", "POST"])
 def change_password() -> Response:
     require("keep_own_account")
     form = ChangePasswordForm()
-    back_link = (url_for("me.show"), "我的账号")
-    message = "密码已修改，其他设备上的登录都已退出。"
-    return ask(form, lambda: _replace_password(form), message, back_link, heading="修改密码", submit="修改密码")
-
-
-def _replace_password(form: ChangePasswordForm) -> None:
-    """Check the old password, set the new one and renew the session."""
-    if not verify_password(current_user.password_hash, form.current.data):
-        raise RuleBroken("现在的密码不对。", "current")
-    session = current_session()
-    authentication.renew_password(current_user, form.password.data, at=now())
-    open_session(current_user, remember=bool(session and session.is_remembered), pending=None, at=now())
+    return ask(
+        form,
+        lambda: authentication.change_password(
+            current_user, old_password=form.current.data, new_password=form.password.data, at=now()
+        ),
+        "密码已修改，其他设备上的登录都已退出。",
+        (url_for("me.show"), "我的账号"),
+        heading="修改密码",
+        submit="修改密码",
+    )
 
 
 @me.route("/second-factor", endpoint="second_factor", methods=["GET", "POST"])
 def own_second_factor() -> Response:
     require("keep_own_account")
-    if enrolment_page := second_factor_page(current_user):
-        return enrolment_page
-    say("动态口令已启用，下次登录时要用。")
-    return go("me.show")
+
+    def go_back() -> Response:
+        say("动态口令已启用，下次登录时要用。")
+        return go("me.show")
+
+    return enrol_second_factor(current_user, then=go_back)

@@ -20,16 +20,16 @@ from xiqiao.core.text import shortened
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.organisation.models import Named, Unit, UnitKind
 
-#: Members of the town, and those who take part here.
+#: Standings of the members of the town, and of guests who take part in its branches.
 HERE = (*PRESENT, Standing.GUEST)
-#: A login after `normal_login`.
+#: Pattern of a normalised login.
 LOGIN = re.compile(r"[a-z][\w.-]{1,39}$")
 
 
 class Grant(Model):
-    """Role of an account at a unit and below, given by the security administrator or lent (`delegated_from_id`).
+    """Role of an account at a unit and the units below it. A loan names the lender's grant in `delegated_from_id`.
 
-    Days are the township's; `until` is the last day. An ended grant stays as a row.
+    `since` and `until` are local days, and both are included. An ended grant is kept.
     """
 
     __tablename__ = "role_grant"
@@ -52,8 +52,9 @@ class Grant(Model):
     delegated_from_id: Mapped[int | None] = mapped_column(ForeignKey("role_grant.id"), index=True)
     ended_at: Mapped[datetime | None]
     ended_reason: Mapped[str | None] = mapped_column(String(200))
-    #: Reason for keeping a grant that the register contradicts. `accepted_state`: the `RoleDifference.cause` then.
+    #: Reason for keeping a grant that contradicts the register of posts.
     accepted: Mapped[str] = mapped_column(String(60), default="")
+    #: The `RoleDifference.cause` that was accepted. Another cause needs a new acceptance.
     accepted_state: Mapped[str] = mapped_column(String(200), default="")
 
     unit: Mapped[Unit] = relationship(lazy="raise_on_sql")
@@ -84,7 +85,7 @@ class Grant(Model):
 
 
 def digest(secret: str) -> str:
-    """Return the hash under which a random secret (cookie, slip) is stored: a leaked table opens nothing."""
+    """Return the hash under which a random secret is stored, so that a leaked table reveals no cookie or slip."""
     return hashlib.sha256(secret.encode()).hexdigest()
 
 
@@ -117,7 +118,7 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
     disabled_at: Mapped[datetime | None]
     disabled_reason: Mapped[str | None] = mapped_column(String(200))
     opened_at: Mapped[datetime]
-    #: The account is for one purpose alone, such as judging in one round. The feature that opened it knows which.
+    #: A guest account serves a single purpose, such as judging in one round, and has no password.
     is_guest: Mapped[bool] = mapped_column(default=False)
 
     unit: Mapped[Unit | None] = relationship(lazy="raise_on_sql")
@@ -149,7 +150,7 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
 
     @property
     def is_here(self) -> bool:
-        """Return whether the person did not die or leave the Party or the town. Needs the member."""
+        """Return False if the member died or left the Party or the town. The member must be loaded."""
         return self.member is None or self.member.standing in HERE
 
     @property
@@ -161,22 +162,22 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
         return self.public_id
 
     def holds(self, role: str, at: Any | None = None) -> bool:
-        """Implement `Person`. An unknown role raises ValueError."""
+        """Return whether the account has the role today, at this unit if one is given. An unknown role is an error."""
         asked_role = Role(role)
         return any(grant.role is asked_role and (at is None or grant.unit.contains(at)) for grant in self.effective)
 
     def reach(self, *roles: str) -> list[str]:
-        """Implement `Person`."""
+        """Return the paths of the units at which the account has one of these roles."""
         asked_roles = {Role(role) for role in roles}
         return [grant.unit.path for grant in self.effective if grant.role in asked_roles]
 
     def own_units(self, *roles: str) -> set[int]:
-        """Implement `Person`."""
+        """Return the ids of the units at which the account has one of these roles."""
         return {grant.unit_id for grant in self.effective if grant.role.value in roles}
 
     @property
     def rights(self) -> tuple[Any, ...]:
-        """Implement `Person`."""
+        """Return a cache key that changes whenever the person's rights may change."""
         grants = ((grant.role, grant.unit_id, grant.unit.path) for grant in self.effective)
         return (self.id, self.member_id, self.name, self.unit_id, *grants)
 
@@ -198,7 +199,7 @@ class Session(Model):
     expires_at: Mapped[datetime]
     idle_seconds: Mapped[int]
     is_remembered: Mapped[bool]
-    #: Step between the password and the desk, such as a new password. The session opens no other page.
+    #: Step of signing in that is still open, such as a new password. Until then the session opens no other page.
     pending: Mapped[str | None] = mapped_column(String(20))
     device: Mapped[str] = mapped_column(String(60))
     address: Mapped[str] = mapped_column(String(45))
@@ -211,7 +212,7 @@ class Session(Model):
         return min(self.expires_at, self.seen_at + timedelta(seconds=self.idle_seconds)) - at
 
     def is_open(self, at: datetime) -> bool:
-        """Return whether the session lasts. One that was seen while the clock ran ahead has ended."""
+        """Return whether the session is valid. It is not if it was last seen in the future, under a wrong clock."""
         return self.ended_at is None and self.remaining(at) > timedelta(0) and not is_ahead(self.seen_at, at)
 
 
@@ -232,7 +233,7 @@ class ActivationSlip(Model):
 
 
 class KnownDevice(Model):
-    """A browser on which this account once signed in: guesses from elsewhere cannot lock it out (device cookies)."""
+    """Browser on which an account has signed in before. Wrong guesses from other browsers do not block it."""
 
     digest: Mapped[str] = mapped_column(String(64))
     account_id: Mapped[int] = mapped_column(ForeignKey("account.id"))
@@ -242,7 +243,7 @@ class KnownDevice(Model):
 
 
 class FailedAttempt(Model):
-    """A wrong guess. `login_digest` and not the text: people type passwords into the wrong field."""
+    """Failed sign-in. The login is stored as a digest, because people type passwords into the wrong field."""
 
     __table_args__ = (
         Index("ix_failed_attempt_login", "login_digest", "at"),

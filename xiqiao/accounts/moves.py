@@ -1,4 +1,4 @@
-"""Move accounts and their role 党员 when a unit merges or a member transfers."""
+"""Hooks that move accounts, and their grants of the role 党员, when a unit merges or a member transfers."""
 
 from datetime import date
 
@@ -16,19 +16,20 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 
+#: Only accounts and grants at a branch follow their member. Those at an office or a village stay there.
 BRANCHES = select(Unit.id).where(Unit.form.in_(BRANCH_FORMS), ~Unit.is_functional)
 
 
 class AccountsOnUnits(UnitHooks):
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        accounts = db.session.scalar(select(func.count(Account.id)).where(Account.unit_id == unit.id))
-        grants = len(open_grants(Grant.unit_id == unit.id, or_(Grant.until.is_(None), Grant.until > on)))
-        if not accounts and not grants:
+        account_count = db.session.scalar(select(func.count(Account.id)).where(Account.unit_id == unit.id))
+        grant_count = len(open_grants(Grant.unit_id == unit.id, or_(Grant.until.is_(None), Grant.until > on)))
+        if not account_count and not grant_count:
             return None
-        return f"还有 {accounts} 个账号属于这里、{grants} 项授权有效，请管理员先调整。"
+        return f"还有 {account_count} 个账号属于这里、{grant_count} 项授权有效，请管理员先调整。"
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Move the accounts. Only the role of members moves too: any other would give access to more people's data."""
+        """Move the accounts and the role 党员. Other roles end, since they would give access to more people's data."""
         for grant in open_grants(Grant.unit_id == unit.id):
             if grant.role is Role.MEMBER and grant.delegated_from_id is None:
                 grant.unit = successor
@@ -42,19 +43,19 @@ class AccountsOnUnits(UnitHooks):
 def move_accounts(session: Session, _context: object) -> None:
     """Move accounts whenever a member's branch changes, by a transfer, a correction or an import."""
     members = [member for member in session.dirty if isinstance(member, Member) and member.branch_id]
-    moved = [member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()]
-    for member_ids in split_keys(moved):
+    moved_ids = [member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()]
+    for member_ids in split_keys(moved_ids):
         new_branch = select(Member.branch_id).where(Member.id == Account.member_id).scalar_subquery()
-        is_theirs = Account.member_id.in_(member_ids)
-        accounts = update(Account).where(is_theirs, Account.unit_id.in_(BRANCHES))
+        is_moved = Account.member_id.in_(member_ids)
+        accounts = update(Account).where(is_moved, Account.unit_id.in_(BRANCHES))
         session.connection().execute(accounts.values(unit_id=new_branch, version=Account.version + 1))
         grants = update(Grant).where(
             Grant.role == Role.MEMBER,
             Grant.ended_at.is_(None),
             Grant.delegated_from_id.is_(None),
-            Grant.account_id.in_(select(Account.id).where(is_theirs)),
+            Grant.account_id.in_(select(Account.id).where(is_moved)),
             Grant.unit_id.in_(BRANCHES),
         )
-        of_holder = select(Member.branch_id).join(Account, Account.member_id == Member.id)
-        new_unit = of_holder.where(Account.id == Grant.account_id).scalar_subquery()
-        session.connection().execute(grants.values(unit_id=new_unit))
+        member_branches = select(Member.branch_id).join(Account, Account.member_id == Member.id)
+        holder_branch = member_branches.where(Account.id == Grant.account_id).scalar_subquery()
+        session.connection().execute(grants.values(unit_id=holder_branch))

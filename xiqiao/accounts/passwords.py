@@ -1,4 +1,4 @@
-"""Passwords: their hashes (argon2id), and which ones are refused.
+"""Hashing of passwords (argon2id), and the rules for new passwords.
 
 The rules follow OWASP ASVS 5.0; 等保模式 also asks for several classes of characters.
 """
@@ -18,11 +18,15 @@ from xiqiao.rulebook.queries import in_force
 
 #: OWASP's minimum: 19 MiB, 2 passes, about 40 ms. More would let a flood of sign-ins starve the pages.
 HASHER = PasswordHasher(time_cost=2, memory_cost=19 * 1024, parallelism=1)
-#: Held while a hash is computed.
 HASH_LOCK = Lock()
+LOCK_WAIT_SECONDS = 3
+#: zxcvbn refuses longer passwords.
+ZXCVBN_LONGEST = 72
+#: Least number of character classes in 等保模式.
+LEAST_CLASSES = 3
 #: Least strength on zxcvbn's scale from 0 to 4.
 LEAST_SCORE = 3
-#: Words that people here would take first, besides the common ones that zxcvbn knows.
+#: Local words that an attacker would try, besides the common ones that zxcvbn knows.
 TOWNSHIP_WORDS = (
     "xiqiao", "nanhai", "foshan", "guangdong", "qiaoshan", "dangjian", "dangyuan", "zhibu", "shequ", "jingjishe",
     "tingyinhu", "songtang", "minle", "西樵", "南海", "佛山", "党建", "党员", "支部", "樵山", "樵园", "樵泰", "樵乐",
@@ -35,11 +39,11 @@ def hash_password(password: str) -> str:
         return HASHER.hash(_normalised(password))
 
 
-def verify_password(stored_hash: str | None, password: str) -> bool:
-    """Return whether the password is right. Without a stored hash it takes the same time and is wrong."""
+def is_right_password(stored_hash: str | None, password: str) -> bool:
+    """Verify a password. Without a stored hash a dummy is verified, so that the time reveals no unknown login."""
     with one_at_a_time():
         try:
-            return HASHER.verify(stored_hash or _dummy(), _normalised(password)) and stored_hash is not None
+            return HASHER.verify(stored_hash or _dummy_hash(), _normalised(password)) and stored_hash is not None
         except (VerifyMismatchError, InvalidHashError):
             return False
 
@@ -47,7 +51,7 @@ def verify_password(stored_hash: str | None, password: str) -> bool:
 @contextmanager
 def one_at_a_time() -> Iterator[None]:
     """Compute one hash at a time in each process, so that pages are still served."""
-    if not HASH_LOCK.acquire(timeout=3):
+    if not HASH_LOCK.acquire(timeout=LOCK_WAIT_SECONDS):
         raise Busy
     try:
         yield
@@ -56,7 +60,7 @@ def one_at_a_time() -> Iterator[None]:
 
 
 @cache
-def _dummy() -> str:
+def _dummy_hash() -> str:
     return HASHER.hash("a password that nobody has")
 
 
@@ -66,12 +70,12 @@ def _normalised(password: str) -> str:
 
 def why_not_password(password: str, *, login: str, name: str, is_administrator: bool) -> str | None:
     """Return why this may not be a password; None if it may. Any characters are allowed."""
-    least = in_force(PASSWORD_LENGTH) + (ADMINISTRATOR_EXTRA_LENGTH if is_administrator else 0)
-    if len(password) < least:
-        return f"密码至少 {least} 位，现在是 {len(password)} 位。"
-    if is_guessable(password, login, name):
+    least_length = in_force(PASSWORD_LENGTH) + (ADMINISTRATOR_EXTRA_LENGTH if is_administrator else 0)
+    if len(password) < least_length:
+        return f"密码至少 {least_length} 位，现在是 {len(password)} 位。"
+    if is_guessable(password, login=login, name=name):
         return "这个密码太容易被猜到（常见密码，或由地名、姓名、年份、连续数字组成），请换一个。"
-    if in_force(DENGBAO_MODE) and _classes(password) < 3:
+    if in_force(DENGBAO_MODE) and _count_character_classes(password) < LEAST_CLASSES:
         return "密码须包含大写字母、小写字母、数字、符号中的至少三类。"
     return None
 
@@ -80,11 +84,11 @@ def is_guessable(password: str, login: str, name: str) -> bool:
     """Return whether somebody who knows the town and the person would soon guess the password."""
     from zxcvbn import zxcvbn  # imported late, since it reads long lists of words
 
-    plain_password = unicodedata.normalize("NFKC", password).casefold()[:72]  # zxcvbn takes no more
+    plain_password = unicodedata.normalize("NFKC", password).casefold()[:ZXCVBN_LONGEST]
     score: int = zxcvbn(plain_password, [*TOWNSHIP_WORDS, login, name])["score"]
     return score < LEAST_SCORE
 
 
-def _classes(password: str) -> int:
+def _count_character_classes(password: str) -> int:
     tests = (str.isupper, str.islower, str.isdigit, lambda character: not character.isalnum())
     return sum(any(map(test, password)) for test in tests)

@@ -1,4 +1,4 @@
-"""权限一览: each rule's own sentence, and the roles for which the rule says yes when asked."""
+"""权限一览: the list of all rules of authority, each with its description and the roles that it allows."""
 
 from inspect import Parameter, signature
 from types import SimpleNamespace
@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import Rule, rules
 
-#: Names of the features whose rules 权限一览 lists.
+#: Maps packages to the headings under which their rules are listed.
 FEATURES = {
     "calendar": "日程",
     "meetings": "会议",
@@ -19,36 +19,39 @@ FEATURES = {
     "network": "党员和单位",
     "resources": "阵地、线路和讲师",
 }
-ALL_OTHERS = "账号和系统"
+OTHER_FEATURES = "账号和系统"
 
 
 def holder_of(role: Role) -> Any:
-    """Return an imaginary person who holds one role for the whole town."""
+    """Return a stub of `Person` that holds one role for the whole town, and whose ids match no row."""
     return SimpleNamespace(id=-1, name="某人", member_id=-1, holds=lambda name, at=None: Role(name) is role)
 
 
 class PermissionLine(NamedTuple):
-    """A rule in words. `roles`: None if they depend on the subject of the rule."""
+    """Description of a rule."""
 
     feature: str
     action: str
     sentence: str
+    #: Labels of the allowed roles; None if they depend on the subject of the rule.
     roles: list[str] | None
 
 
 def permission_lines() -> list[PermissionLine]:
-    """Return the rules by feature, in the order of `FEATURES`."""
+    """Return the rules in the order of `FEATURES`. The docstring of each rule has the form “action：who may”."""
     lines = []
     for rule in rules().values():
         action, _, sentence = (rule.__doc__ or "").strip().partition("：")
-        feature = FEATURES.get(rule.__module__.split(".")[1], ALL_OTHERS)
-        lines.append(PermissionLine(feature, action, sentence, roles_allowed(rule)))
-    order = [*FEATURES.values(), ALL_OTHERS]
+        package = rule.__module__.split(".")[1]
+        feature = FEATURES.get(package, OTHER_FEATURES)
+        lines.append(PermissionLine(feature=feature, action=action, sentence=sentence, roles=roles_allowed(rule)))
+    order = [*FEATURES.values(), OTHER_FEATURES]
     return sorted(lines, key=lambda line: (order.index(line.feature), line.action))
 
 
 def roles_allowed(rule: Rule) -> list[str] | None:
-    _, *parameters = signature(rule).parameters.values()
+    """Try the rule with each role, and return the labels of those that pass; None if the rule needs a subject."""
+    _person, *parameters = signature(rule).parameters.values()
     if any(parameter.kind is not Parameter.VAR_POSITIONAL for parameter in parameters):
         return None
     return [role.label for role in Role if rule(holder_of(role))]

@@ -1,4 +1,4 @@
-"""Rules for keeping accounts and giving roles, and for one's own account."""
+"""Rules of authority for accounts, grants and personal cards."""
 
 from operator import attrgetter
 
@@ -64,7 +64,8 @@ def may_issue_slip(person: Person, account: Account) -> Verdict:
         return True
     if account.unit is None or not person.holds("recorder", at=account.unit):
         return No("激活条由系统管理员或本支部文书制发。")
-    roles = roles_to_come(account.id, today())  # a person who sets the password today could use the roles of tomorrow
+    # The issuer could use the slip, and so get every role of the account, including future ones.
+    roles = roles_to_come(account.id, today())
     return roles <= {Role.MEMBER} or No("该账号另有工作角色，激活条由系统管理员制发。")
 
 

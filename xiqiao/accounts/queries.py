@@ -19,7 +19,7 @@ from xiqiao.organisation.queries import ids_inside
 
 
 def visible_accounts(person: Person) -> Select[Account]:
-    """Select the accounts that a person may list: administrators all, recorders their branch's, others their own."""
+    """Select the accounts that a person may see: all for administrators, else their own and a recorder's branch."""
     with_branch = joinedload(Account.member).joinedload(Member.branch)
     accounts = select(Account).options(joinedload(Account.unit), with_branch).order_by(*name_order(), Account.id)
     if holds_any(person, ("system_admin", "security_admin")):
@@ -27,12 +27,12 @@ def visible_accounts(person: Person) -> Select[Account]:
     return accounts.where(or_(Account.id == person.id, Account.unit_id.in_(ids_inside(person.reach("recorder")))))
 
 
-def filtered_accounts(person: Person, *, words: str, state: str) -> Select[Account]:
-    """Select the visible accounts with these words in name or login. `state`: a key of `STATES`, or "" for all."""
+def filtered_accounts(person: Person, *, search_text: str, state: str) -> Select[Account]:
+    """Select the visible accounts that match the search text and a key of `STATES`. An empty filter matches all."""
     accounts = visible_accounts(person)
-    if words:
-        in_login = Account.login.contains(normal_login(words), autoescape=True)
-        accounts = accounts.where(or_(in_login, matches_name(words, Account)))
+    if search_text:
+        in_login = Account.login.contains(normal_login(search_text), autoescape=True)
+        accounts = accounts.where(or_(in_login, matches_name(search_text, Account)))
     return accounts.where(STATES[state].condition) if state else accounts
 
 
@@ -43,13 +43,14 @@ def waiting_accounts(person: Person, unit_ids: list[int]) -> Select[Account]:
 
 
 def awaits_role() -> ColumnElement[bool]:
-    """SQL: an account in use that never had a role. People who handed over their work do not wait for one."""
+    """Return the condition that an active account has never had a role."""
     has_no_grant = ~exists().where(Grant.account_id == Account.id)
     return and_(Account.disabled_at.is_(None), ~Account.is_guest, is_still_here(), has_no_grant)
 
 
 def has_valid_slip() -> ColumnElement[bool]:
-    """SQL: the account has an activation slip that can still be used."""
+    """Return the condition that an account has an activation slip that can still be used."""
+    # `STATES` is built once, so the time is read when the statement runs.
     moment = bindparam("now", callable_=now, type_=ActivationSlip.expires_at.type, unique=True)
     is_valid = and_(ActivationSlip.used_at.is_(None), ~ActivationSlip.is_void, ActivationSlip.expires_at > moment)
     return exists().where(ActivationSlip.account_id == Account.id, is_valid)
@@ -84,28 +85,28 @@ def namesakes(name: str) -> list[Member]:
 
 
 def member_of_account(name: str, unit: Unit | None, birth_month: str | None) -> Member | None:
-    """Return the member for whom an account is opened; None for people from outside. Raises RuleBroken for several."""
+    """Find the member for a new account by name, unit and birth. Raises RuleBroken if several fit."""
     members = [member for member in namesakes(name) if unit and member.branch and unit.contains(member.branch)]
     if birth_month:
-        members = [member for member in members if not member.birth or member.birth.iso[:7] == birth_month]
+        members = [member for member in members if not member.birth or member.birth.iso.startswith(birth_month)]
     if len(members) > 1:
         raise RuleBroken(f"有 {len(members)} 个叫{name}的党员，请填出生年月。", "birth_month")
     return members[0] if members else None
 
 
 def is_still_here() -> ColumnElement[bool]:
-    """SQL: the owner did not die or leave the Party or the town; people from outside are no members."""
+    """Return `Account.is_here` as an SQL condition."""
     return or_(Account.member_id.is_(None), exists().where(Member.id == Account.member_id, Member.standing.in_(HERE)))
 
 
 def can_sign_in(member_id: int | ColumnElement[int]) -> ColumnElement[bool]:
-    """SQL: this member is here and has an account that can be used."""
+    """Return the condition that this member is still here and has an activated account that is not disabled."""
     is_usable = and_(Account.password_hash.is_not(None), Account.disabled_at.is_(None), is_still_here())
     return exists().where(Account.member_id == member_id, is_usable)
 
 
 class AccountState(NamedTuple):
-    """State by which the list of accounts is filtered. `condition`: SQL."""
+    """Choice of the filter 状态 in the list of accounts."""
 
     label: str
     condition: ColumnElement[bool]

@@ -1,13 +1,15 @@
 """Differences between roles and the register of posts, and the 书记 who have no account."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import NamedTuple
 
 from sqlalchemy import and_, exists, or_, select
 from sqlalchemy.orm import contains_eager, defaultload, joinedload
 
 from xiqiao.accounts.grant_queries import open_grants_on
+from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.models import HERE, Account, Grant
 from xiqiao.accounts.roles import LOCAL, Role
 from xiqiao.audit.record import record
@@ -21,21 +23,27 @@ from xiqiao.members.models import Fact, Member, Post, PostKind
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit
 
-#: Posts at the head of a branch, also while there is no 书记.
-HEADING = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY)
+#: Posts that lead a branch. The deputy leads it while there is no 书记.
+LEADING_POSTS = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY)
+
+
+class Contradiction(NamedTuple):
+    """Reason why a grant does not fit the register, as in `RoleDifference`."""
+
+    cause: str
+    why: str
 
 
 @dataclass(frozen=True)
 class RoleDifference:
-    """A role without its post (`subject` is the grant), or a post as 书记 without the role.
-
-    `cause`: key of the reason, with the id of the person or unit behind it. `why`: the reason as people read it.
-    """
+    """A grant that does not fit the register, or a post of 书记 whose holder lacks the role."""
 
     account: Account
     role: Role
     subject: Grant | Post
+    #: Stable key of the reason, such as `secretary-12`. An acceptance is stored with it.
     cause: str
+    #: The reason as a Chinese sentence.
     why: str
 
     @property
@@ -52,7 +60,7 @@ class RoleDifference:
 
     @property
     def basis(self) -> str:
-        """Return the reason for which the post gives the role."""
+        """Return the reason to store with a grant that is given for the post."""
         return f"任{self.unit.short_name}书记"
 
     @property
@@ -62,7 +70,7 @@ class RoleDifference:
 
     @property
     def accepted(self) -> str:
-        """Return the reason for keeping the difference; "" without one, or if the difference changed since."""
+        """Return the reason for which the difference was accepted, or "". For a grant, a new cause voids it."""
         if self.grant and self.grant.accepted_state != self.cause:
             return ""
         return self.subject.accepted
@@ -74,10 +82,10 @@ def differences() -> list[RoleDifference]:
 
 
 def all_differences() -> list[RoleDifference]:
-    """Compare the register of today with the roles of today, by unit."""
+    """Compare today's grants with today's register, and return the differences ordered by unit."""
     with_member = defaultload(Grant.account).joinedload(Account.member).joinedload(Member.branch)
-    lasting = open_grants_on(today(), Grant.role != Role.MEMBER, Grant.delegated_from_id.is_(None))
-    grants = db.session.scalars(lasting.options(with_member)).all()
+    own_grants = open_grants_on(today(), Grant.role != Role.MEMBER, Grant.delegated_from_id.is_(None))
+    grants = db.session.scalars(own_grants.options(with_member)).all()
     heads = _heads()
     unsorted = [*_roles_without_post(grants, heads), *_posts_without_role(grants, heads)]
     return sorted(unsorted, key=lambda difference: difference.unit.id)
@@ -86,75 +94,71 @@ def all_differences() -> list[RoleDifference]:
 def _heads() -> dict[int, list[Post]]:
     """Map units to their 书记 and deputies who can act today."""
     is_able = and_(Member.standing.in_(HERE), ~has_fact(today(), FactKind.DISCIPLINARY_PROBATION))
-    statement = posts_on(today()).where(Post.kind.in_(HEADING), Post.member.has(is_able))
+    statement = posts_on(today()).where(Post.kind.in_(LEADING_POSTS), Post.member.has(is_able))
     with_branch = joinedload(Post.member).joinedload(Member.branch)
     posts = db.session.scalars(statement.options(joinedload(Post.unit), with_branch))
-    return grouped_rows((post.unit_id, post) for post in posts if _belongs(post.member, post.unit))
+    return grouped_rows((post.unit_id, post) for post in posts if _may_act_for(post.member, post.unit))
 
 
-def _belongs(member: Member | None, unit: Unit) -> bool:
-    """Return whether the member may act for the unit: those of a 功能型 branch have their 组织关系 elsewhere."""
-    home = member.branch if member else None
-    return unit.is_functional or (home is not None and unit.contains(home))
+def _may_act_for(member: Member | None, unit: Unit) -> bool:
+    """Return whether the member belongs to the unit. A 功能型 branch accepts members of any branch."""
+    branch = member.branch if member else None
+    return unit.is_functional or (branch is not None and unit.contains(branch))
 
 
 def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -> Iterator[RoleDifference]:
     """Yield the roles that do not fit the register."""
     punished_ids = set(db.session.scalars(select(Member.id).where(has_fact(today(), FactKind.DISCIPLINARY_PROBATION))))
-    moved_ids = _grants_of_moved([grant.id for grant in grants if not _belongs(grant.account.member, grant.unit)])
+    outside_ids = [grant.id for grant in grants if not _may_act_for(grant.account.member, grant.unit)]
+    moved_ids = _grants_of_moved(outside_ids)
     former_ids = _grants_of_former_heads()
 
-    def contradiction(grant: Grant) -> tuple[str, str]:
-        """Return the cause and the sentence; both are "" for a role that fits."""
+    def contradiction_of(grant: Grant) -> Contradiction | None:
         member = grant.account.member
         if not grant.account.is_active:
-            return "disabled", "账号已停用"
+            return Contradiction("disabled", "账号已停用")
         if member is None:
-            return "", ""
+            return None
         if member.standing not in HERE:
-            return member.standing.value, member.standing.label
+            return Contradiction(member.standing.value, member.standing.label)
         if grant.role.value not in LOCAL:
-            return "", ""
+            return None
         if member.id in punished_ids:
-            return "probation", "受留党察看处分"
+            return Contradiction("probation", "受留党察看处分")
         if grant.id in moved_ids:
-            home = member.branch.short_name if member.branch else "别处"
-            return f"moved-{member.branch_id}", f"组织关系已转到{home}"
+            branch_name = member.branch.short_name if member.branch else "别处"
+            return Contradiction(f"moved-{member.branch_id}", f"组织关系已转到{branch_name}")
         if grant.role is not Role.SECRETARY:  # the register has no post of 文书
-            return "", ""
+            return None
         return _why_no_secretary(member, heads.get(grant.unit_id, []), is_former=grant.id in former_ids)
 
     for grant in grants:
-        cause, why = contradiction(grant)
-        if cause:
-            yield RoleDifference(grant.account, grant.role, grant, cause=cause, why=why)
+        if contradiction := contradiction_of(grant):
+            yield RoleDifference(grant.account, grant.role, grant, cause=contradiction.cause, why=contradiction.why)
 
 
 def _grants_of_former_heads() -> set[int]:
-    """Return the ids of grants whose holders headed the unit when or after they got the role, and no longer do."""
-    is_own_post = and_(Post.member_id == Account.member_id, Post.unit_id == Grant.unit_id, Post.kind.in_(HEADING))
+    """Return the ids of the grants whose holders left a leading post at the unit after they got the role."""
+    is_own_post = and_(Post.member_id == Account.member_id, Post.unit_id == Grant.unit_id, Post.kind.in_(LEADING_POSTS))
     grant_ids = select(Grant.id).join(Grant.account).join(Post, is_own_post)
     return set(db.session.scalars(grant_ids.where(Post.until < today(), Post.until >= Grant.since)))
 
 
 def _grants_of_moved(grant_ids: list[int]) -> set[int]:
-    """Return the ids of those grants whose holders were entered in another branch after they got the role."""
+    """Return the given ids of grants whose holders were transferred after they got the role."""
     statement = select(Grant.id).join(Grant.account).join(Fact, Fact.member_id == Account.member_id)
     has_moved = and_(Fact.kind == FactKind.AFFILIATION, Fact.superseded_at.is_(None), Fact.entered_at > Grant.given_at)
     return set(db.session.scalars(statement.where(Grant.id.in_(grant_ids), has_moved)))
 
 
-def _why_no_secretary(member: Member, heads: list[Post], *, is_former: bool) -> tuple[str, str]:
-    """Return cause and sentence why the member is no 书记 by the register.
-
-    Both are "" for a 书记, and for a deputy or stand-in until an election.
-    """
+def _why_no_secretary(member: Member, heads: list[Post], *, is_former: bool) -> Contradiction | None:
+    """Return why the member should not have the role 书记. A deputy or stand-in may while there is no 书记."""
     secretaries = [post for post in heads if post.kind is PostKind.SECRETARY]
     if any(post.member_id == member.id for post in secretaries or heads):
-        return "", ""
+        return None
     if secretaries:
-        return f"secretary-{secretaries[0].member_id}", f"现任书记是{secretaries[0].member.name}"
-    return ("former", "已不担任书记") if is_former else ("", "")
+        return Contradiction(f"secretary-{secretaries[0].member_id}", f"现任书记是{secretaries[0].member.name}")
+    return Contradiction("former", "已不担任书记") if is_former else None
 
 
 def _posts_without_role(grants: Sequence[Grant], heads: dict[int, list[Post]]) -> Iterator[RoleDifference]:
@@ -171,7 +175,7 @@ def _posts_without_role(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
 
 
 def accept_difference(subject: Grant | Post, cause: str, why: str, reason: str, *, by: Person) -> None:
-    """Accept a difference until its cause changes. Raises RuleBroken for one's own."""
+    """Accept a difference, so that it is no longer reported. Raises RuleBroken if it concerns the person `by`."""
     if isinstance(subject, Grant):
         is_own = subject.account_id == by.id
         role = subject.role.label
@@ -185,8 +189,25 @@ def accept_difference(subject: Grant | Post, cause: str, why: str, reason: str, 
     record("grant.accepted", by=by, about=subject, role=role, unit=subject.unit.short_name, why=why, reason=reason)
 
 
+def grant_missing_roles(post_ids: Collection[str], *, by: Person, at: datetime) -> int:
+    """Give the role 书记 to the holders of these posts who still lack it. Return their number."""
+    missing = [difference for difference in differences() if difference.post and str(difference.post.id) in post_ids]
+    for difference in missing:
+        give_grant(
+            difference.account,
+            difference.role,
+            difference.unit,
+            since=today(),
+            until=None,
+            reason=difference.basis,
+            by=by,
+            at=at,
+        )
+    return len(missing)
+
+
 def heads_without_account() -> list[Post]:
-    """Return the posts as 书记, of today or to come, whose holders have no account."""
+    """Return the present and future posts of 书记 whose holders have no account."""
     posts = (
         select(Post)
         .join(Post.unit)
@@ -203,7 +224,7 @@ def heads_without_account() -> list[Post]:
 
 
 class ReviewQuestion(NamedTuple):
-    """Difference, or 书记 without an account, that the security administrator may accept (`accept_difference`)."""
+    """Choice in the form that accepts differences: a `RoleDifference`, or a 书记 without an account."""
 
     label: str
     subject: Grant | Post
@@ -212,7 +233,7 @@ class ReviewQuestion(NamedTuple):
 
 
 def open_questions() -> dict[str, ReviewQuestion]:
-    """Return everything that is not accepted yet, by the key of its choice in the form."""
+    """Return the choices that are not accepted yet, by their keys in the form."""
     questions = {}
     for difference in differences():
         label = f"{difference.account.name}，{difference.role.label}（{difference.unit.short_name}）：{difference.why}"
@@ -222,5 +243,5 @@ def open_questions() -> dict[str, ReviewQuestion]:
     for post in heads_without_account():
         if not post.accepted:
             label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
-            questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="", why="不能登录")
+            questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="no-account", why="不能登录")
     return questions

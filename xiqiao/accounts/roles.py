@@ -26,7 +26,7 @@ class Role(Labelled):
 
 #: The party-building office, which keeps the registers of the whole town.
 OFFICE = ("clerk", "manager")
-#: Roles that may read all that the office does, to check it.
+#: Roles that check the office's work, and may read all of it.
 READERS = ("approver", "verifier", "inspector")
 #: Roles that give the second signature after the office.
 CONFIRMERS = ("verifier", "approver")
@@ -38,15 +38,14 @@ HEADS = ("secretary", "village_reviewer")
 LOCAL = ("secretary", "recorder", "village_reviewer")
 #: 三员.
 ADMINISTRATORS = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN})
-#: Roles that are never empty (`essential_roles`): without them nobody could open accounts, give roles, read the log,
-#: give a second signature or approve.
+#: Roles that must always have a holder (`essential_roles`).
 ESSENTIAL = ADMINISTRATORS | {Role.VERIFIER, Role.APPROVER}
-#: Roles that one person may combine if the office chose so (`ADMIN_SPLIT`); never with the role that reads the log.
-SMALL_SPLIT = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN})
+#: Roles that one person may combine if the rule 三员分设 is set to `two`.
+COMBINABLE_ADMINISTRATORS = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN})
 
 
 def serves(person: Person, unit: Any | None, roles: Iterable[str] = LOCAL, town: Iterable[str] = OFFICE) -> bool:
-    """Return whether the person holds a role for the whole `town`, or one of `roles` at this unit or above it."""
+    """Return whether the person holds one of the `town` roles anywhere, or one of `roles` at or above the unit."""
     return holds_any(person, town) or (unit is not None and holds_any(person, roles, at=unit))
 
 
@@ -60,10 +59,10 @@ def by_unit(
     *,
     is_own: bool = False,
 ) -> None:
-    """Register the usual rule: allowed to people who serve the unit (`serves`).
+    """Register a rule that allows the people who serve the unit of its subject (`serves`).
 
-    `sentence`: the rule for 权限一览. `unit_of`: returns the unit of the subject, about which the rule is asked.
-    `is_own`: the subject is a member, who is allowed it too.
+    权限一览 shows the sentence. `unit_of` maps the subject to its unit. With `is_own` the subject is a member, and that
+    member is allowed too.
     """
 
     def allowed(person: Person, subject: Any) -> Verdict:
@@ -73,17 +72,19 @@ def by_unit(
 
     allowed.__name__ = f"may_{name}"
     allowed.__doc__ = sentence
-    allowed.__module__ = sys._getframe(1).f_globals["__name__"]  # 权限一览 lists a rule under the package of its caller
+    # 权限一览 groups the rules by module, so the rule gets the module of the caller.
+    allowed.__module__ = sys._getframe(1).f_globals["__name__"]
     rule(allowed)
 
 
 def why_not_together(held_roles: set[Role], new_role: Role, split: str) -> str | None:
-    """Return why a person with the roles `held_roles` may not get `new_role`; None if they may.
+    """Return why a person with `held_roles` may not get `new_role`; None if they may.
 
-    三员 are three persons with no other role (GB/T 22239-2019). `split`: value of the rule 三员分设, `three` or `two`.
+    Each of the three administrators (三员) holds no other role (GB/T 22239-2019). If `split`, the value of the rule
+    三员分设, is `two`, one person may be both system and security administrator.
     """
     other_roles = held_roles - {new_role}
-    if split == "two" and other_roles | {new_role} <= SMALL_SPLIT:
+    if split == "two" and other_roles | {new_role} <= COMBINABLE_ADMINISTRATORS:
         return None
     if new_role in ADMINISTRATORS and other_roles:
         return f"{new_role.label}不能兼任其他角色（现有：{'、'.join(sorted(role.label for role in other_roles))}）。"

@@ -1,10 +1,9 @@
 """Accounts in the search field, for people who may list accounts."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from flask import url_for
-from sqlalchemy import or_
+from sqlalchemy import Select, or_
 
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import visible_accounts
@@ -12,13 +11,13 @@ from xiqiao.core.authority import Person, verdict
 from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called, spellings
 
 
-def _accounts(count: int, person: Person) -> Any:
-    """Select the accounts whose name or login has each of `count` words.
+def _matching_accounts(word_count: int, person: Person) -> Select[int, str, str, str]:
+    """Select the accounts whose name or login contains each search word. The words are bound later, by number.
 
-    The search has a group of its own for members. People who may see it find only accounts of non-members here.
+    A person who may list members finds them in another group of results, so their accounts are left out here.
     """
     accounts = visible_accounts(person)
-    for number in range(count):
+    for number in range(word_count):
         accounts = accounts.where(or_(has_word(number, Account.login), is_called(Account, number)))
     if verdict("list_members", person):
         accounts = accounts.where(Account.member_id.is_(None))
@@ -27,6 +26,11 @@ def _accounts(count: int, person: Person) -> Any:
 
 
 @finds("人", "list_accounts", "account.index", list_label="账号")
-def accounts_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    for key, name, pinyin, login in find_rows(_accounts, words, person):
-        yield Hit(name, url_for("account.show", account_id=key), f"账号 {login}", f"{spellings(pinyin)} {login}")
+def find_accounts(person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    for account_id, name, pinyin, login in find_rows(_matching_accounts, words, person):
+        yield Hit(
+            title=name,
+            url=url_for("account.show", account_id=account_id),
+            note=f"账号 {login}",
+            names=f"{spellings(pinyin)} {login}",
+        )

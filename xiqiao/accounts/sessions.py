@@ -1,7 +1,6 @@
-"""Sign-in sessions: the row behind the cookie, how long it lasts, and its end.
+"""Sign-in sessions. Flask's signed cookie holds a secret, and the row with its digest decides whether it is valid.
 
-Flask's signed cookie carries the secret; the row decides. A GET writes the last-seen stamp too, at most once a minute;
-polling is no activity.
+Every request updates `seen_at`, at most once a minute. Polling does not count as activity.
 """
 
 import secrets
@@ -26,26 +25,30 @@ from xiqiao.accounts.settings import (
     LEAST_IDLE_MINUTES,
     REMEMBER_DAYS,
 )
+from xiqiao.audit.record import record
 from xiqiao.core.app import afterwards
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, now, today
 from xiqiao.core.db import db
 from xiqiao.rulebook.queries import in_force
 
-SECRET = "sid"  # the key in the cookie, not a secret itself  # noqa: S105
+#: Key under which the cookie holds the secret.
+SECRET = "sid"  # noqa: S105
+#: Least time between two updates of `seen_at`.
 TOUCH_SECONDS = 60
-#: Roles that work on foot with a phone. A judge who holds no others has the longer idle time.
-ON_FOOT = frozenset({Role.JUDGE, Role.MEMBER})
-#: Asked at every request, so built once: building it costs more than running it.
+#: A judge who holds only these roles works on site with a phone, and has a longer idle time.
+ON_SITE_ROLES = frozenset({Role.JUDGE, Role.MEMBER})
+#: Every request runs this statement, and building it costs more than running it.
 _SESSION = (
     select(Session)
     .where(Session.digest == bindparam("digest"))
-    .options(joinedload(Session.account).joinedload(Account.member))  # also when it is read again after a rollback
+    .options(joinedload(Session.account).joinedload(Account.member))
 )
 
 
 def init_sessions(app: Flask) -> None:
     manager = LoginManager(app)
-    # Sessions are rows of ours; the library's own cookies and fingerprints stay unused.
+    # Sessions are stored in our own table, so the cookies and fingerprints of Flask-Login are not used.
     manager.session_protection = None
     manager.request_loader(load_account)
 
@@ -53,7 +56,7 @@ def init_sessions(app: Flask) -> None:
 def load_account(_request: object) -> Account | None:
     """Return the account of this request with its roles; None without a complete sign-in.
 
-    In the process that faces the open net nobody is signed in.
+    Nobody is ever signed in to the process that serves the internet (`OUTWARD`).
     """
     session = None if current_app.config["OUTWARD"] else current_session()
     return None if session is None or session.pending else session.account
@@ -82,21 +85,22 @@ def session_of(secret: str, at: datetime) -> Session | None:
 
 
 def may_continue(session: Session, roles: set[Role], at: datetime) -> bool:
-    """Return whether the session may last this long with the roles held now; some may have come since it began."""
+    """Return whether the session is still valid for the present roles, which may have changed since it began."""
     if session.is_remembered:
         return roles <= {Role.MEMBER}
-    unseen = at - session.seen_at
-    return unseen < timedelta(minutes=LEAST_IDLE_MINUTES) or unseen < idle_time(roles)
+    idle_for = at - session.seen_at
+    # The first comparison saves most requests the query for the rules.
+    return idle_for < timedelta(minutes=LEAST_IDLE_MINUTES) or idle_for < idle_time(roles)
 
 
 def idle_time(roles: set[Role]) -> timedelta:
-    """Return the idle time for these roles."""
-    is_judge_on_foot = Role.JUDGE in roles and roles <= ON_FOOT
-    return timedelta(minutes=in_force(IDLE_MINUTES_JUDGE if is_judge_on_foot else IDLE_MINUTES))
+    """Return the time without a request after which a session with these roles ends."""
+    is_judge_on_site = Role.JUDGE in roles and roles <= ON_SITE_ROLES
+    return timedelta(minutes=in_force(IDLE_MINUTES_JUDGE if is_judge_on_site else IDLE_MINUTES))
 
 
 def _touch(session: Session, at: datetime) -> None:
-    """Store the time of this request, unless the page sent it by itself."""
+    """Store the time of this request, unless it is a poll."""
     is_polling = request.headers.get("X-Polling") == "1" or request.endpoint == "sign_in.remaining"
     if is_polling or at - session.seen_at < timedelta(seconds=TOUCH_SECONDS):
         return
@@ -129,8 +133,8 @@ def open_session(account: Account, *, remember: bool, pending: str | None, at: d
         address=address_here(),
     )
     db.session.add(session)
-    cookie.clear()  # the CSRF token too: it belongs to the anonymous session
-    g.pop("csrf_token", None)  # where Flask-WTF keeps the one it made for this request
+    cookie.clear()  # also drops the CSRF token of the anonymous session
+    g.pop("csrf_token", None)  # Flask-WTF caches the token here for the request
     cookie[SECRET] = secret
     cookie.permanent = is_remembered
     g.account_session = session
@@ -138,7 +142,7 @@ def open_session(account: Account, *, remember: bool, pending: str | None, at: d
 
 
 def sessions_of(account_id: int) -> Select[Session]:
-    """Select the sessions of an account, the one used last first."""
+    """Select the sessions of an account, the most recently used first."""
     return select(Session).where(Session.account_id == account_id).order_by(Session.seen_at.desc())
 
 
@@ -163,3 +167,19 @@ def end_sessions(account_id: int, at: datetime, *, except_session: Session | Non
             count += session.is_open(at)
             session.ended_at = at
     return count
+
+
+def sign_out_sessions(
+    account: Account, *, reason: str, except_session: Session | None = None, by: Person, at: datetime
+) -> int:
+    """End the sessions of an account on request, and log it. Return how many were open."""
+    count = end_sessions(account.id, at, except_session=except_session)
+    record("account.sessions_ended", by=by, about=account.reference, count=count, reason=reason)
+    return count
+
+
+def sign_out_session(session: Session, *, reason: str, by: Account, at: datetime) -> None:
+    """End one of the person's own sessions, and log it."""
+    if session.ended_at is None:
+        session.ended_at = at
+        record("account.sessions_ended", by=by, about=by.reference, count=1, reason=reason)

@@ -15,7 +15,7 @@ DENGBAO_MODE = declare(
     first=[First(False, f"{ASVS} 6.2.5、6.2.10")],
     explanation="打开后：密码须含四类字符中的三类、定期更换、半小时内输错 5 次即锁定、登录须用动态口令。",
 )
-#: Least value of both rules below: a session that was active since then needs no look at the rules.
+#: Lower bound of the two rules for the idle time.
 LEAST_IDLE_MINUTES = 5
 IDLE_MINUTES = declare(
     "accounts.idle_minutes",
@@ -93,12 +93,12 @@ ADMIN_SPLIT = declare(
 #: Number of failed attempts on an account within `GUESS_MINUTES` after which further ones are refused.
 GUESSES_PER_ACCOUNT = 5
 GUESS_MINUTES = 15
-#: The same for an address, within `ADDRESS_MINUTES`.
+#: Number of failed attempts from one IP address within `ADDRESS_MINUTES` after which further ones are refused.
 GUESSES_PER_ADDRESS = 100
 ADDRESS_MINUTES = 60
-#: In 等保模式: time within which that number of failures locks an account, and length of the lock.
+#: In 等保模式, `GUESSES_PER_ACCOUNT` failures within this time lock the account for the same time.
 LOCK_MINUTES = 30
 #: Most days for which a role can be lent: three months.
 DELEGATION_DAYS = 92
-#: Longest list of 书记 who cannot sign in that the 复核表 shows without a click.
+#: The review page collapses the list of 书记 without an account if it is longer than this.
 MOST_UNFOLDED = 10

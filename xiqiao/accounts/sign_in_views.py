@@ -1,5 +1,7 @@
 """Signing in and out, activation by slip, and the steps between password and first page."""
 
+from collections.abc import Callable
+from datetime import timedelta
 from typing import Any
 
 import pyotp
@@ -24,22 +26,24 @@ from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, go_to, local_path, page, say
 from xiqiao.rulebook.queries import in_force
 
-PASSWORD = [not_blank("请填写密码。"), Length(max=128, message="密码最长 128 位。")]
-#: Browsers then offer to make and keep a password.
+PASSWORD_VALIDATORS = [not_blank("请填写密码。"), Length(max=128, message="密码最长 128 位。")]
+#: With these attributes a browser offers to generate and save a password.
 NEW_PASSWORD_ATTRIBUTES = {"autocomplete": "new-password"}
 #: Cookie key of the path to go to after the last step.
 NEXT = "next"
 #: Cookie key of the activation slip that was opened here. The slip is used up once a password is stored.
 SLIP = "slip"
-#: Cookie key of the typed login, while the sign-in page is drawn again in other colours or letters.
+#: Cookie key of the typed login, which is kept when the person changes the theme or font size of the page.
 TYPED = "typed"
-#: Cookie key of the second factor that the phone has not proved yet.
-CANDIDATE = "candidate"
+#: Cookie key of the secret of a second factor, until the person has entered its first code.
+ENROLLING = "candidate"
+DEVICE_COOKIE_AGE = timedelta(days=365)
+LONGEST_SLIP_CODE = 40
 
 
 class SignInForm(Form):
     login = text_field("账号或手机号", 60, "请填写账号或手机号。")
-    password = PasswordField("密码", PASSWORD)
+    password = PasswordField("密码", PASSWORD_VALIDATORS)
     remember = BooleanField("自己的手机或电脑，保持登录")
     next = HiddenField()
 
@@ -51,7 +55,7 @@ class CodeForm(Form):
 
 
 class NewPasswordForm(Form):
-    password = PasswordField("新密码", PASSWORD, render_kw=NEW_PASSWORD_ATTRIBUTES)
+    password = PasswordField("新密码", PASSWORD_VALIDATORS, render_kw=NEW_PASSWORD_ATTRIBUTES)
     repeated = PasswordField(
         "再输一次新密码",
         [not_blank("请再输一次新密码。"), EqualTo("password", "两次输入的密码不一样。")],
@@ -68,7 +72,9 @@ class NewPasswordForm(Form):
 
 
 class SlipForm(Form):
-    code = text_field("激活码", 40, "请填写激活条上的激活码。", autocomplete="off", autocapitalize="characters")
+    code = text_field(
+        "激活码", LONGEST_SLIP_CODE, "请填写激活条上的激活码。", autocomplete="off", autocapitalize="characters"
+    )
 
 
 bp = Blueprint("sign_in", __name__)
@@ -102,9 +108,8 @@ def go_to_next_step(session: Session, target: str | None) -> Response:
         return go(f"sign_in.{session.pending}")  # the endpoint has the name of the step
     response = go_to(path or url_for("home.desk"))
     if device := remember_device(session.account, now()):
-        # Not readable by scripts, sent to this site only; holds nothing but a random number.
         response.set_cookie(
-            DEVICE_COOKIE, device, max_age=365 * 86400, httponly=True, samesite="Lax", secure=request.is_secure
+            DEVICE_COOKIE, device, max_age=DEVICE_COOKIE_AGE, httponly=True, samesite="Lax", secure=request.is_secure
         )
     return response
 
@@ -134,7 +139,7 @@ def second_factor() -> Response:
     session = pending_session(SECOND_FACTOR)
     form = CodeForm()
     if form.validate_on_submit():
-        if authentication.check_second_factor(session.account, form.code.data, now()):
+        if authentication.try_one_time_code(session.account, form.code.data, now()):
             return complete_step(session, has_second_factor=True)
         form.refuse(RuleBroken("动态口令不对或已用过，请用手机上最新的一组。", "code"))
     return page(
@@ -151,16 +156,16 @@ def second_factor() -> Response:
 @public
 def enrol() -> Response:
     session = pending_session(ENROL)
-    return second_factor_page(session.account) or complete_step(session, has_second_factor=True)
+    return enrol_second_factor(session.account, then=lambda: complete_step(session, has_second_factor=True))
 
 
-def second_factor_page(account: Account) -> Response | None:
-    """Return the page with a new secret; None once a first code proves that the phone has it."""
-    secret = cookie.setdefault(CANDIDATE, pyotp.random_base32())
+def enrol_second_factor(account: Account, then: Callable[[], Response]) -> Response:
+    """Show a new secret and ask for its first code. Once the code is right, return the response of `then`."""
+    secret = cookie.setdefault(ENROLLING, pyotp.random_base32())
     form = CodeForm()
     if form.accepts(lambda: authentication.add_second_factor(account, secret=secret, code=form.code.data, at=now())):
-        cookie.pop(CANDIDATE)
-        return None
+        cookie.pop(ENROLLING)
+        return then()
     address = pyotp.TOTP(secret).provisioning_uri(name=account.login, issuer_name="西樵党建内网")
     return page("accounts/enrol.html", form.status, form=form, secret=secret, address=address)
 
@@ -183,7 +188,8 @@ def new_password() -> Response:
 
     if not form.accepts(save):
         return page("accounts/new_password.html", form.status, form=form, account=account, is_activation=is_activation)
-    response = complete_step(session, has_second_factor=not is_activation)  # a slip replaces the password alone
+    # An expired password is renewed after the second factor. After a slip, the second factor is still to come.
+    response = complete_step(session, has_second_factor=not is_activation)
     if is_activation:
         say("密码已设好。")
     return response
@@ -194,7 +200,7 @@ def new_password() -> Response:
 @public
 def activate(code: str = "") -> Response:
     """Ask for the code of a slip; the QR code on it fills the field."""
-    form = SlipForm(code=code[:40])
+    form = SlipForm(code=code[:LONGEST_SLIP_CODE])
     if not form.accepts(lambda: authentication.usable_slip(form.code.data, now())):
         intro = "请填写激活条上的 16 位激活码，横线和空格不用管。每张激活条只能用一次。"
         intro += "没有激活条的，请系统管理员或本支部文书打印一张。"
@@ -207,8 +213,9 @@ def activate(code: str = "") -> Response:
             submit="下一步",
             form_url=url_for("sign_in.activate"),
         )
-    session = open_session(form.made.account, remember=False, pending=ACTIVATION, at=now())
-    cookie[SLIP] = form.made.id
+    slip = form.made
+    session = open_session(slip.account, remember=False, pending=ACTIVATION, at=now())
+    cookie[SLIP] = slip.id
     return go_to_next_step(session, target=None)
 
 
@@ -224,4 +231,4 @@ def sign_out() -> Response:
     require("keep_own_account")
     record("account.signed_out", by=current_user, about=current_user.reference, device=device_label())
     end_current_session(now())
-    return go("sign_in.sign_in")  # no page of ours is in the browser's cache; drafts stay until they are sent
+    return go("sign_in.sign_in")

@@ -31,13 +31,12 @@ MOST_SLIPS = 100
 
 @bp.post("/slips")
 def print_slips() -> Response:
-    """Print slips for the ticked accounts, or for those of a unit that are not activated.
+    """Print slips for the ticked accounts, or for the accounts of a unit that are not activated.
 
-    A new slip voids the older one, so ask first whether to `keep` or `replace` those that are still valid. With
-    `act=grant` go to the page that gives the ticked accounts a role.
+    A new slip voids the older one, so the page first asks whether to keep or replace slips that are still valid.
     """
     require("list_accounts")
-    if request.form.get("act") == "grant":
+    if request.form.get("act") == "grant":  # the list of accounts has one form for both of its buttons
         return go("grants.give", accounts=[account.id for account in ticked_accounts()])
     waiting = first_rows(waiting_accounts(current_user, ticked_ids("unit")), size=MOST_SLIPS)
     accounts = ticked_accounts() or waiting.rows
@@ -45,29 +44,30 @@ def print_slips() -> Response:
         raise RuleBroken("没有勾选账号，请先勾选要打印激活条的账号。")
     for account in accounts:
         require("issue_slip", account)
-    answer = request.form.get("valid_slips")
+    keep_or_replace = request.form.get("valid_slips")
     ids_with_slip = ids_with_valid_slip()
     with_slip = [account for account in accounts if account.id in ids_with_slip]
     without_slip = [account for account in accounts if account.id not in ids_with_slip]
-    if with_slip and not answer:
+    if with_slip and not keep_or_replace:
         return page("accounts/valid_slips.html", with_slip=with_slip, without_slip=without_slip)
     if waiting.has_more and not with_slip:
         say(f"一次最多打印 {MOST_SLIPS} 张。这个单位其余的，请再按一次“打印激活条”。", "warning")
-    return issue_and_show_slips(accounts if answer == "replace" else without_slip)
+    return issue_and_show_slips(accounts if keep_or_replace == "replace" else without_slip)
 
 
 def ticked_accounts() -> list[Account]:
+    """Return the ticked accounts, or all that match the filter if the whole list was ticked."""
     accounts = visible_accounts(current_user)
     if request.form.get("everything"):
         form = AccountFilter.read()
-        accounts = filtered_accounts(current_user, words=form.words.data, state=form.state.data)
+        accounts = filtered_accounts(current_user, search_text=form.words.data, state=form.state.data)
     return ticked_rows(accounts, Account.id, MOST_SLIPS)
 
 
 def issue_and_show_slips(accounts: list[Account]) -> Response:
-    """Issue slips, which voids the older ones, and show them by unit, as they are handed out."""
+    """Issue slips, which voids the older ones, and show them sorted by unit for handing out."""
     accounts = sorted(accounts, key=lambda account: account.unit_path)
-    slips = [(account, *issue_slip(account, by=current_user, at=now())) for account in accounts]
+    slips = [(account, issue_slip(account, by=current_user, at=now())) for account in accounts]
     return page("accounts/slips.html", slips=slips)
 
 
@@ -77,15 +77,15 @@ class MembersForm(Form):
 
 @bp.route("/new/<int:member_id>", methods=["GET", "POST"])
 @bp.route("/new/secretaries", methods=["GET", "POST"])
-def new_for(member_id: int = 0) -> Response:
-    """Open accounts by the register and print their slips: for one member, or for each 书记 without an account."""
+def new_for(member_id: int | None = None) -> Response:
+    """Open an account and print its slip, for one member or for each 书记 without an account."""
     require("open_account")
-    if account := account_of_member(member_id):
-        return go("account.show", account_id=account.id)
-    if member_id:
-        members = {member_id: one_or_404(listed_members(), member_id)}
-    else:
+    if member_id is None:
         members = {post.member_id: post.member for post in heads_without_account() if not post.accepted}
+    elif account := account_of_member(member_id):
+        return go("account.show", account_id=account.id)
+    else:
+        members = {member_id: one_or_404(listed_members(), member_id)}
     form = MembersForm(data={"members": [*members]})
     form.members.choices = choices(member_choices(members.values()))
     if form.accepts(lambda: [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]):

@@ -1,10 +1,11 @@
-"""Limit on guessing passwords and one-time codes, and the lock of 等保模式.
+"""Limits on guessing passwords and one-time codes, and the account lock of 等保模式.
 
-Guesses from unknown devices are counted per account and per address; a device on which the account once signed in has
-a counter of its own (OWASP device cookies). So a thousand hostile guesses do not keep the owner's phone out.
+Failures from unknown browsers are counted per account and per IP address. A browser on which the account has signed in
+has its own counter (OWASP device cookies), so guesses from elsewhere do not block the owner.
 """
 
 from datetime import datetime, timedelta
+from functools import partial
 
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session as DatabaseSession
@@ -33,22 +34,23 @@ def login_digest(login: str, account: Account | None) -> str:
 
 def is_throttled(login: str, account: Account | None, at: datetime) -> bool:
     """Return whether there were too many failures. An unknown login is treated like a known one."""
-    of_login = FailedAttempt.login_digest == login_digest(login, account)
+    is_same_login = FailedAttempt.login_digest == login_digest(login, account)
+    count = partial(count_failures, db.session(), at=at)
     if device := known_device(account):
-        from_device = FailedAttempt.device_digest == device
-        return count_failures(db.session(), of_login, from_device, at=at, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
-    of_strangers = FailedAttempt.device_digest.is_(None)
-    from_here = FailedAttempt.address == address_here()
+        is_same_device = FailedAttempt.device_digest == device
+        return count(is_same_login, is_same_device, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
+    is_unknown_device = FailedAttempt.device_digest.is_(None)
+    is_same_address = FailedAttempt.address == address_here()
     return (
-        count_failures(db.session(), of_login, of_strangers, at=at, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
-        or count_failures(db.session(), from_here, of_strangers, at=at, minutes=ADDRESS_MINUTES) >= GUESSES_PER_ADDRESS
+        count(is_same_login, is_unknown_device, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
+        or count(is_same_address, is_unknown_device, minutes=ADDRESS_MINUTES) >= GUESSES_PER_ADDRESS
     )
 
 
 def count_failures(session: DatabaseSession, *conditions: ColumnElement[bool], at: datetime, minutes: int) -> int:
     """Count the recent failed attempts that fulfil these conditions."""
-    lately = FailedAttempt.at.between(at - timedelta(minutes=minutes), at)
-    return session.scalar(select(func.count()).where(lately, *conditions)) or 0
+    is_recent = FailedAttempt.at.between(at - timedelta(minutes=minutes), at)
+    return session.scalar(select(func.count()).where(is_recent, *conditions)) or 0
 
 
 def record_failure(login: str, account: Account | None, reason: str, at: datetime) -> None:
@@ -56,15 +58,15 @@ def record_failure(login: str, account: Account | None, reason: str, at: datetim
     key = login_digest(login, account)
     device = known_device(account)
     address = address_here()
-    account_id = account.id if account is not None and in_force(DENGBAO_MODE) else None
+    lockable_id = account.id if account is not None and in_force(DENGBAO_MODE) else None
 
     def write(session: DatabaseSession) -> None:
         session.add(FailedAttempt(at=at, login_digest=key, device_digest=device, address=address))
         session.flush()
         # GB/T 22239-2019 8.1.4.1 counts the failures from all devices together.
-        of_login = FailedAttempt.login_digest == key
-        if account_id and count_failures(session, of_login, at=at, minutes=LOCK_MINUTES) >= GUESSES_PER_ACCOUNT:
-            locked_account = session.get_one(Account, account_id)
+        is_same_login = FailedAttempt.login_digest == key
+        if lockable_id and count_failures(session, is_same_login, at=at, minutes=LOCK_MINUTES) >= GUESSES_PER_ACCOUNT:
+            locked_account = session.get_one(Account, lockable_id)
             if not is_locked(locked_account, at):  # else the owner's own attempts would lengthen the lock
                 locked_account.locked_until = at + timedelta(minutes=LOCK_MINUTES)
 
@@ -80,6 +82,6 @@ def record_failure(login: str, account: Account | None, reason: str, at: datetim
 
 
 def is_locked(account: Account, at: datetime) -> bool:
-    """Return whether the account is locked. A lock that is too long was set while the clock ran ahead."""
+    """Return whether the account is locked. A lock that ends too late was set under a wrong clock, and is ignored."""
     until = account.locked_until
     return until is not None and at < until <= at + timedelta(minutes=LOCK_MINUTES) + CLOCK_TOLERANCE
