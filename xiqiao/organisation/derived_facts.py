@@ -2,10 +2,19 @@
 
 import re
 
-from xiqiao.organisation.models import BRANCH_FORMS, FORMS, VILLAGES, Unit, UnitForm, UnitKind, why_not_below
+from xiqiao.organisation.models import (
+    BRANCH_FORMS,
+    FORMS,
+    LONGEST_SHORT_NAME,
+    VILLAGES,
+    Unit,
+    UnitForm,
+    UnitKind,
+    why_not_below,
+)
 from xiqiao.organisation.unit_names import FORM, PARTY, UnitFinder, form_meant, is_group_name, signless, without_council
 
-#: Words in a name, and the kind of unit that has them. The first that can stand below the parent counts.
+#: Patterns in a name, and the kind of unit that each indicates. The first kind that fits below the parent wins.
 KINDS_BY_NAME: tuple[tuple[str, UnitKind], ...] = (
     (r"党建(工作)?办", UnitKind.PARTY_OFFICE),
     (r"经济(合作|联合)?社|村民小组|股份(合作)?社|[^会]社$", UnitKind.COOPERATIVE_BRANCH),
@@ -17,9 +26,9 @@ KINDS_BY_NAME: tuple[tuple[str, UnitKind], ...] = (
     (r"机关|办公室|[局所站院办]$|中心$|政府|人大|法庭", UnitKind.ORGAN_BRANCH),
     (r"学校|[小中]学|[一二三四五六七八九十][小中]$|幼儿园", UnitKind.ORGAN_BRANCH),
 )
-#: Values of the column 支部类型 that fit several kinds. Then the kind follows from name and parent.
+#: Values of the column 支部类型 that fit several kinds. For these the kind is derived from name and parent.
 SEVERAL_KINDS = re.compile(r"农?村|村居|社区|(单独|独立|联合|功能型?|临时|一般|普通)(组建|设立|成立|建立)?")
-#: Usual kind of a branch by its parent, if its name says nothing else.
+#: Default kind of a branch by the kind of its parent, for names that match no pattern.
 USUAL_BELOW = {
     UnitKind.VILLAGE: UnitKind.COOPERATIVE_BRANCH,
     UnitKind.COMMUNITY: UnitKind.RESIDENTIAL_BRANCH,
@@ -39,15 +48,16 @@ def kind_by_name(name: str, parent: Unit) -> UnitKind | None:
     if is_group_name(name) or parent.form in BRANCH_FORMS:
         return UnitKind.PARTY_GROUP
     core = re.sub(r"(临时|流动|功能型)$", "", FORM.sub("", without_council(name)))
-    kinds = (kind for words, kind in KINDS_BY_NAME if re.search(words, core))
+    kinds = (kind for pattern, kind in KINDS_BY_NAME if re.search(pattern, core))
     possible_kinds = (kind for kind in kinds if not why_not_below(kind, parent.kind, parent.form))
     return next(possible_kinds, USUAL_BELOW.get(parent.kind))
 
 
-def likely_kind(word: str, name: str, parent: Unit) -> UnitKind | None:
-    """Return the kind by the name; None if the list gives an unknown `word` as its kind, so that a person is asked."""
-    is_explained = not word or form_meant(word) or (parent.form not in BRANCH_FORMS and SEVERAL_KINDS.fullmatch(word))
-    return kind_by_name(name, parent) if is_explained or is_group_name(name) else None
+def likely_kind(kind_cell: str, name: str, parent: Unit) -> UnitKind | None:
+    """Derive the kind from the name. Return None if the kind cell holds an unknown word, so that a person is asked."""
+    fits_several_kinds = parent.form not in BRANCH_FORMS and SEVERAL_KINDS.fullmatch(kind_cell)
+    is_understood = not kind_cell or form_meant(kind_cell) or fits_several_kinds
+    return kind_by_name(name, parent) if is_understood or is_group_name(name) else None
 
 
 def is_higher(name: str) -> bool:
@@ -56,7 +66,7 @@ def is_higher(name: str) -> bool:
 
 
 def form_by_names(kind: UnitKind, *names: str) -> UnitForm:
-    """Return the form that these words name, if a unit of this kind can have it; else the usual one."""
+    """Return the form that the names indicate if this kind allows it; else the usual form of the kind."""
     if any(JOINT.search(name) for name in names) and UnitForm.JOINT_BRANCH in FORMS[kind]:
         return UnitForm.JOINT_BRANCH
     forms = [form for name in names for form in form_meant(name) or ()]
@@ -66,14 +76,14 @@ def form_by_names(kind: UnitKind, *names: str) -> UnitForm:
 
 
 def is_same_unit(parent_name: str, name: str, units: UnitFinder) -> bool:
-    """Return whether the parent in a list is only another name of the unit: 樵东村 | 中共西樵镇樵东村委员会."""
+    """Return whether the parent cell only repeats the unit, as 樵东村 does for 中共西樵镇樵东村委员会."""
     core = units.core(name)
     parent_core = units.core(parent_name)
     return core == parent_core or (is_higher(name) and core == re.sub(r"(?<=..)(村|社区)$", "", parent_core))
 
 
 def unit_above(name: str, units: UnitFinder) -> Unit | None:
-    """Return the unit whose name begins this one: 樵东村 for 中共西樵镇樵东村东一经济社支部委员会."""
+    """Return the unit whose name is a prefix of this name: 樵东村 for 中共西樵镇樵东村东一经济社支部委员会."""
     core = units.core(name)
     is_group = is_group_name(name)
     town_name = re.sub(r"(镇|乡|街道)$", "", units.town_unit.short_name) if units.town_unit else ""
@@ -81,20 +91,20 @@ def unit_above(name: str, units: UnitFinder) -> Unit | None:
     for end in range(len(core) - 1, 1, -1):
         if core[:end] == town_name:  # 西樵中学 belongs to the town, even if there is a 西樵村
             continue
-        units_above = [
-            unit
-            for key, unit in units.by_full_name.get(core[:end], {}).items()
-            if key not in namesakes and unit.kind is not UnitKind.TOWN and (unit.form in BRANCH_FORMS) is is_group
-        ]
+        candidates = units.by_full_name.get(core[:end], {}).values()
+        other_units = [unit for unit in candidates if unit.id not in namesakes and unit.kind is not UnitKind.TOWN]
+        # Only a group is below a branch.
+        units_above = [unit for unit in other_units if (unit.form in BRANCH_FORMS) == is_group]
         if len(units_above) == 1:
             return units_above[0]
     return None
 
 
 def short_name_of(name: str, kind: UnitKind, parent: Unit, units: UnitFinder) -> str:
-    """Return 东一 for 中共西樵镇樵东村东一经济社支部委员会, but 樵东村第一支部 if only 第一 would be left.
+    """Return a short name, such as 东一 for 中共西樵镇樵东村东一经济社支部委员会.
 
-    It begins with the village if branches of others may have the same name too: 樵东村老人.
+    If only a number would remain, the name stays longer: 樵东村第一支部. A name that occurs in several villages gets
+    the village as a prefix: 樵东村老人.
     """
     full_name = re.sub(r"(?<=支部)委员会$", "", PARTY.sub("", re.sub(r"\s", "", name)))
     short_name = FORM.sub("", without_council(name))
@@ -112,4 +122,4 @@ def short_name_of(name: str, kind: UnitKind, parent: Unit, units: UnitFinder) ->
         short_name = full_name
     elif parent.kind in VILLAGES and GENERIC.fullmatch(short_name):
         short_name = parent.short_name + short_name
-    return short_name[:40]
+    return short_name[:LONGEST_SHORT_NAME]

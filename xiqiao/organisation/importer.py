@@ -21,16 +21,17 @@ from xiqiao.organisation.unit_names import signless
 from xiqiao.organisation.unit_register import CORRECTABLE, KINDS, UnitRegister
 from xiqiao.organisation.units import create_unit, edit_unit, unmake_unit
 
-#: Headers for branches beside their village: 下设支部.
+#: Column headings such as 下设支部, in lists that have a village and its branches in one row.
 LOWER_BRANCHES = tuple(
     f"{verb}{noun}" for verb in ("下设", "下属", "下辖", "所辖") for noun in ("党支部", "支部", "党组织")
 )
+LONGEST_KIND = 40
 
 
 def kind_or_word(cell: Any) -> cells.Value:
-    """Return the kind of unit, or the word itself, from which the kind may follow later."""
+    """Read the kind of a unit. An unknown word is returned unchanged, and `UnitRegister` interprets it."""
     word = cells.text_of(cell)
-    return KINDS.get(signless(word), word[:40]) or None
+    return KINDS.get(signless(word), word[:LONGEST_KIND]) or None
 
 
 class UnitsImporter(ModelImporter):
@@ -73,19 +74,20 @@ class UnitsImporter(ModelImporter):
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         units = {unit.id: unit for unit in db.session.scalars(all_units())}
-        terms = dict(db.session.execute(select(Term.unit_id, Term.began_on).where(Term.ended_on.is_(None))).all())
+        open_terms = select(Term.unit_id, Term.began_on).where(Term.ended_on.is_(None))
+        election_days = dict(db.session.execute(open_terms).all())
         for unit in units.values():
             yield {
                 "short_name": unit.short_name,
                 "name": unit.name,
                 "kind": unit.kind,
-                "parent": units.get(unit.parent_id or 0),
+                "parent": units.get(unit.parent_id) if unit.parent_id else None,
                 "form": unit.form,
                 "is_functional": unit.is_functional,
                 "founded_on": unit.founded_on,
                 "enabled_on": unit.enabled_on,
                 "phone": unit.phone,
-                "elected_on": terms.get(unit.id),
+                "elected_on": election_days.get(unit.id),
             }
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
@@ -93,6 +95,7 @@ class UnitsImporter(ModelImporter):
         return [*register.outcomes(register.with_parents([row for row in rows if row.is_sound]))]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Unit:
+        # A parent that the same import creates had no id when the plan was made.
         is_parent = Unit.id == plan["parent_id"] if "parent_id" in plan else Unit.name == plan["parent_name"]
         return create_unit(
             UnitKind(plan["kind"]),

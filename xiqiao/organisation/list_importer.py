@@ -19,14 +19,14 @@ from xiqiao.organisation.queries import all_units
 
 
 class Register:
-    """Stored data with which rows are compared one after the other. It includes what earlier rows will add."""
+    """Stored data against which the rows are compared in order. Subclasses add the records of earlier rows."""
 
     def __init__(self, today: date) -> None:
         self.today = today
         self.units = ListedUnits(db.session.scalars(all_units()))
 
     def outcome(self, row: Row) -> RowOutcome:
-        """Return the outcome of a row; most rows name their unit."""
+        """Return the outcome of a row, or a conflict if its unit is not found."""
         match = self.units.of_row(row)
         return self.outcome_at(match.unit, row) if match.unit else conflict(row, match.why_not(), match.asks)
 
@@ -61,14 +61,14 @@ class ListImporter(Importer):
 class ModelImporter(ListImporter):
     """Importer whose rows each create or correct an instance of `model`, such as a place or a project.
 
-    `enter` gets the plan of a new row. The plan of a correction has the `new` values for `correct`, and the `old` ones
-    for undoing it.
+    The plan of a new row is passed to `enter`. The plan of a correction holds new and old values, which are passed to
+    `correct` on import and on undo respectively.
     """
 
     model: Any
     #: Other models that the comparison reads.
     other_models: Sequence[Any] = ()
-    #: Earlier versions stored the old values as a list, in this order.
+    #: Names for the old values in traces of earlier versions, which stored them as a list.
     old_order: Sequence[str] = ()
 
     def instances(self) -> Select[Any]:
@@ -80,7 +80,7 @@ class ModelImporter(ListImporter):
         raise NotImplementedError
 
     def correct(self, instance: Any, values: dict[str, Any], confirmed: Confirmed) -> None:
-        """Change an instance, which gets its next version."""
+        """Change an instance and increase its version."""
         raise NotImplementedError
 
     def remove(self, instance: Any) -> None:
@@ -94,7 +94,7 @@ class ModelImporter(ListImporter):
         instances = load_records(targets, self.instances())
         traces = []
         for outcome in outcomes:
-            instance = instances.get(outcome.target_id or 0)
+            instance = instances.get(outcome.target_id) if outcome.target_id else None
             trace = {"old": outcome.plan["old"]} if instance else {}
             try:
                 if instance:

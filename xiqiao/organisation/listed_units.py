@@ -1,6 +1,6 @@
-"""Finder for the units that a list means, by its rows and its title.
+"""Find the units that the rows and the title of an imported list refer to.
 
-一支部 in a list of 海舟村 is a branch of that village, even if other villages have one of that name.
+The title gives the context: in a list of 海舟村, 一支部 is the branch of that village, although others have one too.
 """
 
 import re
@@ -12,11 +12,11 @@ from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.unit_names import PROPOSED, Fits, FoundUnits, UnitFinder, signless
 
 #: Ends of names of organisations in a title.
-ENDS = re.compile(r"(党总支部?|总支部?|党?支部|党委|委员会)(委员会)?|村(?!居|民|级|（)|社区(?!党)")
+NAME_ENDING = re.compile(r"(党总支部?|总支部?|党?支部|党委|委员会)(委员会)?|村(?!居|民|级|（)|社区(?!党)")
 #: Words that mean several branches: 各支部, 村（社区）党支部, 基层党支部.
-SEVERAL = re.compile(r"(各|所有|全[镇村体]|下属|基层|社区）?|居）?|级|^)(党?总?支部?|党委)$")
+SEVERAL_BRANCHES = re.compile(r"(各|所有|全[镇村体]|下属|基层|社区）?|居）?|级|^)(党?总?支部?|党委)$")
 #: Text before a name in a title: 附件2：, 2026年, 关于, 3.
-BEFORE = re.compile(
+TITLE_PREFIX = re.compile(
     r"^(附[件表]\s*[\d一二三四五六]*[:：]?|截[至止]|关于|(填报)?(党?支部|党组织|单位)(名称)?[:：]|20\d\d年度?|[\d\s.、_—()（）-]+)+"
 )
 #: Words in a title that describe the list.
@@ -43,25 +43,25 @@ class ListedUnits(UnitFinder):
         self._owners: dict[tuple[tuple[str, ...], Fits], FoundUnits] = {}
 
     def find_for_row(self, row: Row, word: str, fits: Fits | None = None) -> FoundUnits:
-        """Find the unit for a word. The first of these that finds one decides:
+        """Find the unit that a word in this row refers to, or else propose similar units.
 
-        1. a person's answer for this word;
-        2. the units below the one that the title names, also by its name and the word: 樵盛 and 一支部;
-        3. all units; one of another village is only proposed, unless the word names that village too;
+        The search tries, in this order:
+
+        1. the person's answer for this word;
+        2. the units below the unit of the title, also with its name as a prefix (樵盛 and 一支部 give 樵盛一支部);
+        3. all units, where a unit of another village is only proposed unless the word names that village;
         4. the town, if the word is one of its offices;
-        5. a person's answer for an earlier list.
-
-        Otherwise similar ones are proposed.
+        5. the person's answer for an earlier list.
         """
         if (answer := row.chosen_unit(word)) != word:
             return replace(self.find(answer, fits), word=word)
         title_unit = self.title_unit(row.list_names)
         prefixes = ["", *sorted(self.names_of(title_unit))] if title_unit is not None else []
         for prefix in prefixes:
-            if units := self.find(f"{prefix}{word}", fits, title_unit).units:
+            if units := self.find(f"{prefix}{word}", fits, below=title_unit).units:
                 return FoundUnits(word, units)
         match = self.find(word, fits)
-        if title_unit is not None and match.unit and self._has_no_village(word, match.unit):
+        if title_unit is not None and match.unit and self._is_name_without_village(word, match.unit):
             return FoundUnits(word, units=(), similar=match.units)
         if match.units:
             return match
@@ -73,12 +73,12 @@ class ListedUnits(UnitFinder):
         return self._find_answered(row, word, fits) or match
 
     def of_row(self, row: Row) -> FoundUnits:
-        """Return the unit of a row: by its column, else that of the whole list."""
+        """Find the unit of a row. Without a column for units, the cell holds the name of the sheet."""
         word = str(row.values.get("unit"))
         return self.find_owner(row, _is_any_unit) if word == row.sheet else self.find_for_row(row, word)
 
     def find_owner(self, row: Row, fits: Fits) -> FoundUnits:
-        """Return the unit of a list without such a column: by its title, sheet and file, in this order."""
+        """Find the unit to which the whole list belongs, by its title, sheet name or file name, in this order."""
         if (row.list_names, fits) not in self._owners:
             self._owners[row.list_names, fits] = self._find_in_titles(row.list_names, fits)
         match = self._owners[row.list_names, fits]
@@ -89,7 +89,7 @@ class ListedUnits(UnitFinder):
         return self._find_answered(row, match.answer_key, fits) or match
 
     def _find_answered(self, row: Row, word: str, fits: Fits | None) -> FoundUnits | None:
-        """Find a word by the answer that was given for an earlier list, if it fits here."""
+        """Return the unit that the person chose for this word in an earlier list, if it fits this list too."""
         if word not in row.earlier_units:
             return None
         match = self.find(row.earlier_units[word], fits)
@@ -106,37 +106,41 @@ class ListedUnits(UnitFinder):
     def _find_in_titles(self, titles: tuple[str, ...], fits: Fits) -> FoundUnits:
         """Find the unit in title, sheet and file name; else return proposals or the question for a person."""
         title_unit = self.title_unit(titles)
-        unclear: list[FoundUnits] = []
+        unclear_matches: list[FoundUnits] = []
         for text in titles:
             names = [*names_in(text)]
-            words = names or [_without_list_words(part) for part in text.split()]
-            matches = [self.find(word, fits, title_unit) for word in words if word]
-            clear = [match for match in matches if match.unit]
+            candidates = names or [_without_list_words(part) for part in text.split()]
+            matches = [self.find(word, fits, below=title_unit) for word in candidates if word]
+            clear_matches = [match for match in matches if match.unit]
             # Words that do not end like an organisation have to name the same unit.
-            if clear and (names or len({match.unit for match in clear}) == 1):
-                return clear[0]
-            unclear += [match for match in matches if not match.unit and (not names or match.word.endswith("支部"))]
-            if names and names[0].endswith("支部"):  # the list of an unknown branch
+            if clear_matches and (names or len({match.unit for match in clear_matches}) == 1):
+                return clear_matches[0]
+            unclear_matches += [
+                match for match in matches if not match.unit and (not names or match.word.endswith("支部"))
+            ]
+            if names and names[0].endswith(
+                "支部"
+            ):  # the branch is unknown, and the file name must not override the title
                 break
         if title_unit is not None and fits(title_unit):
             return FoundUnits(title_unit.name, (title_unit,))
-        if unclear:
-            return next((match for match in unclear if match.similar), unclear[0])
+        if unclear_matches:
+            return next((match for match in unclear_matches if match.similar), unclear_matches[0])
         if title_unit is not None:
             lower_units = [unit for unit in self.by_id.values() if title_unit.contains(unit) and fits(unit)]
             return FoundUnits(title_unit.short_name, units=(), similar=tuple(lower_units[:PROPOSED]))
-        title = titles[-2] if len(titles) > 1 else titles[0]  # the name of the sheet
-        return FoundUnits("", units=(), question=f"“{title}”是哪个单位的名单？")
+        sheet_name = titles[-2] if len(titles) > 1 else titles[0]  # the last one is the file name
+        return FoundUnits("", units=(), question=f"“{sheet_name}”是哪个单位的名单？")
 
-    def _has_no_village(self, word: str, unit: Unit) -> bool:
-        """Return whether the word is the name of the unit without its village, which other units may have too."""
+    def _is_name_without_village(self, word: str, unit: Unit) -> bool:
+        """Return whether the word names the unit without its village, so that it could also mean another unit."""
         core = self.core(word)
         return unit.id in self.by_own_name.get(core, {}) and signless(word) != signless(unit.name)
 
 
 def _without_list_words(text: str) -> str:
     """Return a title without the words that name the list."""
-    return LIST_WORDS.sub("", BEFORE.sub("", text))
+    return LIST_WORDS.sub("", TITLE_PREFIX.sub("", text))
 
 
 def _is_any_unit(_unit: Unit) -> bool:
@@ -147,7 +151,7 @@ def _is_any_unit(_unit: Unit) -> bool:
 def names_in(title: str) -> Iterator[str]:
     """Yield possible names of organisations at the beginning of a title, the longest first."""
     for text in title.split():
-        name = BEFORE.sub("", text)
-        for end in reversed([match.end() for match in ENDS.finditer(name)]):
-            if end > 2 and not SEVERAL.search(name[:end]):
+        name = TITLE_PREFIX.sub("", text)
+        for end in reversed([match.end() for match in NAME_ENDING.finditer(name)]):
+            if end > 2 and not SEVERAL_BRANCHES.search(name[:end]):
                 yield name[:end]

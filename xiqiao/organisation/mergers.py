@@ -17,10 +17,10 @@ from xiqiao.organisation.units import is_taken, refuse_ended, set_parent
 
 
 def why_not_merge(unit: Unit, successor: Unit) -> str | None:
-    """Return why the unit cannot be merged into that one; None if it can.
+    """Return why the unit cannot be merged into the successor; None if it can.
 
-    A branch that has become too small goes into a 联合党支部 (支部工作条例第五条; docs/rules.md#size-and-terms), so the
-    two forms of a branch count as one. A group belongs to its branch: its people's 组织关系 is there.
+    The two forms of a branch count as one, because a small branch merges into a 联合党支部 (支部工作条例第五条). A
+    group stays in its branch, where the 组织关系 of its members is.
     """
     if successor.ended_on is not None or unit.contains(successor):
         return "不能并入自己、自己的下级或已经撤销的单位。"
@@ -32,14 +32,14 @@ def why_not_merge(unit: Unit, successor: Unit) -> str | None:
 
 
 def _merged_form(unit: Unit) -> UnitForm:
-    """Return the form of the unit, with one for both forms of a branch."""
+    """Return the form of the unit, treating a joint branch as a branch."""
     return UnitForm.BRANCH if unit.form in BRANCH_FORMS else unit.form
 
 
 def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Person) -> None:
-    """Dissolve a unit (撤销), or merge it into its successor (并入). `on` is its last day.
+    """Dissolve a unit (撤销), or merge it into its successor (并入), with `on` as its last day.
 
-    Members and lower units go to the successor. Without one, a unit that still has any is refused.
+    Members and lower units go to the successor. A unit that still has any cannot be dissolved.
     """
     _refuse_end(unit, on)
     if successor is None:
@@ -69,7 +69,7 @@ def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Pe
 def _hand_over(unit: Unit, successor: Unit, *, first_day: date, basis: str, by: Person) -> None:
     """Give the lower units, and the rows of other features, to the successor from that day on."""
     for child, _ in children(unit):
-        if is_taken(child.id, Unit.short_name == child.short_name, Unit.parent_id == successor.id):
+        if is_taken(Unit.short_name == child.short_name, Unit.parent_id == successor.id, except_id=child.id):
             raise RuleBroken(f"{successor.short_name}下面已有“{child.short_name}”，请先给其中一个改名。")
         set_parent(child, successor, since=first_day, basis=basis, by=by)
     for hooks in HOOKS.values():
@@ -111,12 +111,12 @@ def undoable_ending(unit: Unit, at: datetime) -> RememberedAct | None:
 
 
 def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
-    """Take back the whole act. Raises RuleBroken if somebody went on with a part of it."""
+    """Undo the dissolution or merger. Raises RuleBroken if any of its rows was changed afterwards."""
     act = undoable_ending(unit, at)
     ended_on = unit.ended_on  # read first, since the undo empties it
     if act is None or ended_on is None:
         raise RuleBroken("三十天以内办理的撤销、合并才能撤回。")
     if not take_back(act):
         raise RuleBroken("办理以后又有变动，不能撤回。办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。")
-    # Older entries list later changes in `stayed`. Today a later change prevents the undo.
+    # The sentence of this act lists later changes in `stayed`. There are none, since any would prevent the undo.
     record("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")

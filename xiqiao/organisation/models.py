@@ -10,8 +10,9 @@ from xiqiao.core.names import pinyin_key, strokes_key
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import NAME_ORDER
 
-#: First day of the state of a unit whose 成立日期 nobody has entered.
+#: First day of the first state of a unit without a 成立日期: the founding of the Party.
 BEGINNING = date(1921, 7, 1)
+LONGEST_SHORT_NAME = 40
 
 
 class UnitKind(Labelled):
@@ -54,7 +55,7 @@ FORMS: dict[UnitKind, tuple[UnitForm, ...]] = {
 
 VILLAGES = (UnitKind.VILLAGE, UnitKind.COMMUNITY)
 
-#: The kinds of units below which each kind may stand. A group may stand below any unit with the form of a branch.
+#: The allowed parents of each kind. A group may be below any unit that has the form of a branch.
 PARENTS: dict[UnitKind, tuple[UnitKind, ...]] = {
     UnitKind.TOWN: (),
     UnitKind.PARTY_OFFICE: (UnitKind.TOWN,),
@@ -69,10 +70,9 @@ PARENTS: dict[UnitKind, tuple[UnitKind, ...]] = {
 
 
 def first_level_of(path: str) -> str:
-    """Return the path of the unit right below the town to which this path leads; "" for the town itself.
+    """Return the path of the ancestor directly below the town, or "" for the town itself.
 
-    That is the village or community of the unit, since those stand nowhere else (`PARENTS`), or the branch of an organ
-    or an enterprise.
+    This ancestor is the village or community of the unit, or a branch of an organ or an enterprise.
     """
     parts = path.strip("/").split("/")
     return f"/{parts[0]}/{parts[1]}/" if len(parts) > 1 else ""
@@ -86,7 +86,7 @@ def why_not_form(kind: UnitKind, form: UnitForm) -> str | None:
 
 
 def why_not_below(kind: UnitKind, parent_kind: UnitKind | None, parent_form: UnitForm | None) -> str | None:
-    """Return why a unit of this kind cannot stand below such a parent (None: at the top); None if it can."""
+    """Return why a unit of this kind cannot have such a parent; None if it can. The town's parent is None."""
     if parent_kind is None:
         return None if kind is UnitKind.TOWN else f"{kind.label}要有上级组织。"
     if kind is UnitKind.PARTY_GROUP:
@@ -104,10 +104,7 @@ class Ending(Labelled):
 
 
 class Placed:
-    """Names and place of a unit: now in `Unit`, at other times in `UnitState`.
-
-    `path` is `/1/14/203/`: the ids from the town down to the unit itself.
-    """
+    """Columns for the names and the position of a unit. `Unit` has the present values, `UnitState` the history."""
 
     parent_id: Mapped[int | None] = mapped_column(ForeignKey("unit.id"), index=True)
     kind: Mapped[UnitKind]
@@ -115,8 +112,10 @@ class Placed:
     name: Mapped[str] = described(
         "全称", String(100), if_empty="请填写全称。", hint="与公章一致，例如：中共西樵镇樵东村东一经济社支部委员会"
     )
-    short_name: Mapped[str] = described("简称", String(40), if_empty="请填写简称。", hint="列表里用，例如：东一")
-    #: 功能型: takes part in the work of a residential quarter; its people keep their 组织关系 elsewhere.
+    short_name: Mapped[str] = described(
+        "简称", String(LONGEST_SHORT_NAME), if_empty="请填写简称。", hint="列表里用，例如：东一"
+    )
+    #: A 功能型 branch works in a residential quarter, while its members keep their 组织关系 elsewhere.
     is_functional: Mapped[bool] = described("功能型", default=False)
 
 
@@ -127,16 +126,17 @@ class Unit(Model, Placed, Versioned):
         NUMBERS_ONCE,
     )
 
+    #: The ids from the town down to the unit itself, such as `/1/14/203/`.
     path: Mapped[str] = mapped_column(String(255), index=True, unique=True)
     search_key: Mapped[str] = mapped_column(String(600))
     founded_on: Mapped[date | None] = described("成立日期", is_past=True)
-    #: First day with duties; None: there are none yet.
+    #: First day on which the unit has duties; None if it has none yet.
     enabled_on: Mapped[date | None] = described("启用日期", hint="从这天起计任务；以前的时间什么都不欠")
     ended_on: Mapped[date | None]
     ending: Mapped[Ending | None]
     ending_basis: Mapped[str | None] = mapped_column(String(200))
     successor_id: Mapped[int | None] = mapped_column(ForeignKey("unit.id"))
-    #: Never copied from a person or a 阵地, since everybody can see it.
+    #: This number is public, so it is never copied from a person or a 阵地.
     phone: Mapped[str] = described(
         "对外电话", String(20), hint="办公电话。谁都看得到，不登录的人也看得到，不要填私人的", default=""
     )
@@ -168,8 +168,13 @@ class Unit(Model, Placed, Versioned):
         return unit.path.startswith(self.path)
 
 
+def ids_above(unit: Unit) -> list[int]:
+    """Return the ids of the unit's ancestors, from the town down to its parent."""
+    return [int(key) for key in unit.path.strip("/").split("/")[:-1]]
+
+
 class UnitState(Model, Placed):
-    """Names and place of a unit for a span of days; `until` is the last day, None if it lasts."""
+    """Names and position of a unit from `since` through `until`, which is None for the present state."""
 
     __table_args__ = (
         Index("ix_unit_state_unit_since", "unit_id", "since", unique=True),
@@ -204,7 +209,7 @@ class Named:
 
 
 class Term(Model):
-    """届: the term of a unit's committee, or of its secretary where it has none. `due_on`: when the next is due."""
+    """Term of office (届) of a unit's committee or secretary. The next election is due on `due_on`."""
 
     __tablename__ = "unit_term"
     __table_args__ = (

@@ -1,4 +1,4 @@
-"""Rules for the tree of units: the office keeps it, a branch its groups and posts."""
+"""Rules of authority for units. The office edits the tree, and a branch edits its own groups and posts."""
 
 from xiqiao.accounts.roles import BRANCH, OFFICE, by_unit
 from xiqiao.core.authority import Person, by_roles, holds_any

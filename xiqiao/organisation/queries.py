@@ -9,9 +9,9 @@ from sqlalchemy.orm import aliased
 
 from xiqiao.core.db import db
 from xiqiao.core.search_keys import names_have
-from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitState, ids_above
 
-#: Aliases are made once: SQLAlchemy takes longer for them than for the rest of the statement.
+#: The aliases are shared, since SQLAlchemy takes longer to build one than the rest of a statement.
 _DIRECT = aliased(Unit)
 _EARLIER = aliased(Unit)
 
@@ -22,12 +22,12 @@ def all_units() -> Select[Unit]:
 
 
 def is_inside(paths: Iterable[str]) -> ColumnElement[bool]:
-    """SQL: a unit at or below one of these paths."""
+    """Return the condition that a unit is at or below one of these paths."""
     return or_(false(), *(Unit.path.startswith(path) for path in paths))
 
 
 def is_above(paths: Iterable[str]) -> ColumnElement[bool]:
-    """SQL: a unit at one of these paths, or above it."""
+    """Return the condition that a unit is at or above one of these paths."""
     return or_(false(), *(type_coerce(path, String).startswith(Unit.path) for path in paths))
 
 
@@ -37,12 +37,12 @@ def ids_inside(paths: Iterable[str]) -> Select[int]:
 
 
 def merged_into(units: Select[int]) -> Select[int]:
-    """Select the ids of the units that were merged into these, directly or through others."""
+    """Select the ids of the units that were merged into the given units, directly or indirectly."""
     return _predecessors(units, lambda unit: unit.successor_id)
 
 
 def handed_to(units: Select[int]) -> Select[int]:
-    """Select the ended units whose work is now with these: merged into them, or dissolved below them."""
+    """Select the ids of the ended units whose work passed to the given units, as successors or as parents."""
     return _predecessors(
         units,
         lambda unit: case((unit.ended_on.is_not(None), func.coalesce(unit.successor_id, unit.parent_id))),
@@ -50,7 +50,7 @@ def handed_to(units: Select[int]) -> Select[int]:
 
 
 def _predecessors(units: Select[int], successor: Callable[[type[Unit]], Any]) -> Select[int]:
-    """Select the units whose successor is one of these, then theirs, and so on."""
+    """Select the ids of the direct and indirect predecessors of the given units."""
     predecessors = select(_DIRECT.id).where(successor(_DIRECT).in_(units)).cte(recursive=True)
     next_step = select(_EARLIER.id).join(predecessors, successor(_EARLIER) == predecessors.c.id)
     return select(predecessors.union(next_step).c.id)
@@ -87,11 +87,11 @@ def units_above(unit: Unit) -> list[Unit]:
 
 
 def units_above_each(units: Sequence[Unit]) -> dict[int, list[Unit]]:
-    """Map several units to their `units_above`, in one statement."""
-    paths = {unit.id: [int(key) for key in unit.path.strip("/").split("/")[:-1]] for unit in units}
-    keys = {key for path in paths.values() for key in path}
-    units_by_id = {unit.id: unit for unit in db.session.scalars(select(Unit).where(Unit.id.in_(keys)))} if keys else {}
-    return {unit_id: [units_by_id[key] for key in path] for unit_id, path in paths.items()}
+    """Map the id of each unit to its ancestors, with a single query."""
+    ancestor_ids = {key for unit in units for key in ids_above(unit)}
+    ancestors = db.session.scalars(select(Unit).where(Unit.id.in_(ancestor_ids))) if ancestor_ids else ()
+    ancestors_by_id = {ancestor.id: ancestor for ancestor in ancestors}
+    return {unit.id: [ancestors_by_id[key] for key in ids_above(unit)] for unit in units}
 
 
 def children(unit: Unit) -> list[tuple[Unit, int]]:
@@ -110,11 +110,11 @@ def former_children(unit: Unit) -> list[Unit]:
     return list(db.session.scalars(statement.order_by(Unit.ended_on.desc(), Unit.id)))
 
 
-def find_units(words: str, limit: int = 30) -> list[Unit]:
-    """Find present units by words; the higher ones first."""
-    if not words.strip():
+def find_units(search_text: str, limit: int = 30) -> list[Unit]:
+    """Search the present units by name or pinyin. Higher units come first."""
+    if not search_text.strip():
         return []
-    matches = all_units().where(names_have(Unit.search_key, words))
+    matches = all_units().where(names_have(Unit.search_key, search_text))
     return list(db.session.scalars(matches.order_by(None).order_by(func.length(Unit.path), Unit.path).limit(limit)))
 
 

@@ -54,7 +54,7 @@ TERM_NOTICE_MONTHS = declare(
     first=[First(6, "办公惯例：任期届满前半年开始筹备")],
     explanation="任期届满前多久开始在工作台和单位页面上提醒。",
 )
-#: Kinds of units with the terms of villages and communities.
+#: Kinds of units whose terms last `VILLAGE_TERM_YEARS`.
 VILLAGE_KINDS = (UnitKind.VILLAGE, UnitKind.COMMUNITY, UnitKind.COOPERATIVE_BRANCH, UnitKind.RESIDENTIAL_BRANCH)
-#: Most months ahead for which something can be registered. A later day is probably a typing error.
+#: A term or a post can be entered this many months ahead. A later day is probably a typing error.
 AHEAD_MONTHS = 3

@@ -45,14 +45,14 @@ def why_too_far(on: date) -> str | None:
 
 
 def latest_term(unit_id: int) -> Term | None:
-    """Return the term without an end; it may begin on a day to come."""
+    """Return the latest term of the unit, which may not have begun yet."""
     return db.session.scalar(select(Term).where(Term.unit_id == unit_id, Term.ended_on.is_(None)))
 
 
 def present_term(unit_id: int, on: date) -> Term | None:
-    """Return the term of that day."""
-    started = (term for term in terms_of(unit_id) if term.began_on <= on)
-    return next((term for term in started if term.ended_on is None or term.ended_on >= on), None)
+    """Return the term that includes the day."""
+    started_terms = (term for term in terms_of(unit_id) if term.began_on <= on)
+    return next((term for term in started_terms if term.ended_on is None or term.ended_on >= on), None)
 
 
 def terms_of(unit_id: int) -> list[Term]:
@@ -61,7 +61,7 @@ def terms_of(unit_id: int) -> list[Term]:
 
 
 def announced_until(on: date) -> date:
-    """Return the day until which ending terms are announced."""
+    """Return the last due day of the terms for which reminders are shown on the day `on`."""
     return later(on, months=in_force(TERM_NOTICE_MONTHS))
 
 

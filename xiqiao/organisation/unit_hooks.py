@@ -10,11 +10,11 @@ class UnitHooks:
     """Base of hooks. A feature overrides the methods that concern its rows at a unit."""
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        """Return a sentence about the rows that the unit still has after `on`, its last day; None without any."""
+        """Return why the feature's rows prevent ending the unit with `on` as its last day, or None."""
         return None
 
     def why_not_functional(self, unit: Unit, since: date) -> str | None:
-        """Return a sentence about the rows from `since` on that a 功能型 branch cannot have; None without any."""
+        """Return why the feature's rows prevent making the branch 功能型 from that day on, or None."""
         return None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
@@ -30,5 +30,5 @@ def register_unit_hooks(hooks: UnitHooks) -> None:
 
 
 def obstacles_to_end(unit: Unit, on: date) -> list[str]:
-    """Return the sentences of all features about rows that the unit still has after `on`."""
+    """Return the reasons of all features against ending the unit on that day."""
     return [sentence for hooks in HOOKS.values() if (sentence := hooks.why_not_end(unit, on))]

@@ -15,22 +15,22 @@ from functools import lru_cache
 from xiqiao.core.characters import folded, plain_signs
 from xiqiao.core.text import numeral
 from xiqiao.imports.rows import UnitWord
-from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitForm, UnitKind
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitForm, UnitKind, ids_above
 
 #: Most units that are proposed if no name fits.
 PROPOSED = 3
 #: Least similarity of a proposed name, as `difflib` computes it.
 SIMILAR = 0.6
-#: Most unknown words for which similar names are searched. A column with more of them does not hold units.
+#: Similar names are searched for this many unknown words at most. A column with more holds no units.
 COMPARED_MOST = 40
-#: Number of a branch, which may be written in figures. Longer numbers are part of a name.
+#: A branch number in digits, as in 第1支部. Numbers above 99 are part of a name.
 BRANCH_NUMBER = re.compile(r"(?<!\d)[1-9]\d?(?!\d)")
 SIGNS = re.compile(r"[\s\"'“”‘’·.,、，。\-—_/()\[\]（）【】]")
 PARTY = re.compile(r"^(中国共产党|中共)")
 COOPERATIVE = re.compile(r"(股份)?(经济)?(股份)?合作(经济)?社|经济社|村民小组|社$")
 COUNCIL = re.compile(r"(村民委员会|村委会|村委|居民委员会|居委会|居委)(?=$|党)")
 GROUP = re.compile(r"(党小组|小组|组)$")
-#: Endings of names, with the forms of organisation that they stand for; None: any.
+#: Endings of names, each with the forms of organisation that it indicates. None means any form.
 ENDINGS: tuple[tuple[str, tuple[UnitForm, ...] | None], ...] = (
     (r"(党总支部|总支部|党总支|总支)(委员会)?", (UnitForm.GENERAL_BRANCH,)),
     (r"(联合)?(党支部|支部)(委员会)?", BRANCH_FORMS),
@@ -38,7 +38,8 @@ ENDINGS: tuple[tuple[str, tuple[UnitForm, ...] | None], ...] = (
     (r"(基层)?党组织", None),
 )
 FORM = re.compile(f"({'|'.join(ending for ending, _ in ENDINGS)})$")
-INNER = re.compile(r"(党?总支部?|党?支部|党委)(委员会)?(?=.)")
+#: A form of organisation in the middle of a name, as in 东一党支部第一小组.
+INNER_FORM = re.compile(r"(党?总支部?|党?支部|党委)(委员会)?(?=.)")
 
 #: Condition for the units that can be meant. Pass the same function for each row of a list: results are cached by it.
 Fits = Callable[[Unit], bool]
@@ -46,14 +47,14 @@ Fits = Callable[[Unit], bool]
 
 @dataclass(frozen=True)
 class FoundUnits:
-    """Units found for a word. `units`: those with this name; `similar`: others to propose to the person.
-
-    `question`: asks to which unit a whole list belongs, if it does not name one.
-    """
+    """Result of looking up a word."""
 
     word: str
+    #: The units with exactly this name.
     units: tuple[Unit, ...]
+    #: Other units to propose to the person.
     similar: tuple[Unit, ...] = ()
+    #: The question for the person, if a whole list does not name its unit.
     question: str = ""
 
     @property
@@ -78,7 +79,8 @@ class FoundUnits:
             return f"有 {len(self.units)} 个{noun}叫“{self.word}”，请写全称。"
         if not self.similar:
             return f"没有找到{noun}“{self.word}”，请核对名称，或先导入单位。"
-        return f"没有找到{noun}“{self.word}”，是不是{'、'.join(f'“{unit.short_name}”' for unit in self.similar)}？"
+        proposals = "、".join(f"“{unit.short_name}”" for unit in self.similar)
+        return f"没有找到{noun}“{self.word}”，是不是{proposals}？"
 
 
 class UnitFinder:
@@ -92,16 +94,15 @@ class UnitFinder:
         if self.town_unit and self.town_unit.short_name.endswith(("镇", "乡", "街道")):
             town = re.escape(self.town_unit.short_name)
             self.town_prefix = re.compile(rf"^.{{0,12}}?(?=({town})$)|^.{{0,12}}?({town})(?=.)")
-        #: Units by their stored names in `signless` spelling.
+        #: Units by their stored names, normalised by `signless`.
         self.by_stored_name: dict[str, dict[int, Unit]] = defaultdict(dict)
-        #: Units by `core` names without those of higher units.
+        #: Units by their own core names (see `core`), such as 东一.
         self.by_own_name: dict[str, dict[int, Unit]] = defaultdict(dict)
-        #: Units by `core` names with and without those of higher units.
+        #: Units by their core names, also prefixed with those of their ancestors: 东一 and 樵东村东一.
         self.by_full_name: dict[str, dict[int, Unit]] = defaultdict(dict)
         self._names_by_id: dict[int, set[str]] = {}
         self._results: dict[tuple[str, Fits | None, int | None], FoundUnits] = {}
-        #: Number of unknown words that were compared with all names.
-        self._compared = 0
+        self._unknown_word_count = 0
         for unit in list(self.by_id.values()):
             self.add(unit)
 
@@ -112,7 +113,7 @@ class UnitFinder:
         for name in (unit.name, unit.short_name):
             self.by_stored_name[signless(name)][unit.id] = unit
         own_names = self._own_names(unit)
-        higher_names = {name for key in _keys_above(unit) for name in self._names_by_id.get(key, ())}
+        higher_names = {name for key in ids_above(unit) for name in self._names_by_id.get(key, ())}
         self._names_by_id[unit.id] = own_names | {f"{prefix}{name}" for prefix in higher_names for name in own_names}
         for name in own_names:
             self.by_own_name[name][unit.id] = unit
@@ -120,11 +121,11 @@ class UnitFinder:
             self.by_full_name[name][unit.id] = unit
 
     def names_of(self, unit: Unit) -> set[str]:
-        """Return all `core` names of the unit, with and without those of higher units."""
+        """Return the keys under which `by_full_name` lists the unit."""
         return self._names_by_id.get(unit.id, set())
 
     def find(self, word: str, fits: Fits | None = None, below: Unit | None = None) -> FoundUnits:
-        """Find the units with this name that fit, in `below` or under it. Results are cached for each `fits`."""
+        """Find the units with this name that meet `fits` and are at or under `below`. Results are cached."""
         key = (word, fits, below.id if below else None)
         if key not in self._results:
             self._results[key] = self._find(
@@ -140,9 +141,9 @@ class UnitFinder:
         for candidates in (self.by_stored_name.get(signless(word), {}), with_form):
             if units := tuple(unit for unit in candidates.values() if fits(unit)):
                 return FoundUnits(word, units)
-        similar = self._find_similar(core, namesakes) if self._compared < COMPARED_MOST else namesakes
-        self._compared += 1
-        return FoundUnits(word, (), tuple(unit for unit in similar.values() if fits(unit))[:PROPOSED])
+        similar = self._find_similar(core, namesakes) if self._unknown_word_count < COMPARED_MOST else namesakes
+        self._unknown_word_count += 1
+        return FoundUnits(word, units=(), similar=tuple(unit for unit in similar.values() if fits(unit))[:PROPOSED])
 
     def _find_similar(self, core: str, namesakes: dict[int, Unit]) -> dict[int, Unit]:
         """Return units to propose: the namesakes, all units below them, and units with a similar name."""
@@ -163,13 +164,11 @@ class UnitFinder:
         """Return the names of the unit without those of the units above: 东一, 东一经济社."""
         if unit.kind is UnitKind.TOWN:
             return {"镇", self.core(unit.short_name)}
-        higher_units = [self.by_id[key] for key in _keys_above(unit) if key in self.by_id]
-        higher_names = {
-            self.core(name)
-            for higher in higher_units
-            if higher.kind is not UnitKind.TOWN
-            for name in (higher.short_name, higher.name)
-        }
+        higher_units = [self.by_id[key] for key in ids_above(unit) if key in self.by_id]
+        higher_names = set()
+        for higher in higher_units:
+            if higher.kind is not UnitKind.TOWN:
+                higher_names |= {self.core(higher.short_name), self.core(higher.name)}
         names = set()
         for name in (self.core(unit.short_name), self.core(unit.name)):
             prefixes = (prefix for prefix in higher_names if name.startswith(prefix) and name != prefix)
@@ -185,7 +184,7 @@ class UnitFinder:
         """Return the name without 中共, the town and the form of organisation."""
         full_name = signless(name)
         core = without_council(full_name)
-        core = INNER.sub("", GROUP.sub("组", core) if is_group_name(name) else FORM.sub("", core)) or full_name
+        core = INNER_FORM.sub("", GROUP.sub("组", core) if is_group_name(name) else FORM.sub("", core)) or full_name
         if self.town_prefix:
             core = self.town_prefix.sub("", core)
         return COOPERATIVE.sub("经济社", core)
@@ -194,7 +193,7 @@ class UnitFinder:
 def without_council(name: str) -> str:
     """Remove spaces and 中共, and write 村 for 村民委员会."""
     name = PARTY.sub("", re.sub(r"\s", "", name))
-    return COUNCIL.sub(lambda council: "村" if council[0][0] == "村" else "", name).replace("村村", "村")
+    return COUNCIL.sub(lambda council: "村" if council[0].startswith("村") else "", name).replace("村村", "村")
 
 
 @lru_cache(maxsize=10_000)  # each import and search calls it with the names of all units
@@ -219,7 +218,3 @@ def form_meant(name: str) -> tuple[UnitForm, ...] | None:
         if re.search(f"({ending})$", COUNCIL.sub("", name)):
             return forms
     return None
-
-
-def _keys_above(unit: Unit) -> list[int]:
-    return [int(key) for key in unit.path.strip("/").split("/")[:-1]]

@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import Changes
+from xiqiao.audit.changes import Changes
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.text import day
@@ -31,7 +31,7 @@ from xiqiao.organisation.unit_names import PARTY, form_meant, is_group_name, sig
 from xiqiao.organisation.units import refuse_kind
 
 #: Columns that may name the unit of a row.
-NAMES = ("short_name", "name")
+NAME_COLUMNS = ("short_name", "name")
 #: Columns of an existing unit that a list may correct.
 CORRECTABLE = ("name", "form", "is_functional", "founded_on", "enabled_on", "phone")
 #: Names of kinds in lists.
@@ -46,11 +46,15 @@ KINDS = {kind.label: kind.value for kind in UnitKind} | {
     **dict.fromkeys(("两新", "两新组织", "非公企业", "社会组织"), "enterprise_branch"),
 }
 #: Forms of units that have branches below them.
-HIGHER = (UnitForm.COMMITTEE.value, UnitForm.GENERAL_BRANCH.value)
+HIGHER_FORMS = (UnitForm.COMMITTEE.value, UnitForm.GENERAL_BRANCH.value)
 #: Words in the column of the parent that name no unit: 机关, 两新组织, 其他.
 CATEGORY = re.compile(
     r"(镇直|直属|镇属)?(机关|单位|机关事业单位|事业单位|两新|非公|企业|学校)(组织|企业|单位|类)?|其[他它]|镇直|直属|-+|—+"
 )
+
+
+def _cell_text(row: Row, column: str) -> str:
+    return str(row.values.get(column) or "")
 
 
 def name_of(row: Row) -> str:
@@ -58,67 +62,69 @@ def name_of(row: Row) -> str:
 
 
 def names_of(row: Row) -> list[str]:
-    return [str(row.values[key]) for key in NAMES if row.values.get(key)]
+    return [str(row.values[key]) for key in NAME_COLUMNS if row.values.get(key)]
 
 
 class UnitRegister(Register):
-    """The stored units, and those that earlier rows will create: these have a negative id, and are never stored."""
+    """Index of the stored units and of those that earlier rows will create. The latter have negative ids."""
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
         #: Ids of units by their full names, which are unique.
-        self.full_names = {unit.name: unit.id for unit in self.units.by_id.values()}
+        self.ids_by_full_name = {unit.name: unit.id for unit in self.units.by_id.values()}
         #: Ids of the units that earlier rows matched.
         self.matched_ids: set[int] = set()
-        #: Ids of units with a term. The day of an election in a list only begins the first one.
-        self.with_terms = set(db.session.scalars(select(Term.unit_id)))
+        #: Ids of the units that have a term. A list can only enter the first term of a unit.
+        self.ids_with_term = set(db.session.scalars(select(Term.unit_id)))
 
     def outcomes(self, rows: Sequence[Row]) -> Iterator[RowOutcome]:
-        """Yield the outcomes in an order in which the units can be created: each after its parent.
+        """Yield the outcomes so that each new unit comes after its parent.
 
-        The parent of a row without one follows from its name. Shorter names come first, since longer ones contain them.
-        Rows whose parent stays unknown come last.
+        A row without a parent cell takes its parent from its name, so shorter names come first. Rows whose parent stays
+        unknown come last.
         """
         open_rows = sorted(rows, key=lambda row: len(self.units.core(name_of(row))))
         while open_rows:
             without_parent = [row for row in open_rows if not row.values.get("parent")]
-            with_parent = [
-                row for row in open_rows if self._is_named(row.chosen_unit(str(row.values.get("parent") or "")))
+            with_known_parent = [
+                row for row in open_rows if self._is_known_name(row.chosen_unit(_cell_text(row, "parent")))
             ]
-            next_rows = with_parent or without_parent[:1] or open_rows
+            next_rows = with_known_parent or without_parent[:1] or open_rows
             open_rows = [row for row in open_rows if row not in next_rows]
             yield from map(self.outcome, next_rows)
 
     def with_parents(self, rows: Sequence[Row]) -> list[Row]:
-        """Add rows for villages that the list only names as parents, before the first branch of each.
+        """Return the rows, with an added row for each village that the list names only as a parent.
 
-        A parent cell is emptied if it only repeats the unit itself, or names a category such as 机关.
+        A parent cell is emptied if it repeats the unit itself, or names a category such as 机关.
         """
         listed_names = {self.units.core(name) for row in rows for name in names_of(row)}
-        completed: list[Row] = []
+        completed_rows: list[Row] = []
         for row in rows:
-            parent_name = str(row.values.get("parent") or "")
+            parent_name = _cell_text(row, "parent")
             is_listed = self.units.core(parent_name) in listed_names
             if parent_name and is_same_unit(parent_name, name_of(row), self.units):
                 row.values["parent"] = None  # 樵东村 | 中共西樵镇樵东村委员会
-            elif parent_name and not is_listed and not self._is_named(row.chosen_unit(parent_name)):
+            elif parent_name and not is_listed and not self._is_known_name(row.chosen_unit(parent_name)):
                 if CATEGORY.fullmatch(parent_name):
                     row.values["parent"] = None
                 elif kind := self._new_parent_kind(row, parent_name):
                     values = {"name": parent_name, "kind": kind.value, "is_above": True}
-                    completed.append(Row(row.sheet, row.number, values, answers=row.answers, list_names=row.list_names))
+                    completed_rows.append(
+                        Row(row.sheet, row.number, values, answers=row.answers, list_names=row.list_names)
+                    )
                     listed_names.add(self.units.core(parent_name))
-            completed.append(row)
-        return completed
+            completed_rows.append(row)
+        return completed_rows
 
     def _new_parent_kind(self, row: Row, name: str) -> UnitKind | None:
-        """Return the kind of a parent that is certainly new and stands directly below the town; else None."""
+        """Return the kind of a parent that is certainly new and belongs directly below the town; else None."""
         town = self.units.town_unit
         kind = kind_by_name(name, town) if town else None
         is_new = not any(is_within(name, unit.name) for unit in self.units.find_for_row(row, name).similar)
         return kind if is_new and (kind in VILLAGES or is_higher(name)) else None
 
-    def _is_named(self, name: str) -> bool:
+    def _is_known_name(self, name: str) -> bool:
         """Return whether a unit has this name."""
         return bool(self.units.by_stored_name.get(signless(name)) or self.units.by_full_name.get(self.units.core(name)))
 
@@ -130,8 +136,8 @@ class UnitRegister(Register):
                 row.values[key] = first_day
                 if first_day > self.today.isoformat():
                     return conflict(row, f"{label}在今天以后，请到那一天再登记。")
-        if form_meant(name_of(row)) == BRANCH_FORMS and row.values.get("form") in HIGHER:
-            row.values["form"] = None  # the cell has the form of the village, not of the branch beside it
+        if form_meant(name_of(row)) == BRANCH_FORMS and row.values.get("form") in HIGHER_FORMS:
+            row.values["form"] = None  # in a row of a village and its branch, this cell describes the village
         named_unit = self.units.find(name_of(row)).unit
         if named_unit is not None and named_unit.kind is UnitKind.TOWN:
             return RowOutcome(Action.SAME, named_unit.name, row, target_id=named_unit.id)
@@ -146,7 +152,7 @@ class UnitRegister(Register):
         return self._update(row, units[0]) if units else self._create(row, parent)
 
     def _find_parent(self, row: Row) -> Unit | RowOutcome:
-        """Return the parent by the row or the name; else the outcome with the reason or a question."""
+        """Return the parent from the row's cell or the unit's name; else a conflict that asks for it."""
         name = name_of(row)
         question = f"“{name}”的上级是哪个单位？"
         word = str(row.values.get("parent") or row.answers.get(question) or "")
@@ -157,7 +163,7 @@ class UnitRegister(Register):
         return parent or conflict(row, "没有写上级，全称里也看不出来，请说明。", {question: []})
 
     def _parent_by_name(self, row: Row, name: str) -> Unit | None:
-        """Return the parent that the unit has, or that its name contains; the town, if it can stand there."""
+        """Return the parent of the known unit, else the unit that prefixes the name, else the town if it fits."""
         unit = self.units.find(name).unit
         is_unique_name = not self._is_generic(name) and not is_group_name(name)
         if unit and unit.parent_id and is_unique_name:
@@ -172,16 +178,16 @@ class UnitRegister(Register):
         return GENERIC.fullmatch(self.units.core(name)) is not None
 
     def _units_below(self, parent: Unit, row: Row) -> list[Unit]:
-        """Return the units right below that one that have a name of the row."""
+        """Return the children of the parent that the row names."""
         kind = _listed_kind(row)
         names = names_of(row)
-        exact = {signless(name) for name in names}
+        exact_names = {signless(name) for name in names}
         candidates = {unit.id: unit for name in names for unit in self.units.find(name, below=parent).units}
         return [
             unit
             for unit in candidates.values()
             if unit.parent_id == parent.id
-            and (kind in (None, unit.kind) or exact & {signless(unit.name), signless(unit.short_name)})
+            and (kind in (None, unit.kind) or exact_names & {signless(unit.name), signless(unit.short_name)})
         ]
 
     def _create(self, row: Row, parent: Unit) -> RowOutcome:
@@ -196,17 +202,17 @@ class UnitRegister(Register):
         if isinstance(kind, RowOutcome):
             return kind
         unit = self._new_unit(row, name, kind=kind, parent=parent)
-        new = values_of(unit, ("name", "form", "is_functional"))
-        if refusal := why_not_below(kind, parent.kind, parent.form) or self._refusal(unit, new):
+        values = values_of(unit, ("name", "form", "is_functional"))
+        if refusal := why_not_below(kind, parent.kind, parent.form) or self._why_not_save(unit, values):
             return conflict(row, refusal)
         self.units.add(unit)
-        self.full_names[unit.name] = unit.id
+        self.ids_by_full_name[unit.name] = unit.id
         self.matched_ids.add(unit.id)
         return self._new_outcome(row, name, unit=unit, parent=parent)
 
     def _new_kind(self, row: Row, name: str, parent: Unit) -> UnitKind | RowOutcome:
-        """Return the kind of a new unit by the row, its name or the person's answer; else the question."""
-        word = str(row.values.get("kind") or "")
+        """Return the kind of a new unit from the row, its name or the person's answer; else a conflict that asks."""
+        word = _cell_text(row, "kind")
         question = f"{parent.kind.label}下面的“{word or '党支部'}”是哪一类？"
         if kind := _kind_below(row, name, parent):
             return kind
@@ -216,7 +222,7 @@ class UnitRegister(Register):
         return conflict(row, f"看不出是哪一类单位，请说明：{'、'.join(labels)}。", {question: labels})
 
     def _new_unit(self, row: Row, listed_name: str, kind: UnitKind, parent: Unit) -> Unit:
-        """Return a unit for the register, which is not stored."""
+        """Build a temporary unit for the register. It is never added to the session."""
         name = listed_name
         if kind is UnitKind.PARTY_GROUP and not self._has_name_of(parent, listed_name):
             name = f"{parent.name.removesuffix('委员会')}{listed_name}"  # each branch has a first group
@@ -227,7 +233,7 @@ class UnitRegister(Register):
             parent_id=parent.id,
             path=f"{parent.path}{temporary_id}/",
             kind=kind,
-            form=UnitForm(str(form)) if form else form_by_names(kind, str(row.values.get("kind") or ""), name),
+            form=UnitForm(str(form)) if form else form_by_names(kind, _cell_text(row, "kind"), name),
             name=name,
             short_name=str(
                 row.values.get("short_name") or short_name_of(listed_name, kind, parent=parent, units=self.units)
@@ -244,7 +250,7 @@ class UnitRegister(Register):
         plan = row.values | values_of(unit, ("form", "name", "short_name", "kind"))
         plan |= {"parent_id": parent.id} if parent.id > 0 else {"parent_name": parent.name}
         plan["depth"] = unit.depth
-        plan["elected_on"] = self._new_term(row, unit)
+        plan["elected_on"] = self._first_election_day(row, unit)
         values = {key: row.values[key] for key in CORRECTABLE if key != "name" and row.values.get(key) is not None}
         changes = {"简称": ("", unit.short_name), "类别": ("", unit.kind.label), "上级": ("", parent.short_name)}
         changes |= changes_between(Unit, {}, attributes_of(Unit, values)) | _term_change(plan["elected_on"])
@@ -252,10 +258,10 @@ class UnitRegister(Register):
             changes[DOUBT] = ("", "表里只写作上级，一起登记")
         return RowOutcome(Action.NEW, title, row, changes=changes, plan=plan)
 
-    def _new_term(self, row: Row, unit: Unit) -> str:
-        """Return the day of the election that began the term of a unit without terms; "" if there is none to enter."""
-        has_term = unit.id in self.with_terms or unit.kind is UnitKind.PARTY_GROUP
-        return "" if has_term else str(row.values.get("elected_on") or "")
+    def _first_election_day(self, row: Row, unit: Unit) -> str:
+        """Return the election day to enter as the first term of the unit, or "" if none is to be entered."""
+        has_term = unit.id in self.ids_with_term or unit.kind is UnitKind.PARTY_GROUP
+        return "" if has_term else _cell_text(row, "elected_on")
 
     def _update(self, row: Row, unit: Unit) -> RowOutcome:
         """Return the outcome of a row whose unit exists."""
@@ -263,29 +269,29 @@ class UnitRegister(Register):
             return conflict(row, f"系统里是{unit.kind.label}，类别不能改。")
         old = values_of(unit, CORRECTABLE)
         corrections = {key: row.values[key] for key in CORRECTABLE if row.values.get(key) not in (None, old[key])}
-        if old["founded_on"] and corrections.get("founded_on") == f"{old['founded_on'][:7]}-01":
+        if unit.founded_on and corrections.get("founded_on") == f"{unit.founded_on:%Y-%m}-01":
             del corrections["founded_on"]  # the list only has the month
-        if "name" in corrections and not self._is_other_name(str(corrections["name"]), unit):
+        if "name" in corrections and not self._is_corrected_name(str(corrections["name"]), unit):
             del corrections["name"]
         new = old | corrections
-        if refusal := self._refusal(unit, new):
+        if refusal := self._why_not_save(unit, new):
             return conflict(row, refusal)
         self.matched_ids.add(unit.id)
-        self.full_names[new["name"]] = unit.id
-        elected_on = self._new_term(row, unit)
+        self.ids_by_full_name[new["name"]] = unit.id
+        elected_on = self._first_election_day(row, unit)
         if not corrections and not elected_on:
             return RowOutcome(Action.SAME, unit.name, row, target_id=unit.id)
         plan = {"version": unit.version, "old": old, "new": new, "elected_on": elected_on}
         changes = changes_between(Unit, attributes_of(Unit, old), attributes_of(Unit, new)) | _term_change(elected_on)
         return RowOutcome(Action.UPDATE, unit.name, row, target_id=unit.id, changes=changes, plan=plan)
 
-    def _is_other_name(self, name: str, unit: Unit) -> bool:
-        """Return whether a list corrects the full name. Lists shorten it: 东一党支部 is not the name on the seal."""
+    def _is_corrected_name(self, name: str, unit: Unit) -> bool:
+        """Return whether the listed name should replace the full name. An abbreviation such as 东一党支部 does not."""
         return len(name) >= len(unit.name) and (not PARTY.match(unit.name) or PARTY.match(name) is not None)
 
-    def _refusal(self, unit: Unit, new: dict[str, Any]) -> str:
+    def _why_not_save(self, unit: Unit, new: dict[str, Any]) -> str:
         """Return the refusal that `create_unit` or `edit_unit` would raise for these values; "" without one."""
-        if self.full_names.get(new["name"], unit.id) != unit.id:
+        if self.ids_by_full_name.get(new["name"], unit.id) != unit.id:
             return "已有单位使用这个全称。"
         return refusal_of(lambda: refuse_kind(unit.kind, UnitForm(new["form"]), is_functional=new["is_functional"]))
 
@@ -307,4 +313,4 @@ def _listed_kind(row: Row) -> UnitKind | None:
 
 def _kind_below(row: Row, name: str, parent: Unit) -> UnitKind | None:
     """Return the kind that the row names, or that follows from its name and parent."""
-    return _listed_kind(row) or likely_kind(str(row.values.get("kind") or ""), name, parent)
+    return _listed_kind(row) or likely_kind(_cell_text(row, "kind"), name, parent)

@@ -7,7 +7,8 @@ from typing import TypedDict, Unpack
 from sqlalchemy import ColumnElement, delete, select
 from sqlalchemy.orm import aliased
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -31,7 +32,7 @@ from xiqiao.organisation.unit_hooks import HOOKS
 #: Deepest level at which a unit may be placed. Four are usual; a path must fit into its column.
 DEEPEST = 8
 
-# A unit that was founded below a moved one would keep its path, and so its readers, when the move is undone.
+# Refuse to undo a move if a unit was founded below the moved one since. That unit would keep a wrong path.
 _parent = aliased(Unit)
 guard_undo(Unit, select(Unit.id).join(_parent, Unit.parent_id == _parent.id).where(~Unit.path.startswith(_parent.path)))
 
@@ -61,15 +62,12 @@ def create_unit(
     phone: str = "",
     by: Person | None = None,
 ) -> Unit:
-    """Create a unit below `parent`, which is None for the town alone.
-
-    `form`: by default the usual one of the kind. Raises RuleBroken.
-    """
+    """Create a unit below the parent; only the town has none. The form defaults to the usual one of the kind."""
     form = form or FORMS[kind][0]
     _refuse_founding(founded_on)
     refuse_kind(kind, form, is_functional=is_functional)
     _refuse_parent(kind, parent)
-    _refuse_taken(name, short_name, parent.id if parent else None)
+    _refuse_taken(name=name, short_name=short_name, parent_id=parent.id if parent else None)
     unit = Unit(
         kind=kind,
         form=form,
@@ -122,17 +120,19 @@ def refuse_ended(unit: Unit) -> None:
         raise RuleBroken("这个单位已经撤销或并入其他组织。")
 
 
-def is_taken(except_id: int, *conditions: ColumnElement[bool]) -> bool:
+def is_taken(*conditions: ColumnElement[bool], except_id: int | None) -> bool:
     """Return whether another unit meets the conditions. Names of ended units may be used again."""
-    statement = select(Unit.id).where(Unit.ended_on.is_(None), Unit.id != except_id, *conditions)
+    statement = select(Unit.id).where(Unit.ended_on.is_(None), *conditions)
+    if except_id is not None:
+        statement = statement.where(Unit.id != except_id)
     return db.session.scalar(statement.limit(1)) is not None
 
 
-def _refuse_taken(name: str, short_name: str, parent_id: int | None, except_id: int = 0) -> None:
-    """Raise RuleBroken: full names are unique in the town, short ones below one parent."""
-    if is_taken(except_id, Unit.name == name):
+def _refuse_taken(*, name: str, short_name: str, parent_id: int | None, except_id: int | None = None) -> None:
+    """Raise RuleBroken unless the full name is unique in the town, and the short name below the parent."""
+    if is_taken(Unit.name == name, except_id=except_id):
         raise RuleBroken("已有单位使用这个全称。", "name")
-    if is_taken(except_id, Unit.short_name == short_name, Unit.parent_id == parent_id):
+    if is_taken(Unit.short_name == short_name, Unit.parent_id == parent_id, except_id=except_id):
         raise RuleBroken("同一上级下已有单位使用这个简称。", "short_name")
 
 
@@ -146,7 +146,12 @@ def edit_unit(
     unit.check_version(drawn_from)
     is_functional = values.get("is_functional", unit.is_functional)
     refuse_kind(unit.kind, values.get("form", unit.form), is_functional=is_functional)
-    _refuse_taken(values.get("name", unit.name), values.get("short_name", unit.short_name), unit.parent_id, unit.id)
+    _refuse_taken(
+        name=values.get("name", unit.name),
+        short_name=values.get("short_name", unit.short_name),
+        parent_id=unit.parent_id,
+        except_id=unit.id,
+    )
     _refuse_founding(values.get("founded_on"))
     if is_functional and not unit.is_functional:
         # A 功能型 branch has no 组织关系, so members are transferred first.
@@ -158,7 +163,7 @@ def edit_unit(
         return
     unit.search_key = unit_search_key(unit.name, unit.short_name)
     _update_states(unit, since, basis)
-    # Rolls and figures know a unit from its first state on. That never moves forward, since it would hide records.
+    # The first state may begin earlier but never later: rolls and figures ignore the days before it.
     first_state = states_of(unit)[-1]
     first_state.since = min(first_state.since, unit.founded_on or BEGINNING)
     unit.bump()
@@ -216,21 +221,21 @@ def move_unit(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> N
         raise RuleBroken("不能移到自己或自己的下级下面。", "parent_id")
     if to.id == unit.parent_id:
         raise RuleBroken("本来就在这个上级下面。", "parent_id")
-    _refuse_taken(unit.name, unit.short_name, to.id, except_id=unit.id)
+    _refuse_taken(name=unit.name, short_name=unit.short_name, parent_id=to.id, except_id=unit.id)
     _refuse_future(since)
     set_parent(unit, to, since=since, basis=basis, by=by)
 
 
 def set_parent(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> None:
-    """Move a unit whose name the caller has checked. A merger passes the day after the end of the old parent."""
+    """Move a unit without checking its name or the day. A merger needs this, since its day may be tomorrow."""
     _refuse_parent(unit.kind, to)
     moved_units = db.session.scalars(select(Unit).where(Unit.path.startswith(unit.path))).all()
     old_path = unit.path
     old_parent = db.session.get_one(Unit, unit.parent_id)
     unit.parent_id = to.id
-    for moved in moved_units:
-        moved.path = f"{to.path}{unit.id}/" + moved.path.removeprefix(old_path)
-        if moved.ended_on is None:
-            _update_states(moved, since, basis)
-        moved.bump()
+    for moved_unit in moved_units:
+        moved_unit.path = f"{to.path}{unit.id}/" + moved_unit.path.removeprefix(old_path)
+        if moved_unit.ended_on is None:
+            _update_states(moved_unit, since, basis)
+        moved_unit.bump()
     record("unit.moved", by=by, about=unit, since=day(since), basis=basis, old=old_parent.name, new=to.name)

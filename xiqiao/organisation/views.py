@@ -72,7 +72,7 @@ class UnitMoveForm(Form):
 
 
 class EndingForm(Form):
-    """撤销, or with a successor 并入."""
+    """Form for dissolving a unit, or for merging it if a successor is chosen."""
 
     successor_id = ChosenField("并入", coerce=int)
     on = DayField("最后一天", [not_blank("请填写日期。")], is_past=True, description="原单位到这一天为止")
@@ -84,15 +84,15 @@ class UnitSearch(QueryForm):
 
 
 def offer_units(field: SelectField, fits: Callable[[Unit], bool], empty_label: str = "") -> None:
-    """Offer the present units that fit, each with its parent, in the order of the tree."""
-    names: dict[int | None, str] = {}
-    rows = [(0, empty_label)] if empty_label else []
+    """Fill the field with the present units that fit, in tree order. An `empty_label` adds a choice of none."""
+    short_names: dict[int | None, str] = {}
+    options = [(0, empty_label)] if empty_label else []  # no unit has the id 0
     for unit in db.session.scalars(all_units()):
-        names[unit.id] = unit.short_name
+        short_names[unit.id] = unit.short_name
         if fits(unit):
-            parent_name = names.get(unit.parent_id, "")
-            rows.append((unit.id, f"{parent_name} / {unit.short_name}" if unit.depth > 1 else unit.short_name))
-    field.choices = choices(rows)
+            parent_name = short_names.get(unit.parent_id, "")
+            options.append((unit.id, f"{parent_name} / {unit.short_name}" if unit.depth > 1 else unit.short_name))
+    field.choices = choices(options)
 
 
 bp = Blueprint("unit", __name__, url_prefix="/units")
@@ -116,8 +116,8 @@ def back_to(unit: Unit) -> tuple[str, str]:
     return url_for("network.show", unit_id=unit.id), unit.short_name
 
 
-@bp.route("/<int:unit_id>/units/new", methods=["GET", "POST"])
-def found(unit_id: int) -> Response:
+@bp.route("/<int:unit_id>/units/new", endpoint="found", methods=["GET", "POST"])
+def create(unit_id: int) -> Response:
     parent = unit_or_404(unit_id)
     require("found_below", parent)
     form = NewUnitForm(data={"enabled_on": today()})
@@ -183,19 +183,14 @@ def move(unit_id: int) -> Response:
     unit = editable_unit(unit_id)
     form = UnitMoveForm()
     offer_units(form.parent_id, lambda to: not unit.contains(to) and not why_not_below(unit.kind, to.kind, to.form))
+
+    def move_to_parent() -> None:
+        parent = unit_or_404(form.parent_id.data)
+        move_unit(unit, to=parent, since=form.since.data, basis=form.basis.data, by=current_user)
+
     return ask(
         form,
-        lambda: undoable(
-            "移动",
-            lambda: move_unit(
-                unit,
-                unit_or_404(form.parent_id.data),
-                since=form.since.data,
-                basis=form.basis.data,
-                by=current_user,
-            ),
-            by=current_user,
-        ),
+        lambda: undoable("移动", move_to_parent, by=current_user),
         f"已移动：{unit.short_name}。以前的记录留在原来的单位名下。",
         back_to(unit),
         heading="移到别的上级",
