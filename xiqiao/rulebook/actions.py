@@ -24,14 +24,14 @@ def change_rule(
     by: Person,
     at: datetime,
 ) -> RuleRow:
-    """Store a new value or source of a rule. `drawn_from`: id of its latest row when the form was drawn, or 0.
+    """Store a new value or source of a rule. Raises RuleBroken if nothing would change.
 
-    Raises Outdated if another row was added since, RuleBroken if nothing would change.
+    Raises Outdated unless `drawn_from` is still the rule's `last_row_id`.
     """
     if drawn_from != last_row_id(definition):
         raise Outdated
-    former_line = line_in_force(definition, valid_from)
-    if (former_line.value, former_line.source) == (value, source):
+    old_setting = line_in_force(definition, valid_from)
+    if (old_setting.value, old_setting.source) == (value, source):
         raise RuleBroken("与当天已生效的内容相同，没有需要保存的改动。", "value")
     row = RuleRow(
         key=definition.key,
@@ -53,7 +53,7 @@ def change_rule(
         by=by,
         about=Reference("rule", row.id, definition.label),
         valid_from=day(valid_from),
-        old=definition.kind.show(former_line.value),
+        old=definition.kind.show(old_setting.value),
         new=definition.kind.show(value),
         source=source,
         reason=reason,

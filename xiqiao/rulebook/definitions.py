@@ -1,11 +1,11 @@
-"""Declare a rule: its type, its group and owner, and its first values with their source.
+"""Declarations of rules, and the kinds of their values.
 
-A type parses what a clerk types, and shows a value as a clerk reads it. Values are plain JSON, so that a row can hold
-any of them.
+A kind parses typed text into a value, and formats a value for display. Values are plain JSON, so that one column can
+store all of them.
 """
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from itertools import pairwise
@@ -22,13 +22,15 @@ YEARS = range(2000, 2101)
 #: Owners of rules: the office, and the system administrator for sign-in and security.
 OFFICE = "office"
 SYSTEM = "system"
+MOST_STEPS = 20
 
 
 class RuleKind(Generic[T]):
-    """Type of rule. `lines`: height of its text box."""
+    """Kind of value that a rule has."""
 
+    #: Height of the text box in the editor.
     lines = 1
-    #: Default reason of a change. Kinds that have one also find the source in the text (`source_in`).
+    #: Default reason for a change. A kind that sets it also implements `source_in`, so both fields may stay empty.
     usual_reason = ""
 
     def parse(self, text: str) -> T:
@@ -75,17 +77,17 @@ class Number(RuleKind[int]):
 
 @dataclass(frozen=True)
 class Steps(RuleKind[list[int]]):
-    """Rising whole numbers on one line, such as the ages with which a new band begins."""
+    """Increasing whole numbers on one line, such as the lower bounds of age groups."""
 
     unit: str
     least: int
     most: int
 
     def parse(self, text: str) -> list[int]:
-        words = re.split(r"[、，,\s]+", plain_signs(text).strip())
-        steps = [Number(self.unit, self.least, self.most).parse(word) for word in words]
-        if len(steps) > 20 or any(second <= first for first, second in pairwise(steps)):
-            raise ValueError("请从小到大填写，最多 20 个数。")
+        numbers = re.split(r"[、，,\s]+", plain_signs(text).strip())
+        steps = [Number(self.unit, self.least, self.most).parse(number) for number in numbers]
+        if len(steps) > MOST_STEPS or any(second <= first for first, second in pairwise(steps)):
+            raise ValueError(f"请从小到大填写，最多 {MOST_STEPS} 个数。")
         return steps
 
     def show(self, value: Sequence[int]) -> str:
@@ -144,7 +146,7 @@ def refuse_rows(names: Sequence[str], limit: int) -> None:
 
 @dataclass(frozen=True)
 class Lines(RuleKind[list[str]]):
-    """Short wordings, one a line, in the order in which they are offered."""
+    """List of short texts, typed one per line."""
 
     longest: int = 20
     most: int = 30
@@ -169,9 +171,9 @@ class Lines(RuleKind[list[str]]):
 
 @dataclass(frozen=True)
 class RuleTable(RuleKind[list[list[Any]]]):
-    """Rows of named columns, typed one row a line, as pasted from a spreadsheet (tabs, commas or spaces between).
+    """Table that is typed or pasted one row per line, with tabs, commas or spaces between the cells.
 
-    The first column identifies a row, so no value may come twice in it. `is_sorted`: sort the rows by it.
+    The first column is the key: its values must be unique, and they order the rows if `is_sorted` is set.
     """
 
     columns: Sequence[tuple[str, RuleKind[Any]]]
@@ -180,12 +182,12 @@ class RuleTable(RuleKind[list[list[Any]]]):
     lines = 14
 
     def parse(self, text: str) -> list[list[Any]]:
-        rows = [self._row(number, line) for number, line in enumerate(text.splitlines(), 1) if line.strip()]
+        rows = [self._parse_row(number, line) for number, line in enumerate(text.splitlines(), 1) if line.strip()]
         refuse_rows([str(row[0]) for row in rows], self.most)
         return sorted(rows, key=lambda row: str(row[0])) if self.is_sorted else rows
 
-    def _row(self, number: int, line: str) -> list[Any]:
-        cells = re.split(r"[\t,，]+|\s+", line.strip(), maxsplit=len(self.columns) - 1)
+    def _parse_row(self, number: int, line: str) -> list[Any]:
+        cells = re.split(r"[\s,，]+", line.strip(), maxsplit=len(self.columns) - 1)
         if len(cells) != len(self.columns):
             names = "、".join(name for name, _ in self.columns)
             raise ValueError(f"第 {number} 行应有 {len(self.columns)} 项：{names}。")
@@ -198,9 +200,10 @@ class RuleTable(RuleKind[list[list[Any]]]):
         return row
 
     def show(self, value: Sequence[Sequence[Any]]) -> str:
-        return "\n".join(
-            " ".join(kind.show(cell) for cell, (_, kind) in zip(row, self.columns, strict=True)) for row in value
-        )
+        return "\n".join(self._row_text(row) for row in value)
+
+    def _row_text(self, row: Sequence[Any]) -> str:
+        return " ".join(kind.show(cell) for cell, (_, kind) in zip(row, self.columns, strict=True))
 
     def hint(self) -> str:
         return "每行一条，各项以空格、逗号或制表符隔开：" + "、".join(name for name, _ in self.columns)
@@ -217,7 +220,7 @@ class First(Generic[T]):
 
 @dataclass(frozen=True)
 class Definition(Generic[T]):
-    """Definition of a rule of the office. `key`: its name in the database, which never changes."""
+    """Declaration of a rule. Its `key` is stored in the database, and must never change."""
 
     key: str
     label: str
@@ -230,7 +233,7 @@ class Definition(Generic[T]):
     year: int | None = None
     #: Function that is called in the transaction of a change.
     follow_up: Callable[[datetime], None] | None = None
-    #: Page that opens after a change, with the year as its argument. Default: the page of the rule.
+    #: Endpoint to open after a change, with the year as its argument. Without one, the page of the rule opens.
     endpoint: str = ""
 
     def __str__(self) -> str:
@@ -243,7 +246,7 @@ class Definition(Generic[T]):
 
 @dataclass(frozen=True)
 class Yearly(Generic[T]):
-    """A rule that is announced anew for each year. `of`: returns the rule of a year, whose key is `<key>.<year>`."""
+    """Rule that is announced anew each year. `of(year)` returns its definition with the key `<key>.<year>`."""
 
     key: str
     of: Callable[[int], Definition[T]]
@@ -278,10 +281,10 @@ def declare_yearly(rule: Yearly[T]) -> Yearly[T]:
     return rule
 
 
-def definitions(years: Iterable[int]) -> list[Definition[Any]]:
+def definitions(years: Sequence[int]) -> list[Definition[Any]]:
     """Return all rules; yearly ones for these years."""
-    of_years = [rule.of(year) for rule in _yearly.values() for year in years if year in YEARS]
-    return [*_definitions.values(), *of_years]
+    yearly_definitions = [rule.of(year) for rule in _yearly.values() for year in years if year in YEARS]
+    return [*_definitions.values(), *yearly_definitions]
 
 
 def definition_of(key: str) -> Definition[Any] | None:

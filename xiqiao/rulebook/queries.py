@@ -11,44 +11,40 @@ from xiqiao.rulebook.definitions import Definition, First
 from xiqiao.rulebook.models import RuleRow
 
 T = TypeVar("T")
-CHANGED = select(RuleRow).order_by(RuleRow.id)
-#: Key of the rows that are cached for a transaction.
-ROWS = "rule_rows"
+ALL_ROWS = select(RuleRow).order_by(RuleRow.id)
+CACHE_KEY = "rule_rows"
 
 
 def in_force(definition: Definition[T], on: date | None = None) -> T:
     """Return the value of a rule on a day, by default today."""
-    value: T = line_in_force(definition, on).value  # of a row: JSON that `kind` parsed
+    value: T = line_in_force(definition, on).value
     return value
 
 
 def line_in_force(definition: Definition[Any], on: date | None = None) -> First[Any] | RuleRow:
-    """Return the line in force on a day: that with the latest `valid_from` up to the day."""
+    """Return the built-in value or the stored row that is in force on a day, with its source."""
     day = definition.effective_day(on or today())
-    for line in history(definition):
-        if line.valid_from <= day:
-            return line
+    for setting in history(definition):
+        if setting.valid_from <= day:
+            return setting
     raise LookupError(f"{definition.key} has no value on {day}")
 
 
 def history(definition: Definition[Any]) -> list[First[Any] | RuleRow]:
-    """Return all values of a rule, the newest first; of two for one day the later entry.
-
-    One query a transaction reads the rows of all rules: each page asks for several.
-    """
-    lines = [*definition.first, *changed_rows().get(definition.key, ())]
-    return sorted(lines, key=lambda line: line.valid_from)[::-1]
+    """Return all values of a rule, the latest `valid_from` first. For the same day, the later change comes first."""
+    oldest_first = [*definition.first, *changed_rows().get(definition.key, ())]
+    return sorted(oldest_first, key=lambda setting: setting.valid_from)[::-1]
 
 
 def changed_rows() -> dict[str, list[RuleRow]]:
-    """Return all stored rows by key."""
-    return once_a_transaction(ROWS, lambda: grouped_rows((row.key, row) for row in db.session.scalars(CHANGED)))
+    """Return all stored rows by key. They are cached for the transaction, since each page reads several rules."""
+    return once_a_transaction(CACHE_KEY, lambda: grouped_rows((row.key, row) for row in db.session.scalars(ALL_ROWS)))
 
 
 def forget_read_rows() -> None:
-    db.session().info.pop(ROWS, None)
+    db.session().info.pop(CACHE_KEY, None)
 
 
 def last_row_id(definition: Definition[Any]) -> int:
-    """Return the id of the rule's newest row, 0 without one: the version of an edit form."""
+    """Return the id of the rule's newest row, or 0 without one. The editor uses it as the version of the rule."""
     return db.session.scalar(select(func.max(RuleRow.id)).where(RuleRow.key == definition.key)) or 0

@@ -10,22 +10,19 @@ CAMPAIGN_WORDS = ("创建", "示范", "授牌")
 
 
 def campaign_doubts(text: str, text_name: str = "名称") -> list[str]:
-    """Warn of words that a township may not use for an appraisal, unless it has a basis.
-
-    `text_name`: how the text is called, where a page speaks of several.
-    """
-    words = "、".join(f"“{word}”" for word in CAMPAIGN_WORDS if word in text)
-    if not words:
+    """Return a warning if the text has words that a township may not use without a basis. It names the field."""
+    quoted_words = "、".join(f"“{word}”" for word in CAMPAIGN_WORDS if word in text)
+    if not quoted_words:
         return []
     return [
-        f"{text_name}里有{words}。《创建示范活动管理办法（试行）》（2022年4月20日）规定乡镇（街道）不得开展创建示范活动；"
+        f"{text_name}里有{quoted_words}。《创建示范活动管理办法（试行）》（2022年4月20日）规定乡镇（街道）不得开展创建示范活动；"
         "等级评定、年度考核不在其内。请核对用语，有上级依据的可以保留。"
     ]
 
 
 @dataclass(frozen=True)
 class AppraisalWords(Wording):
-    """Names of the appraisal."""
+    """Wording for the name of the appraisal, which warns of campaign words."""
 
     def doubts(self, text: str) -> list[str]:
         return campaign_doubts(text)

@@ -1,4 +1,4 @@
-"""规则: a list by group, the history of one, and the one editor for all."""
+"""Pages of 规则: the list, the history of a rule, and the editor."""
 
 from datetime import date
 from typing import Any
@@ -19,7 +19,7 @@ from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.definitions import SYSTEM, Definition, definition_of, definitions
 from xiqiao.rulebook.queries import history, in_force, last_row_id, line_in_force
 
-#: Groups that branches look into; they come first.
+#: The list begins with the groups that branches look up most.
 FIRST_GROUPS = ("组织生活", "表决规则")
 
 by_roles("read_rules", "查看规则及其来源：所有登录人员。")
@@ -34,12 +34,13 @@ def may_change_rule(person: Person, definition: Definition[Any]) -> Verdict:
 
 
 class RuleForm(Form):
-    """Form for a change of one rule. `seen`: id of its newest row when the form was drawn."""
+    """Form for a change of one rule."""
 
     value = text_field("内容", 20000, "请填写内容。", rows=5)
     valid_from = DayField("从哪天起生效", [not_blank("请填写生效日期。")], is_planned=True)
     source = text_field("依据", 200, "请写明依据，例如文件名和文号。")
     reason = text_field("修改原因", 200, "请写明修改原因。")
+    #: The `last_row_id` of the rule when the form was rendered. It detects concurrent changes.
     seen = IntegerField(widget=HiddenInput(), default=0)
 
     def __init__(self, definition: Definition[Any], **values: Any) -> None:
@@ -62,8 +63,8 @@ class RuleForm(Form):
         return bool(super().validate(extra_validators))
 
     @property
-    def begins(self) -> date:
-        """Return the day from which the change holds; the rule of a year begins with it."""
+    def first_day(self) -> date:
+        """Return the day from which the change holds. For a yearly rule it is 1 January."""
         year = self.definition.year
         return date(year, 1, 1) if year else self.valid_from.data
 
@@ -74,9 +75,9 @@ class RuleForm(Form):
             raise ValidationError(str(error)) from error
 
     def show_conflict(self, error: Outdated, record: Any) -> None:
-        """Show both versions; the form keeps the person's own."""
+        """Show the stored value beside the typed one, and let the next submit overwrite it."""
         self.refuse(error)
-        stored_value = self.definition.kind.show(in_force(self.definition, self.begins))
+        stored_value = self.definition.kind.show(in_force(self.definition, self.first_day))
         self.conflicts = [
             Conflict(label=self.value.label.text, mine=self.value.data, theirs=stored_value, field_id=self.value.id)
         ]
@@ -117,7 +118,7 @@ def _present_value(definition: Definition[Any]) -> str:
 def show(key: str) -> Response:
     require("read_rules")
     definition = definition_of(key)
-    if definition is None:  # a rule that earlier versions had
+    if definition is None:  # the rule may have existed in an earlier version
         return go("rules.index")
     current = line_in_force(definition)
     return page("rulebook/show.html", definition=definition, history=history(definition), current=current)
@@ -125,7 +126,7 @@ def show(key: str) -> Response:
 
 @bp.route("/<key>/change", methods=["GET", "POST"])
 def edit(key: str) -> Response:
-    """Save a change that was confirmed on the preview. `?line=` begins with a former value."""
+    """Show the editor, or save the change that was confirmed on the preview."""
     definition = definition_or_404(key)
     require("change_rule", definition)
     form = RuleForm(definition, **(_proposed_change(definition) if request.method != "POST" else {}))
@@ -133,7 +134,7 @@ def edit(key: str) -> Response:
         lambda: change_rule(
             definition,
             form.parsed,
-            form.begins,
+            form.first_day,
             source=form.source.data,
             reason=form.reason.data,
             drawn_from=form.seen.data,
@@ -148,14 +149,14 @@ def edit(key: str) -> Response:
 
 
 def _proposed_change(definition: Definition[Any]) -> dict[str, Any]:
-    """Return the values with which the form begins: the present value, or a former one from its line on the page."""
-    lines = history(definition)
-    number = request.args.get("line", -1, int)
+    """Return the initial values of the form: the present value, or the one at index `?line=` of the history."""
+    settings = history(definition)
+    position = request.args.get("line", type=int)
     value = _present_value(definition)
     since = today()
-    if 0 <= number < len(lines):
-        value = definition.kind.show(lines[number].value)
-        since = max(since, lines[0].valid_from)  # an earlier day would leave the newest value in force
+    if position is not None and 0 <= position < len(settings):
+        value = definition.kind.show(settings[position].value)
+        since = max(since, settings[0].valid_from)  # an earlier day would leave the newest value in force
     return {"value": value, "valid_from": since, "seen": last_row_id(definition)}
 
 
@@ -171,7 +172,7 @@ def preview(key: str) -> Response:
         "rulebook/preview.html",
         definition=definition,
         form=form,
-        old=in_force(definition, form.begins),
+        old=in_force(definition, form.first_day),
         doubts=definition.kind.doubts(form.value.data),
         today=today(),
     )
