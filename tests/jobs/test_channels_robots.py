@@ -60,9 +60,11 @@ def group(monkeypatch) -> Iterator[Group]:
     """Both makers are this listener; no other host is known."""
     monkeypatch.setenv("NO_PROXY", "127.0.0.1")
     with Group() as server:
-        for name, maker in (("WECOM", WECOM), ("DINGTALK", DINGTALK)):
-            word = maker.address.partition("?")[2]
-            monkeypatch.setattr(robots, name, replace(maker, address=f"http://127.0.0.1:{server.server_port}/?{word}"))
+        for name, provider in (("WECOM", WECOM), ("DINGTALK", DINGTALK)):
+            word = provider.address.partition("?")[2]
+            monkeypatch.setattr(
+                robots, name, replace(provider, address=f"http://127.0.0.1:{server.server_port}/?{word}")
+            )
         thread = threading.Thread(target=server.serve_forever, args=(0.02,))
         thread.start()
         yield server
@@ -158,8 +160,8 @@ def test_the_addresses_of_apprise_and_of_the_robots_pages_are_known(address):
 def test_a_text_is_cut_by_octets_between_lines():
     line = "09:00　主题党日　镇礼堂　全镇党员"
     text = "\n".join([line] * 100)
-    cut = within_octets(text, WECOM.longest)
-    assert len(cut.encode()) <= WECOM.longest < len(text.encode())
+    cut = within_octets(text, WECOM.longest_octets)
+    assert len(cut.encode()) <= WECOM.longest_octets < len(text.encode())
     assert set(cut.removesuffix(CUT_NOTE).split("\n")) == {line}
     assert within_octets("长" * 1000, 100) == "长" * ((100 - len(CUT_NOTE.encode())) // 3) + CUT_NOTE
     assert within_octets("长" * 33, 99) == "长" * 33

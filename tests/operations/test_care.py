@@ -20,13 +20,13 @@ from xiqiao import cli, create_app, launch
 from xiqiao.config import ROOT, BadSettings, load_settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
-from xiqiao.operations import backup, command_lines, doctor, opening, schema, systemd
+from xiqiao.operations import backup_folder, command_lines, doctor, opening, schema, systemd
 from xiqiao.operations.backup import create_backup, find_backup, list_backups
 from xiqiao.operations.command_lines import DATA, command_line
 from xiqiao.operations.databases import BackupFault
 from xiqiao.operations.doctor import examine
 from xiqiao.operations.opening import wait_for_database
-from xiqiao.operations.systemd import unit
+from xiqiao.operations.systemd import unit_file
 
 NOBODY = 65534
 ELSEWHERE = "postgresql://xiqiao:secret@127.0.0.1/xiqiao"
@@ -121,10 +121,12 @@ def test_a_backup_disk_that_is_missing_is_not_replaced_by_a_folder(app, tmp_path
         (finding,) = [result for result in examine(quick=True) if "备份" in result.subject]
         assert (finding.level, f"找不到备份文件夹 {disk}" in finding.sentence) == ("bad", True)
         disk.mkdir()
-        monkeypatch.setattr(backup, "is_on_our_disk", lambda _: False)
+        monkeypatch.setattr(backup_folder, "is_on_our_disk", lambda _: False)
         assert create_backup().folder.parent == disk
         assert len(list_backups()) == 1
-        monkeypatch.setattr(backup, "is_on_our_disk", lambda _: True)  # the place where it was mounted is there still
+        monkeypatch.setattr(
+            backup_folder, "is_on_our_disk", lambda _: True
+        )  # the place where it was mounted is there still
         with pytest.raises(BackupFault, match="那块盘现在没有挂载"):
             create_backup()
 
@@ -174,7 +176,7 @@ def test_a_database_that_is_not_up_yet_is_waited_for(context, settings, monkeypa
     assert printed.count("连不上 PostgreSQL（127.0.0.1，数据库 xiqiao）") == 1
     assert "secret" not in printed
     errors.append(1)
-    monkeypatch.setattr(opening, "PATIENCE", -1)
+    monkeypatch.setattr(opening, "WAIT_SECONDS", -1)
     with pytest.raises(BadSettings, match="请检查它是否已经启动"):
         wait_for_database(elsewhere)
 
@@ -184,7 +186,7 @@ def test_a_certificate_is_asked_for_before_it_ends(house, monkeypatch):
     key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-keyout", str(house / "made.key")]
     subprocess.run(["openssl", "req", "-x509", *key, "-subj", "/CN=x", "-out", str(certificate)], check=True)
     monkeypatch.setenv("XIQIAO_CERTIFICATE", str(certificate))
-    ends = doctor.certificate_ends(certificate)
+    ends = doctor.certificate_expiry(certificate)
     with create_app().app_context():
         for days, level in ((21.5, "good"), (20.5, "warn"), (6.5, "bad"), (-1, "bad")):
             monkeypatch.setattr(doctor, "now", lambda days=days: ends - timedelta(days=days))
@@ -194,8 +196,8 @@ def test_a_certificate_is_asked_for_before_it_ends(house, monkeypatch):
 
 def test_the_service_is_reached_by_the_network_or_by_the_proxy_alone(house):
     alone = load_settings()
-    assert "HOST=0.0.0.0\n" in unit(alone)
-    behind = unit(replace(alone, https=True, backup_folder="/mnt/My Passport"))
+    assert "HOST=0.0.0.0\n" in unit_file(alone)
+    behind = unit_file(replace(alone, https=True, backup_folder="/mnt/My Passport"))
     assert "HOST=127.0.0.1\n" in behind
     assert f"ReadWritePaths={house} '-/mnt/My Passport'\n" in behind
 

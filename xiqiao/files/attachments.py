@@ -1,6 +1,6 @@
-"""附件: pages to add, read and remove the files of a thing, for all features; and the file field of a form.
+"""Attachments (附件) for any feature: the routes that add, send and remove files, and the file field of a form.
 
-Records and score sheets have pages of their own, since the order of files matters there, or a device sends them.
+Meeting records and score sheets have their own routes, since their files are ordered or come from another device.
 """
 
 from collections.abc import Callable
@@ -23,7 +23,7 @@ from xiqiao.files.uploads import Received, inspect_uploads
 
 
 def upload_field(label: str, hint: str) -> FileField:
-    """Make the field `upload` of a form that may bring one file along."""
+    """Make an optional field for one file. The form must name it `upload`."""
     accept = ",".join((*SUFFIXES, ".docx", ".xlsx"))
     return FileField(
         label,
@@ -33,7 +33,7 @@ def upload_field(label: str, hint: str) -> FileField:
 
 
 def inspect_upload(*, only_images: bool = False) -> list[Received]:
-    """Inspect the chosen file; [] if there is none. Call it before you read records, since it ends the transaction."""
+    """Check the file of the field `upload`, if any. This ends the transaction, so call it before loading rows."""
     uploads = request.files.getlist("upload")
     return inspect_uploads(uploads, limit=1, only_images=only_images) if uploads else []
 
@@ -42,7 +42,7 @@ def store_upload(received: list[Received]) -> File | None:
     """Store the file from `inspect_upload`, if there is one. Raises RuleBroken if it was refused."""
     if not received:
         return None
-    upload = received[-1]  # a second file is refused
+    upload = received[-1]  # if several were sent, the last item is the refusal
     if upload.inspected is None:
         raise RuleBroken(f"{upload.fault}其他内容都还在；文件请重新选，或不选直接提交。", "upload")
     if upload.inspected.warning:
@@ -52,80 +52,82 @@ def store_upload(received: list[Received]) -> File | None:
 
 @dataclass(frozen=True)
 class Carrier:
-    """Kind of things that have `files`.
+    """Views for the attachments of one model, whose instances (the owners) have the relation `files`."""
 
-    `kind`: its name in the log, such as `event` for event.file_added. `page`: endpoint of the page of a thing.
-    `find_editable` and `find_readable` return the thing for the arguments of an address (`where`), if the person may
-    change or read it. `refusal_if_full`: sentence if there are `most_files`. `refuse` raises any other refusal of a
-    change. `template` shows the files.
-    """
-
+    #: Prefix of the acts in the log, such as `event` for `event.file_added`.
     kind: str
+    #: Endpoint of the owner's page.
     page: str
+    #: Both finders take the arguments of the URL, check authority, and return the owner.
     find_editable: Callable[..., Any]
     find_readable: Callable[..., Any]
     most_files: int
     refusal_if_full: str
+    #: The noun for these files in messages.
     word: str = "附件"
     only_images: bool = False
-    refuse: Callable[[Any], None] = lambda thing: None
+    #: Raises RuleBroken if the files of this owner cannot be changed now.
+    refuse: Callable[[Any], None] = lambda owner: None
+    #: Part that lists the files after an upload by HTMX.
     template: str = "files/_list.html"
 
-    def add(self, **where: Any) -> Response:
-        """Add the uploaded files to a thing, all or none. Files that it already has are skipped."""
-        self.find_editable(**where)  # first, since the check of files takes long
+    def add(self, **url_arguments: Any) -> Response:
+        """Add all uploaded files to the owner, or none if one is refused. Duplicates are skipped."""
+        self.find_editable(**url_arguments)  # check authority before the slow check of the files
+        # With one file more than the limit, too many files get `refusal_if_full` and not the general refusal.
         received = inspect_uploads(
             request.files.getlist("file"), limit=self.most_files + 1, only_images=self.only_images
         )
         if not received:
             raise RuleBroken(f"请选择{'照片' if self.only_images else '文件'}。")
-        thing = self.find_editable(**where)  # again, since `inspect_uploads` ended the transaction
-        self.refuse(thing)
-        count_before = len(thing.files)
-        warnings = self._store_new(received, thing)
-        if wants_part():  # the script sends them one by one
-            context = {"thing": thing, "feature": request.blueprint, "where": where, "warnings": warnings}
-            status = 201 if len(thing.files) > count_before else 200
-            return part(self.template, go(self.page, **where), status=status, **context)
+        owner = self.find_editable(**url_arguments)  # again, since `inspect_uploads` ended the transaction
+        self.refuse(owner)
+        count_before = len(owner.files)
+        warnings = self._store_new(received, owner)
+        if wants_part():  # the script uploads one file per request
+            context = {"thing": owner, "feature": request.blueprint, "where": url_arguments, "warnings": warnings}
+            status = 201 if len(owner.files) > count_before else 200
+            return part(self.template, go(self.page, **url_arguments), status=status, **context)
         for warning in warnings:
             say(warning, "warning")
         if not warnings:
             say(f"已添加{self.word}：{'、'.join(upload.name for upload in received)}。")
-        return go(self.page, **where)
+        return go(self.page, **url_arguments)
 
-    def _store_new(self, received: list[Received], thing: Any) -> list[str]:
-        """Store the files that the thing does not have yet; return their warnings."""
+    def _store_new(self, received: list[Received], owner: Any) -> list[str]:
+        """Store the files that the owner does not have yet; return their warnings."""
         warnings = []
         for upload in received:
             if upload.inspected is None:
                 raise RuleBroken(upload.fault)
-            if digest_of(upload.inspected.content) in {file.digest for file in thing.files}:
+            if digest_of(upload.inspected.content) in {file.digest for file in owner.files}:
                 continue
-            if len(thing.files) >= self.most_files:
+            if len(owner.files) >= self.most_files:
                 raise RuleBroken(self.refusal_if_full)
-            thing.files.append(store_file(upload.inspected, upload.name, by=current_user, at=now()))
-            self._record(f"{self.kind}.file_added", thing, upload.name)
+            owner.files.append(store_file(upload.inspected, upload.name, by=current_user, at=now()))
+            self._record(f"{self.kind}.file_added", owner, upload.name)
             if upload.inspected.warning:
                 warnings.append(upload.inspected.warning)
         return warnings
 
-    def read(self, file_code: str, **where: Any) -> Response:
+    def read(self, file_code: str, **url_arguments: Any) -> Response:
         """Send a file; with `?small` the thumbnail of a picture."""
-        return send(file_or_404(self.find_readable(**where).files, file_code), thumbnail="small" in request.args)
+        owner = self.find_readable(**url_arguments)
+        return send(file_or_404(owner.files, file_code), thumbnail="small" in request.args)
 
-    def remove(self, file_code: str, **where: Any) -> Response:
-        """Remove a file from a thing. Its content stays, since other records may have the same."""
-        thing = self.find_editable(**where)
-        file = file_or_404(thing.files, file_code)
-        self.refuse(thing)
-        thing.files.remove(file)
-        self._record(f"{self.kind}.file_removed", thing, file.name)
+    def remove(self, file_code: str, **url_arguments: Any) -> Response:
+        """Remove a file from its owner. The content stays on the disk, since other rows may share it."""
+        owner = self.find_editable(**url_arguments)
+        file = file_or_404(owner.files, file_code)
+        self.refuse(owner)
+        owner.files.remove(file)
+        self._record(f"{self.kind}.file_removed", owner, file.name)
         say(f"已去掉{self.word}：{file.name}。")
-        return go(self.page, **where)
+        return go(self.page, **url_arguments)
 
-    def _record(self, act: str, thing: Any, name: str) -> None:
-        unit_path = getattr(thing, "unit_path", NOTHING)
-        record(act, by=current_user, about=thing.reference, unit_path=unit_path, file=name)
+    def _record(self, act: str, owner: Any, name: str) -> None:
+        unit_path = getattr(owner, "unit_path", NOTHING)
+        record(act, by=current_user, about=owner.reference, unit_path=unit_path, file=name)
 
 
 def serve_files(bp: Blueprint, path: str, carrier: Carrier) -> None:

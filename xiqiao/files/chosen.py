@@ -1,6 +1,6 @@
-"""Photographs that the browser sends before their form, one by one, so that a weak network loses one at most.
+"""Photographs that the browser uploads one by one before their form, so that a weak network loses one at most.
 
-They wait in a folder for a day. The form refers to each by a receipt: a random code and the name of the file.
+They wait in a folder for a day. The form refers to each by a receipt: a random code, a space and the file name.
 """
 
 import re
@@ -17,34 +17,39 @@ from xiqiao.files.uploads import MARKED, SECRECY, Inspected, Received, clean_fil
 RETENTION = timedelta(days=1)
 #: Most photographs in the folder, from all people together. Each has two files, the photograph and its thumbnail.
 MOST_KEPT = 500
+#: A code is the result of `token_urlsafe(16)`.
 CODE = re.compile(r"[\w-]{22}")
 
 
-def folder() -> Path:
+def waiting_folder() -> Path:
     path = Path(current_app.config["FILES_FOLDER"]) / "chosen"
     path.mkdir(parents=True, exist_ok=True)
     return path
 
 
 def keep_chosen(field: str) -> Response:
-    """Store a photograph in the folder. Return its receipt, or a refusal."""
+    """Store the photograph of this field until its form arrives. Respond with its receipt, or with a refusal."""
     received = inspect_uploads(request.files.getlist(field), limit=1, only_images=True)
-    if not received or received[0].inspected is None:
-        return make_response(jsonify(refusal=received[0].fault if received else "请先选照片。"), 422)
+    if not received:
+        return make_response(jsonify(refusal="请先选照片。"), 422)
+    upload = received[0]
+    if upload.inspected is None:
+        return make_response(jsonify(refusal=upload.fault), 422)
     sweep_chosen(now())
-    target = folder()
-    if sum(1 for _ in target.iterdir()) >= 2 * MOST_KEPT:
+    folder = waiting_folder()
+    if sum(1 for _ in folder.iterdir()) >= 2 * MOST_KEPT:
         raise RuleBroken("现在收不下照片，请过一会儿再试。")
     code = secrets.token_urlsafe(16)
-    (target / f"{code}.small").write_bytes(received[0].inspected.thumbnail or b"")
-    (target / code).write_bytes(received[0].inspected.content)
-    return jsonify(words=f"{code} {received[0].name}")
+    (folder / f"{code}.small").write_bytes(upload.inspected.thumbnail or b"")
+    (folder / code).write_bytes(upload.inspected.content)
+    receipt = f"{code} {upload.name}"
+    return jsonify(words=receipt)
 
 
 def inspect_chosen(field: str, *, limit: int) -> list[Received]:
     """Check all photographs of a form: those that were sent before it, and those that it contains."""
-    sent_before = [_sent_before(receipt) for receipt in named_in(field)[:limit]]
-    return sent_before + inspect_uploads(request.files.getlist(field), limit=limit - len(sent_before), only_images=True)
+    waiting = [_load_waiting(receipt) for receipt in named_in(field)[:limit]]
+    return waiting + inspect_uploads(request.files.getlist(field), limit=limit - len(waiting), only_images=True)
 
 
 def named_in(field: str) -> list[str]:
@@ -52,10 +57,10 @@ def named_in(field: str) -> list[str]:
     return request.form.getlist(f"{field}-sent")
 
 
-def _sent_before(receipt: str) -> Received:
+def _load_waiting(receipt: str) -> Received:
     code, _, file_name = receipt.partition(" ")
     name = clean_file_name(file_name)
-    path = folder() / code
+    path = waiting_folder() / code
     if not CODE.fullmatch(code) or not path.exists():
         return Received(name, inspected=None, fault="时间太久，没有留住。")
     content = path.read_bytes()
@@ -70,6 +75,6 @@ def _sent_before(receipt: str) -> Received:
 
 def sweep_chosen(at: datetime) -> None:
     """Delete the photographs whose form has not arrived within a day."""
-    for path in folder().iterdir():
+    for path in waiting_folder().iterdir():
         if path.stat().st_mtime < (at - RETENTION).timestamp():
             path.unlink(missing_ok=True)

@@ -1,9 +1,10 @@
-"""Fill one Word template in a process of its own: `python -I filler.py`, with JSON on stdin and stdout.
+"""Fill one Word template in a separate process: `python -I filler.py`, with JSON on stdin and stdout.
 
-A template is a program by a stranger. It may only use listed fields, loops over lists, and conditions. The process has
-limits of time and memory, and does not load the intranet.
+A template is untrusted code. It may use only the listed fields, loops over lists, and conditions. The process has
+limits of time and memory, and does not import the application.
 
-Fields are {"会议名称": null, "议程": {"标题": null}}: null is a text, an object a list of rows with these fields.
+The fields are described as in {"会议名称": null, "议程": {"标题": null}}: null stands for a text, and an object for
+a list whose rows have these fields.
 """
 
 import base64
@@ -29,13 +30,16 @@ MEMORY = 512 * 1024 * 1024
 #: Most characters of one filled part, a hundred times as many as in the longest record.
 LONGEST_PART = 20_000_000
 TOO_LARGE = "按模板填出来的文件过大，请检查模板里的循环。"
-#: Attributes of a loop.
+#: The attributes of `loop` that a template may use.
 LOOP = ("index", "first", "last")
-#: Names of statements that differ from those of their nodes.
+#: Jinja's tags by the class names of their nodes, where the two differ.
 TAGS = {"Assign": "set", "AssignBlock": "set", "CallBlock": "call", "FilterBlock": "filter", "FromImport": "from"}
 #: Elements of a Word file that hold text.
 TEXT_HOLDERS = {qn(f"w:{name}") for name in ("t", "instrText", "delText", "delInstrText", "fldData")}
+WORD_NAMESPACE = qn("w:")
 UNPRINTABLE = re.compile("[\x00-\x06\x08\x0b-\x0d\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+#: docxtpl quotes about this many lines before the line of a syntax error.
+QUOTED_LINES_BEFORE = 4
 Scope = dict[str, Any]
 
 
@@ -44,10 +48,10 @@ class TemplateRefused(Exception):
 
 
 class TemplateRow(dict[str, Any]):
-    """Row of a list in the fields of a template. A list is a plain dict, and a text is None."""
+    """Fields of a loop variable. The type tells it apart from the list itself, which is a plain dict."""
 
 
-def refuse_foreign(template: nodes.Template, fields: Scope) -> None:
+def check_template(template: nodes.Template, fields: Scope) -> None:
     """Raise TemplateRefused for everything but listed fields, loops over lists of them, and conditions."""
     for node in template.body:
         _check_statement(node, fields, depth=0)
@@ -57,7 +61,7 @@ def _check_statement(node: nodes.Node, scope: Scope, depth: int) -> None:
     if isinstance(node, nodes.Output):
         for part in node.nodes:
             if not isinstance(part, nodes.TemplateData) and _field(part, scope) is not None:
-                raise TemplateRefused(f"“{_spelt(part)}”不是一段文字，不能直接填；列表要用循环逐行写。")
+                raise TemplateRefused(f"“{_source_text(part)}”不是一段文字，不能直接填；列表要用循环逐行写。")
     elif isinstance(node, nodes.For):
         _check_loop(node, scope, depth)
     elif isinstance(node, nodes.If):
@@ -65,8 +69,8 @@ def _check_statement(node: nodes.Node, scope: Scope, depth: int) -> None:
         for inner in (*node.body, *node.elif_, *node.else_):
             _check_statement(inner, scope, depth)
     else:
-        word = TAGS.get(type(node).__name__, type(node).__name__.lower())
-        raise TemplateRefused(f"模板里只能写字段、循环（for）和条件（if），不能写“{word}”。")
+        tag = TAGS.get(type(node).__name__, type(node).__name__.lower())
+        raise TemplateRefused(f"模板里只能写字段、循环（for）和条件（if），不能写“{tag}”。")
 
 
 def _check_loop(node: nodes.For, scope: Scope, depth: int) -> None:
@@ -75,7 +79,7 @@ def _check_loop(node: nodes.For, scope: Scope, depth: int) -> None:
         raise TemplateRefused("循环只能写成“for 名称 in 列表”。")
     rows = _field(node.iter, scope)
     if not isinstance(rows, dict) or isinstance(rows, TemplateRow):
-        raise TemplateRefused(f"“{_spelt(node.iter)}”不是列表，不能循环。")
+        raise TemplateRefused(f"“{_source_text(node.iter)}”不是列表，不能循环。")
     if depth and isinstance(node.iter, nodes.Name):
         raise TemplateRefused(f"循环里面不能再循环整份“{node.iter.name}”，只能循环这一行自己的列表。")
     inner = {**scope, node.target.name: TemplateRow(rows), "loop": TemplateRow(dict.fromkeys(LOOP))}
@@ -100,33 +104,34 @@ def _check_condition(node: nodes.Node, scope: Scope) -> None:
 
 
 def _field(node: nodes.Node, scope: Scope) -> Any:
-    """Return the field that an expression names, as described above. Raises TemplateRefused if it names none."""
+    """Return the description of the field that an expression names. Raises TemplateRefused if there is none."""
     if isinstance(node, nodes.Name):
-        return _find_field(node.name, node.name, scope)
+        return _find_field(node.name, scope, source_text=node.name)
     if isinstance(node, nodes.Getattr):
         row = _field(node.node, scope)
         if isinstance(row, TemplateRow):
-            return _find_field(node.attr, _spelt(node), row)
-    raise TemplateRefused(f"不能写“{_spelt(node)}”：只能用列出的字段。")
+            return _find_field(node.attr, row, source_text=_source_text(node))
+    raise TemplateRefused(f"不能写“{_source_text(node)}”：只能用列出的字段。")
 
 
-def _find_field(name: str, spelt: str, scope: Scope) -> Any:
+def _find_field(name: str, scope: Scope, *, source_text: str) -> Any:
     if name in scope:
         return scope[name]
-    similar_names = difflib.get_close_matches(name, scope, 1)
-    raise TemplateRefused(f"没有“{spelt}”这个字段{f'，是不是“{similar_names[0]}”' if similar_names else ''}。")
+    similar_names = difflib.get_close_matches(name, scope, n=1)
+    proposal = f"，是不是“{similar_names[0]}”" if similar_names else ""
+    raise TemplateRefused(f"没有“{source_text}”这个字段{proposal}。")
 
 
-def _spelt(node: nodes.Node) -> str:
-    """Return an expression roughly as it stands in the template."""
+def _source_text(node: nodes.Node) -> str:
+    """Return an expression roughly as it was written, for an error message."""
     if isinstance(node, nodes.Name):
         return node.name
     if isinstance(node, nodes.Getattr):
-        return f"{_spelt(node.node)}.{node.attr}"[:60]
+        return f"{_source_text(node.node)}.{node.attr}"[:60]
     if isinstance(node, nodes.Filter):
         return f"|{node.name}"
     if isinstance(node, nodes.Call):
-        return f"{_spelt(node.node)}()"
+        return f"{_source_text(node.node)}()"
     if isinstance(node, nodes.Const):
         return str(node.value)[:30]
     return type(node).__name__.lower()
@@ -141,9 +146,9 @@ class OnlyFields(SandboxedEnvironment):
             names.clear()
         self.fields = fields
 
-    def from_string(self, source: Any, *args: Any, **more: Any) -> Any:
-        refuse_foreign(self.parse(source), self.fields)
-        return super().from_string(source, *args, **more)
+    def from_string(self, source: Any, *args: Any, **kwargs: Any) -> Any:
+        check_template(self.parse(source), self.fields)
+        return super().from_string(source, *args, **kwargs)
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         if isinstance(obj, dict) and attribute in obj:
@@ -155,7 +160,7 @@ class OnlyFields(SandboxedEnvironment):
     def getitem(self, obj: Any, argument: Any) -> Any:
         raise SecurityError(str(argument))
 
-    def call(self, *args: Any, **more: Any) -> Any:
+    def call(self, *args: Any, **kwargs: Any) -> Any:
         raise SecurityError("call")
 
 
@@ -163,7 +168,7 @@ class StrictTemplate(DocxTemplate):
     """Template that refuses broken XML, which docxtpl would mend by leaving parts out."""
 
     def render_xml_part(self, src_xml: str, part: Any, context: Any, jinja_env: Any = None) -> str:
-        xml: str = super().render_xml_part(src_xml, part, context, jinja_env)
+        xml: str = super().render_xml_part(src_xml, part, context=context, jinja_env=jinja_env)
         if len(xml) > LONGEST_PART:
             raise TemplateRefused(TOO_LARGE)
         try:
@@ -177,10 +182,11 @@ class StrictTemplate(DocxTemplate):
 
 
 def _refuse_stray_text(tree: Any) -> None:
+    """Refuse text outside the elements that hold text. Tags of docxtpl such as {{r …}} put it there."""
     for element in tree.iter(etree.Element):
         text = (element.text or "") if element.tag not in TEXT_HOLDERS else ""
-        is_ours = str(element.tag).startswith(qn("w:t")[:-1])
-        if is_ours and (text + "".join(child.tail or "" for child in element)).strip():
+        is_word_element = str(element.tag).startswith(WORD_NAMESPACE)
+        if is_word_element and (text + "".join(child.tail or "" for child in element)).strip():
             raise TemplateRefused("有字段没有写在正文文字里。字段只写 {{ 名称 }}，不要写 {{r …}}、{{p …}}、{{tr …}}。")
 
 
@@ -219,13 +225,13 @@ def _finish(content: io.BytesIO, mark: str) -> bytes:
 def _location_text(error: TemplateSyntaxError) -> str:
     """Name a text near the error, from the lines of the template that docxtpl quotes."""
     lines = [line.strip() for line in getattr(error, "docx_context", ()) if line.strip()]
-    return f"，在“{lines[min(4, len(lines) - 1)][:40]}”附近" if lines else ""
+    return f"，在“{lines[min(QUOTED_LINES_BEFORE, len(lines) - 1)][:40]}”附近" if lines else ""
 
 
 def set_limits() -> None:
     try:
         import resource
-    except ImportError:  # Windows: only the timeout of the parent process
+    except ImportError:  # on Windows only the timeout of the parent process applies
         return
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_SECONDS, CPU_SECONDS))
     resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))

@@ -7,9 +7,11 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.core.db import Model, Reference
 
+MADE_BY_PROGRAM = 0
+
 
 class File(Model):
-    """Stored file. `name` is the name of the upload, for display and downloads only; `octets` is its size in bytes."""
+    """Stored file. Its `name` serves only for display and downloads."""
 
     __table_args__ = (CheckConstraint("octets > 0", name="not_empty"),)
 
@@ -17,14 +19,15 @@ class File(Model):
     thumbnail_digest: Mapped[str | None] = mapped_column(String(64))
     name: Mapped[str] = mapped_column(String(120))
     mime: Mapped[str] = mapped_column(String(100))
+    #: Size in bytes.
     octets: Mapped[int]
-    #: Id of the account; 0 for files that the program made.
+    #: Id of the account, or `MADE_BY_PROGRAM`.
     stored_by_id: Mapped[int]
     stored_at: Mapped[datetime]
 
     @property
     def code(self) -> str:
-        """Return the name of the file in addresses. Its id would reveal how many files other people stored."""
+        """Return the key of the file in URLs. The id would reveal how many files other people have stored."""
         return self.digest[:16]
 
     @property

@@ -1,14 +1,17 @@
-"""Kinds and sizes of uploaded files; `uploads.inspect` checks the content against the kind."""
+"""Limits and allowed types of uploaded files."""
 
+#: Largest upload, in bytes.
 LARGEST = 20 * 1024 * 1024
 LARGEST_IN_WORDS = f"{LARGEST >> 20} MB"
-#: Pixels of a photograph as it is kept. Phones make theirs smaller before they send them, by figures of their own:
-#: `static/js/uploads/pictures.js`, and for marks `static/js/sheet/mark-photographs.js`.
+#: Longest side of a stored photograph, in pixels. Browsers shrink photographs before the upload, with limits of their
+#: own in `static/js/uploads/pictures.js` and `static/js/sheet/mark-photographs.js`.
 LONGEST_SIDE = 2400
 THUMBNAIL_SIDE = 480
+#: Quality of JPEG and WebP images, from 0 to 100.
 QUALITY = 82
 DOCX = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+#: Format names of Pillow, by MIME type.
 IMAGES = {"image/jpeg": "JPEG", "image/png": "PNG", "image/webp": "WEBP"}
 SUFFIXES = {
     "image/jpeg": "jpg",

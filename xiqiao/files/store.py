@@ -2,10 +2,8 @@
 
 import hashlib
 import os
-import shutil
 import tempfile
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from datetime import datetime
 from pathlib import Path
 from urllib.parse import quote
@@ -16,12 +14,10 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.pages import FILE_POLICY
-from xiqiao.files.models import File
+from xiqiao.files.disk import PART, gone_afterwards, sync_folder
+from xiqiao.files.models import MADE_BY_PROGRAM, File
 from xiqiao.files.settings import SUFFIXES
 from xiqiao.files.uploads import Inspected
-
-#: Prefix of unfinished files and folders. A backup deletes those that a crash left behind.
-PART = ".part-"
 
 
 def store_file(inspected: Inspected, name: str, *, by: Person, at: datetime) -> File:
@@ -35,14 +31,14 @@ def store_file(inspected: Inspected, name: str, *, by: Person, at: datetime) -> 
 
 
 def store_unlogged(inspected: Inspected, name: str, *, by: Person | None, at: datetime) -> File:
-    """Store a file without an entry of its own in the log, for an action that makes one."""
+    """Store a file for an action that writes its own entry in the log."""
     file = File(
         digest=put(inspected.content),
         thumbnail_digest=put(inspected.thumbnail) if inspected.thumbnail else None,
         name=name,
         mime=inspected.mime,
         octets=len(inspected.content),
-        stored_by_id=by.id if by else 0,
+        stored_by_id=by.id if by else MADE_BY_PROGRAM,
         stored_at=at,
     )
     db.session.add(file)
@@ -56,18 +52,6 @@ def path_of(digest: str) -> Path:
 
 def digest_of(content: bytes) -> str:
     return hashlib.sha256(content).hexdigest()
-
-
-@contextmanager
-def gone_afterwards(path: Path) -> Iterator[Path]:
-    """Delete the file or folder when the block ends, also after an error. One that was renamed meanwhile stays."""
-    try:
-        yield path
-    finally:
-        if path.is_dir() and not path.is_symlink():
-            shutil.rmtree(path, ignore_errors=True)
-        else:
-            path.unlink(missing_ok=True)
 
 
 def put(content: bytes) -> str:
@@ -88,23 +72,13 @@ def put(content: bytes) -> str:
     return digest
 
 
-def sync_folder(folder: Path) -> None:
-    if os.name == "nt":  # Windows cannot open folders; its rename is durable with the file
-        return
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
-
-
 def file_or_404(files: Iterable[File], code: str) -> File:
     """Return the file with this code. Raises NotFound."""
     return next((file for file in files if file.code == code), None) or abort(404)
 
 
 def send(file: File, *, thumbnail: bool = False) -> Response:
-    """Send a file. Images are shown in the browser, others are downloaded. The caller has to check authority."""
+    """Send a file: an image inline, any other as a download. The caller checks authority."""
     digest = file.thumbnail_digest if thumbnail and file.thumbnail_digest else file.digest
     response = make_response(path_of(digest).read_bytes())
     response.mimetype = file.mime

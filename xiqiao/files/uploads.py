@@ -19,29 +19,35 @@ from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.files.settings import DOCX, IMAGES, LARGEST, LONGEST_SIDE, QUALITY, THUMBNAIL_SIDE, XLSX
 
-#: Most pixels of a photograph: those of a phone "with 50 megapixels".
+#: Most pixels of a photograph: the resolution of a phone camera with 50 megapixels.
 PIXELS_MOST = 8192 * 6144
-#: A picture takes up to 800 MB while it is decoded: one at a time in a process.
+#: Decoding a picture takes up to 800 MB, so each process decodes one at a time.
 DECODING = threading.Lock()
-#: Limits for office documents: bytes when unpacked, the same as a multiple of the packed size, and parts. Documents
-#: unpack to a few times their size, a bomb to a thousand times.
+#: Limits against zip bombs: unpacked bytes, compression ratio and number of parts of an office document.
 UNPACKED_MOST = 200 * 1024 * 1024
 RATIO_MOST = 120
 MEMBERS_MOST = 5_000
+#: Unpacked bytes that are allowed on top of the ratio, since small documents compress very well.
+RATIO_ALLOWANCE = 1_000_000
 
-#: 密级 markings (保密法) of documents that must not be on this network.
-SECRECY = re.compile(r"(?:绝|机|秘)\s*密\s*(?:★|☆|\*|级|文件|件|[（(]|$|\d)|[绝机]\s*密|秘\s*密\s*★|内部秘密|密级[:：]")
+#: Markings of classified documents (保密法), which must not be on this network. 手机密码 is not one.
+SECRECY = re.compile(r"[绝机]\s*密(?!码)|秘\s*密\s*(?:[★☆*级件（(\d]|文件|$)|内部秘密|密级[:：]")
 #: Warning about a file with such a marking in its name or on its first page.
 MARKED = "文件名或首页出现密级字样。本系统严禁存储、处理、传输涉密信息；如确属涉密，请立即删除并报告保密员。"
 #: Characters of a document that are searched for such a marking.
 FIRST_PAGE = 3_000
-#: Most octets of a PDF page whose text is read. Larger ones are drawings, which take up to a minute.
+#: Largest PDF page whose text is read, in bytes. Larger pages are drawings, and take up to a minute.
 PAGE_MOST = 1_000_000
+#: Bytes of XML that are read to find the first page of an office document.
+FIRST_PAGE_XML = 400_000
+LONGEST_NAME = 120
+LONGEST_STEM = 110
+LONGEST_SUFFIX = 8
 
 
 @dataclass(frozen=True)
 class Inspected:
-    """Checked file. `thumbnail`: that of an image; `warning`: shown if the file seems to contain secrets."""
+    """Accepted file. Only an image has a thumbnail, and only a file that seems to be classified has a warning."""
 
     content: bytes
     mime: str
@@ -102,26 +108,30 @@ def refuse_bomb(content: bytes, unpacked_limit: int = UNPACKED_MOST) -> None:
     """Refuse archives that would unpack to too much, and macros. It reads only the directory of the archive."""
     members = _members(content)
     unpacked = sum(member.file_size for member in members.values())
-    if len(members) > MEMBERS_MOST or unpacked > unpacked_limit or unpacked > RATIO_MOST * len(content) + 1_000_000:
+    if (
+        len(members) > MEMBERS_MOST
+        or unpacked > unpacked_limit
+        or unpacked > RATIO_MOST * len(content) + RATIO_ALLOWANCE
+    ):
         raise RuleBroken("文件解压后过大，可能有问题，已拒绝。请另存一份再传。", "file")
     if any(name.lower().endswith(("vbaproject.bin", ".exe", ".dll")) for name in members):
         raise RuleBroken("文件里含有宏或程序，请另存为不含宏的 docx 或 xlsx。", "file")
 
 
 def clean_image(content: bytes, image_format: str) -> tuple[bytes, bytes]:
-    """Encode an image again, and make its thumbnail. Place, time and device are removed, and hidden content too."""
+    """Encode an image again without metadata or hidden content. Return it and its thumbnail."""
     try:
-        opened = Image.open(io.BytesIO(content), formats=[image_format])
-        if opened.width * opened.height > PIXELS_MOST:
+        original = Image.open(io.BytesIO(content), formats=[image_format])
+        if original.width * original.height > PIXELS_MOST:
             raise RuleBroken("图片像素过大（超过五千万），请缩小后再传。", "file")
         with DECODING:
-            opened.draft("RGB", (LONGEST_SIDE, LONGEST_SIDE))
-            opened.load()
-            opened.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
-            image: Image.Image = ImageOps.exif_transpose(opened)  # copies the picture, so only when it is small
-            small = image.copy()
-            small.thumbnail((THUMBNAIL_SIDE, THUMBNAIL_SIDE))
-            return _encode(image, image_format), _encode(small, image_format)
+            original.draft("RGB", (LONGEST_SIDE, LONGEST_SIDE))
+            original.load()
+            original.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
+            image: Image.Image = ImageOps.exif_transpose(original)  # makes a copy, so it comes after the shrinking
+            thumbnail = image.copy()
+            thumbnail.thumbnail((THUMBNAIL_SIDE, THUMBNAIL_SIDE))
+            return _encode(image, image_format), _encode(thumbnail, image_format)
     except RuleBroken:
         raise
     except Exception as error:  # decoders raise undocumented errors for broken pictures
@@ -154,21 +164,21 @@ def first_page(content: bytes, mime: str) -> str:
         if member is None:
             return ""
         with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open(member) as part:
-            return re.sub(r"<[^<>]*>", "", part.read(400_000).decode("utf-8", "ignore"))[:FIRST_PAGE]
+            return re.sub(r"<[^<>]*>", "", part.read(FIRST_PAGE_XML).decode("utf-8", "ignore"))[:FIRST_PAGE]
     except Exception:  # the text is only for a warning, so a file whose text cannot be read is accepted
         return ""
 
 
 def clean_file_name(name: str) -> str:
-    """Return the name of an upload without folders and control characters, at most 120 characters long."""
+    """Return the name of an upload without folders and control characters, shortened to fit its column."""
     name = "".join(character for character in name.replace("\\", "/").split("/")[-1] if character.isprintable()).strip()
     stem, dot, suffix = name.rpartition(".")
-    return (f"{stem[:110]}{dot}{suffix[:8]}" if dot else name[:120]) or "附件"
+    return (f"{stem[:LONGEST_STEM]}{dot}{suffix[:LONGEST_SUFFIX]}" if dot else name[:LONGEST_NAME]) or "附件"
 
 
 @dataclass(frozen=True)
 class Received:
-    """Uploaded file after its check. `inspected`: None if the file is refused; `fault`: the reason."""
+    """Uploaded file after its check. A refused file has a `fault` instead of `inspected`."""
 
     name: str
     inspected: Inspected | None
@@ -178,20 +188,20 @@ class Received:
 def inspect_uploads(
     uploads: Iterable[FileStorage], *, limit: int, only_images: bool = False, largest: int = LARGEST
 ) -> list[Received]:
-    """Check uploads outside the writers' queue: cleaning a photograph takes as long as a hundred saves.
+    """Check uploads without holding the write lock, since images take long. This ends the current transaction.
 
     The first file beyond `limit` is returned as refused, and the others are not read.
     """
     chosen = [upload for upload in uploads if upload.filename]
     with reading_aside():
-        received = [_inspect_upload(upload, only_images, largest) for upload in chosen[:limit]]
+        received = [_inspect_upload(upload, only_images=only_images, largest=largest) for upload in chosen[:limit]]
     if len(chosen) > limit:
         name = clean_file_name(chosen[limit].filename or "")
         received.append(Received(name, inspected=None, fault="一次选得太多，从这个文件起没有收。"))
     return received
 
 
-def _inspect_upload(upload: FileStorage, only_images: bool, largest: int) -> Received:
+def _inspect_upload(upload: FileStorage, *, only_images: bool, largest: int) -> Received:
     name = clean_file_name(upload.filename or "")
     content = upload.stream.read()
     if only_images and (refusal_of(sniff, content) or sniff(content) not in IMAGES):  # `sniff` refuses unknown types

@@ -23,21 +23,30 @@ PART_MOST = 15 * 1024 * 1024
 FILLER = Path(__file__).with_name("filler.py")
 PATIENCE_SECONDS = 20
 #: Field codes with which Word fetches other files, runs programs, or writes such a code (QUOTE).
-REACHING = re.compile(r"DDE|INCLUDETEXT|INCLUDEPICTURE|MACROBUTTON|(?<!HYPER)LINK|QUOTE|DATABASE|IMPORT")
+UNSAFE_FIELD_CODE = re.compile(r"DDE|INCLUDETEXT|INCLUDEPICTURE|MACROBUTTON|(?<!HYPER)LINK|QUOTE|DATABASE|IMPORT")
 OUTSIDE = "模板引用了外部文件（{what}），已拒绝。请在 Word 或 WPS 里断开链接、改用“Normal”模板后另存再传。"
 EMBEDDED = "模板里嵌有其他文件或控件，已拒绝。请删去后另存为普通的 .docx 再传。"
 MACROS = "模板含有宏（.docm），已拒绝。请另存为不含宏的 .docx 再传。"
-#: Types of parts that hold other files or programs (after .../relationships/).
-CARRIERS = {"oleObject", "package", "control", "activeXControl", "activeXControlBinary", "aFChunk", "vbaProject",
-            "keyMapCustomizations", "wordVbaData"}  # fmt: skip
+#: Types of relationships to parts that hold other files or programs.
+EMBEDDING_RELATIONSHIPS = {
+    "oleObject",
+    "package",
+    "control",
+    "activeXControl",
+    "activeXControlBinary",
+    "aFChunk",
+    "vbaProject",
+    "keyMapCustomizations",
+    "wordVbaData",
+}
 #: Names of the parts whose text is printed.
-PRINTED = re.compile(r"word/(document|header|footer)\d*\.xml$")
-#: A field by its name: None is a text, a dict the fields of each row of a list.
+PRINTED_PART = re.compile(r"word/(document|header|footer)\d*\.xml$")
+#: Fields by name. The value is None for a text, and for a list a dict with the fields of its rows.
 Fields = dict[str, Any]
 
 
 def refuse_template(content: bytes) -> None:
-    """Refuse a template that is no plain Word file, too large, or refers to other files. Raises RuleBroken."""
+    """Raise RuleBroken unless the template is a plain Word file of limited size that refers to no other file."""
     refuse_size(content, LARGEST)
     if sniff(content) != DOCX:
         raise RuleBroken("模板要用 Word 文件（.docx）。", "file")
@@ -51,9 +60,9 @@ def refuse_template(content: bytes) -> None:
 
 
 def refuse_without_fields(content: bytes) -> None:
-    """Refuse a template without fields. With full-width braces, as in ｛｛单位｝｝, they would be printed as text."""
+    """Raise RuleBroken if the template has no fields, or full-width braces (｛｛单位｝｝) that would be printed."""
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
-        parts = [archive.read(name).decode(errors="replace") for name in archive.namelist() if PRINTED.match(name)]
+        parts = [archive.read(name).decode(errors="replace") for name in archive.namelist() if PRINTED_PART.match(name)]
     text = re.sub(r"<[^<>]*>", "", "".join(parts))
     if "｛｛" in text or "｛%" in text:
         raise RuleBroken("字段的大括号要用半角，例如 {{ 单位 }}。请改好再传。", "file")
@@ -76,18 +85,18 @@ def _refuse_member(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> None:
     except (expat.ExpatError, zipfile.BadZipFile, OSError, ValueError, NotImplementedError, RuntimeError) as error:
         raise RuleBroken("文件已损坏，打不开。请重新保存后再传。", "file") from error
     codes = "".join(part.codes).upper()
-    if REACHING.search(codes):
+    if UNSAFE_FIELD_CODE.search(codes):
         raise RuleBroken(OUTSIDE.format(what="域代码"), "file")
     if "{" in codes:  # text that people type would become a command
         raise RuleBroken("域代码里不能写字段。请把字段写在普通文字里。", "file")
 
 
 class WordPart:
-    """Parser for a part of a Word file: relationships, macro types and field codes. It refuses DTDs and entities."""
+    """Parser for one XML part of a Word file. It collects field codes, and refuses DTDs, macros and links."""
 
     def __init__(self) -> None:
         self.codes: list[str] = []
-        self._is_code = False
+        self._is_in_field_code = False
         self.parser = expat.ParserCreate(namespace_separator=" ")
         self.parser.StartDoctypeDeclHandler = _refuse_doctype
         self.parser.StartElementHandler = self._start
@@ -96,7 +105,7 @@ class WordPart:
 
     def _start(self, tag: str, attributes: dict[str, str]) -> None:
         name = tag.rpartition(" ")[2]
-        self._is_code = name == "instrText"
+        self._is_in_field_code = name == "instrText"
         if name == "fldSimple":
             self.codes.append(" ".join(value for key, value in attributes.items() if key.endswith("instr")))
         elif name == "Relationship":
@@ -107,10 +116,10 @@ class WordPart:
             raise RuleBroken(EMBEDDED, "file")
 
     def _end(self, _tag: str) -> None:
-        self._is_code = False
+        self._is_in_field_code = False
 
     def _text(self, text: str) -> None:
-        if self._is_code:
+        if self._is_in_field_code:
             self.codes.append(text)
 
 
@@ -122,7 +131,7 @@ def _refuse_relationship(attributes: dict[str, str]) -> None:
     """Refuse links that Word opens or runs by itself. Addresses to click are harmless."""
     kind = attributes.get("Type", "").rpartition("/")[2]
     target = attributes.get("Target", "")
-    if kind in CARRIERS:
+    if kind in EMBEDDING_RELATIONSHIPS:
         raise RuleBroken(MACROS if "vba" in kind.lower() else EMBEDDED, "file")
     is_address = kind == "hyperlink" and target.lower().startswith(("http://", "https://", "mailto:"))
     if kind == "attachedTemplate" or (attributes.get("TargetMode", "").lower() == "external" and not is_address):
@@ -130,7 +139,7 @@ def _refuse_relationship(attributes: dict[str, str]) -> None:
 
 
 def fill(template: bytes, fields: Fields, values: dict[str, Any], mark: str = "") -> bytes:
-    """Fill a template with values, and return the Word file. `mark`: header of a draft.
+    """Fill a template, and return the Word file. A `mark`, such as that of a draft, becomes its first paragraph.
 
     Raises RuleBroken if the template uses anything but the listed fields, or takes too long.
     """
@@ -139,7 +148,7 @@ def fill(template: bytes, fields: Fields, values: dict[str, Any], mark: str = ""
         answer = run_filler(request)
     except subprocess.TimeoutExpired:
         raise RuleBroken("模板太复杂，填写时间过长。请简化后再传。", "file") from None
-    except ValueError:  # stopped by its limits, before it could say anything
+    except ValueError:  # the process hit a limit and wrote no JSON
         raise RuleBroken("模板太复杂，填写时超出限制。请简化后再传。", "file") from None
     if "fault" in answer:
         raise RuleBroken(answer["fault"], "file")
@@ -150,5 +159,5 @@ def run_filler(request: dict[str, Any]) -> Any:
     """Run the filler as a process of its own, with limits of time and memory, and return its answer."""
     command = [sys.executable, "-I", str(FILLER)]
     message = json.dumps(request).encode()
-    process = subprocess.run(command, input=message, capture_output=True, timeout=PATIENCE_SECONDS, check=False)  # noqa: S603  # ours
+    process = subprocess.run(command, input=message, capture_output=True, timeout=PATIENCE_SECONDS, check=False)  # noqa: S603
     return json.loads(process.stdout)

@@ -26,21 +26,21 @@ def channels() -> list[str]:
 
 
 def digest_of(channel: str) -> str:
-    """Return the name of a channel in the database, which must not hold its secrets."""
+    """Return the digest under which the database refers to a channel, since its address is secret."""
     return hashlib.sha256(channel.encode()).hexdigest()[:12]
 
 
-def lacks_apprise() -> bool:
-    """Return whether a channel needs apprise, which is optional, and it is not installed."""
+def is_apprise_missing() -> bool:
+    """Return whether a channel needs the optional package apprise, and it is not installed."""
     return any(robot_of(channel) is None for channel in channels()) and find_spec("apprise") is None
 
 
 def try_channels(subject: str, body: str) -> dict[str, str]:
-    """Send a message to every channel. Return the fault of each, or "", by a name without secrets."""
+    """Send a message to every channel. Map a display name of each to its fault, or to "" on success."""
     faults = {}
     for number, channel in enumerate(channels(), 1):
         robot = robot_of(channel)
-        name = f"渠道 {number}（{robot.maker.name if robot else channel.partition(':')[0]}）"
+        name = f"渠道 {number}（{robot.provider.name if robot else channel.partition(':')[0]}）"
         faults[name] = ""
         try:
             send(channel, subject, body)
@@ -50,10 +50,9 @@ def try_channels(subject: str, body: str) -> dict[str, str]:
 
 
 def send(channel: str, subject: str, body: str) -> None:
-    """Send a message to one channel. Raises NotSent or Unsure.
+    """Send a message to one channel. Raises NotSent if it was refused, and Unsure if it may have arrived.
 
-    apprise returns only True or False. After a False that took the whole timeout, or an exception, the message may have
-    arrived.
+    apprise returns only a bool, so a failure that took the whole timeout is treated as unsure.
     """
     robot = robot_of(channel)
     if robot is not None:
@@ -62,12 +61,12 @@ def send(channel: str, subject: str, body: str) -> None:
     service = _service(channel)
     began = time.monotonic()
     try:
-        is_taken = service.notify(title=subject, body=body, body_format="text")  # otherwise e-mail is HTML
+        is_accepted = service.notify(title=subject, body=body, body_format="text")  # otherwise e-mail is HTML
     except Exception as error:
         raise Unsure(f"{type(error).__name__}: {error}") from error
-    if not is_taken and time.monotonic() - began >= ANSWER_SECONDS:
+    if not is_accepted and time.monotonic() - began >= ANSWER_SECONDS:
         raise Unsure("通知渠道没有回音")
-    if not is_taken:
+    if not is_accepted:
         raise NotSent("通知渠道没有接受这条消息")
 
 

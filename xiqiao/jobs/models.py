@@ -12,6 +12,8 @@ from xiqiao.core.db import Base, JsonText, Labelled, Model, Reference
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs.settings import MOST_ATTEMPTS
 
+LONGEST_FAULT = 500
+
 
 class JobState(Labelled):
     WAITING = "waiting", "等待"
@@ -28,7 +30,7 @@ class MessageState(Labelled):
     DROPPED = "dropped", "不再发"
 
 
-#: States in which a person decides about a message.
+#: States of undelivered messages (dead letters), which a person resends or drops.
 DEAD = (MessageState.FAILED, MessageState.UNKNOWN)
 
 
@@ -39,7 +41,7 @@ class _Attempted:
     state: Mapped[Any]
     due_at: Mapped[datetime]
     attempts: Mapped[int] = mapped_column(default=0)
-    fault: Mapped[str | None] = mapped_column(String(500))
+    fault: Mapped[str | None] = mapped_column(String(LONGEST_FAULT))
     finished_at: Mapped[datetime | None]
 
     def finish(self, at: datetime) -> None:
@@ -48,9 +50,9 @@ class _Attempted:
         self.fault = None
 
     def note_failure(self, fault: str, at: datetime) -> None:
-        """Note a failure. The next attempts follow after 1, 2, 4 and 8 minutes; then a person decides."""
+        """Record a failure, and schedule a retry with a doubled pause (1, 2, 4, 8 minutes) until `MOST_ATTEMPTS`."""
         self.attempts += 1
-        self.fault = fault[:500]
+        self.fault = fault[:LONGEST_FAULT]
         if self.attempts >= MOST_ATTEMPTS:
             self.state = type(self.state).FAILED
             self.finished_at = at
@@ -74,41 +76,40 @@ class Job(Model, _Attempted):
 
 
 class Outbox(Model, _Attempted):
-    """Message for the office's channels (单位微信群机器人、邮箱…), without personal data.
-
-    `once`: unique key, so that nothing is sent twice. `taken`: digests of the channels that accepted the message.
-    """
+    """Message for the office's group chats and mailboxes. It must not contain personal data."""
 
     __table_args__ = (
         Index("ix_outbox_state_due", "state", "due_at"),
         CheckConstraint("(state IN ('waiting', 'sending')) = (finished_at IS NULL)", name="finished"),
     )
 
+    #: Idempotency key, so that the same message is queued only once.
     once: Mapped[str] = mapped_column(String(80), unique=True)
     subject: Mapped[str] = mapped_column(String(100))
     body: Mapped[str] = mapped_column(Text)
     state: Mapped[MessageState] = mapped_column(default=MessageState.WAITING)
+    #: Digests of the channels that accepted the message, separated by spaces.
     taken: Mapped[str] = mapped_column(Text, default="")
 
     @property
     def reference(self) -> Reference:
         return Reference("message", self.id, self.subject)
 
-    def was_taken_by(self, channel: str) -> bool:
-        return channel in self.taken.split()
+    def was_accepted_by(self, channel_digest: str) -> bool:
+        return channel_digest in self.taken.split()
 
-    def take(self, channel: str) -> None:
-        if not self.was_taken_by(channel):
-            self.taken = f"{self.taken} {channel}".strip()
+    def note_acceptance(self, channel_digest: str) -> None:
+        if not self.was_accepted_by(channel_digest):
+            self.taken = f"{self.taken} {channel_digest}".strip()
 
     def note_doubt(self, fault: str, at: datetime) -> None:
         """Note that the message may have arrived. Only a person can have it sent again."""
         self.state = MessageState.UNKNOWN
-        self.fault = fault[:500]
+        self.fault = fault[:LONGEST_FAULT]
         self.finished_at = at
 
     def resend(self, *, by: Person, at: datetime) -> None:
-        """Send again to the channels that have not taken the message."""
+        """Queue the message again for the channels that have not accepted it."""
         self._refuse_unless_dead()
         self.state = MessageState.WAITING
         self.attempts = 0
@@ -128,7 +129,7 @@ class Outbox(Model, _Attempted):
 
 
 class Worker(Base):
-    """Lock of the worker: a single row with the process that holds it, and when that was last alive."""
+    """Lock of the worker: a single row with the process that holds it and the time of its last heartbeat."""
 
     __table_args__ = (CheckConstraint("id = 1", name="single"),)
 

@@ -1,7 +1,7 @@
-"""待发: messages to the channels of the office, which are never sent twice.
+"""Queue and send messages to the channels of the office, each at most once.
 
-A message is saved as 发送中 before it is handed to a channel, and marked again after the answer. One that is left in
-发送中 belongs to a crashed worker: it may have arrived, so a person decides whether it is sent again.
+A message is saved as SENDING before it goes to a channel. If it is found in that state later, its worker crashed. It
+may have arrived, so a person decides whether to send it again.
 """
 
 from collections.abc import Callable
@@ -23,7 +23,7 @@ INTERRUPTED = "发送时后台任务中断，不知是否送达"
 
 
 def after_quiet(at: datetime, begins: int, ends: int) -> datetime:
-    """Return `at`, or the end of the quiet hours if it falls into them. With the same begin and end there are none."""
+    """Return `at`, or the end of the quiet hours if it falls into them. Equal hours mean no quiet time."""
     hour = local(at).hour
     is_quiet = begins <= hour < ends if begins <= ends else hour >= begins or hour < ends
     return next_at_hour(at, ends) if is_quiet else at
@@ -35,9 +35,9 @@ def next_sending_time(at: datetime) -> datetime:
 
 
 def queue_message(once: str, subject: str, body: str, due_at: datetime) -> None:
-    """Queue a message in the current transaction, unless there is one with the same `once`.
+    """Queue a message in the current transaction, unless one with the idempotency key `once` exists.
 
-    Only one transaction writes at a time, so nobody can add the same message in between.
+    Only one transaction writes at a time, so the check cannot race.
     """
     if not db.session.scalar(select(exists().where(Outbox.once == once))):
         db.session.add(Outbox(once=once, subject=subject[:100], body=body, due_at=due_at))
@@ -57,27 +57,27 @@ def send_next_message() -> bool:
 
 
 def _next_message() -> Outbox | None:
-    """Return the next message. One in 发送中 belongs to a crashed worker: only one is sent at a time."""
+    """Return the oldest message that is due, or that a crashed worker left in SENDING."""
     is_due = (Outbox.state == MessageState.WAITING) & (Outbox.due_at <= now())
     messages = select(Outbox).where((Outbox.state == MessageState.SENDING) | is_due)
     return first_detached(messages.order_by(Outbox.due_at, Outbox.id))
 
 
-def _mark_as_sending(key: int) -> bool:
-    """Save the state 发送中 before the message is sent. Return False if another worker has it."""
-    update_waiting = update(Outbox).where(Outbox.id == key, Outbox.state == MessageState.WAITING)
-    is_ours = db.session.scalar(update_waiting.values(state=MessageState.SENDING).returning(Outbox.id)) is not None
+def _mark_as_sending(message_id: int) -> bool:
+    """Commit the state SENDING. Return False if another worker was faster."""
+    update_waiting = update(Outbox).where(Outbox.id == message_id, Outbox.state == MessageState.WAITING)
+    is_claimed = db.session.scalar(update_waiting.values(state=MessageState.SENDING).returning(Outbox.id)) is not None
     db.session.commit()
-    return is_ours
+    return is_claimed
 
 
 def _send_to_channels(row: Outbox) -> None:
-    """Send the message to each channel that has not taken it, and save the result. Without channels it is done."""
+    """Send the message to each channel that has not accepted it yet, and save the result."""
     refusals = []
     doubts = []
     for channel in channels():
-        name = digest_of(channel)
-        if row.was_taken_by(name):
+        channel_digest = digest_of(channel)
+        if row.was_accepted_by(channel_digest):
             continue
         try:
             send(channel, row.subject, row.body)
@@ -86,12 +86,12 @@ def _send_to_channels(row: Outbox) -> None:
         except Unsure as error:
             doubts.append(str(error))
         else:
-            _save_result(row.id, partial(Outbox.take, channel=name))
+            _save_result(row.id, partial(Outbox.note_acceptance, channel_digest=channel_digest))
     _save_result(row.id, lambda message: _conclude(message, refusals=refusals, doubts=doubts, at=now()))
 
 
 def _conclude(message: Outbox, *, refusals: list[str], doubts: list[str], at: datetime) -> None:
-    """Mark the message by the faults of the channels."""
+    """Set the state of the message from the errors of its channels."""
     if doubts:
         message.note_doubt("；".join(doubts), at)
     elif refusals:
@@ -101,9 +101,9 @@ def _conclude(message: Outbox, *, refusals: list[str], doubts: list[str], at: da
         message.finish(at)
 
 
-def _save_result(key: int, change: Callable[[Outbox], None]) -> None:
+def _save_result(message_id: int, change: Callable[[Outbox], None]) -> None:
     """Save a result of sending, even if another worker has taken over meanwhile."""
-    row = db.session.get(Outbox, key, populate_existing=True)
+    row = db.session.get(Outbox, message_id, populate_existing=True)
     if row is not None:
         change(row)
     db.session.commit()

@@ -1,6 +1,6 @@
 """Robots in group chats of WeCom (企业微信) and DingTalk (钉钉).
 
-They refuse a message with HTTP 200 and an `errcode`, which apprise takes for success, so we post to them ourselves.
+Both refuse a message with HTTP 200 and an `errcode`. apprise treats that as success, so this module posts directly.
 WeCom: developer.work.weixin.qq.com/document/path/91770
 DingTalk: open.dingtalk.com/document/robots/custom-robot-access
 """
@@ -19,6 +19,7 @@ from urllib.request import Request, urlopen
 
 #: Timeout of a request.
 ANSWER_SECONDS = 10.0
+LONGEST_ANSWER = 64 * 1024
 CUT_NOTE = "\n……（内容太长，其余请在系统里查看）"
 
 
@@ -31,25 +32,26 @@ class Unsure(Exception):
 
 
 @dataclass(frozen=True)
-class Maker:
-    """Maker of robots. `longest`: most bytes of a text; `advice`: what to do about an errcode."""
+class Provider:
+    """Chat service that hosts robots."""
 
     name: str
     address: str
-    longest: int
+    longest_octets: int
+    #: Advice for the administrator, by `errcode`.
     advice: dict[int, str]
 
 
-WECOM = Maker(
+WECOM = Provider(
     name="企业微信",
     address="https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=",
-    longest=2000,
+    longest_octets=2000,
     advice={93000: "请核对 channel_urls 里的 key，机器人可能已被删除", 45009: "一分钟内发得太多"},
 )
-DINGTALK = Maker(
+DINGTALK = Provider(
     name="钉钉",
     address="https://oapi.dingtalk.com/robot/send?access_token=",
-    longest=18000,
+    longest_octets=18000,
     advice={
         310000: "请核对机器人的安全设置：关键词可填“西樵”，加签的要把密钥写进 channel_urls",
         300005: "请核对 channel_urls 里的 token，机器人可能已被删除",
@@ -59,16 +61,17 @@ DINGTALK = Maker(
 
 @dataclass(frozen=True)
 class Robot:
-    """Robot in a group chat. `mobiles`: numbers of people whom it mentions."""
+    """Robot in a group chat."""
 
-    maker: Maker
+    provider: Provider
     token: str
     secret: str = ""
+    #: Phone numbers of the people whom each message mentions.
     mobiles: tuple[str, ...] = ()
 
     def url(self, at: float) -> str:
         """Return the address, signed if there is a secret. A signature is valid for an hour."""
-        url = self.maker.address + quote_plus(self.token)
+        url = self.provider.address + quote_plus(self.token)
         if not self.secret:
             return url
         timestamp = str(round(at * 1000))
@@ -77,35 +80,35 @@ class Robot:
 
     def post(self, subject: str, body: str) -> None:
         """Send the message. Raises NotSent or Unsure."""
-        content = within_octets(f"{subject}\n{body}", self.maker.longest)
+        content = within_octets(f"{subject}\n{body}", self.provider.longest_octets)
         message: dict[str, object] = {"msgtype": "text", "text": {"content": content}}
         if self.mobiles:
             message["at"] = {"atMobiles": self.mobiles}
-        self._check(self._answer_to(json.dumps(message, ensure_ascii=False).encode()))
+        self._check_answer(self._send_request(json.dumps(message, ensure_ascii=False).encode()))
 
-    def _answer_to(self, message: bytes) -> bytes:
-        request = Request(self.url(time.time()), message, {"Content-Type": "application/json; charset=utf-8"})  # noqa: S310  # an address of `Maker`
+    def _send_request(self, message: bytes) -> bytes:
+        request = Request(self.url(time.time()), message, {"Content-Type": "application/json; charset=utf-8"})  # noqa: S310
         try:
             with urlopen(request, timeout=ANSWER_SECONDS) as response:  # noqa: S310
-                return bytes(response.read(65536))
+                return bytes(response.read(LONGEST_ANSWER))
         except HTTPError as error:
             error.close()
-            raise NotSent(f"{self.maker.name}没有接受这条消息（HTTP {error.code}）") from error
+            raise NotSent(f"{self.provider.name}没有接受这条消息（HTTP {error.code}）") from error
         except URLError as error:  # raised before the message is sent
-            raise NotSent(f"连接不上{self.maker.name}：{error.reason}") from error
+            raise NotSent(f"连接不上{self.provider.name}：{error.reason}") from error
         except (OSError, http.client.HTTPException) as error:
-            raise Unsure(f"{self.maker.name}没有回音") from error
+            raise Unsure(f"{self.provider.name}没有回音") from error
 
-    def _check(self, answer: bytes) -> None:
+    def _check_answer(self, answer: bytes) -> None:
         """Raise NotSent or Unsure unless the answer says that the message was accepted."""
         try:
             reply = json.loads(answer)
             code = int(reply["errcode"])
         except (ValueError, KeyError, TypeError) as error:
-            raise Unsure(f"{self.maker.name}的回答看不懂") from error
+            raise Unsure(f"{self.provider.name}的回答看不懂") from error
         if code:
-            advice = self.maker.advice.get(code) or str(reply.get("errmsg", ""))[:200]
-            raise NotSent(f"{self.maker.name}没有接受这条消息（{code}）：{advice}")
+            advice = self.provider.advice.get(code) or str(reply.get("errmsg", ""))[:200]
+            raise NotSent(f"{self.provider.name}没有接受这条消息（{code}）：{advice}")
 
 
 def robot_of(channel: str) -> Robot | None:
@@ -116,7 +119,8 @@ def robot_of(channel: str) -> Robot | None:
     if channel.startswith(WECOM.address):
         return Robot(WECOM, query["key"]) if query.get("key") else None
     if channel.startswith(DINGTALK.address):
-        return Robot(DINGTALK, query["access_token"], query.get("secret", "")) if query.get("access_token") else None
+        token = query.get("access_token")
+        return Robot(DINGTALK, token=token, secret=query.get("secret", "")) if token else None
     if parts.scheme == "wecombot":
         return Robot(WECOM, query.get("key") or unquote(host))
     if parts.scheme == "dingtalk":
@@ -131,9 +135,9 @@ def robot_of(channel: str) -> Robot | None:
 
 
 def within_octets(text: str, longest: int) -> str:
-    """Shorten the text to so many bytes, at the end of a line if possible, with a note."""
+    """Shorten the text to this many bytes of UTF-8, at the end of a line if possible, and append a note."""
     if len(text.encode()) <= longest:
         return text
     beginning = text.encode()[: longest - len(CUT_NOTE.encode())].decode(errors="ignore")
-    lines, _, _ = beginning.rpartition("\n")
-    return (lines if len(lines) > len(beginning) // 2 else beginning) + CUT_NOTE
+    whole_lines, _, _ = beginning.rpartition("\n")
+    return (whole_lines if len(whole_lines) > len(beginning) // 2 else beginning) + CUT_NOTE

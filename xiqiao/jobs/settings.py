@@ -5,7 +5,7 @@ from xiqiao.rulebook.definitions import First, Number, declare
 GROUP = "活动通知渠道"
 HOUR = Number("点", 0, 23)
 HABIT = "办公惯例"
-#: After so many failures a person decides whether to try again.
+#: Number of attempts after which a job or message counts as failed.
 MOST_ATTEMPTS = 5
 
 QUIET_FROM = declare(

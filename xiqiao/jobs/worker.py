@@ -18,9 +18,11 @@ from xiqiao.jobs.outbox import send_next_message
 
 #: Time without a sign of life after which another worker takes over.
 DEAD_AFTER = timedelta(seconds=60)
+#: Number of heartbeats within that time.
+HEARTBEATS = 6
 #: Pause if there is nothing to do.
 PAUSE_SECONDS = 2.0
-#: Longest time that a due job waits while a worker runs.
+#: A job that is still waiting this long after its due time shows that no worker runs.
 LONGEST_WAIT = timedelta(minutes=15)
 
 Handler = Callable[..., None]
@@ -49,9 +51,9 @@ def queue_job(kind: str, due_at: datetime, **arguments: Any) -> Job:
 
 
 def ensure_job(kind: str, due_at: datetime, *, is_series: bool = False, **arguments: Any) -> None:
-    """Make sure that one job of this kind is due at `due_at` or earlier.
+    """Make sure that a job of this kind is waiting and due by `due_at`. An existing job keeps its arguments.
 
-    In a series (one each night) a job that failed and is tried again earlier does not replace the next.
+    With `is_series`, jobs that are due earlier do not count, so a retry of last night's job does not replace tonight's.
     """
     query = select(Job).where(Job.kind == kind, Job.state == JobState.WAITING).order_by(Job.due_at, Job.id)
     if is_series:
@@ -73,7 +75,7 @@ def work(app: Flask, stop: threading.Event) -> None:
             was_busy = False
             try:
                 was_busy = hold_lock(holder, now()) and (run_next_job() or send_next_message())
-            except Exception:  # such as a database that is away for a while
+            except Exception:  # for example while the database is unavailable
                 app.logger.exception("worker")
                 db.session.rollback()
             if not was_busy:
@@ -88,12 +90,12 @@ def work(app: Flask, stop: threading.Event) -> None:
 def keep_lock(app: Flask, holder: str, stop: threading.Event) -> None:
     """Renew the lock during long jobs: a backup may take longer than DEAD_AFTER."""
     with app.app_context():
-        while not stop.wait(DEAD_AFTER.total_seconds() / 6):
+        while not stop.wait(DEAD_AFTER.total_seconds() / HEARTBEATS):
             try:
                 own_lock = update(Worker).where(Worker.id == 1, Worker.holder == holder)
                 db.session.execute(own_lock.values(seen_at=now()))
                 db.session.commit()
-            except Exception:  # five more attempts follow before another worker takes over
+            except Exception:  # the next heartbeat tries again
                 db.session.rollback()
 
 
@@ -102,7 +104,7 @@ def hold_lock(holder: str, at: datetime) -> bool:
     lock = first_detached(select(Worker))
     if lock is not None and _is_valid(lock, at):
         return lock.holder == holder
-    lock = db.session.get(Worker, 1, populate_existing=True)  # read again within the writers' queue
+    lock = db.session.get(Worker, 1, populate_existing=True)  # read it again, now holding the write lock
     is_ours = lock is None or lock.holder == holder or not _is_valid(lock, at)
     if is_ours:
         db.session.merge(Worker(id=1, holder=holder, seen_at=at))
@@ -110,20 +112,22 @@ def hold_lock(holder: str, at: datetime) -> bool:
     return is_ours
 
 
-def is_working() -> bool:
-    """Return whether a worker runs."""
+def running_worker() -> Worker | None:
     lock = db.session.get(Worker, 1)
-    return lock is not None and _is_valid(lock, now())
+    return lock if lock is not None and _is_valid(lock, now()) else None
 
 
-def overdue(at: datetime) -> int:
-    """Count the jobs that wait longer than a running worker would let them."""
+def is_working() -> bool:
+    return running_worker() is not None
+
+
+def count_overdue_jobs(at: datetime) -> int:
     late_jobs = select(func.count(Job.id)).where(Job.state == JobState.WAITING, Job.due_at < at - LONGEST_WAIT)
     return db.session.scalar(late_jobs) or 0
 
 
 def failed_jobs() -> Select[Job]:
-    """Select failed jobs, newest first, without those that succeeded in a later job."""
+    """Select the failed jobs, newest first, except those whose work a later job has done."""
     later_job = aliased(Job)
     has_succeeded = exists().where(
         later_job.kind == Job.kind,
@@ -150,22 +154,22 @@ def run_next_job() -> bool:
     row = first_detached(due.order_by(Job.due_at, Job.id))
     if row is None:
         return False
-    key = row.id
+    job_id = row.id
     try:
         _handlers[row.kind](**row.arguments)
-        if job_done := _still_waiting(key):
+        if job_done := _still_waiting(job_id):
             job_done.finish(now())
             db.session.commit()
     except Exception as error:
         db.session.rollback()
-        if failed_job := _still_waiting(key):
+        if failed_job := _still_waiting(job_id):
             failed_job.note_failure(f"{type(error).__name__}: {error}", now())
             db.session.commit()
-    db.session.rollback()  # if another worker has done the job meanwhile
+    db.session.rollback()  # discards the work if another worker finished the job first
     return True
 
 
-def _still_waiting(key: int) -> Job | None:
+def _still_waiting(job_id: int) -> Job | None:
     """Return the job; None if another worker has done it meanwhile."""
-    row = db.session.get(Job, key, populate_existing=True)
+    row = db.session.get(Job, job_id, populate_existing=True)
     return row if row is not None and row.state is JobState.WAITING else None

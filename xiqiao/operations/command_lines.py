@@ -1,4 +1,4 @@
-"""Command lines for error messages, which the administrator can copy: they fit this installation and user."""
+"""Shell commands for error messages, made to fit this installation so that the administrator can copy them."""
 
 import os
 import shlex
@@ -9,10 +9,10 @@ from pathlib import Path
 from xiqiao.config import ROOT, BadSettings, instance_folder
 from xiqiao.file_owners import owner_to_keep, user_name
 
-#: Folder of the office's data after `xiqiao install`, and command for root.
+#: The data folder and the wrapper command that `xiqiao install` creates.
 DATA = Path("/var/lib/xiqiao")
 COMMAND = Path("/usr/local/bin/xiqiao")
-#: Environment variables for the start, beside the settings.
+#: Environment variables that a proposed start command must repeat.
 START_VARIABLES = ("HOST", "PORT", "DEMO", "SIZE", "PUBLIC", "SERVER", "NEW_KEY")
 
 
@@ -41,7 +41,7 @@ def upgrade_command(instance: Path) -> str:
 
 
 def as_root() -> str:
-    """Return the prefix of a command for root."""
+    """Return "sudo ", or "" on a machine without sudo."""
     return "sudo " if shutil.which("sudo") else ""
 
 
@@ -50,7 +50,7 @@ def _instance_variable(instance: Path) -> str:
 
 
 def refuse_to_serve_as_root(instance: Path, command: str = "run") -> None:
-    """Raise BadSettings with the command that does the same as the owner of the instance."""
+    """Raise BadSettings if root starts an instance of another user. Its message has the right command."""
     if owner := owner_to_keep(instance):
         options = [f"{name}={shlex.quote(os.environ[name])}" for name in START_VARIABLES if os.environ.get(name)]
         user = user_name(owner.st_uid)

@@ -1,7 +1,7 @@
-"""Lock on the folder of the backups, which protects unfinished copies.
+"""Lock on the backup folder, which protects unfinished copies from being cleaned up.
 
-A process that copies holds the lock shared. A process that gets the lock exclusively knows that nobody copies,
-so it may delete all unfinished copies.
+Each process that copies holds a shared lock. A process that gets the exclusive lock knows that nobody else is copying,
+and may delete all unfinished copies.
 """
 
 import os
@@ -13,26 +13,24 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import FrameType
 
-from xiqiao.files.store import gone_afterwards
+from xiqiao.files.disk import delete_path
 
 try:
     import fcntl
 except ImportError:  # Windows
-    fcntl = None  # type: ignore[assignment]  # the other branch is never taken there
+    fcntl = None  # type: ignore[assignment]
 
-#: Age of copies that may be deleted without a lock.
+#: Age from which an unfinished copy is deleted even without the exclusive lock.
 STALE_SECONDS = 2 * 86400
 
 
 @contextmanager
 def copying(root: Path, clean_up: Callable[[bool], None]) -> Iterator[None]:
-    """Hold the shared lock within this context.
-
-    First `clean_up` is called to delete the leftovers of crashes. Its argument says whether no other process copies.
-    """
+    """Call `clean_up(is_alone)` to delete the leftovers of crashes, then hold the shared lock for the block."""
     descriptor = None if fcntl is None else os.open(root, os.O_RDONLY)
     try:
-        clean_up(descriptor is not None and try_lock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB))
+        is_alone = descriptor is not None and try_lock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        clean_up(is_alone)
         if descriptor is not None:
             try_lock(descriptor, fcntl.LOCK_SH)  # waits while another process cleans up
         with exit_on_signal():
@@ -43,7 +41,7 @@ def copying(root: Path, clean_up: Callable[[bool], None]) -> Iterator[None]:
 
 
 def try_lock(descriptor: int, operation: int) -> bool:
-    """Try to lock; False if others hold the lock or the file system has none."""
+    """Return whether the lock was taken. It fails if others hold it, or if the file system has no locks."""
     try:
         fcntl.flock(descriptor, operation)
     except OSError:
@@ -54,10 +52,8 @@ def try_lock(descriptor: int, operation: int) -> bool:
 def delete_unfinished(paths: Iterable[Path], *, is_alone: bool) -> None:
     """Delete unfinished copies; while others may be copying, only old ones."""
     for path in paths:
-        if not is_alone and abs(time.time() - path.lstat().st_mtime) < STALE_SECONDS:
-            continue
-        with gone_afterwards(path):
-            pass
+        if is_alone or abs(time.time() - path.lstat().st_mtime) >= STALE_SECONDS:
+            delete_path(path)
 
 
 @contextmanager
@@ -70,7 +66,7 @@ def exit_on_signal() -> Iterator[None]:
         default_signals = [number for number in numbers if signal.getsignal(number) is signal.SIG_DFL]
 
     def end(number: int, _frame: FrameType | None) -> None:
-        raise SystemExit(128 + number)
+        raise SystemExit(128 + number)  # the exit code that shells use for a signal
 
     for number in default_signals:
         signal.signal(number, end)

@@ -1,4 +1,4 @@
-"""Copy and replace the database, on both engines."""
+"""Dump the database and open a dump again, on SQLite and on PostgreSQL."""
 
 import os
 import re
@@ -7,6 +7,7 @@ import shutil
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -23,19 +24,19 @@ from xiqiao.config import Settings
 from xiqiao.core.db import db, sqlite_driver
 from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import reading
-from xiqiao.files.store import PART, gone_afterwards, sync_folder
 from xiqiao.operations.schema import revision_of
 
 MEGABYTE = 1 << 20
-#: Bytes that stay free for people who save meanwhile.
+#: Bytes that must stay free during a copy, so that people can still save.
 RESERVE = 16 * MEGABYTE
 SQLITE_COPY = "database.sqlite3"
 POSTGRESQL_COPY = "database.dump"
-#: Suffix of the copy that is about to replace the database.
-RESTORING = ".restoring"
 #: Folders of PostgreSQL's clients by major version, on Debian and on Red Hat.
 CLIENTS = ("/usr/lib/postgresql/{}/bin", "/usr/pgsql-{}/bin")
-#: Exceptions of copying, besides BackupFault.
+#: From this version on, pg_restore sends settings that older servers do not know.
+INCOMPATIBLE_CLIENT = 17
+TOOL_TIMEOUT_SECONDS = 6 * 3600
+#: Errors of the system and the database that copying may raise.
 FAULTS = (OSError, subprocess.SubprocessError, DBAPIError, Busy)
 
 
@@ -54,7 +55,7 @@ def refuse_without_room(folder: Path, octets: int, purpose: str) -> None:
 
 
 def is_full(folder: Path) -> bool:
-    """Return whether the disk is full, for which SQLite may say `disk I/O error`."""
+    """Return whether the disk is full. SQLite may report that only as `disk I/O error`."""
     return shutil.disk_usage(folder).free < MEGABYTE
 
 
@@ -87,7 +88,7 @@ def database_facts(connection: Connection) -> dict[str, Any]:
         "counts": {
             name: connection.execute(select(func.count()).select_from(table(name))).scalar_one() for name in names
         },
-        "head": head(connection).__dict__ if "audit_entry" in names else None,
+        "head": asdict(head(connection)) if "audit_entry" in names else None,
         "revision": revision_of(connection),
     }
 
@@ -98,7 +99,7 @@ def dump(folder: Path) -> dict[str, Any]:
 
 
 def octets_of_copy() -> int:
-    """Return the size of a copy of the database; of a compressed PostgreSQL dump, an upper estimate."""
+    """Return the bytes that a copy of the database needs. For PostgreSQL's compressed dump this is an estimate."""
     if settings().is_sqlite:
         with open_sqlite(settings().sqlite_path).connect() as connection:
             pages = connection.exec_driver_sql("PRAGMA page_count").scalar_one()
@@ -122,7 +123,7 @@ def dump_sqlite(target: Path) -> dict[str, Any]:
 
 
 def dump_postgresql(target: Path) -> dict[str, Any]:
-    """Dump the same snapshot whose rows are counted, so that they agree while people write."""
+    """Dump the database and count its rows in one snapshot, so that both agree while people write."""
     with reading(), db.engine.connect() as connection:
         program = client_path("pg_dump", connection)
         client_path("pg_restore", connection)  # fails now if restoring would fail later
@@ -133,22 +134,21 @@ def dump_postgresql(target: Path) -> dict[str, Any]:
 
 
 def client_path(tool: str, connection: Connection) -> str:
-    """Return the path of pg_dump or pg_restore that fits the server. Raises BackupFault.
-
-    pg_dump refuses newer servers, and pg_restore 17 sends settings that older servers do not know.
-    """
-    server = int(connection.execute(text("SHOW server_version_num")).scalar_one()) // 10000
-    advice = f"请安装 PostgreSQL {server} 的客户端（Debian：apt-get install postgresql-client-{server}）。"
-    folders = os.pathsep.join(folder.format(server) for folder in CLIENTS)
+    """Return the path of a pg_dump or pg_restore whose version fits the server. Raises BackupFault."""
+    server_version = int(connection.execute(text("SHOW server_version_num")).scalar_one()) // 10000  # 150004 is 15.4
+    advice = (
+        f"请安装 PostgreSQL {server_version} 的客户端（Debian：apt-get install postgresql-client-{server_version}）。"
+    )
+    folders = os.pathsep.join(folder.format(server_version) for folder in CLIENTS)
     program = shutil.which(tool, path=folders) or shutil.which(tool)
     if program is None:
         raise BackupFault(f"没有找到 {tool}。{advice}")
     output = subprocess.run([program, "--version"], capture_output=True, text=True, check=True, timeout=60).stdout
     numbers = re.search(r"\d+", output)
-    version = int(numbers[0]) if numbers else server
-    is_too_new = version >= 17 and server < 17
-    if version < server or is_too_new:
-        raise BackupFault(f"{tool} 是 {version} 版，服务器是 PostgreSQL {server}，这样的备份恢复不了。{advice}")
+    version = int(numbers[0]) if numbers else server_version
+    is_too_new = server_version < INCOMPATIBLE_CLIENT <= version
+    if version < server_version or is_too_new:
+        raise BackupFault(f"{tool} 是 {version} 版，服务器是 PostgreSQL {server_version}，这样的备份恢复不了。{advice}")
     return program
 
 
@@ -156,7 +156,7 @@ def run_postgres_tool(program: str, *arguments: str, database: str | None = None
     """Run pg_dump or pg_restore. The password goes into the environment: everybody can read command lines."""
     url = make_url(settings().sqlalchemy_url)
     password = url.password or url.query.get("password")
-    # `set(password=None)` would leave the password in: there None means "as it was".
+    # `URL.set(password=None)` would keep the password, since it treats None as "unchanged".
     safe_url = url._replace(drivername="postgresql", password=None, database=database or url.database)
     safe_url = safe_url.difference_update_query(["password"])
     process = subprocess.run(
@@ -171,7 +171,7 @@ def run_postgres_tool(program: str, *arguments: str, database: str | None = None
         text=True,
         errors="replace",
         check=False,
-        timeout=6 * 3600,
+        timeout=TOOL_TIMEOUT_SECONDS,
     )
     if process.returncode:
         raise BackupFault(f"{Path(program).name} 失败：{process.stderr.strip()[:300]}")
@@ -183,14 +183,14 @@ def open_sqlite(path: Path) -> Engine:
 
 
 def administration_engine() -> Engine:
-    """Connect to the database `postgres`: ours may be missing, or about to be renamed."""
+    """Connect to the database `postgres`, since the application's own may be missing or about to be renamed."""
     url = make_url(settings().sqlalchemy_url).set(database="postgres")
     return create_engine(url, isolation_level="AUTOCOMMIT", poolclass=NullPool)
 
 
 @contextmanager
 def restored_copy(backup_folder: Path) -> Iterator[Engine]:
-    """Open the database of a backup: SQLite's file read-only, a dump restored into a scratch database."""
+    """Open the database of a backup. A SQLite file is opened read-only, and a dump goes into a scratch database."""
     if settings().is_sqlite:
         file_uri = f"file:{quote(str(backup_folder / SQLITE_COPY))}"
         url = URL.create("sqlite", database=file_uri, query={"uri": "true", "immutable": "1"})
@@ -228,7 +228,7 @@ def scratch_prefix() -> str:
 
 
 def drop_scratch_databases() -> None:
-    """Drop the scratch databases that a crash left behind. Only for the holder of the exclusive lock."""
+    """Drop the scratch databases that a crash left behind. The caller must hold the exclusive copy lock."""
     with suppress(DBAPIError):
         with administration_engine().connect() as connection:
             names = connection.scalars(text("SELECT datname FROM pg_database")).all()
@@ -252,7 +252,7 @@ def refuse_if_in_use() -> None:
         with administration_engine().connect() as connection:
             sessions = text(
                 "SELECT count(*) FROM pg_stat_activity WHERE datname = :name AND pid <> pg_backend_pid()"
-                " AND backend_type = 'client backend'"  # not its background processes
+                " AND backend_type = 'client backend'"  # without PostgreSQL's own processes
             )
             name = make_url(settings().sqlalchemy_url).database
             is_in_use = bool(connection.execute(sessions, {"name": name}).scalar())
@@ -261,78 +261,13 @@ def refuse_if_in_use() -> None:
 
 
 def is_sqlite_in_use(path: Path) -> bool:
-    """Try to leave WAL mode, which only a single connection may do. The -wal file is written into the database."""
+    """Return whether another connection is open. It tries to leave WAL mode, which needs exclusive access."""
     if not path.exists():
         return False
     try:
         with open_sqlite(path).connect() as connection:
             connection.exec_driver_sql("PRAGMA busy_timeout=500")
             connection.exec_driver_sql("PRAGMA journal_mode=DELETE")
-    except DatabaseError as error:  # or it is damaged, which is why it is being replaced
-        return "locked" in str(error.orig)
+    except DatabaseError as error:  # any other error means a damaged database, which may be replaced
+        return "database is locked" in str(error.orig)
     return False
-
-
-def replace_database(backup_folder: Path, copy: Engine) -> str | None:
-    """Replace the database in one step. Return where the former one is kept, if there was one.
-
-    `copy` is the result of `restored_copy`. On PostgreSQL it takes the place, which saves a second restore.
-    """
-    return replace_sqlite(backup_folder) if settings().is_sqlite else replace_postgresql(str(copy.url.database))
-
-
-def replace_sqlite(backup_folder: Path) -> str | None:
-    database = settings().sqlite_path
-    former_path = None
-    with gone_afterwards(database.with_name(database.name + RESTORING)) as new_database:
-        shutil.copyfile(backup_folder / SQLITE_COPY, new_database)
-        sync_file(new_database)
-        if database.exists():
-            former_path = set_aside(database)
-        new_database.replace(database)
-    sync_folder(database.parent)
-    return str(former_path) if former_path else None
-
-
-def set_aside(database: Path) -> Path:
-    """Keep a SQLite database under another name too, and return that. Its -wal and -shm files go along."""
-    former_path = database.with_name(f"{database.name}.before-restore-{secrets.token_hex(4)}")
-    link_or_copy(database, former_path)
-    for suffix in ("-wal", "-shm"):  # a damaged database leaves them
-        part = database.with_name(database.name + suffix)
-        if part.exists():
-            part.rename(former_path.with_name(former_path.name + suffix))
-    return former_path
-
-
-def replace_postgresql(new_database: str) -> str | None:
-    name = make_url(settings().sqlalchemy_url).database
-    former_name = f"{name}_before_restore_{secrets.token_hex(4)}"
-    try:
-        engine = administration_engine().execution_options(isolation_level="READ COMMITTED")
-        with engine.begin() as connection:  # a rename, unlike CREATE, works in a transaction
-            has_former = connection.execute(
-                text("SELECT 1 FROM pg_database WHERE datname = :name"), {"name": name}
-            ).scalar()
-            if has_former:
-                connection.execute(text(f'ALTER DATABASE "{name}" RENAME TO "{former_name}"'))
-            connection.execute(text(f'ALTER DATABASE "{new_database}" RENAME TO "{name}"'))
-    except DatabaseError as error:
-        raise BackupFault(f"没有换上恢复出来的数据库：{error.orig}") from error
-    return former_name if has_former else None
-
-
-def link_or_copy(source: Path, target: Path) -> None:
-    """Make a hard link, or a copy on another disk. Only for files that are never changed in place."""
-    try:
-        os.link(source, target)
-    except OSError:
-        with gone_afterwards(target.with_name(f"{PART}{target.name}")) as part:
-            shutil.copy2(source, part)
-            sync_file(part)
-            part.rename(target)
-
-
-def sync_file(path: Path) -> None:
-    with path.open("rb+") as file:
-        os.fsync(file.fileno())

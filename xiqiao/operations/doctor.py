@@ -10,12 +10,13 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import Literal
 
 from flask import current_app
 from sqlalchemy import func, select, text
 from sqlalchemy.exc import DatabaseError
 
-from xiqiao.accounts.essential_roles import own_grants, use_of, vacancies
+from xiqiao.accounts.essential_roles import RoleUse, own_grants, use_of, vacancies
 from xiqiao.accounts.roles import ADMINISTRATORS
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault, head
@@ -24,20 +25,15 @@ from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File
-from xiqiao.jobs.channels import lacks_apprise
-from xiqiao.jobs.worker import failed_jobs, is_working, overdue
+from xiqiao.jobs.channels import is_apprise_missing
+from xiqiao.jobs.worker import count_overdue_jobs, failed_jobs, is_working
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.search_index import differences
 from xiqiao.meetings.snapshot import is_unchanged
-from xiqiao.operations.backup import (
-    backups_fault,
-    damaged_backups,
-    folder_fault,
-    is_on_our_disk,
-    list_backups,
-)
+from xiqiao.operations.backup import backups_fault, damaged_backups, list_backups
+from xiqiao.operations.backup_folder import folder_fault, is_on_our_disk
 from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.databases import settings
 from xiqiao.operations.installation import FIRST_ADMINISTRATORS, Installation, is_other_key, key_changed_at
@@ -51,33 +47,54 @@ FIXED_SQLITE = (3, 51, 3)
 #: Value of `PRAGMA synchronous` with which each commit reaches the disk.
 SYNCHRONOUS_FULL = 2
 START_WORKER = "请在服务器上重新启动本系统。"
-#: Triggers that protect the log and frozen records: on both engines, and those of one.
+#: Triggers that protect the log and final records on both engines. Each engine has a few more of its own.
 GUARDS = {
     "audit_entry_append", "audit_entry_no_update", "meeting_version_no_update", "meeting_version_no_delete",
     "official_document_no_update", "official_document_no_delete",
 }  # fmt: skip
 SQLITE_GUARDS = {"audit_entry_no_delete"}
 POSTGRESQL_GUARDS = {"audit_entry_no_truncate", "meeting_version_no_truncate"}
+GIGABYTE = 1 << 30
+#: Permission bits of the group and of other users.
+OTHERS_ACCESS = 0o077
+#: A bad finding makes `xiqiao doctor` exit with 1.
+Level = Literal["good", "warn", "bad"]
 
 
 @dataclass(frozen=True)
 class DoctorFinding:
-    """Result of a check. `level` is good, warn or bad; bad makes the exit code 1."""
+    """Result of a check."""
 
-    level: str
+    level: Level
     subject: str
     sentence: str
 
 
 def examine(*, quick: bool = False) -> list[DoctorFinding]:
-    """Run all checks; `quick` leaves out those that read the whole database. A check that fails is a finding too."""
-    checks_without_database = (_disk, _settings, _certificate, _backups)
+    """Run all checks. A quick run skips those that read the whole database."""
+    checks_without_database = (_check_disk, _check_settings, _check_certificate, _check_backups)
     findings = [finding for check in checks_without_database for finding in check()]
-    schema_findings = _run_check(_schema)
+    schema_findings = _run_check(_check_schema)
     findings += schema_findings
-    checks = [_engine, _key, _clock, _first_backup, _worker, _messages, _roles]
+    checks = [
+        _check_engine,
+        _check_key,
+        _check_clock,
+        _check_first_backup,
+        _check_worker,
+        _check_messages,
+        _check_roles,
+    ]
     if not quick:
-        checks += [_guards, _chain, _records, _documents, _integrity, _files, _search]
+        checks += [
+            _check_guards,
+            _check_chain,
+            _check_records,
+            _check_documents,
+            _check_integrity,
+            _check_files,
+            _check_search,
+        ]
     if all(finding.level == "good" for finding in schema_findings):  # otherwise tables may be missing
         findings += [finding for check in checks for finding in _run_check(check)]
     return findings
@@ -95,16 +112,16 @@ def command(arguments: str) -> str:
     return command_line(arguments, settings().instance)
 
 
-def check_result(subject: str, fault: str | None, success: str, level: str = "bad") -> DoctorFinding:
-    """Make a finding of the fault, or of the sentence `success` if there is none."""
+def check_result(subject: str, fault: str | None, success: str, level: Level = "bad") -> DoctorFinding:
+    """Return a finding of this level for a fault, or a good finding with the sentence `success` without one."""
     return DoctorFinding(level, subject, fault) if fault else DoctorFinding("good", subject, success)
 
 
-def _schema() -> Iterator[DoctorFinding]:
+def _check_schema() -> Iterator[DoctorFinding]:
     yield check_result("数据库结构", fault=why_not_started(), success="与程序一致。")
 
 
-def _engine() -> Iterator[DoctorFinding]:
+def _check_engine() -> Iterator[DoctorFinding]:
     if not settings().is_sqlite:
         yield DoctorFinding("good", "数据库", f"PostgreSQL {db.session.scalar(text('SHOW server_version'))}。")
         yield sync_finding(str(db.session.scalar(text("SHOW fsync"))))
@@ -117,7 +134,7 @@ def _engine() -> Iterator[DoctorFinding]:
 
 
 def sync_finding(fsync: str) -> DoctorFinding:
-    """Check PostgreSQL's `fsync`: without it our synchronous commits do not reach the disk."""
+    """Check PostgreSQL's setting `fsync`, without which a commit does not reach the disk."""
     fault = "PostgreSQL 的 fsync 已关闭，断电会丢失已保存的内容。请在服务器上打开。"
     return check_result("写入方式", fault="" if fsync == "on" else fault, success="同步写盘。")
 
@@ -128,7 +145,7 @@ def sqlite_finding(version: str) -> DoctorFinding:
     return check_result("SQLite", fault="" if is_fixed else fault, success=f"版本 {version}。", level="warn")
 
 
-def _disk() -> Iterator[DoctorFinding]:
+def _check_disk() -> Iterator[DoctorFinding]:
     if why_not := folder_fault():
         yield DoctorFinding("bad", "备份磁盘", why_not)
     elif settings().backup_folder and is_on_our_disk(settings().backups):
@@ -136,15 +153,15 @@ def _disk() -> Iterator[DoctorFinding]:
     for subject, folder in (("磁盘", settings().instance), ("备份磁盘", settings().backups)):
         if folder.exists():
             free = shutil.disk_usage(folder).free
-            free_text = f"剩余 {free / (1 << 30):.1f} GB。"
+            free_text = f"剩余 {free / GIGABYTE:.1f} GB。"
             advice = (
-                f"不足 {FREE_WANTED >> 30} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
+                f"不足 {FREE_WANTED // GIGABYTE} GB。可以删除 {settings().backups} 里最早的文件夹（至少留一份）和"
                 f" {settings().sqlite_path}.before-restore-* 这样的旧数据库；不要动 {settings().files_folder}。"
             )
             yield check_result(subject, fault=free_text + advice if free < FREE_WANTED else "", success=free_text)
 
 
-def _key() -> Iterator[DoctorFinding]:
+def _check_key() -> Iterator[DoctorFinding]:
     """Check `secret_key`, from which cards, feeds and printed codes are derived."""
     consequence = (
         "用另一把密钥签发的个人卡、订阅地址和二维码都打不开。原来的密钥还在的，请放回数据文件夹再启动；否则请补发。"
@@ -156,10 +173,10 @@ def _key() -> Iterator[DoctorFinding]:
         yield DoctorFinding("warn", "密钥", f"secret_key 在 {local(changed_at):%Y-%m-%d} 换过，{consequence}")
 
 
-def _clock() -> Iterator[DoctorFinding]:
+def _check_clock() -> Iterator[DoctorFinding]:
     newest = db.session.scalar(select(Entry.at).order_by(Entry.seq.desc()).limit(1))
     is_behind = newest is not None and is_ahead(newest, now())
-    clock = f"服务器现在是 {local(now()):%Y-%m-%d %H:%M}"  # people must judge whether it runs ahead
+    clock = f"服务器现在是 {local(now()):%Y-%m-%d %H:%M}"  # only a person can tell if it is fast
     yield check_result(
         "时钟",
         fault=f"{clock}，早于最近一条日志，请校准时间。" if is_behind else "",
@@ -167,9 +184,9 @@ def _clock() -> Iterator[DoctorFinding]:
     )
 
 
-def _messages() -> Iterator[DoctorFinding]:
-    """List dead letters. They are warnings: problems are sent at night, through the channel that failed."""
-    if lacks_apprise():
+def _check_messages() -> Iterator[DoctorFinding]:
+    """Report messages that were not delivered. This is only a warning, or the nightly job would send another one."""
+    if is_apprise_missing():
         yield DoctorFinding(
             "warn", "通知渠道", "channel_urls 里有要用 apprise 的渠道（例如邮件），但没有安装它，通知发不出去。"
         )
@@ -179,9 +196,9 @@ def _messages() -> Iterator[DoctorFinding]:
     yield check_result("待发通知", fault=fault, success="没有发不出去的。", level="warn")
 
 
-def _settings() -> Iterator[DoctorFinding]:
+def _check_settings() -> Iterator[DoctorFinding]:
     if os.name != "nt":  # Windows has no such bits
-        yield from _file_modes()
+        yield from _check_file_modes()
     if current_app.debug or settings().development:
         yield DoctorFinding("bad", "开发模式", "开发模式已打开，正式使用前请关闭。")
     if not settings().https:
@@ -197,47 +214,47 @@ def _settings() -> Iterator[DoctorFinding]:
         )
 
 
-def _certificate() -> Iterator[DoctorFinding]:
+def _check_certificate() -> Iterator[DoctorFinding]:
     if not (path := settings().certificate):
         return
     try:
-        ends = certificate_ends(Path(path))
+        expires_at = certificate_expiry(Path(path))
     except (OSError, ValueError) as error:
         yield DoctorFinding("warn", "证书", f"读不出 {path} 的有效期：{error}。请核对 config.toml 里的 certificate。")
         return
-    time_left = ends - now()
-    level = "bad" if time_left < CERTIFICATE_ENDS else "warn"
+    time_left = expires_at - now()
+    level: Level = "bad" if time_left < CERTIFICATE_ENDS else "warn"
     advice = "到期后所有人都打不开网页。请向发证单位换新的，放到原来的位置，再重启代理。"
-    until = f"{path} 有效期到 {local(ends):%Y-%m-%d}。"
+    until = f"{path} 有效期到 {local(expires_at):%Y-%m-%d}。"
     yield check_result(
         "证书", fault=until + advice if time_left < CERTIFICATE_WARNS else "", success=until, level=level
     )
 
 
-def certificate_ends(path: Path) -> datetime:
+def certificate_expiry(path: Path) -> datetime:
     """Return when a PEM certificate expires. Raises OSError or ValueError."""
     openssl = ["openssl", "x509", "-noout", "-enddate", "-in", str(path)]
-    answer = subprocess.run(openssl, capture_output=True, text=True, check=False)  # noqa: S603  # ours
+    answer = subprocess.run(openssl, capture_output=True, text=True, check=False)  # noqa: S603
     if answer.returncode:
         raise ValueError(answer.stderr.strip().partition("\n")[0])
     return datetime.fromtimestamp(ssl.cert_time_to_seconds(answer.stdout.strip().removeprefix("notAfter=")), UTC)
 
 
-def _file_modes() -> Iterator[DoctorFinding]:
+def _check_file_modes() -> Iterator[DoctorFinding]:
     for name in ("secret_key", "config.toml"):
         path = settings().instance / name
-        if path.exists() and stat.S_IMODE(path.stat().st_mode) & 0o077:
+        if path.exists() and stat.S_IMODE(path.stat().st_mode) & OTHERS_ACCESS:
             yield DoctorFinding("bad", "密钥", f"{name} 能被其他用户读取。请执行：chmod 600 {shlex.quote(str(path))}")
     folder = settings().instance
-    if stat.S_IMODE(folder.stat().st_mode) & 0o077:
+    if stat.S_IMODE(folder.stat().st_mode) & OTHERS_ACCESS:
         remedy = f"chmod 700 {shlex.quote(str(folder))}"
         yield DoctorFinding("warn", "数据文件夹", f"能被服务器上的其他用户打开。请执行：{remedy}")
     if fault := owner_fault(folder):
         yield DoctorFinding("bad", "数据文件夹", fault)
 
 
-def _backups() -> Iterator[DoctorFinding]:
-    if folder_fault():  # reported by `_disk`
+def _check_backups() -> Iterator[DoctorFinding]:
+    if folder_fault():  # reported by `_check_disk`
         return
     damaged_names = damaged_backups()
     if fault := backups_fault():
@@ -253,13 +270,13 @@ def _backups() -> Iterator[DoctorFinding]:
             f"有 {len(future_names)} 份的时间还没有到，例如 {future_names[0]}：当时服务器时钟不准，不能算最近的备份。"
             "请核对时钟；不再需要的，可以删除整个文件夹。",
         )
-    if len(backups) > len(future_names):  # otherwise `_first_backup` reports
+    if len(backups) > len(future_names):  # otherwise `_check_first_backup` reports
         age = now() - backups[0].made_at
         fault = f"最近一份备份已是 {age.days} 天前。请执行：{command('backup create')}" if age > BACKUP_AGE else ""
         yield check_result("备份", fault=fault, success=f"最近一份：{backups[0].name}。")
 
 
-def _first_backup() -> Iterator[DoctorFinding]:
+def _check_first_backup() -> Iterator[DoctorFinding]:
     if folder_fault() or backups_fault() or any(not backup.is_ahead for backup in list_backups()):
         return
     installation = db.session.get(Installation, 1)
@@ -267,9 +284,9 @@ def _first_backup() -> Iterator[DoctorFinding]:
     yield DoctorFinding("bad" if is_late else "warn", "备份", f"还没有备份。请执行：{command('backup create')}")
 
 
-def _worker() -> Iterator[DoctorFinding]:
-    """Check the worker. It may be missing where a timer makes the backups, but not while jobs wait for it."""
-    overdue_count = overdue(now())
+def _check_worker() -> Iterator[DoctorFinding]:
+    """Check that the worker runs. A missing worker is only a warning as long as no job is overdue."""
+    overdue_count = count_overdue_jobs(now())
     if is_working():
         yield DoctorFinding("good", "后台任务", "在运行。")
     elif overdue_count:
@@ -278,21 +295,21 @@ def _worker() -> Iterator[DoctorFinding]:
         )
     else:
         yield DoctorFinding("warn", "后台任务", f"没有运行，导入、通知和夜间备份都会停下。{START_WORKER}")
-    if failed := db.session.scalars(failed_jobs()).all():
+    if failures := db.session.scalars(failed_jobs()).all():
         yield DoctorFinding(
-            "warn", "后台任务", f"有 {len(failed)} 个失败，例如：{failed[0].fault}。请在系统状态页处理。"
+            "warn", "后台任务", f"有 {len(failures)} 个失败，例如：{failures[0].fault}。请在系统状态页处理。"
         )
 
 
-def _roles() -> Iterator[DoctorFinding]:
-    """Check the roles that must not be empty. An administrator's is given on the server, all others on a page."""
+def _check_roles() -> Iterator[DoctorFinding]:
+    """Report vacant essential roles. An administrator is appointed on the server, any other role on a page."""
     vacant_roles = vacancies()
     for role in vacant_roles:
         if role not in ADMINISTRATORS:
             yield DoctorFinding("warn", "角色", f"没有在职的{role.label}能登录。请安全管理员授权。")
             continue
         grants = own_grants({role})
-        has_holder = any(use_of(grant) for grant in grants)  # not activated yet, or gone
+        has_holder = any(use_of(grant) is not RoleUse.NONE for grant in grants)
         first_logins = {first_role: login for login, _, first_role in FIRST_ADMINISTRATORS}
         login = grants[-1].account.login if grants else first_logins[role]
         remedy = command(f"admin-slip {login} --role {role.value} --reason 原因")
@@ -302,8 +319,8 @@ def _roles() -> Iterator[DoctorFinding]:
         yield DoctorFinding("good", "角色", "不能空缺的都有人。")
 
 
-def _guards() -> Iterator[DoctorFinding]:
-    """Check the triggers that protect the log. A missing one means that somebody wanted to change it."""
+def _check_guards() -> Iterator[DoctorFinding]:
+    """Check the triggers that protect the log. A missing trigger suggests tampering."""
     if settings().is_sqlite:
         expected = GUARDS | SQLITE_GUARDS
         query = "SELECT name FROM sqlite_master WHERE type = 'trigger'"
@@ -315,11 +332,11 @@ def _guards() -> Iterator[DoctorFinding]:
     yield check_result("日志保护", fault=fault, success="数据库拒绝修改和删除日志、定稿的会议记录。")
 
 
-def _chain() -> Iterator[DoctorFinding]:
+def _check_chain() -> Iterator[DoctorFinding]:
     yield check_result("审计链", fault=first_fault(), success=f"共 {head().seq} 条，首尾相接。")
 
 
-def _records() -> Iterator[DoctorFinding]:
+def _check_records() -> Iterator[DoctorFinding]:
     """Compare each final record with its own digest, one by one to save memory."""
     versions = select(MeetingVersion).order_by(MeetingVersion.id).execution_options(yield_per=50)
     changed_versions = [version for version in db.session.scalars(versions) if not is_unchanged(version)]
@@ -329,26 +346,25 @@ def _records() -> Iterator[DoctorFinding]:
     yield check_result("会议定稿", fault=fault, success=f"共 {count} 份，都与校验码一致。")
 
 
-def _documents() -> Iterator[DoctorFinding]:
-    """Check that each final document is still the file that was drawn; `_files` reads the files themselves."""
-    is_same = select(FinalDocument.sha256 == File.digest).join(FinalDocument.file)
-    unchanged = db.session.scalars(is_same).all()
-    fault = "" if all(unchanged) else f"有 {unchanged.count(False)} 份 Word 文件被换过。请从备份核对。"
-    yield check_result("定稿件", fault=fault, success=f"共 {len(unchanged)} 份 Word 文件，都是定稿时的。")
+def _check_documents() -> Iterator[DoctorFinding]:
+    """Check that each final document still refers to its original file. `_check_files` checks the contents."""
+    digests = db.session.execute(select(FinalDocument.sha256, File.digest).join(FinalDocument.file)).all()
+    changed_count = sum(original != present for original, present in digests)
+    fault = f"有 {changed_count} 份 Word 文件被换过。请从备份核对。" if changed_count else ""
+    yield check_result("定稿件", fault=fault, success=f"共 {len(digests)} 份 Word 文件，都是定稿时的。")
 
 
-def _integrity() -> Iterator[DoctorFinding]:
+def _check_integrity() -> Iterator[DoctorFinding]:
     if settings().is_sqlite:
         verdict = db.session.scalar(text("PRAGMA integrity_check"))
         fault = db.session.execute(text("PRAGMA foreign_key_check")).first() if verdict == "ok" else verdict
         yield check_result("数据库完整性", fault=f"检查没有通过：{fault}" if fault else "", success="检查通过。")
 
 
-def _files() -> Iterator[DoctorFinding]:
+def _check_files() -> Iterator[DoctorFinding]:
     """Compare attachments with their rows. A file without a row is harmless: a crash left it."""
-    expected = {
-        digest for row in db.session.execute(select(File.digest, File.thumbnail_digest)) for digest in row if digest
-    }
+    rows = db.session.execute(select(File.digest, File.thumbnail_digest))
+    expected = {digest for row in rows for digest in row if digest}
     stored_files = {path.name: path for path in settings().files_folder.glob("??/*")}
     missing_digests = sorted(expected - stored_files.keys())
     changed_digests = sorted(digest for digest in expected & stored_files.keys() if not is_intact(stored_files[digest]))
@@ -359,12 +375,12 @@ def _files() -> Iterator[DoctorFinding]:
             )
     if not missing_digests and not changed_digests:
         yield DoctorFinding("good", "附件", f"共 {len(expected)} 个，都在，内容没有变。")
-    if left_over := stored_files.keys() - expected:
-        yield DoctorFinding("warn", "附件", f"有 {len(left_over)} 个没有登记的文件，可能是上传中断留下的。")
+    if unregistered := stored_files.keys() - expected:
+        yield DoctorFinding("warn", "附件", f"有 {len(unregistered)} 个没有登记的文件，可能是上传中断留下的。")
 
 
-def _search() -> Iterator[DoctorFinding]:
-    """Compare the search index with the records. A warning only: one command makes it anew."""
+def _check_search() -> Iterator[DoctorFinding]:
+    """Compare the search index with the records. This is only a warning, since one command rebuilds the index."""
     faults = [*differences(), *matter_differences()]
     fault = f"有 {len(faults)} 处与记录不一致，例如{faults[0]}请执行：{command('search rebuild')}" if faults else ""
     yield check_result("检索", fault=fault, success="与记录一致。", level="warn")

@@ -62,7 +62,7 @@ def is_demo() -> bool:
 
 @cached(Installation)
 def in_use_since() -> date:
-    """Return the day from which records are expected. A demonstration pretends to have begun a month earlier."""
+    """Return the day from which records are expected. A demonstration began on the first of the previous month."""
     installation = db.session.get(Installation, 1)
     if installation is None:
         return date.min
@@ -87,7 +87,7 @@ def is_other_key() -> bool:
 
 
 def key_changed_at() -> datetime | None:
-    """Return the moment since which another key than the first is in use, or None."""
+    """Return when the key was last changed; None if the first key is in use."""
     entries = _key_entries()
     return entries[-1].at if entries and entries[-1].facts != entries[0].facts else None
 
@@ -103,24 +103,25 @@ def note_key() -> None:
 def first_slips(at: datetime) -> list[str]:
     """Open the accounts of the three administrators and of the office, and return their slips. Commits."""
     town_unit = town() or create_unit(UnitKind.TOWN, name="中共西樵镇委员会", short_name="西樵镇", parent=None)
-    lines = []
+    slip_texts = []
     for login, name, role in (*FIRST_ADMINISTRATORS, ("dangjian", "党建办", Role.CLERK)):
         account = open_account(login, name, unit=town_unit, by=None, at=at)
         give_grant(account, role, town_unit, since=local(at).date(), until=None, reason="系统初始化", by=None, at=at)
-        lines.append(slip_line(account, *issue_slip(account, by=None, at=at, reason="系统初始化")))
+        slip_texts.append(_issue_slip_text(account, "系统初始化", at))
     db.session.commit()
-    return lines
+    return slip_texts
 
 
-def slip_line(account: Account, code: str, until: datetime) -> str:
+def _issue_slip_text(account: Account, reason: str, at: datetime) -> str:
+    """Issue a slip, and return it as a line for the console."""
+    code, until = issue_slip(account, by=None, at=at, reason=reason)
     return f"{account.name}  账号 {account.login}  激活码 {code}  {moment(until)} 前有效"
 
 
 def rescue_slip(login: str, reason: str, at: datetime, role: Role | None = None) -> str:
-    """Issue a slip to an administrator who is locked out, and return its text; commits.
+    """Issue a slip to an administrator who is locked out, commit, and return the text of the slip.
 
-    `role`: a vacant role that is granted too. If there is no account with this login, one is opened for it, since
-    administrators hold no other role.
+    A `role` is granted as well. If the login does not exist yet, an account is opened for that role.
     """
     account = account_by_identifier(login)
     if account is None and role is not None:
@@ -135,6 +136,6 @@ def rescue_slip(login: str, reason: str, at: datetime, role: Role | None = None)
     if not is_open_to(account, at):
         raise RuleBroken(f"账号“{login}”已停用，或者本人已离开。请换一个账号名。")
     account.locked_until = None
-    line = slip_line(account, *issue_slip(account, by=None, at=at, reason=reason))
+    slip_text = _issue_slip_text(account, reason, at)
     db.session.commit()
-    return line
+    return slip_text

@@ -1,4 +1,4 @@
-"""Jobs and messages as the page 系统状态 shows and settles them."""
+"""Queries and actions for the jobs and messages on the page 系统状态."""
 
 from collections.abc import Sequence
 
@@ -9,6 +9,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs.models import DEAD, Job, JobState, Outbox
+from xiqiao.jobs.worker import failed_jobs
 from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
 
 #: Names of jobs on the page.
@@ -28,6 +29,10 @@ def latest_jobs() -> Sequence[Job]:
     return db.session.scalars(select(Job).order_by(Job.id.desc()).limit(JOBS_LISTED)).all()
 
 
+def open_failures() -> Sequence[Job]:
+    return db.session.scalars(failed_jobs()).all()
+
+
 def latest_messages() -> Sequence[Outbox]:
     return db.session.scalars(select(Outbox).order_by(Outbox.id.desc()).limit(MESSAGES_LISTED)).all()
 
@@ -38,7 +43,7 @@ def dead_letters() -> Sequence[Outbox]:
 
 
 def find_message(message_id: int) -> Outbox:
-    """Return the message. Raises RuleBroken if it is gone: settled ones are deleted after a month."""
+    """Return the message. Raises RuleBroken if the nightly job has deleted it."""
     message = db.session.get(Outbox, message_id)
     if message is None:
         raise RuleBroken("这条通知已经不在了，不用处理。")

@@ -1,4 +1,4 @@
-"""Errors of opening the database, as sentences for the administrator; and waiting for PostgreSQL at a start."""
+"""Open the database at a start, and explain its errors to the administrator."""
 
 import time
 from collections.abc import Iterator
@@ -13,13 +13,16 @@ from xiqiao.core.exceptions import Busy
 from xiqiao.file_owners import owner_fault
 from xiqiao.operations.databases import is_full
 
-#: Seconds. PostgreSQL reads its log first after a power cut.
-PATIENCE = 60
+#: Longest wait for the database. After a power cut PostgreSQL first replays its log.
+WAIT_SECONDS = 60
 
 
 def wait_for_database(settings: Settings) -> None:
-    """Wait until the database answers. Print the reason at once: the address may be wrong. Raises BadSettings."""
-    deadline = time.monotonic() + PATIENCE
+    """Wait until the database answers. Raises BadSettings after `WAIT_SECONDS`.
+
+    The first error is printed at once, since waiting does not help if the address is wrong.
+    """
+    deadline = time.monotonic() + WAIT_SECONDS
     is_reason_printed = False
     while True:
         try:
@@ -30,7 +33,7 @@ def wait_for_database(settings: Settings) -> None:
             if time.monotonic() > deadline:
                 raise BadSettings(why_not) from error
         if not is_reason_printed:
-            print(f"{why_not}\n再等 {PATIENCE} 秒……", flush=True)
+            print(f"{why_not}\n再等 {WAIT_SECONDS} 秒……", flush=True)
             is_reason_printed = True
         time.sleep(1)
 
@@ -45,13 +48,14 @@ def explain_database_errors(settings: Settings) -> Iterator[None]:
     except Busy as error:
         raise BadSettings("别的程序一直在写数据库：本系统可能已经启动过一次。请稍后再试。") from error
     except DatabaseError as error:
+        # SQLite raises the base class itself for a damaged file. Other subclasses indicate a bug.
         if isinstance(error, OperationalError) or type(error) is DatabaseError:
             raise BadSettings(why_not_opened(settings, error)) from error
         raise
 
 
 def why_not_opened(settings: Settings, error: DatabaseError) -> str:
-    """Return a Chinese sentence that quotes the database."""
+    """Return a Chinese sentence with the error of the database, and advice."""
     reason = " ".join(str(error.orig).split()).rstrip("?.")
     if not settings.is_sqlite:
         url = make_url(settings.sqlalchemy_url)
@@ -59,7 +63,7 @@ def why_not_opened(settings: Settings, error: DatabaseError) -> str:
             f"连不上 PostgreSQL（{url.host or '本机'}，数据库 {url.database}）：{reason}。"
             "请检查它是否已经启动，地址和密码是否正确（config.toml 的 database_url，或环境变量 DATABASE_URL）。"
         )
-    if "full" in reason or is_full(settings.instance):
+    if "disk is full" in reason or is_full(settings.instance):
         return f"磁盘已满，数据库 {settings.sqlite_path} 写不进去。请先清理磁盘。"
     advice = owner_fault(settings.instance) or "请检查磁盘和权限；文件坏了的，请从备份恢复。"
     return f"不能打开数据库 {settings.sqlite_path}（{reason}）。{advice}"

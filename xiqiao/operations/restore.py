@@ -10,7 +10,8 @@ from sqlalchemy import Engine
 
 from xiqiao.audit.record import record
 from xiqiao.core.db import db
-from xiqiao.files.store import PART, gone_afterwards, path_of, sync_folder
+from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
+from xiqiao.files.store import path_of
 from xiqiao.operations.backup import Backup, contents, delete_leftovers, describe, octets_of
 from xiqiao.operations.copy_lock import copying
 from xiqiao.operations.databases import (
@@ -22,11 +23,10 @@ from xiqiao.operations.databases import (
     engine_name,
     refuse_if_in_use,
     refuse_without_room,
-    replace_database,
     restored_copy,
     settings,
-    sync_file,
 )
+from xiqiao.operations.replacing import replace_database
 from xiqiao.operations.schema import is_older, why_not_fitting, why_not_served
 
 #: Values of the manifest that a restored database must have, with their labels.
@@ -39,13 +39,13 @@ def verify(backup: Backup) -> None:
     Names in the manifest are only compared, never opened, so it cannot point outside its folder.
     """
     expected = backup.manifest["contents"]
-    found_files = {path.relative_to(backup.folder).as_posix(): path for path in contents(backup.folder)}
-    for name in sorted(expected.keys() | found_files.keys()):
-        if name not in found_files:
+    actual_files = {path.relative_to(backup.folder).as_posix(): path for path in contents(backup.folder)}
+    for name in sorted(expected.keys() | actual_files.keys()):
+        if name not in actual_files:
             raise BackupFault(f"备份缺少 {name}。")
         if name not in expected:
             raise BackupFault(f"备份里多出了 {name}。")
-        if found_files[name].is_symlink() or describe(found_files[name]) != expected[name]:
+        if actual_files[name].is_symlink() or describe(actual_files[name]) != expected[name]:
             raise BackupFault(f"备份里的 {name} 被改动过。")
 
 
@@ -81,9 +81,9 @@ def as_backup_fault(work: str) -> Iterator[None]:
 
 
 def restore(backup: Backup) -> str | None:
-    """Drill the backup, then put it in place of the present data. Return where the former database is kept.
+    """Check the backup, and replace the present data with it. Return where the former database is kept.
 
-    Attachments that came later stay; `xiqiao doctor` counts them as not registered.
+    Attachments that were added after the backup stay on the disk, and `xiqiao doctor` reports them as unregistered.
     """
     revision = backup.manifest["revision"]
     if (why_not := why_not_fitting(revision)) and not is_older(revision):
@@ -91,8 +91,9 @@ def restore(backup: Backup) -> str | None:
     refuse_if_in_use()
     with as_backup_fault("恢复"), checked_copy(backup) as copy:
         missing_files = [path for path in contents(backup.folder / "files") if not is_intact(path_of(path.name))]
-        database = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []  # PostgreSQL has a disk of its own
-        refuse_without_room(settings().instance, octets_of([*database, *missing_files]), "恢复")
+        # PostgreSQL keeps its data elsewhere, so only a SQLite file needs room here.
+        database_files = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []
+        refuse_without_room(settings().instance, octets_of([*database_files, *missing_files]), "恢复")
         restore_files(missing_files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
     try:
@@ -111,7 +112,7 @@ def is_intact(attachment: Path) -> bool:
 
 
 def restore_files(paths: list[Path]) -> None:
-    """Copy attachments back by a rename: writing into the present file would change the backups that link to it."""
+    """Copy attachments back. Each replaces its target by a rename, since backups hard-link the old file."""
     for path in paths:
         target = path_of(path.name)
         target.parent.mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,4 @@
-"""Check that the schema of the database fits the program. Only `xiqiao upgrade` changes it, never a start."""
+"""Compare the schema of the database with the program, and migrate it. A start never migrates by itself."""
 
 import os
 from functools import cache
@@ -55,13 +55,14 @@ def why_not_fitting(revision: str | None) -> str | None:
         return "数据库还是空的。请先启动一次（make run 或 xiqiao run）。"
     if is_older(revision):
         return "数据库比程序旧。"
+    # Revisions are numbers with leading zeros, so they sort as text.
     if revision < min(_revisions()):
         return f"数据库（版本 {revision}）来自首次发布以前，请先用首次发布的程序升级它。"
     return f"数据库（版本 {revision}）比程序新，请换用更新的程序。"
 
 
 def why_not_started() -> str | None:
-    """Return `why_not_served` with the command to type, for the console: visitors need not know our folders."""
+    """Return `why_not_served` with the upgrade command. It contains paths, so it is not shown to visitors."""
     why_not = why_not_served()
     if not is_older(stored_revision()):
         return why_not

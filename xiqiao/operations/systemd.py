@@ -1,7 +1,7 @@
-"""`xiqiao install`, run by root: make the intranet a systemd service of this machine.
+"""`xiqiao install`: set up the intranet as a systemd service. It must be run by root.
 
-It makes a user, the data folder, the command `xiqiao` for root, and the service. After a change of the settings it can
-be run again: it replaces command and service, and keeps the data.
+It creates a system user, the data folder, the wrapper command `xiqiao` and the service. Running it again, as after a
+change of the settings, replaces the wrapper and the service and keeps the data.
 """
 
 import os
@@ -51,63 +51,65 @@ WantedBy=multi-user.target
 
 def install() -> str:
     """Install and start the service; return the next steps as text. Raises BadSettings."""
-    if os.name == "nt" or os.geteuid():
+    if os.name == "nt" or os.geteuid() != 0:
         raise BadSettings("要由 root 执行，请在前面加上 sudo。")
     refuse_second_installation()
-    if _fails("id", USER):
-        _do("useradd", "--system", "--home-dir", str(DATA), "--shell", "/usr/sbin/nologin", USER)
+    if not _can_run(["id", USER]):
+        _run(["useradd", "--system", "--home-dir", str(DATA), "--shell", "/usr/sbin/nologin", USER])
     as_user = ["runuser", "-u", USER, "--"]
-    if _fails(*as_user, "test", "-r", str(ROOT / "wsgi.py")):
+    if not _can_run([*as_user, "test", "-r", str(ROOT / "wsgi.py")]):
         raise BadSettings(f"用户 {USER} 打不开 {ROOT}。请把程序放到 /opt/xiqiao，在那里再执行一次。")
-    if _fails(*as_user, sys.executable, "-c", ""):
+    if not _can_run([*as_user, sys.executable, "-c", ""]):
         remedy = f"rm -r {shlex.quote(sys.prefix)} && make -C {shlex.quote(str(ROOT))} install PYTHON=/usr/bin/python3"
         raise BadSettings(f"用户 {USER} 打不开 {os.path.realpath(sys.executable)}。请换系统的 Python：{remedy}")
-    _do("install", "-d", "-o", USER, "-g", USER, "-m", "700", str(DATA))
+    _run(["install", "-d", "-o", USER, "-g", USER, "-m", "700", str(DATA)])
     COMMAND.write_text(WRAPPER.format(user=USER, data=DATA, program=shlex.quote(str(PROGRAM))), "utf-8")
     COMMAND.chmod(0o755)
     if not (config := DATA / "config.toml").exists():
         config.write_text(SETTINGS.format(root=shlex.quote(str(ROOT))), "utf-8")
-        _do("chown", f"{USER}:", str(config))
+        _run(["chown", f"{USER}:", str(config)])
         config.chmod(0o600)
-    _do(str(COMMAND), "prepare")
+    _run([str(COMMAND), "prepare"])
     settings = load_settings({"XIQIAO_INSTANCE": str(DATA)})
-    UNIT.write_text(unit(settings), "utf-8")
+    UNIT.write_text(unit_file(settings), "utf-8")
     return f"{_start_service(settings)}\n{_address_text(settings)}"
 
 
 def refuse_second_installation() -> None:
     """Raise BadSettings for a second installation: it would take over service, command and data of the first."""
-    by_hand = "要同时用两个的，第二个请自己启动：make run DEMO=0 PORT=5002 XIQIAO_INSTANCE=另一个文件夹"
+    advice = "要同时用两个的，第二个请自己启动：make run DEMO=0 PORT=5002 XIQIAO_INSTANCE=另一个文件夹"
     folder = os.environ.get("XIQIAO_INSTANCE")
     if folder and Path(folder).resolve() != DATA.resolve():
-        raise BadSettings(f"服务的数据只能放在 {DATA}，不能放在 {folder}。{by_hand}")
-    words = shlex.split(COMMAND.read_text("utf-8")) if COMMAND.exists() else []
-    installed = next((Path(word) for word in words if word.endswith("/bin/xiqiao")), PROGRAM)
-    if installed != PROGRAM and installed.exists():
+        raise BadSettings(f"服务的数据只能放在 {DATA}，不能放在 {folder}。{advice}")
+    wrapper_words = shlex.split(COMMAND.read_text("utf-8")) if COMMAND.exists() else []
+    installed_program = next((Path(word) for word in wrapper_words if word.endswith("/bin/xiqiao")), PROGRAM)
+    if installed_program != PROGRAM and installed_program.exists():
         raise BadSettings(
-            f"这台机器的服务已经在用 {installed}。要改用这里的程序，请先把原来的程序文件夹改名，再执行一次。{by_hand}"
+            f"这台机器的服务已经在用 {installed_program}。"
+            f"要改用这里的程序，请先把原来的程序文件夹改名，再执行一次。{advice}"
         )
 
 
-def unit(settings: Settings) -> str:
-    """Return the unit file. The service listens to this machine only if a proxy speaks TLS, else to the network."""
+def unit_file(settings: Settings) -> str:
+    # The leading dash lets the service start while the backup folder is missing.
     backups = shlex.quote(f"-{settings.backups}") if settings.backup_folder else ""
     data = settings.instance
     return SERVICE.format(user=USER, data=data, program=PROGRAM, host=_host(settings), backups=backups)
 
 
 def _host(settings: Settings) -> str:
-    return "127.0.0.1" if settings.https else "0.0.0.0"  # noqa: S104  # colleagues are to reach it
+    """Return the address to listen on: only this machine behind an HTTPS proxy, else the whole network."""
+    return "127.0.0.1" if settings.https else "0.0.0.0"  # noqa: S104
 
 
 def _start_service(settings: Settings) -> str:
-    """Start the service, also at each boot. Return what was done, or the command for a machine without systemd."""
+    """Enable and start the service. Return a confirmation, or the start command if there is no systemd."""
     if not Path("/run/systemd/system").exists():
         start = f"{as_root()}xiqiao run --no-demo --host {_host(settings)}"
         return f"这台机器没有 systemd，不能自动启动。请执行：{start}"
-    _do("systemctl", "daemon-reload")
-    _do("systemctl", "enable", "--quiet", USER)
-    _do("systemctl", "restart", USER)
+    _run(["systemctl", "daemon-reload"])
+    _run(["systemctl", "enable", "--quiet", USER])
+    _run(["systemctl", "restart", USER])
     return "已启动，开机时会自动启动。停止：sudo systemctl stop xiqiao"
 
 
@@ -118,7 +120,7 @@ def _address_text(settings: Settings) -> str:
 
 
 def own_address() -> str:
-    """Return the IP address of this machine, as far as it knows it."""
+    """Return the IP address of this machine, or a placeholder text if it is unknown."""
     try:
         addresses = subprocess.run(["hostname", "-I"], capture_output=True, text=True, check=False).stdout  # noqa: S607
     except OSError:  # Windows, and small containers
@@ -126,10 +128,10 @@ def own_address() -> str:
     return next(iter(addresses.split()), "这台机器的地址")
 
 
-def _do(*command: str) -> None:
-    if subprocess.run(command, check=False).returncode:  # noqa: S603  # ours
+def _run(command: list[str]) -> None:
+    if subprocess.run(command, check=False).returncode:  # noqa: S603
         raise BadSettings(f"没有装完，原因见上。这一步是：{shlex.join(command)}")
 
 
-def _fails(*command: str) -> bool:
-    return bool(subprocess.run(command, capture_output=True, check=False).returncode)  # noqa: S603  # ours
+def _can_run(command: list[str]) -> bool:
+    return subprocess.run(command, capture_output=True, check=False).returncode == 0  # noqa: S603

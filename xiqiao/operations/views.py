@@ -6,11 +6,10 @@ from flask_login import current_user
 from xiqiao.appraisal.rounds.queries import is_any_scored
 from xiqiao.core.authority import by_roles, outward, public, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, reading_aside
+from xiqiao.core.db import reading_aside
 from xiqiao.core.pages import go, page, say
 from xiqiao.jobs.channels import has_channel, try_channels
-from xiqiao.jobs.models import Worker
-from xiqiao.jobs.worker import failed_jobs, is_working
+from xiqiao.jobs.worker import running_worker
 from xiqiao.operations.backup import list_backups
 from xiqiao.operations.doctor import examine
 from xiqiao.operations.job_status import (
@@ -20,6 +19,7 @@ from xiqiao.operations.job_status import (
     find_message,
     latest_jobs,
     latest_messages,
+    open_failures,
 )
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_LISTED
@@ -47,12 +47,13 @@ def show() -> Response:
         "home/system.html",
         findings=examine(quick=True),
         backups=list_backups()[:BACKUPS_LISTED],
+        # While judges score, growing counts would reveal their progress.
         shows_growth=not is_any_scored(),
         jobs=latest_jobs(),
         messages=latest_messages(),
         dead_letters=dead_letters(),
-        failed=list(db.session.scalars(failed_jobs())),
-        worker=db.session.get(Worker, 1) if is_working() else None,
+        failed=open_failures(),
+        worker=running_worker(),
         has_channel=has_channel(),
         job_names=JOB_NAMES,
     )
@@ -76,13 +77,13 @@ def drop(message_id: int) -> Response:
 
 @bp.post("/system/messages/test")
 def send_test() -> Response:
-    """Send without the worker, to show the answers of the channels at once."""
+    """Send a test message directly, without the worker, and show the result of each channel."""
     require("settle_messages")
     with reading_aside():
-        answers = try_channels("西樵党建内网测试消息", "收到这条消息，说明通知渠道已经接通。不用回复。")
-    for name, fault in answers.items():
+        faults = try_channels("西樵党建内网测试消息", "收到这条消息，说明通知渠道已经接通。不用回复。")
+    for name, fault in faults.items():
         say(f"{name}：{fault}。" if fault else f"{name}：已收下，请在群里或邮箱里核对。", "error" if fault else "done")
-    if not answers:
+    if not faults:
         say("还没有设置 channel_urls，没有可以试的通知渠道。", "warning")
     return go("system.show")
 

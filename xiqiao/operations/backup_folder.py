@@ -1,0 +1,69 @@
+"""Checks that the configured backup folder exists, is mounted, and belongs to this installation."""
+
+import hashlib
+from contextlib import suppress
+from pathlib import Path
+
+from xiqiao.file_owners import mkdir_command
+from xiqiao.operations.databases import settings
+
+#: File beside the backups with the fingerprint of their installation.
+OWNER = "owner"
+
+
+def folder_fault() -> str:
+    """Return why no backup can be written to the configured folder, or "" if one can.
+
+    A missing folder is never created: while the backup disk is not mounted, it would end up on the system disk.
+    """
+    if not settings().backup_folder:
+        return ""
+    folder = settings().backups
+    note = disk_note()
+    if not folder.is_dir():
+        command = mkdir_command(folder)
+        return f"找不到备份文件夹 {folder}。请检查备份盘是否接好、挂载；第一次使用，请先用 root 建立它：{command}"
+    if is_on_our_disk(folder) and note.exists() and note.read_text("utf-8") == str(folder):
+        return f"{folder} 原来在另一块磁盘上，那块盘现在没有挂载。请接好备份盘；不再用它的，请删除 {note}。"
+    return other_owner_fault()
+
+
+def other_owner_fault() -> str:
+    """Return a sentence if another installation keeps its backups in the configured folder; else ""."""
+    owner = settings().backups / OWNER
+    with suppress(OSError):  # the file is missing, or unreadable, which `backups_fault` reports
+        if settings().backup_folder and owner.read_bytes() not in (b"", owner_mark()):
+            return (
+                f"{owner.parent} 里是另一个安装的备份。请在 config.toml 里把 backup_folder 改成另一个文件夹。"
+                f"确实是自己的备份（换过密钥，或者移动过数据文件夹），请删除 {owner}，再执行一次。"
+            )
+    return ""
+
+
+def owner_mark() -> bytes:
+    """Return the fingerprint of this installation. A trial copy has the same key, but another folder."""
+    return hashlib.sha256(f"{settings().instance} {settings().secret_key}".encode()).hexdigest().encode()
+
+
+def disk_note() -> Path:
+    """Return the path of the file which records that the backup folder is on another disk.
+
+    Without this note, the empty mount point of an unmounted disk would pass for the backup folder.
+    """
+    return settings().instance / "backup_disk"
+
+
+def is_on_our_disk(folder: Path) -> bool:
+    return folder.stat().st_dev == settings().instance.stat().st_dev
+
+
+def claim_folder() -> None:
+    """Mark the configured folder as belonging to this installation."""
+    if settings().backup_folder:
+        (settings().backups / OWNER).write_bytes(owner_mark())
+
+
+def note_other_disk() -> None:
+    """Write the `disk_note` if the backups are on another disk than the data."""
+    if not is_on_our_disk(settings().backups):
+        disk_note().write_text(str(settings().backups), "utf-8")
