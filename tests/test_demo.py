@@ -62,7 +62,7 @@ def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(
         "phone": None,
     }
     member = builder.enrol(life, branches[1], None)
-    builder.live([member])
+    builder.add_life_events([member])
     assert next(contradictions(facts_of(member.id), member.birth), None) is None
 
 

@@ -23,10 +23,10 @@ __all__ = ["CAST", "PASSWORD", "add_work", "install"]
 
 
 def install(demo: bool, at: datetime, size: int | None = None) -> None:
-    """Store the first row of a new database, and the demonstration if it is one. It commits.
+    """Store the first row of a new database, add the demonstration if `demo` is set, and commit.
 
-    `size`: None for the cast without records; 0 for the cast and their neighbours; 1 for a township (300 branches,
-    6,000 members) with three years of meetings of some branches; 10 for ten of them.
+    With `size` None the demonstration has no meetings, matters or rounds, which `add_work` adds later. With 0 it has a
+    few. Any higher size adds that many townships, each with about 300 branches and 6,000 members.
     """
     db.session.add(Installation(id=1, demo=demo, created_at=at))
     record("installation.made", by=None, kind="演示" if demo else "正式")

@@ -1,4 +1,4 @@
-"""Calendar of the demonstration: a year around today, after the article of 2021."""
+"""Calendar of the demonstration: the activities of one year around today."""
 
 from datetime import date, datetime, timedelta
 from typing import Any
@@ -21,6 +21,7 @@ from xiqiao.calendar.series import new_series
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.working_days import Shift, day_of_lunar
 from xiqiao.core.clock import local, minute_of, start_of_day
+from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.demo.material import picture, rows_of
 from xiqiao.files.uploads import Received, inspect
@@ -50,11 +51,20 @@ class CalendarMaker:
         return db.session.scalars(select(Member).where(Member.name == name).order_by(Member.id).limit(1)).one()
 
     def plan(
-        self, unit: Unit, title: str, theme: str, kinds: str, day: date, starts: str, hours: float = 2, **more: object
+        self,
+        unit: Unit,
+        title: str,
+        theme: str,
+        kinds: str,
+        day: date,
+        starts: str,
+        hours: float = 2,
+        **overrides: object,
     ) -> Plan:
+        """Return a plan with usual values. `kinds` holds keys separated by spaces, and `starts` a time such as 9:30."""
         hour, minute = map(int, starts.split(":"))
         starts_at = start_of_day(day) + timedelta(hours=hour, minutes=minute)
-        usual: dict[str, Any] = {
+        defaults: dict[str, Any] = {
             "title": title,
             "theme": self.themes[theme],
             "unit": unit,
@@ -65,44 +75,45 @@ class CalendarMaker:
             "ends_at": starts_at + timedelta(hours=hours),
             "contact": "党建办",
         }
-        if "place" not in more:
-            more["place"], more["place_words"] = place_called(str(more.get("place_words", "")))
-        return Plan(**usual | more)
+        if "place" not in overrides:
+            place_name = str(overrides.get("place_words", ""))
+            overrides["place"], overrides["place_words"] = place_called(place_name)
+        return Plan(**defaults | overrides)
 
-    def plan_from_table(self, title: str, day: date, **more: Any) -> Plan:
+    def plan_from_table(self, title: str, day: date, **overrides: Any) -> Plan:
         """Return the plan for an activity of the table `events`, on that day."""
-        row: dict[str, Any] = self.rows_by_title[title] | more
+        row: dict[str, Any] = self.rows_by_title[title] | overrides
         row |= {"unit": self.unit(row["unit"]), "hours": float(row["hours"]), "wants_reply": "wants_reply" in row}
         return self.plan(day=day, audience=Audience(row.pop("audience", "units")), **row)
 
-    def publish(self, title: str, day: date, **more: Any) -> Event:
-        event = plan_event(self.plan_from_table(title, day, **more), by=self.people["zhou"], at=self.at)
+    def publish(self, title: str, day: date, **overrides: Any) -> Event:
+        event = plan_event(self.plan_from_table(title, day, **overrides), by=self.people["zhou"], at=self.at)
         publish_event(event, by=self.people["zhou"], at=self.at)
         return event
 
     def repeat(
         self,
-        sample: Plan,
+        template_plan: Plan,
         rhythm: RepeatRule,
         since: date,
         units: list[Unit],
         *,
         shift: Shift = Shift.LATER,
         until: date | None = None,
-        **more: Any,
+        **overrides: Any,
     ) -> None:
-        minute = minute_of(sample.starts_at)
-        length = int((sample.ends_at - sample.starts_at).total_seconds() // 60)
+        starts_minute = minute_of(template_plan.starts_at)
+        minutes = int((template_plan.ends_at - template_plan.starts_at).total_seconds() // 60)
         series = new_series(
-            sample,
+            template_plan,
             rhythm,
             shift=shift,
             since=since,
             until=until,
-            starts_minute=minute,
-            ends_minute=minute + length,
+            starts_minute=starts_minute,
+            ends_minute=starts_minute + minutes,
             units=units,
-            **more,
+            **overrides,
         )
         plan_series(series, by=self.people["zhou"], at=self.at, today=self.today, at_once=True)
 
@@ -117,7 +128,7 @@ def make_year(people: dict[str, Account], at: datetime) -> None:
 
 def make_town_events(maker: CalendarMaker) -> None:
     """Publish the activities of the town, from 动员大会 to the poems of 端午."""
-    top = maker.unit("西樵镇")
+    town_unit = maker.unit("西樵镇")
     year = maker.today.year
     maker.publish("党史学习教育动员大会", date(year, 3, 8))
     maker.publish("镇党建工作会议暨“红动西樵”启动仪式", date(year, 4, 9))
@@ -130,25 +141,25 @@ def make_town_events(maker: CalendarMaker) -> None:
     first_of_march = date(year, 3, 1)
     new_year = date(year, 1, 1)
     song = maker.plan_from_table("每周红歌", first_of_march)
-    maker.repeat(song, RepeatRule(Repeat.WEEKLY, weekday=3), since=first_of_march, units=[top], shift=Shift.KEEP)
+    maker.repeat(song, RepeatRule(Repeat.WEEKLY, weekday=3), since=first_of_march, units=[town_unit], shift=Shift.KEEP)
     lecturer = db.session.scalar(select(Lecturer).order_by(Lecturer.id))
     school = db.session.scalar(select(Place).where(Place.kind == "party_school"))
     lecture = maker.plan_from_table("宣讲“五个走进”：走进村（社区）", new_year, lecturer=lecturer, place=school)
-    maker.repeat(lecture, RepeatRule(Repeat.QUARTERLY, day=18, month=2), since=new_year, units=[top])
+    maker.repeat(lecture, RepeatRule(Repeat.QUARTERLY, day=18, month=2), since=new_year, units=[town_unit])
 
 
-#: A township's branches; ten townships plan in ten series.
+#: Most branches in one series. It is enough for one township.
 BRANCHES_AT_ONCE = 320
 
 
 def plan_party_days(maker: CalendarMaker) -> None:
     """Plan 每月5日主题党日 for every branch of the township, from two months ago on."""
-    since = (maker.today.replace(day=1) - timedelta(days=40)).replace(day=1)
-    sample = maker.plan_from_table("每月5日主题党日", since)
+    since = later(maker.today.replace(day=1), months=-2)
+    template_plan = maker.plan_from_table("每月5日主题党日", since)
     all_branches = list(db.session.scalars(branches()))
     for start in range(0, len(all_branches), BRANCHES_AT_ONCE):
         some_branches = all_branches[start : start + BRANCHES_AT_ONCE]
-        maker.repeat(sample, RepeatRule(Repeat.MONTHLY_DAY, day=5), since=since, units=some_branches)
+        maker.repeat(template_plan, RepeatRule(Repeat.MONTHLY_DAY, day=5), since=since, units=some_branches)
 
 
 def make_branch_events(maker: CalendarMaker) -> None:
@@ -158,11 +169,11 @@ def make_branch_events(maker: CalendarMaker) -> None:
     reply(meeting, maker.member("罗耀祥"), Answer.ATTEND, reason="", by=None, by_name="罗耀祥", at=maker.at)
     reply(meeting, maker.member("黄国权"), Answer.EXCUSED, reason="外出务工", by=None, by_name="冯月好", at=maker.at)
     moved = maker.publish("清洁家园志愿服务", today + timedelta(days=9))
-    later = timedelta(days=1)
+    delay = timedelta(days=1)
     move_event(
         moved,
-        starts_at=moved.starts_at + later,
-        ends_at=moved.ends_at + later,
+        starts_at=moved.starts_at + delay,
+        ends_at=moved.ends_at + delay,
         reason="预报有大雨",
         by=maker.people["feng"],
         at=maker.at,
@@ -184,8 +195,8 @@ def make_branch_events(maker: CalendarMaker) -> None:
 
 def publish_guides(maker: CalendarMaker) -> None:
     """Publish the 月度指引 of this month and the next."""
-    following = (maker.today.replace(day=28) + timedelta(days=7)).replace(day=1)
-    for first in (maker.today.replace(day=1), following):
+    this_month = maker.today.replace(day=1)
+    for first_day in (this_month, later(this_month, months=1)):
         values = {
             "topic": "学党史、办实事",
             "acts": "重温入党誓词\n交纳党费\n过政治生日",
@@ -193,7 +204,7 @@ def publish_guides(maker: CalendarMaker) -> None:
             "headings": "传达学习\n民主议事\n本月实事进展",
             "source": "镇党建办月度安排",
         }
-        guide = save_guide(first.year, first.month, values, drawn_from=None, by=maker.people["zhou"])
+        guide = save_guide(first_day.year, first_day.month, values, drawn_from=None, by=maker.people["zhou"])
         publish_guide(guide, by=maker.people["zhou"], at=maker.at)
 
 
@@ -213,7 +224,7 @@ def add_pictures(people: dict[str, Account], at: datetime) -> None:
         describe_photograph(event, photograph, caption, may_go_out=bool(caption), by=people["zhou"])
 
 
-#: 课题, 主讲, minutes, address; `example.cn` belongs to nobody.
+#: Title, speaker, minutes and address of each lesson. The addresses are invented.
 LESSONS = (
     ("党史上的今天：七月", "程晓岚", 12, "https://video.example.cn/dangshi/7"),
     ("一名老党员的入党故事", "何炳坤", 25, "https://video.example.cn/dangshi/hebo"),

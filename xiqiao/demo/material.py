@@ -14,5 +14,5 @@ def rows_of(table: str) -> list[dict[str, str]]:
 
 
 def picture(name: str) -> bytes:
-    """Return a drawing of a place; nobody is on it."""
+    """Return a drawing of a place as JPEG."""
     return (FOLDER / "pictures" / f"{name}.jpg").read_bytes()

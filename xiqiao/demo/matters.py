@@ -1,7 +1,4 @@
-"""办事 and 直联 of the demonstration: a bus stop, a park and a car park, as in the article, and open matters.
-
-The people are invented.
-"""
+"""Matters (办事) and visits (直联) of the demonstration: a bus stop, a science park, a car park, and open matters."""
 
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -48,7 +45,7 @@ def make_matters(people: dict[str, Account], at: datetime) -> None:
     make_bus_stop(MatterMaker(people["zhou"], at, days_ago=60), units["樵乐社区"])
     make_park(MatterMaker(people["zhou"], at, days_ago=120), units["山根社区"])
     make_car_park(MatterMaker(people["zhou"], at, days_ago=300), units)
-    for title in ("山根环山步道照明", "樵东村长者饭堂"):  # one goes on, and one is late
+    for title in ("山根环山步道照明", "樵东村长者饭堂"):  # one is on schedule, and one is late
         begin_project(MatterMaker(people["zhou"], at, days_ago=150), title, units)
     make_open_matters(people, units["东一"], at)
 
@@ -56,15 +53,17 @@ def make_matters(people: dict[str, Account], at: datetime) -> None:
 def found_branches(units: dict[str, Unit], at: datetime) -> None:
     """Found a branch in each of two communities."""
     for community in ("樵乐社区", "山根社区"):
-        short = f"{community.removesuffix('社区')}一支部"
+        short_name = f"{community.removesuffix('社区')}一支部"
         name = f"中共西樵镇{community}第一支部委员会"
-        units[short] = create_unit(UnitKind.RESIDENTIAL_BRANCH, name=name, short_name=short, parent=units[community])
+        units[short_name] = create_unit(
+            UnitKind.RESIDENTIAL_BRANCH, name=name, short_name=short_name, parent=units[community]
+        )
     for row in rows_of("residents"):
         enrol(row, units, at)
 
 
 class MatterMaker:
-    """Maker of one matter, whose steps are entered day after day. A `day_number` counts from its first day, 0."""
+    """Maker of one matter. A `day_number` is the number of days since the matter began."""
 
     def __init__(self, by: Account, at: datetime, *, days_ago: int) -> None:
         self.now = at
@@ -83,7 +82,7 @@ class MatterMaker:
 
 
 def hold_joint_meeting(maker: MatterMaker, unit: Unit, heading: str, text: str, due_day: int) -> Task:
-    """Hold a 季度联席会议 on the first day, which gives the task to somebody who was there."""
+    """Record a 季度联席会议 on the first day, and return the task that it gives to a participant."""
     records = RecordMaker(maker.by, unit, maker.now)
     (meeting,) = records.begin(
         "季度联席会议：居民反映的事",
@@ -92,7 +91,7 @@ def hold_joint_meeting(maker: MatterMaker, unit: Unit, heading: str, text: str, 
         starts_minute=AFTERNOON,
         headings=[heading],
     )
-    records.attend(meeting, absent=0)
+    records.attend(meeting, absence_rate=0)
     records.write(meeting, text, decision=f"由挂钩党员干部协调{heading}。")
     task = Task(text=f"协调{heading}", owner_name=records.speakers(meeting)[0], due_on=maker.day(due_day))
     give_task(meeting, meeting.sitting.items[LAST_ITEM], task, by=maker.by, at=maker.at(1))
@@ -118,28 +117,28 @@ def make_bus_stop(maker: MatterMaker, unit: Unit) -> None:
     title = "桥头公交站没有雨棚和凳子"
     accept(matter, matter.steps[0], to=None, theme="交通", title=title, edit=maker.edit_on(matter, 1))
     add_note(matter, "和公交公司、镇交通办到现场看过，定下雨棚和站牌的位置。", maker.edit_on(matter, 3))
-    done = "雨棚、长凳和大字站牌都装好了，站台铺了防滑砖。"
-    finish(maker, matter, day_number=7, text=done)
+    result_text = "雨棚、长凳和大字站牌都装好了，站台铺了防滑砖。"
+    finish(maker, matter, day_number=7, text=result_text)
     rate(matter, Satisfaction.SATISFIED, "", edit=maker.edit_on(matter, 9))
-    close_task(task, done, by=maker.by, at=maker.at(9))
+    close_task(task, result_text, by=maker.by, at=maker.at(9))
 
 
 def make_park(maker: MatterMaker, unit: Unit) -> None:
     """Make 五八科创园, a matter of six steps with a recorded meeting of the members."""
-    listed = next(entry for entry in decision_list(maker.day(0)) if entry.code == "村4")
+    decision = next(entry for entry in decision_list(maker.day(0)) if entry.code == "村4")
     matter = begin_matter(
         Track.VILLAGE,
         unit,
         title="五八科创园项目",
         text=PARK,
         origin=MatterOrigin.CADRES,
-        decision=listed,
+        decision=decision,
         by=maker.by,
         at=maker.at(0),
     )
     vote(maker, matter, day_number=1, text="同意把改造方案提交两委商议。", figures=Figures(5, 5, in_favour=5))
     vote(maker, matter, day_number=4, text="同意方案，租金底价参照周边成交价。", figures=Figures(9, 8, in_favour=8))
-    hold_members_meeting(maker, matter, 10)
+    hold_members_meeting(maker, matter, day_number=10)
     vote(
         maker,
         matter,
@@ -186,7 +185,7 @@ def hold_members_meeting(maker: MatterMaker, matter: Matter, day_number: int) ->
         starts_minute=EVENING,
         headings=[matter.title],
     )
-    records.attend(meeting, absent=0)
+    records.attend(meeting, absence_rate=0)
     records.write(meeting, "逐条讨论改造方案。", decision="同意把方案提交居民代表会议。")
     step = current_step(matter)
     records.vote(meeting, matter.title, decision=step.entry)
@@ -198,15 +197,13 @@ def post_and_end_notice(maker: MatterMaker, matter: Matter, day_number: int, tex
     step = current_step(matter)
     boards = "社区居委会公开栏、各居民小组公开栏"
     post_notice(matter, step, text=text, place=boards, on=maker.day(day_number), edit=maker.edit_on(matter, day_number))
-    days = 1 + (step.until or maker.day(day_number)).toordinal() - maker.first_day.toordinal()
-    end_notice(matter, step, remark="无", reason="", edit=maker.edit_on(matter, days))
+    last_day = step.until or maker.day(day_number)
+    day_after = (last_day - maker.first_day).days + 1
+    end_notice(matter, step, remark="无", reason="", edit=maker.edit_on(matter, day_after))
 
 
 def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: Task | None = None) -> Matter:
-    """Begin a project of the table `projects`, plan it on the tenth day, and go on with it until now.
-
-    `task` is the task of the meeting at which the need came up.
-    """
+    """Begin a project of the table `projects`, plan it on day 10, and enter its progress."""
     facts: dict[str, Any] = next(row for row in rows_of("projects") if row["title"] == title)
     unit = units[facts["unit"]]
     project = begin_matter(
@@ -230,28 +227,32 @@ def begin_project(maker: MatterMaker, title: str, units: dict[str, Unit], task: 
     plan |= {"starts_on": maker.day(10), "ends_on": milestones[-1][0]}
     plan_project(project, unit, facts=plan, milestones=milestones, reason="", edit=maker.edit_on(project, 10))
     for row in rows_of("project_progress"):
-        if row["project"] != title:
-            continue
-        day = int(row["day"])
-        text = row.get("text", "")
-        if "spent" in row:
-            problem = row.get("problem", "")
-            report_progress(
-                project,
-                text=text,
-                spent=Decimal(row["spent"]),
-                problem=problem,
-                on=maker.day(day),
-                edit=maker.edit_on(project, day),
-            )
-        else:
-            finish(maker, project, day_number=day, text=text)
+        if row["project"] == title:
+            enter_progress(maker, project, row)
     return project
 
 
-def finish(maker: MatterMaker, matter: Matter, day_number: int, text: str = "", **entered: Any) -> None:
+def enter_progress(maker: MatterMaker, project: Matter, row: dict[str, str]) -> None:
+    """Report progress if the row names spent money, or else finish the next step."""
+    day = int(row["day"])
+    text = row.get("text", "")
+    if "spent" in row:
+        problem = row.get("problem", "")
+        report_progress(
+            project,
+            text=text,
+            spent=Decimal(row["spent"]),
+            problem=problem,
+            on=maker.day(day),
+            edit=maker.edit_on(project, day),
+        )
+    else:
+        finish(maker, project, day_number=day, text=text)
+
+
+def finish(maker: MatterMaker, matter: Matter, day_number: int, text: str = "", **step_values: Any) -> None:
     """Finish the next step on that day."""
-    finish_step(matter, current_step(matter), text=text, **entered, edit=maker.edit_on(matter, day_number))
+    finish_step(matter, current_step(matter), text=text, **step_values, edit=maker.edit_on(matter, day_number))
 
 
 def make_car_park(maker: MatterMaker, units: dict[str, Unit]) -> None:
@@ -260,59 +261,57 @@ def make_car_park(maker: MatterMaker, units: dict[str, Unit]) -> None:
     task = hold_joint_meeting(maker, units["樵乐社区"], heading="解决穗丰市场停车难", text=text, due_day=200)
     project = begin_project(maker, "穗丰市场停车场", units, task=task)
     set_task_target(task, project.reference._replace(title=project.title), drawn_from=task.version, by=maker.by)
-    done = "建成 84 个车位，消防通道已经清空。"
+    result_text = "建成 84 个车位，消防通道已经清空。"
     finish(
-        maker, project, day_number=200, text=done, remark="走访 30 户，28 户满意", satisfaction=Satisfaction.SATISFIED
+        maker,
+        project,
+        day_number=200,
+        text=result_text,
+        remark="走访 30 户，28 户满意",
+        satisfaction=Satisfaction.SATISFIED,
     )
-    close_task(task, done, by=maker.by, at=maker.at(200))
+    close_task(task, result_text, by=maker.by, at=maker.at(200))
 
 
 def make_open_matters(people: dict[str, Account], unit: Unit, at: datetime) -> None:
-    """Report four matters to 樵东村: one new, one handed to its branch, one late, one answered."""
-    wen = people["wen"]
-    hebo = people["hebo"]
-    texts = (
-        ("村口第二盏路灯不亮，晚上看不见路。", "村口牌坊", 0),
-        ("祠堂后面的排水沟堵了，下雨就淹。", "东一祠堂后面", 2),
-        ("篮球场边的井盖松了，小孩跑过去很危险。", "村心篮球场", 16),
+    """Report three matters at the service station: one is new, one is handed to the branch, and one is late."""
+
+    def report(text: str, place: str, days_ago: int) -> Matter:
+        reported_at = at - timedelta(days=days_ago)
+        return report_matter(
+            unit, text=text, place=place, origin=MatterOrigin.STATION, name="陈大妈", by=None, at=reported_at
+        )
+
+    def edit(matter: Matter, days_ago: int) -> Edit:
+        return Edit(by=people["wen"], at=at - timedelta(days=days_ago), drawn_from=matter.version)
+
+    report("村口第二盏路灯不亮，晚上看不见路。", place="村口牌坊", days_ago=0)
+    drain = report("祠堂后面的排水沟堵了，下雨就淹。", place="东一祠堂后面", days_ago=2)
+    manhole = report("篮球场边的井盖松了，小孩跑过去很危险。", place="村心篮球场", days_ago=16)
+    accept(drain, drain.steps[0], to=unit, theme="环境", title="东一祠堂后面的排水沟堵了", edit=edit(drain, days_ago=1))
+    accept(
+        manhole, manhole.steps[0], to=None, theme="安全", title="村心篮球场的井盖松了", edit=edit(manhole, days_ago=15)
     )
-    matters = []
-    for text, place, days in texts:
-        reported_at = at - timedelta(days=days)
-        matters.append(
-            report_matter(
-                unit, text=text, place=place, origin=MatterOrigin.STATION, name="陈大妈", by=None, at=reported_at
-            )
-        )
+    make_answered_matter(people, unit, at)
+    propose(drain, "几个经济社下雨都淹，要整条沟一起改", edit=edit(drain, days_ago=0))
 
-    def accept_matter(matter: Matter, to: Unit | None, theme: str, title: str, days_ago: int) -> None:
-        accepted_at = at - timedelta(days=days_ago)
-        accept(
-            matter,
-            matter.steps[0],
-            to=to,
-            theme=theme,
-            title=title,
-            edit=Edit(by=wen, at=accepted_at, drawn_from=matter.version),
-        )
 
-    accept_matter(matters[1], to=unit, theme="环境", title="东一祠堂后面的排水沟堵了", days_ago=1)
-    accept_matter(matters[2], to=None, theme="安全", title="村心篮球场的井盖松了", days_ago=15)
-    own = report_matter(
+def make_answered_matter(people: dict[str, Account], unit: Unit, at: datetime) -> None:
+    """Make a matter that a member reported from their account, and that waits for their rating."""
+    reporter = people["hebo"]
+    matter = report_matter(
         unit,
         text="服务站门口的台阶太高，老人家上不去。",
         place="东一党群服务站",
         origin=MatterOrigin.ACCOUNT,
-        account=hebo,
-        by=hebo,
+        account=reporter,
+        by=reporter,
         at=at - timedelta(days=4),
     )
-    accept_matter(own, to=None, theme="养老", title="东一服务站门口的台阶太高", days_ago=3)
-    answer = "加了一级矮台阶和扶手，轮椅走侧门的坡道。"
-    finish_step(
-        own, current_step(own), text=answer, edit=Edit(by=wen, at=at - timedelta(days=1), drawn_from=own.version)
-    )
-    propose(matters[1], "几个经济社下雨都淹，要整条沟一起改", edit=Edit(by=wen, at=at, drawn_from=matters[1].version))
+    acceptance = Edit(by=people["wen"], at=at - timedelta(days=3), drawn_from=matter.version)
+    accept(matter, matter.steps[0], to=None, theme="养老", title="东一服务站门口的台阶太高", edit=acceptance)
+    answer = Edit(by=people["wen"], at=at - timedelta(days=1), drawn_from=matter.version)
+    finish_step(matter, current_step(matter), text="加了一级矮台阶和扶手，轮椅走侧门的坡道。", edit=answer)
 
 
 PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen", "村里的账，谁来问都说得清。"))
@@ -322,10 +321,11 @@ def make_outreach(people: dict[str, Account], at: datetime) -> None:
     today = local(at).date()
     office = people["zhou"]
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
-    served = rows_of("served_villages")
-    in_teams = select(Member).where(Member.name.in_([name for row in served for name in row["team"].split()]))
+    villages = rows_of("served_villages")
+    in_teams = select(Member).where(Member.name.in_([name for row in villages for name in row["team"].split()]))
+    # In descending order the member of the cast, who was stored first, wins over later namesakes.
     members = {member.name: member for member in db.session.scalars(in_teams.order_by(Member.id.desc()))}
-    for row in served:
+    for row in villages:
         unit = units[row["village"]]
         names = row["team"].split()
         facts = USUAL_ARRANGEMENT | {
@@ -335,7 +335,7 @@ def make_outreach(people: dict[str, Account], at: datetime) -> None:
         }
         arrange(unit, [members[name] for name in names], **facts, by=office, at=at, today=today)
         name = f"{row['brand']}.jpg"
-        photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is served[-1] else None
+        photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is villages[-1] else None
         save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)
     until = today + timedelta(days=20)
     begin_theme(

@@ -1,7 +1,7 @@
-"""Meetings for the demonstration: three years of some branches, and 简录 of branches that write on paper.
+"""Meetings of the demonstration: full records of some branches, and 简录 of branches that write on paper.
 
-`RecordMaker` writes the records of one branch by the actions of the application, each the day after the meeting. Some
-cases occur once a year or less: an election, 民主评议, a joint meeting, a vote that fails, a void record.
+`RecordMaker` enters each record with the actions of the application, on the day after the meeting. The records include
+rare cases: an election, 民主评议, a joint meeting, a failed vote and a void record.
 """
 
 import random
@@ -34,7 +34,7 @@ from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import branches
 
-#: Old and ill member, who is absent from most meetings.
+#: Name of an old and ill member, who is absent from most meetings.
 BEDRIDDEN = "关树根"
 REASONS = ((AbsenceReason.WORK_AWAY, "在外地务工"), (AbsenceReason.ILLNESS, "看病"), (AbsenceReason.DUTY, "村里值班"))
 #: Positions in an agenda. They count from its end, since it begins with the open items of earlier meetings.
@@ -50,7 +50,7 @@ class RecordMaker:
         self.unit = unit
         self.at = at
         self.kinds = {kind.key: kind for kind in db.session.scalars(select(Kind))}
-        self.chance = random.Random(unit.short_name)
+        self.rng = random.Random(unit.short_name)
 
     def begin(
         self,
@@ -63,7 +63,7 @@ class RecordMaker:
         other_units: Sequence[Unit] = (),
         duration: timedelta = timedelta(minutes=100),
     ) -> list[Meeting]:
-        """Begin a record for each unit of a meeting. `kinds`: their keys, with spaces between."""
+        """Begin a record for each unit of a meeting. `kinds` holds keys separated by spaces."""
         starts_at = at_minute(day, starts_minute)
         outline = Outline(
             title=title,
@@ -79,12 +79,18 @@ class RecordMaker:
 
     def assign_leaders(self, meeting: Meeting) -> Meeting:
         """Give the meeting a chair and a recorder from its roll, if it has none."""
-        full = [line for line in meeting.attendance if line.standing is RollStanding.FULL and line.name != BEDRIDDEN]
+        full_members = [
+            line for line in meeting.attendance if line.standing is RollStanding.FULL and line.name != BEDRIDDEN
+        ]
         if not meeting.chair_name:
-            meeting.chair_id = full[0].member_id
-            meeting.chair_name = full[0].name
+            meeting.chair_id = full_members[0].member_id
+            meeting.chair_name = full_members[0].name
         if meeting.recorder_id is None:
-            writer = next(line for line in [*full[1:], full[0]] if line.name != meeting.chair_name or len(full) == 1)
+            writer = next(
+                line
+                for line in [*full_members[1:], full_members[0]]
+                if line.name != meeting.chair_name or len(full_members) == 1
+            )
             meeting.recorder_id = writer.member_id
             meeting.recorder_name = writer.name
         return meeting
@@ -92,34 +98,34 @@ class RecordMaker:
     def day_after(self, day: date) -> datetime:
         return min(self.at, start_of_day(day) + timedelta(days=1, hours=10))
 
-    def attend(self, meeting: Meeting, *, absent: float = 0.12) -> None:
-        """Mark the attendance. `absent`: probability that somebody stays away."""
-        marks = [self.attendance_mark(meeting, line, absent) for line in meeting.attendance if line.is_expected]
+    def attend(self, meeting: Meeting, *, absence_rate: float = 0.12) -> None:
+        """Mark the attendance, with each member absent at this rate."""
+        marks = [self.attendance_mark(meeting, line, absence_rate) for line in meeting.attendance if line.is_expected]
         mark_attendance(meeting, marks, by=self.recorder, at=self.day_after(meeting.day))
 
-    def attendance_mark(self, meeting: Meeting, line: Attendance, absent: float) -> AttendanceMark:
-        if absent and line.name == BEDRIDDEN:
+    def attendance_mark(self, meeting: Meeting, line: Attendance, absence_rate: float) -> AttendanceMark:
+        if absence_rate and line.name == BEDRIDDEN:
             return AttendanceMark(
                 line.member_id, Presence.ABSENT, absence=AbsenceReason.AGE, note="卧床，会后由支委上门传达"
             )
-        if line.name in (meeting.chair_name, meeting.recorder_name) or self.chance.random() >= absent:
+        if line.name in (meeting.chair_name, meeting.recorder_name) or self.rng.random() >= absence_rate:
             return AttendanceMark(line.member_id, Presence.PRESENT)
-        return AttendanceMark(line.member_id, Presence.ABSENT, *self.chance.choice(REASONS))
+        return AttendanceMark(line.member_id, Presence.ABSENT, *self.rng.choice(REASONS))
 
-    def write(self, meeting: Meeting, text: str, *, position: int = LAST_ITEM, **more: Any) -> None:
+    def write(self, meeting: Meeting, text: str, *, position: int = LAST_ITEM, **other_fields: Any) -> None:
         """Write the item at this position of the agenda."""
         item = meeting.sitting.items[position]
         write_item(
             meeting,
             item,
-            {"text": text, **more},
+            {"text": text, **other_fields},
             drawn_from=item.version,
             by=self.recorder,
             at=self.day_after(meeting.day),
         )
 
     def speakers(self, meeting: Meeting) -> list[str]:
-        """Return the names of the people who were there, the chair last."""
+        """Return the names of the people present, the chair last, repeated so that a small branch has enough."""
         names = [line.name for line in meeting.attendance if line.was_there and line.name != meeting.chair_name]
         return [*names, meeting.chair_name] * 2
 
@@ -132,7 +138,7 @@ class RecordMaker:
         against: int = 0,
         decision: str = "voting.resolution",
     ) -> None:
-        """Record a show of hands. People who are not against vote for it."""
+        """Record a show of hands in which everybody else votes in favour."""
         voters = counts(meeting.attendance).entitled_present
         vote = Vote(
             decision_key=decision,
@@ -144,12 +150,12 @@ class RecordMaker:
         )
         take_vote(meeting, vote, by=self.recorder)
 
-    def finish(self, meeting: Meeting, *, is_stale: bool = True) -> Meeting:
-        """Confirm a record that the chair signed on paper, and archive it after a year.
+    def finish(self, meeting: Meeting, *, must_reload: bool = True) -> Meeting:
+        """Confirm a record that the chair signed on paper, and archive it if it is over a year old.
 
-        `is_stale`: votes or tasks were added since the record was read.
+        The record has to be reloaded if votes or tasks were added since it was read.
         """
-        meeting = load_meeting(meeting.id) if is_stale else meeting
+        meeting = load_meeting(meeting.id) if must_reload else meeting
         at = self.day_after(meeting.day)
         confirm(meeting, Confirmation.PAPER, signed_on=local(at).date(), by=self.recorder, at=at)
         if local(self.at).date() - meeting.day > timedelta(days=365):
@@ -171,12 +177,12 @@ def hold_election(maker: RecordMaker, day: date) -> None:
         starts_minute=EVENING,
         headings=["选举新一届支部委员会"],
     )
-    maker.attend(meeting, absent=0)
+    maker.attend(meeting, absence_rate=0)
     electors = counts(meeting.attendance, electing=True).entitled_present
     *names, scrutineer, teller = [line.name for line in meeting.attendance if line.is_entitled_to_elect][:6]
     candidates = [
-        Candidate(name=name, in_favour=electors - lost, against=lost)
-        for name, lost in zip(names, (0, 1, 1, electors - 1), strict=False)
+        Candidate(name=name, in_favour=electors - against, against=against)
+        for name, against in zip(names, (0, 1, 1, electors - 1), strict=False)
     ]
     maker.write(
         meeting,
@@ -200,7 +206,7 @@ def hold_election(maker: RecordMaker, day: date) -> None:
 
 
 def review_members(maker: RecordMaker, day: date) -> None:
-    """Record 组织生活会 and 民主评议. At most a third of the members are 优秀; the criticism stays in the branch."""
+    """Record a 组织生活会 with 民主评议, in which a third of the members are rated 优秀."""
     (meeting,) = maker.begin(
         "组织生活会和民主评议党员",
         kinds="life_meeting member_review",
@@ -221,13 +227,13 @@ def review_members(maker: RecordMaker, day: date) -> None:
         is_criticism=True,
     )
     maker.write(meeting, "发出测评票，当场收回、计票；支委会根据测评提出评定意见。")
-    sheets = count_raters(meeting.attendance)
+    ballot_count = count_raters(meeting.attendance)
     lines = members_to_grade(meeting.attendance)
     tallies = [
-        Assessment(member_id=line.member_id, excellent=sheets - 1, qualified=1, grade=Grade.EXCELLENT)
-        if place < len(lines) // 3
-        else Assessment(member_id=line.member_id, excellent=1, qualified=sheets - 1, grade=Grade.QUALIFIED)
-        for place, line in enumerate(lines)
+        Assessment(member_id=line.member_id, excellent=ballot_count - 1, qualified=1, grade=Grade.EXCELLENT)
+        if rank < len(lines) // 3
+        else Assessment(member_id=line.member_id, excellent=1, qualified=ballot_count - 1, grade=Grade.QUALIFIED)
+        for rank, line in enumerate(lines)
     ]
     save_assessment(meeting, tallies, seen=fingerprint(meeting.assessments), by=maker.recorder)
     task = Task(
@@ -258,7 +264,7 @@ def hold_joint_meeting(maker: RecordMaker, other: Unit, day: date) -> None:
         meetings[0], "两个支部的党员沿渠看过，商定分段、用工和时间。", decision="以石桥为界分两段，农闲时动工。"
     )
     for meeting in meetings:
-        maker.attend(meeting, absent=0)
+        maker.attend(meeting, absence_rate=0)
         maker.vote(load_meeting(meeting.id), "水渠清淤分段方案")
         maker.finish(meeting)
 
@@ -311,9 +317,10 @@ def make_open_records(maker: RecordMaker, today: date) -> None:
 
 
 YEARS = 3
-#: The cast's branches that meet.
+HALF_A_YEAR = timedelta(days=183)
+#: Branches of the cast that have records.
 CAST_BRANCHES = ("东一", "东二", "西一", "机关一支部")
-#: Number of branches, beside 东一, with three years of meetings. Each takes some three seconds.
+#: Number of further branches with three years of records. Each takes about three seconds to make.
 OTHER_BRANCHES = 6
 
 
@@ -324,10 +331,12 @@ def hold_party_day(maker: RecordMaker, day: date) -> Meeting:
     )
     maker.attend(meeting)
     maker.write(meeting, text)
-    return maker.finish(meeting, is_stale=False)
+    return maker.finish(meeting, must_reload=False)
 
 
-def hold_members_meeting(maker: RecordMaker, day: date, *, fails: bool = False, is_done: bool = True) -> Meeting:
+def hold_members_meeting(
+    maker: RecordMaker, day: date, *, is_rejected: bool = False, closes_task: bool = True
+) -> Meeting:
     """Record 党员大会 and 党课 of one evening, with a vote on one matter and a task that follows from it."""
     quarter = (day.month + 2) // 3
     _, matter, text, points, decision = rows_of("quarterly_meetings")[quarter - 1].values()
@@ -343,18 +352,18 @@ def hold_members_meeting(maker: RecordMaker, day: date, *, fails: bool = False, 
         position=FIRST_OF_TWO,
         presenter=speakers[0],
         points=points.format(*speakers[1:4]),
-        decision="赞成的没有超过半数，下次再议。" if fails else decision,
+        decision="赞成的没有超过半数，下次再议。" if is_rejected else decision,
     )
     maker.write(meeting, "围绕“把群众的事放在心上”讲了一课，结合本村的例子。", presenter=meeting.chair_name)
     voters = counts(meeting.attendance)
-    against = max(voters.entitled_present - voters.entitled // 2, 0) if fails else quarter % 2
+    against = max(voters.entitled_present - voters.entitled // 2, 0) if is_rejected else quarter % 2
     maker.vote(meeting, matter, item_id=meeting.sitting.items[FIRST_OF_TWO].id, against=against)
-    if not fails:
+    if not is_rejected:
         due = day + timedelta(days=10)
         given_at = maker.day_after(day)
         task = Task(text=f"把“{matter}”的决议张榜公布", owner_name=maker.speakers(meeting)[0], due_on=due)
         give_task(meeting, meeting.sitting.items[FIRST_OF_TWO], task, by=maker.recorder, at=given_at)
-        if is_done and due < local(maker.at).date():
+        if closes_task and due < local(maker.at).date():
             closed_at = maker.day_after(due - timedelta(days=2))
             close_task(task, "已在村务公开栏张贴七天。", by=maker.recorder, at=closed_at)
     return maker.finish(meeting)
@@ -364,16 +373,16 @@ def hold_regular_meetings(maker: RecordMaker, since: date, election: date | None
     """Record the regular meetings of a branch from that day to last week."""
     progress.info("%s会议记录", maker.unit.short_name)
     today = local(maker.at).date()
-    last = today - timedelta(days=7)
+    week_ago = today - timedelta(days=7)
     records = []
-    for number in range(since.year * 12 + since.month - 1, today.year * 12 + today.month):
-        year = number // 12
-        month = number % 12 + 1
-        if since <= (day := date(year, month, 5)) < last:
+    for month_index in range(since.year * 12 + since.month - 1, today.year * 12 + today.month):
+        year = month_index // 12
+        month = month_index % 12 + 1
+        if since <= (day := date(year, month, 5)) < week_ago:
             records.append(hold_party_day(maker, day))
-        if month % 3 == 0 and since <= (evening := date(year, month, 12)) < last:
-            records.append(hold_members_meeting(maker, evening, fails=(year, month) == (today.year, 6)))
-        if month == 1 and since <= (day := date(year, 1, 20)) < last:
+        if month % 3 == 0 and since <= (evening := date(year, month, 12)) < week_ago:
+            records.append(hold_members_meeting(maker, evening, is_rejected=(year, month) == (today.year, 6)))
+        if month == 1 and since <= (day := date(year, 1, 20)) < week_ago:
             review_members(maker, day)
         if election and (election.year, election.month) == (year, month) and since <= election < today:
             hold_election(maker, election)
@@ -381,10 +390,9 @@ def hold_regular_meetings(maker: RecordMaker, since: date, election: date | None
 
 
 def make_meetings(people: dict[str, Account], at: datetime, size: int | None) -> None:
-    """Make half a year of 东一 with its yearly meetings, and a quarter of the cast's other branches on paper.
+    """Make the records of 东一, and 简录 of the cast's other branches.
 
-    With a township (`size`) it makes three years of 东一 and of some branches. With 0 it makes only enough records for
-    every page to show something.
+    东一 gets a few records with `size` 0, half a year with None, and three years in a township.
     """
     today = local(at).date()
     units = {
@@ -392,21 +400,12 @@ def make_meetings(people: dict[str, Account], at: datetime, size: int | None) ->
     }
     maker = RecordMaker(people["feng"], units["东一"], at)
     if size == 0:
-        hold_members_meeting(maker, today - timedelta(days=20), is_done=False)
+        hold_members_meeting(maker, today - timedelta(days=20), closes_task=False)
     else:
-        first = date(today.year - YEARS + 1, 1, 1) if size else today - timedelta(days=183)
-        election = date(today.year, 2, 27)
-        if not size and (day := date(today.year, 1, 20)) < first:
-            review_members(maker, day)
-        if election < first:
-            hold_election(maker, election)
-        correct_record(maker, hold_regular_meetings(maker, first, election)[-1])
-        hold_joint_meeting(maker, units["东二"], today - timedelta(days=25))
-        void_duplicate(maker, today - timedelta(days=10))
-        township = branches().where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.short_name.not_in(CAST_BRANCHES))
-        others = db.session.scalars(township).all()
-        for unit in others[:: max(len(others) // OTHER_BRANCHES, 1)][:OTHER_BRANCHES]:
-            hold_regular_meetings(RecordMaker(people["zhou"], unit, at), first)
+        since = date(today.year - YEARS + 1, 1, 1) if size else today - HALF_A_YEAR
+        make_history(maker, since, partner=units["东二"])
+        for unit in sampled_branches():
+            hold_regular_meetings(RecordMaker(people["zhou"], unit, at), since)
     make_open_records(maker, today)
     enter_brief(RecordMaker(people["zhou"], units["东二"], at), today - timedelta(days=20))
     if not size:
@@ -418,7 +417,7 @@ def make_meetings(people: dict[str, Account], at: datetime, size: int | None) ->
 
 
 def enter_brief(maker: RecordMaker, day: date, kinds: str = "party_day") -> None:
-    """Enter the 简录 of a branch that writes by hand, with the place of the paper."""
+    """Enter the 简录 of a meeting whose record is kept on paper."""
     meeting_kinds = [maker.kinds[kind] for kind in kinds.split()]
     outline = Outline(
         title=default_title(meeting_kinds),
@@ -430,3 +429,25 @@ def enter_brief(maker: RecordMaker, day: date, kinds: str = "party_day") -> None
         kept_at=f"{maker.unit.short_name}党群服务站文件柜第2格",
     )
     record_brief(outline, is_another=False, by=maker.recorder, at=maker.at)
+
+
+def make_history(maker: RecordMaker, since: date, partner: Unit) -> None:
+    """Record the regular meetings since that day, and the rare cases, even those of this year before that day."""
+    today = local(maker.at).date()
+    review_day = date(today.year, 1, 20)
+    election_day = date(today.year, 2, 27)
+    if review_day < since:
+        review_members(maker, review_day)
+    if election_day < since:
+        hold_election(maker, election_day)
+    correct_record(maker, hold_regular_meetings(maker, since, election=election_day)[-1])
+    hold_joint_meeting(maker, partner, today - timedelta(days=25))
+    void_duplicate(maker, today - timedelta(days=10))
+
+
+def sampled_branches() -> Sequence[Unit]:
+    """Return `OTHER_BRANCHES` cooperative branches outside the cast, spread evenly over the township."""
+    statement = branches().where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.short_name.not_in(CAST_BRANCHES))
+    units = db.session.scalars(statement).all()
+    stride = max(len(units) // OTHER_BRANCHES, 1)
+    return units[::stride][:OTHER_BRANCHES]

@@ -1,6 +1,7 @@
-"""Three sample stations for judges to practise on, for the table `station.csv`. Three judges have tried the first.
+"""Three sample stations on which judges practise, and three judges' attempts at the first of them.
 
-One is handsome and hardly used, one is plain and busy, and one lies in between: judges often disagree about these.
+The samples are cases on which judges often disagree: one is handsome but hardly used, one is plain but busy, and one is
+in between.
 """
 
 from datetime import datetime
@@ -17,8 +18,8 @@ SAMPLES = {
     "新楼里的站点": "去年搬进新楼，布置得很漂亮。",
     "合用一间屋的小站点": "九十多户的小经济社，屋子旧，天天有人来。",
 }
-#: Differences between a judge's first try of the first sample and the reference.
-TRIES: tuple[dict[str, str], ...] = (
+#: Each dict holds the entries of one judge that differ from the reference, by the number of the indicator.
+ATTEMPTS: tuple[dict[str, str], ...] = (
     {"3": "2", "12": "C"},
     {"12": "A", "19": "4"},
     {"3": "0", "13": "4", "19": "3.5"},
@@ -26,15 +27,18 @@ TRIES: tuple[dict[str, str], ...] = (
 
 
 def make_samples(round_: Round, by: Person, at: datetime) -> None:
-    """Make the samples of a round with the table for stations. Its panel has to be loaded."""
-    numbers = {indicator.number: indicator.id for indicator in indicators_for_judges(round_)}
-    evidence = grouped_rows((row["sample"], row) for row in rows_of("samples") if row["number"] in numbers)
+    """Make the samples for a round that uses the rubric `station.csv`. Its judges must be loaded."""
+    ids_by_number = {indicator.number: indicator.id for indicator in indicators_for_judges(round_)}
+    evidence = grouped_rows((row["sample"], row) for row in rows_of("samples") if row["number"] in ids_by_number)
     samples = []
     for name, text in SAMPLES.items():
-        parts = {f"{part}_{numbers[row['number']]}": row[part] for row in evidence[name] for part in EVIDENCE_FIELDS}
-        samples.append(prepare_sample(round_, {"name": name, "text": text} | parts, by=by, at=at))
+        values = {"name": name, "text": text}
+        for row in evidence[name]:
+            indicator_id = ids_by_number[row["number"]]
+            values |= {f"{field}_{indicator_id}": row[field] for field in EVIDENCE_FIELDS}
+        samples.append(prepare_sample(round_, values, by=by, at=at))
     reference = {row["number"]: row["entry"] for row in evidence[samples[0].name]}
-    for judge, differences in zip(round_.judges[1:], TRIES, strict=False):
+    for judge, differences in zip(round_.judges[1:], ATTEMPTS, strict=False):
         entries = reference | {number: entry for number, entry in differences.items() if number in reference}
-        marks = {numbers[number]: MarkEntry(entry, "现场看到") for number, entry in entries.items()}
+        marks = {ids_by_number[number]: MarkEntry(entry, "现场看到") for number, entry in entries.items()}
         hand_in_practice(samples[0], judge, marks, at=at)

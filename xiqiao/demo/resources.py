@@ -1,7 +1,4 @@
-"""阵地, the 讲师团, and six 红色线路, one for each theme of the article.
-
-Local colour only: no story tells of a real person or event.
-"""
+"""Places (阵地), lecturers and six routes of the demonstration. Their stories are invented."""
 
 from datetime import date, timedelta
 
@@ -25,11 +22,12 @@ def make_resources(accounts: dict[str, Account], today: date) -> None:
     by = accounts["zhou"]
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
     places = {row["name"]: open_place(row, units[row["unit"]], by) for row in rows_of("places")}
+    under_repair = places["樵东村旧粮仓活动室"]
     close(
-        places["樵东村旧粮仓活动室"],
+        under_repair,
         on=today - timedelta(days=30),
         reason="房屋维修，活动改在党群服务中心",
-        drawn_from=1,
+        drawn_from=under_repair.version,
         today=today,
         by=by,
     )
@@ -73,7 +71,7 @@ def invite_lecturer(row: dict[str, str], unit: Unit, by: Account) -> None:
 
 
 def open_stations(count: int, *, by: Account) -> None:
-    """Enter a 经济社党群服务站 for each of `count` branches of the township that have none."""
+    """Enter a 经济社党群服务站 for the first `count` cooperative branches that have none."""
     with_station = select(Place.unit_id).where(Place.kind == PlaceKind.SERVICE_STATION)
     units = select(Unit).where(Unit.kind == UnitKind.COOPERATIVE_BRANCH, Unit.id.not_in(with_station))
     for number, unit in enumerate(db.session.scalars(units.order_by(Unit.id).limit(count))):

@@ -1,7 +1,7 @@
-"""Units and people of the demonstration: a cast with an account for each job, and the members around them.
+"""Units and people of the demonstration.
 
-`make_township` adds a whole township: villages and communities with branches of some twenty people, whose dates fit
-the rules of membership.
+The cast has an account for each role, and a few branches with members. `make_township` adds villages and communities
+whose branches have about twenty invented members each.
 """
 
 import random
@@ -36,7 +36,7 @@ from xiqiao.organisation.queries import town
 from xiqiao.organisation.terms import begin_term
 from xiqiao.organisation.units import create_unit
 
-#: One password for all of them; it obeys the rules, and a demonstration listens on this computer only.
+#: Password of all accounts. A demonstration listens only on the local machine.
 PASSWORD = "lychee-garden-lane"  # noqa: S105  # printed by `make run`
 #: Logger for progress, which `make run` prints, since a township takes minutes.
 progress = getLogger(__name__)
@@ -44,7 +44,7 @@ progress = getLogger(__name__)
 
 @dataclass(frozen=True)
 class Character:
-    """Member of the cast, with the role and its unit."""
+    """Person of the cast. `part` describes their job; `role_at` and `unit` are short names of units."""
 
     login: str
     name: str
@@ -64,8 +64,10 @@ CAST = tuple(Character(role=Role(row.pop("role")), **row) for row in rows_of("ca
 def build(at: datetime) -> dict[str, Account]:
     """Fill an empty database with units, people, their authority, and a first note to the office."""
     units: dict[str, Unit] = {}
-    for short, (kind, name, parent) in UNITS.items():
-        units[short] = create_unit(kind, name=name, short_name=short, parent=units[parent] if parent else None)
+    for short_name, (kind, name, parent) in UNITS.items():
+        units[short_name] = create_unit(
+            kind, name=name, short_name=short_name, parent=units[parent] if parent else None
+        )
     people = {character.login: bring_in(character, units, at) for character in CAST}
     for login, text, days in (
         ("feng", "建议每月主题党日的日子提前两周就能在手机上看到，老党员好安排时间。", 3),
@@ -101,13 +103,13 @@ def bring_in(character: Character, units: dict[str, Unit], at: datetime) -> Acco
 
 def let_sign_in(account: Account, at: datetime) -> None:
     """Set the password as `set_password` does, but with one hash for all accounts: it is public anyway."""
-    account.password_hash = _hash()
+    account.password_hash = _shared_hash()
     account.password_changed_at = at
     record("account.activated", by=account, about=account.reference)
 
 
 @cache
-def _hash() -> str:
+def _shared_hash() -> str:
     return hash_password(PASSWORD)
 
 
@@ -141,13 +143,17 @@ def make_neighbours(accounts: dict[str, Account], at: datetime) -> None:
     for row in rows_of("posts"):
         member = members[row["name"]]
         take_post(member, units[row["unit"]], PostKind(row["kind"]), since=date(2026, 3, 1), basis=BASIS, by=None)
-    for short, began in (("东一", date(2026, 3, 1)), ("西一", date(2026, 3, 1)), ("机关一支部", date(2024, 2, 20))):
-        begin_term(units[short], began_on=began, due_on=None, basis=BASIS, by=None)
+    for short_name, began_on in (
+        ("东一", date(2026, 3, 1)),
+        ("西一", date(2026, 3, 1)),
+        ("机关一支部", date(2024, 2, 20)),
+    ):
+        begin_term(units[short_name], began_on=began_on, due_on=None, basis=BASIS, by=None)
     enter_facts(members, units, visitor=accounts["lin"], at=at)
 
 
 def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
-    """Enrol somebody of a table of members."""
+    """Enrol the member in a row of a table."""
     joined = PartialDate.parse(row["joined"])
     return enrol_member(
         row["name"],
@@ -166,12 +172,11 @@ def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
 
 
 def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: Account, at: datetime) -> None:
-    """Enter facts of this year about some members, and plan a visit to one of them."""
+    """Enter special cases of membership, such as being away or on probation, and plan a visit."""
 
-    def enter(name: str, kind: FactKind, since: date, basis: str = "演示", **more: Any) -> None:
-        add_fact(
-            members[name], new_fact(members[name], kind, since, basis=basis, by=None, at=at, **more), by=None, at=at
-        )
+    def enter(name: str, kind: FactKind, since: date, basis: str = "演示", **fact_values: Any) -> None:
+        fact = new_fact(members[name], kind, since, basis=basis, by=None, at=at, **fact_values)
+        add_fact(members[name], fact, by=None, at=at)
 
     enter("黄国权", FactKind.AWAY, date(2026, 2, 20))
     enter("邓建业", FactKind.DISCIPLINARY_PROBATION, date(2026, 1, 8))
@@ -208,40 +213,47 @@ MIDDLE = "大文永志国家建伟嘉子俊思晓慧淑锦耀兆柏润"
 #: Ages at which invented people join the party, in days: a little over 18 years, and 42 years.
 YOUNGEST_JOINING_DAYS = 6650
 OLDEST_JOINING_DAYS = 15340
+YOUNGEST_AGE = 19
+OLDEST_AGE = 96
+MEAN_AGE = 54
+AGE_DEVIATION = 17
+FEMALE_SHARE = 0.36
+PHONE_SHARE = 0.8
 
 
-def invent(chance: random.Random, taken: set[tuple[str, str]], today: date) -> dict[str, Any]:
-    """Return an invented person for `enrol_member`, whose name and month of birth are new."""
+def invent(rng: random.Random, used_identities: set[tuple[str, str]], today: date) -> dict[str, Any]:
+    """Invent the arguments of `enrol_member`. The pair of name and month of birth is new, and joins the set."""
     while True:
-        sex = Sex.FEMALE if chance.random() < 0.36 else Sex.MALE
-        birth = today - timedelta(days=int(365.25 * min(96, max(19, chance.gauss(54, 17)))))
-        name = chance.choice(SURNAMES) + chance.choice(MIDDLE) + chance.choice(MALE if sex is Sex.MALE else FEMALE)
-        if (name, birth.isoformat()[:7]) not in taken:
+        sex = Sex.FEMALE if rng.random() < FEMALE_SHARE else Sex.MALE
+        age = min(OLDEST_AGE, max(YOUNGEST_AGE, rng.gauss(MEAN_AGE, AGE_DEVIATION)))
+        birth = today - timedelta(days=int(365.25 * age))
+        name = rng.choice(SURNAMES) + rng.choice(MIDDLE) + rng.choice(MALE if sex is Sex.MALE else FEMALE)
+        if (name, birth.isoformat()[:7]) not in used_identities:
             break
-    taken.add((name, birth.isoformat()[:7]))
-    of_age = birth + timedelta(days=YOUNGEST_JOINING_DAYS)
+    used_identities.add((name, birth.isoformat()[:7]))
+    earliest = birth + timedelta(days=YOUNGEST_JOINING_DAYS)
     latest = min(birth + timedelta(days=OLDEST_JOINING_DAYS), today - timedelta(days=3))
-    joined = of_age + timedelta(days=int((latest - of_age).days * chance.random()))
+    joined = earliest + timedelta(days=int((latest - earliest).days * rng.random()))
     confirmed = joined + timedelta(days=366)
     is_full = confirmed <= today and period_of(PartialDate.of(joined)).has_probation
-    phone = f"138{chance.randrange(10**8):08d}" if chance.random() < 0.8 else None
+    phone = f"138{rng.randrange(10**8):08d}" if rng.random() < PHONE_SHARE else None
     return {
         "name": name,
         "sex": sex,
-        "birth": partial_date(chance, birth, 0.3),
-        "joined": partial_date(chance, joined, 0.1 if joined.year < 1990 else 0),
-        "confirmed": partial_date(chance, confirmed, 0) if is_full else None,
+        "birth": partial_date(rng, birth, month_only_rate=0.3),
+        "joined": partial_date(rng, joined, month_only_rate=0.1 if joined.year < 1990 else 0),
+        "confirmed": partial_date(rng, confirmed, month_only_rate=0) if is_full else None,
         "phone": phone,
     }
 
 
-def partial_date(chance: random.Random, day: date, share: float) -> PartialDate:
-    """Return the day, or with the probability `share` only its month."""
-    return PartialDate(day.year, day.month, None if chance.random() < share else day.day)
+def partial_date(rng: random.Random, day: date, month_only_rate: float) -> PartialDate:
+    """Return the day, or at this rate only its month."""
+    return PartialDate(day.year, day.month, None if rng.random() < month_only_rate else day.day)
 
 
-#: Kind of the branches below a village or community, ending of its full name, and ending of their short names.
-BELOW = {
+#: Maps a village or community to the kind of its branches, the ending of its full name, and that of their names.
+VILLAGE_PATTERNS = {
     UnitKind.VILLAGE: (UnitKind.COOPERATIVE_BRANCH, "总支部委员会", "社"),
     UnitKind.COMMUNITY: (UnitKind.RESIDENTIAL_BRANCH, "委员会", "小区"),
 }
@@ -253,77 +265,85 @@ PEOPLE_LEAST = 6
 PEOPLE_MOST = 35
 #: Least number of members in a branch with 党小组.
 GROUPS_FROM = 15
+#: Least number of full members in a branch with a committee.
+COMMITTEE_FROM = 7
 ELECTED = (PostKind.SECRETARY, PostKind.ORGANISATION_OFFICER, PostKind.PUBLICITY_OFFICER)
 NUMBERS = "一二三四五六七八九十"
 
 
 def make_township(number: int, at: datetime) -> None:
-    """Make a township, always the same for one number. Names in later ones carry the number."""
+    """Make a township. The number seeds the random values, and prefixes the names in all townships but the first."""
     Builder(random.Random(number), f"{number + 1}区" if number else "", at).build()
 
 
 class Builder:
     """Maker of the units and members of one township."""
 
-    def __init__(self, chance: random.Random, prefix: str, at: datetime) -> None:
-        self.chance = chance
+    def __init__(self, rng: random.Random, prefix: str, at: datetime) -> None:
+        self.rng = rng
         self.prefix = prefix
         self.at = at
         self.today = local(at).date()
         #: Names and months of birth in the register, which identify a person.
-        self.taken = {
+        self.used_identities = {
             (name, birth.iso[:7]) for name, birth in db.session.execute(select(Member.name, Member.birth)) if birth
         }
         self.branches: list[Unit] = []
 
     def build(self) -> None:
-        top = town()
+        town_unit = town()
         for row in rows_of("villages"):
-            self.make_village(top, UnitKind(row["kind"]), f"{self.prefix}{row['name']}")
+            self.make_village(town_unit, UnitKind(row["kind"]), f"{self.prefix}{row['name']}")
         for kind, label, count in (
             (UnitKind.ORGAN_BRANCH, "机关", ORGANS),
             (UnitKind.ENTERPRISE_BRANCH, "两新", ENTERPRISES),
         ):
             for index in range(2, count + 2):
-                short = f"{self.prefix}{label}第{index}支部"
-                self.make_branch(kind, short=short, name=f"中共西樵镇{short}委员会", parent=top)
+                short_name = f"{self.prefix}{label}第{index}支部"
+                self.make_branch(kind, short_name=short_name, name=f"中共西樵镇{short_name}委员会", parent=town_unit)
 
-    def make_village(self, top: Unit | None, kind: UnitKind, short: str) -> None:
-        branch_kind, ending, suffix = BELOW[kind]
-        progress.info(short)
+    def make_village(self, town_unit: Unit | None, kind: UnitKind, short_name: str) -> None:
+        branch_kind, ending, suffix = VILLAGE_PATTERNS[kind]
+        progress.info(short_name)
         unit = create_unit(
-            kind, name=f"中共西樵镇{short}{ending}", short_name=short, parent=top, founded_on=date(2011, 3, 1)
+            kind,
+            name=f"中共西樵镇{short_name}{ending}",
+            short_name=short_name,
+            parent=town_unit,
+            founded_on=date(2011, 3, 1),
         )
         begin_term(unit, began_on=date(2026, 3, 1), due_on=None, basis=ROSTER, by=None)
         for index in range(BRANCHES_EACH):
-            name = f"{short.removesuffix('村').removesuffix('社区')}{NUMBERS[index]}{suffix}"
-            self.make_branch(branch_kind, short=name, name=f"中共西樵镇{short}{name}支部委员会", parent=unit)
-        db.session.expire_all()  # a township at once would fill the memory
+            name = f"{short_name.removesuffix('村').removesuffix('社区')}{NUMBERS[index]}{suffix}"
+            self.make_branch(branch_kind, short_name=name, name=f"中共西樵镇{short_name}{name}支部委员会", parent=unit)
+        db.session.expire_all()  # frees the memory after each village
 
-    def make_branch(self, kind: UnitKind, short: str, name: str, parent: Unit | None) -> None:
+    def make_branch(self, kind: UnitKind, short_name: str, name: str, parent: Unit | None) -> None:
         unit = create_unit(
             kind,
             name=name,
-            short_name=short,
+            short_name=short_name,
             parent=parent,
             form=UnitForm.BRANCH,
             founded_on=date(2011, 3, 1),
             enabled_on=date(self.today.year, 1, 1),
         )
         self.branches.append(unit)
-        count = self.chance.randint(PEOPLE_LEAST, PEOPLE_MOST)
+        count = self.rng.randint(PEOPLE_LEAST, PEOPLE_MOST)
         groups = self.make_groups(unit) if count >= GROUPS_FROM else [None]
         people = [
-            self.enrol(invent(self.chance, self.taken, self.today), unit, self.chance.choice(groups))
+            self.enrol(invent(self.rng, self.used_identities, self.today), unit, self.rng.choice(groups))
             for _ in range(count)
         ]
-        full = [member for member in people if member.party_age_from is not None]
-        for member, post in zip(full, ELECTED if len(full) >= 7 else ELECTED[:1], strict=False):
+        full_members = [member for member in people if member.party_age_from is not None]
+        for member, post in zip(
+            full_members, ELECTED if len(full_members) >= COMMITTEE_FROM else ELECTED[:1], strict=False
+        ):
             since = max(date(2026, 3, 1), member.party_age_from.first if member.party_age_from else self.today)
             take_post(member, unit, post, since=since, basis=ROSTER, by=None)
-        began = date(2026, 3, 1) if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.chance.randint(1, 12), 1)
-        begin_term(unit, began_on=began, due_on=None, basis=ROSTER, by=None)
-        self.live(people[len(ELECTED) :])
+        began_on = date(2026, 3, 1) if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.rng.randint(1, 12), 1)
+        begin_term(unit, began_on=began_on, due_on=None, basis=ROSTER, by=None)
+        self.add_life_events(people[len(ELECTED) :])
 
     def make_groups(self, unit: Unit) -> list[Unit | None]:
         return [
@@ -340,18 +360,18 @@ class Builder:
         since = max(person["joined"].first, date(2012, 1, 1))
         return enrol_member(**person, branch=unit, since=since, group=group, basis=ROSTER, by=None, at=self.at)
 
-    def live(self, people: list[Member]) -> None:
+    def add_life_events(self, people: list[Member]) -> None:
         """Let a few members go away, move to another branch or die."""
         for member in people:
-            draw = self.chance.random()
-            since = self.today - timedelta(days=self.chance.randint(1, 300))
-            last = member.confirmed or member.joined
-            if last is None or last.first >= since:
-                continue  # nothing happens before the 转正 that is entered already
-            if draw < 0.03:
-                kind = FactKind.AWAY if draw < 0.02 else FactKind.DIED
+            lot = self.rng.random()
+            since = self.today - timedelta(days=self.rng.randint(1, 300))
+            latest_step = member.confirmed or member.joined
+            if latest_step is None or latest_step.first >= since:
+                continue  # an event must come after the joining and the 转正
+            if lot < 0.03:  # 2 % are away, 1 % have died, and 1 % move
+                kind = FactKind.AWAY if lot < 0.02 else FactKind.DIED
                 fact = new_fact(member, kind, since, basis=ROSTER, by=None, at=self.at)
                 add_fact(member, fact, by=None, at=self.at)
-            elif draw < 0.04 and len(self.branches) > 1:
+            elif lot < 0.04 and len(self.branches) > 1:
                 to = self.branches[-2]
                 transfer_member(member, to, since=since, basis="组织关系介绍信", by=None, at=self.at)
