@@ -272,13 +272,13 @@ def test_a_dangling_reference_is_found(well):
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_an_unsafe_way_of_writing_is_found(well):
     with well.app_context():
-        assert [finding.level for finding in doctor._engine() if finding.subject == "写入方式"] == ["good"]
+        assert [finding.level for finding in doctor._check_engine() if finding.subject == "写入方式"] == ["good"]
         db.session.rollback()
         raw = db.session.connection().connection.dbapi_connection
         raw.execute("COMMIT")
         raw.execute("PRAGMA synchronous=OFF")
         raw.execute("BEGIN")
-        assert [finding.level for finding in doctor._engine() if finding.subject == "写入方式"] == ["bad"]
+        assert [finding.level for finding in doctor._check_engine() if finding.subject == "写入方式"] == ["bad"]
         db.session.rollback()
         db.engine.dispose()
 
