@@ -27,7 +27,7 @@ from xiqiao.organisation.models import Unit
 LEADING_POSTS = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY)
 
 
-class Contradiction(NamedTuple):
+class GrantMismatch(NamedTuple):
     """Reason why a grant does not fit the register, as in `RoleDifference`."""
 
     cause: str
@@ -113,28 +113,28 @@ def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
     moved_ids = _grants_of_moved(outside_ids)
     former_ids = _grants_of_former_heads()
 
-    def contradiction_of(grant: Grant) -> Contradiction | None:
+    def mismatch_of(grant: Grant) -> GrantMismatch | None:
         member = grant.account.member
         if not grant.account.is_active:
-            return Contradiction("disabled", "账号已停用")
+            return GrantMismatch("disabled", "账号已停用")
         if member is None:
             return None
         if member.standing not in HERE:
-            return Contradiction(member.standing.value, member.standing.label)
+            return GrantMismatch(member.standing.value, member.standing.label)
         if grant.role.value not in LOCAL:
             return None
         if member.id in punished_ids:
-            return Contradiction("probation", "受留党察看处分")
+            return GrantMismatch("probation", "受留党察看处分")
         if grant.id in moved_ids:
             branch_name = member.branch.short_name if member.branch else "别处"
-            return Contradiction(f"moved-{member.branch_id}", f"组织关系已转到{branch_name}")
+            return GrantMismatch(f"moved-{member.branch_id}", f"组织关系已转到{branch_name}")
         if grant.role is not Role.SECRETARY:  # the register has no post of 文书
             return None
         return _why_no_secretary(member, heads.get(grant.unit_id, []), is_former=grant.id in former_ids)
 
     for grant in grants:
-        if contradiction := contradiction_of(grant):
-            yield RoleDifference(grant.account, grant.role, grant, cause=contradiction.cause, why=contradiction.why)
+        if mismatch := mismatch_of(grant):
+            yield RoleDifference(grant.account, grant.role, grant, cause=mismatch.cause, why=mismatch.why)
 
 
 def _grants_of_former_heads() -> set[int]:
@@ -151,14 +151,14 @@ def _grants_of_moved(grant_ids: list[int]) -> set[int]:
     return set(db.session.scalars(statement.where(Grant.id.in_(grant_ids), has_moved)))
 
 
-def _why_no_secretary(member: Member, heads: list[Post], *, is_former: bool) -> Contradiction | None:
+def _why_no_secretary(member: Member, heads: list[Post], *, is_former: bool) -> GrantMismatch | None:
     """Return why the member should not have the role 书记. A deputy or stand-in may while there is no 书记."""
     secretaries = [post for post in heads if post.kind is PostKind.SECRETARY]
     if any(post.member_id == member.id for post in secretaries or heads):
         return None
     if secretaries:
-        return Contradiction(f"secretary-{secretaries[0].member_id}", f"现任书记是{secretaries[0].member.name}")
-    return Contradiction("former", "已不担任书记") if is_former else None
+        return GrantMismatch(f"secretary-{secretaries[0].member_id}", f"现任书记是{secretaries[0].member.name}")
+    return GrantMismatch("former", "已不担任书记") if is_former else None
 
 
 def _posts_without_role(grants: Sequence[Grant], heads: dict[int, list[Post]]) -> Iterator[RoleDifference]:
