@@ -22,8 +22,9 @@ from xiqiao.core.authority import outward_paths
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.file_owners import mkdir_command, owner_fault
+from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.command_lines import refuse_to_serve_as_root
-from xiqiao.operations.installation import Installation, first_slips, is_demo, is_other_key, note_key
+from xiqiao.operations.installation import Installation, is_demo, is_other_key, note_key
 from xiqiao.operations.opening import explain_database_errors, wait_for_database
 from xiqiao.operations.schema import migrate, stored_revision, why_not_started
 from xiqiao.operations.systemd import own_address

@@ -23,7 +23,7 @@ from xiqiao.meetings.models import Meeting
 from xiqiao.members.models import Post
 from xiqiao.members.roll_queries import roll
 from xiqiao.members.rolls import RollStanding
-from xiqiao.operations.installation import first_slips
+from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town

@@ -13,7 +13,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import PLACE_KINDS
 from xiqiao.appraisal.station_moves import OPEN, OUT
-from xiqiao.audit.record import changed_values
+from xiqiao.audit.changes import changed_values
 from xiqiao.core.characters import folded
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, RowOutcome, conflict

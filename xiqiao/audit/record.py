@@ -4,34 +4,16 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, cast
 
-from flask import Flask, Response, request
-from flask_login import current_user
 from sqlalchemy import Table, insert, select
 from sqlalchemy.orm import Session, SessionTransaction
 
 from xiqiao.audit.catalogue import CATALOGUE
-from xiqiao.audit.changes import NONE, Changes, apply_changes, changed_values, log_text
 from xiqiao.audit.models import ALGORITHM, GENESIS, NOTHING, Entry, canonical, hash_of, payload_of
 from xiqiao.core import clock
 from xiqiao.core.app import afterwards
-from xiqiao.core.authority import Person, Refused
+from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
-from xiqiao.core.errors import error_response
 from xiqiao.core.phones import masked_phone, without_phones
-
-__all__ = [
-    "LAST",
-    "NONE",
-    "Changes",
-    "actor_name",
-    "apply_changes",
-    "changed_values",
-    "init_refusals",
-    "log_text",
-    "record",
-    "record_access",
-    "record_each",
-]
 
 #: Name of the actor if no person acts, as in commands on the server and jobs.
 SYSTEM = "系统"
@@ -140,16 +122,3 @@ def _masked(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 def _masked_text(text: str) -> str:
     return masked_phone(text) if text.isdecimal() and len(text) >= PHONE_DIGITS_LEAST else without_phones(text)
-
-
-def init_refusals(app: Flask) -> None:
-    @app.errorhandler(Refused)
-    def answer_refusal(error: Refused) -> Response:
-        record_access(
-            "access.refused",
-            by=current_user,
-            reason=error.reason,
-            method=request.method,
-            path=request.path[:LONGEST_TEXT],
-        )
-        return error_response(403, sentence=error.reason)

@@ -6,7 +6,8 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, Index, Select, String, Text, bindparam, select, tuple_
 from sqlalchemy.orm import Mapped, mapped_column
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.calendar.event_actions import refuse_settled
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.settings import GUIDE_AHEAD

@@ -6,7 +6,8 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, ForeignKey, Index, Select, String, func, select
 from sqlalchemy.orm import Mapped, contains_eager, joinedload, mapped_column, relationship
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.calendar.agenda_queries import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of

@@ -4,7 +4,8 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.calendar.models import Kind, Palette, Theme, Whose
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db

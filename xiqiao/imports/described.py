@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import Boolean, Date, Enum, Integer
 
-from xiqiao.audit.record import Changes, log_text
+from xiqiao.audit.changes import Changes, log_text
 from xiqiao.core.dates import PartialDate, PartialDateColumn
 from xiqiao.core.db import Description, description_of
 from xiqiao.core.fields import whole_number

@@ -5,7 +5,8 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from xiqiao.audit.record import log_text, record
+from xiqiao.audit.changes import log_text
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db

@@ -13,7 +13,8 @@ from sqlalchemy import ColumnElement, Select, or_, select, update
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
-from xiqiao.audit.record import actor_name, changed_values, record
+from xiqiao.audit.changes import changed_values
+from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.working_days import Days, working_days_between
 from xiqiao.core.authority import Person, holds_any, may, person_here
 from xiqiao.core.clock import local

@@ -7,7 +7,8 @@ from functools import partial
 from sqlalchemy import select
 from sqlalchemy.orm import aliased, joinedload
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.dates import PartialDate, eve

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Any
 
-from xiqiao.audit.record import Changes
+from xiqiao.audit.changes import Changes
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.phones import masked_phone
 from xiqiao.imports.importers import DOUBT, Action, RowOutcome

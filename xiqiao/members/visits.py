@@ -9,7 +9,8 @@ from sqlalchemy import ColumnElement, Select, case, exists, func, or_, select, t
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
-from xiqiao.audit.record import NONE, record
+from xiqiao.audit.changes import NONE
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -1,6 +1,7 @@
 """Save display cards (展示卡): a unit's brand (一村一品) and a member's pledge (三亮)."""
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.models import File

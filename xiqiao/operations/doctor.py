@@ -32,11 +32,12 @@ from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.search_index import differences
 from xiqiao.meetings.snapshot import is_unchanged
+from xiqiao.operations.administrators import FIRST_ADMINISTRATORS
 from xiqiao.operations.backup import backups_fault, damaged_backups, list_backups
 from xiqiao.operations.backup_folder import folder_fault, is_on_our_disk
 from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.databases import settings
-from xiqiao.operations.installation import FIRST_ADMINISTRATORS, Installation, is_other_key, key_changed_at
+from xiqiao.operations.installation import Installation, is_other_key, key_changed_at
 from xiqiao.operations.job_status import dead_letters
 from xiqiao.operations.restore import is_intact
 from xiqiao.operations.schema import why_not_started

@@ -6,7 +6,8 @@ from typing import Any, TypeVar
 
 from sqlalchemy import select
 
-from xiqiao.audit.record import apply_changes, record
+from xiqiao.audit.changes import apply_changes
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
-from xiqiao.audit.record import Changes
+from xiqiao.audit.changes import Changes
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome

@@ -4,7 +4,8 @@ from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
-from xiqiao.audit.record import NONE, apply_changes, log_text, record
+from xiqiao.audit.changes import NONE, apply_changes, log_text
+from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db, move_row
 from xiqiao.core.exceptions import RuleBroken

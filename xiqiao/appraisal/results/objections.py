@@ -16,7 +16,8 @@ from xiqiao.appraisal.results.second_looks import is_for_second_look, return_she
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import REPLY_DAYS, STAGE_DAYS
-from xiqiao.audit.record import changed_values, record
+from xiqiao.audit.changes import changed_values
+from xiqiao.audit.record import record
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core import clock
