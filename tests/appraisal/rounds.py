@@ -23,7 +23,7 @@ from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.appraisal.rubrics.data_sources import DataSource, register_data_source
-from xiqiao.appraisal.rubrics.drafts import DraftLine, RubricDraft, make_rubric, receive_rubric
+from xiqiao.appraisal.rubrics.drafts import DraftLine, RubricDraft, make_rubric, store_draft
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale, SurveyAnswer, Tier
 from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
@@ -85,7 +85,7 @@ def table_read(name: str = "station") -> RubricDraft:
 
 
 def draft_received(name: str = "station") -> RubricDraft:
-    return receive_rubric(
+    return store_draft(
         Category(name), f"{name} 指标表", table_read(name), source="党建办〔2026〕2号", by=account("lin"), at=now()
     )
 

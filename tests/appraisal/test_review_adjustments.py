@@ -13,7 +13,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 
-AFTERWARDS = (
+ADJUSTMENT_KINDS = (
     DraftLine("6", "加分", "创新做法", IndicatorKind.BONUS, Scale(Decimal("2.5"), per=Decimal(1))),
     DraftLine("7", "否决", "安全事故", IndicatorKind.VETO, Scale(Decimal(0))),
 )
@@ -63,7 +63,7 @@ def test_a_bonus_is_entered_and_withdrawn_on_pages(in_db, visitor):
 
 
 def reviewed():
-    return closed(rubric=rubric_made(*LINES, *AFTERWARDS, name="有加分项的指标表"))
+    return closed(rubric=rubric_made(*LINES, *ADJUSTMENT_KINDS, name="有加分项的指标表"))
 
 
 class TestALineOfTheTable:

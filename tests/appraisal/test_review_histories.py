@@ -11,7 +11,7 @@ from tests.appraisal.results import EQUAL, ONE_OF_FIVE, closed
 from xiqiao.appraisal.results import publications, result_papers, summary
 from xiqiao.appraisal.results.computation import compute_results, valid_set
 from xiqiao.appraisal.results.queries import why_outdated
-from xiqiao.appraisal.results.sign_offs import content_blockers
+from xiqiao.appraisal.results.sign_offs import step_blockers
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core import clock
 from xiqiao.core.db import db
@@ -27,7 +27,7 @@ def random_acts(chance):
 
 def is_ready(history, round_):
     """Nothing but signatures and the end of the 公示 is lacking for the next stage."""
-    return not content_blockers(round_, clock.local(history.at + timedelta(days=21)).date())
+    return not step_blockers(round_, clock.local(history.at + timedelta(days=21)).date())
 
 
 def check_against_a_fresh_computation(history, round_):

@@ -6,7 +6,7 @@ import pytest
 
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, SurveyAnswer
-from xiqiao.appraisal.rules_in_words import entry_words, rule_sections
+from xiqiao.appraisal.rules_in_words import entry_text, rule_sections
 
 STARS = (Star(5, Decimal(90), 3), Star(4, Decimal("80.5"), 10), Star(3, Decimal(70)))
 
@@ -66,10 +66,10 @@ def test_a_survey_is_read_by_its_answers():
         ("8,1", survey, "满意 8、基本满意 1，访问 10 人"),
         ("1.5", Scale(Decimal(10)), "1.5"),
     ):
-        assert entry_words(entry, scale) == words
+        assert entry_text(entry, scale) == words
 
 
 def test_what_was_entered_says_whether_it_was_taken_off():
     three, kind = Scale(Decimal(3)), IndicatorKind
     given = (("0.50", kind.DEDUCT), ("0.0", kind.DEDUCT), ("3", kind.COUNT), ("B", kind.TIER))
-    assert [entry_words(entry, three, each) for entry, each in given] == ["扣 0.5", "不扣", "3 次", "B"]
+    assert [entry_text(entry, three, each) for entry, each in given] == ["扣 0.5", "不扣", "3 次", "B"]

@@ -31,7 +31,7 @@ from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.data_sources import sources
-from xiqiao.appraisal.rubrics.drafts import finish_draft, receive_rubric
+from xiqiao.appraisal.rubrics.drafts import finish_draft, store_draft
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion
@@ -65,7 +65,7 @@ def workbook() -> bytes:
 def rubric_imported() -> RubricVersion:
     source_labels = {key: source.label for key, source in sources().items()}
     read = read_rubric(workbook(), "指标表.xlsx", source_labels)
-    draft = receive_rubric(Category.STATION, "站点指标表（导入）", read, source="党建办〔2026〕2号", **office())
+    draft = store_draft(Category.STATION, "站点指标表（导入）", read, source="党建办〔2026〕2号", **office())
     lines = [answered_draft(line, list(source_labels)).as_stored for line in draft.lines]
     name = finish_draft(draft, lines, drawn_from=draft.version, **office()).name
     db.session.commit()

@@ -17,7 +17,8 @@ from xiqiao.calendar.series import Series, new_series
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.working_days import Shift, days_between, days_off_by_law
 from xiqiao.core.clock import now, start_of_day, today
-from xiqiao.core.db import db, with_key
+from xiqiao.core.db import db
+from xiqiao.core.lookups import with_key
 from xiqiao.resources.models import Route, Stop
 
 #: Series of these tests are planned on this day, and begin with the month after it.

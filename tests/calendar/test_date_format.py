@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 from tests.calendar.conftest import at
-from xiqiao.calendar.date_format import near_words, short_day, span_words, time_on, time_words
+from xiqiao.calendar.date_format import event_time_text, near_day_text, short_day, time_on, time_words
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
@@ -19,7 +19,7 @@ def test_a_day_of_another_year_says_so_unless_it_comes_soon(context):
 def test_the_last_day_of_an_event_leaves_the_year_to_the_first(publish):
     past = later(today(), years=-1)
     event = publish("东一", past, ends="40:00")
-    assert near_words(event).count("年") == 1
+    assert near_day_text(event).count("年") == 1
     assert "年" not in time_words(event)
     assert time_on(event, event.last_day).startswith(f"{short_day(past)}开始，到")
 
@@ -33,4 +33,4 @@ def test_an_open_day_is_told_by_the_time_in_which_it_can_be():
     ]:
         event = Event(is_provisional=True)
         set_times(event, at(date(2027, *first), "0:00"), at(date(2027, *last), "24:00"), is_whole_day=True)
-        assert (near_words(event), span_words(event)) == (f"{words}，日子待定", f"2027年{words}（日子待定）")
+        assert (near_day_text(event), event_time_text(event)) == (f"{words}，日子待定", f"2027年{words}（日子待定）")

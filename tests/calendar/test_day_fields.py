@@ -16,7 +16,7 @@ from xiqiao.calendar.models import Audience, Kind
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core import clock, fields
 from xiqiao.core.db import db
-from xiqiao.core.forms import QueryForm
+from xiqiao.core.filters import QueryForm
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Lecturer, Place
 

@@ -19,9 +19,9 @@ from tests.actions import (
 from tests.calendar.conftest import at, loaded
 from tests.cast import member
 from xiqiao.audit.models import Entry
-from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.event_actions import discard_draft, revocable_ids
-from xiqiao.calendar.event_plan import audience_words, layer_of, plan_of, whose_of
+from xiqiao.calendar.event_plan import audience_text, layer_of, plan_of, whose_of
 from xiqiao.calendar.models import Audience, Change, EventState, Kind, Layer, Whose
 from xiqiao.calendar.queries import changes_of
 from xiqiao.core.db import db
@@ -151,7 +151,7 @@ def test_another_place_is_told_and_the_event_is_not_called_moved(publish, draw_u
     event = publish(day=DAY)
     edit_event(event, draw_up(day=DAY, place_words="村委会二楼"), reason="", drawn_from=event.version)
     assert (event.state, event.sequence) == (EventState.PUBLISHED, 1)
-    assert changes_of(event.id)[0].sentence == f"{span_words(event)}，地点：东一党群服务站 → 村委会二楼。"
+    assert changes_of(event.id)[0].sentence == f"{event_time_text(event)}，地点：东一党群服务站 → 村委会二楼。"
 
 
 def test_another_guest_in_place_of_one_is_a_change_and_is_told(publish):
@@ -163,7 +163,7 @@ def test_another_guest_in_place_of_one_is_a_change_and_is_told(publish):
 def test_hours_given_to_a_whole_day_are_told_and_a_whole_day_stays_one(publish):
     event, later = publish(day=DAY, starts="0:00", ends="24:00", is_whole_day=True), DAY + timedelta(days=1)
     move_event(event, at(later, "0:00"), at(later, "24:00"), "台风")
-    assert span_words(event) == "2026年12月6日（周日）全天"
+    assert event_time_text(event) == "2026年12月6日（周日）全天"
     move_event(event, at(later, "9:00"), at(later, "11:00"), "场地")
     assert (
         changes_of(event.id)[0].sentence
@@ -188,7 +188,7 @@ def test_what_was_cancelled_and_is_held_elsewhere_is_never_told_with_the_old_pla
         cancel_event(event, "停电")
         restore_event(event, "换了地方", said)
         db.session.flush()
-        assert changes_of(event.id)[0].sentence == f"活动照常举行：{span_words(event)}，{where}。换了地方", said
+        assert changes_of(event.id)[0].sentence == f"活动照常举行：{event_time_text(event)}，{where}。换了地方", said
         assert bool(event.place) is (said == "樵山文化中心报告厅"), "a place on the list is taken"
 
 
@@ -199,7 +199,7 @@ def test_what_was_cancelled_and_is_held_another_day_is_told_as_one_thing(publish
     db.session.flush()
     change = changes_of(event.id)[0]
     assert change.what is Change.RESTORED, "or the cancellation would still be news"
-    assert change.sentence == f"活动照常举行：{span_words(event)}，祠堂。原因：来电了"
+    assert change.sentence == f"活动照常举行：{event_time_text(event)}，祠堂。原因：来电了"
 
 
 VERBS = {
@@ -268,4 +268,4 @@ def test_the_audience_in_words(draw_up):
 
 
 def plan_words(plan):
-    return audience_words(plan_event(plan))
+    return audience_text(plan_event(plan))

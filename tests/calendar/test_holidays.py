@@ -9,7 +9,7 @@ from tests.cast import account
 from xiqiao.calendar.holidays import HOLIDAYS, known_days
 from xiqiao.calendar.working_days import add_working_days, festivals, is_working_day
 from xiqiao.core.clock import now
-from xiqiao.rulebook.queries import last_row_id, line_in_force
+from xiqiao.rulebook.queries import last_row_id, setting_in_force
 from xiqiao.rulebook.views import change_rule
 
 #: Invented for these tests; the notice of 2027 is not out.
@@ -41,7 +41,7 @@ def enter(year, text, source="国办通知", *, is_whole=True):
 
 @pytest.mark.parametrize(("year", "off", "work"), [(2024, 28, 8), (2025, 28, 5), (2026, 33, 6)])
 def test_each_year_that_comes_along_is_official_with_its_notice_as_source(context, year, off, work):
-    notice = line_in_force(HOLIDAYS.of(year))
+    notice = setting_in_force(HOLIDAYS.of(year))
     kinds = [kind for _, kind, _ in notice.value]
     assert (kinds.count("off"), kinds.count("work"), year in known_days().official) == (off, work, True)
     assert notice.source == f"国务院办公厅关于{year}年部分节假日安排的通知"

@@ -3,7 +3,8 @@
 import pytest
 
 from tests.calendar.feeds import NAME, SEEDED, WHOLE_DAY, feed
-from xiqiao.calendar.ical import check_feed, render_feed
+from xiqiao.calendar.feed_check import check_feed
+from xiqiao.calendar.ical import render_feed
 
 
 def test_our_own_feeds_have_no_fault():

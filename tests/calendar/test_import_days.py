@@ -11,7 +11,7 @@ from tests.imports.staged import taken_in
 from xiqiao.calendar.holidays import HOLIDAYS, known_days
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action
-from xiqiao.rulebook.queries import in_force, line_in_force
+from xiqiao.rulebook.queries import in_force, setting_in_force
 
 HEAD = ["日期", "类型", "节日", "依据"]
 YEAR_2027 = [
@@ -38,7 +38,7 @@ def test_a_workbook_is_previewed_and_then_makes_its_year_official(take_in):
     ]
     assert 2027 not in known_days().official
     confirmed(batch)
-    notice = line_in_force(HOLIDAYS.of(2027))
+    notice = setting_in_force(HOLIDAYS.of(2027))
     assert ([kind for _, kind, _ in notice.value], notice.source) == (["off", "off", "work"], "国办发明电〔2026〕1号")
     assert known_days().arranged[date(2027, 1, 31)].is_work
 
@@ -77,7 +77,7 @@ def test_rolling_back_restores_the_year_as_it_was_with_its_source(take_in):
     confirmed(batch)
     rolled_back(batch)
     assert in_force(HOLIDAYS.of(2027)) == [["2027-01-01", "off", "元旦"]]
-    assert line_in_force(HOLIDAYS.of(2027)).source == "国办通知"
+    assert setting_in_force(HOLIDAYS.of(2027)).source == "国办通知"
 
 
 def test_what_was_changed_since_is_not_rolled_back(take_in):

@@ -4,7 +4,7 @@ import pytest
 
 from xiqiao.calendar.plan_days import OWN_WORDS, part_of_year, planned_apart, planned_days
 from xiqiao.core.characters import plain_signs
-from xiqiao.imports.day_cells import FEASTS, lacks_year, with_year
+from xiqiao.imports.day_cells import FEASTS, is_yearless, with_year
 
 PLANNED = [
     ("3月", ["2027-03-01..2027-03-31"]),
@@ -51,7 +51,7 @@ PLANNED = [
 @pytest.mark.parametrize(("written", "days"), PLANNED)
 def test_an_open_day_takes_the_time_in_which_it_can_be(written, days):
     parts = planned_apart(written)
-    assert all(lacks_year(part) for part in parts), "so that the title says it"
+    assert all(is_yearless(part) for part in parts), "so that the title says it"
     assert [planned_days(with_year(part, 2027)).partition(OWN_WORDS)[0] for part in parts] == days
 
 

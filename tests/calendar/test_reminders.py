@@ -11,7 +11,7 @@ from tests.calendar.conftest import at, loaded
 from tests.cast import member, one
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import begin
-from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Event, EventChange, NoticeKind
 from xiqiao.calendar.reminders import choose_kinds, moves_and_cancellations, notices_for, reminder_state, see_all
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
@@ -94,7 +94,7 @@ def test_another_place_for_many_events_is_one_notice_with_the_day_of_the_first(p
     db.session.commit()
     (notice,) = bell()
     assert (notice.event.id, notice.count) == (events[2][0], 3)
-    assert notice.detail.startswith(span_words(notice.event))
+    assert notice.detail.startswith(event_time_text(notice.event))
 
 
 def test_a_cancellation_outdates_all_before_it_and_a_return_outdates_that(publish, bell):

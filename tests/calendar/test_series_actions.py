@@ -9,7 +9,7 @@ from tests.actions import cancel_event, edit_event, move_event
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, unit_named
 from tests.calendar.test_holidays import enter
 from xiqiao.audit.models import Entry
-from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Change, Event, EventChange, EventState, Part, Theme
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
@@ -253,7 +253,7 @@ def test_days_that_hang_on_a_notice_are_provisional_until_it_is_in(repeat):
     series = repeat("樵东村", units=["东一"])
     assert provisional(series) == [f"2027-0{month}-05" for month in range(1, 9)]
     (january,) = [event for event in events_of(series) if event.nominal == date(2027, 1, 5)]
-    assert span_words(january) == "2027年1月5日（周二）14:30–16:00（暂定）"
+    assert event_time_text(january) == "2027年1月5日（周二）14:30–16:00（暂定）"
     enter(2027, SPRING_2027)
     assert provisional(series)  # until the night has moved what the notice moves
     realign(days_after_notice(AUGUST), AUGUST, now())

@@ -27,7 +27,7 @@ from xiqiao.jobs.worker import run_next_job
 NOVEMBER, YEAR_END = date(2026, 11, 1), date(2026, 12, 31)
 TWELFTH = RepeatRule(Repeat.MONTHLY_DAY, day=12)
 #: Too late to take back what was published at half past two.
-AFTERWARDS = at(AUGUST, "16:00")
+ADJUSTMENT_KINDS = at(AUGUST, "16:00")
 
 
 @pytest.fixture
@@ -181,8 +181,8 @@ def test_the_past_what_is_over_and_no_reason_are_refused(repeat, draw_series, pe
     series = repeat(until=YEAR_END)
     drawn = draw_series(since=since)
     for action in (
-        lambda: change_following(series, since, drawn, reason, by=person("zhou"), at=AFTERWARDS, today=AUGUST),
-        lambda: end_series(series, since, reason, by=person("zhou"), at=AFTERWARDS, today=AUGUST),
+        lambda: change_following(series, since, drawn, reason, by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST),
+        lambda: end_series(series, since, reason, by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST),
     ):
         with pytest.raises(RuleBroken) as refusal:
             action()
@@ -194,7 +194,7 @@ def test_the_past_what_is_over_and_no_reason_are_refused(repeat, draw_series, pe
 
 def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat, person):
     series = repeat(shift=Shift.KEEP, until=YEAR_END)
-    act = end_series(series, NOVEMBER, "支部合并", by=person("zhou"), at=AFTERWARDS, today=AUGUST)
+    act = end_series(series, NOVEMBER, "支部合并", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
     assert counts_of(act.id).done == 2
     db.session.commit()
     states = [(event.nominal.month, event.state, event.reason) for event in events_of(series)]
@@ -219,11 +219,11 @@ def test_an_end_leaves_what_has_been_held_before_its_date_by_the_rhythm(repeat, 
 
 def test_an_ended_series_is_neither_ended_again_nor_planned_on(repeat, person):
     series = repeat()
-    end_series(series, NOVEMBER, "停办", by=person("zhou"), at=AFTERWARDS, today=AUGUST)
+    end_series(series, NOVEMBER, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
     db.session.commit()
     assert series.id not in due_series(date(2028, 1, 1))
     with pytest.raises(RuleBroken, match="为止，之后没有活动可改"):
-        end_series(series, date(2026, 12, 1), "停办", by=person("zhou"), at=AFTERWARDS, today=AUGUST)
+        end_series(series, date(2026, 12, 1), "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
 
 
 def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat, person):
@@ -256,7 +256,7 @@ def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change,
     assert run_next_job()
     assert [event.day.day for event in events_of(following, "东二")] == [12, 14]
     end_series(
-        db.session.get_one(Series, following.id), NOVEMBER, "停办", by=person("zhou"), at=AFTERWARDS, today=AUGUST
+        db.session.get_one(Series, following.id), NOVEMBER, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST
     )
     db.session.commit()
     assert {event.state for event in events_of(following)} == {EventState.CANCELLED}

@@ -9,7 +9,8 @@ from wtforms import DecimalField, IntegerField, StringField
 
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.config import ROOT
-from xiqiao.core.forms import Form, QueryForm
+from xiqiao.core.filters import QueryForm
+from xiqiao.core.forms import Form
 from xiqiao.rulebook.views import RuleForm
 
 pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
@@ -86,12 +87,12 @@ def test_what_is_too_long_says_by_how_much(app):
     assert len(said) > 200
 
 
-#: What is wanted in the end but may be missing when it is saved; and 开始, which `lacks` asks for but of a whole day.
+#: What is wanted in the end but may be missing when it is saved; and 开始, which `missing_answers` asks for but of a whole day.
 FLAGGED_BY_HAND = {"appraisal/sample_views.py", "calendar/forms.py"}
 
 
 def test_what_a_page_shows_as_needed_is_asked_with_all_the_rest(app):
-    """By `not_blank`, `needs` or `lacks`: a flag alone would leave it to the action, which is asked last."""
+    """By `not_blank`, `needs` or `missing_answers`: a flag alone would leave it to the action, which is asked last."""
     flags = re.compile(r"flags\.required = True")
     named = {
         path.relative_to(ROOT / "xiqiao").as_posix()

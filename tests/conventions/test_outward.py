@@ -16,7 +16,7 @@ from xiqiao.core import errors
 from xiqiao.core.authority import is_outward_endpoint
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.pages import CONTENT_POLICY
+from xiqiao.core.headers import CONTENT_POLICY
 
 #: What may leave the house, and why.
 OUTWARD = {

@@ -27,7 +27,8 @@ from xiqiao.core.fields import (
     text_field,
     whole_number,
 )
-from xiqiao.core.forms import EditForm, Form, QueryForm, page_number
+from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.forms import EditForm, Form
 from xiqiao.resources.models import Place, PlaceAccess
 from xiqiao.rulebook.views import RuleForm
 

@@ -10,7 +10,8 @@ from sqlalchemy.exc import OperationalError
 
 from xiqiao.accounts.models import Account, Session
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, engine_options
+from xiqiao.core.db import db
+from xiqiao.core.engine import engine_options
 from xiqiao.core.transactions import is_reading, reading
 
 

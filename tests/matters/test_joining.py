@@ -5,7 +5,7 @@ import io
 from tests.matters.telling import accepted, answered, done, edit, load, refusal, reported, unit
 from tests.matters.test_public import photograph
 from xiqiao.matters.closing import drop
-from xiqiao.matters.hooks import TasksBecomeMatters
+from xiqiao.matters.hooks import MatterTargets
 from xiqiao.matters.joining import join, similar_reports
 from xiqiao.matters.models import Satisfaction
 
@@ -32,9 +32,9 @@ def test_what_went_straight_to_the_town_is_joined_to_its_like_alone(context, per
     assert similar_reports(direct, person("lin")) == [other]
     reported(at="西一")
     assert similar_reports(village, person("lin")) == [], "of another village"
-    assert [target.id for target in TasksBecomeMatters().targets_for(unit("东一"), person("lin"))] == [village.id]
+    assert [target.id for target in MatterTargets().targets_for(unit("东一"), person("lin"))] == [village.id]
     assert similar_reports(village, person("wen")) == []
-    assert TasksBecomeMatters().url(direct.reference, person("wen")) == ""
+    assert MatterTargets().url(direct.reference, person("wen")) == ""
 
 
 def test_another_village_that_handles_a_direct_report_reads_no_other_direct_reporter(visitor, in_db):

@@ -8,7 +8,7 @@ from tests.meetings.conftest import committed, loaded
 from tests.meetings.votes import mark
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Presence
-from xiqiao.meetings.readiness import unready
+from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.votes.assessments import (
     count_raters,
     fingerprint,
@@ -71,7 +71,7 @@ def test_who_turns_out_absent_after_the_sheets_were_counted_leaves_too_many(meet
     meeting = saved(meeting, [tally(first.member_id, 0, came)])
 
     def left():
-        return [sentence for sentence, part in unready(meeting) if part == "assessments"]
+        return [sentence for sentence, part in publication_errors(meeting) if part == "assessments"]
 
     assert left() == []
     line = next(each for each in meeting.attendance if each.member_id == others[0].member_id)

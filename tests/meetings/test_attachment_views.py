@@ -21,7 +21,8 @@ from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments import add_files, remove_file
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records import Record, without_criticism
-from xiqiao.meetings.snapshot import content_in, differences, digest_of, is_unchanged
+from xiqiao.meetings.snapshot import content_in, digest_of, is_unchanged
+from xiqiao.meetings.version_differences import differences
 
 
 def page_called(name):

@@ -13,7 +13,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.external_records import correct_entry
 from xiqiao.meetings.models import Meeting, MeetingVersion, Source
-from xiqiao.meetings.snapshot import content_in, differences
+from xiqiao.meetings.snapshot import content_in
+from xiqiao.meetings.version_differences import differences
 
 ON = date(YEAR - 1, 5, 9)
 

@@ -17,7 +17,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Task
 from xiqiao.meetings.numbering import numbers_of
-from xiqiao.meetings.readiness import unready
+from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged
 from xiqiao.meetings.tasks import end_task
@@ -25,7 +25,7 @@ from xiqiao.meetings.votes.deciding import take_vote
 
 
 def sentences(meeting) -> str:
-    return "\n".join(sentence for sentence, _ in unready(meeting))
+    return "\n".join(sentence for sentence, _ in publication_errors(meeting))
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_a_note_in_their_own_words_is_reason_enough(context):
     meeting = ready("东一")
     absent = next(line for line in meeting.attendance if line.presence is Presence.ABSENT)
     absent.absence, absent.note = None, "孙女摆酒"
-    assert list(unready(meeting)) == []
+    assert list(publication_errors(meeting)) == []
 
 
 def test_finalising_counts_the_people_and_freezes_what_is_written(context):
@@ -200,7 +200,7 @@ def test_a_record_whose_vote_counted_others_than_are_marked_now_is_not_finalised
     meeting = loaded(meeting.id)
     voters(meeting)[0].presence, voters(meeting)[0].absence = Presence.ABSENT, AbsenceReason.ILLNESS
     db.session.commit()
-    ((sentence, part),) = unready(loaded(meeting.id))
+    ((sentence, part),) = publication_errors(loaded(meeting.id))
     assert ("以后到会情况改过" in sentence, part) == (True, f"vote-{vote.id}")
     with pytest.raises(RuleBroken, match="到会情况改过"):
         confirm(loaded(meeting.id))

@@ -15,7 +15,7 @@ from xiqiao.members.party_age import (
     joining_warnings,
     party_age,
     party_age_start,
-    party_age_words,
+    party_age_text,
     party_day,
     period_of,
     probation_ends,
@@ -100,7 +100,7 @@ def test_party_age_is_full_years_by_the_calendar(start, on, years):
     ],
 )
 def test_a_rough_start_is_shown_as_rough(start, words):
-    assert party_age_words(read(start), date(2026, 11, 23)) == words
+    assert party_age_text(read(start), date(2026, 11, 23)) == words
 
 
 @pytest.mark.parametrize(

@@ -106,7 +106,7 @@ def units_with_staff(on: date) -> Select[int]:
 
 
 @built_once
-def cared_units(person: Person, on: date) -> Select[int]:
+def units_looked_after(person: Person, on: date) -> Select[int]:
     """Select the ids of the person's own units, and of the units below them that have no staff of their own.
 
     The office's own unit is the town. A merged unit is left to the staff of its successor.

@@ -11,8 +11,9 @@ from xiqiao.accounts.sessions import current_session, open_sessions, sessions_of
 from xiqiao.accounts.sign_in_views import PASSWORD_VALIDATORS, NewPasswordForm, enrol_second_factor
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
 from xiqiao.core.forms import ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.organisation.models import Unit
 

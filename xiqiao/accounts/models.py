@@ -15,7 +15,7 @@ from xiqiao.accounts.roles import Role
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.dates import is_ahead
-from xiqiao.core.db import NUMBERS_ONCE, Model, Reference, Versioned, described
+from xiqiao.core.db import NO_ID_REUSE, Model, Reference, Versioned, described
 from xiqiao.core.text import shortened
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.organisation.models import Named, Unit, UnitKind
@@ -38,7 +38,7 @@ class Grant(Model):
         CheckConstraint("until IS NULL OR until >= since", name="days_in_order"),
         CheckConstraint("(ended_at IS NULL) = (ended_reason IS NULL)", name="end_explained"),
         CheckConstraint("delegated_from_id IS NULL OR until IS NOT NULL", name="delegation_ends"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     account_id: Mapped[int] = mapped_column(ForeignKey("account.id"))
@@ -100,7 +100,7 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
     __table_args__ = (
         CheckConstraint("(password_hash IS NULL) = (password_changed_at IS NULL)", name="password_dated"),
         CheckConstraint("(disabled_at IS NULL) = (disabled_reason IS NULL)", name="disabled_explained"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     public_id: Mapped[str] = mapped_column(String(16), unique=True, default=lambda: secrets.token_hex(8))

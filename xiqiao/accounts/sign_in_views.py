@@ -213,7 +213,7 @@ def activate(code: str = "") -> Response:
             submit="下一步",
             form_url=url_for("sign_in.activate"),
         )
-    slip = form.made
+    slip = form.action_result
     session = open_session(slip.account, remember=False, pending=ACTIVATION, at=now())
     cookie[SLIP] = slip.id
     return go_to_next_step(session, target=None)

@@ -16,11 +16,11 @@ from xiqiao.accounts.queries import (
 from xiqiao.accounts.role_differences import heads_without_account
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import ticked_ids
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows, ticked_rows
 from xiqiao.members.queries import listed_members
@@ -89,7 +89,7 @@ def new_for(member_id: int | None = None) -> Response:
     form = MembersForm(data={"members": [*members]})
     form.members.choices = choices(member_choices(members.values()))
     if form.accepts(lambda: [open_account_for(members[key], by=current_user, at=now()) for key in form.members.data]):
-        return issue_and_show_slips(form.made)
+        return issue_and_show_slips(form.action_result)
     return page(
         "ui/ask.html",
         form.status,

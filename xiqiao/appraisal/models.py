@@ -17,7 +17,7 @@ from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, RoundRules, as_plain, ru
 from xiqiao.appraisal.rounds.stages import FINISHED, SWITCHES, Stage, Switches
 from xiqiao.appraisal.rubrics.indicators import LONGEST_ENTRY
 from xiqiao.appraisal.rubrics.models import Category, Indicator, Points, RubricVersion
-from xiqiao.core.db import NUMBERS_ONCE, Base, Labelled, Model, Reference, Versioned, link_table
+from xiqiao.core.db import NO_ID_REUSE, Base, Labelled, Model, Reference, Versioned, link_table
 from xiqiao.files.models import File
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
@@ -191,7 +191,7 @@ class Judge(Model):
         UniqueConstraint("round_id", "letter"),
         CheckConstraint("(left_at IS NULL) = (left_reason IS NULL)", name="leaving_explained"),
         Index("ix_judge_account", "account_id"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     round_id: Mapped[int] = mapped_column(ForeignKey("appraisal_round.id"))
@@ -225,7 +225,7 @@ class Station(Model, Versioned):
         UniqueConstraint("round_id", "place_id"),
         Index("ix_station_state", "round_id", "state"),
         Index("ix_station_unit", "unit_path"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     round_id: Mapped[int] = mapped_column(ForeignKey("appraisal_round.id"))

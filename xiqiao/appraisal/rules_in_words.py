@@ -26,7 +26,7 @@ def init_appraisal(app: Flask) -> None:
     """Register the template filters of the appraisal."""
     app.jinja_env.filters["points"] = points_text
     app.jinja_env.filters["star"] = STARS.__getitem__
-    for text_filter in (entry_words, shared_words, with_minute, short_title):
+    for text_filter in (entry_text, shared_text, with_minute, short_title):
         app.jinja_env.filters[text_filter.__name__] = text_filter
 
 
@@ -36,7 +36,7 @@ def short_title(title: str) -> str:
     return shortened if shortened.strip("0123456789年") else title
 
 
-def entry_words(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> str:
+def entry_text(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> str:
     """Return an entry as text: a survey's "8,1" becomes 满意 8、基本满意 1.
 
     Deductions and counts get their unit (扣 0.5, 3 次) only if `kind` is given.
@@ -54,10 +54,10 @@ def entry_words(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> 
     return f"{answers_text}，访问 {scale.people} 人"
 
 
-def shared_words(mark: SharedMark, scale: Scale, kind: IndicatorKind | None = None) -> str:
+def shared_text(mark: SharedMark, scale: Scale, kind: IndicatorKind | None = None) -> str:
     """Return the survey answers and the note of a shared mark, or its entry if it has neither."""
-    answers_text = entry_words(mark.entry, scale) if scale.answers else ""
-    return "；".join(filter(None, [answers_text, mark.note])) or entry_words(mark.entry, scale, kind)
+    answers_text = entry_text(mark.entry, scale) if scale.answers else ""
+    return "；".join(filter(None, [answers_text, mark.note])) or entry_text(mark.entry, scale, kind)
 
 
 def with_minute(reason: str, minute: str) -> str:
@@ -103,14 +103,14 @@ def _star_sentences(rules: RoundRules) -> Iterator[str]:
         Basis.QUOTA: "按得分从高到低，在名额内评星级。",
         Basis.BOTH: "得分达到分数线、又排在名额以内的，评为相应的星级。",
     }[rules.basis]
-    yield "；".join(star_words(star, rules) for star in rules.stars) + "。"
+    yield "；".join(star_text(star, rules) for star in rules.stars) + "。"
     if rules.most is not None:
         yield f"全部星级合起来最多 {rules.most} 个。这是上限，不是任务，达不到的不凑数。"
     if rules.asks_quota and any(star.quota is not None for star in rules.stars):
         yield "高一级没有用完的名额，" + ("给下一级使用。" if rules.flows_down else "不给下一级使用。")
 
 
-def star_words(star: Star, rules: RoundRules) -> str:
+def star_text(star: Star, rules: RoundRules) -> str:
     """Return the conditions of a star level as text, for example "五星：90 分以上，名额 2 个"."""
     conditions = []
     if rules.asks_threshold and star.threshold is not None:

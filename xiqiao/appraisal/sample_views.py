@@ -31,9 +31,9 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import choices_of
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import one_or_404
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 
@@ -113,7 +113,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
         return sample
 
     if form.accepts(save, stored_values):
-        saved_sample = form.made
+        saved_sample = form.action_result
         incomplete_text = f"已保存。还有 {saved_sample.lacking} 项没写全，写全以后评委才看得到。"
         say("已保存，评委可以试评了。" if saved_sample.is_ready else incomplete_text)
         return go("practice_sample.edit", sample_id=saved_sample.id)

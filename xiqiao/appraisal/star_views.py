@@ -25,7 +25,8 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
-from xiqiao.core.forms import EditForm, QueryForm, ask, page_number
+from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.paper import Paper

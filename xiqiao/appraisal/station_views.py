@@ -27,10 +27,10 @@ from xiqiao.appraisal.stations import (
 )
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.text import first_names
 
@@ -91,11 +91,11 @@ def enter(round_id: int) -> Response:
         return [enter_station(round_, place, by=current_user, at=now()) for place in chosen_places]
 
     if form.accepts(enter_places):
-        names = first_names(station.name for station in form.made)
+        names = first_names(station.name for station in form.action_result)
         say(f"{names}已列入参评。" if is_direct else f"已建立{names}的申报，请填写自评。")
-        if is_direct or len(form.made) > 1:
+        if is_direct or len(form.action_result) > 1:
             return go("round.show", round_id=round_id)
-        return go("station.show", station_id=form.made[0].id)
+        return go("station.show", station_id=form.action_result[0].id)
     return page("appraisal/enter_station.html", form.status, round_=round_, form=form, places=places)
 
 

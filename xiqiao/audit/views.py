@@ -11,7 +11,7 @@ from xiqiao.audit.record import LONGEST_TEXT, record_access
 from xiqiao.core.authority import Refused, by_roles, require
 from xiqiao.core.errors import error_response
 from xiqiao.core.fields import DayField, choices
-from xiqiao.core.forms import QueryForm
+from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 

@@ -14,7 +14,7 @@ from sqlalchemy import exists, inspect
 from xiqiao.audit.record import record
 from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, Act, ActEvent, ActKind
 from xiqiao.calendar.act_words import OWN_HALL
-from xiqiao.calendar.date_format import short_day, span_words
+from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import (
     cancel_event,
     drop_events,
@@ -26,7 +26,7 @@ from xiqiao.calendar.event_actions import (
     take_back_event,
     tell_change,
 )
-from xiqiao.calendar.event_plan import plan_of, set_times, unready
+from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times
 from xiqiao.calendar.models import Audience, Change, Event, EventState
 from xiqiao.calendar.queries import events_with, hall_of
 from xiqiao.calendar.replies import promote
@@ -166,10 +166,10 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     event.changed_at = at
     event.bump()
     if event.state is not EventState.DRAFT:
-        refuse_all(unready(event))  # its place may have closed since
+        refuse_all(publication_errors(event))  # its place may have closed since
         change, sentence = _notice_of_undo(act.kind, event)
         tell_change(event, change, sentence, by=by, at=at, old_day=old_day if old_day != event.day else None)
-    record("event.put_back", by=by, about=event, when=span_words(event), acts=act.title)
+    record("event.put_back", by=by, about=event, when=event_time_text(event), acts=act.title)
     promote(event, at)
     return _later_change_text(event) if changed_since else ""
 
@@ -192,7 +192,7 @@ def _later_change_text(event: Event) -> str:
 def _notice_of_undo(kind: ActKind, event: Event) -> tuple[Change, str]:
     """Return the change, and the sentence that announces that the event is as before."""
     if event.state is EventState.CANCELLED:
-        return Change.CANCELLED, f"{span_words(event)}的活动仍然取消。原因：{event.reason}"
+        return Change.CANCELLED, f"{event_time_text(event)}的活动仍然取消。原因：{event.reason}"
     if kind is ActKind.PLACE:
         return Change.EDITED, f"地点改回{event.place_label or '未定'}。"
-    return Change.RESTORED, f"照原来的安排举行：{span_words(event)}，{event.place_text}。"
+    return Change.RESTORED, f"照原来的安排举行：{event_time_text(event)}，{event.place_text}。"

@@ -13,7 +13,8 @@ from xiqiao.calendar.models import OPEN_STATES, Event
 from xiqiao.calendar.series import Series
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.cache import cached
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
+from xiqiao.core.lookups import one_or_404
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 

@@ -10,7 +10,7 @@ from sqlalchemy import Select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.act_models import Act, ActKind, ActState
-from xiqiao.calendar.date_format import clock_words, short_day
+from xiqiao.calendar.date_format import clock_text, short_day
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -85,7 +85,7 @@ def selection_of(events: Select[Event]) -> Selection | None:
         last=max(event.last_day if event.has_open_day else event.day for event in selected),
         title=_common_value(event.title for event in selected),
         hours=_common_value(
-            "全天" if event.is_whole_day else f"{clock_words(event.starts_at)}–{clock_words(event.ends_at)}"
+            "全天" if event.is_whole_day else f"{clock_text(event.starts_at)}–{clock_text(event.ends_at)}"
             for event in selected
         ),
         place_label=_common_value(event.place_label for event in selected),

@@ -7,9 +7,9 @@ from datetime import date, datetime, timedelta
 from enum import Enum
 
 from xiqiao.calendar.date_format import (
-    clock_words,
+    clock_text,
+    date_badge_label,
     last_evening,
-    leaf_word,
     mark_provisional,
     start_on,
     time_on,
@@ -80,11 +80,11 @@ class AgendaLine:
             return start_on(self.event, on or self.day)
         if self.has_open_day:
             return self.hours_text()
-        return mark_provisional(clock_words(self.starts_at), self.is_provisional)
+        return mark_provisional(clock_text(self.starts_at), self.is_provisional)
 
     def details(self, on: date) -> str:
         """Return the text below the title, as shown on one of the line's days: 14:30　东一　祠堂."""
-        weekday_text = "" if self.has_open_day or leaf_word(on) == weekday(on) else f"{weekday(on)} "
+        weekday_text = "" if self.has_open_day or date_badge_label(on) == weekday(on) else f"{weekday(on)} "
         unit = self.event.unit.short_name if self.event else ""
         unit_text = "" if self.place_label.startswith(unit) else unit
         return "　".join(filter(None, (weekday_text + self.time_text(on), unit_text, self.place_label)))
@@ -95,8 +95,8 @@ class AgendaLine:
             return time_on(self.event, self.day)
         if self.has_open_day:
             return "日子待定"
-        until = f"–{clock_words(self.ends_at)}" if self.ends_at else "起"
-        return mark_provisional(f"{clock_words(self.starts_at)}{until}", self.is_provisional)
+        until = f"–{clock_text(self.ends_at)}" if self.ends_at else "起"
+        return mark_provisional(f"{clock_text(self.starts_at)}{until}", self.is_provisional)
 
     @property
     def units_text(self) -> str:

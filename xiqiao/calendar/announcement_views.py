@@ -7,7 +7,7 @@ from xiqiao.calendar.agenda_lines import Circle
 from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.announcements import change_text, event_text, month_text, notice_paper
 from xiqiao.calendar.calendar_query import CalendarQuery
-from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.event_views import link_to
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import changes_of, read_event
@@ -63,7 +63,7 @@ def notice(event_id: int) -> Response:
 def poster(event_id: int) -> Response:
     """Show an A4 poster. Its QR code leads to the public page of the event."""
     event = published_event(event_id)
-    return page("calendar/poster.html", event=event, audience=audience_words(event), url=poster_url(event))
+    return page("calendar/poster.html", event=event, audience=audience_text(event), url=poster_url(event))
 
 
 @bp.get("/month/<int:year>/<int:month>/text")

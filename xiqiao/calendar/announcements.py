@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from itertools import groupby
 
 from xiqiao.calendar.agenda_lines import AgendaLine
-from xiqiao.calendar.date_format import last_day_until, short_day, span_words
-from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.date_format import event_time_text, last_day_until, short_day
+from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, EventChange, EventState, Part
 from xiqiao.core.paper import Block, Gap, Paper, Run, Signed, Text, paragraph
 from xiqiao.core.text import day, numeral
@@ -37,9 +37,9 @@ def _facts(event: Event, *, place: str, reply: str) -> list[tuple[str, str]]:
     """Return label and text of each fact that is set."""
     until = event.artworks_until if event.state in PUBLISHED_STATES else None
     facts = (
-        ("时间", span_words(event)),
+        ("时间", event_time_text(event)),
         ("地点", place),
-        ("参加人员", audience_words(event)),
+        ("参加人员", audience_text(event)),
         ("线路", event.route.name if event.route else ""),
         ("主讲人", event.lecturer.name if event.lecturer else ""),
         ("内容", event.content),
@@ -74,12 +74,12 @@ def notice_paper(event: Event) -> Paper:
     """Return the notice of an event as a paper to be sealed; for a cancelled event, with the reason."""
     is_cancelled = event.state is EventState.CANCELLED
     kinds = "、".join(kind.name for kind in event.kinds)
-    addressee = {Audience.OPEN: "各单位", Audience.INVITED: "受邀人员"}.get(event.audience) or audience_words(event)
+    addressee = {Audience.OPEN: "各单位", Audience.INVITED: "受邀人员"}.get(event.audience) or audience_text(event)
     if is_cancelled:
-        opening = f"原定于{span_words(event)}举行的{kinds}取消，请相互转告。"
+        opening = f"原定于{event_time_text(event)}举行的{kinds}取消，请相互转告。"
         facts = [("原因", event.reason), ("原定地点", event.place_label), ("联系人", _contact(event))]
     else:
-        opening = f"定于{span_words(event)}举行{kinds}，现将有关事项通知如下："
+        opening = f"定于{event_time_text(event)}举行{kinds}，现将有关事项通知如下："
         reply = "请按时参加；不能参加的，请提前请假。" if event.wants_reply else ""
         facts = _facts(event, place=event.place_label, reply=reply)
     blocks: list[Block] = [Text((Run(f"{addressee}："),), is_flush=True), paragraph(opening)]

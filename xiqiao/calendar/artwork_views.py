@@ -16,14 +16,14 @@ from xiqiao.calendar.artworks import (
     why_closed,
 )
 from xiqiao.calendar.models import Event
-from xiqiao.calendar.queries import kept_event, read_event
+from xiqiao.calendar.queries import editable_event, read_event
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import inspect_upload, store_upload, upload_field
@@ -41,7 +41,7 @@ class ArtworkForm(Form):
     author = field_of(Artwork.author)
     has_stored_file = False
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         if not (self.text.data or self.upload.data or self.has_stored_file):
             yield RuleBroken("请写上作品，或者选一个文件、一张照片。", "text")
 
@@ -120,7 +120,7 @@ def remove(event_id: int, artwork_id: int) -> Response:
 
 @bp.post(f"{ARTWORKS_URL}/<int:artwork_id>/choice")
 def choose(event_id: int, artwork_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     artwork = find_or_404(artworks_of(event), artwork_id)
     choose_artwork(event, artwork, is_chosen=request.form.get("chosen") == "y", by=current_user)
     return go("event.show", event_id=event_id, _anchor="artworks")

@@ -13,7 +13,7 @@ from xiqiao.audit.record import record
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, may, person_here
-from xiqiao.core.db import NUMBERS_ONCE, Model, db, described
+from xiqiao.core.db import NO_ID_REUSE, Model, db, described
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.files.models import File
@@ -25,7 +25,7 @@ class Artwork(Model):
     __table_args__ = (
         Index("ix_artwork_event", "event_id"),
         CheckConstraint("length(text) > 0 OR file_id IS NOT NULL", name="not_empty"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id", ondelete="CASCADE"))

@@ -16,7 +16,7 @@ from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import holds_any
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices, of_enum
-from xiqiao.core.forms import QueryForm, page_number
+from xiqiao.core.filters import QueryForm, page_number
 
 
 def id_argument() -> IntegerField:

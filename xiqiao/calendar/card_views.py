@@ -11,7 +11,7 @@ from flask import Blueprint, Response, abort, request
 from xiqiao.accounts.cards import Card, card_of
 from xiqiao.calendar.agenda_lines import by_first_day
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
-from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import Event, NoticeKind, card_signature
 from xiqiao.calendar.photographs import public_photographs
 from xiqiao.calendar.queries import event_of_member, poster_event
@@ -82,7 +82,7 @@ def outward_event_page(event: Event, card: Card | None = None, form: Form | None
         event=event,
         form=form,
         state=event.state_at(now()),
-        audience=audience_words(event),
+        audience=audience_text(event),
         photographs=public_photographs(event),
         own=own_reply(event, card.member, now()) if card else None,
     )
@@ -99,7 +99,7 @@ def answer(code: str, event_id: int, act: str) -> Response:
     form = answer_form(act)
     by_name = card_signature(card.member)
     if form.accepts(lambda: store_answer(act, form, event=event, member=card.member, by=None, by_name=by_name)):
-        say(form.made)
+        say(form.action_result)
         if act == "reply":
             return go("announcement_schedule.show", code=code)
         return go("announcement_schedule.event", code=code, event_id=event_id)

@@ -40,12 +40,12 @@ def _last_day_text(event: Event) -> str:
     return f"{event.last_day.month}月{event.last_day.day}日 {weekday(event.last_day)}"
 
 
-def leaf_word(day: date) -> str:
+def date_badge_label(day: date) -> str:
     """Return the label below the day number in a date badge: 周六 in the current month, else the month (1月)."""
     return weekday(day) if (day.year, day.month) == (today().year, today().month) else f"{day.month}月"
 
 
-def clock_words(moment: datetime) -> str:
+def clock_text(moment: datetime) -> str:
     """Write the time of a moment as 14:30, in the township's time."""
     return f"{local(moment):%H:%M}"
 
@@ -73,9 +73,9 @@ def time_words(event: Event) -> str:
     if event.is_whole_day:
         text = "全天" if event.day == event.last_day else f"至{_last_day_text(event)}，全天"
     elif event.day == event.last_day:
-        text = f"{clock_words(event.starts_at)}–{clock_words(event.ends_at)}"
+        text = f"{clock_text(event.starts_at)}–{clock_text(event.ends_at)}"
     else:
-        text = f"{clock_words(event.starts_at)}至{_last_day_text(event)} {clock_words(event.ends_at)}"
+        text = f"{clock_text(event.starts_at)}至{_last_day_text(event)} {clock_text(event.ends_at)}"
     return mark_provisional(text, event.is_provisional)
 
 
@@ -83,7 +83,7 @@ def time_on(event: Event, day: date) -> str:
     """Write the time of an event as shown on one of its days. On later days the text names the first day."""
     if day == event.day or event.has_open_day:
         return time_words(event)
-    until = "" if event.is_whole_day else f" {clock_words(event.ends_at)}"
+    until = "" if event.is_whole_day else f" {clock_text(event.ends_at)}"
     return mark_provisional(f"{short_day(event.day)}开始，到{_last_day_text(event)}{until}", event.is_provisional)
 
 
@@ -91,7 +91,7 @@ def start_on(event: Event, day: date) -> str:
     """Write only the start of an event, for lists; for a whole-day or multi-day event, its full time."""
     if event.has_open_day or day != event.day or event.is_whole_day or last_evening(event) != day:
         return time_on(event, day)
-    return mark_provisional(clock_words(event.starts_at), event.is_provisional)
+    return mark_provisional(clock_text(event.starts_at), event.is_provisional)
 
 
 def last_day_until(end: datetime) -> date:
@@ -105,19 +105,28 @@ def last_evening(event: Event) -> date:
     return event.last_day - ONE_DAY if is_night else event.last_day
 
 
-def span_words(event: Event) -> str:
+def event_time_text(event: Event) -> str:
     """Write day and time of an event: 2026年12月5日（周六）14:30–16:00, or 2026年12月（日子待定）."""
     if event.has_open_day:
         return f"{event.day.year}年{period_text(event.day, event.last_day)}（日子待定）"
     return f"{day_words(event.day)}{time_words(event)}"
 
 
-def near_words(event: Event) -> str:
+def near_day_text(event: Event) -> str:
     """Write day and time of an event without the year: 12月5日 周六 14:30–16:00."""
     return time_words(event) if event.has_open_day else f"{short_day(event.day)} {time_words(event)}"
 
 
 def init_wording(app: Flask) -> None:
     app.jinja_env.filters.update(whole_day=day_words, provisionally=mark_provisional)
-    for function in (short_day, leaf_word, weekday, clock_words, time_words, time_on, span_words, near_words):
+    for function in (
+        short_day,
+        date_badge_label,
+        weekday,
+        clock_text,
+        time_words,
+        time_on,
+        event_time_text,
+        near_day_text,
+    ):
         app.jinja_env.filters[function.__name__] = function

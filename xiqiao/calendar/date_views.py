@@ -7,13 +7,13 @@ from wtforms.validators import Optional
 from xiqiao.calendar.calendar_query import id_argument
 from xiqiao.calendar.day_fields import PickedDayField, picker_of
 from xiqiao.calendar.day_signs import sign_of
-from xiqiao.calendar.queries import kept_event
+from xiqiao.calendar.queries import editable_event
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import parse_day
 from xiqiao.core.db import db
 from xiqiao.core.fields import ClockField
-from xiqiao.core.forms import QueryForm
+from xiqiao.core.filters import QueryForm
 from xiqiao.core.ids import id_of
 from xiqiao.organisation.models import Unit
 
@@ -58,5 +58,5 @@ def pick() -> Response:
     for name in set(form.data) - {"day", "starts"} - set(request.args):
         del form[name]
     unit = db.session.get(Unit, unit_id) if unit_id else None
-    picker = picker_of(form, unit, kept_event(event_id) if event_id else None)
+    picker = picker_of(form, unit, editable_event(event_id) if event_id else None)
     return make_response(render_template("calendar/_pick_day.html", form=form, picker=picker))

@@ -11,7 +11,7 @@ from xiqiao.accounts.models import HERE, Account
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.calendar.act_queries import lacking_events
 from xiqiao.calendar.artworks import Artwork
-from xiqiao.calendar.date_format import near_words
+from xiqiao.calendar.date_format import near_day_text
 from xiqiao.calendar.guides import month_without_guide
 from xiqiao.calendar.holidays import HOLIDAYS, missing_festivals
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
@@ -121,7 +121,7 @@ def _event_source(
         events = db.session.scalars(query(account, today())).all()
         first = events[0]  # the desk calls this only if the query has a row
         titles = [event.title for event in events]
-        detail = near_words(first) if len(events) == 1 else first_names(dict.fromkeys(titles))
+        detail = near_day_text(first) if len(events) == 1 else first_names(dict.fromkeys(titles))
         url = url_for("event.show", event_id=first.id, _anchor=anchor)
         yield calendar_todo(
             one_or_many(titles, title_for_one, title_for_several), detail, action=action, url=url, due=due(first)

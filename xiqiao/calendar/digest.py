@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import contains_eager
 
 from xiqiao.calendar.date_format import short_day, time_words
-from xiqiao.calendar.event_plan import audience_words
+from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
     Audience,
@@ -148,7 +148,7 @@ def _event_lines(day: date) -> list[str]:
         .order_by(Event.starts_at, Event.id)
     )
     return [
-        "　".join((time_words(event), event.title, event.place_text, audience_words(event)))
+        "　".join((time_words(event), event.title, event.place_text, audience_text(event)))
         for event in db.session.scalars(events).unique()
     ]
 

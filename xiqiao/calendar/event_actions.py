@@ -10,20 +10,20 @@ from sqlalchemy import delete, select, union_all
 from sqlalchemy.orm import lazyload
 
 from xiqiao.audit.record import actor_name, record
-from xiqiao.calendar.date_format import short_day, span_words
+from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.digest import queue_urgent_message
 from xiqiao.calendar.event_plan import (
     LABELS,
     Plan,
-    audience_words,
+    audience_text,
     fill_event,
     new_event,
+    publication_errors,
     reason_for_move,
     refuse_plan,
     refuse_times,
     set_times,
     texts_of,
-    unready,
 )
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
@@ -56,7 +56,7 @@ def plan_event(plan: Plan, *, by: Person | None, at: datetime) -> Event:
     event = new_event(plan, by=by, at=at)
     db.session.add(event)
     db.session.flush()
-    record("event.planned", by=by, about=event, when=span_words(event))
+    record("event.planned", by=by, about=event, when=event_time_text(event))
     return event
 
 
@@ -64,14 +64,14 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
     """Publish a draft."""
     if event.state is not EventState.DRAFT:
         raise RuleBroken(f"活动已经是“{event.state.label}”。")
-    refuse_all(unready(event))
+    refuse_all(publication_errors(event))
     event.state = EventState.PUBLISHED
     event.published_at = at
     event.reason = ""
     event.asked_at = None
     event.bump()  # `changed_at` stays, since the plan is the same
-    tell_change(event, Change.PUBLISHED, f"{span_words(event)}，{event.place_text}。", by=by, at=at)
-    record("event.published", by=by, about=event, when=span_words(event))
+    tell_change(event, Change.PUBLISHED, f"{event_time_text(event)}，{event.place_text}。", by=by, at=at)
+    record("event.published", by=by, about=event, when=event_time_text(event))
 
 
 def edit_event(
@@ -110,7 +110,7 @@ def apply_plan(
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
     _touch(event, at)
     if event.state is not EventState.DRAFT:
-        errors = list(unready(event))
+        errors = list(publication_errors(event))
         if is_moved:
             errors += refusals(lambda: reason_for_move(reason))
         refuse_all(errors)
@@ -137,7 +137,7 @@ def _announce_edit(
         if name in ANNOUNCED_FIELDS
     ]
     if texts:
-        time_text = "" if "time" in changes else f"{span_words(event)}，"
+        time_text = "" if "time" in changes else f"{event_time_text(event)}，"
         sentence = f"{time_text}{'；'.join(texts)}{_closing_text(reason, _note_on_change(event, change, old_hours))}"
         tell_change(event, change, sentence, by=by, at=at, old_day=None if change is Change.EDITED else old_hours.day)
 
@@ -158,11 +158,11 @@ def _refuse_for_sign_ups(event: Event, plan: Plan) -> None:
 def invite_anew(event: Event, members: Sequence[Member], *, by: Person | None, at: datetime) -> None:
     """Replace the invited members, and tell them."""
     refuse_settled(event)
-    old_audience = audience_words(event)
+    old_audience = audience_text(event)
     if set(event.invitees) == set(members):
         return
     event.invitees = list(members)
-    new_audience = audience_words(event)
+    new_audience = audience_text(event)
     _touch(event, at)
     if event.state is not EventState.DRAFT:
         tell_change(event, Change.EDITED, f"参加范围：{old_audience} → {new_audience}。", by=by, at=at)
@@ -223,7 +223,7 @@ def move_event(
     if (starts_at, ends_at) == (event.starts_at, event.ends_at):
         raise RuleBroken("时间没有变。", "day")
     old_hours = event.hours
-    old_time = span_words(event)
+    old_time = event_time_text(event)
     if event.reply_until is not None:
         event.reply_until += starts_at - event.starts_at
     has_hours = minute_of(starts_at) or minute_of(ends_at)
@@ -234,13 +234,13 @@ def move_event(
         change = Change.EDITED if had_open_day else _mark_moved(event, old_hours, reason)
         if was_cancelled:  # replaces the notice that it does not take place
             change = Change.RESTORED
-            sentence = f"活动照常举行：{span_words(event)}，{event.place_text}{_closing_text(reason, note)}"
+            sentence = f"活动照常举行：{event_time_text(event)}，{event.place_text}{_closing_text(reason, note)}"
         else:
             ending = _closing_text(reason, note, _note_on_change(event, change, old_hours))
-            sentence = f"时间：{old_time} → {span_words(event)}{ending}"
+            sentence = f"时间：{old_time} → {event_time_text(event)}{ending}"
         tell_change(event, change, sentence, by=by, at=at, old_day=old_hours.day)
     promote(event, at)
-    record("event.moved", by=by, about=event, old=old_time, new=span_words(event), reason=reason or "—")
+    record("event.moved", by=by, about=event, old=old_time, new=event_time_text(event), reason=reason or "—")
 
 
 def cancel_event(event: Event, reason: str, *, by: Person | None, at: datetime) -> None:
@@ -253,7 +253,7 @@ def cancel_event(event: Event, reason: str, *, by: Person | None, at: datetime) 
     event.reason = reason
     event.is_provisional = event.has_open_day
     _touch(event, at)
-    tell_change(event, Change.CANCELLED, f"{span_words(event)}的活动取消。原因：{reason}", by=by, at=at)
+    tell_change(event, Change.CANCELLED, f"{event_time_text(event)}的活动取消。原因：{reason}", by=by, at=at)
     record("event.cancelled", by=by, about=event, reason=reason)
 
 
@@ -266,7 +266,7 @@ def restore_event(event: Event, reason: str, place_words: str = "", *, by: Perso
     event.state = EventState.PUBLISHED
     event.reason = ""
     _touch(event, at)
-    sentence = f"活动照常举行：{span_words(event)}，{event.place_text}。{reason}"
+    sentence = f"活动照常举行：{event_time_text(event)}，{event.place_text}。{reason}"
     tell_change(event, Change.RESTORED, sentence, by=by, at=at)
     record("event.restored", by=by, about=event, reason=reason)
     promote(event, at)  # people may have withdrawn while it was cancelled

@@ -9,7 +9,7 @@ from typing import Any
 from wtforms import BooleanField, HiddenField
 from wtforms.validators import Optional
 
-from xiqiao.calendar.date_format import last_day_until, last_evening, near_words
+from xiqiao.calendar.date_format import last_day_until, last_evening, near_day_text
 from xiqiao.calendar.day_fields import PickedDayField
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.forms import (
@@ -39,7 +39,8 @@ from xiqiao.core.fields import (
     not_blank,
     text_field,
 )
-from xiqiao.core.forms import QueryForm, ReasonForm
+from xiqiao.core.filters import QueryForm
+from xiqiao.core.forms import ReasonForm
 from xiqiao.core.times_of_day import MINUTES_PER_DAY
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
@@ -65,11 +66,11 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
     #: Event that is edited; None for a new one.
     event: Event | None = None
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         """Yield missing values and contradictions, so that the page shows all errors at once."""
         if self.event is not None and self.event.has_open_day:
             self._fix_open_day(self.event)
-        for error in super().lacks():
+        for error in super().missing_answers():
             if error.field != "starts" or not self.is_whole_day.data:
                 yield error
         yield from refusals(self.chosen_co_holders)
@@ -253,5 +254,5 @@ def refuse_unseen_change(event: Event, form: EventMoveForm | EventReasonForm) ->
     shown_hours = form.hours.data
     form.hours.data = hours_value(event)
     if shown_hours and shown_hours != form.hours.data:
-        change = "取消了" if event.state is EventState.CANCELLED else f"改到了{near_words(event)}"
+        change = "取消了" if event.state is EventState.CANCELLED else f"改到了{near_day_text(event)}"
         raise RuleBroken(f"活动刚刚{change}。看过以后仍要这样改的，请再按一次。")

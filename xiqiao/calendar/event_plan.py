@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from uuid import uuid4
 
 from xiqiao.audit.record import actor_name
-from xiqiao.calendar.date_format import last_day_until, short_day, span_words
+from xiqiao.calendar.date_format import event_time_text, last_day_until, short_day
 from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind, Layer, Part, Theme, Whose
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.core.authority import Person
@@ -198,7 +198,7 @@ def reason_for_move(reason: str) -> str:
 
 
 def refuse_plan(plan: Plan) -> None:
-    """Refuse a plan that contradicts itself. The further conditions for publishing are in `unready`."""
+    """Refuse a plan that contradicts itself. The further conditions for publishing are in `publication_errors`."""
     refuse_times(plan.theme, plan.starts_at, plan.ends_at)
     if not plan.kinds:
         raise RuleBroken("请至少选一个类别。", "kinds")
@@ -216,7 +216,7 @@ def refuse_plan(plan: Plan) -> None:
         raise RuleBroken(sentence, "artworks_until")
 
 
-def unready(event: Event) -> Iterator[RuleBroken]:
+def publication_errors(event: Event) -> Iterator[RuleBroken]:
     """Yield the reasons why the event cannot be published yet."""
     if event.asked_at is not None and event.lecturer is not None:
         yield RuleBroken(f"在等{event.lecturer.name}答复能不能来，答应了就自动发布。", "lecturer_id")
@@ -244,14 +244,14 @@ def texts_of(event: Event) -> dict[str, str]:
     """Return the values of an event as texts, to compare them later. The keys are those of `LABELS`."""
     texts = {name: _value_text(value) for name, value in vars(plan_of(event)).items() if name in COLUMN_LABELS}
     return texts | {
-        "time": span_words(event),
+        "time": event_time_text(event),
         "kinds": "、".join(kind.name for kind in event.kinds),
         "holders": "、".join(sorted(unit.short_name for unit in event.units_as(Part.HOLDER))),
-        "audience": audience_words(event),
+        "audience": audience_text(event),
     }
 
 
-def audience_words(event: Event) -> str:
+def audience_text(event: Event) -> str:
     """Return the audience as text: 全镇党员；樵东村、樵西村党员；自愿报名（全镇）；受邀人员 12 人."""
     if event.audience is Audience.INVITED:
         return f"受邀人员 {len(event.invitees)} 人"

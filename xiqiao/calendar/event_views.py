@@ -8,7 +8,7 @@ from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
 from xiqiao.calendar import event_actions as actions
-from xiqiao.calendar.date_format import near_words, short_day
+from xiqiao.calendar.date_format import near_day_text, short_day
 from xiqiao.calendar.day_fields import is_month_turned, picker_of, store_confirmed_day_off
 from xiqiao.calendar.event_forms import (
     EventForm,
@@ -23,7 +23,7 @@ from xiqiao.calendar.event_forms import (
     plan_from,
     refuse_unseen_change,
 )
-from xiqiao.calendar.event_plan import audience_words, unavailable_resources
+from xiqiao.calendar.event_plan import audience_text, unavailable_resources
 from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
@@ -33,7 +33,7 @@ from xiqiao.calendar.queries import (
     changes_of,
     clashes,
     coming_uses,
-    kept_event,
+    editable_event,
     planner_of,
     read_event,
     units_to_plan_for,
@@ -79,7 +79,7 @@ def event_page(event: Event, form: Form) -> Response:
         form=form,
         state=event.state_at(now()),
         has_begun=event.starts_at - BEGUN_AHEAD <= now(),
-        audience=audience_words(event),
+        audience=audience_text(event),
         changes=changes_of(event.id),
         photographs=photographs_of(event),
         is_revocable=event.id in actions.revocable_ids([event], now()),
@@ -155,9 +155,9 @@ def new() -> Response:
     if not is_month_turned() and form.accepts(
         lambda: actions.plan_event(plan_from(form, unit), by=current_user, at=now())
     ):
-        store_confirmed_day_off(form.made, form)
+        store_confirmed_day_off(form.action_result, form)
         say("已存为草稿。核对后点“发布”，大家才看得到。")
-        return go("event.show", event_id=form.made.id)
+        return go("event.show", event_id=form.action_result.id)
     picker = picker_of(form, unit)
     return page(
         "calendar/event_edit.html", form.status, form=form, unit=unit_or_404(unit.id), event=None, picker=picker
@@ -166,7 +166,7 @@ def new() -> Response:
 
 @bp.route("/<int:event_id>/edit", methods=["GET", "POST"])
 def edit(event_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     values = SimpleNamespace(**form_values(event))
     form = EventForm.drawn(values)
     fill_event_choices(form, event.unit, event)
@@ -189,7 +189,7 @@ def _save(form: EventForm, event: Event) -> None:
 
 @bp.post("/<int:event_id>/publication")
 def publish(event_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     actions.publish_event(event, by=current_user, at=now())
     say("已发布。可以把通知文字复制到微信群。" if event.ends_at > now() else "已发布。")
     return go("event.show", event_id=event.id)
@@ -198,7 +198,7 @@ def publish(event_id: int) -> Response:
 @bp.post("/<int:event_id>/taking-back")
 def withdraw_publication(event_id: int) -> Response:
     """撤回 of an event that was just published."""
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     actions.take_back_event(event, by=current_user, at=now())
     say("已撤回成草稿，没有通知任何人。")
     return go("event.show", event_id=event.id)
@@ -206,11 +206,11 @@ def withdraw_publication(event_id: int) -> Response:
 
 @bp.route("/<int:event_id>/move", methods=["GET", "POST"])
 def move(event_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     form = move_form(event)
     verb = "定日子" if event.has_open_day else "改期"
     is_cancelled = event.state is EventState.CANCELLED
-    state_text = f"{near_words(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_words(event)}"
+    state_text = f"{near_day_text(event)}的已取消，改期后照常举行" if is_cancelled else f"现在是{near_day_text(event)}"
     intro = f"{event.title}，{state_text}。{'只改这一次。' if event.series_id else ''}"
     back_link = link_to(event)
     if not is_month_turned() and form.accepts(lambda: _move(form, event)):
@@ -243,7 +243,7 @@ def _move(form: EventMoveForm, event: Event) -> None:
 
 @bp.route("/<int:event_id>/cancellation", methods=["GET", "POST"])
 def cancel(event_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     form = EventReasonForm(hours=hours_value(event))
 
     def act() -> None:
@@ -255,7 +255,7 @@ def cancel(event_id: int) -> Response:
         act,
         "已取消。日历里仍看得到，写着原因。",
         link_to(event),
-        intro=f"{event.title}，{near_words(event)}。取消后仍留在日历里，写着原因；参加的人会看到。",
+        intro=f"{event.title}，{near_day_text(event)}。取消后仍留在日历里，写着原因；参加的人会看到。",
         heading="取消活动",
         submit="取消这次活动",
         cancel_url="",  # a link 取消 would be mistaken for this button
@@ -265,20 +265,20 @@ def cancel(event_id: int) -> Response:
 
 @bp.route("/<int:event_id>/restoration", methods=["GET", "POST"])
 def restore(event_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     form = EventRestoreForm(hours=hours_value(event))
 
     def act() -> None:
         refuse_unseen_change(event, form)
         actions.restore_event(event, form.reason.data, place_words=form.place_words.data, by=current_user, at=now())
 
-    intro = f"{event.title}，{near_words(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
+    intro = f"{event.title}，{near_day_text(event)}。恢复后照常举行，参加的人会看到。换一天的，请用“改期”。"
     return ask(form, act, "已恢复。", link_to(event), intro=intro, heading="恢复活动", submit="恢复")
 
 
 @bp.post("/<int:event_id>/removal")
 def discard(event_id: int) -> Response:
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     actions.discard_draft(event, by=current_user)
     say("已删除。")
     return go("calendar.index")
@@ -287,7 +287,7 @@ def discard(event_id: int) -> Response:
 attachments = Carrier(
     kind="event",
     page="event.show",
-    find_editable=kept_event,
+    find_editable=editable_event,
     find_readable=read_event,
     most_files=10,
     refusal_if_full="一次活动最多 10 个附件。",

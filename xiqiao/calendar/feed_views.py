@@ -23,9 +23,10 @@ from xiqiao.calendar.queries import themes, units_at
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, outward_url, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, find_or_404
+from xiqiao.core.db import db
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import digest_of
 

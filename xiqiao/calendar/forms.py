@@ -95,7 +95,9 @@ class PlannedForm(EditForm):
     title = text_field("名称", 60, hint="不填就用类别作名称")
     theme_id = SelectField("主题", coerce=int)
     kinds = TicksField("类别", coerce=int, description="一次活动可以同时是几类，例如党员大会和党课")
-    starts = ClockField("开始", [Optional()], description="例如 14:30")  # `lacks` requires it, except for whole days
+    starts = ClockField(
+        "开始", [Optional()], description="例如 14:30"
+    )  # `missing_answers` requires it, except for whole days
     ends = ClockField("结束", [Optional()], description="不填按两小时", start_field="starts")
     place_id = SelectField("阵地", coerce=int)
     place_words = field_of(Event.place_words)
@@ -120,7 +122,7 @@ class PlannedForm(EditForm):
         super().__init__(*args, **kwargs)
         self.starts.flags.required = True
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         if not self.kinds.data:
             if not self.theme_id.data:
                 yield RuleBroken("请至少选一个类别。", "kinds")

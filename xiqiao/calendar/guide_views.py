@@ -17,7 +17,7 @@ from xiqiao.calendar.guides import (
     take_guide,
     withdraw_guide,
 )
-from xiqiao.calendar.queries import kept_event
+from xiqiao.calendar.queries import editable_event
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
@@ -125,7 +125,7 @@ def _kept_guide(year: int, month: int) -> MonthlyGuide:
 @bp.post("/events/<int:event_id>")
 def take(event_id: int) -> Response:
     """Copy the guide of the month into the event."""
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     take_guide(event, published_guide(event.day), by=current_user, at=now())
     say("已把月度指引写进活动内容，可以再修改。")
     return go("event.show", event_id=event.id)

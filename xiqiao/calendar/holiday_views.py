@@ -17,7 +17,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, page, say
 from xiqiao.rulebook.definitions import YEARS
-from xiqiao.rulebook.queries import line_in_force
+from xiqiao.rulebook.queries import setting_in_force
 
 bp = Blueprint("calendar_days", __name__, url_prefix="/calendar/days")
 
@@ -30,7 +30,7 @@ def show(year: int | None = None) -> Response:
     year = later(today(), months=1).year if year is None else year
     if year not in YEARS:
         abort(404)
-    notice = line_in_force(HOLIDAYS.of(year))
+    notice = setting_in_force(HOLIDAYS.of(year))
     return page(
         "calendar/holidays.html",
         year=year,

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
 
-from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.import_rows import PREFIX, TIME, drop_findings
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -90,7 +90,7 @@ def absent_events(matched: Sequence[Event]) -> list[RowOutcome]:
             Action.ABSENT,
             event.title,
             target_id=event.id,
-            changes={TIME: ("", span_words(event))},
+            changes={TIME: ("", event_time_text(event))},
             reason="这份计划里没有，导入后仍保留；不办了的请自己取消。",
         )
         for event in db.session.scalars(absent)
@@ -111,7 +111,7 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     }
     if any(old[key] != plan[key] for key in ("starts_at", "ends_at", "is_provisional")):
         _, new_time = outcome.changes[TIME]
-        changes = {TIME: (span_words(event), new_time)} | changes
+        changes = {TIME: (event_time_text(event), new_time)} | changes
     if not changes:
         drop_findings(outcome.row, TIME)
         return RowOutcome(Action.SAME, event.title, outcome.row, target_id=event.id)

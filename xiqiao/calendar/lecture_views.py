@@ -70,7 +70,7 @@ class LectureForm(DayForm):
     contact = PlannedForm.contact
     contact_phone = PlannedForm.contact_phone
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         if "guest" in self and not self.unit_id.data and not self.guest.data:
             yield RuleBroken("请写明是哪个单位请的。", "guest")
 
@@ -111,7 +111,7 @@ def index() -> Response:
 def ask(event_id: int | None = None) -> Response:
     """Request a lecture, or change the request for an event. `?lecturer=` limits the topics to one lecturer."""
     require("plan_events")
-    event = calendar.kept_event(event_id) if event_id else None
+    event = calendar.editable_event(event_id) if event_id else None
     units = [event.unit] if event else calendar.units_to_plan_for(viewer_of(current_user))
     lecturers = lecturers_to_ask(id_of(request.args.get("lecturer", "")))
     values = SimpleNamespace(**(_values_of(event) if event else _initial_values(units)))
@@ -121,9 +121,9 @@ def ask(event_id: int | None = None) -> Response:
         lambda: ask_lecturer(_plan(form, units, event), event, drawn_from=form.version.data, by=current_user, at=now()),
         values,
     ):
-        store_confirmed_day_off(form.made, form)
+        store_confirmed_day_off(form.action_result, form)
         say("已记下，等讲师答复。")
-        return go("event.show", event_id=form.made.id)
+        return go("event.show", event_id=form.action_result.id)
     return page("calendar/lecture_edit.html", form.status, form=form, event=event, picker=picker_of(form, event=event))
 
 

@@ -13,7 +13,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.models import HERE
 from xiqiao.audit.record import record
 from xiqiao.calendar import queries as calendar
-from xiqiao.calendar.date_format import clock_words, span_words
+from xiqiao.calendar.date_format import clock_text, event_time_text
 from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event, refuse_outside
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Event, EventState, Theme
@@ -51,7 +51,7 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
         by=by,
         about=event,
         lecturer=plan.lecturer.name if plan.lecturer else "",
-        when=span_words(event),
+        when=event_time_text(event),
     )
     return event
 
@@ -59,12 +59,14 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
 def _refuse_unavailable_time(event: Event, by: Person, at: datetime) -> None:
     """Refuse a time that has passed or is booked. The other booking is named only if the person may read it."""
     if event.starts_at <= at:
-        raise RuleBroken(f"{day(event.starts_at)}{clock_words(event.starts_at)}已经过了，请约以后的时间。", "day")
+        raise RuleBroken(f"{day(event.starts_at)}{clock_text(event.starts_at)}已经过了，请约以后的时间。", "day")
     for booking, may_read in calendar.clashes(event, viewer_of(by)):
         is_binding = booking.asked_at is not None or booking.state is not EventState.DRAFT
         if event.lecturer and booking.lecturer_id == event.lecturer_id and is_binding:
             details = f"（{booking.unit.short_name}“{booking.title}”）" if may_read else ""
-            refuse(f"{event.lecturer.name}{span_words(booking)}已有安排{details}，请换个时间，或另请一位。", "starts")
+            refuse(
+                f"{event.lecturer.name}{event_time_text(booking)}已有安排{details}，请换个时间，或另请一位。", "starts"
+            )
 
 
 def decline_lecture(event: Event, reason: str, *, by: Person) -> None:

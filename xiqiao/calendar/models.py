@@ -11,7 +11,7 @@ from typing import NamedTuple
 from sqlalchemy import CheckConstraint, ColumnElement, ForeignKey, Index, String, Text, and_, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.core.db import NUMBERS_ONCE, Base, Labelled, Model, Reference, Versioned, described, link_table
+from xiqiao.core.db import NO_ID_REUSE, Base, Labelled, Model, Reference, Versioned, described, link_table
 from xiqiao.files.models import File
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
@@ -184,7 +184,7 @@ class Event(Model, Planned, Versioned):
         CheckConstraint("(window_since IS NULL) = (window_until IS NULL)", name="window_whole"),
         CheckConstraint("(state = 'draft') = (published_at IS NULL)", name="published_with_moment"),
         CheckConstraint("(told_starts_at IS NULL) = (told_ends_at IS NULL)", name="told_whole"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     #: Identifier of the event in other calendars. It never changes.

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from sqlalchemy import ColumnElement, and_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Arrival, Audience, Event, Part, SignUpState, Whose
 from xiqiao.calendar.policy import concerned_paths
 from xiqiao.calendar.replies import sign_ups
@@ -87,7 +87,7 @@ def sign_in_sheet_of(event: Event) -> Paper:
     facts = [
         ("活动", event.title),
         ("单位", "、".join(unit.name for unit in _units_on_own_lists(event))),
-        ("时间", span_words(event)),
+        ("时间", event_time_text(event)),
         ("地点", event.place_label),
         ("主持人", ""),
         ("记录人", ""),

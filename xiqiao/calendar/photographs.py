@@ -12,7 +12,7 @@ from xiqiao.calendar.agenda_queries import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, person_here
-from xiqiao.core.db import NUMBERS_ONCE, Model, db, described
+from xiqiao.core.db import NO_ID_REUSE, Model, db, described
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.statements import built_once
 from xiqiao.files.models import File
@@ -30,7 +30,7 @@ MOST_BESIDE_MONTH = 6
 class EventPhotograph(Model):
     """Photograph of an event. Ids give the order."""
 
-    __table_args__ = (Index("ix_event_photograph_event", "event_id"), NUMBERS_ONCE)
+    __table_args__ = (Index("ix_event_photograph_event", "event_id"), NO_ID_REUSE)
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id", ondelete="CASCADE"))
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))

@@ -10,7 +10,7 @@ from xiqiao.calendar.settings import LONGEST_EVENT, USUAL_MINUTES
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.clock import SHANGHAI, start_of_day
 from xiqiao.imports.cells import Value, text_of
-from xiqiao.imports.day_cells import DAY_AND_REST, day_and_hours, hours, lacks_year
+from xiqiao.imports.day_cells import DAY_AND_REST, day_and_hours, hours, is_yearless
 
 #: In a table with a column for each month, a cell may have only a tick, or only the day of the month.
 TICK = re.compile(r"[√✓✔●○◎★☆]|1?次")
@@ -97,7 +97,7 @@ def _read_day_from_time_column(texts: dict[str, str], cell_text: str, *, is_end:
 def _parse_days(text: str, first_day: str) -> str:
     """Return `planned_days` of a text, or "" if it has none. A missing year or month is that of `first_day`."""
     year = "" if re.match(r"\d{4}", text) else f"{first_day[:4]}年"
-    month = "" if not year or lacks_year(text) else f"{int(first_day[5:7])}月"
+    month = "" if not year or is_yearless(text) else f"{int(first_day[5:7])}月"
     try:
         return str(planned_days(f"{year}{month}{text}"))
     except ValueError:

@@ -15,7 +15,8 @@ from xiqiao.calendar.viewers import Viewer, viewer_of, viewer_of_member
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.characters import folded
 from xiqiao.core.clock import today
-from xiqiao.core.db import Reference, bound_or_404, db, grouped_rows, one_or_404, with_key
+from xiqiao.core.db import Reference, db, grouped_rows
+from xiqiao.core.lookups import bound_or_404, one_or_404, with_key
 from xiqiao.core.statements import built_once
 from xiqiao.core.text import shortened
 from xiqiao.organisation.models import Unit, UnitKind
@@ -243,5 +244,5 @@ def event_for(rule: str, event_id: int) -> Event:
     return event
 
 
-kept_event = partial(event_for, "keep_event")
+editable_event = partial(event_for, "keep_event")
 read_event = partial(event_for, "read_event")

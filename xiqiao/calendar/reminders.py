@@ -12,7 +12,7 @@ from sqlalchemy import BindParameter, ForeignKey, Select, and_, bindparam, delet
 from sqlalchemy.orm import Mapped, aliased, contains_eager, joinedload, mapped_column
 
 from xiqiao.accounts.models import Account
-from xiqiao.calendar.date_format import clock_words, short_day, span_words
+from xiqiao.calendar.date_format import clock_text, event_time_text, short_day
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
     Answer,
@@ -262,7 +262,7 @@ def _coming_event_notices(viewer: Viewer, at: datetime) -> Iterator[Notice]:
     moments = {"at": at, "ahead": at + REPLY_AHEAD, "lately": at - NEWS_KEPT}
     rows = db.session.execute(_coming_events(viewer.template), {**viewer.parameters, **days, **moments})
     for event, reply, sign_up, is_reply_due, had_place in rows:
-        time_and_place = f"{span_words(event)}，{event.place_text}。"
+        time_and_place = f"{event_time_text(event)}，{event.place_text}。"
         if event.asked_at is not None:
             detail = f"{event.guest or event.unit.short_name}请您讲课，{time_and_place}请答复能不能来。"
             yield Notice(NoticeKind.REPLY, heading="请您讲课", event=event, detail=detail, at=event.asked_at)
@@ -325,8 +325,8 @@ def closes_at(event: Event) -> datetime:
 
 def _reply_notice(event: Event) -> Notice:
     deadline = event.reply_until
-    until = f"{short_day(local(deadline).date())} {clock_words(deadline)}" if deadline else "活动开始"
-    detail = f"{span_words(event)}。请在{until}前回复参加或请假。"
+    until = f"{short_day(local(deadline).date())} {clock_text(deadline)}" if deadline else "活动开始"
+    detail = f"{event_time_text(event)}。请在{until}前回复参加或请假。"
     since = closes_at(event) - REPLY_AHEAD
     at = max(since, event.published_at or since)
     return Notice(NoticeKind.REPLY, heading="待回复", event=event, detail=detail, at=at)

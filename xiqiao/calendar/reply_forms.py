@@ -3,7 +3,7 @@
 from flask import request
 
 from xiqiao.calendar import replies
-from xiqiao.calendar.date_format import near_words
+from xiqiao.calendar.date_format import near_day_text
 from xiqiao.calendar.models import Answer, Event, EventState, SignUp, SignUpState
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
@@ -50,4 +50,4 @@ def refuse_answer_to_old_time(event: Event) -> None:
     """Refuse an answer if the event was moved since the page was drawn."""
     is_coming = event.state is not EventState.CANCELLED and event.starts_at > now()
     if is_coming and request.form.get("hours", str(event.hours)) != str(event.hours):
-        raise RuleBroken(f"活动改到了{near_words(event)}，请按新的时间再答复。")
+        raise RuleBroken(f"活动改到了{near_day_text(event)}，请按新的时间再答复。")

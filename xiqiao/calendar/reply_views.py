@@ -8,7 +8,7 @@ from flask_login import current_user
 
 from xiqiao.audit.record import record
 from xiqiao.calendar import replies
-from xiqiao.calendar.date_format import span_words
+from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.event_views import event_page, link_to
 from xiqiao.calendar.models import Answer, Audience, Event, SignUp
 from xiqiao.calendar.participants import (
@@ -18,7 +18,7 @@ from xiqiao.calendar.participants import (
     people_who_came,
     sign_in_sheet_of,
 )
-from xiqiao.calendar.queries import event_for, kept_event, read_event, visible_event
+from xiqiao.calendar.queries import editable_event, event_for, read_event, visible_event
 from xiqiao.calendar.reply_forms import (
     AnswerForm,
     answer_form,
@@ -73,7 +73,7 @@ def answer(event_id: int, act: str) -> Response:
     event = read_event(event_id)
     form = answer_form(act)
     if form.accepts(lambda: store_answer(act, form, event=event, member=own_member(), by=current_user)):
-        say(form.made)
+        say(form.action_result)
         return go("event.show", event_id=event_id)
     return event_page(visible_event(event_id), form)
 
@@ -135,7 +135,7 @@ def enter_others(event_id: int) -> Response:
 
     if not form.accepts(enter_all):
         return sign_ups_page(event_with_own_lists(event_id), form)
-    for member, row in form.made:
+    for member, row in form.action_result:
         say(f"{member.name}：{sign_up_confirmation(row)}")
     return go("reply.index", event_id=event_id)
 
@@ -199,7 +199,7 @@ def answer_for(event_id: int) -> Response:
         return len(people)
 
     if form.accepts(enter_all):
-        say(f"已代 {form.made} 人回复：{form.act.data.label}。")
+        say(f"已代 {form.action_result} 人回复：{form.act.data.label}。")
         return go("reply.index", event_id=event_id)
     event = event_with_own_lists(event_id)
     return replies_page(event, own_summary(event), form)
@@ -208,7 +208,7 @@ def answer_for(event_id: int) -> Response:
 @bp.post("/promotion")
 def move_up(event_id: int) -> Response:
     """Promote people from the queue again. Usually this happens without a button."""
-    event = kept_event(event_id)
+    event = editable_event(event_id)
     promoted = replies.promote(event, now())
     say(f"递补了 {len(promoted)} 人。" if promoted else "没有人可以递补：没有空出名额，没有人候补，或者活动已经开始。")
     return go("reply.index", event_id=event.id)
@@ -250,7 +250,7 @@ def tick_arrivals(event_id: int) -> Response:
         return len(people)
 
     if form.accepts(tick_all):
-        say(f"已撤销 {form.made} 人的到场。" if is_undo else f"已登记 {form.made} 人到场。")
+        say(f"已撤销 {form.action_result} 人的到场。" if is_undo else f"已登记 {form.action_result} 人到场。")
         return go("reply.arrivals", event_id=event_id)
     return arrivals_page(event_with_own_lists(event_id), form)
 
@@ -282,7 +282,7 @@ def at_the_door(event_id: int, code: str) -> Response:
         "ui/ask.html",
         form=Form(),
         heading=event.title,
-        intro=f"{span_words(event)}，{event.place_text}。",
+        intro=f"{event_time_text(event)}，{event.place_text}。",
         submit="我到了",
         back=link_to(event),
         cancel_url="",

@@ -17,8 +17,9 @@ from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import later
-from xiqiao.core.db import Model, Reference, Versioned, db, link_table, one_or_404
+from xiqiao.core.db import Model, Reference, Versioned, db, link_table
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit

@@ -18,7 +18,7 @@ from xiqiao.audit.record import record
 from xiqiao.calendar.act_models import Act, ActKind
 from xiqiao.calendar.act_queries import units_in_acts
 from xiqiao.calendar.acts import begin
-from xiqiao.calendar.date_format import short_day, span_words
+from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import apply_plan, drop_events, tell_change
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -221,7 +221,7 @@ class _Rewriting:
         self._drop_all(events[len(dates) :])
         if published := [event for event in unannounced_events if event.state is not EventState.DRAFT]:
             # One notice for each unit, with its first date.
-            sentence = f"{series.rhythm.words()}，共 {len(published)} 次，第一次{span_words(published[0])}。"
+            sentence = f"{series.rhythm.words()}，共 {len(published)} 次，第一次{event_time_text(published[0])}。"
             tell_change(published[0], Change.PUBLISHED, sentence, by=self.by, at=self.at)
 
     def _move(self, event: Event, occurrence: Occurrence, series: Series) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.calendar.event_plan import Plan, new_event, plan_of, read_plan, refuse_plan, unready
+from xiqiao.calendar.event_plan import Plan, new_event, plan_of, publication_errors, read_plan, refuse_plan
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.recurrence import Occurrence
 from xiqiao.calendar.series import Series, without_ended
@@ -35,7 +35,7 @@ def new_series_event(
     event.nominal = occurrence.nominal
     event.is_provisional = actual.is_provisional
     set_window(event, actual.day, series.window_days)
-    if series.is_published and (is_strict or not any(unready(event))):
+    if series.is_published and (is_strict or not any(publication_errors(event))):
         publish_with_series(event, at)
     return event
 
@@ -50,7 +50,7 @@ def _last_event(series: Series, unit: Unit) -> Event | None:
 
 def publish_with_series(event: Event, at: datetime) -> None:
     """Publish an event without a notice, since people are told of the series once."""
-    refuse_all(unready(event))
+    refuse_all(publication_errors(event))
     event.state = EventState.PUBLISHED
     event.published_at = at
 

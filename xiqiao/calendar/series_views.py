@@ -43,7 +43,8 @@ from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, of_enum, text_field
-from xiqiao.core.forms import Form, PageNumber
+from xiqiao.core.filters import PageNumber
+from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.times_of_day import MINUTES_PER_DAY
@@ -91,8 +92,8 @@ class SeriesForm(PlannedForm):
     #: Series that is changed; None for a new one.
     old_series: Series | None = None
 
-    def lacks(self) -> Iterator[RuleBroken]:
-        yield from super().lacks()
+    def missing_answers(self) -> Iterator[RuleBroken]:
+        yield from super().missing_answers()
         if not self.units.data:
             yield RuleBroken("请选择由哪些单位举行。", "units")
         if not self.repeat.errors:
@@ -239,9 +240,9 @@ def new() -> Response:
         return choice_of_unit("series.new")
     form = SeriesForm.drawn(SimpleNamespace(**blank_values(unit), since=today(), units=[unit.id], on_day=5))
     fill_series_choices(form, unit)
-    if form.accepts(lambda: _preview_or_save(form, unit)) and form.made:
-        say(f"已安排系列活动：{form.made.title}。")
-        return go("series.show", series_id=form.made.id)
+    if form.accepts(lambda: _preview_or_save(form, unit)) and form.action_result:
+        say(f"已安排系列活动：{form.action_result.title}。")
+        return go("series.show", series_id=form.action_result.id)
     return page("calendar/series_edit.html", form.status, form=form, unit=unit, series=None)
 
 
@@ -278,9 +279,9 @@ def change(series_id: int) -> Response:
     form = SeriesForm.drawn(values, since=today() + timedelta(days=1))
     fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
-    if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.made:
+    if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
         say("已调整。以前的活动不变。")
-        return go("series.show", series_id=form.made.id)
+        return go("series.show", series_id=form.action_result.id)
     return page("calendar/series_edit.html", form.status, form=form, series=series)
 
 
@@ -293,7 +294,7 @@ def end(series_id: int) -> Response:
             series, since=form.since.data, reason=form.reason.data, by=current_user, at=now(), today=today()
         )
     ):
-        return go("act.show", act_id=form.made.id)
+        return go("act.show", act_id=form.action_result.id)
     effect = (
         "那天起已发布的取消，草稿删除，改过时间的也一样。半小时内刚发布、没有人回复过的直接撤回。结束以后可以撤回。"
     )

@@ -10,9 +10,9 @@ from xiqiao.calendar.queries import kinds, themes
 from xiqiao.calendar.themes import save_kind, save_theme
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
-from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import enum_field, field_of, not_blank
 from xiqiao.core.forms import EditForm, ask
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import page
 
 

@@ -8,7 +8,8 @@ from wtforms import BooleanField, PasswordField, RadioField, SelectField, String
 from xiqiao.core.authority import public
 from xiqiao.core.clock import today
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, not_blank
-from xiqiao.core.forms import Conflict, Form, QueryForm
+from xiqiao.core.filters import QueryForm
+from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.pages import page
 
 bp = Blueprint("components", __name__)

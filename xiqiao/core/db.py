@@ -1,4 +1,4 @@
-"""Base classes and column types of all models; `db`, its engine, and queries that all features need."""
+"""Base classes and column types of all models, and the session `db`."""
 
 import enum
 import json
@@ -12,20 +12,18 @@ from operator import attrgetter
 from typing import Any, NamedTuple, TypeVar, cast
 
 from flask_sqlalchemy import SQLAlchemy
-from sqlalchemy import Column, DateTime, Dialect, Enum, ForeignKey, MetaData, Select, Table, Text, bindparam
+from sqlalchemy import Column, DateTime, Dialect, Enum, ForeignKey, MetaData, Select, Table, Text
 from sqlalchemy.orm import DeclarativeBase, Mapped, MappedColumn, declared_attr, mapped_column
 from sqlalchemy.types import TypeDecorator
-from werkzeug.exceptions import NotFound
 
-from xiqiao.config import Settings
 from xiqiao.core.exceptions import Outdated
-from xiqiao.core.transactions import ReadWritePool, prepare_postgresql, prepare_sqlite, reading
+from xiqiao.core.transactions import reading
 
 T = TypeVar("T")
 #: Ids are four-byte integers on PostgreSQL.
 LARGEST_ID = 2**31 - 1
 #: Option that keeps SQLite from reusing the id of a deleted row, to which open pages and the log may still point.
-NUMBERS_ONCE = {"sqlite_autoincrement": True}
+NO_ID_REUSE = {"sqlite_autoincrement": True}
 row_id = attrgetter("id")
 
 
@@ -241,60 +239,6 @@ def once_a_transaction(name: str, read: Callable[[], T]) -> T:
         value = read()  # which begins a transaction, if there was none
         session.info[name] = session.get_transaction(), value
     return cast(T, value)
-
-
-def engine_options(settings: Settings) -> dict[str, Any]:
-    """Return SQLAlchemy's options: a connection for each thread of the server, of which five stay open."""
-    pool = {"pool_size": 5, "max_overflow": 15, "pool_use_lifo": True}
-    if not settings.is_sqlite:
-        return {**pool, "pool_pre_ping": True}
-    return {**pool, **sqlite_driver(), "poolclass": ReadWritePool, "connect_args": {"cached_statements": 512}}
-
-
-def sqlite_driver() -> dict[str, Any]:
-    """Return pysqlite3 as an option of engines, if it is installed: Debian 12's SQLite can corrupt a database."""
-    try:
-        from pysqlite3 import dbapi2
-    except ImportError:
-        return {}
-    return {"module": dbapi2}
-
-
-def prepare_engine(settings: Settings) -> None:
-    """Attach our transaction rules to the engine of the current application."""
-    if settings.is_sqlite:
-        prepare_sqlite(db.engine, settings.sqlite_path)
-    else:
-        prepare_postgresql(db.engine)
-
-
-def one_or_404(visible: Select[T], key: int) -> T:
-    """Return the row with this id if the query holds it. Raises NotFound."""
-    return bound_or_404(with_key(visible), key)
-
-
-def with_key(visible: Select[T]) -> Select[T]:
-    """Add the condition `id = :key`, for statements that are cached."""
-    model = visible.column_descriptions[0]["entity"]
-    return visible.where(model.id == bindparam("key"))
-
-
-def bound_or_404(statement: Select[T], key: int, **parameters: Any) -> T:
-    """Return the row of a statement made by `with_key`, with further bind parameters. Raises NotFound."""
-    if key > LARGEST_ID:
-        raise NotFound
-    row = db.session.scalars(statement, {"key": key, **parameters}).unique().one_or_none()
-    if row is None:
-        raise NotFound
-    return row
-
-
-def find_or_404(rows: Iterable[T], key: int) -> T:
-    """Return the row with this id. Raises NotFound."""
-    for row in rows:
-        if row_id(row) == key:
-            return row
-    raise NotFound
 
 
 def grouped_rows(rows: Iterable[Any]) -> defaultdict[Any, list[Any]]:

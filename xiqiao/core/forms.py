@@ -1,19 +1,17 @@
-"""Base classes of forms and filters: cleaning of text, Chinese messages, and stale versions.
+"""Base classes of posted forms: cleaning of text, Chinese messages, and stale versions.
 
-Forms check shape and completeness. Whatever depends on stored data is checked by the action.
+Forms check shape and completeness. The action checks everything that depends on stored data.
 """
 
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple, Self, Unpack
 
-from flask import Response, g, request
+from flask import Response, request
 from flask_wtf import FlaskForm
 from wtforms import DecimalField, Field, IntegerField, StringField
-from wtforms import Form as PlainForm
-from wtforms.validators import Length, NumberRange, Optional
+from wtforms.validators import Optional
 from wtforms.widgets import HiddenInput
 
-from xiqiao.core.characters import folded
 from xiqiao.core.db import Versioned, db
 from xiqiao.core.exceptions import Outdated, RuleBroken, SeveralBroken
 from xiqiao.core.fields import (
@@ -78,7 +76,7 @@ class Form(FlaskForm):
     #: Fields that differ after a stale save.
     conflicts: list[Conflict] = []  # noqa: RUF012  # replaced per instance, never mutated
     #: Return value of the accepted action.
-    made: Any = None
+    action_result: Any = None
     #: Name of a field that is rendered before the inherited ones.
     asks_first = ""
 
@@ -109,13 +107,13 @@ class Form(FlaskForm):
         else:
             field.errors = [*field.errors, error.sentence]
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         """Yield errors for fields that other answers make necessary. They are shown with those of the validators."""
         yield from ()
 
     def validate(self, extra_validators: Any = None) -> bool:
         is_valid = bool(super().validate(extra_validators))
-        missing = [error for error in self.lacks() if not self[str(error.field)].errors]
+        missing = [error for error in self.missing_answers() if not self[str(error.field)].errors]
         for error in missing:
             self.refuse(error)
         return is_valid and not missing
@@ -123,15 +121,15 @@ class Form(FlaskForm):
     def accepts(self, action: Callable[[], Any], record: Any = None) -> bool:
         """Validate the posted form and run the action. Return whether both succeeded; else the form shows the errors.
 
-        The return value of the action is stored in `made`. After a refusal the action is rolled back, and records
-        that it touched must be read again before they are shown. `record` is the edited record, whose present values
-        are shown after a stale save.
+        The return value of the action is stored in `action_result`. After a refusal the action is rolled back, and
+        records that it touched must be read again before they are shown. `record` is the edited record, whose
+        present values are shown after a stale save.
         """
         if not self.validate_on_submit():
             return False
         try:
             with db.session.begin_nested():
-                self.made = action()
+                self.action_result = action()
         except Outdated as error:
             self.show_conflict(error, record)
             return False
@@ -216,8 +214,8 @@ def ask(
     depend on it.
     """
     if form.accepts(action, record):
-        say(done(form.made) if callable(done) else done)
-        return go_to((then(form.made) if callable(then) else then) or back[0])
+        say(done(form.action_result) if callable(done) else done)
+        return go_to((then(form.action_result) if callable(then) else then) or back[0])
     return page(template, form.status, form=form, back=back, **context)
 
 
@@ -241,11 +239,6 @@ def reason_form(
     return form
 
 
-def page_number() -> IntegerField:
-    """Return the field for the page number of a list; an invalid number is page one."""
-    return IntegerField("", [Optional(), NumberRange(min=1, max=10_000)], default=1)
-
-
 def display_text(value: Any, field: Field) -> str:
     """Return a value as text for the comparison of two versions; a choice by its label."""
     if value is None:
@@ -260,61 +253,3 @@ def display_text(value: Any, field: Field) -> str:
     if isinstance(field, ClockField):
         return clock_of(value)
     return str(getattr(value, "label", value))
-
-
-class QueryForm(PlainForm):
-    """Base of filters in the query string. An invalid value falls back to the default, and no page fails.
-
-    Typed text that is invalid stays in its field with the error. Until it is corrected, rows cannot be ticked
-    (`tick_many`, `ticked_rows`), since the list holds more than the person asked for.
-    """
-
-    Meta = FormMeta
-
-    @classmethod
-    def read(cls) -> Any:
-        form = cls(request.args)
-        form.validate()
-        for field in form._fields.values():
-            if field.errors and field.label.text and isinstance(field, StringField | IntegerField):
-                field.data = field.default
-                field.errors = field.errors[:1]
-                g.unread_condition = f"{field.label.text}：{field.errors[0]}"
-            elif field.errors or field.data is None:  # `Optional` lets spaces pass for a number
-                field.data = field.default
-                field.raw_data = None
-                field.errors = ()
-            elif isinstance(field.data, str):
-                field.data = clean_text(field.data)
-        return form
-
-    def page_arguments(self, number: int) -> dict[str, str]:
-        """Return the query arguments for another page of the list."""
-        return {**self.filter_arguments(), "number": str(number)}
-
-    def filter_arguments(self) -> dict[str, str]:
-        """Return the filters that differ from their defaults. Invalid ones keep their typed text."""
-        arguments = {}
-        for name, field in self._fields.items():
-            if field.errors and field.raw_data:
-                arguments[name] = field.raw_data[0]
-            elif name != "number" and field.data not in (None, "", field.default) and field.data is not False:
-                arguments[name] = str(field.data)
-        return arguments
-
-
-class WordsForm(QueryForm):
-    """Filter by a few words."""
-
-    words = StringField("找什么", [Optional(), Length(max=60)], default="")
-
-    def fits(self, text: str) -> bool:
-        """Return whether the text contains each of the words."""
-        folded_text = folded(text)
-        return all(word in folded_text for word in folded(self.words.data).split())
-
-
-class PageNumber(QueryForm):
-    """Page number of a list without a filter."""
-
-    number = page_number()

@@ -72,5 +72,5 @@ def duty_values(account: Account, day: date) -> dict[str, Any]:
         "owed": duties_due(month_of(day), board) if board and is_for_town else [],
         "below": branch_rows(village_board, urgent_duties(village_board, day), day) if village_board else None,
         "branch": branch_board(branch, board, quarter, day) if board and branch else None,
-        "left": hidden_late_duties(branch, quarter, day) if branch else [],
+        "older_duties": hidden_late_duties(branch, quarter, day) if branch else [],
     }

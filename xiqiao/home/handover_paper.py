@@ -14,7 +14,7 @@ from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, part_key
 from xiqiao.home.handovers import parts_handed_over
 from xiqiao.meetings.models import Task, TaskOwner
-from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import GIVEN_AT
 from xiqiao.meetings.tasks import names_in, visible_tasks
 
@@ -35,7 +35,7 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
             name for until, names in task.owners_before or () if until >= since for name in names_in(names)
         }
         if handover.done_at is None or handover.name in former_owners:
-            text = "批评意见的整改，内容见任务页" if came_of_criticism(task) else task.text
+            text = "批评意见的整改，内容见任务页" if is_from_criticism(task) else task.text
             yield text, day(task.due_on) if task.due_on else "—"
 
 

@@ -8,7 +8,8 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
+from xiqiao.core.lookups import one_or_404
 from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import (
     Leaver,

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, make_response, render_template
 from flask_login import current_user
 
 from xiqiao.core.authority import by_roles, require
-from xiqiao.core.forms import WordsForm
+from xiqiao.core.filters import WordsForm
 from xiqiao.core.pages import page, wants_part
 from xiqiao.core.search import search
 

@@ -6,9 +6,10 @@ from wtforms import HiddenField
 
 from xiqiao.core.authority import by_roles, person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import one_or_404
 from xiqiao.core.fields import text_field
-from xiqiao.core.forms import EditForm, Form, PageNumber
+from xiqiao.core.filters import PageNumber
+from xiqiao.core.forms import EditForm, Form
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, local_path, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.home.suggestions import make_suggestion, visible_suggestions

@@ -27,7 +27,7 @@ from xiqiao.home.town import (
     stars_decided,
     weeks_of,
 )
-from xiqiao.matters.desk import closed_in_town, open_in_town
+from xiqiao.matters.desk import closed_matter_items, due_matter_items
 from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import board_of
 
@@ -54,12 +54,12 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any)
     is_present = day in month
     running = running_rounds() if is_present else []
     open_work = (
-        [*open_rounds(running, day), *open_meeting_tasks(day), *open_in_town(day, day + TOWN_AHEAD)]
+        [*open_rounds(running, day), *open_meeting_tasks(day), *due_matter_items(day, day + TOWN_AHEAD)]
         if is_present
         else []
     )
     stuck, soon = overdue_and_soon(open_work, day)
-    decided = [*stars_decided(month), *matters_passed(month), *closed_in_town(month)]
+    decided = [*stars_decided(month), *matters_passed(month), *closed_matter_items(month)]
     return page(
         "home/town.html",
         month=month,

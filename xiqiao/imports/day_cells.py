@@ -139,7 +139,7 @@ def in_figures(text: str) -> str:
     return MONTH_IN_WORDS.sub(number, text)
 
 
-def lacks_year(cell: Any) -> bool:
+def is_yearless(cell: Any) -> bool:
     """Return whether a date is shown without a year. Excel stores one even if none was typed."""
     if isinstance(cell, dict):
         return "yearless" in cell

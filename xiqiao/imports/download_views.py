@@ -7,7 +7,7 @@ from wtforms.validators import Optional
 from xiqiao.audit.record import record_access
 from xiqiao.core.clock import today
 from xiqiao.core.fields import YearField
-from xiqiao.core.forms import QueryForm
+from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import go_to
 from xiqiao.imports.downloads import as_download
 from xiqiao.imports.exports import list_workbook

@@ -8,7 +8,7 @@ from urllib.parse import quote
 
 from flask import Blueprint, Response, request, url_for
 
-from xiqiao.core.forms import QueryForm
+from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.word import word_of

@@ -24,7 +24,7 @@ from xiqiao.matters.step_days import day_error
 from xiqiao.matters.step_forms import day_done
 from xiqiao.matters.steps import ListedDecision, decision_list
 from xiqiao.matters.views import bp
-from xiqiao.meetings.policy import recorded_units
+from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.queries import in_force
 
@@ -60,7 +60,7 @@ def new() -> Response:
     require("list_matters")
     photographs = inspect_photographs()
     home = home_unit()
-    staff_units = recorded_units(current_user) if may("handle_matters") else []
+    staff_units = units_to_record_for(current_user) if may("handle_matters") else []
     units = {unit.id: unit for unit in (home, *staff_units)}
     is_at_home = all(home.contains(unit) for unit in staff_units)  # staff of other units get no default unit
     form = SignedInReportForm(unit_id=home.id if is_at_home else None)
@@ -76,11 +76,11 @@ def new() -> Response:
 
     if form.accepts(save):
         say("已收到。办到哪一步，在这里看得到。")
-        if may("read_matter", form.made) and may("handle_matters"):
-            return go("matter_step.show", matter_id=form.made.id)
-        if form.made.report.account_id is None:  # the receipt belongs to the caller
+        if may("read_matter", form.action_result) and may("handle_matters"):
+            return go("matter_step.show", matter_id=form.action_result.id)
+        if form.action_result.report.account_id is None:  # the receipt belongs to the caller
             return go("matter.index")
-        return go("report_receipt.show", code=form.made.report.receipt)
+        return go("report_receipt.show", code=form.action_result.report.receipt)
     return page(
         "matters/report.html",
         form.status,
@@ -126,7 +126,11 @@ def begin(track: str) -> Response:
             decision=decisions.get(form.data.get("listed_as")),
         )
     ):
-        next_action = "接着办第一步" if may("handle_matter", form.made) else f"第一步由{form.made.holder.short_name}办"
+        next_action = (
+            "接着办第一步"
+            if may("handle_matter", form.action_result)
+            else f"第一步由{form.action_result.holder.short_name}办"
+        )
         say(f"已登记，{next_action}。")
-        return go("matter_step.show", matter_id=form.made.id)
+        return go("matter_step.show", matter_id=form.action_result.id)
     return page("matters/begin.html", form.status, form=form, track=chosen_track, tracks_to_begin=tracks_to_begin())

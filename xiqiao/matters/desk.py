@@ -120,7 +120,7 @@ def _is_dropped(matter: Matter) -> bool:
     return handled_as(matter).state is MatterState.DROPPED
 
 
-def open_in_town(today: date, until: date) -> Iterator[TodoItem]:
+def due_matter_items(today: date, until: date) -> Iterator[TodoItem]:
     """Yield an item for overdue matters, and one for matters that are due by `until`."""
     late = _matters_due(date.min, eve(today))
     soon = _matters_due(today, until)
@@ -135,7 +135,7 @@ def _matters_due(since: date, until: date) -> Rows:
     return _first_matters(Matter.due_on, is_to_do(), is_due).order_by(Matter.due_on, Matter.id)
 
 
-def closed_in_town(month: Period) -> Iterator[TodoItem]:
+def closed_matter_items(month: Period) -> Iterator[TodoItem]:
     """Yield an item for each track with matters closed in the month. Its date is that of the latest closing."""
     for track in Track:
         url = url_for("matter.index", state=MatterState.DONE.value, track=track.value)

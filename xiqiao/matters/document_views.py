@@ -10,7 +10,7 @@ from sqlalchemy.orm import selectinload
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import outward_url, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import find_or_404, one_or_404
+from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import page
 from xiqiao.imports.downloads import as_download, papers_at, papers_page
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row

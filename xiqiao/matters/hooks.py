@@ -34,7 +34,7 @@ class MattersOnUnits(UnitHooks):
             return_direct_to_town(matter, future_unit=successor if matter.unit == unit else None)
 
 
-class TasksBecomeMatters:
+class MatterTargets:
     """Matters as targets of tasks (`meetings.tasks.TargetKind`)."""
 
     key = "matter"

@@ -30,7 +30,7 @@ from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
-from xiqiao.organisation.unit_names import FoundUnits, signless
+from xiqiao.organisation.unit_names import FoundUnits, normalised_name
 
 #: Note on a unit's role, leading (牵头) or supporting (配合), before or after its name.
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
@@ -107,7 +107,7 @@ class ProjectsImporter(ModelImporter):
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
         units = ListedUnits(db.session.scalars(all_units()))
         titles = select(Matter.title).where(Matter.track == Track.PROJECT, is_on_list_of(day.year))
-        listed_names = {signless(title) for title in db.session.scalars(titles)}
+        listed_names = {normalised_name(title) for title in db.session.scalars(titles)}
         return [_outcome(row, units, listed_names, year=day.year, today=today) for row in rows if row.is_sound]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Matter:
@@ -201,9 +201,9 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
     responsible = _responsible(row, units, texts["unit"])
     if responsible.unit is None:
         return conflict(row, responsible.why_not(), responsible.asks)
-    if signless(name) in listed_names:
+    if normalised_name(name) in listed_names:
         return RowOutcome(Action.SAME, name, row)
-    listed_names.add(signless(name))
+    listed_names.add(normalised_name(name))
     period = parse_period(texts["ends_on"], year, today)
     first, last = period or (date(year, 1, 1), date(year, 12, 31))
     plan = {"unit_id": responsible.unit.id, **_plan(texts, first=first, last=last, year=year, today=today)}

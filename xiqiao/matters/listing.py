@@ -7,7 +7,7 @@ from wtforms.validators import Length, Optional
 
 from xiqiao.core.clock import today
 from xiqiao.core.fields import choices, of_enum
-from xiqiao.core.forms import PageNumber
+from xiqiao.core.filters import PageNumber
 from xiqiao.imports.exports import Value
 from xiqiao.matters import queries
 from xiqiao.matters.deadlines import Lamp

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.core.db import NUMBERS_ONCE, Base, Labelled, Model, Reference, Versioned, enum_type, link_table
+from xiqiao.core.db import NO_ID_REUSE, Base, Labelled, Model, Reference, Versioned, enum_type, link_table
 from xiqiao.core.ids import code_for
 from xiqiao.files.models import File
 from xiqiao.meetings.models import Meeting
@@ -127,7 +127,7 @@ class Matter(Model, Versioned):
         Index("ix_matter_joined_to", "joined_to_id", sqlite_where=IS_JOINED, postgresql_where=IS_JOINED),
         CheckConstraint("(state = 'joined') = (joined_to_id IS NOT NULL)", name="joined_somewhere"),
         CheckConstraint("(state IN ('done', 'dropped')) = (ended_on IS NOT NULL)", name="ended_with_day"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     track: Mapped[Track]

@@ -16,7 +16,7 @@ from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects import PROJECT_READERS
 from xiqiao.matters.reports import report_matter
 from xiqiao.matters.tasks import convert_task, refuse_converted
-from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.task_views import visible_task
 from xiqiao.organisation.models import Unit
 
@@ -78,7 +78,7 @@ def from_task(task_id: int) -> Response:
     require("begin_matter_at", task.unit)
     refuse_converted(task)
     form = chosen_form()
-    may_copy_text = not came_of_criticism(task)
+    may_copy_text = not is_from_criticism(task)
     if may_copy_text and not form.is_submitted():
         form.text.data = task.text
     return ask_text(
@@ -107,7 +107,7 @@ def ask_text(
         village = queries.village_of(unit)
         form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
     if form.accepts(begin):
-        return go_to_new_matter(form.made)
+        return go_to_new_matter(form.action_result)
     return page("matters/from_origin.html", form.status, form=form, restricted_text=restricted_text, back=back)
 
 

@@ -7,7 +7,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.models import Track
-from xiqiao.meetings.policy import recorded_units
+from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, town
@@ -49,7 +49,7 @@ def home_unit() -> Unit:
 def units_to_begin_at(track: Track) -> list[Unit]:
     """Return the units for which the person may begin a matter of this track."""
     if track not in DECIDING_KINDS:
-        return recorded_units(current_user)
+        return units_to_record_for(current_user)
     deciding_units = db.session.scalars(all_units().where(Unit.kind.in_(DECIDING_KINDS[track])))
     return [unit for unit in deciding_units if may("begin_matter_at", unit)]
 

@@ -6,13 +6,14 @@ from datetime import date
 from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, true
 from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload, selectinload
 
-from xiqiao.accounts.grant_queries import cared_units, units_with_staff
+from xiqiao.accounts.grant_queries import units_looked_after, units_with_staff
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days, previous_working_day
 from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, once_a_transaction, one_or_404
+from xiqiao.core.db import db, once_a_transaction
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import built_once
 from xiqiao.matters.deadlines import Clock, Lamp
@@ -61,7 +62,7 @@ def visible_matters(person: Person) -> Select[Matter]:
 
 def is_held_by(person: Person, on: date) -> ColumnElement[bool]:
     """Return the condition that the holder is one of the person's units, or an unstaffed unit below them."""
-    return Matter.holder_id.in_(cared_units(person, on))
+    return Matter.holder_id.in_(units_looked_after(person, on))
 
 
 def may_read_reporter_condition(person: Person) -> ColumnElement[bool]:
@@ -73,7 +74,7 @@ def may_read_reporter_condition(person: Person) -> ColumnElement[bool]:
 def _may_read_reporter_on(person: Person, on: date) -> ColumnElement[bool]:
     if holds_any(person, OFFICE):
         return true()
-    unit_ids = cared_units(person, on)
+    unit_ids = units_looked_after(person, on)
     return or_(Matter.holder_id.in_(unit_ids), Matter.holder_id.in_(handed_to(unit_ids)))
 
 

@@ -55,7 +55,7 @@ def report(code: str) -> Response:
     if form.accepts(save):
         photograph_count_text = f"照片 {len(photographs)} 张。" if photographs else ""
         say(f"已收到，谢谢您。{photograph_count_text}")
-        return go("report_receipt.show", code=form.made.report.receipt)
+        return go("report_receipt.show", code=form.action_result.report.receipt)
     return page(
         "matters/station_report.html",
         form.status,

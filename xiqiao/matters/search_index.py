@@ -71,7 +71,7 @@ def with_terms(matters: Select[Matter], terms: Sequence[SearchTerm]) -> Select[M
     return matters.where(*(Matter.passage_id.in_(passages_with(phrase_of(term))) for term in terms))
 
 
-def matters_found(person: Person, terms: Sequence[SearchTerm]) -> Sequence[Matter]:
+def find_matters(person: Person, terms: Sequence[SearchTerm]) -> Sequence[Matter]:
     """Return the newest matters whose text has all terms, for the search in the records."""
     if not verdict("read_matters", person):
         return []

@@ -6,8 +6,8 @@ from flask_login import current_user
 from xiqiao.audit.record import record
 from xiqiao.core.authority import No, may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import Outdated, RuleBroken
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
@@ -143,7 +143,7 @@ def do_step(matter_id: int, step_id: int) -> Response:
     require_handling(matter)
     form = form_for(matter, step)
     if form.accepts(lambda: form.enter(matter, step), form.stored_record(matter)):
-        say(form.made or f"“{step.name}”已登记。", "done" if step.done_on or step.since else "warning")
+        say(form.action_result or f"“{step.name}”已登记。", "done" if step.done_on or step.since else "warning")
         return go_after_change(matter)
     return matter_page(visible_matter(matter_id), step_id, refused_form=form)
 
@@ -158,10 +158,10 @@ def start_record(matter_id: int, step_id: int) -> Response:
     if form.accepts(
         lambda: begin_record(matter, step, on=form.on.data, place=usual_place(matter.unit), by=current_user, at=now())
     ):
-        if form.made.is_settled:  # a final record cannot be edited, so there is nothing to do on its page
+        if form.action_result.is_settled:  # a final record cannot be edited, so there is nothing to do on its page
             return go("matter_step.show", matter_id=matter_id)
         say(f"在这份记录里登记到会和表决“{step.name}”，定稿后从那里回来。")
-        return go("meeting.show", meeting_id=form.made.id)
+        return go("meeting.show", meeting_id=form.action_result.id)
     return matter_page(visible_matter(matter_id), step_id, start_form=form)
 
 

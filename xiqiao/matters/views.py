@@ -15,7 +15,7 @@ from xiqiao.matters.listing import MatterFilter, filtered_matters
 from xiqiao.matters.own_units import find_branch, tracks_to_begin
 from xiqiao.matters.projects import public_projects
 from xiqiao.matters.reports import reports_with_news, title_of
-from xiqiao.meetings.policy import recorded_units
+from xiqiao.meetings.policy import units_to_record_for
 
 MOST_OWN_REPORTS = 20
 
@@ -30,7 +30,7 @@ def index() -> Response:
     matters = None
     status = 200
     may_read = may("read_matters")
-    staff_units = recorded_units(current_user) if may("handle_matters") else []
+    staff_units = units_to_record_for(current_user) if may("handle_matters") else []
     this_month = today().replace(day=1)
     if may_read:
         try:

@@ -7,8 +7,9 @@ from flask_login import current_user
 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, find_or_404
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, part, say, wants_part
 from xiqiao.files.models import File
 from xiqiao.files.store import send
@@ -18,7 +19,7 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.paper_check import is_changed_since_check, mark_checked
 from xiqiao.meetings.phone_uploads import valid_upload
 from xiqiao.meetings.queries import kept_meeting, visible_meeting
-from xiqiao.meetings.records import frozen_version, withholds_files
+from xiqiao.meetings.records import frozen_version, has_restricted_files
 from xiqiao.meetings.snapshot import content_in
 
 bp = Blueprint("attachment", __name__, url_prefix="/meetings/<int:meeting_id>")
@@ -96,7 +97,7 @@ def read_frozen(meeting_id: int, number: int, file_id: int) -> Response:
     meeting = visible_meeting(meeting_id)
     require("read_meeting_files", meeting)
     content = content_in(frozen_version(meeting, number))
-    if withholds_files(content):
+    if has_restricted_files(content):
         require("read_criticism", meeting)
     file_facts = next((facts for facts in content["files"] if facts.get("id") == file_id), None) or abort(404)
     file = db.session.get(File, file_id)

@@ -14,11 +14,12 @@ from xiqiao.meetings.creation import Outline, refuse_outline, refuse_second_reco
 from xiqiao.meetings.minutes import refuse_fixed
 from xiqiao.meetings.models import Meeting, Sitting, refuse_settled
 from xiqiao.meetings.numbering import first_kind, renumber
-from xiqiao.meetings.policy import is_for_criticism, recorded_units
+from xiqiao.meetings.policy import is_for_criticism, units_to_record_for
 from xiqiao.meetings.queries import sibling_records, with_relations
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.rolls import refresh_roll
-from xiqiao.meetings.snapshot import content_of, differences
+from xiqiao.meetings.snapshot import content_of
+from xiqiao.meetings.version_differences import differences
 from xiqiao.organisation.models import Unit
 
 
@@ -134,5 +135,5 @@ def move_to_unit(meeting: Meeting, unit: Unit, *, by: Person | None, at: datetim
 def units_for(meeting: Meeting, person: Person) -> list[Unit]:
     """Return the units to which this person may move the record."""
     units_below, neighbours = units_to_join(meeting.unit)
-    units = dict.fromkeys([*recorded_units(person), *units_below, *neighbours])
+    units = dict.fromkeys([*units_to_record_for(person), *units_below, *neighbours])
     return [unit for unit in units if unit is not meeting.unit and verdict("record_meeting_at", person, unit)]

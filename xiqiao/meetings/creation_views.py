@@ -150,7 +150,7 @@ def new() -> Response:
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)
     offer_groups(form, units_by_ids(form.units.data or ()))
     if form.accepts(lambda: _begin(form, event)):
-        return show_new_record(form.made)
+        return show_new_record(form.action_result)
     return page("meetings/new.html", form.status, form=form, units=units, event=event, since=since)
 
 

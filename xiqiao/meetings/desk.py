@@ -7,11 +7,11 @@ from flask import url_for
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.accounts.grant_queries import cared_units
+from xiqiao.accounts.grant_queries import units_looked_after
 from xiqiao.accounts.models import HERE, Account
 from xiqiao.accounts.queries import can_sign_in
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
-from xiqiao.calendar.date_format import near_words, short_day
+from xiqiao.calendar.date_format import near_day_text, short_day
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.working_days import add_working_days
@@ -121,7 +121,7 @@ def _event_lines(events: Sequence[Event]) -> Iterator[TodoItem]:
     lines = [
         meeting_todo(
             title=f"请记录：{event.title}",
-            detail=near_words(event),
+            detail=near_day_text(event),
             action="去记录",
             url=url_for("event.show", event_id=event.id),
             due=_deadline(event.day),
@@ -170,7 +170,9 @@ def _drafts(account: Person, on: date) -> Rows:
     reason = MeetingVersion.reopened_by_name + "：" + MeetingVersion.reopen_reason
     reasons = select(reason).where(MeetingVersion.meeting_id == Meeting.id).order_by(MeetingVersion.number.desc())
     last_reason = reasons.limit(1).scalar_subquery()
-    return _records(Meeting.state == MeetingState.DRAFT, is_kept_in(cared_units(account, on))).add_columns(last_reason)
+    return _records(Meeting.state == MeetingState.DRAFT, is_kept_in(units_looked_after(account, on))).add_columns(
+        last_reason
+    )
 
 
 def _records(*conditions: ColumnElement[bool]) -> Select[Meeting]:

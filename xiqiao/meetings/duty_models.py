@@ -5,7 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, String, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from xiqiao.core.db import NUMBERS_ONCE, Model
+from xiqiao.core.db import NO_ID_REUSE, Model
 from xiqiao.meetings.duties import DutyKey
 
 
@@ -16,7 +16,7 @@ class Waiver(Model):
     __table_args__ = (
         UniqueConstraint("unit_id", "kind_key", "period_since"),
         CheckConstraint("length(reason) > 0", name="explained"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))

@@ -11,7 +11,8 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.forms import PageNumber, ask, reason_form
+from xiqiao.core.filters import PageNumber
+from xiqiao.core.forms import ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
 from xiqiao.core.text import first_names
@@ -242,7 +243,7 @@ def missed(unit_id: int) -> Response:
         require("waive_duty", unit)
     chosen_duties = [duty for key, duty in duties.items() if key in chosen_keys]
     if form.accepts(lambda: waive_duties(chosen_duties, reason=form.reason.data, by=current_user, at=now())):
-        say(f"已免计 {form.made} 项。")
+        say(f"已免计 {form.action_result} 项。")
         return go("duty.missed", unit_id=unit.id)
     return page(
         "meetings/duties_missed.html",

@@ -15,14 +15,15 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
-from xiqiao.core.forms import EditForm, Form, QueryForm, page_number
+from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import count_all, first_rows, ticked_rows
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.external_records import correct_entry, record_brief
 from xiqiao.meetings.forms import form_values, holding_units, kinds_field, offer_groups, outline_in, party_group_field
 from xiqiao.meetings.models import Meeting, Source, refuse_settled
-from xiqiao.meetings.policy import recorded_units
+from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import expected_by_roll
 from xiqiao.meetings.upper_platform import finalised_records, tick_on_platform
@@ -82,7 +83,7 @@ def new() -> Response:
         )
     ):
         say("已登记。")
-        meeting = form.made
+        meeting = form.action_result
         roll_count = expected_by_roll(meeting.unit, meeting.sitting.kinds, meeting.day)
         if roll_count and roll_count != meeting.expected:
             say(f"当天的名册应到 {roll_count} 人，登记的是 {meeting.expected} 人，请核对。", "warning")
@@ -93,7 +94,7 @@ def new() -> Response:
 def _choose_unit() -> Response:
     if request.method == "POST":
         raise RuleBroken("请先选择单位。")
-    units = recorded_units(person_here())
+    units = units_to_record_for(person_here())
     if len(units) == 1:
         return go("external_brief.new", unit=units[0].id)
     uses_history = True  # the link goes back in the browser where it can

@@ -1,4 +1,4 @@
-"""Marks for bold words, lists and tables in plain text, and their form on papers and in Word files.
+"""Marks for bold words, lists and tables in plain text, and their form on papers.
 
     [粗]会议决定：[/粗]同意修缮方案。
     1. 先修屋顶
@@ -15,21 +15,11 @@ Cells are separated by ｜ or by tabs. In a cell, [换行] begins a new line, [�
 and [并上] joins it to the cell above.
 """
 
-import io
 import re
 from collections.abc import Iterable, Iterator
-from copy import deepcopy
 from itertools import groupby, product, takewhile
 
-from docx import Document
-from docx.oxml.ns import qn
-from docx.oxml.xmlchemy import BaseOxmlElement
-from docx.shared import Twips
-from docx.text.paragraph import Paragraph
-from docx.text.run import Run as WordRun
-
 from xiqiao.core.paper import Block, Cell, Entries, Grid, ListEntry, Run, Runs, Text, text_of
-from xiqiao.core.word import NO_PARENT, WIDTH, WordFile, new_element
 
 TABLE = "[表格]"
 TABLE_END = "[/表格]"
@@ -45,9 +35,6 @@ WHOLE_TABLE = re.compile(
 LIST_MARK = re.compile(r"(　*)(?:•|\d{1,3}[.、．)）]|[(（]\d{1,3}[)）]|[①-⑳]) \S")
 #: Most columns of a table in Word.
 MOST_COLUMNS = 60
-#: Millimetres for a table inside a cell: its least width, and the margins of the cell.
-LEAST_NESTED_WIDTH = 40
-CELL_MARGINS = 4
 
 
 def blocks_of(text: str) -> list[Block]:
@@ -115,74 +102,3 @@ def _table(text: str) -> list[Block]:
 def _count_marks(mark: str, texts: Iterable[str]) -> int:
     """Count the leading texts that equal the mark."""
     return len(list(takewhile(mark.__eq__, texts)))
-
-
-def form_texts(content: bytes) -> bytes:
-    """Replace the marks in a Word file, such as a filled template, by bold words and tables."""
-    document = Document(io.BytesIO(content))
-    body = document.element.body
-    for element in list(body.iter(qn("w:p"))):
-        if _text(element) == TABLE:
-            _replace_table(element)
-    for element in list(body.iter(qn("w:r"))):
-        _replace_bold(element)
-    output = io.BytesIO()
-    document.save(output)
-    return output.getvalue()
-
-
-def _text(element: BaseOxmlElement) -> str:
-    return Paragraph(element, NO_PARENT).text.strip()
-
-
-def _replace_table(first: BaseOxmlElement) -> None:
-    """Replace the paragraphs from `first` to the end mark by a table. The last paragraph stays, empty."""
-    lines = [first]
-    while _text(lines[-1]) != TABLE_END:
-        next_line = lines[-1].getnext()
-        if next_line is None or next_line.tag != qn("w:p"):
-            return
-        lines.append(next_line)
-    grid = blocks_of("\n".join(map(_text, lines)))[0]
-    if not isinstance(grid, Grid):
-        return
-    file = WordFile()
-    file.grid(grid, _width_of(first.getparent()))
-    table = file.document.tables[0]._tbl
-    next(table.tblPr.iterchildren(qn("w:tblLayout"), qn("w:tblLook"))).addprevious(_borders())  # the schema's order
-    first.addprevious(table)
-    for line in lines[:-1]:
-        line.getparent().remove(line)
-    for run in lines[-1].findall(qn("w:r")):
-        lines[-1].remove(run)
-
-
-def _width_of(parent: BaseOxmlElement) -> int:
-    """Return the width for a table in millimetres: that of the text, or of the cell around it."""
-    width = parent.find(f"{qn('w:tcPr')}/{qn('w:tcW')}")
-    if width is None or width.get(qn("w:type")) != "dxa":
-        return WIDTH
-    cell_width = int(Twips(int(width.get(qn("w:w")))).mm)
-    return min(WIDTH, max(LEAST_NESTED_WIDTH, cell_width - CELL_MARGINS))
-
-
-def _borders() -> BaseOxmlElement:
-    """Return borders for a table, as the styles of the file may have none."""
-    sides = ("top", "left", "bottom", "right", "insideH", "insideV")
-    lines = (f'<w:{side} w:val="single" w:sz="4" w:space="0" w:color="auto"/>' for side in sides)
-    return new_element(f"<w:tblBorders>{''.join(lines)}</w:tblBorders>")
-
-
-def _replace_bold(element: BaseOxmlElement) -> None:
-    """Replace a run with marks by several runs, of which every second one is bold."""
-    parts = BOLD.split(WordRun(element, NO_PARENT).text)
-    if len(parts) == 1:
-        return
-    for number, part in enumerate(parts):
-        copy = deepcopy(element)
-        element.addprevious(copy)
-        run = WordRun(copy, NO_PARENT)
-        run.text = part
-        if number % 2:
-            run.bold = True
-    element.getparent().remove(element)

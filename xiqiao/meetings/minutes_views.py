@@ -16,12 +16,12 @@ from wtforms.validators import Length, Optional
 from xiqiao.calendar.queries import default_title, kinds_by_ids
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, ReadBy, ReadByFew, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.idempotency import set_hidden_value
 from xiqiao.core.ids import ticked_ids
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants_part
 from xiqiao.core.text import moment
 from xiqiao.meetings.absence_ticks import absences_answer, roll_ticks, ticked_sheet
@@ -33,7 +33,7 @@ from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.forms import PLACE_LENGTH, NeededToFinalise, form_values, kinds_field, whole_outline_in
 from xiqiao.meetings.minutes import add_item, may_add_items, move_item, remove_item, why_shared_fixed, write_item
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
-from xiqiao.meetings.policy import holds_criticism
+from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
     EDITED_RELATIONS,
@@ -208,7 +208,7 @@ def minutes_page(
         why_fixed=why_shared_fixed(siblings),
         guide_lines=guide_lines(meeting.sitting),
         siblings=siblings,
-        task_form=TaskForm.with_hints(is_criticism=holds_criticism(meeting), formdata=None),
+        task_form=TaskForm.with_hints(is_criticism=has_criticism(meeting), formdata=None),
         is_minutes_page=True,
         **absences_context(meeting, absences),
     )
@@ -286,7 +286,7 @@ def save_facts(meeting_id: int) -> Response:
     if is_autosave:
         return save_response(answer, lambda: redirect, meeting)
     draft_saved(answer.draft)
-    say("已保存。" + "".join(form.made))
+    say("已保存。" + "".join(form.action_result))
     return redirect
 
 
@@ -322,7 +322,7 @@ def add(meeting_id: int) -> Response:
         require("read_criticism", meeting)
     if not form.accepts(lambda: add_item(meeting, title=form.title.data, by=current_user, at=now())):
         return minutes_page(kept_meeting(meeting_id), new_item=form)
-    return item_response(meeting, form.made, "meetings/_added.html", target="#items", swap="beforeend")
+    return item_response(meeting, form.action_result, "meetings/_added.html", target="#items", swap="beforeend")
 
 
 def item_response(meeting: Meeting, item: AgendaItem, template: str, target: str, swap: str) -> Response:
@@ -414,7 +414,7 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
         redirect,
         meeting=meeting,
         facts=stored_facts_answer(meeting) if mention and isinstance(mention.fact, MeetingFacts) else None,
-        task_form=TaskForm.with_hints(is_criticism=holds_criticism(meeting), formdata=None),
+        task_form=TaskForm.with_hints(is_criticism=has_criticism(meeting), formdata=None),
         is_minutes_page=True,
         **absences_context(meeting, absences_answer(meeting)),
     )

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from xiqiao.calendar.models import Event, Kind, Whose
 from xiqiao.core.dates import is_ahead
-from xiqiao.core.db import NUMBERS_ONCE, Base, JsonText, Labelled, Model, Reference, Versioned, link_table
+from xiqiao.core.db import NO_ID_REUSE, Base, JsonText, Labelled, Model, Reference, Versioned, link_table
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import code_for
 from xiqiao.core.text import shortened
@@ -30,7 +30,7 @@ class RecordFile(Model):
     """File of a record."""
 
     __tablename__ = "meeting_file"
-    __table_args__ = (Index("ix_meeting_file_meeting", "meeting_id", "position"), NUMBERS_ONCE)
+    __table_args__ = (Index("ix_meeting_file_meeting", "meeting_id", "position"), NO_ID_REUSE)
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id", ondelete="CASCADE"))
     file_id: Mapped[int] = mapped_column(ForeignKey("file.id"))
@@ -163,7 +163,7 @@ class Task(Model, Versioned):
         Index("ix_task_meeting", "meeting_id"),
         CheckConstraint("closed_on IS NULL OR length(closing_note) > 0", name="closing_explained"),
         CheckConstraint("(target_kind IS NULL) = (target_id IS NULL)", name="target_whole"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
@@ -254,7 +254,7 @@ class TaskNote(Model):
 class AgendaItem(Model, Versioned):
     """议题. Pasted minutes are a single item with only a `text`."""
 
-    __table_args__ = (Index("ix_agenda_item_sitting", "sitting_id", "position"), NUMBERS_ONCE)
+    __table_args__ = (Index("ix_agenda_item_sitting", "sitting_id", "position"), NO_ID_REUSE)
 
     sitting_id: Mapped[int] = mapped_column(ForeignKey("sitting.id", ondelete="CASCADE"))
     position: Mapped[int]
@@ -304,7 +304,7 @@ class Meeting(Model, Versioned):
         CheckConstraint("state <> 'void' OR length(void_reason) > 0", name="void_explained"),
         CheckConstraint("source <> 'brief' OR length(kept_at) > 0", name="brief_says_where"),
         CheckConstraint("expected IS NULL OR (present BETWEEN 0 AND expected)", name="figures_possible"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     sitting_id: Mapped[int] = mapped_column(ForeignKey("sitting.id"))

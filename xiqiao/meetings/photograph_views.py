@@ -8,7 +8,7 @@ from flask_login import current_user
 
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import find_or_404
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, part, say, swap_into, wants_part
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads

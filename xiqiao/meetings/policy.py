@@ -71,7 +71,7 @@ def may_record_event(person: Person, event: Event) -> Verdict:
     return No("活动由承办或参加的支部记录。")
 
 
-def took_chair(person: Person, meeting: Meeting) -> bool:
+def is_chair_of(person: Person, meeting: Meeting) -> bool:
     return meeting.chair_id is not None and person.member_id == meeting.chair_id
 
 
@@ -82,7 +82,7 @@ def _is_on_final_roll(person: Person, meeting: Meeting) -> bool:
 @rule
 def may_read_meeting(person: Person, meeting: Meeting) -> Verdict:
     """查看会议记录：党建办、镇领导、复核人、纪检；本单位或上级的书记、文书、审核人；主持人；定稿后参会名册上的党员。"""
-    if _has_role_at_keeper(person, meeting, (*OFFICE, *READERS)) or took_chair(person, meeting):
+    if _has_role_at_keeper(person, meeting, (*OFFICE, *READERS)) or is_chair_of(person, meeting):
         return True
     return _is_on_final_roll(person, meeting) or No("会议记录由本支部和上级查看，党员在定稿后查看自己参加的会议。")
 
@@ -90,7 +90,7 @@ def may_read_meeting(person: Person, meeting: Meeting) -> Verdict:
 @rule
 def may_read_criticism(person: Person, meeting: Meeting) -> Verdict:
     """查看批评与自我批评的内容：党建办；本支部的书记、文书；主持人；定稿后参会名册上的党员。"""
-    if holds_any(person, OFFICE) or took_chair(person, meeting) or _has_role_in_branch(person, meeting):
+    if holds_any(person, OFFICE) or is_chair_of(person, meeting) or _has_role_in_branch(person, meeting):
         return True
     return _is_on_final_roll(person, meeting) or No("批评与自我批评的内容只给本支部和党建办查看。")
 
@@ -116,12 +116,12 @@ def mentions_criticism(item: AgendaItem) -> bool:
     return item.is_written and re.search("(?<!通报)批评(?!教育)|互评|互提意见", text) is not None
 
 
-def holds_criticism(meeting: Meeting) -> bool:
+def has_criticism(meeting: Meeting) -> bool:
     """Return whether the record contains criticism. Its files may then show it too, and cannot be redacted."""
     return is_for_criticism(meeting.sitting.kinds) or any(item.is_criticism for item in meeting.sitting.items)
 
 
-def came_of_criticism(task: Task) -> bool:
+def is_from_criticism(task: Task) -> bool:
     """Return whether the task comes from criticism, so that its words would reveal it."""
     return task.item.is_criticism if task.item else is_for_criticism(task.meeting.sitting.kinds)
 
@@ -129,7 +129,7 @@ def came_of_criticism(task: Task) -> bool:
 @rule
 def may_read_meeting_files(person: Person, meeting: Meeting) -> Verdict:
     """查看会议记录的附件：能看记录的人；组织生活会、民主评议党员和含批评内容的记录，只给能看批评内容的人。"""
-    return may_read_criticism(person, meeting) if holds_criticism(meeting) else may_read_meeting(person, meeting)
+    return may_read_criticism(person, meeting) if has_criticism(meeting) else may_read_meeting(person, meeting)
 
 
 @rule
@@ -145,11 +145,11 @@ def _has_role_at_keeper(person: Person, meeting: Meeting, town_roles: Iterable[s
 @rule
 def may_confirm_meeting(person: Person, meeting: Meeting) -> Verdict:
     """确认会议记录：主持人本人；受主持人委托、或者主持人已不在时，本单位或上级书记，记录含批评内容的要能看到全文。"""
-    if took_chair(person, meeting):
+    if is_chair_of(person, meeting):
         return True
     if not any(holds_any(person, ("secretary",), at=unit) for unit in keepers(meeting)):
         return No("由主持人或者受委托的书记确认。")
-    if holds_criticism(meeting) and not may_read_criticism(person, meeting):
+    if has_criticism(meeting) and not may_read_criticism(person, meeting):
         return No("记录含批评内容，您看不到全文，不能确认。请主持人本人或者本支部书记确认。")
     return True
 
@@ -226,7 +226,7 @@ by_roles("import_meetings", "批量导入会议台账：党建办。", OFFICE, "
 by_roles("keep_templates", "管理会议文书的 Word 模板：党建办。", OFFICE, "会议文书的模板由党建办管理。")
 
 
-def recorded_units(person: Person) -> list[Unit]:
+def units_to_record_for(person: Person) -> list[Unit]:
     """Return the units for which a person records: their own and all below. The office gets the top two levels."""
     units = all_units().where(Unit.form != UnitForm.OFFICE)
     if holds_any(person, OFFICE):

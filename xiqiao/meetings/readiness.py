@@ -32,7 +32,7 @@ def text_readings(meeting: Meeting) -> list[Any]:
     return [*items, *mentions_in(meeting, with_criticism=bool(may("read_criticism", meeting)))]
 
 
-def unready(meeting: Meeting, proposals: Proposals | None = None) -> Iterator[tuple[str, str]]:
+def publication_errors(meeting: Meeting, proposals: Proposals | None = None) -> Iterator[tuple[str, str]]:
     """Yield a sentence for each missing part of the record, with the section of the page where it belongs.
 
     A page that has already read the proposals passes them in to save time.

@@ -17,7 +17,7 @@ from xiqiao.meetings.formatted_text import blocks_of, plain_blocks, without_mark
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.policy import CRITICISM_KINDS
-from xiqiao.meetings.reading.text import limit_in
+from xiqiao.meetings.reading.text import deadline_in
 from xiqiao.meetings.snapshot import (
     DONE,
     FORMATTED,
@@ -238,7 +238,7 @@ class Record:
         """Describe a task: 量路（何大，2026年12月1日前）. Name and day are left out if the text contains them."""
         text = str(task["text"])
         due_on = date.fromisoformat(task["due_on"]) if task["due_on"] else None
-        due = f"{day(due_on)}前" if due_on and due_on != limit_in(text, self.starts.date()) else ""
+        due = f"{day(due_on)}前" if due_on and due_on != deadline_in(text, self.starts.date()) else ""
         details = "，".join(filter(None, ("" if task["owner"] in text else task["owner"], due)))
         return (f"{task['problem']}：" if task["problem"] else "") + text + (f"（{details}）" if details else "")
 
@@ -303,7 +303,7 @@ def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     tasks = [{**task, "problem": ""} if task["item_id"] in hidden_item_ids else task for task in content["tasks"]]
     votes = [{**vote, "dissent": ""} if vote["item_id"] in hidden_item_ids else vote for vote in content["votes"]]
     files = content["files"]
-    if withholds_files(content):
+    if has_restricted_files(content):
         files = [
             {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None}
             for number, file in enumerate(files, 1)
@@ -311,8 +311,8 @@ def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
     return {**content, "agenda": agenda, "votes": votes, "tasks": tasks, "files": files}
 
 
-def withholds_files(content: Content) -> bool:
-    """Return whether only readers of criticism may see the files (`policy.holds_criticism`)."""
+def has_restricted_files(content: Content) -> bool:
+    """Return whether only readers of criticism may see the files (`policy.has_criticism`)."""
     return _is_for_criticism(content) or any(item["is_criticism"] for item in content["agenda"])
 
 

@@ -92,7 +92,7 @@ def is_criticism_readable(person: Person) -> ColumnElement[bool]:
 
 
 def _is_criticism_without_item() -> ColumnElement[bool]:
-    """SQL: the passage is a vote or task without an item, at a meeting for criticism (`policy.came_of_criticism`)."""
+    """SQL: the passage is a vote or task without an item, at a meeting for criticism (`policy.is_from_criticism`)."""
     has_no_item = or_(SearchPassage.task.has(Task.item_id.is_(None)), SearchPassage.vote.has(Vote.item_id.is_(None)))
     return and_(Meeting.sitting.has(Sitting.kinds.any(Kind.key.in_(CRITICISM_KINDS))), has_no_item)
 

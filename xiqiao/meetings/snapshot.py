@@ -1,15 +1,14 @@
-"""Content of a record as plain data for frozen versions, and the differences between two contents.
+"""Content of a record as plain data, for frozen versions.
 
 A content stores labels instead of codes, so that it stays readable if the tables change. The documents of a
 finalised record are made from its frozen content alone.
 """
 
-import difflib
 import hashlib
 import json
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Iterable
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any
 
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import local
@@ -17,7 +16,7 @@ from xiqiao.core.text import moment
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.meetings.attendance import AbsenceReason, Attendance, Presence, counts
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingVersion, RecordFile, Source, Task
-from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.votes.models import Candidate, Outcome, Vote
 from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.queries import unit_as_of
@@ -43,12 +42,6 @@ IN_THE_ROOM = Presence.PRESENT.label
 UNEXCUSED = AbsenceReason.UNEXCUSED.label
 FULL_MEMBER = RollStanding.FULL.label
 PROBATIONARY_MEMBER = RollStanding.PROBATIONARY.label
-#: Labels for `differences`, by the key in the content.
-TIME_LABELS = {"starts_at": "开始时间", "ends_at": "结束时间"}
-FACT_LABELS = {
-    "title": "名称", "number": "第几次", "place": "地点", "online": "线上方式", "source": "来源",
-    "kept_at": "纸质存放处",
-}  # fmt: skip
 FIGURE_LABELS = {
     "expected": "应到", "present": "实到", "entitled": "应到会有表决权", "entitled_present": "实到会有表决权",
 }  # fmt: skip
@@ -68,7 +61,6 @@ ASSESSMENT_LABELS = {
     "excellent": "优秀", "qualified": "合格", "basic": "基本合格", "unqualified": "不合格", "invalid": "废票",
     "grade": "评定等次",
 }  # fmt: skip
-TASK_LABELS = {"text": "任务", "problem": "问题", "owner": "责任人", "due_on": "期限"}
 
 
 def digest_of(content: str) -> str:
@@ -190,7 +182,7 @@ def _item(item: AgendaItem, meeting: Meeting) -> Content:
 
 def _followed(task: Task, meeting: Meeting) -> Content:
     """Return a task of an earlier meeting. Its outcome is hidden from other units if it came from criticism."""
-    is_criticism = came_of_criticism(task)
+    is_criticism = is_from_criticism(task)
     outcome = task.outcome_on(meeting.day)
     state = DONE if outcome and is_criticism and task.unit_id != meeting.unit_id else outcome
     return {"text": task.text, "owner": task.owner_on(meeting.day), "state": state, "is_criticism": is_criticism}
@@ -222,102 +214,6 @@ def moment_in(text: str | None) -> str:
     return moment(datetime.fromisoformat(text)) if text else ""
 
 
-class TextDifference(NamedTuple):
-    """Difference between two versions. For a text of several lines it holds only the lines that differ."""
-
-    label: str
-    old: str
-    new: str
-
-
-class LabelledValue(NamedTuple):
-    """One value of a content. Its key identifies the same value in another version."""
-
-    key: Hashable
-    label: str
-    text: str
-
-
-def differences(old: Content, new: Content) -> list[TextDifference]:
-    """Return the differences in the order of the record. Remove criticism from both contents or from neither."""
-    old_values = {value.key: value for value in _labelled_values(old)}
-    new_values = {value.key: value for value in _labelled_values(new)}
-    changes = []
-    for key, value in (old_values | new_values).items():
-        old_text = old_values[key].text if key in old_values else ""
-        new_text = new_values[key].text if key in new_values else ""
-        if old_text != new_text:
-            changes.append(TextDifference(value.label, *_changed_lines(old_text, new_text)))
-    return changes
-
-
-def _changed_lines(old: str, new: str) -> tuple[str, str]:
-    if "\n" not in old and "\n" not in new:
-        return old, new
-    lines = list(difflib.ndiff(old.splitlines(), new.splitlines()))
-    removed_lines = [line[2:] for line in lines if line.startswith("- ")]
-    added_lines = [line[2:] for line in lines if line.startswith("+ ")]
-    return "\n".join(removed_lines), "\n".join(added_lines)
-
-
-def _labelled_values(content: Content) -> Iterator[LabelledValue]:
-    for key, label in TIME_LABELS.items():
-        yield LabelledValue(key, label, moment_in(content[key]))
-    for key, label in FACT_LABELS.items():
-        yield LabelledValue(key, label, _value_text(content.get(key)))
-    yield LabelledValue("kinds", "类别", "、".join(kind["name"] for kind in content["kinds"]))
-    yield LabelledValue("chair", "主持人", content["chair"]["name"])
-    yield LabelledValue("recorder", "记录人", content["recorder"]["name"])
-    yield LabelledValue("observers", "列席", "\n".join(content["observers"]))
-    for key, label in FIGURE_LABELS.items():
-        yield LabelledValue(key, label, _value_text(content["figures"][key]))
-    for line in content["roll"]:
-        yield LabelledValue(("roll", line["member_id"]), f"到会情况：{line['name']}", _presence_text(line))
-    yield from _row_values(content["agenda"], ITEM_LABELS, identified_by="id", heading="议题")
-    yield from _row_values(content["votes"], VOTE_LABELS, identified_by="id", heading="表决")
-    for vote in content["votes"]:
-        for candidate in vote["candidates"]:
-            votes_text = f"赞成 {candidate['in_favour']}，反对 {candidate['against']}，弃权 {candidate['abstained']}"
-            text = f"{votes_text}，{candidate['outcome']}"
-            yield LabelledValue((vote["id"], candidate["name"]), f"表决“{vote['subject']}”：{candidate['name']}", text)
-    yield from _row_values(content["assessments"], ASSESSMENT_LABELS, identified_by="name", heading="民主测评")
-    yield from _row_values(content["tasks"], TASK_LABELS, identified_by="id", heading="任务")
-    checked = content.get("checked")
-    yield LabelledValue("checked", "与纸质记录核对", f"{checked['by']}，{checked['at']}" if checked else "")
-    files = (f"{file['name']}（{file['sha256'][:12]}）" for file in content["files"])
-    yield LabelledValue("files", "附件", "\n".join(files))
-
-
-def _row_values(
-    rows: list[Content], labels: dict[str, str], *, identified_by: str, heading: str
-) -> Iterator[LabelledValue]:
-    """Yield the values of each row. Old layouts lack 入党介绍人 and some figures, which count as empty and as 0."""
-    for number, row in enumerate(rows, 1):
-        row_name = row.get("name", number)
-        for field, label in labels.items():
-            value = row.get(field, "" if field == "introducers" else 0)
-            yield LabelledValue(
-                (heading, row[identified_by], field), f"{heading}{row_name}：{label}", _value_text(value)
-            )
-
-
 def times_in(line: Content) -> list[str]:
     """Describe when somebody came or left: 19:50到, 20:30离开"""
     return [f"{line[name]}{word}" for name, word in (("arrived", "到"), ("left", "离开")) if line[name]]
-
-
-def _presence_text(line: Content) -> str:
-    parts = [line["presence"] or "未写明", line["absence"], line["note"], *times_in(line)]
-    if line["made_up_on"]:
-        parts.append(f"{line['made_up_on']}补课：{line['made_up_how']}")
-    parts += [line["standing"], "计入应到" if line["is_expected"] else "不计入应到"]
-    parts.append("有表决权" if line["is_entitled"] else "无表决权")
-    return "，".join(filter(None, parts))
-
-
-def _value_text(value: Any) -> str:
-    if value is None or value is False:
-        return ""
-    if value is True:
-        return "是"
-    return str(value)

@@ -12,16 +12,18 @@ from xiqiao.audit.record import record_access
 from xiqiao.calendar.holidays import known_days
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import Reference, one_or_404
+from xiqiao.core.db import Reference
 from xiqiao.core.fields import DayField, choices, text_field
-from xiqiao.core.forms import EditForm, Form, ask, page_number
+from xiqiao.core.filters import page_number
+from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.ids import id_of
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
 from xiqiao.core.paging import first_rows
 from xiqiao.meetings.documents.workbooks import ROWS_MOST, TASK_HEADERS, list_download, read_for_workbook, task_cells
 from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
-from xiqiao.meetings.policy import came_of_criticism, holds_criticism
+from xiqiao.meetings.policy import has_criticism, is_from_criticism
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.roll_names import on_roll_or_beside
 from xiqiao.meetings.tasks import (
@@ -253,15 +255,15 @@ def requested_item(meeting: Meeting) -> AgendaItem | None:
 def give(meeting_id: int) -> Response:
     """Add a task to a record, for the item `?item=` or for the whole meeting."""
     meeting = kept_meeting(meeting_id)
-    form = TaskForm.with_hints(is_criticism=holds_criticism(meeting))
+    form = TaskForm.with_hints(is_criticism=has_criticism(meeting))
     if request.method != "POST":
         refuse_settled(meeting)
     item = requested_item(meeting)
     if form.accepts(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
         say("任务已交办。")
-        warn_of_unknown_names(form.made)
+        warn_of_unknown_names(form.action_result)
         return _back_to_record(
-            meeting, TaskForm.with_hints(is_criticism=holds_criticism(meeting), formdata=None), is_given=True
+            meeting, TaskForm.with_hints(is_criticism=has_criticism(meeting), formdata=None), is_given=True
         )
     meeting = kept_meeting(meeting_id)
     if is_target("tasks"):
@@ -306,7 +308,7 @@ def correctable_task(task_id: int) -> Task:
 def correct(task_id: int) -> Response:
     """Correct a task while its record is open."""
     task = correctable_task(task_id)
-    form = TaskForm.with_hints(is_criticism=came_of_criticism(task), obj=task)
+    form = TaskForm.with_hints(is_criticism=is_from_criticism(task), obj=task)
     meeting_id = task.meeting_id
     if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
         say("任务已更正。")

@@ -22,7 +22,7 @@ from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
-from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import GIVEN_AT
 from xiqiao.meetings.roll_names import among_members, on_roll_or_beside
 from xiqiao.meetings.snapshot import DONE
@@ -102,12 +102,12 @@ class LoggedTask(NamedTuple):
 
 def _logged_task(task: Task) -> LoggedTask:
     db.session.scalars(select(Task).where(Task.id == task.id).options(*GIVEN_AT)).one()  # load missing relations
-    reference = task.reference._replace(title=WITHHELD_TITLE) if came_of_criticism(task) else task.reference
+    reference = task.reference._replace(title=WITHHELD_TITLE) if is_from_criticism(task) else task.reference
     return LoggedTask(reference, task.unit.path)
 
 
 def _logged_text(task: Task, text: str) -> str:
-    return WITHHELD_TEXT if came_of_criticism(task) else text
+    return WITHHELD_TEXT if is_from_criticism(task) else text
 
 
 def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | None, by: Person) -> None:
@@ -189,7 +189,7 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
     task.problem = entered_task.problem
     task.owners = _owners(task.meeting, task.owner_name, task.owners)
     task.bump()
-    if came_of_criticism(task):
+    if is_from_criticism(task):
         changes |= dict.fromkeys(changes.keys() & {"任务", "问题"}, (WITHHELD_TEXT, WITHHELD_TEXT))
     record("task.corrected", by=by, about=_logged_task(task), changes=changes)
 
@@ -327,7 +327,7 @@ def outcome_text(task: Task, meeting: Meeting) -> str:
     outcome = task.outcome_on(meeting.day)
     if not outcome:
         return f"{day(task.due_on)}前" if task.due_on else ""
-    is_shown = not came_of_criticism(task) or (task.unit_id == meeting.unit_id and may("read_criticism", meeting))
+    is_shown = not is_from_criticism(task) or (task.unit_id == meeting.unit_id and may("read_criticism", meeting))
     return f"{DONE}：{outcome}" if is_shown else DONE
 
 
@@ -342,4 +342,4 @@ class TasksOnUnits(UnitHooks):
 def is_withheld(task: Task) -> bool:
     """Return whether the task came from criticism that this person may not read. Owners may read their own tasks."""
     may_read = task.is_owned_by(person_here().member_id) or may("read_criticism", task.meeting)
-    return came_of_criticism(task) and not may_read
+    return is_from_criticism(task) and not may_read

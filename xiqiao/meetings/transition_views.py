@@ -16,12 +16,13 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.meetings import transitions
 from xiqiao.meetings.desk import records_to_confirm
 from xiqiao.meetings.models import Confirmation, Meeting
-from xiqiao.meetings.policy import holds_criticism
+from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.queries import kept_meeting, sibling_records, visible_meeting
-from xiqiao.meetings.records import Record, frozen_version, read_record, readable_content, withholds_files
+from xiqiao.meetings.records import Record, frozen_version, has_restricted_files, read_record, readable_content
 from xiqiao.meetings.retention import retention_of
-from xiqiao.meetings.snapshot import content_in, content_of, differences, digest_now, is_unchanged
+from xiqiao.meetings.snapshot import content_in, content_of, digest_now, is_unchanged
 from xiqiao.meetings.transitions import confirmation_by, confirmation_text
+from xiqiao.meetings.version_differences import differences
 from xiqiao.meetings.workflow import Workflow, can_chair_sign_in
 
 
@@ -74,7 +75,7 @@ def confirm(meeting_id: int) -> Response:
 def confirm_paper(meeting_id: int) -> Response:
     """Register that the chair signed the paper (主持人已在纸质签字), as most chairs do."""
     meeting = kept_meeting(meeting_id)
-    if holds_criticism(meeting):
+    if has_criticism(meeting):
         require("read_criticism", meeting)
     return _confirmation_page(meeting, SignatureForm(data={"signed_on": today()}), Confirmation.PAPER)
 
@@ -203,7 +204,7 @@ def version(meeting_id: int, number: int) -> Response:
     frozen = frozen_version(meeting, number)
     content = content_in(frozen)
     record = Record(readable_content(content, meeting))
-    shows_files = bool(record.files) and bool(may("read_criticism", meeting) or not withholds_files(content))
+    shows_files = bool(record.files) and bool(may("read_criticism", meeting) or not has_restricted_files(content))
     return page(
         "meetings/version.html",
         meeting=meeting,

@@ -33,8 +33,8 @@ from xiqiao.meetings.models import (
 )
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.phone_uploads import close_uploads
-from xiqiao.meetings.policy import took_chair
-from xiqiao.meetings.readiness import unready
+from xiqiao.meetings.policy import is_chair_of
+from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.rolls import refresh_roll
 from xiqiao.meetings.snapshot import Content, content_of, digest_of
 from xiqiao.meetings.tasks import end_task, reopen_task
@@ -69,7 +69,7 @@ def give_back(meeting: Meeting, note: str, *, by: Person, at: datetime) -> None:
 
 def confirmation_by(person: Person, meeting: Meeting) -> Confirmation:
     """Return the way in which this person would confirm the record: as its chair, or as a delegate."""
-    return Confirmation.CHAIR if took_chair(person, meeting) else Confirmation.DELEGATE
+    return Confirmation.CHAIR if is_chair_of(person, meeting) else Confirmation.DELEGATE
 
 
 def confirmation_text(confirmation: Confirmation, why_not: str = "") -> str:
@@ -264,7 +264,7 @@ def _refuse_kept_elsewhere(meeting: Meeting) -> None:
 
 def _refuse_unready(meeting: Meeting, at: datetime) -> None:
     refuse_settled(meeting)
-    refuse_all(RuleBroken(sentence, section) for sentence, section in unready(meeting))
+    refuse_all(RuleBroken(sentence, section) for sentence, section in publication_errors(meeting))
     if (ends_at := meeting.sitting.ends_at) is not None and ends_at > at:
         raise RuleBroken(f"会议到 {local(ends_at):%H:%M} 才结束。提前散会的，请先改结束时间。", "facts")
 

@@ -5,9 +5,9 @@ from flask_login import current_user
 
 from xiqiao.calendar.forms import unit_choices
 from xiqiao.core.clock import now
-from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import ChosenField
 from xiqiao.core.forms import Form, ask
+from xiqiao.core.lookups import find_or_404
 from xiqiao.meetings.corrections import move_to_unit, units_for
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.views import bp

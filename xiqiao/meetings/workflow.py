@@ -9,9 +9,9 @@ from xiqiao.core.authority import may, person_here
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.next_steps import next_steps
-from xiqiao.meetings.policy import took_chair
+from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.proposals import Proposals
-from xiqiao.meetings.readiness import hints, late_entry_text, unready
+from xiqiao.meetings.readiness import hints, late_entry_text, publication_errors
 from xiqiao.meetings.rolls import outdated_roll
 
 
@@ -25,7 +25,7 @@ class Workflow:
         may_keep = bool(may("keep_meeting", meeting))
         may_confirm = bool(may("confirm_meeting", meeting))
         self.late_entry_text = late_entry_text(meeting)
-        self.is_chair = took_chair(person_here(), meeting)
+        self.is_chair = is_chair_of(person_here(), meeting)
         self.shows_checks = meeting.is_open and (may_keep or may_confirm)
         #: Changes that 重新核对名册 would make, such as 加入何大；去掉李二.
         self.roll_changes = ""
@@ -35,7 +35,7 @@ class Workflow:
         self._meeting = meeting
         if self.shows_checks:
             self.roll_changes = "；".join(outdated_roll(meeting))
-            self.missing = list(unready(meeting, self.proposals))
+            self.missing = list(publication_errors(meeting, self.proposals))
             late_hints = [self.late_entry_text] if self.late_entry_text else []
             self.hints = [*late_hints, *self.proposals.conflicts_with_votes(), *hints(meeting)]
         self.next_steps = list(next_steps(meeting)) if may_keep and meeting.is_settled and meeting.is_kept_here else []

@@ -24,7 +24,7 @@ from xiqiao.members.post_queries import WHOLE_POSTS
 from xiqiao.members.posts import SINGLE, post_kinds_for, why_not_elected
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.models import Term, Unit
-from xiqiao.organisation.unit_names import signless
+from xiqiao.organisation.unit_names import normalised_name
 
 POST_BY_LABEL: dict[str, str] = {kind.label: kind.value for kind in PostKind} | {
     "组长": "group_leader",
@@ -46,7 +46,7 @@ SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间
 
 def read_post(cell: Any) -> cells.Value:
     """Read one post; None without any."""
-    title = signless(cells.text_of(cell))
+    title = normalised_name(cells.text_of(cell))
     if not title or title in cells.NOTHING or NO_POST.fullmatch(title):
         return None
     if VILLAGE_POST.fullmatch(title):

@@ -11,7 +11,8 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.fields import DayField, choices, text_field
-from xiqiao.core.forms import Form, QueryForm, page_number
+from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.forms import Form
 from xiqiao.core.pages import page
 from xiqiao.core.paging import LONG_PAGE, first_rows, slice_of
 from xiqiao.imports.downloads import as_download

@@ -6,7 +6,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from xiqiao.core.dates import PartialDate, PartialDateColumn
-from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Reference, Versioned, described
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.organisation.models import Named, Unit
 
@@ -47,7 +47,7 @@ class Member(Model, Named, Versioned):
         Index("ix_member_strokes", "name_strokes", "id"),
         Index("ix_member_pinyin", "name_pinyin", "id"),
         Index("ix_member_party_age_from", "party_age_from"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     sex: Mapped[Sex] = described("性别", if_empty="请选择性别。")
@@ -169,7 +169,7 @@ class Post(Model):
         Index("ix_post_member", "member_id", "until"),
         Index("ix_post_batch", "batch_id"),
         CheckConstraint("until IS NULL OR until >= since", name="days_in_order"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
@@ -206,7 +206,7 @@ class Visit(Model, Versioned):
         Index("ix_visit_event", "event_id"),
         CheckConstraint("(member_id IS NULL) = (unit_id IS NOT NULL)", name="member_or_unit"),
         CheckConstraint("(made_on IS NULL) = (made_by IS NULL)", name="made_whole"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))

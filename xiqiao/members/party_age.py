@@ -112,7 +112,7 @@ def party_age(start: PartialDate | None, on: date) -> int | None:
     return years if has_had_anniversary else years - 1
 
 
-def party_age_words(start: PartialDate | None, on: date) -> str:
+def party_age_text(start: PartialDate | None, on: date) -> str:
     """Return 党龄 52 年, or 党龄约 52 年 if only the month is known."""
     years = party_age(start, on)
     if years is None or start is None:

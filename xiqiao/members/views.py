@@ -13,10 +13,12 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
-from xiqiao.core.db import LARGEST_ID, db, one_or_404
+from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, choices, enum_field, field_of, not_blank, phone_field, text_field
-from xiqiao.core.forms import EditForm, Form, ask, page_number
+from xiqiao.core.filters import page_number
+from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.names import plain_name
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
@@ -27,7 +29,7 @@ from xiqiao.members.fact_queries import date_warnings, facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.lists import filtered_members
 from xiqiao.members.models import Member, Standing
-from xiqiao.members.party_age import party_age_words
+from xiqiao.members.party_age import party_age_text
 from xiqiao.members.post_queries import posts_of
 from xiqiao.members.post_views import DecisionQuery, NameSearch
 from xiqiao.members.queries import groups_of, visible_members
@@ -76,7 +78,7 @@ class EnrolForm(PersonForm):
     basis = text_field("依据", 200, "请写明依据。", hint="例如：组织关系介绍信〔2026〕第12号")
     note = field_of(Member.note)  # redeclared to make it the last field
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         is_full_here = self.kind.data is FactKind.AFFILIATION and not self.is_probationary.data
         if is_full_here and needs_confirmation_date(
             joined=self.joined.data, confirmed=self.confirmed.data, today=today()
@@ -137,7 +139,7 @@ def show(member_id: int) -> Response:
         superseded=[fact for fact in facts if fact.superseded_at is not None],
         posts=posts_of(member.id),
         today=today(),
-        party_age=party_age_words(member.party_age_from, today()) if member.is_present else "",
+        party_age=party_age_text(member.party_age_from, today()) if member.is_present else "",
         warnings=date_warnings(member),
         standing=standing_text(member),
         punishment=punishment_text(valid_facts(facts), today()) if member.is_present else "",

@@ -9,10 +9,11 @@ from wtforms import BooleanField, SelectField
 
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import one_or_404
 from xiqiao.core.fields import choices, field_of, text_field
-from xiqiao.core.forms import EditForm, Form, QueryForm, ask, page_number
+from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.ids import ticked_ids
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows, ticked_rows
 from xiqiao.members.list_views import ListFilter, members_for
@@ -100,7 +101,7 @@ def elders() -> Response:
             by=current_user,
         )
     ):
-        say(f"已安排走访 {plan_form.made} 人。")
+        say(f"已安排走访 {plan_form.action_result} 人。")
         return go("visit.index")
     elderly = first_rows(members, elder_filter.number.data, LONG_PAGE)
     return page(
@@ -136,7 +137,7 @@ def index() -> Response:
             by=current_user,
         )
     ):
-        say(f"已登记走访 {form.made} 人。")
+        say(f"已登记走访 {form.action_result} 人。")
         return go("visit.index")
     return page(
         "members/visits.html",

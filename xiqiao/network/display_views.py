@@ -8,9 +8,11 @@ from wtforms.validators import Length, NumberRange, Optional
 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
-from xiqiao.core.db import LARGEST_ID, db, one_or_404
+from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.fields import field_of
-from xiqiao.core.forms import EditForm, Form, PageNumber, ask
+from xiqiao.core.filters import PageNumber
+from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import inspect_upload, store_upload

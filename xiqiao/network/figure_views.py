@@ -8,7 +8,7 @@ from wtforms.validators import AnyOf, NumberRange, Optional
 
 from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField
-from xiqiao.core.forms import PageNumber
+from xiqiao.core.filters import PageNumber
 from xiqiao.core.pages import page
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.meetings.views import unit_for

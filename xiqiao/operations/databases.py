@@ -21,7 +21,8 @@ from sqlalchemy.pool import NullPool
 
 from xiqiao.audit.queries import head
 from xiqiao.config import Settings
-from xiqiao.core.db import db, sqlite_driver
+from xiqiao.core.db import db
+from xiqiao.core.engine import sqlite_driver
 from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import reading
 from xiqiao.operations.schema import revision_of

@@ -3,7 +3,7 @@
 from flask import Blueprint, Response, jsonify
 from flask_login import current_user
 
-from xiqiao.appraisal.rounds.queries import is_any_scored
+from xiqiao.appraisal.rounds.queries import is_any_round_scoring
 from xiqiao.core.authority import by_roles, outward, public, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside
@@ -48,7 +48,7 @@ def show() -> Response:
         findings=examine(quick=True),
         backups=list_backups()[:BACKUPS_LISTED],
         # While judges score, growing counts would reveal their progress.
-        shows_growth=not is_any_scored(),
+        shows_growth=not is_any_round_scoring(),
         jobs=latest_jobs(),
         messages=latest_messages(),
         dead_letters=dead_letters(),

@@ -12,7 +12,15 @@ from xiqiao.organisation.models import (
     UnitKind,
     why_not_below,
 )
-from xiqiao.organisation.unit_names import FORM, PARTY, UnitFinder, form_meant, is_group_name, signless, without_council
+from xiqiao.organisation.unit_names import (
+    FORM,
+    PARTY,
+    UnitFinder,
+    form_meant,
+    is_group_name,
+    normalised_name,
+    without_council,
+)
 
 #: Patterns in a name, and the kind of unit that each indicates. The first kind that fits below the parent wins.
 KINDS_BY_NAME: tuple[tuple[str, UnitKind], ...] = (
@@ -118,7 +126,7 @@ def short_name_of(name: str, kind: UnitKind, parent: Unit, units: UnitFinder) ->
         short_name = re.sub(r"(?<=.)(股份)?(经济)?(股份)?(合作|联合)?(经济)?社$", "", short_name)
     if kind is UnitKind.ENTERPRISE_BRANCH:
         short_name = re.sub(r"^\w{2,3}市(?=..)|(?<=..)(股份|集团)?(有限)?(责任)?公司$", "", short_name)
-    if len(signless(short_name)) < 2:
+    if len(normalised_name(short_name)) < 2:
         short_name = full_name
     elif parent.kind in VILLAGES and GENERIC.fullmatch(short_name):
         short_name = parent.short_name + short_name

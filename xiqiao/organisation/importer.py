@@ -17,7 +17,7 @@ from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Term, Unit, UnitKind
 from xiqiao.organisation.queries import all_units
 from xiqiao.organisation.terms import begin_term, delete_term
-from xiqiao.organisation.unit_names import signless
+from xiqiao.organisation.unit_names import normalised_name
 from xiqiao.organisation.unit_register import CORRECTABLE, KINDS, UnitRegister
 from xiqiao.organisation.units import create_unit, edit_unit, unmake_unit
 
@@ -31,7 +31,7 @@ LONGEST_KIND = 40
 def kind_or_word(cell: Any) -> cells.Value:
     """Read the kind of a unit. An unknown word is returned unchanged, and `UnitRegister` interprets it."""
     word = cells.text_of(cell)
-    return KINDS.get(signless(word), word[:LONGEST_KIND]) or None
+    return KINDS.get(normalised_name(word), word[:LONGEST_KIND]) or None
 
 
 class UnitsImporter(ModelImporter):

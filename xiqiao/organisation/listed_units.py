@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.unit_names import PROPOSED, Fits, FoundUnits, UnitFinder, signless
+from xiqiao.organisation.unit_names import PROPOSED, Fits, FoundUnits, UnitFinder, normalised_name
 
 #: Ends of names of organisations in a title.
 NAME_ENDING = re.compile(r"(党总支部?|总支部?|党?支部|党委|委员会)(委员会)?|村(?!居|民|级|（)|社区(?!党)")
@@ -135,7 +135,7 @@ class ListedUnits(UnitFinder):
     def _is_name_without_village(self, word: str, unit: Unit) -> bool:
         """Return whether the word names the unit without its village, so that it could also mean another unit."""
         core = self.core(word)
-        return unit.id in self.by_own_name.get(core, {}) and signless(word) != signless(unit.name)
+        return unit.id in self.by_own_name.get(core, {}) and normalised_name(word) != normalised_name(unit.name)
 
 
 def _without_list_words(text: str) -> str:

@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column, validates
 
-from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Reference, Versioned, described
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described
 from xiqiao.core.names import pinyin_key, strokes_key
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import NAME_ORDER
@@ -123,7 +123,7 @@ class Unit(Model, Placed, Versioned):
     __table_args__ = (
         CheckConstraint("(ended_on IS NULL) = (ending IS NULL)", name="ending_explained"),
         CheckConstraint("ending <> 'merged' OR successor_id IS NOT NULL", name="merged_into"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     #: The ids from the town down to the unit itself, such as `/1/14/203/`.

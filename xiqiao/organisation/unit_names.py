@@ -94,7 +94,7 @@ class UnitFinder:
         if self.town_unit and self.town_unit.short_name.endswith(("镇", "乡", "街道")):
             town = re.escape(self.town_unit.short_name)
             self.town_prefix = re.compile(rf"^.{{0,12}}?(?=({town})$)|^.{{0,12}}?({town})(?=.)")
-        #: Units by their stored names, normalised by `signless`.
+        #: Units by their stored names, normalised by `normalised_name`.
         self.by_stored_name: dict[str, dict[int, Unit]] = defaultdict(dict)
         #: Units by their own core names (see `core`), such as 东一.
         self.by_own_name: dict[str, dict[int, Unit]] = defaultdict(dict)
@@ -111,7 +111,7 @@ class UnitFinder:
         self.by_id[unit.id] = unit
         self._results.clear()
         for name in (unit.name, unit.short_name):
-            self.by_stored_name[signless(name)][unit.id] = unit
+            self.by_stored_name[normalised_name(name)][unit.id] = unit
         own_names = self._own_names(unit)
         higher_names = {name for key in ids_above(unit) for name in self._names_by_id.get(key, ())}
         self._names_by_id[unit.id] = own_names | {f"{prefix}{name}" for prefix in higher_names for name in own_names}
@@ -138,7 +138,7 @@ class UnitFinder:
         forms = form_meant(word)
         namesakes = self.by_full_name.get(core, {})
         with_form = {key: unit for key, unit in namesakes.items() if forms is None or unit.form in forms}
-        for candidates in (self.by_stored_name.get(signless(word), {}), with_form):
+        for candidates in (self.by_stored_name.get(normalised_name(word), {}), with_form):
             if units := tuple(unit for unit in candidates.values() if fits(unit)):
                 return FoundUnits(word, units)
         similar = self._find_similar(core, namesakes) if self._unknown_word_count < COMPARED_MOST else namesakes
@@ -182,7 +182,7 @@ class UnitFinder:
 
     def core(self, name: str) -> str:
         """Return the name without 中共, the town and the form of organisation."""
-        full_name = signless(name)
+        full_name = normalised_name(name)
         core = without_council(full_name)
         core = INNER_FORM.sub("", GROUP.sub("组", core) if is_group_name(name) else FORM.sub("", core)) or full_name
         if self.town_prefix:
@@ -197,7 +197,7 @@ def without_council(name: str) -> str:
 
 
 @lru_cache(maxsize=10_000)  # each import and search calls it with the names of all units
-def signless(name: str) -> str:
+def normalised_name(name: str) -> str:
     """Remove spaces, signs and 第 from a name, and write Chinese numerals."""
     text = SIGNS.sub("", plain_signs(folded(name)))
     text = BRANCH_NUMBER.sub(lambda number: numeral(int(number[0])), text)
@@ -211,7 +211,7 @@ def is_group_name(name: str) -> bool:
 @lru_cache(maxsize=10_000)
 def form_meant(name: str) -> tuple[UnitForm, ...] | None:
     """Return the forms that the ending of a name stands for; None if it has none."""
-    name = signless(name)
+    name = normalised_name(name)
     if GROUP.search(name) and not COOPERATIVE.search(name):
         return (UnitForm.GROUP,)
     for ending, forms in ENDINGS:

@@ -27,7 +27,7 @@ from xiqiao.organisation.derived_facts import (
 )
 from xiqiao.organisation.list_importer import Register
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Term, Unit, UnitForm, UnitKind, why_not_below
-from xiqiao.organisation.unit_names import PARTY, form_meant, is_group_name, signless
+from xiqiao.organisation.unit_names import PARTY, form_meant, is_group_name, normalised_name
 from xiqiao.organisation.units import refuse_kind
 
 #: Columns that may name the unit of a row.
@@ -126,7 +126,9 @@ class UnitRegister(Register):
 
     def _is_known_name(self, name: str) -> bool:
         """Return whether a unit has this name."""
-        return bool(self.units.by_stored_name.get(signless(name)) or self.units.by_full_name.get(self.units.core(name)))
+        return bool(
+            self.units.by_stored_name.get(normalised_name(name)) or self.units.by_full_name.get(self.units.core(name))
+        )
 
     def outcome(self, row: Row) -> RowOutcome:
         """Return whether the row creates, corrects or repeats a unit; else its conflict."""
@@ -181,13 +183,16 @@ class UnitRegister(Register):
         """Return the children of the parent that the row names."""
         kind = _listed_kind(row)
         names = names_of(row)
-        exact_names = {signless(name) for name in names}
+        exact_names = {normalised_name(name) for name in names}
         candidates = {unit.id: unit for name in names for unit in self.units.find(name, below=parent).units}
         return [
             unit
             for unit in candidates.values()
             if unit.parent_id == parent.id
-            and (kind in (None, unit.kind) or exact_names & {signless(unit.name), signless(unit.short_name)})
+            and (
+                kind in (None, unit.kind)
+                or exact_names & {normalised_name(unit.name), normalised_name(unit.short_name)}
+            )
         ]
 
     def _create(self, row: Row, parent: Unit) -> RowOutcome:

@@ -11,7 +11,7 @@ from wtforms.validators import Length, Optional
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import (
     ChosenField,
@@ -25,7 +25,9 @@ from xiqiao.core.fields import (
     phone_field,
     text_field,
 )
-from xiqiao.core.forms import EditForm, Form, QueryForm, ask
+from xiqiao.core.filters import QueryForm
+from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, say
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
 from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind, why_not_below

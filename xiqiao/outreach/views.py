@@ -13,10 +13,12 @@ from xiqiao.calendar.series import Series
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
-from xiqiao.core.db import LARGEST_ID, db, one_or_404
+from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
-from xiqiao.core.forms import EditForm, Form, PageNumber, ask
+from xiqiao.core.filters import PageNumber
+from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
 from xiqiao.matters.models import MatterOrigin

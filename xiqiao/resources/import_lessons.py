@@ -15,7 +15,7 @@ from xiqiao.imports.described import changes_between, column_of
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter, Register
-from xiqiao.organisation.unit_names import signless
+from xiqiao.organisation.unit_names import normalised_name
 from xiqiao.resources.actions import save_lesson
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
@@ -36,12 +36,13 @@ class _Lessons(Register):
     def __init__(self, today: date) -> None:
         super().__init__(today)
         self.known_lessons = {
-            (signless(title), speaker) for title, speaker in db.session.execute(select(Lesson.title, Lesson.speaker))
+            (normalised_name(title), speaker)
+            for title, speaker in db.session.execute(select(Lesson.title, Lesson.speaker))
         }
 
     def outcome(self, row: Row) -> RowOutcome:
         title = str(row.values["title"])
-        identity = (signless(title), str(row.values["speaker"]))
+        identity = (normalised_name(title), str(row.values["speaker"]))
         if identity in self.known_lessons:
             return RowOutcome(Action.SAME, title, row)
         if not row.values.get("address"):

@@ -17,7 +17,7 @@ from xiqiao.imports.described import changes_between, column_of
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter, Register
-from xiqiao.organisation.unit_names import signless
+from xiqiao.organisation.unit_names import normalised_name
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, Route, Stop, attribute_labels
 from xiqiao.resources.place_names import PlaceFinder
@@ -55,7 +55,7 @@ class _Routes(Register):
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
-        self.route_names = {signless(name) for name in db.session.scalars(select(Route.name))}
+        self.route_names = {normalised_name(name) for name in db.session.scalars(select(Route.name))}
         self.places = PlaceFinder(db.session.scalars(all_places()), self.units)
         self.stop_counts: dict[str, int] = {}
         self.themes_by_route: dict[str, str] = {}
@@ -63,7 +63,7 @@ class _Routes(Register):
     def outcome(self, row: Row) -> RowOutcome:
         name = str(row.values["route"])
         theme = str(row.values.get("theme") or self.themes_by_route.get(name, ""))
-        if signless(name) in self.route_names:
+        if normalised_name(name) in self.route_names:
             return RowOutcome(Action.SAME, row.title, row)
         question = f"“{theme or name}”是哪个主题？"
         themes = in_force(ROUTE_THEMES)

@@ -14,7 +14,7 @@ from xiqiao.imports.importers import RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import Register
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.unit_names import signless
+from xiqiao.organisation.unit_names import normalised_name
 from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 from xiqiao.resources.place_names import PlaceFinder
@@ -64,7 +64,7 @@ class _PlaceRegister(Register):
         else:
             unit = place.unit  # the list may name the village, although the place belongs to a branch in it
             name = place.name
-        identity = (unit.id, signless(name))
+        identity = (unit.id, normalised_name(name))
         if identity in self.seen:
             return conflict(row, "同一张表里已有这处阵地。")
         self.seen.add(identity)

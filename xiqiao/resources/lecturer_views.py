@@ -9,8 +9,9 @@ from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, LinesField, TicksField, choices, field_of, label_of, phone_field
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.members.models import Member

@@ -6,9 +6,11 @@ from wtforms import StringField
 from wtforms.validators import URL, Length, Optional
 
 from xiqiao.core.authority import require
-from xiqiao.core.db import description_of, one_or_404
+from xiqiao.core.db import description_of
 from xiqiao.core.fields import field_of, label_of
-from xiqiao.core.forms import EditForm, PageNumber
+from xiqiao.core.filters import PageNumber
+from xiqiao.core.forms import EditForm
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import inspect_upload, store_upload, upload_field

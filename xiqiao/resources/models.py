@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Reference, Versioned, described, link_table
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described, link_table
 from xiqiao.files.models import File
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Named, Unit
@@ -79,7 +79,7 @@ class Place(Model, Closable):
         CheckConstraint(CLOSING_EXPLAINED, name="closing_explained"),
         CheckConstraint("capacity IS NULL OR capacity > 0", name="capacity_positive"),
         CheckConstraint("opened_on IS NULL OR closed_on IS NULL OR opened_on <= closed_on", name="days_in_order"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     name: Mapped[str] = described("名称", String(60), if_empty="请填写名称。", hint="例如：东一经济社党群服务站")
@@ -114,7 +114,7 @@ class Place(Model, Closable):
 class Route(Model, Closable):
     """Study route (红色线路). It keeps its `theme` even if the office later removes that from `ROUTE_THEMES`."""
 
-    __table_args__ = (CheckConstraint(CLOSING_EXPLAINED, name="closing_explained"), NUMBERS_ONCE)
+    __table_args__ = (CheckConstraint(CLOSING_EXPLAINED, name="closing_explained"), NO_ID_REUSE)
 
     name: Mapped[str] = described("名称", String(60), if_empty="请填写名称。")
     theme: Mapped[str] = described("主题", String(20), index=True)
@@ -147,7 +147,7 @@ class Stop(Model, Versioned):
         Index("ix_route_stop_route", "route_id", "position"),
         CheckConstraint("place_id IS NOT NULL OR length(name) > 0", name="named"),
         CheckConstraint("position > 0", name="position_positive"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     route_id: Mapped[int] = mapped_column(ForeignKey("route.id"))
@@ -188,7 +188,7 @@ class Lecturer(Model, Named, Closable):
         Index("ix_lecturer_strokes", "name_strokes", "id"),
         Index("ix_lecturer_pinyin", "name_pinyin", "id"),
         CheckConstraint(CLOSING_EXPLAINED, name="closing_explained"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     unit_id: Mapped[int] = described("所在单位", ForeignKey("unit.id"), index=True)
@@ -253,7 +253,7 @@ class LecturerAudience(Model):
 class Lesson(Model, Versioned):
     """Online lesson (慕课) of 党史大课堂: a video URL, a document, or both."""
 
-    __table_args__ = (CheckConstraint("length(address) > 0 OR file_id IS NOT NULL", name="not_empty"), NUMBERS_ONCE)
+    __table_args__ = (CheckConstraint("length(address) > 0 OR file_id IS NOT NULL", name="not_empty"), NO_ID_REUSE)
 
     search_key: Mapped[str] = mapped_column(String(2000))
     title: Mapped[str] = described("课题", String(60), if_empty="请填写课题。")

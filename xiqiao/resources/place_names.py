@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.unit_names import UnitFinder, signless
+from xiqiao.organisation.unit_names import UnitFinder, normalised_name
 from xiqiao.resources.models import Place
 
 #: Endings that people often omit from a name: a note in brackets, and the kind of the place.
@@ -27,7 +27,7 @@ class PlaceFinder:
         self.by_unit_and_name: dict[tuple[int, str], list[Place]] = defaultdict(list)
         self.by_bare_name: dict[str, list[Place]] = defaultdict(list)
         for place in places:
-            name = signless(place.name)
+            name = normalised_name(place.name)
             unit_names = units.names_of(place.unit)
             prefixes = (prefix for prefix in unit_names if name.startswith(prefix) and name != prefix)
             prefix = max(prefixes, key=len, default="")
@@ -36,21 +36,21 @@ class PlaceFinder:
             spellings = {name, *(unit_name + name_in_unit for unit_name in unit_names if prefix)}
             for spelling in spellings:
                 self.by_name[spelling].append(place)
-            for short_name in {signless(bare_name(spelling)) for spelling in (place.name, *spellings)}:
+            for short_name in {normalised_name(bare_name(spelling)) for spelling in (place.name, *spellings)}:
                 self.by_bare_name[short_name].append(place)
 
     def find_similar(self, name: str, unit: Unit | None) -> list[Place]:
         """Like `find`, but fall back to the name without its note, and then to the `bare_name`."""
         if places := self.find(name, unit) or self.find(TRAILING_NOTE.sub("", name), unit):
             return places
-        places = self.by_bare_name.get(signless(bare_name(name)), [])
+        places = self.by_bare_name.get(normalised_name(bare_name(name)), [])
         return [place for place in places if unit is None or unit.contains(place.unit)]
 
     def find(self, name: str, unit: Unit | None) -> list[Place]:
         """Return the places of this name at the unit, or else below it. If `unit` is None, search the whole town."""
-        places = self.by_name.get(signless(name), [])
+        places = self.by_name.get(normalised_name(name), [])
         if unit is None:
             return places
         unit_places = [place for place in places if place.unit_id == unit.id]
-        unit_places = unit_places or self.by_unit_and_name.get((unit.id, signless(name)), [])
+        unit_places = unit_places or self.by_unit_and_name.get((unit.id, normalised_name(name)), [])
         return unit_places or [place for place in places if unit.contains(place.unit)]

@@ -8,8 +8,9 @@ from wtforms import RadioField, SelectField
 
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, choices, field_of, label_of, of_enum, phone_field
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import Carrier, serve_files

@@ -12,7 +12,8 @@ from wtforms.validators import Length, Optional
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField, choices, not_blank
-from xiqiao.core.forms import EditForm, PageNumber, QueryForm, ReasonForm, ask
+from xiqiao.core.filters import PageNumber, QueryForm
+from xiqiao.core.forms import EditForm, ReasonForm, ask
 from xiqiao.core.pages import go, go_to, say
 from xiqiao.resources.actions import add_resource, close, edit_resource, reopen
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, ResourceModel

@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.text import day
 from xiqiao.rulebook.definitions import Definition
 from xiqiao.rulebook.models import RuleRow
-from xiqiao.rulebook.queries import forget_read_rows, last_row_id, line_in_force
+from xiqiao.rulebook.queries import forget_read_rows, last_row_id, setting_in_force
 
 
 def change_rule(
@@ -30,7 +30,7 @@ def change_rule(
     """
     if drawn_from != last_row_id(definition):
         raise Outdated
-    old_setting = line_in_force(definition, valid_from)
+    old_setting = setting_in_force(definition, valid_from)
     if (old_setting.value, old_setting.source) == (value, source):
         raise RuleBroken("与当天已生效的内容相同，没有需要保存的改动。", "value")
     row = RuleRow(

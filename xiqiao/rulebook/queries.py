@@ -17,11 +17,11 @@ CACHE_KEY = "rule_rows"
 
 def in_force(definition: Definition[T], on: date | None = None) -> T:
     """Return the value of a rule on a day, by default today."""
-    value: T = line_in_force(definition, on).value
+    value: T = setting_in_force(definition, on).value
     return value
 
 
-def line_in_force(definition: Definition[Any], on: date | None = None) -> First[Any] | RuleRow:
+def setting_in_force(definition: Definition[Any], on: date | None = None) -> First[Any] | RuleRow:
     """Return the built-in value or the stored row that is in force on a day, with its source."""
     day = definition.effective_day(on or today())
     for setting in history(definition):

@@ -13,11 +13,12 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import grouped_rows
 from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import DayField, not_blank, text_field
-from xiqiao.core.forms import Conflict, Form, WordsForm
+from xiqiao.core.filters import WordsForm
+from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.pages import draft_saved, go, page, say
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.definitions import SYSTEM, Definition, definition_of, definitions
-from xiqiao.rulebook.queries import history, in_force, last_row_id, line_in_force
+from xiqiao.rulebook.queries import history, in_force, last_row_id, setting_in_force
 
 #: The list begins with the groups that branches look up most.
 FIRST_GROUPS = ("组织生活", "表决规则")
@@ -120,7 +121,7 @@ def show(key: str) -> Response:
     definition = definition_of(key)
     if definition is None:  # the rule may have existed in an earlier version
         return go("rules.index")
-    current = line_in_force(definition)
+    current = setting_in_force(definition)
     return page("rulebook/show.html", definition=definition, history=history(definition), current=current)
 
 

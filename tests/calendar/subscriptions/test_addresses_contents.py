@@ -9,8 +9,8 @@ from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import answer, enter, leave, member
 from tests.calendar.conftest import at, drawn_up, loaded, published
 from tests.calendar.subscriptions.conftest import NAME, feed, read
+from xiqiao.calendar.feed_check import check_feed
 from xiqiao.calendar.feeds import FeedKind, events_in
-from xiqiao.calendar.ical import check_feed
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -31,7 +31,7 @@ from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, results_of, sets_of, valid_set, why_outdated
 from xiqiao.appraisal.results.review import lines_of
 from xiqiao.appraisal.results.scoring import rounded_text
-from xiqiao.appraisal.rounds.queries import participating_stations, reasons_aside, teams_of
+from xiqiao.appraisal.rounds.queries import exclusion_reasons, participating_stations, teams_of
 from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, RoundRules
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import points_text
@@ -112,7 +112,7 @@ def _reasons_without_sheet(
     round_: Round, stations: Sequence[Station], sheets: Mapping[int, Marks]
 ) -> Mapping[int, Mapping[str, str]]:
     """Return why judges do not count at a station (keys of `ASIDE`), by station id and judge's letter."""
-    recusals_and_absences = reasons_aside(round_)
+    recusals_and_absences = exclusion_reasons(round_)
     teams = teams_of(round_)
     reasons: dict[int, dict[str, str]] = {station.id: {} for station in stations}
     for station, judge in product(stations, round_.judges):

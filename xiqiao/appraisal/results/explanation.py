@@ -37,12 +37,12 @@ TOO_FEW = "评委不足，没有计入"
 def with_new_letters(derivation: Mapping[str, Any]) -> dict[str, Any]:
     """Reassign the judges' letters by total, so that nobody can track a judge from station to station."""
     totals = derivation["exact"]
-    reasons_aside = derivation["aside"]
+    exclusion_reasons = derivation["aside"]
 
     def rank(judge: str) -> tuple[bool, Fraction, str, str]:
-        return judge not in totals, -Fraction(totals.get(judge, 0)), reasons_aside.get(judge, ""), judge
+        return judge not in totals, -Fraction(totals.get(judge, 0)), exclusion_reasons.get(judge, ""), judge
 
-    letters = dict(zip(sorted(totals.keys() | reasons_aside.keys(), key=rank), ascii_uppercase, strict=False))
+    letters = dict(zip(sorted(totals.keys() | exclusion_reasons.keys(), key=rank), ascii_uppercase, strict=False))
     by_letter = {
         name: {letters[judge]: value for judge, value in derivation[name].items()}
         for name in ("totals", "exact", "aside")

@@ -16,7 +16,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.appraisal.models import EnteredBy, Round, Station
 from xiqiao.appraisal.rounds.rules import LEVELS
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.indicators import AFTERWARDS
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
 from xiqiao.appraisal.rubrics.models import Indicator, Points
 from xiqiao.core.db import Base, JsonText, Labelled, Model, Reference, Versioned, enum_type
 from xiqiao.files.models import File
@@ -316,7 +316,7 @@ class Objection(Model, EnteredBy, Versioned):
     @property
     def marked_indicator(self) -> Indicator | None:
         """Return the indicator whose mark is objected to; None for the whole result, a bonus, a malus or a veto."""
-        return self.indicator if self.indicator and self.indicator.kind not in AFTERWARDS else None
+        return self.indicator if self.indicator and self.indicator.kind not in ADJUSTMENT_KINDS else None
 
     @property
     def is_open(self) -> bool:

@@ -37,8 +37,8 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import text_field
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import send
 

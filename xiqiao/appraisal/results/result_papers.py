@@ -5,7 +5,7 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.review import ResultLine, decided_stars, lines_of
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rubrics.indicators import points_text
-from xiqiao.appraisal.rules_in_words import entry_words, shared_words, star_words
+from xiqiao.appraisal.rules_in_words import entry_text, shared_text, star_text
 from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far, stretch_of
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.core.paper import Gap, Note, Paper, Signatures, Table
@@ -35,7 +35,7 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
         for number, line in enumerate(lines, 1)
     ]
     averaging = dict.fromkeys(line.result.derivation["how"] for line in lines)
-    stars = "；".join(star_words(star, round_.rules) for star in round_.rules.stars)
+    stars = "；".join(star_text(star, round_.rules) for star in round_.rules.stars)
     use_note = "没有公示，供内部使用。" if round_.is_short else ""
     letters = {letter for line in lines for letter in line.result.derivation["totals"]}
     judges = [judge.name for judge in round_.judges if judge.letter and (judge.is_active or judge.letter in letters)]
@@ -125,7 +125,7 @@ def _cells_of_card(card: IndicatorCard) -> tuple[str, ...]:
         return *head, "—", "不适用", card.inapplicable.reason
     points = "没评" if card.points is None else points_text(card.points)
     if card.is_asked and mark:
-        return *head, entry_words(mark.entry, indicator.scale, indicator.kind), points, mark.reason
+        return *head, entry_text(mark.entry, indicator.scale, indicator.kind), points, mark.reason
     if shared_mark and not card.is_asked:
-        return *head, shared_mark.origin.label, points, shared_words(shared_mark, indicator.scale, indicator.kind)
+        return *head, shared_mark.origin.label, points, shared_text(shared_mark, indicator.scale, indicator.kind)
     return *head, "—", points, ""

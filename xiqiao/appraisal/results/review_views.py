@@ -29,9 +29,9 @@ from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.core.clock import now
-from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import ChosenField, choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
+from xiqiao.core.lookups import find_or_404
 
 #: Choice for an adjustment that belongs to no indicator.
 NO_INDICATOR = 0

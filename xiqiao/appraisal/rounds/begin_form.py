@@ -75,7 +75,7 @@ class BeginRoundForm(RulesForm):
             return Stage.PREPARING
         return Stage.APPLYING if self.applies.data else Stage.SCORING
 
-    def lacks(self) -> Iterator[RuleBroken]:
+    def missing_answers(self) -> Iterator[RuleBroken]:
         """Yield errors for missing stations and judges, if scoring begins at once."""
         if self.first_stage is not Stage.SCORING:
             return

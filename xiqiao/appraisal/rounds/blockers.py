@@ -6,7 +6,7 @@ from datetime import date
 from sqlalchemy import exists, func, select
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
-from xiqiao.appraisal.results.sign_offs import content_blockers, signing_blockers, step_to_sign
+from xiqiao.appraisal.results.sign_offs import signing_blockers, step_blockers, step_to_sign
 from xiqiao.appraisal.rounds.models import Recusal
 from xiqiao.appraisal.rounds.queries import is_undecided_recusal
 from xiqiao.appraisal.rounds.seats import understaffed_stations
@@ -20,7 +20,7 @@ from xiqiao.core.text import first_names
 def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
     """Return the reasons why the next stage cannot begin yet."""
     if step := step_to_sign(round_):
-        return [*content_blockers(round_, today or clock.today()), *signing_blockers(round_, step)]
+        return [*step_blockers(round_, today or clock.today()), *signing_blockers(round_, step)]
     check = {
         Stage.PREPARING: _opening_blockers,
         Stage.APPLYING: _screening_blockers,

@@ -23,9 +23,10 @@ from xiqiao.appraisal.rounds.panel_views import require_reason_while_scoring
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.core.authority import by_code
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, find_or_404
+from xiqiao.core.db import db
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page
 from xiqiao.organisation.models import Unit
 

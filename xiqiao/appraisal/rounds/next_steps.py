@@ -9,7 +9,7 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.review import lines_of
-from xiqiao.appraisal.results.sign_offs import content_blockers, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.results.sign_offs import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of
@@ -143,7 +143,7 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
         return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
     if not is_public:
         return DueStep("打印名单，请评委签字")
-    reasons = content_blockers(round_, today())
+    reasons = step_blockers(round_, today())
     return _blocked_step(round_, reasons) if reasons else DueStep("公示期满，请登记镇党委会议纪要")
 
 

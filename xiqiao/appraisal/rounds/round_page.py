@@ -13,7 +13,7 @@ from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outd
 from xiqiao.appraisal.results.result_papers import lines_by_station, signed_list
 from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute, tied_groups
 from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
-from xiqiao.appraisal.results.sign_offs import content_blockers, form_seal, sign_offs_of, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.results.sign_offs import form_seal, sign_offs_of, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.results.station_star import public_stars
 from xiqiao.appraisal.rounds.blockers import warnings
@@ -21,7 +21,7 @@ from xiqiao.appraisal.rounds.lifecycle import steps_of
 from xiqiao.appraisal.rounds.next_steps import next_step
 from xiqiao.appraisal.rounds.round_acts import rare_acts
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.indicators import AFTERWARDS
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
 from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.self_scores import self_totals
 from xiqiao.appraisal.settings import OWED_SOON
@@ -134,9 +134,11 @@ def _review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[
         "lines": [(line, next_star_text(line.result.derivation, round_.rules)) for line in lines],
         "may_keep": may_keep,
         "is_review": is_review,
-        "can_sign": may_keep and is_current and (is_review or not content_blockers(round_, today())),
+        "can_sign": may_keep and is_current and (is_review or not step_blockers(round_, today())),
         "ties": [(group, vote_forms.get(group.keys) or votes_form(group, minute)) for group in ties],
-        "unjudged_lines": [line for line in indicators_of(round_) if line.kind in AFTERWARDS] if is_review else [],
+        "unjudged_lines": [line for line in indicators_of(round_) if line.kind in ADJUSTMENT_KINDS]
+        if is_review
+        else [],
         "adjustments": adjustments_of(round_.id),
         "adjustment_minute": SIGNED_LIST,
         "paper": signed_list(round_, results) if is_review and is_current else None,

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Judge, Round, Station
-from xiqiao.appraisal.rounds.queries import judged_stations, reasons_aside, teams_of
+from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.sheets.models import HANDED_IN, ScoreSheet
 from xiqiao.core.db import db, grouped_rows
 
@@ -36,7 +36,7 @@ def seats_of(round_: Round, stations: Sequence[Station]) -> Mapping[int, Seats]:
     sheets = sheets.where(Judge.round_id == round_.id, Judge.left_at.is_not(None), HANDED_IN)
     former_judges = grouped_rows(db.session.execute(sheets))
     teams = teams_of(round_)
-    reasons = reasons_aside(round_)
+    reasons = exclusion_reasons(round_)
     seats = {}
     for station in stations:
         assigned_ids = active_ids if teams is None else active_ids & teams[station.id]

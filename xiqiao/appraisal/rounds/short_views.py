@@ -8,13 +8,14 @@ from xiqiao.appraisal.rounds.begin_defaults import draft_from, last_table
 from xiqiao.appraisal.rounds.begin_page import BeginPage
 from xiqiao.appraisal.rounds.queries import uses_of_rubrics
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, newest_drafts, receive_rubric
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, newest_drafts, store_draft
 from xiqiao.appraisal.rubrics.models import Category, whole_rubrics
 from xiqiao.appraisal.rubrics.uploads import read_upload
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
 from xiqiao.core.forms import Form
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.text import shortened
 from xiqiao.imports.workbook import SUFFIXES
@@ -50,7 +51,7 @@ def choose() -> Response:
     upload = read_upload(ChooseForm)
     if draft := upload.draft:
         source = shortened(upload.name or draft.name, 200)
-        receive_rubric(category_of(draft), draft.name, draft, source=source, by=current_user, at=now())
+        store_draft(category_of(draft), draft.name, draft, source=source, by=current_user, at=now())
         return go("short.begin_with_own", draft_id=draft.id)
     form = upload.form
     if upload.headings:
@@ -89,5 +90,5 @@ def _begin(table: RubricDraft, url: str) -> Response:
         return begin_page.apply_button(act)
     if form.accepts(begin_page.save_round):
         say(BEGUN_TEXTS[form.first_stage])
-        return go("round.show", round_id=form.made.id)
+        return go("round.show", round_id=form.action_result.id)
     return begin_page.response(form.status)

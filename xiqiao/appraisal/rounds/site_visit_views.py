@@ -19,12 +19,12 @@ from xiqiao.appraisal.rounds.site_visits import (
     postpone_days,
     unplanned_stations,
 )
-from xiqiao.calendar.date_format import near_words
+from xiqiao.calendar.date_format import near_day_text
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now
-from xiqiao.core.db import find_or_404
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ReasonForm, ask
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import page
 
 #: Default start and end of a day, in minutes after midnight.
@@ -139,7 +139,7 @@ def put_off(round_id: int, day_id: int) -> Response:
         record=day.event,
         heading="实地评分改期",
         submit="改期",
-        intro=f"原定{near_words(day.event)}，{len(day.visits)} 个站点。",
+        intro=f"原定{near_day_text(day.event)}，{len(day.visits)} 个站点。",
     )
 
 
@@ -155,5 +155,5 @@ def take_out(round_id: int, day_id: int) -> Response:
         heading="取消这一天",
         submit="取消这一天",
         danger=True,
-        intro=f"{near_words(day.event)}，{len(day.visits)} 个站点。取消以后这些站点可以另排。",
+        intro=f"{near_day_text(day.event)}，{len(day.visits)} 个站点。取消以后这些站点可以另排。",
     )

@@ -14,7 +14,7 @@ from xiqiao.appraisal.sheets.queries import is_to_score
 from xiqiao.audit.record import record
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_actions import cancel_event, discard_draft, move_event, plan_event, publish_event
-from xiqiao.calendar.event_plan import Plan, unready
+from xiqiao.calendar.event_plan import Plan, publication_errors
 from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS, kinds, themes
 from xiqiao.core.authority import Person
@@ -74,7 +74,7 @@ def plan_visit_day(
     event = plan_event(plan, by=by, at=at)
     visit_day = _store_visit_day(round_, event, stations)
     record("tour.planned", by=by, about=round_.reference, day=f"{day:%Y-%m-%d}", count=len(stations))
-    if not list(unready(event)):  # an incomplete event stays a draft
+    if not list(publication_errors(event)):  # an incomplete event stays a draft
         publish_event(event, by=by, at=at)
     return visit_day
 

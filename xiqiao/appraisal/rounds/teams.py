@@ -9,7 +9,7 @@ from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.models import Assignment, Recusal, RecusalState
 from xiqiao.appraisal.rounds.panel import BEFORE_SCORING, invite_panel_anew, refuse_after_scoring
-from xiqiao.appraisal.rounds.queries import judged_stations, reasons_aside, teams_of
+from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.audit.record import record
@@ -130,7 +130,7 @@ def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: 
     assignment = db.session.get(Assignment, (judge.id, station.id))
     if assignment or judge.round.judges_each is None:  # without teams, every judge scores every station
         raise RuleBroken(f"{judge.name}本来就评{station.name}。", "judge_id")
-    if reason_aside := reasons_aside(judge.round).get(station.id, {}).get(judge.id):
+    if reason_aside := exclusion_reasons(judge.round).get(station.id, {}).get(judge.id):
         raise RuleBroken(f"{judge.name}在{station.name}{ASIDE[reason_aside]}，不能加派。", "judge_id")
     db.session.add(Assignment(judge_id=judge.id, station_id=station.id))
     db.session.flush()

@@ -13,7 +13,7 @@ from wtforms.validators import Length, Optional
 from xiqiao.appraisal.forms import checked_by
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.drafts import DraftLine, weight_of
-from xiqiao.appraisal.rubrics.indicators import AFTERWARDS, IndicatorKind, Scale, points_from, points_text
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.appraisal.rubrics.wording import PROPOSED_STEP, PROPOSED_TIERS
 from xiqiao.core.fields import choices, text_field
@@ -138,7 +138,7 @@ def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
     weight = weight_of(lines)
     if not weight or weight == FULL_WEIGHT:
         return list(lines)
-    judged = [line for line in lines if line.kind not in AFTERWARDS]
+    judged = [line for line in lines if line.kind not in ADJUSTMENT_KINDS]
     shares = {line.row: Fraction(weight_of([line]) * FULL_WEIGHT) / Fraction(weight) for line in judged}
     weights = {row: half_up(share) for row, share in shares.items()}
     largest = max(judged, key=lambda line: weight_of([line]))

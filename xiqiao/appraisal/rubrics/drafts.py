@@ -15,7 +15,7 @@ from sqlalchemy import Select, String, Text, select
 from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.appraisal.rubrics.indicators import (
-    AFTERWARDS,
+    ADJUSTMENT_KINDS,
     GATHERED,
     MEASURES,
     OPTIONAL_MEASURES,
@@ -81,7 +81,7 @@ class DraftLine:
     def marking_text(self) -> str:
         """Describe for judges how the line is marked."""
         text = "没说清" if self.is_unclear else marking_text(self.kind, self.scale)
-        return f"{text}。评委不打，签字前登记" if self.kind in AFTERWARDS else text
+        return f"{text}。评委不打，签字前登记" if self.kind in ADJUSTMENT_KINDS else text
 
     @property
     def reading(self) -> WordingReading:
@@ -185,7 +185,7 @@ def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
             yield f"第 {line.number} 项“{line.title}”还没有填分值。"
         elif line.is_unclear:
             yield f"第 {line.number} 项“{line.title}”还没有定怎么给分。"
-        elif line.scale.per and line.scale.per > line.scale.most and line.kind not in AFTERWARDS:
+        elif line.scale.per and line.scale.per > line.scale.most and line.kind not in ADJUSTMENT_KINDS:
             most = points_text(line.scale.most)
             yield f"第 {line.number} 项“{line.title}”满分 {most} 分，每次不能多于 {most} 分。"
     weight = weight_of(lines)
@@ -195,7 +195,7 @@ def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
 
 def weight_of(lines: Sequence[DraftLine | Indicator]) -> Decimal:
     """Return the sum of the weights, without bonus, malus and veto."""
-    judged = [line for line in lines if line.kind not in AFTERWARDS]
+    judged = [line for line in lines if line.kind not in ADJUSTMENT_KINDS]
     return sum((line.scale.most if line.weight is None else line.weight for line in judged), Decimal(0))
 
 
@@ -235,7 +235,7 @@ class RubricDraft(Model, Versioned):
         self.lines_json = json.dumps([line_as_plain(line) for line in lines], ensure_ascii=False)
 
 
-def receive_rubric(
+def store_draft(
     category: Category, name: str, draft: RubricDraft, *, source: str, by: Person, at: datetime
 ) -> RubricDraft:
     """Store a draft that the importer returned, until somebody has checked it."""

@@ -42,7 +42,7 @@ class IndicatorKind(Labelled):
 
 
 #: Kinds outside the 100 points, which the review meeting applies after the scoring.
-AFTERWARDS = (IndicatorKind.BONUS, IndicatorKind.MALUS, IndicatorKind.VETO)
+ADJUSTMENT_KINDS = (IndicatorKind.BONUS, IndicatorKind.MALUS, IndicatorKind.VETO)
 #: Kinds that may be 集体采集. All others are 逐人打分.
 GATHERED = (IndicatorKind.SURVEY, IndicatorKind.COUNT)
 #: Fields of `Scale` that each kind requires besides `most`. The importer's columns have the same keys.

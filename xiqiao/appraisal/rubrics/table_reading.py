@@ -8,7 +8,7 @@ from itertools import takewhile
 
 from xiqiao.appraisal.rubrics.columns import KIND_WORDS
 from xiqiao.appraisal.rubrics.drafts import DraftLine
-from xiqiao.appraisal.rubrics.indicators import AFTERWARDS, Gathering, IndicatorKind, scale_as_written
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, scale_as_written
 from xiqiao.appraisal.rubrics.wording import has_deduction
 from xiqiao.core.text import shortened
 from xiqiao.imports.columns import plain_header, spaceless
@@ -190,7 +190,7 @@ def _adjustment_kind(name: str) -> IndicatorKind | None:
     """Return bonus, malus or veto for a name such as 六、加分项 or 一票否决; None for other names."""
     key = KIND_WORDS.get(plain_header(re.sub(r"^[一二三四五六七八九十]+[、.．]", "", name)))
     kind = IndicatorKind(key) if key else None
-    return kind if kind in AFTERWARDS else None
+    return kind if kind in ADJUSTMENT_KINDS else None
 
 
 def _filled_columns(row: Row) -> set[str]:

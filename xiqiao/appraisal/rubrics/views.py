@@ -14,18 +14,20 @@ from xiqiao.appraisal.rubrics.drafts import (
     discard_draft,
     finish_draft,
     newest_drafts,
-    receive_rubric,
+    store_draft,
     table_warnings,
     weight_of,
 )
-from xiqiao.appraisal.rubrics.indicators import AFTERWARDS, IndicatorKind
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
 from xiqiao.appraisal.rubrics.uploads import read_upload
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, one_or_404
+from xiqiao.core.db import db
 from xiqiao.core.fields import choices, of_enum, text_field
-from xiqiao.core.forms import EditForm, Form, QueryForm
+from xiqiao.core.filters import QueryForm
+from xiqiao.core.forms import EditForm, Form
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.imports.workbook import SUFFIXES
 from xiqiao.rulebook.settings import campaign_doubts
@@ -68,7 +70,7 @@ def show(rubric_id: int) -> Response:
         weight=weight_of(rubric.indicators),
         has_weights=any(indicator.weight != indicator.most for indicator in rubric.indicators),
         has_subheadings=any(indicator.subheading for indicator in rubric.indicators),
-        afterwards=AFTERWARDS,
+        afterwards=ADJUSTMENT_KINDS,
         measures={indicator.id: measures_text(indicator.scale) for indicator in rubric.indicators},
         uses=uses_of_rubrics().get(rubric.id, []),
         form=_comparison_query(rubric),
@@ -104,7 +106,7 @@ def upload() -> Response:
     uploaded = read_upload(RubricUploadForm)
     form = uploaded.form
     if uploaded.draft:
-        draft = receive_rubric(
+        draft = store_draft(
             category=Category(form.category.data),
             name=form.name.data,
             draft=uploaded.draft,
@@ -139,7 +141,7 @@ def check(draft_id: int) -> Response:
 
     if form.accepts(save_version, draft):
         say("指标表已生成，不能再改；要改请导入新的一版。")
-        return go("rubric.show", rubric_id=form.made.id)
+        return go("rubric.show", rubric_id=form.action_result.id)
     return page(
         "appraisal/rubric_draft.html",
         form.status,

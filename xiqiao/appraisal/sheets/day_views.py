@@ -19,8 +19,9 @@ from xiqiao.appraisal.sheets.submissions import has_mark_versions, submit_sheet,
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.headers import cached_by_phones
 from xiqiao.core.ids import new_nonce
-from xiqiao.core.pages import cached_by_phones, page
+from xiqiao.core.pages import page
 from xiqiao.rulebook.queries import in_force
 
 #: Request header that asks for a cacheable copy. Its value is the phone's time in milliseconds since 1970.

@@ -29,10 +29,11 @@ from xiqiao.appraisal.sheets.queries import (
 )
 from xiqiao.audit.record import record_each
 from xiqiao.core.authority import Person
-from xiqiao.core.db import LARGEST_ID, db, with_key
+from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
 from xiqiao.core.fields import too_long
 from xiqiao.core.ids import code_for, is_proved, new_nonce
+from xiqiao.core.lookups import with_key
 
 LONGEST_REASON = 300
 #: Distinguishes the tokens of sheets from other signed codes (core/ids.py).

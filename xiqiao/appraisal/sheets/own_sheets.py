@@ -27,8 +27,9 @@ from xiqiao.appraisal.sheets.queries import (
 )
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, grouped_rows, one_or_404
+from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken, refusal_of
+from xiqiao.core.lookups import one_or_404
 
 
 def judge_or_404(round_id: int) -> Judge:

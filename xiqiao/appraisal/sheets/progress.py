@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Select, and_, bindparam, or_, select
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.results.ledger import ASIDE
-from xiqiao.appraisal.rounds.queries import judged_stations, reasons_aside, teams_of
+from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.rounds.stages import SCORING
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.rubrics.models import Indicator
@@ -148,7 +148,7 @@ def grid_of(round_: Round, progress: Progress) -> ScoreGrid:
     """Return the table of sheets, with incomplete stations first."""
     owed = {(judge.id, station.id) for judge, stations in progress.owed for station in stations}
     papers = {(paper.judge.id, paper.station.id) for paper in sheets_under_way(round_)}
-    reasons = reasons_aside(round_)
+    reasons = exclusion_reasons(round_)
     teams = teams_of(round_)
     judges = round_.active_judges
 

@@ -25,10 +25,10 @@ from xiqiao.appraisal.sheets.shared_marks import (
 )
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import one_or_404
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import not_blank, text_field
 from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 
 NEEDS_SECOND = "集体采集要有两个人，请写明另一位采集人。"
@@ -121,7 +121,7 @@ def save(station_id: int, indicator_id: int) -> Response:
         return collect_mark(station, indicator, entry, second_name=second_name, note=note, by=current_user, at=now())
 
     if form.accepts(store_mark):
-        warning = survey_doubt(indicator, form.made.entry)
+        warning = survey_doubt(indicator, form.action_result.entry)
         say(f"已保存“{indicator.title}”，所有评委的评分表上都是这个数。{warning}")
         return go("shared_mark.show", station_id=station_id)
     return collecting_page(station_to_collect(station_id), {indicator_id: form}, form.status)

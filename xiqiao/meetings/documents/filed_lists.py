@@ -14,7 +14,7 @@ from xiqiao.imports.downloads import papers_page
 from xiqiao.imports.exports import Sheet, Value, write_workbook
 from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.models import Meeting, Source, Task
-from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.tasks import due_text
@@ -124,7 +124,7 @@ def rectifications(
     for meeting in meetings:
         for task in meeting.tasks:
             if task.problem:
-                is_hidden = came_of_criticism(task) and not reads_criticism(meeting)
+                is_hidden = is_from_criticism(task) and not reads_criticism(meeting)
                 yield [
                     WITHHELD_PROBLEM if is_hidden else task.problem,
                     task.text,

@@ -14,7 +14,8 @@ from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.documents.summary_paper import attendance_names
 from xiqiao.meetings.documents.templates import Template, bytes_of
 from xiqiao.meetings.documents.topic_blocks import candidate_result, opinions_on
-from xiqiao.meetings.formatted_text import form_texts, without_marks
+from xiqiao.meetings.documents.word_marks import apply_marks
+from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import Content
 from xiqiao.meetings.votes.models import TALLIES, TALLY_WORDS
@@ -224,7 +225,7 @@ def fill_template(content: bytes, record: Record, kind: str, *, mark: str) -> by
     document = fill(content, field_names(), values=values_of(SheetSource(record, kind)), mark=mark)
     texts = (item[name] for item in record.agenda for name in ("text", "points", "decision"))
     has_formatting = any(without_marks(text) != text for text in texts)
-    return form_texts(document) if has_formatting else document
+    return apply_marks(document) if has_formatting else document
 
 
 def example_record(kind: str) -> Record:

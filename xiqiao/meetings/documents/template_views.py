@@ -11,9 +11,10 @@ from xiqiao.calendar.models import Kind
 from xiqiao.calendar.queries import kinds
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import one_or_404, reading_aside
+from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import send
 from xiqiao.files.uploads import clean_file_name, inspect

@@ -20,7 +20,7 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import grouped_rows
-from xiqiao.core.forms import QueryForm
+from xiqiao.core.filters import QueryForm
 from xiqiao.core.names import bare_name
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper

@@ -27,7 +27,7 @@ from xiqiao.meetings.documents.yearbook import count_records_of_year, records_of
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.numbering import numbers_of
-from xiqiao.meetings.policy import came_of_criticism
+from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.records import Record, record_of
 from xiqiao.members.models import Member
 from xiqiao.members.post_queries import in_office
@@ -259,7 +259,7 @@ def _decisions(record: Record) -> Iterator[str]:
 def _task_rows(entries: Sequence[Entry]) -> Iterator[Sequence[Value]]:
     for meeting, _ in entries:
         for task in meeting.tasks:
-            is_hidden = came_of_criticism(task)
+            is_hidden = is_from_criticism(task)
             yield [
                 meeting.day.isoformat(),
                 task.text,

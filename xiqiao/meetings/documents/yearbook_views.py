@@ -11,7 +11,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import reading_aside
 from xiqiao.core.fields import choices
-from xiqiao.core.forms import QueryForm, page_number
+from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
 from xiqiao.core.word import word_of

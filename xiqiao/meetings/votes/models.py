@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.core.db import NUMBERS_ONCE, Labelled, Model, Versioned
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Versioned
 from xiqiao.core.names import bare_name
 
 #: Columns of `Assessment` that hold tallies, in the order of their labels in `TALLY_WORDS`.
@@ -38,7 +38,7 @@ class Vote(Model, Versioned):
         CheckConstraint("in_favour >= 0 AND against >= 0 AND abstained >= 0", name="votes_counted"),
         CheckConstraint("invalid >= 0 AND written >= 0", name="sheets_counted"),
         CheckConstraint("written_against >= 0 AND written_abstained >= 0", name="opinions_counted"),
-        NUMBERS_ONCE,
+        NO_ID_REUSE,
     )
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id", ondelete="CASCADE"))

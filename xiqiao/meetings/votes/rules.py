@@ -22,7 +22,7 @@ from xiqiao.meetings.votes.settings import CLOSE_SHARE, DECISIONS
 from xiqiao.members.fact_queries import end_of_probation
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import UnitKind
-from xiqiao.rulebook.queries import in_force, line_in_force
+from xiqiao.rulebook.queries import in_force, setting_in_force
 
 #: Aliases for external programs, which import the three classes from this module.
 Majority = notation.Majority
@@ -80,7 +80,7 @@ def decision_rule_on(key: str, on: date) -> DecisionRule:
     definition = next((decision for decision in DECISIONS if decision.key == key), None)
     if definition is None:
         raise RuleBroken("请选择表决事项的种类。", "decision")
-    row = line_in_force(definition, on)
+    row = setting_in_force(definition, on)
     return DecisionRule(
         key, label=definition.label, lines=tuple(row.value), valid_from=row.valid_from, source=row.source
     )

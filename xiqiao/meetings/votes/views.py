@@ -10,10 +10,10 @@ from wtforms import BooleanField, RadioField, SelectField, StringField, TextArea
 from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
-from xiqiao.core.db import find_or_404
 from xiqiao.core.exceptions import RuleBroken, refusal_of, refuse
 from xiqiao.core.fields import ClockField, choices, not_blank, of_enum, text_field
 from xiqiao.core.forms import EditForm
+from xiqiao.core.lookups import find_or_404
 from xiqiao.core.names import bare_name
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
 from xiqiao.meetings.minutes import only_item

@@ -1,0 +1,36 @@
+"""Check of an iCalendar file against RFC 5545, for `xiqiao check-feed`."""
+
+from collections.abc import Iterator
+from io import BytesIO
+
+from icalendar import Calendar
+
+from xiqiao.calendar.ical import (
+    LONGEST_LINE,
+)
+
+#: Properties without which phones reject an event.
+REQUIRED_PROPERTIES = ("UID", "DTSTAMP", "DTSTART", "SUMMARY")
+
+
+def check_feed(content: bytes) -> Iterator[tuple[int, str]]:
+    """Yield line number and message for each fault for which calendar programs may refuse a file.
+
+    The number is 0 for a fault of the whole file.
+    """
+    for number, line in enumerate(BytesIO(content), 1):
+        if not line.endswith(b"\r\n") or len(line) > LONGEST_LINE + 2:
+            yield number, f"行尾应是回车加换行（CRLF），一行最多 {LONGEST_LINE} 个字节。"
+    try:
+        events = Calendar.from_ical(content.decode()).walk("VEVENT")
+    except (ValueError, IndexError) as error:
+        yield 0, f"读不懂：{error}"
+        return
+    for event in events:
+        for name in REQUIRED_PROPERTIES:
+            if name not in event:
+                yield 0, f"“{event.get('SUMMARY', '')}”缺少 {name}。"
+        for part, reason in event.errors:
+            yield 0, f"“{event.get('SUMMARY', '')}”的 {part or '一行'} 读不懂：{reason}"
+    if len({str(event.get("UID")) for event in events}) < len(events):
+        yield 0, "有的活动 UID 相同，有的程序只显示其中一个。"

@@ -1,0 +1,79 @@
+"""Base classes of the filters of lists, which are read from the query string."""
+
+from typing import Any
+
+from flask import g, request
+from wtforms import Form as PlainForm
+from wtforms import IntegerField, StringField
+from wtforms.validators import Length, NumberRange, Optional
+
+from xiqiao.core.characters import folded
+from xiqiao.core.fields import (
+    clean_text,
+)
+from xiqiao.core.forms import (
+    FormMeta,
+)
+
+
+def page_number() -> IntegerField:
+    """Return the field for the page number of a list; an invalid number is page one."""
+    return IntegerField("", [Optional(), NumberRange(min=1, max=10_000)], default=1)
+
+
+class QueryForm(PlainForm):
+    """Base of filters in the query string. An invalid value falls back to the default, and no page fails.
+
+    Typed text that is invalid stays in its field with the error. Until it is corrected, rows cannot be ticked
+    (`tick_many`, `ticked_rows`), since the list holds more than the person asked for.
+    """
+
+    Meta = FormMeta
+
+    @classmethod
+    def read(cls) -> Any:
+        form = cls(request.args)
+        form.validate()
+        for field in form._fields.values():
+            if field.errors and field.label.text and isinstance(field, StringField | IntegerField):
+                field.data = field.default
+                field.errors = field.errors[:1]
+                g.unread_condition = f"{field.label.text}：{field.errors[0]}"
+            elif field.errors or field.data is None:  # `Optional` lets spaces pass for a number
+                field.data = field.default
+                field.raw_data = None
+                field.errors = ()
+            elif isinstance(field.data, str):
+                field.data = clean_text(field.data)
+        return form
+
+    def page_arguments(self, number: int) -> dict[str, str]:
+        """Return the query arguments for another page of the list."""
+        return {**self.filter_arguments(), "number": str(number)}
+
+    def filter_arguments(self) -> dict[str, str]:
+        """Return the filters that differ from their defaults. Invalid ones keep their typed text."""
+        arguments = {}
+        for name, field in self._fields.items():
+            if field.errors and field.raw_data:
+                arguments[name] = field.raw_data[0]
+            elif name != "number" and field.data not in (None, "", field.default) and field.data is not False:
+                arguments[name] = str(field.data)
+        return arguments
+
+
+class WordsForm(QueryForm):
+    """Filter by a few words."""
+
+    words = StringField("找什么", [Optional(), Length(max=60)], default="")
+
+    def fits(self, text: str) -> bool:
+        """Return whether the text contains each of the words."""
+        folded_text = folded(text)
+        return all(word in folded_text for word in folded(self.words.data).split())
+
+
+class PageNumber(QueryForm):
+    """Page number of a list without a filter."""
+
+    number = page_number()
