@@ -50,7 +50,7 @@ def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Per
         file_type.refuse(content)
     else:
         refuse_unsuitable_file(content, name)
-    if day > local(at).date():
+    if day > local(at).date() and not importer.looks_ahead:
         raise RuleBroken(f"{importer.day_label}不能在今天以后。", "day")
     batch = Batch(
         kind=importer.kind,

@@ -120,6 +120,8 @@ class Importer(Protocol):
     explanation: str
     #: Label of the day that the upload asks for; "" if it asks for none.
     day_label: str = ""
+    #: Whether that day may be in the future.
+    looks_ahead: bool = False
     other_file: OtherFile | None = None
     #: Measure word for its rows: 34 人.
     measure_word: str = "个"
