@@ -2,16 +2,27 @@
 
 from datetime import date
 
-from sqlalchemy import select
+import pytest
+from sqlalchemy import func, select
 
 from tests.cast import unit
+from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate, later
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import enrol_member
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Sex
+
+
+def refused(sentence, action, *arguments, **options):
+    """The action is refused with this sentence, and nothing is written."""
+    old_count = db.session.scalar(select(func.count(Entry.seq)))
+    with pytest.raises(RuleBroken, match=sentence), db.session.begin_nested():
+        action(*arguments, **options)
+    assert db.session.scalar(select(func.count(Entry.seq))) == old_count, sentence
 
 
 def partial(text):

@@ -1,20 +1,21 @@
 """Visits are planned and written down, one by one or many together; their notes are read by those concerned only."""
 
+import re
 from datetime import timedelta
-from types import SimpleNamespace
 
-import pytest
 from sqlalchemy import select
 
-from tests.members.conftest import HEBO, SHUGEN
-from tests.members.people import enter
+from tests.cast import account, member, unit
+from tests.members.conftest import HEBO, SHUGEN, acts
+from tests.members.people import enter, refused
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Visit
-from xiqiao.members.visits import is_writer
+from xiqiao.members.visits import is_named, make_visit, make_visits, open_visits, plan_visit, plan_visits
+from xiqiao.organisation.mergers import end_unit
 
 LIST = "/lists/to-visit"
 PLAN = {"purpose": "春节慰问老党员", "planned_for": "2027-2-1"}
@@ -30,6 +31,9 @@ def plan(person, key=HEBO, **values):
 
 def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in_db):
     write(visitor("feng"))
+    plan(visitor("feng"), purpose="送助行器")
+    visitor("feng").post("/visits/2/withdrawal", status=303)
+    assert acts(stored, 2) == ["member.edited", "visit.planned"]
     for login in ("feng", "wen", "liang", "lin"):
         assert "助行器" in visitor(login).open("/visits/1")
     for login in ("jie", "hebo", "axi", "ashen", "ji", "chen"):
@@ -41,7 +45,7 @@ def test_the_note_of_a_visit_is_seen_by_those_concerned_only(visitor, stored, in
     assert visitor("hebo").client.get("/visits/1").status_code == 404, "not even who was visited"
 
 
-def test_what_a_branch_heard_at_home_does_not_move_along_to_the_next_branch(visitor):
+def test_what_a_branch_heard_at_home_moves_along_only_in_a_merger(visitor, in_db):
     feng, jie, path = visitor("feng"), visitor("jie"), f"/members/{SHUGEN}/transfer"
     write(feng, made_on=str(today() - timedelta(days=1)))
     feng.fill_in(path, to_id="7", since=str(today()), basis="介绍信")
@@ -50,14 +54,20 @@ def test_what_a_branch_heard_at_home_does_not_move_along_to_the_next_branch(visi
     assert "助行器" in visitor("lin").open("/visits/1")
     plan(jie, SHUGEN)
     assert "关树根" in jie.open("/visits")
+    in_db(lambda: end_unit(unit("东一"), unit("西一"), on=today(), basis="批复", by=account("lin")))
+    assert "助行器" in jie.open("/visits/1")
 
 
 def test_a_visit_is_registered_by_who_made_it_without_typing(visitor, stored):
     feng, on = visitor("feng"), today() - timedelta(days=7)
     feng.fill_in("/visits/1")
     answer = plan(feng, purpose="住院探望", planned_for=str(on))
+    assert [plan(feng, planned_for=str(today() + timedelta(days=n))).location for n in (0, 1)] == [
+        "/visits/3",
+        "/visits",
+    ]
     feng.fill_in(answer.location, note="下周出院")
-    visits = stored(select(Visit).order_by(Visit.id))
+    visits = stored(select(Visit).order_by(Visit.id).limit(2))
     assert [(visit.made_on, visit.made_by) for visit in visits] == [(today(), "冯月好"), (on, "冯月好")]
 
 
@@ -79,19 +89,28 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
 
 def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stored):
     feng = visitor("feng")
-    for note in ("卧床", "能下床"):
+    stale = feng.open("/visits/1")
+    for note in (f"{day(today())}，老人的儿子补充：药费未报销", "能下床"):
         write(feng, note, made_by="梁彩霞")
+    feng.submit(stale, "/visits/1", status=409, note="旧的")
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [("能下床", "梁彩霞（登记：冯月好）")]
     assert "不能在今天以后" in write(feng, made_on=str(today() + timedelta(days=1)), status=422)
-    assert "请写短一些" in write(feng, made_by="梁" * 95, status=422)
+    assert "请写短一些" in write(feng, made_by="梁" * 93, status=422)
+    write(feng, made_by="梁" * 92)
 
 
-@pytest.mark.parametrize(
-    ("name", "made_by", "is_theirs"),
-    [("冯月好", "梁彩霞（登记：冯月好）", True), ("古丽", "阿依·古丽", False), ("王明", "王明华、梁彩霞", False)],
-)
-def test_who_has_a_part_of_the_name_of_another_does_not_edit_their_note(name, made_by, is_theirs):
-    assert is_writer(Visit(made_by=made_by, note=""), SimpleNamespace(name=name)) is is_theirs
+def test_a_note_is_changed_only_by_the_account_that_entered_it(person):
+    feng, liang, wen = map(person, ("feng", "liang", "wen"))
+    first = db.session.scalar(open_visits(feng))
+    made = {"made_on": today(), "made_by": "冯月好、梁彩霞"}
+    refused("请勾选", make_visits, [first], **made, by=person("jie"))
+    refused("请勾选", plan_visits, [first.member], purpose="慰问", planned_for=today(), by=person("jie"))
+    make_visits([first], **made, by=feng)
+    for name, days, other in (("关树根", 0, wen), ("关树根", 1, liang), ("何炳坤", 0, liang)):  # other visits
+        on = today() - timedelta(days=days)
+        make_visits([plan_visit(member(name), "慰问", on, by=other)], made_on=on, made_by="梁彩霞", by=other)
+        refused("不能改动", make_visit, first, **made, note="", drawn_from=first.version, by=other)
+    assert [is_named(name, "阿依·古丽、王明华") for name in ("古丽", "王明", "王明华")] == [False, False, True]
 
 
 def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_withdrawn(visitor, stored):
@@ -102,7 +121,9 @@ def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_with
     assert "已经登记走访" in feng.submit(stale, "/visits/1/withdrawal", status=409)
     feng.submit(feng.open("/visits/1"), "/visits/1/not-made", status=303)
     assert feng.post("/visits/1/not-made").status == 409
-    assert "床头放着助行器" in feng.open("/visits/1")
+    feng.fill_in("/visits", chosen=["1"])
+    feng.post("/visits/1/not-made", status=303)
+    assert "床头放着助行器" in feng.open("/visits/1"), "also after it was registered with others"
     feng.submit(feng.open("/visits/1"), "/visits/1/withdrawal", status=303)
     assert not stored(select(Visit))
     plan(wen)
@@ -124,16 +145,6 @@ def test_nobody_is_to_visit_who_has_died_and_visits_that_were_made_stay(visitor,
     assert "不能安排走访" in plan(feng, SHUGEN, status=422)
 
 
-def test_the_log_does_not_say_why_somebody_is_visited(visitor, stored):
-    feng = visitor("feng")
-    plan(feng, purpose="尿毒症慰问")
-    key = max(stored(select(Visit.id)))
-    feng.submit(feng.open(f"/visits/{key}"), f"/visits/{key}/withdrawal", status=303)
-    entries = stored(select(Entry))
-    assert {"visit.planned", "member.edited"} <= {entry.act for entry in entries}
-    assert not [entry.details for entry in entries if "尿毒症" in entry.details]
-
-
 def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visitor, stored):
     def planned():
         return stored(select(Visit).where(Visit.purpose == PLAN["purpose"]))
@@ -149,17 +160,13 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
     feng.fill_in(LIST, chosen=[str(HEBO), str(SHUGEN)], **late_plan)
     assert {visit.member_id for visit in planned()} == {HEBO, SHUGEN}
     assert "，已过" in feng.open(LIST)
-    assert ["次走访该去了" in visitor(login).open("/") for login in ("feng", "jie", "lin")] == [True, False, False]
+    plan(visitor("zhou"), planned_for=str(today() + timedelta(days=3)), purpose="探望")
+    desks = [
+        re.findall(r"(\d) 次走访该去了", visitor(login).open("/").html) for login in ("feng", "zhou", "jie", "lin")
+    ]
+    assert desks == [["3"], ["1"], [], []], "of the own branch, or planned oneself"
     old_page, keys = wen.open("/visits"), [str(visit.id) for visit in planned()]
     assert "已过，还没走访" in old_page
     feng.fill_in("/visits", chosen=keys)
     assert "请勾选还没有登记的" in wen.submit(old_page, "/visits", chosen=keys, status=422)
     assert {(visit.made_on, visit.made_by) for visit in planned()} == {(today(), "冯月好")}
-
-
-def test_visits_that_are_registered_together_keep_their_earlier_notes(visitor, stored):
-    feng = visitor("feng")
-    write(feng)
-    feng.submit(feng.open("/visits/1"), "/visits/1/not-made", status=303)
-    feng.fill_in("/visits", chosen=["1"])
-    assert stored(select(Visit.note)) == ["床头放着助行器"]
