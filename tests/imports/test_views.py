@@ -114,18 +114,25 @@ def test_a_file_that_is_no_workbook_is_answered_in_place(app, visitor, content, 
         assert db.session.scalar(select(func.count(Batch.id))) == 0
 
 
+def test_the_day_of_a_roster_is_proposed_and_may_not_be_emptied(visitor):
+    lin, path = visitor("lin"), "/imports/members/new"
+    assert lin.open(path).form(path)["fields"]["day"] == f"{today().year}-01-01"
+    assert "请填写日期。" in post_file(lin, "members", book([HEAD, HE]), day="").text
+    lin.post(path, status=303, file=(io.BytesIO(book([HEAD, HE])), "名册.xlsx"))  # without the field
+
+
 def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_preview(app, visitor, upload):
     path = upload(read=False)
     person = visitor("lin")
     assert "正在读取" in person.open(path)
     assert "every 2s" in person.open(f"{path}/progress", htmx=True)
-    with app.app_context():
-        read_batch(int(path.rsplit("/", 1)[1]))
+    read(app, path)
     assert person.open(f"{path}/progress", htmx=True, status=204).location == path
     assert "every 2s" not in person.open(path)
 
 
 def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(visitor, upload):
+    upload()
     path, person = upload(), visitor("zhou")
     page = person.open(path)
     assert "导入 2 人" in page
@@ -148,7 +155,8 @@ def test_it_is_confirmed_once_and_rolled_back(app, visitor, upload):
     page = person.open(path)
     assert ("导入了 2 人" in page, "下载要改的地方" in page) == (True, True)
     for action in ("confirm", "discard", "compare"):
-        assert person.post(f"{path}/{action}").status == 409, action
+        assert "已经办理过" in person.post(f"{path}/{action}"), action
+    assert person.open(f"{path}/columns", status=303).location == path
     back = person.open(f"{path}/roll-back")
     assert "撤回这 2 人？" in back
     assert person.submit(back, f"{path}/roll-back").location == path
@@ -204,6 +212,8 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     person.submit(page, f"{path}/answers", htmx=True, unit_0="东一")
     read(app, path)
     assert "导入 2 人" in person.open(path)
+    other = upload(content=book([[*HEAD, "支部"], [*LU, "机一"]]))
+    assert person.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "中共西樵镇机关第一支部委员会"
     path = upload(content=book([[*HEAD, "支部"], [*LU, "樵西村东一"]]))
     page = person.open(path)
     assert ("导入 1 人" in page, "处已经说明" in page) == (True, True)
@@ -239,6 +249,7 @@ def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, visitor, upload)
     for taken in ("导入 1 人", "导入 2 人"):
         box = next(each for each in page.document.all("input") if each.get("name") == "chosen")
         person.submit(page, f"{path}/rows", status=303, chosen=box["value"])
+        person.submit(page, f"{path}/rows", status=409, chosen=box["value"])
         read(app, path)
         page = person.open(path)
         assert taken in page
@@ -262,6 +273,8 @@ def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(visitor,
     refused = person.submit(page, f"{path}/answers", column_5="name")
     assert (refused.status, "都选了“姓名”" in refused) == (422, True)
     assert "导入 2 人" in person.open(path)
+    person.post(f"{path}/compare", status=303)
+    assert "已经办理过" in person.submit(page, f"{path}/answers", status=422)
 
 
 def test_lists_that_wait_stay_in_sight_unless_they_were_replaced(upload, visitor):
@@ -278,6 +291,12 @@ def test_lists_that_wait_stay_in_sight_unless_they_were_replaced(upload, visitor
     assert stands() == [["东一", "东二"], ["坏", "东一"]]
     post_file(visitor("zhou"), "members", book([HEAD, LU], sheet="东二"), "东二.xlsx")
     assert stands() == [["东二", "东一", "东二"], ["坏", "东一"]], "a colleague's list replaces none"
+    upload("units", name="东一.xlsx")
+    visitor("lin").post(f"{upload(name='东二.xlsx')}/discard")
+    assert stands()[1] == ["东二", "坏", "东一"], "nor does another kind, or a discarded one"
+    visitor("lin").post("/imports/batches/2/confirm")
+    upload(name="东二.xlsx")
+    assert stands()[1] == ["东二", "坏", "东一"], "an imported one stays"
 
 
 def test_an_answer_is_changed_by_asking_the_question_again(app, visitor, upload):
@@ -342,6 +361,10 @@ def test_all_drafts_of_a_plan_are_published_together(app, visitor):
 
 def test_units_lead_back_to_the_list_that_lacked_them(app, upload, visitor):
     upload("members", name="旧.xlsx")
+    upload("members", book([HEAD, HE], sheet="东九"), name="新.xlsx")  # replaced by the next
+    done = upload(content=book([[*HEAD, "支部"], [*LU, "东二"], [*HE, "东九"]]))
+    visitor("lin").post(f"{done}/confirm", status=303)
+    upload("units", book([KINDS["units"][1][0], ["南一", "经济社", "樵南"]]), name="单位.xlsx")
     person, roster = visitor("lin"), upload("members", book([HEAD, HE], sheet="东九"), name="新.xlsx")
     upload("posts", name="职务.xlsx")
     read(app, post_file(visitor("zhou"), "members", book([HEAD, LU], sheet="东九"), "别人的.xlsx").headers["Location"])
@@ -351,6 +374,14 @@ def test_units_lead_back_to_the_list_that_lacked_them(app, upload, visitor):
     read(app, roster)
     assert re.findall(r"接着导入(.*?)\.xlsx", person.open(units).html) == ["新"]
     assert "1 人都读好了" in person.open(roster)
+
+
+def test_each_sheet_shows_its_own_columns_and_only_few_new_rows_are_open(upload, visitor):
+    people = [[f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(16)]
+    for count, is_open in ((15, True), (16, False)):
+        path = upload(content=book([HEAD, *people[:count]], "东二", 说明=[["请如实填写"]]))
+        assert ("<details open" in visitor("lin").open(path).html) is is_open
+    assert "请如实填写" not in visitor("lin").open(f"{path}/columns")
 
 
 def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(upload, visitor):

@@ -11,7 +11,7 @@ from xiqiao.imports.batches import staged_rows
 from xiqiao.imports.columns import spaceless
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import ASKS, DOUBT, REASON, WRITTEN, Action
-from xiqiao.imports.models import Batch, StagedRow
+from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import ERROR, WARNING, RowFinding
 from xiqiao.imports.sentences import FindingKind
 
@@ -100,6 +100,12 @@ def count_groups(batch: Batch) -> Counter[str]:
 def count_to_write(counts: Counter[str]) -> int:
     """Return the number of rows that confirming would write."""
     return counts["look"] + counts["new"] + counts["update"]
+
+
+def is_done(batch: Batch, counts: Counter[str]) -> bool:
+    """Return whether the batch is imported, or has no row left to write, to ask about or to correct."""
+    open_count = count_to_write(counts) + counts["asked"] + counts["wrong"]
+    return batch.state is BatchState.CONFIRMED or (batch.state is BatchState.READY and not open_count)
 
 
 def has_unclear_columns(batch: Batch) -> bool:
