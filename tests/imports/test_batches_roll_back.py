@@ -4,9 +4,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.imports.books import HE, HEAD, LU, book
-from tests.imports.conftest import import_all, member
+from tests.imports.books import HE, LU, book
+from tests.imports.conftest import import_all, member, only
 from xiqiao.accounts.models import Account
+from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -20,24 +21,29 @@ from xiqiao.members.posts import take_post
 
 
 def test_a_batch_is_taken_back_whole(take_in, office):
-    import_all(take_in(book([HEAD, HE], sheet="东二")), office)
-    batch = take_in(book([HEAD, [*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU], sheet="东二"))
+    import_all(take_in(only([HE])), office)
+    batch = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU]))
     import_all(batch, office)
     roll_back(batch, by=office(), at=now())
     db.session.commit()
     assert db.session.scalar(select(Member.id).where(Member.name == "卢阿银")) is None
     back = member("陆阿金")
-    assert (back.joined.iso, back.phone) == ("2005-07-01", "13900000001")
+    assert (back.joined.iso, back.phone, back.version) == ("2005-07-01", "13900000001", 3)
+    assert batch.received_at <= batch.confirmed_at <= batch.rolled_back_at
+    acts = db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(3)).all()
+    assert acts == ["import.rolled_back", "import.confirmed", "import.received"]
     with pytest.raises(RuleBroken, match="只有已导入"):
         roll_back(batch, by=office(), at=now())
 
 
-def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, office):
-    import_all(take_in(book([HEAD, HE], sheet="东二")), office)
-    first = take_in(book([HEAD, [*HE[:3], "2005-7-2", "2006-7-1", "13900000009"]], sheet="东二"))
+def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, office, read_again):
+    import_all(take_in(only([HE])), office)
+    import_all(take_in(book([["单位", "姓名", "职务"], ["东一", "黄国权", "委员"]]), "posts"), office)
+    second = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]]))
+    first = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"]]))
     import_all(first, office)
-    second = take_in(book([HEAD, [*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]], sheet="东二"))
-    import_all(second, office)
+    second = read_again(second)
+    import_all(second, office)  # uploaded earlier, and confirmed later
     with pytest.raises(RuleBroken, match="1 处"):
         roll_back(first, by=office(), at=now())
     for batch, joined, phone in ((second, "2005-07-02", "13900000009"), (first, "2005-07-01", "13900000001")):
@@ -49,22 +55,13 @@ def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, 
 
 
 def test_an_edit_between_two_batches_still_keeps_the_first(take_in, office):
-    first = take_in(book([HEAD, HE], sheet="东二"))
+    first = take_in(only([HE]))
     import_all(first, office)
     someone = member("陆阿金")
-    edit_member(
-        someone,
-        name="陆阿金",
-        sex=someone.sex,
-        birth=someone.birth,
-        phone="13900000007",
-        note="",
-        drawn_from=1,
-        by=office(),
-        at=now(),
-    )
+    values = {"name": "陆阿金", "sex": someone.sex, "birth": someone.birth, "phone": "13900000007", "note": ""}
+    edit_member(someone, **values, drawn_from=1, by=office(), at=now())
     db.session.commit()
-    second = take_in(book([HEAD, [*HE[:5], "13900000009"]], sheet="东二"))
+    second = take_in(only([[*HE[:5], "13900000009"]]))
     import_all(second, office)
     roll_back(second, by=office(), at=now())
     db.session.commit()
@@ -73,7 +70,7 @@ def test_an_edit_between_two_batches_still_keeps_the_first(take_in, office):
 
 
 def test_a_batch_that_other_records_use_stays(take_in, office):
-    batch = take_in(book([HEAD, HE, LU], sheet="东二"))
+    batch = take_in(only([HE, LU]))
     import_all(batch, office)
     someone = member("卢阿银")
     db.session.add(Account(login="lu", name="卢阿银", member_id=someone.id, unit_id=someone.branch_id, opened_at=now()))
@@ -96,7 +93,7 @@ def test_a_batch_of_any_size_can_be_taken_back(context, office, statements):
 
 
 def test_a_member_who_has_a_post_stays(take_in, office):
-    batch = take_in(book([HEAD, HE], sheet="东二"))
+    batch = take_in(only([HE]))
     import_all(batch, office)
     take_post(member("陆阿金"), unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
     db.session.commit()

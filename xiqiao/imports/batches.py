@@ -176,7 +176,7 @@ def is_left_behind() -> ColumnElement[bool]:
 
 
 def _renew_earlier_traces(batch: Batch, traces: Sequence[dict[str, Any]]) -> None:
-    """Update the record versions in the traces of earlier batches, so that those can be rolled back too.
+    """Update the record versions in the traces of batches that were confirmed earlier, so that they can be rolled back.
 
     The version of each updated record rose by two: once by this batch, and once by its roll-back.
     """
@@ -186,7 +186,7 @@ def _renew_earlier_traces(batch: Batch, traces: Sequence[dict[str, Any]]) -> Non
     earlier_rows = (
         select(StagedRow.id, StagedRow.trace)
         .join(Batch)
-        .where(Batch.kind == batch.kind, Batch.id < batch.id, Batch.state == BatchState.CONFIRMED)
+        .where(Batch.kind == batch.kind, Batch.state == BatchState.CONFIRMED)
     )
     new_traces = [
         {"id": row_id, "trace": trace | {"version": trace["version"] + 2}}
