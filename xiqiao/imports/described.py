@@ -8,7 +8,6 @@ from typing import Any
 from sqlalchemy import Boolean, Date, Enum, Integer
 
 from xiqiao.audit.changes import Changes, log_text
-from xiqiao.core.dates import PartialDate, PartialDateColumn
 from xiqiao.core.db import Description, description_of
 from xiqiao.core.fields import whole_number
 from xiqiao.imports import cells
@@ -19,7 +18,7 @@ def column_of(model: Any, name: str, *, read: cells.Reader | None = None, **opti
     """Return the list column for a `described` attribute. Further keyword arguments are passed to `Column`."""
     description = description_of(model, name)
     columns = model.__table__.columns
-    is_telling = name in columns and isinstance(columns[name].type, Enum | Boolean | Date | PartialDateColumn | Integer)
+    is_telling = name in columns and isinstance(columns[name].type, Enum | Boolean | Date | Integer)
     options = {"hint": description.hint, "is_telling": is_telling, **options}
     read = read or cells.lenient(_reader_of(columns[name].type, description))
     return Column(key=name, label=description.label, read=read, **options)
@@ -32,8 +31,6 @@ def _reader_of(column_type: Any, description: Description) -> cells.Reader:
         return cells.choice({member.label: member.value for member in members})
     if isinstance(column_type, Boolean):
         return cells.choice({label: value == "yes" for label, value in cells.yes_no.value_by_label.items()})
-    if isinstance(column_type, PartialDateColumn):
-        return cells.partial_date
     if isinstance(column_type, Date):
         return cells.whole_date
     if isinstance(column_type, Integer):
@@ -56,7 +53,7 @@ def values_of(record: Any, names: Iterable[str]) -> dict[str, Any]:
 
 
 def _as_json(value: Any) -> Any:
-    value = value.iso if isinstance(value, PartialDate) else getattr(value, "value", value)
+    value = getattr(value, "value", value)
     return value.isoformat() if isinstance(value, date) else value
 
 
@@ -79,6 +76,4 @@ def _as_attribute(column_type: Any, value: Any) -> Any:
         return None
     if isinstance(column_type, Enum) and column_type.enum_class:
         return column_type.enum_class(value)
-    if isinstance(column_type, PartialDateColumn):
-        return PartialDate.parse(value)
     return date.fromisoformat(value) if isinstance(column_type, Date) else value

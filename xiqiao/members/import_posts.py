@@ -112,7 +112,7 @@ class PostRegister(PeopleRegister):
         overlapping = [post for post in posts if post.until is None or post.until >= since]
         conflicting = [post for post in overlapping if kind in SINGLE or post.member_id == member.id]
         predecessor = conflicting[0] if conflicting else None
-        if predecessor and (len(conflicting) > 1 or not _can_replace(member, since, predecessor)):
+        if predecessor and (len(conflicting) > 1 or not _can_replace(predecessor, since)):
             return conflict(row, f"{predecessor.member.name}在这段时间任{kind.label}，请先登记免职，或核对任职日期。")
         title = f"{unit.short_name}{kind.label}"
         if is_group(unit):  # 东一第一党小组组长
@@ -133,9 +133,9 @@ class PostRegister(PeopleRegister):
         return RowOutcome(Action.NEW, member.name, row, changes=changes, plan=plan)
 
 
-def _can_replace(member: Member, since: date, holder: Post) -> bool:
+def _can_replace(holder: Post, since: date) -> bool:
     """Return whether the import may end the holder's post. A post without an id comes from the same list."""
-    return holder.id is not None and holder.member_id != member.id and holder.until is None and holder.since < since
+    return holder.id is not None and holder.until is None and holder.since < since
 
 
 class PostsImporter(ListImporter):

@@ -113,9 +113,9 @@ def index() -> Response:
     unit = db.session.get(Unit, form.unit.data) if form.unit.data else None
     matches = filtered_members(current_user, unit, query=form.words.data, standing=form.standing.data)
     own_unit_ids = list(current_user.own_units(*BRANCH))
-    enrols_at = unit or (
-        db.session.get(Unit, own_unit_ids[0]) if len(own_unit_ids) == 1 else None
-    )  # for the button 登记党员
+    enrols_at = unit  # for the button 登记党员
+    if unit is None and len(own_unit_ids) == 1:
+        enrols_at = db.session.get(Unit, own_unit_ids[0])
     return page(
         "members/index.html", form=form, members=first_rows(matches, form.number.data), unit=unit, enrols_at=enrols_at
     )
