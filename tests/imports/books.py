@@ -49,6 +49,11 @@ def book(rows: Rows, sheet: str = "东一", arrange: Callable[[Worksheet], None]
     return stream.getvalue()
 
 
+def across(*ranges: str) -> Callable[[Worksheet], Any]:
+    """Return an `arrange` that merges these cells."""
+    return lambda page: [*map(page.merge_cells, ranges)]
+
+
 def _is_plain(cell: Any) -> bool:
     return cell is None or type(cell) in (int, float) or (type(cell) is str and cell[:1] not in ("=", "#"))
 

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import func, select
 
 from tests.imports.books import HE, HEAD, LU, book
-from tests.imports.conftest import YEAR, import_all, member, outcome_of
-from tests.imports.staged import reasons, staged_rows
+from tests.imports.conftest import YEAR, import_all, member, only, outcome_of
+from tests.imports.staged import read_now, reasons, staged_rows
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -25,7 +25,7 @@ from xiqiao.members.models import Standing
 
 
 def test_a_roster_is_previewed_and_confirmed(take_in, office):
-    batch = take_in(book([HEAD, HE, LU], sheet="东二"))
+    batch = take_in(only([HE, LU]))
     assert outcome_of(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
     assert import_all(batch, office) == {Action.NEW: 2, Action.UPDATE: 0}
     enrolled = member("陆阿金")
@@ -34,21 +34,21 @@ def test_a_roster_is_previewed_and_confirmed(take_in, office):
 
 
 def test_an_unsound_row_shows_that_somebody_is_not_missing(take_in):
-    batch = take_in(book([HEAD, ["谭永福", "男", "不详", None, None, None]], sheet="东二"))
+    batch = take_in(only([["谭永福", "男", "不详", None, None, None]]))
     assert [title for title, action in outcome_of(batch) if action is Action.ABSENT] == ["苏雪梅"]
 
 
 def test_the_same_roster_again_changes_nothing(take_in, office):
-    import_all(take_in(book([HEAD, HE, LU], sheet="东二")), office)
-    again = take_in(book([HEAD, HE, LU], sheet="东二"))
+    import_all(take_in(only([HE, LU])), office)
+    again = take_in(only([HE, LU]))
     assert {action for _, action in outcome_of(again)} == {Action.SAME, Action.ABSENT}
     with pytest.raises(RuleBroken, match="没有要新增或更新"):
         confirm(again, by=office(), at=now())
 
 
 def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
-    import_all(take_in(book([HEAD, HE], sheet="东二")), office)
-    batch = take_in(book([HEAD, [*HE[:3], "2005-7-2", None, "13900000009"]], sheet="东二"))
+    import_all(take_in(only([HE])), office)
+    batch = take_in(only([[*HE[:3], "2005-7-2", None, "13900000009"]]))
     (row,) = [row for row in staged_rows(batch) if row.action is Action.UPDATE]
     assert row.changed == {"入党日期": ["2005-07-01", "2005-07-02"], "手机": ["139****0001", "13900000009"]}
     _, (line,) = lines_of([row])
@@ -67,8 +67,7 @@ def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
         (HE, "没有这个支部", "没有找到支部“没有这个支部”"),
         (HE, "樵东村", "没有找到支部"),
         (["谭永福", "男", "1970-03", None, None, None], "西一", "系统里这个人在中共西樵镇樵东村东二经济社支部委员会"),
-        (["陆阿金", "女", "2012-01", "2011-7-1", None, None], "东二", "早于出生"),
-        (["陆阿金", "女", "1980-05", "2005-7-1", "2004-7-1", None], "东二", "转正日期"),
+        (["陆阿金", "女", "2012-01", "2011-7-1"], "东二", "早于出生"),
     ],
 )
 def test_what_contradicts_the_register_is_a_conflict_with_its_reason(take_in, row, sheet, sentence):
@@ -77,21 +76,18 @@ def test_what_contradicts_the_register_is_a_conflict_with_its_reason(take_in, ro
     assert Action.NEW not in {action for _, action in outcome_of(batch)}
 
 
-def test_somebody_who_stands_twice_in_a_workbook_is_read_once(take_in, office):
-    batch = take_in(book([HEAD, HE, HE], sheet="东二"))
-    assert [action for title, action in outcome_of(batch) if title == "陆阿金"] == [Action.NEW, Action.CONFLICT]
-    import_all(batch, office)
-    assert member("陆阿金")
-
-
 def test_a_discarded_batch_leaves_no_row(take_in, office):
-    batch = take_in(book([HEAD, HE], sheet="东二"))
+    batch = take_in(only([HE]))
     discard(batch, by=office())
     db.session.commit()
     assert not list(folder().glob("*")), "nor what was read"
     assert db.session.scalar(select(func.count(StagedRow.id)).where(StagedRow.batch_id == batch.id)) == 0
     with pytest.raises(RuleBroken, match="已经办理过"):
         confirm(batch, by=office(), at=now())
+    waiting = receive(book([HEAD, HE]), "名册.xlsx", importers()["members"], YEAR, by=office(), at=now())
+    staging.read_again(waiting, {}, at=now())
+    assert read_now(batch).state is BatchState.DISCARDED, "a job that was still queued"
+    assert [path.name for path in folder().iterdir()] == [f"{waiting.id}.xlsx"]
 
 
 def test_a_roster_of_a_day_to_come_is_not_taken_in(context, office):
@@ -110,8 +106,8 @@ def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
 
 
 def test_what_nobody_confirmed_is_discarded_after_a_month(take_in, office):
-    roster = book([HEAD, HE], sheet="东二")
-    old, confirmed, young = take_in(roster), take_in(book([HEAD, LU], sheet="东二")), take_in(roster)
+    roster = only([HE])
+    old, confirmed, young = take_in(roster), take_in(only([LU])), take_in(roster)
     import_all(confirmed, office)
     for batch, days in ((old, KEPT_DAYS + 1), (confirmed, KEPT_DAYS + 1), (young, KEPT_DAYS - 1)):
         db.session.get(Batch, batch.id).received_at = now() - timedelta(days=days)

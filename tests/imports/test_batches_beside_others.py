@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import func, select, update
 
 from tests.imports.books import HE, LU
-from tests.imports.conftest import import_all, only
+from tests.imports.conftest import import_all, only, outcome_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -71,6 +71,12 @@ def test_if_somebody_wrote_once_it_is_compared_anew_and_written_is_what_the_prev
     actions = iter([phone_for("谭永福")])
     while_comparing(lambda session: next(actions, lambda _: None)(session))
     assert import_all(batch, office) == {Action.NEW: 1, Action.UPDATE: 0}
+
+
+def test_a_batch_that_is_discarded_while_it_is_read_stays_so(take_in, while_comparing):
+    while_comparing(lambda session: session.execute(update(Batch).values(state=BatchState.DISCARDED)))
+    batch = take_in(only([HE]))
+    assert (batch.state, outcome_of(batch)) == (BatchState.DISCARDED, [])
 
 
 def test_two_who_confirm_at_once_import_once(take_in, office, while_comparing):

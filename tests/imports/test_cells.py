@@ -9,6 +9,8 @@ from hypothesis import strategies as st
 
 from xiqiao.imports import cells, day_cells
 from xiqiao.imports.described import column_of
+from xiqiao.imports.names import split_people
+from xiqiao.members.importer import standing_reader
 from xiqiao.resources.models import Place
 
 READ = [
@@ -60,7 +62,26 @@ READ = [
     (cells.person_name, "何秀英（女）", "何秀英"),
     (cells.partial_date, "198607", "1986-07"),
     (cells.partial_date, "Jul-05", "2005-07"),
-    (cells.partial_date, "Dec-86", "1986-12"),
+    (cells.partial_date, "Dec-30", "1930-12"),
+    (cells.partial_date, "5-Mar-29", "2029-03-05"),
+    (cells.partial_date, "March 5, 2026", "2026-03-05"),
+    (cells.first_day, "五年", None),
+    (cells.text(20), "版本1.0", "版本1.0"),
+    (cells.person_name, "Li\nMing", "Li Ming"),
+    (cells.phone, "1234567/13900010042", "13900010042"),
+    (day_cells.in_figures, "十二月", "12月"),
+    (day_cells.is_yearless, 13.5, False),
+    (day_cells.is_yearless, 3.125, False),
+    (column_of(Place, "capacity").read, "约1人", 1),
+    (column_of(Place, "capacity").read, 100000, 100000),
+    (split_people, "陈小二 陈小三", ["陈小二", "陈小三"]),
+    (split_people, "欧阳 小丽华", ["欧阳 小丽华"]),
+    (split_people, "陈 小二 陈小三", ["陈 小二 陈小三"]),
+    (split_people, "陈二、买买提·江、", ["陈二", "买买提·江"]),
+    (split_people, "陈二、女", ["陈二、女"]),
+    (split_people, "陈二，由支部推荐的", ["陈二，由支部推荐的"]),
+    (standing_reader("是否预备党员"), "是", "probationary"),
+    (standing_reader("是否转正"), "是", "full"),
     (cells.partial_date, 198607, "1986-07"),
     (cells.partial_date, "1986年7月1日（支部大会）", "1986-07-01"),
     (cells.partial_date, "暂无", None),
@@ -88,6 +109,11 @@ READ = [
     (cells.text(5), 1.5, "1.5"),
 ]
 REFUSED = [
+    (day_cells.days_and_hours, "2027年12月30日至2027年1月2日", "结束日期不晚于"),
+    (day_cells.day_by_weekday, "2027年3月5日（周四）", "是星期五"),
+    (day_cells.hours, 0.9999, "读不出时间"),
+    (cells.partial_date, 1900, "读不出日期"),
+    (cells.text(20), 10**15, "超过15位"),
     (day_cells.days_and_hours, "2027年3月5日至5日", "结束日期不晚于开始日期"),
     (partial(day_cells.with_year, year=2027), 3.3, "3月3日还是3月30日"),
     (day_cells.days_and_hours, "2026年5月8日、9日", "每次单独一行"),
@@ -110,7 +136,6 @@ REFUSED = [
     (cells.phone, "abc", "只能是数字"),
     (cells.phone, {"long": True}, "两个号码连在一起"),
     (cells.phone, "138000012345", "11 位"),
-    (cells.text(20), 440682198601011234, "超过15位"),
     (cells.text(20), 4.40682198601011e17, "超过15位"),
     (cells.text(20), {"e": "#REF!"}, "公式出错（#REF!）"),
     (cells.partial_date, "2026-06-30T16:00:00.000Z", "可能差一天"),
@@ -175,7 +200,7 @@ def test_a_day_reads_the_same_however_it_is_written(day):
         (cells.partial_date, {"d": "2012-07-01", "was": "2012-06-30 23:59"}, "表里是 2012-06-30 23:59"),
         (cells.partial_date, "2012-06-30 23:59:17", "表里是 2012-06-30 23:59:17"),
         (cells.partial_date, "31594", "表里是 31594"),
-        (cells.partial_date, 19867, "表里是 19867，如果是指1986年7月，请改成 1986-7"),
+        (cells.partial_date, "19867", "表里是 19867，如果是指1986年7月，请改成 1986-7"),
     ],
 )
 def test_a_value_that_reading_changes_says_what_stands_there(read, cell, why):

@@ -4,8 +4,11 @@ import pytest
 
 from xiqiao.accounts.importer import AccountsImporter
 from xiqiao.appraisal.importers import StationsImporter
+from xiqiao.calendar.importer import EventsImporter
+from xiqiao.imports.headings import SECTIONS
 from xiqiao.imports.tables import read_workbook
 from xiqiao.imports.workbook import RawSheet
+from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.meetings.register_import import RegisterImporter
 from xiqiao.members.import_posts import PostsImporter
 from xiqiao.members.importer import MembersImporter
@@ -28,40 +31,12 @@ def is_asked(tables):
     return {heading.word: heading.likely_key for heading in tables.headings.values() if heading.is_doubtful}
 
 
-ROSTER_WITH_ALL = [
-    "序号",
-    "姓名",
-    "性别",
-    "民族",
-    "籍贯",
-    "出生年月",
-    "公民身份证号码",
-    "学历",
-    "入党时间",
-    "转正时间",
-    "参加工作时间",
-    "工作单位及职务",
-    "联系电话",
-    "家庭住址",
-    "所在党支部",
-    "党内职务",
-    "组织关系转入时间",
-    "是否流动党员",
-    "党费基数",
-    "进入支部类型",
-    "人员类别",
-    "入党时所在支部",
-    "入党介绍人",
-    "转为正式党员时所在支部",
-    "党龄",
-    "婚姻状况",
-    "是否村（社区）干部",
-    "所在村小组",
-]
+ROSTER_WITH_ALL = """序号 姓名 性别 民族 籍贯 出生年月 公民身份证号码 学历 入党时间 转正时间 参加工作时间 工作单位及职务 联系电话 家庭住址
+所在党支部 党内职务 组织关系转入时间 是否流动党员 党费基数 进入支部类型 人员类别 入党时所在支部 入党介绍人 转为正式党员时所在支部 党龄 婚姻状况 是否村（社区）干部 所在村小组"""
 
 
 def test_of_an_ordinary_roster_nothing_is_asked():
-    tables = read(MembersImporter, [ROSTER_WITH_ALL, [1, LU, "女"]])
+    tables = read(MembersImporter, [ROSTER_WITH_ALL.split(), [1, LU, "女"]])
     assert is_asked(tables) == {}
     assert {heading.word: heading.key for heading in tables.headings.values() if heading.key} == {
         "姓名": "name",
@@ -219,6 +194,42 @@ def test_a_column_about_somebody_else_is_not_read():
     rows = [["姓名", "性别", "配偶", None], [None, None, "出生年月", "备注"], [LU, "女", "1979-1", "教师"]]
     (row,) = read(MembersImporter, rows, (1, 3, 1, 4)).rows
     assert row.values == {"name": LU, "sex": "female"}
+
+
+def test_the_answer_about_a_column_or_the_headings_counts():
+    assert is_asked(read(MembersImporter, [["姓名", "性别", "组织", "单位"], [LU, "女", "甲", "乙"]])) == {
+        "组织": "branch"
+    }
+    rows = [["姓名", "性别", "组织"], ["东二党支部"], [LU, "女", "甲"]]
+    tables = read(MembersImporter, rows, said={"组织": "", SECTIONS: ""})
+    assert ([row.values for row in tables.rows], is_asked(tables)) == ([{"name": LU, "sex": "female"}], {})
+    assert tables.headings[SECTIONS].key == ""
+    assert not read(EventsImporter, [["活动", "时间"], ["植树", "2027-3-5"]], said={"时间": ""}).rows
+
+
+#: Rows as text, merged cells, and the values of the sound rows.
+SHEETS = [
+    (MembersImporter, "姓名 性别 配偶情况|陆金 女 已去世", [], "陆金 female"),
+    (MembersImporter, "姓名 性别 备注|陆金 女 其父留党察看", [], "陆金 female 其父留党察看"),
+    (MembersImporter, "姓名 性别|陆金 女|二、已转出党员|陆银 女", [], "陆金 female"),
+    (MembersImporter, "姓名 性别 备注|_ _ 选填|陆金 女", [(1, 1, 2, 1), (1, 2, 2, 2)], "陆金 female"),
+    (MembersImporter, "姓名 性别|东一党支部|陆金 女|其他人员", [], "陆金 female 东一党支部"),
+    (MembersImporter, "姓名 性别 支部|东一党支部|陆金 女", [], "陆金 female 东一党支部"),
+    (MembersImporter, "东二党支部|东一党支部|姓名 性别|第一小组|陆金 女", [], "陆金 female 东一党支部 第一小组"),
+    (PostsImporter, "单位 姓名 职务|东一 陆金 书\u3000记", [], "东一 陆金 secretary"),
+    (PostsImporter, "单位 姓名 职务 依据|东一 陆金、陆银 书记、委员 甲、乙", [], "东一 陆金 secretary 甲、乙|东一 陆银 committee_member 甲、乙"),
+    (LecturersImporter, "姓名 单位 课题1 课题2|陆金 东一 家风 党史", [], "陆金 东一 家风\n党史"),
+    (EventsImporter, "2027年|月份 日期 活动|3 5 植树", [], "2027-03-05 植树"),
+    (UnitsImporter, "村居 党支部|新涌村 东坊支部、西头支部", [], "新涌村 东坊支部|新涌村 西头支部"),
+    (ProjectsImporter, "单位：万元|项目名称 责任单位 资金|路灯 东一 5", [], "路灯 东一 50000.00"),
+]  # fmt: skip
+
+
+def test_a_sheet_is_read_as_people_mean_it():
+    for importer, text, merged, expected in SHEETS:
+        rows = [[cell.strip("_") or None for cell in line.split(" ")] for line in text.split("|")]
+        sound = [row for row in read(importer, rows, *merged).rows if row.is_sound]
+        assert "|".join(" ".join(filter(None, row.values.values())).strip() for row in sound) == expected
 
 
 # -- headings between the rows

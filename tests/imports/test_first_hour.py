@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from tests import engines
-from tests.imports.books import book
+from tests.imports.books import across, book
 from tests.imports.test_views import post_file
 from tests.visitor import Visitor
 from xiqiao.accounts.actions import open_account
@@ -29,14 +29,6 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 
 YEAR = today().year
-
-
-def across(*ranges):
-    def arrange(page):
-        for each in ranges:
-            page.merge_cells(each)
-
-    return arrange
 
 
 #: Full names alone, the villages behind their branches, the town's own row among them.

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.imports.books import HE, HEAD, LU, book
+from tests.imports.books import HE, HEAD, LU, across, book
 from tests.imports.staged import open_questions, staged_rows
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
@@ -22,6 +22,7 @@ from xiqiao.imports.staging import sheets_path
         ("events", [["时间", "工作内容", "时间", "工作内容"], ["2027-1-5", "述职会", "2027-7-1", "表彰"]], "左右并排"),
         ("members", [["姓名", "性别", "入党年", "入党月"], [*HE[:2], 2005, 7]], "年、月、日分成了几列"),
         ("events", [["年", "月", "日", "活动"], [2027, 3, 12, "植树"]], "年、月、日分成了几列"),
+        ("events", [["月", "日", "活动"], [3, 12, "植树"]], "年、月、日分成了几列"),
         ("meetings_workbook", [["支部", "1月", "2月"], ["东一", "支委会", "党课"]], "表头是月份"),
         ("units", [HEAD, HE, LU], "人员名单"),
         ("units", [[*HEAD, "所在党支部"], [*HE, "东一"]], "人员名单"),
@@ -46,9 +47,7 @@ def test_a_column_for_each_post_or_year_is_read(take_in):
     head = [["支部", "书记", None, "组织委员", None, "任职时间"], [None, "姓名", "电话", "姓名", "电话", None]]
     rows = [*head, ["东二", "谭永福", "13900000011", "苏雪梅", "13900000012", "2026-3-1"]]
     rows.append(["东一", "待定", None, "空缺", None, None])
-    batch = take_in(
-        book(rows, arrange=lambda page: [*map(page.merge_cells, ("A1:A2", "B1:C1", "D1:E1", "F1:F2"))]), "posts"
-    )
+    batch = take_in(book(rows, arrange=across("A1:A2", "B1:C1", "D1:E1", "F1:F2")), "posts")
     assert [(row.title, row.changed["职务"][1]) for row in staged_rows(batch)] == [
         ("谭永福", "东二书记"),
         ("苏雪梅", "东二组织委员"),
@@ -59,13 +58,13 @@ def test_posts_may_stand_below_a_header_of_several(take_in):
     head = [["支部", "书记", "委员", None, "任职时间"], [None, None, "组织委员", "宣传委员", None]]
     rows = [*head, ["东二", "谭永福", "苏雪梅", "温家兴", "2026-3-1"]]
     merged = "A1:A2", "B1:B2", "C1:D1", "E1:E2"
-    batch = take_in(book(rows, arrange=lambda page: [*map(page.merge_cells, merged)]), "posts")
+    batch = take_in(book(rows, arrange=across(*merged)), "posts")
     assert [row.changed["职务"][1] for row in staged_rows(batch)] == ["东二书记", "东二组织委员", "东二宣传委员"]
 
 
 def test_one_header_may_stand_above_the_first_and_the_last_day(take_in):
     rows = [["活动名称", "起止时间", None], ["培训班", date(2027, 3, 1), date(2027, 3, 3)]]
-    (row,) = staged_rows(take_in(book(rows, arrange=lambda page: page.merge_cells("B1:C1")), "events"))
+    (row,) = staged_rows(take_in(book(rows, arrange=across("B1:C1")), "events"))
     assert row.changed["时间"][1].startswith("2027年3月1日（周一）至3月3日")
 
 

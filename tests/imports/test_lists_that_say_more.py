@@ -2,15 +2,11 @@
 
 from itertools import product
 
-import pytest
-
-from tests.imports.books import HEAD, book
+from tests.imports.books import HEAD, across, book
 from tests.imports.conftest import import_all, member, only, outcome_of
-from tests.imports.staged import read_now, staged_rows
-from xiqiao.core.clock import now
+from tests.imports.staged import staged_rows
 from xiqiao.imports.importers import Action
 from xiqiao.imports.sentences import ROW_BY_ROW
-from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.import_matches import IS_OTHER, IS_SAME
 
 PEOPLE = ["序号", "姓名", "性别", "出生年月", "入党时间", "转正时间"]
@@ -39,8 +35,7 @@ def test_below_a_heading_nobody_belongs_to_the_branch_above_it(take_in):
             rows += [["东一党支部"], person(1, f"简一{sign}"), [heading], person(2, f"简二{sign}")]
             merged += [f"A{len(rows) - 1}:F{len(rows) - 1}"] if is_merged else []
         rows = [row[first:] if len(row) > 1 else row for row in rows]
-        arrange = (lambda page, merged=merged: [*map(page.merge_cells, merged)]) if is_merged else None
-        batch = take_in(book(rows, "Sheet1", arrange))
+        batch = take_in(book(rows, "Sheet1", across(*merged) if is_merged else None))
         read = [row for row in staged_rows(batch) if row.number and row.action is not Action.ABSENT]
         for heading, above, below in zip(headings, read[::2], read[1::2], strict=True):
             assert above.changed["支部"][1] == "东一", (heading, is_merged, first)
@@ -51,18 +46,7 @@ def test_below_a_heading_nobody_belongs_to_the_branch_above_it(take_in):
         assert len(batch.questions) == len({*headings} & {*asked}), (headings, is_merged, first)
 
 
-@pytest.fixture
-def say(context):
-    """The batch, read again with these answers and columns."""
-
-    def do(batch, units=None, columns=None):
-        read_with_answers(batch, columns or {}, units or {}, at=now())
-        return read_now(batch)
-
-    return do
-
-
-def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, office, say):
+def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, office, read_again):
     head = ["姓名", "性别", "出生年月", "入党日期", "转正日期", "手机"]
     was = ["简五平", "男", "1965-03", "1993-7-1", "1994-7-1", "13900061005"]
     import_all(take_in(only([was], head=head)), office)
@@ -76,17 +60,19 @@ def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, 
         (question,) = batch.questions
         assert ("简五平", Action.CONFLICT) in outcome_of(batch), row
         assert ("简五平", Action.ABSENT) not in outcome_of(batch), row
-        assert ("简五平", Action.UPDATE) in outcome_of(say(batch, {question: IS_SAME})), row
-        assert ("简五平", Action.NEW) in outcome_of(say(take_in(only([row], head=head)), {question: IS_OTHER})), row
+        assert ("简五平", Action.UPDATE) in outcome_of(read_again(batch, units={question: IS_SAME})), row
+        assert ("简五平", Action.NEW) in outcome_of(
+            read_again(take_in(only([row], head=head)), units={question: IS_OTHER})
+        ), row
     other = ["简五平", "男", "1988-04", "2015-7-1", "2016-7-1", "13900061999"]
-    for rows in ([other], [was, of_him[0]]):  # who joined at another time; both stand in the list
+    for rows in ([other], [was, of_him[0]], [of_him[0], was]):  # who joined at another time; both stand in the list
         assert ("简五平", Action.NEW) in outcome_of(take_in(only(rows, head=head))), rows
     batch = take_in(only([of_him[0]], head=head))
-    import_all(say(batch, dict.fromkeys(batch.questions, IS_SAME)), office)
+    import_all(read_again(batch, units=dict.fromkeys(batch.questions, IS_SAME)), office)
     assert member("简五平").birth.iso == "1965-04"
 
 
-def test_whether_a_corrected_name_is_another_person_is_asked(take_in, office, say):
+def test_whether_a_corrected_name_is_another_person_is_asked(take_in, office, read_again):
     head = ["姓名", "性别", "出生年月", "入党日期", "转正日期", "手机"]
     was = ["简秀辉", "女", "1965-03", "1993-7-1", "1994-7-1", "13900061005"]
     import_all(take_in(only([was], head=head)), office)
@@ -95,8 +81,10 @@ def test_whether_a_corrected_name_is_another_person_is_asked(take_in, office, sa
         (question,) = batch.questions
         found = dict(outcome_of(batch))
         assert (found[name], found.get("简秀辉")) == (Action.CONFLICT, None), name
-        assert ("简秀辉", Action.SAME) in outcome_of(say(batch, {question: IS_SAME})), name
-        again = dict(outcome_of(say(take_in(only([[name, *was[1:5], phone]], head=head)), {question: IS_OTHER})))
+        assert ("简秀辉", Action.SAME) in outcome_of(read_again(batch, units={question: IS_SAME})), name
+        again = dict(
+            outcome_of(read_again(take_in(only([[name, *was[1:5], phone]], head=head)), units={question: IS_OTHER}))
+        )
         assert (again[name], again["简秀辉"]) == (Action.NEW, Action.ABSENT), name
     batch = take_in(only([["简秀晖", "女", None, *was[3:5], None]], head=head))
     assert len(batch.questions) == 1, "most rosters have the birth in the ID number alone"
@@ -105,7 +93,7 @@ def test_whether_a_corrected_name_is_another_person_is_asked(take_in, office, sa
         assert Action.NEW in dict(outcome_of(take_in(only(rows, head=head)))).values(), rows
 
 
-def test_months_that_excel_has_cut_are_asked_once_for_their_column(take_in, say):
+def test_months_that_excel_has_cut_are_asked_once_for_their_column(take_in, read_again):
     people = [
         [f"简{at}平", "男", float(f"197{year}.1"), "1993-7-1", "1994-7-1"] for year, at in enumerate("一二三四五六")
     ]
@@ -118,11 +106,11 @@ def test_months_that_excel_has_cut_are_asked_once_for_their_column(take_in, say)
         rows = [row for row in staged_rows(batch) if row.number]
         return [row.changed["出生年月"][1] if row.action is Action.NEW else None for row in rows]
 
-    assert births(say(batch, {question: "10月"})) == [f"197{year}-10" for year in range(6)]
-    batch = say(take_in(content), {question: ROW_BY_ROW})
+    assert births(read_again(batch, units={question: "10月"})) == [f"197{year}-10" for year in range(6)]
+    batch = read_again(take_in(content), units={question: ROW_BY_ROW})
     assert len(batch.questions) == 6
     asked = dict(zip(batch.questions, ["1月", "10月"], strict=False))
-    assert births(say(batch, asked)) == ["1970-01", "1971-10", None, None, None, None]
+    assert births(read_again(batch, units=asked)) == ["1970-01", "1971-10", None, None, None, None]
 
 
 def test_a_project_that_is_put_off_is_one_and_one_that_was_given_up_is_none(take_in):

@@ -27,17 +27,17 @@ def test_who_joined_in_a_year_is_taken_in_and_the_day_is_asked_for_later(take_in
         ["温二", "男", "1960年", "2003年", "2005年"],
         ["温三", "男", "1950-01", "1972 年", "无"],  # no probation then
         ["温四", "男", "1970-01", "2003-07", 2004],
+        ["温六", "男", "1970-01", "2003-07", 2005],
+        ["温七", "男", "1970-01", "2003-07", 2027],  # after the day of the roster
+        ["温八", "男", "1970-01", "2024-07", 2026],
         ["温五", "女", "2000-01", 2025, None],  # may be 预备党员 as yet
     ]
     batch = take_in(book([YEARS, *rows], sheet="东二"))
     assert open_questions(batch) == [WHEN_CONFIRMED]
     batch = read_again(batch, units={WHEN_CONFIRMED: A_YEAR_LATER})
-    assert outcome_of(batch)[:5] == [
-        *((name, Action.NEW) for name in ("温一", "温二", "温三", "温四")),
-        ("温五", Action.CONFLICT),
-    ]
+    assert outcome_of(batch)[:8] == [*((name, Action.NEW) for name, *_ in rows[:-1]), ("温五", Action.CONFLICT)]
     import_all(batch, office)
-    found = {name: member(name) for name in ("温一", "温二", "温三", "温四")}
+    found = {name: member(name) for name, *_ in rows[:-1]}
     assert {each.standing for each in found.values()} == {Standing.FULL}
     dates = {name: (each.joined and each.joined.iso, each.confirmed.iso) for name, each in found.items()}
     assert dates == {
@@ -45,5 +45,8 @@ def test_who_joined_in_a_year_is_taken_in_and_the_day_is_asked_for_later(take_in
         "温二": (None, "2005-01"),
         "温三": (None, "1972-01"),
         "温四": ("2003-07", "2004-07"),
+        "温六": ("2003-07", "2005-01"),
+        "温七": ("2003-07", "2004-07"),
+        "温八": ("2024-07", "2026-01"),
     }
     assert found["温二"].birth is None

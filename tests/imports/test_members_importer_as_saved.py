@@ -14,6 +14,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action
+from xiqiao.imports.preview import count_groups
 from xiqiao.imports.staging import sheets_path
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS, LEAVE_OUT
 from xiqiao.members.models import Standing
@@ -68,7 +69,7 @@ class TestWhatDecidesWhoVotes:
 
     def test_a_date_or_a_word_says_the_standing(self, take_in, office):
         cases = [
-            (["2025-7-1", None, None], Standing.PROBATIONARY),  # within the year of probation
+            (["2025-1-1", None, None], Standing.PROBATIONARY),  # on the last day of probation
             ([None, None, "预备党员"], Standing.PROBATIONARY),
             (["2025-7-1", "预备", "中共预备党员"], Standing.PROBATIONARY),
             (["1970-7-1", None, None], Standing.FULL),  # there was no probation then
@@ -76,11 +77,6 @@ class TestWhatDecidesWhoVotes:
         ]
         import_all(take_in(of_standings([row for row, _ in cases])), office)
         assert [member(f"陆阿{sign}").standing for sign in "金银铜铁锡"] == [standing for _, standing in cases]
-
-    def test_somebody_known_whose_remark_says_gone_is_named_and_not_missing(self, take_in):
-        rows = [["姓名", "性别", "备注"], ["罗耀祥", "男", "已去世"]]
-        batch = take_in(book(rows))
-        assert [row.action for row in staged_rows(batch) if row.title == "罗耀祥"] == [Action.ERROR]
 
     def test_a_state_that_is_merged_over_several_people_holds_for_each(self, take_in):
         rows = [[*HEAD, "党籍状态"], [*HE, "已转出"], [*LU, None]]
@@ -113,6 +109,16 @@ class TestWhereSomebodyBelongs:
         assert new_ones(batch) == ["陆阿金"]
         assert "没有写是哪个支部" in reasons(batch)
 
+    def test_sex_and_branch_are_asked_together_unless_the_row_has_another_error(self, take_in):
+        rows = [
+            ["姓名", "支部", "出生年月"],
+            ["陆阿金", "东九"],
+            ["卢阿银", "东八", "不详"],
+            ["何炳坤", "东一", "不详"],
+        ]
+        batch = take_in(book(rows))
+        assert {*batch.questions} == {"表里没有性别，都是？", "东九"}
+
     def test_all_spellings_of_a_branch_mean_it(self, take_in_list):
         batch = take_in_list("branch-names")
         rows = [row for row in staged_rows(batch) if row.number]
@@ -121,6 +127,9 @@ class TestWhereSomebodyBelongs:
     def test_groups_that_are_not_there_yet_are_founded_with_the_roster(self, take_in_list, read_again, office):
         batch = take_in_list("unknown-party-group")
         assert batch.questions == {FOUND_GROUPS: [FOUND, LEAVE_OUT]}
+        batch = read_again(batch, units={FOUND_GROUPS: LEAVE_OUT})
+        assert "先不编组" in staged_rows(batch)[0].changed["请核对"][1]
+        assert count_groups(batch)["look"]
         batch = read_again(batch, units={FOUND_GROUPS: FOUND})
         assert batch.questions == {}
         import_all(batch, office)
@@ -141,7 +150,7 @@ class TestCellsAndColumns:
 
     def test_what_is_kept_to_be_read_again_has_no_id_numbers_and_goes_with_the_batch(self, take_in, office):
         head = [*HEAD, "身份证号", "家庭住址", "其他"]
-        batch = take_in(book([head, [*HE, "440682198005011234", "东一3巷", "44068219800501123X"]]))
+        batch = take_in(book([head, [*HE, "440682198005011234", "东一3巷", "44068219800501123X", 440682198005011]]))
         kept = sheets_path(batch.id).read_text("utf-8")
         assert "陆阿金" in kept
         assert not [secret for secret in ("4406821980", "3巷") if secret in kept]

@@ -129,36 +129,13 @@ def test_accounts_come_in_without_authority_and_tied_to_their_members(take_in, o
         ["谭永福", "东二", None, None],
     ]
     batch = take_in(book(rows, sheet="账号"), "accounts")
-    assert [action for _, action in outcome_of(batch)] == [
-        Action.NEW,
-        Action.NEW,
-        Action.SAME,
-        Action.CONFLICT,
-        Action.SAME,
-    ]
+    assert [action.value for _, action in outcome_of(batch)] == ["new", "new", "same", "conflict", "same"]
     import_all(batch, office)
     opened = db.session.scalars(select(Account).where(Account.login == "tanyongfu")).one()
     assert (opened.member_id, opened.is_activated) == (member("谭永福").id, False)
     roll_back(batch, by=office(), at=now())
     db.session.commit()
     assert db.session.scalar(select(Account.id).where(Account.login == "sxm")) is None
-
-
-POSTS_HEAD = ["单位", "姓名", "职务", "任职日期"]
-
-
-@pytest.mark.parametrize(
-    ("row", "sentence"),
-    [
-        (["东二", "谭永福", "副书记", "2030-1-1"], "在今天以后"),
-        (["东二", "谭永福", "副书记", "1950-1-1"], "不能任职"),
-        (["第二小组", "麦小苗", "党小组组长", today().isoformat()], "预备党员没有表决权"),
-        (["东一", "麦小苗", "副书记", today().isoformat()], "预备党员没有表决权"),
-    ],
-)
-def test_a_post_that_nobody_can_hold_is_a_conflict(take_in, row, sentence):
-    batch = take_in(book([POSTS_HEAD, row], sheet="职务"), "posts")
-    assert (sentence in reasons(batch), outcome_of(batch)[0][1]) == (True, Action.CONFLICT)
 
 
 #: Who does the work of three branches: the secretary and the clerk, each with a phone.

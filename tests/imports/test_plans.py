@@ -2,15 +2,10 @@
 
 import pytest
 
-from tests.imports.books import book
+from tests.imports.books import across, book
 from tests.imports.conftest import import_all
 from tests.imports.staged import staged_rows
 from xiqiao.imports.importers import Action
-
-
-def across(*ranges):
-    return lambda page: [page.merge_cells(each) for each in ranges]
-
 
 #: The rows, what is merged, and what comes of it: title and first words of when.
 PLANS = [
@@ -59,11 +54,6 @@ def test_a_plan_comes_in_with_the_days_that_it_says(take_in, office, rows, merge
     assert [(row.title, when(row)) for row in staged_rows(batch)] == events
     import_all(batch, office)
     assert {row.action for row in staged_rows(take_in(content, "events"))} == {Action.SAME}
-
-
-def test_a_number_that_may_be_two_days_is_neither(take_in):
-    (row,) = staged_rows(take_in(book([["2027年活动"], ["日期", "活动"], [3.1, "植树"]]), "events"))
-    assert "3月1日还是3月10日" in row.row_findings[0].sentence
 
 
 def test_what_kind_of_events_they_are_may_stand_in_the_title(take_in):

@@ -58,8 +58,9 @@ def test_nobody_comes_in_unmarked_beside_a_remark_that_may_say_they_left(take_in
 
 
 def test_what_many_rows_remark_is_said_once(take_in):
-    batch = take_in(people(["第三队"] * 30))
-    assert not any(each.level is FindingLevel.WARNING for row in staged_rows(batch) for each in row.row_findings)
+    for count, level in ((20, FindingLevel.WARNING), (21, FindingLevel.NOTE)):
+        rows = staged_rows(take_in(people(["第三队"] * count)))
+        assert {each.level for row in rows for each in row.row_findings} == {level}
 
 
 def test_a_column_that_is_kept_for_other_things_does_not_mark_everybody(take_in):
@@ -87,12 +88,11 @@ def test_who_left_is_told_by_any_column_a_heading_or_a_note_below_the_list(take_
     found = staged_rows(batch)[:6]
     assert [row.action for row in found] == [Action.NEW] * 5 + [Action.ERROR]
     assert [bool(row.row_findings) for row in found] == [True, False, True, True, False, True]
+    assert "是不是党员" in str(staged_rows(take_in(people(["发展对象"])))[0].findings)
+    (row, *_) = staged_rows(take_in(book([HEAD, person("关七")], "转出党员、积极分子")))
+    assert "工作表叫“转出党员、积极分子”，这一行没有读入" in str(row.findings)
     below = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_(None))
     (note,) = [
         each for row in db.session.scalars(below) for each in row.row_findings if each.cell_text.startswith("注")
     ]
     assert note.level is FindingLevel.WARNING
-
-
-def test_the_preview_shows_a_remark_that_is_stored(take_in):
-    assert staged_rows(take_in(people(["上山了"])))[0].changed["备注"][1] == "上山了"

@@ -2,31 +2,21 @@
 
 from datetime import date
 
-import pytest
 from sqlalchemy import select
 
-from tests.imports.books import book
+from tests.imports.books import across, book
 from tests.imports.conftest import import_all, outcome_of
-from tests.imports.staged import read_now, staged_rows
+from tests.imports.staged import staged_rows
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.sentences import LEFT_OUT_SENTENCES
-from xiqiao.imports.staging import read_with_answers
-from xiqiao.members.import_matches import A_YEAR_LATER, WHEN_CONFIRMED
+from xiqiao.members.import_matches import A_YEAR_LATER, NOT_YET_IN, WHEN_CONFIRMED
 from xiqiao.members.models import Fact, Member, Standing
 from xiqiao.organisation.models import Unit
 
 A_VILLAGE = [("新涌村", "西樵镇"), ("东坊", "新涌村"), ("西坊", "新涌村")]
-
-
-def across(*ranges):
-    def arrange(page):
-        for each in ranges:
-            page.merge_cells(each)
-
-    return arrange
 
 
 #: A list of units, what is merged in it, and what is new: short name and the unit above.
@@ -125,24 +115,15 @@ def left_out_of(batch):
     return dict(left)
 
 
-@pytest.fixture
-def said(take_in):
-    """A list that is read again with these answers."""
-
-    def do(content, kind="members", **answers):
-        batch = take_in(content, kind)
-        read_with_answers(batch, {}, answers["units"], at=now())
-        return read_now(batch)
-
-    return do
-
-
-def test_a_day_of_confirmation_that_no_roster_has_is_asked_once(take_in, office, said):
+def test_a_day_of_confirmation_that_no_roster_has_is_asked_once(take_in, office, read_again):
     head = ["姓名", "性别", "入党时间", "手机"]
     people = [["陆阿金", "女", "2005.7.1"], ["陆阿银", "男", "1975.7"], ["陆阿铜", "男", f"{today():%Y-%m}"]]
     content = book([["东二党支部党员名单"], head, *people])
-    assert take_in(content).questions.keys() == {WHEN_CONFIRMED}
-    batch = said(content, units={WHEN_CONFIRMED: A_YEAR_LATER})
+    batch = take_in(content)
+    assert batch.questions.keys() == {WHEN_CONFIRMED}
+    batch = read_again(batch, units={WHEN_CONFIRMED: NOT_YET_IN})
+    assert (batch.questions, outcome_of(batch)[0]) == ({}, ("陆阿金", Action.CONFLICT))
+    batch = read_again(batch, units={WHEN_CONFIRMED: A_YEAR_LATER})
     assert (batch.questions, import_all(batch, office)[Action.NEW]) == ({}, 3)
     of = {each.name: each for each in db.session.scalars(select(Member).where(Member.name.startswith("陆阿")))}
     assert [of[name].standing for name, *_ in people] == [Standing.FULL, Standing.FULL, Standing.PROBATIONARY]

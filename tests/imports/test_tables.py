@@ -103,22 +103,10 @@ def test_two_sheets_of_one_name_are_not_read():
     )
 
 
-@pytest.mark.parametrize(
-    "last",
-    [
-        "合计",
-        "总 计",
-        "合计：2人",
-        "共2人",
-        "制表人：冯月好",
-        "填表日期",
-        "注：以上属实",
-        "党组织书记签名：",
-        "以上共计1人",
-        "正式党员1人",
-        "单位（盖章）",
-    ],
-)
+LAST_ROWS = "合计|总 计|合计：2人|共2人|制表人：冯月好|填表日期|注：以上属实|党组织书记签名：|以上共计1人|正式党员1人|单位（盖章）"
+
+
+@pytest.mark.parametrize("last", LAST_ROWS.split("|"))
 def test_totals_and_signatures_below_the_list_are_no_rows(read, last):
     rows, findings = read([HEAD, HE, [last, None, None, None, None, 2]])
     assert names(rows) == ["陆阿金"]

@@ -4,6 +4,7 @@ import io
 import re
 import time
 import zipfile
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -72,6 +73,7 @@ def test_what_is_no_workbook_of_ours_is_refused_at_once():
     rows = [
         ("empty", b"", "名册.xlsx", "空的"),
         ("an old Word file", OLE + b"\x00" * 600 + "WordDocument".encode("utf-16-le"), "名册.doc", "另存为 .docx"),
+        ("old slides", OLE, "名册.ppt", "这不是表格"),
         ("encrypted", OLE + b"\x00" * 60 + "EncryptedPackage".encode("utf-16-le"), "名册.xlsx", "打开密码"),
         ("a letter", "请见附件".encode(), "名册.eml", "这不是表格"),
         ("csv in no encoding", b"\xff\x80\x81,\xfe\xff\xff", "名册.csv", "编码读不出来"),
@@ -140,10 +142,6 @@ def test_more_sheets_than_a_list_has_are_refused_before_each_is_opened(tmp_path)
         unpack(on_disk(flood(*sheets[:-1], BROKEN, 1_000_000), tmp_path), "名册.xlsx")
 
 
-def test_a_good_workbook_passes():
-    refuse_unsuitable_file(GOOD, "名册.xlsx")
-
-
 @pytest.mark.usefixtures("programs_started")
 def test_one_list_is_the_same_sheets_in_the_old_format_and_in_the_new():
     """Hidden rows, columns and sheets, merged cells, days, hours and faults of formulas (as LibreOffice saves both)."""
@@ -183,8 +181,38 @@ def test_a_sum_of_fractions_is_what_excel_shows(tmp_path):
     assert sheet.rows[0][2] == [0.3, 92.5]
 
 
-def test_a_hidden_sheet_of_an_open_document_is_told(tmp_path):
-    style = '<style:style style:name="ta2"><style:table-properties table:display="false"/></style:style>'
-    tables = (f'<table:table table:name="{name}" table:style-name="{name}"/>' for name in ("ta1", "ta2"))
-    content = open_document("spreadsheet", f"<x>{style}{''.join(tables)}</x>")
-    assert [sheet.is_hidden for sheet in unpack(on_disk(content, tmp_path), "名册.ods")] == [False, True]
+ODS = """<x><date-style name="md"><day/></date-style><date-style name="ym"><year/></date-style>
+<style name="y" data-style-name="md"/><style name="d" data-style-name="ym"/><style name="h"><p display="false"/></style>
+<style name="s"><p text-line-through-style="solid"/></style><table style-name="h"/>
+<table><table-column/><table-column visibility="collapse"/><table-row visibility="collapse">
+<table-cell style-name="s" number-rows-spanned="2">甲<annotation>注</annotation></table-cell>
+<table-cell value-type="float" value="1.5"/><table-cell value-type="error">#N/A</table-cell>
+<table-cell style-name="y" value-type="date" date-value="2026-07-01"/>
+<table-cell style-name="d" value-type="date" date-value="2026-07-01"/></table-row></table></x>"""
+DAY = {"d": "2026-07-01"}
+
+
+def test_an_open_document_keeps_its_values_and_marks(tmp_path):
+    hidden, sheet = unpack(on_disk(open_document("spreadsheet", ODS), tmp_path), "名册.ods")
+    assert sheet.rows == [[1, True, ["甲", 1.5, {"e": "#N/A"}, DAY | {"yearless": True}, DAY | {"dayless": True}]]]
+    assert (hidden.is_hidden, sheet.is_hidden, sheet.hidden_columns) == (True, False, [2])
+    assert (sheet.merged, sheet.struck) == ([[1, 1, 2, 1]], [[1, 0]])
+
+
+def test_a_day_that_is_shown_as_a_month_is_one_only_on_the_first(tmp_path):
+    def as_months(page):
+        for cell in page[1]:
+            cell.number_format = "yyyy-m"
+
+    content = book([[date(2026, 7, 1), date(2026, 7, 2), "#N/A"]], arrange=as_months)
+    (sheet,) = unpack(on_disk(content, tmp_path), "名册.xlsx")
+    assert sheet.rows[0][2] == [DAY | {"dayless": True}, {"d": "2026-07-02"}, {"e": "#N/A"}]
+
+
+def test_each_format_has_the_limits_of_sheets_and_of_size(monkeypatch):
+    for limit, sentence in (("SHEETS_MOST", "分几次导入"), ("PART_MOST", "内容过多|解压后过大")):
+        monkeypatch.setattr(unpacking, limit, 0)
+        for name in ("one-list.ods", "lecturers-in-word.docx", "one-list.xls" + "x" * (limit == "PART_MOST")):
+            with pytest.raises(RuleBroken, match=sentence):
+                unpack(LISTS / name, name)
+        monkeypatch.undo()

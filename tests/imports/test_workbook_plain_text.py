@@ -34,7 +34,7 @@ def test_tabs_and_semicolons_separate_as_commas_do():
 
 def test_what_programs_write_around_a_value_is_no_part_of_it():
     days = "2026-07-01 00:00:00,2026/7/1 0:00,2026-07-01 09:30"
-    assert rows(f"'13900000001,=\"0757\",{days},TRUE,#N/A,'七一'走访".encode())[0][1] == [
+    assert rows(f"'13900000001,=\"0757\",{days},TRUE,#N/A,'七一'走访,1972.1".encode())[0][1] == [
         "13900000001",
         "0757",
         {"d": "2026-07-01"},
@@ -43,6 +43,7 @@ def test_what_programs_write_around_a_value_is_no_part_of_it():
         True,
         {"e": "#N/A"},
         "'七一'走访",
+        1972.1,
     ]
 
 

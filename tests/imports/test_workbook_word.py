@@ -14,7 +14,7 @@ from xiqiao.imports.importers import Action
 from xiqiao.imports.workbook import refuse_unsuitable_file, unpack
 
 
-def test_a_list_in_word_is_read_with_the_branch_above_each_table(take_in):
+def test_a_list_in_word_is_read_with_the_branch_above_each_table(take_in, tmp_path):
     first, second = ([HEAD, HE], "东一党支部"), ([HEAD, LU], "东二党支部")
     document = Document()
     for rows, branch in (first, second):
@@ -23,8 +23,11 @@ def test_a_list_in_word_is_read_with_the_branch_above_each_table(take_in):
         for row, cells in zip(table.rows, rows, strict=True):
             for cell, words in zip(row.cells, cells, strict=True):
                 cell.text = words
+    table.add_row().cells[0].merge(table.cell(2, 1)).paragraphs[0].add_run("划掉").font.strike = True
     stream = io.BytesIO()
     document.save(stream)
+    (sheet,) = unpack(on_disk(stream.getvalue(), tmp_path), "表.docx")
+    assert (sheet.struck, sheet.merged[-1]) == ([[7, 0]], [7, 1, 7, 2])
     batch = take_in(stream.getvalue(), name="花名册.docx")
     found = [(row.title, row.changed["支部"][1]) for row in staged_rows(batch) if row.action is Action.NEW]
     assert found == [("陆阿金", "东一"), ("卢阿银", "东二")]

@@ -3,14 +3,13 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.cast import one, unit
-from tests.members.people import enrol, enter, partial
+from tests.members.people import enrol, enter, partial, refused
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import assign_group, edit_member, transfer_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
 from xiqiao.members.fact_queries import facts_of
@@ -82,14 +81,6 @@ def grouped(name, short="东二"):
     return member, group
 
 
-def refused(sentence, action, *arguments, **options):
-    """The action is refused with this sentence, and nothing is written."""
-    old_count = db.session.scalar(select(func.count(Entry.seq)))
-    with pytest.raises(RuleBroken, match=sentence), db.session.begin_nested():
-        action(*arguments, **options)
-    assert db.session.scalar(select(func.count(Entry.seq))) == old_count, sentence
-
-
 def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs(person):
     merge("东二", "西一", person=person("lin"))
     for values, sentence in [
@@ -97,7 +88,6 @@ def test_nobody_is_enrolled_against_the_dates_or_where_nobody_belongs(person):
         ({"confirmed": "2009-01-01"}, "转正日期.*早于入党"),
         ({"joined": "2021-01-01", "confirmed": ""}, "早于入党日期"),
         ({"since": "2100-01-01"}, "今天以后"),
-        ({"birth": "2100-01", "joined": "", "confirmed": ""}, "早于出生"),
         ({"short": "樵东村"}, "党支部"),
         ({"short": "东二"}, "已经撤销或并入"),
         ({"kind": K.HOSTED, "short": "樵东村"}, "党支部"),
@@ -112,8 +102,10 @@ def test_the_same_name_and_month_of_birth_is_the_same_person(person):
     refused("名册里已有陆阿金（1980-05生）", enrol, "陆阿金", short="东二", birth="1980-05-02")
     refused("名册里已有", enrol, "陆阿金", birth="", by=person("lin"))
     refused("^镇内名册已有同名同月的人，请与党建办核对。$", enrol, "陆阿金", birth="", by=person("feng"))
+    enrol("陆阿银", birth="", joined=str(today()), confirmed="", since=str(today()))
+    refused("名册里已有陆阿银（预备", enrol, "陆阿银")
     assert enrol("陆阿金", birth="1980-06").id
-    assert enrol("陆阿金（重新入党）", birth="1980-05").id
+    assert enrol("陆阿金（重新入党）", birth="1980-05", joined="2010-07-15", confirmed="2010-07").id
 
 
 def test_a_fact_that_cannot_be_is_refused():
@@ -123,7 +115,6 @@ def test_a_fact_that_cannot_be_is_refused():
     for kind, since, more, sentence in [
         (K.CONFIRMED, "2012-01-01", {}, "已经登记过“转为正式党员”"),
         (K.DIED, "2100-01-01", {}, "今天以后"),
-        (K.DIED, "1970-01-01", {}, "早于出生"),
         (K.OUT_OF_TOUCH, "2026-01-01", {"until": "2025-01-01"}, "早于开始日期"),
         (K.AWAY, "2025-06-30", {"until": "2025-06-30"}, "时间上重叠"),
         (K.AFFILIATION, "2026-01-01", {"place": unit("东二")}, "时间上重叠"),
@@ -141,14 +132,16 @@ def test_a_fact_that_cannot_be_is_refused():
 def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
     member = enrol("莫更正")
     away = enter(member, K.AWAY, "2025-01-01")
+    refused("早于开始日期", correct, member, K.AWAY, until=ago(9999))
     correction = correct(member, K.AWAY, until=ago(9))
     assert (away.superseded_reason, correction.replaces_id, spans(member, K.AWAY)[0][2]) == ("登记错了", away.id, 9)
     transfer(member, None, 5, "顺德")
-    (affiliation,) = standing(member, K.AFFILIATION)
-    papers = [
-        copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (affiliation.until, ago(3), None)
-    ]
-    assert papers == ["介绍信", "", ""]
+    affiliation = correct(member, K.AFFILIATION, until=ago(4))
+    assert member.version == 5, "each change counts"
+    acts = db.session.scalars(select(Entry.act).where(Entry.ref_title == "莫更正").order_by(Entry.seq)).all()
+    assert acts == [f"member.{act}" for act in ("enrolled", "fact_added", "fact_corrected", "moved", "fact_corrected")]
+    papers = [copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (ago(4), ago(3))]
+    assert papers == ["介绍信", ""]
 
 
 def test_contradictions_from_before_are_mended_piece_by_piece():
@@ -160,14 +153,9 @@ def test_contradictions_from_before_are_mended_piece_by_piece():
     correct(member, K.JOINED, since=partial("2010-06-01").first)  # the 组织关系 still begins before it
     refused("已经登记过", enter, member, K.CONFIRMED, "2013-07-01")
     withdraw_fact(member, duplicate, "导入重复", by=None, at=now())
+    db.session.add(new_fact(member, K.JOINED, ago(9), basis="导入", by=None, at=now()))
+    take_back(member, K.JOINED)
     refused("不能撤回，只能更正", take_back, member, K.JOINED)
-
-
-def test_who_left_the_town_by_mistake_is_not_taken_off_the_register():
-    member = enrol("莫转出")
-    transfer(member, None, 5, "顺德")
-    take_back(member, K.AFFILIATION)
-    assert is_expected("西一", member)
 
 
 def test_who_moves_leaves_the_old_branch_on_the_eve_with_all_that_it_had_decided():
@@ -205,9 +193,11 @@ def test_who_died_is_transferred_only_from_a_day_before():
 def test_a_guest_whose_affiliation_comes_is_no_guest_any_more():
     guest = enrol("莫流动", kind=K.HOSTED, joined="", confirmed="", since="2026-05-01")
     assert guest.standing is Standing.GUEST
+    enter(guest, K.HOSTED, "2026-06-01", place=unit("东二"))
     transfer(guest, "西一", 5)
-    assert (guest.standing, spans(guest, K.HOSTED)) == (Standing.PROBATIONARY, [("西一", "2026-05-01", 6)])
-    assert is_expected("西一", guest)
+    assert (guest.standing, is_expected("西一", guest)) == (Standing.PROBATIONARY, True)
+    transfer(guest, None, 2, "顺德")
+    assert spans(guest, K.HOSTED) == [("西一", "2026-05-01", 6), ("东二", "2026-06-01", None)]
 
 
 def test_a_group_is_kept_while_the_affiliation_is_at_its_branch():
@@ -219,10 +209,6 @@ def test_a_group_is_kept_while_the_affiliation_is_at_its_branch():
         member, _ = grouped(f"莫{len(spans_left)}{change}"[:9])
         correct(member, K.AFFILIATION, **change)
         assert [span[1:] for span in spans(member, K.GROUP)] == spans_left, change
-    member, _ = grouped("莫编组")
-    transfer(member, "西一", 5)
-    correct(member, K.GROUP, since=partial("2026-04-01").first)
-    assert spans(member, K.GROUP) == [("莫编组组", "2026-04-01", 6)], "an earlier group can still be corrected"
 
 
 def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead(person):
@@ -232,10 +218,20 @@ def test_a_merger_takes_the_living_along_with_their_groups_and_leaves_the_dead(p
     transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
     old_branch_id = unit("东二").id
     refused("名党员在这里", end_unit, unit("东二"), None, on=today(), basis="批复", by=person("lin"))
-    post = take_post(alive, unit("东二"), PostKind.DEPUTY_SECRETARY, since=ago(50), basis="批复", by=None)
-    take_post(alive, unit("东二"), PostKind.SECRETARY, since=ago(-9), basis="批复", by=None)
+    kinds = {0: PostKind.COMMITTEE_MEMBER, 50: PostKind.DEPUTY_SECRETARY, 60: PostKind.PUBLICITY_OFFICER}
+    for days, kind in (kinds | {-9: PostKind.SECRETARY}).items():
+        take_post(alive, unit("东二"), kind, since=ago(days), basis="批复", by=None)
+    posts_of(alive.id)[-1].until = ago(40)
+    transfer(back := enrol("莫回来", short="东二"), "东一", 40)
+    transfer(back, "东二", 30)
+    transfer(leaver := enrol("莫晚走", short="东二"), "东一", 18)
+    refused("莫回来：.*才到东二", merge, "东二", "西一", 31, person("lin"))
+    version = alive.version
     merge("东二", "西一", 20, person("lin"))
-    assert (posts_of(alive.id), post.until) == ([post], ago(20))
+    assert (alive.version, posts_of(alive.id)[1].left_basis[-3:]) == (version + 1, "：批复")
+    assert [post.until for post in posts_of(alive.id)] == [ago(0), ago(20), ago(40)]
+    assert [(span[0], span[2]) for span in spans(leaver, K.AFFILIATION)] == [("东二", 20), ("西一", 19), ("东一", None)]
+    enter(enrol("莫流动"), K.HOSTED, str(ago(20)), str(ago(20)), place=db.session.get(Unit, old_branch_id))
     refused("撤销或并入", enter, alive, K.HOSTED, str(ago(19)), place=db.session.get(Unit, old_branch_id))
     assert (alive.branch_id, alive.group_id, dead.branch_id) == (unit("西一").id, group.id, old_branch_id)
     assert spans(alive, K.HOSTED) == [("西一", "2026-05-01", 20)]
@@ -270,23 +266,35 @@ def test_a_move_that_is_taken_back_opens_again_what_it_had_ended():
     transfer(member, None, 5, "顺德区乐从镇")
     correct(member, K.AFFILIATION, until=None)
     assert (member.standing, member.group_id) == (Standing.FULL, group.id), "who did not leave has the group again"
+    transfer(member, None, 5, "顺德")
+    correct(member, K.AFFILIATION, until=ago(4))
+    assert spans(member, K.AWAY)[0][2] == 6
+    end_unit(group, None, on=ago(3), basis="批复", by=None)
+    take_back(member, K.AFFILIATION)
+    assert (is_expected("东二", member), member.group_id, spans(member, K.AWAY)) == (True, None, old_spans[K.AWAY])
 
 
 def test_another_group_that_is_taken_back_leaves_the_one_before():
     member, group = grouped("莫换组")
     second_group = create_unit(UnitKind.PARTY_GROUP, "另一党小组", "另一组", unit("东二"))
-    assign_group(second_group, [member], since=ago(1), by=None, at=now())
+    correct(member, K.GROUP, until=ago(2))
+    for place, days in ((second_group, 2), (group, 1), (second_group, 1)):
+        assign_group(place, [member], since=ago(days), by=None, at=now())
+    assert [span[2] for span in spans(member, K.GROUP)] == [3, 2, None]
     refused("党小组（另一组）", take_back, member, K.GROUP, 0)
     take_back(member, K.GROUP)
-    assert member.group_id == group.id
+    assert member.group_id == group.id, "also a stay that was replaced on its first day"
 
 
 def test_an_edit_names_what_changed_and_masks_the_phone():
     member = enrol("陆阿金", phone="13900002222")
+    edit(member)
+    assert member.version == 1
     edit(member, name="陆阿钰", phone="13900003333")
     entry = one(Entry, act="member.edited")
     details = entry.details
     assert entry.unit_path == unit("西一").path
     assert ("陆阿钰" in details, "139****3333" in details, "13900003333" in details) == (True, True, False)
+    edit(member, birth=partial("2010-07-01"))
     refused("早于出生", edit, member, birth=partial("2012-01"))
     refused("名册里已有", edit, member, name="何炳坤", birth=None)

@@ -14,6 +14,7 @@ from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text import day as words_of
 from xiqiao.members import transfer_views
+from xiqiao.members.fact_changes import refuse_odd_probation, usual_confirmation
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Fact, Member, Standing
 
@@ -43,9 +44,7 @@ def test_each_kind_of_change_has_its_form_which_answers_empty_input_in_place(vis
         if kind is FactKind.AFFILIATION:
             person.open(path, status=404)
             continue
-        assert (path in choice) == (kind.value not in ("joined", "confirmed", "probation_extended")), (
-            "these are entered"
-        )
+        assert (path in choice) is (kind.value not in ("joined", "confirmed", "probation_extended")), kind
         answer = person.fill_in(path, status=422)
         assert "请填写日期。" in answer, kind
         assert ("属于哪一种：请选择。" in answer) is (kind is FactKind.LEFT_OUT), kind
@@ -119,12 +118,20 @@ def test_who_is_confirmed_is_registered_with_two_taps_and_votes_from_the_approva
     assert [fact.consent_on for fact in stored(of_kind("confirmed"))] == [None], "it only lacked in the register"
 
 
+def test_the_end_of_probation_is_proposed_from_its_day_for_a_year(context):
+    member, ends = probationer("黄示例", "2024-03-10"), date(2025, 3, 10)
+    proposed = [usual_confirmation(member, ends + timedelta(days=days)) for days in (-1, 0, 365, 366)]
+    assert proposed == [None, ends, ends, None]
+    refuse_odd_probation(member, Fact(kind=FactKind.CONFIRMED, since=date(2025, 3, 1)))  # its month is enough
+
+
 def test_a_confirmation_before_its_time_is_asked_about(visitor, stored, in_db):
     joined = later(today(), months=-8)
     key = in_db(lambda: probationer("黄示例", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
     page = person.open(path)
     assert [page.form(path)["fields"][name] for name in ("since", "consent_on")] == ["", ""]
+    assert path in person.open(f"/members/{key}/facts/new").html
     answer = person.submit(page, path, since=str(today()), basis="批复", status=422)
     assert f"黄示例的预备期到{words_of(later(joined, years=1))}才满。" in answer
     assert member(stored, key).standing is Standing.PROBATIONARY
@@ -137,10 +144,10 @@ def test_probation_is_extended_once_by_half_a_year_to_a_year(visitor, stored, in
     key = in_db(lambda: probationer("黄示例", "2025-10-10", short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/probation_extended"
     page, values = person.open(path), {"since": "2026-10-10", "basis": "支部大会决议"}
-    for until in ("2030-1-1", "2026-12-31"):
+    for until in ("2027-10-11", "2027-4-8"):
         answer = person.submit(page, path, until=until, status=422, **values)
         assert "预备期只能延长半年到一年，到2027年4月9日至2027年10月10日之间。" in answer, until
-    person.submit(page, path, until="2027-4-10", status=303, **values)
+    person.submit(page, path, until="2027-4-9", status=303, **values)
     assert "只能延长一次" in person.submit(page, path, until="2027-10-10", status=422, **values)
     correcting = f"/members/{key}/facts/{fact_id(stored, 'probation_extended', key)}/correct"
     person.fill_in(correcting, until="2027-10-10", reason="写错了")
@@ -187,6 +194,7 @@ def test_where_there_are_many_branches_the_one_of_a_transfer_is_searched(visitor
     monkeypatch.setattr(transfer_views, "MOST_CHOICES", 2)
     feng = visitor("feng")
     assert "没有找到名称里有“东九”的支部。" in feng.open(f"{TRANSFER}?words=东九")
+    assert "没有找到" in feng.open(f"{TRANSFER}?words=党建办"), "it is no branch"
     assert "转到：请选择。" in feng.fill_in(TRANSFER, status=422), "nobody leaves the town by default"
     page = feng.open(f"{TRANSFER}?words=xy")
     assert [option["value"] for option in page.document.all("option")] == ["", "0", str(OTHER)]

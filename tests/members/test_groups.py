@@ -2,13 +2,10 @@
 
 from datetime import date
 
-import pytest
-
 from tests.cast import member, unit
-from tests.members.people import enrol
+from tests.members.people import enrol, refused
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import assign_group
 from xiqiao.members.roll_queries import roll
 
@@ -34,25 +31,20 @@ def test_members_of_a_branch_are_put_into_a_group_at_once(visitor, app):
         assert member("潘秀珍").group_id == key
 
 
-def test_at_a_branch_with_several_groups_one_is_chosen(visitor, app):
+def test_at_a_branch_with_several_groups_one_is_chosen(visitor, in_db):
     feng = visitor("feng")
-    with app.app_context():
-        branch, second, mei = unit("东一").id, unit("第二小组").id, member("郭美玲").id
+    branch, second, mei = in_db(lambda: (unit("东一").id, unit("第二小组").id, member("郭美玲").id))
     path = f"/units/{branch}/group"
     page = feng.open(path)
-    refused = feng.submit(page, path, people=[], since="今天", status=422)
-    assert "请勾选要编入的党员。" in refused
-    assert "请选择党小组。" in refused
-    assert (
-        feng.submit(page, path, people=[mei], group_id=second, since="今天", status=303).location == f"/units/{branch}"
-    )
-    with app.app_context():
-        assert member("郭美玲").group_id == second
+    answer = feng.submit(page, path, people=[], since="今天", status=422)
+    assert ("请勾选要编入的党员。" in answer, "请选择党小组。" in answer) == (True, True)
+    feng.submit(page, path, people=[mei], group_id=second, since="今天", status=303)
+    assert in_db(lambda: member("郭美玲").group_id) == second
     feng.open("/units/5/group", status=403)
-    visitor("lin").open("/units/5/group", status=404)
+    for key in (5, 3):  # a branch without groups, and a village
+        visitor("lin").open(f"/units/{key}/group", status=404)
 
 
 def test_a_refusal_names_the_person_and_puts_nobody_into_the_group(context):
     late = enrol("卢阿银", short="东一", since="2026-12-01")
-    with pytest.raises(RuleBroken, match="卢阿银："):
-        assign_group(unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())
+    refused("卢阿银：", assign_group, unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())

@@ -25,6 +25,12 @@ def test_a_corrected_date_leaves_the_decision_and_a_new_one_counts_from_today(ol
     assert (new_fact.since, new_fact.consent_on) == (date.fromisoformat(confirmed), approved)
 
 
+def test_a_group_that_began_on_the_day_of_the_roster_or_later_is_replaced():
+    stay = Fact(kind=FactKind.GROUP, since=APPROVED, unit_id=8)
+    (new,), superseded = corrections([stay], {"new": {"group": 9}, "since": "2026-01-01"}, TODAY)
+    assert (new.unit_id, new.since, superseded) == (9, APPROVED, [stay])
+
+
 def test_a_member_whose_affiliation_has_a_last_day_gets_a_group():
     home = Fact(kind=FactKind.AFFILIATION, since=date(2020, 1, 1), until=date(2026, 12, 31))
     new, _ = corrections([home], {"new": {"group": 9}, "since": "2026-01-01"}, date(2026, 6, 1))

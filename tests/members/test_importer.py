@@ -1,15 +1,24 @@
 """The preview of rosters and of lists of posts, row by row. Whole lists are tested in tests/imports."""
 
+from datetime import date
+
 import pytest
 from flask import current_app
 
 from tests.cast import account, member, one, unit
-from tests.imports.staged import open_questions, staged_rows, taken_in
+from tests.imports.staged import open_questions, read_now, staged_rows, taken_in
+from tests.members.people import enrol, enter
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm, roll_back, traces_of
+from xiqiao.imports.staging import read_with_answers
+from xiqiao.members.facts import FactKind
+from xiqiao.members.import_matches import FOUND, FOUND_GROUPS
 from xiqiao.members.import_posts import PostsImporter, read_post
 from xiqiao.members.importer import departures_to_enter
 from xiqiao.members.models import Member, Post
+from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.units import create_unit
 
 #: A line of a list, and words of its preview.
 ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,手机,人员类别,备注
@@ -18,19 +27,34 @@ ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,�
 东一,莫木工,女,1980-01,2005-7-1,2006-7-1,,,木工 | '备注': ['', '木工']
 东一,莫木工,女,1980-01,2005-7-1,2006-7-1,,, | 出现了两次
 东一,莫年少,女,1990-01-02,2008-1-1,2009-1-1,,, | 入党时不满 18 岁
+东一,莫成年,女,1990-01-02,2008-1-2,2009-1-2,,, | '2009-01-02']}}
 东一,莫提前,女,1980-01,2005-7-1,2006-6-1,,, | 转正日期早了
 东一,莫预备,女,1980-01,2005-7-1,2006-7-1,,预备党员, | 写着预备党员
 东一,莫正式,女,1980-01,{today},,,正式党员, | 没有转正日期
+东一,莫兄弟（小）,女,,,,,, | {{}}
+东一,莫兄弟（大）,女,,,,13900000008,, | '手机': ['无'
+东一,莫同名,女,1980-01,,,,, | 有几个同名的人
 东一,莫颠倒,女,1980-01,2005-7-1,2004-7-1,,, | 早于入党日期"""
 GROUPS = """所在支部,姓名,党小组,出生年月,人员类别
 东一,何炳坤,第一小组,1948-03, | '党小组': ['第二小组', '第一小组']
+东一,郭美玲,新小组,, | {{
+东二,李丽华,,,已转出 | {{
+东一,潘秀珍,,,已去世 | {{
 东一,罗耀祥,,,已去世 | """
-POSTS = """单位,党小组,姓名,职务,任职日期
-东一,,冯月好,书记,2026-12-1 | 温家兴，任职到2026年11月30日
+POSTS = """单位,党小组,姓名,职务,任职日期,依据
+东一,,冯月好,书记,2026-12-1,88号 | 温家兴，任职到2026年11月30日
 东一,,黄国权,青年委员, | 东一委员'], '任职日期': ['', '2026年3月1日
 东一,,郭美玲,委员,{today} | 东一委员
 东一,,何炳坤,组长,2026-12-1 | 东一第二小组组长
 东一,第九小组,何炳坤,组长,2026-12-1 | 不清楚是哪个党小组
+东一,,郭美玲,组长,2026-12-1 | 不清楚是哪个党小组
+东二,,谭永福,组长,2026-12-1 | 东二新组组长
+东一,,潘秀珍,委员,2026-12-1 | 有 2 个叫这个名字
+东二,,谭永福,书记,2026-5-31 | 苏雪梅在这段时间任书记
+东二,,苏雪梅,书记,2026-6-1 | 东二书记
+东二,,苏雪梅,委员,2026-5-31 | 苏雪梅在这段时间任委员
+东二,,谭永福,副书记,2100-1-1 | 在今天以后
+东一,,麦小苗,副书记,{today} | 预备党员没有
 第一小组,,温家兴,书记,2026-12-1 | 没有“书记”这个职务"""
 
 
@@ -45,6 +69,8 @@ def previewed(table, kind):
 
 
 def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
+    for name in ("莫同名（大）", "莫同名（小）", "莫兄弟（大）", "莫兄弟（小）"):
+        enrol(name, short="东一", birth="1980-01")
     previewed(ROSTER, "members")
 
 
@@ -63,18 +89,29 @@ def test_members_of_other_bodies_do_not_join_the_committee(title):
 
 
 def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context):
+    previewed("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
     batch = previewed(GROUPS, "members")
-    confirm(batch, by=account("lin"), at=now())
+    read_with_answers(batch, {}, {FOUND_GROUPS: FOUND}, at=now())
+    confirm(batch := read_now(batch), by=account("lin"), at=now())
+    enter(member("潘秀珍"), FactKind.DIED, str(today()))
     assert one(Member, name="何炳坤", group_id=unit("第一小组").id)
     with current_app.test_request_context():
         assert [step.title for step in departures_to_enter(batch)] == ["登记罗耀祥的变动"]
     roll_back(batch, by=account("lin"), at=now())
     assert one(Member, name="何炳坤", group_id=unit("第二小组").id)
+    assert (member("郭美玲").group_id, unit("新小组").ended_on) == (None, today())
 
 
 def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
+    enrol("潘秀珍", short="东一")
+    create_unit(UnitKind.PARTY_GROUP, "东二新组", "新组", unit("东二"))
+    for kind in ("secretary", "committee_member"):
+        span = {"since": date(2026, 1, 1), "until": date(2026, 5, 31)}
+        db.session.add(Post(unit=unit("东二"), member=member("苏雪梅"), kind=kind, **span))
     batch = previewed(POSTS, "posts")
     confirm(batch, by=account("lin"), at=now())
+    assert one(Post, basis="88号").member_id == member("冯月好").id
+    assert one(Post, left_basis="88号").until == date(2026, 11, 30)
     one(Post, kind="committee_member", since=today()).until = today()
     assert PostsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经登记免职。"]
     names = {post["name"] for post in PostsImporter().current_records(today(), None)}

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.cast import account
+from tests.cast import account, member
 from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import now, today
 from xiqiao.members.facts import FactKind
@@ -43,6 +43,8 @@ def test_each_list_names_its_people_to_those_who_may_see_them_only(crowd, visito
         assert len([query for query in queries if query.startswith(("SELECT", "WITH"))]) <= 6, (path, queries)
         assert name not in feng.open(path), path
         hebo.open(path, status=403)
+    assert ["莫光荣" in lin.open(f"/lists/fifty-years?unit={key}") for key in (3, 6)] == [False, True]
+    assert "/lists/probation?unit=6" in lin.open("/lists?unit=6").html
     (confirm,) = re.findall(r'href="(/members/\d+/facts/new/confirmed)"', jie.open("/lists/probation").html)
     assert "转为正式党员" in jie.open(confirm)
     assert re.search(r"约 \d+ 岁", lin.open("/lists/to-visit").html), "of a rough date"
@@ -70,15 +72,18 @@ def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor
 def test_who_keeps_a_branch_is_told_of_ending_probations(crowd, visitor, in_db):
     in_db(lambda: probationer("莫满", str(today() - timedelta(days=400)), short="东一"))
     title = "名预备党员预备期将满或已满"
-    logins = {
-        login for login in ("jie", "feng", "wen", "liang", "lin", "hebo", "chen") if title in visitor(login).open("/")
-    }
-    assert logins == {"jie", "feng", "wen"}
+    logins = ["jie", "feng", "wen", "liang", "lin", "hebo", "chen"]
+    assert [login for login in logins if title in visitor(login).open("/")] == logins[:3]
     undated = {"short": "东一", "joined": "", "confirmed": ""}
     in_db(lambda: enter(enrol("莫延", **undated), FactKind.PROBATION_EXTENDED, "2026-01-01", "2026-12-01"))
     page = visitor("liang").open("/lists/probation")
     assert "莫满" in page
     assert "facts/new/confirmed" not in page, "a reviewer reads it"
+
+
+def test_who_keeps_a_branch_is_told_of_a_post_whose_holder_died(visitor, in_db):
+    in_db(lambda: enter(member("李丽华"), FactKind.DIED, str(today())))
+    assert ["还登记着宣传委员" in visitor(login).open("/") for login in ("feng", "jie")] == [True, False]
 
 
 def test_members_are_sorted_as_the_office_chose_just_now(visitor, in_db):

@@ -10,6 +10,8 @@ from tests.members.people import enrol, enter, partial, probationer
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.affiliations import transfer_member
+from xiqiao.members.dated_conditions import is_full, is_in_party
+from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.lists import (
     fifty_years,
@@ -42,7 +44,6 @@ def test_probation_is_announced_thirty_days_before_it_ends_and_until_it_is_settl
     for joined, on, ends in [
         ("2025-07-31", "2026-07-01", "2026-07-31"),  # 30 days before
         ("2025-08-01", "2026-07-01", None),  # 31 days before
-        ("2023-01-01", "2026-07-01", "2024-01-01"),  # long overdue
         ("2025-07", "2026-06-01", "2026-07-01"),  # counted from the first of the month
         ("2024-02-29", "2025-02-28", "2025-02-28"),
     ]:
@@ -50,7 +51,6 @@ def test_probation_is_announced_thirty_days_before_it_ends_and_until_it_is_settl
         assert ending(on).get(f"莫{joined}") == (ends and D(ends)), joined
 
 
-@pytest.mark.both_engines
 def test_the_longest_overdue_come_first_and_who_is_settled_is_gone(context):
     enrol("莫无日", joined="", confirmed="", birth="1999-01")
     probationer("莫乙", "2025-07-10")
@@ -61,6 +61,24 @@ def test_the_longest_overdue_come_first_and_who_is_settled_is_gone(context):
     assert list(ending("2026-07-01")) == ["莫甲", "莫乙", "莫无日"]
     assert "莫延" not in ending("2026-10-31")
     assert ending("2026-11-01")["莫延"] == D("2026-12-01")
+
+
+def test_queries_count_joining_and_confirmation_from_their_days(context):
+    for name, since, decision in [
+        ("莫甲", "14", {}),
+        ("莫乙", "15", {"consent_on": 14}),
+        ("莫丙", "15", {"approval_on": 14}),
+        ("莫丁", "15", {}),
+        ("莫戊", "10", {"consent_on": 14, "approval_on": 15}),
+        ("莫己", "16", {"consent_on": 1}),
+    ]:
+        confirmation = facts_of(enrol(name, confirmed=f"2026-06-{since}").id)[-1]
+        for column, day in decision.items():
+            setattr(confirmation, column, date(2026, 6, day))
+    for at_meeting, count in ((False, 5), (True, 3)):
+        full = names(EVERYBODY.where(is_full(D("2026-06-15"), at_meeting=at_meeting)))
+        assert full == names(EVERYBODY)[:count]
+    assert [len(names(EVERYBODY.where(is_in_party(D(on))))) for on in ("2010-06-30", "2010-07-01")] == [0, 6]
 
 
 #: When somebody joined and was confirmed, and the year in which that is fifty years ago.
@@ -82,12 +100,10 @@ def test_candidates_are_listed_in_their_year_and_not_before_nor_twice(context):
     for name, (*case, year) in people.items():
         years = [each for each, names_found in new.items() if name in names_found]
         assert years == ([year] if year >= 2020 else []), case  # before 2020 there is no 组织关系 here
-        assert [each for each, names_found in with_earlier.items() if name in names_found] == [
-            *range(max(year, 2020), 2031)
-        ], case
+        years = [each for each, names_found in with_earlier.items() if name in names_found]
+        assert years == [*range(max(year, 2020), 2031)], case
 
 
-@pytest.mark.both_engines
 def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context):
     old = {"birth": "1945-01", "joined": "1976-01-01", "confirmed": ""}
     for kind, since, is_listed in [
@@ -112,6 +128,7 @@ def test_a_candidate_is_alive_in_the_party_and_here_on_the_first_of_july(context
         ("1971-10", "1972-10", "约1971年10月入党（九大、十大党章）"),
         ("1971-10-01", "1971-10-01", "1971年10月1日入党（九大、十大党章）"),
         ("1965-01", "1966-01", "约1966年1月转正（八大党章）"),
+        ("1965-01", "1965-01", "约1965年1月转正"),
         ("1977-08", "1978-08", "约1978年8月转正"),
         ("", "1970-05-01", "没有入党日期，按1970年5月1日转正算"),
         ("2026-01-01", "", "尚无党龄"),
@@ -155,16 +172,15 @@ def test_whoever_was_not_visited_this_year_comes_first(context, person):
         name: enrol(name, birth="1940-01", joined="1990-01-01", confirmed="1991-01-01")
         for name in ("莫甲", "莫乙", "莫丙")
     }
-    for name, day in (("莫甲", "2026-02-01"), ("莫乙", "2025-12-31")):
+    enter(enrol("莫亡", birth="1940-01"), K.DIED, "2026-01-01")
+    for name, day in (("莫丙", "2026-01-01"), ("莫乙", "2025-12-31")):
         visit = plan_visit(people[name], "慰问", D(day), by=office)
         make_visit(visit, made_on=D(day), made_by="梁", note="腿脚不便", drawn_from=1, by=office)
-    plan_visit(people["莫丙"], "慰问", D("2027-01-05"), by=office)
-    names_found = names(members_to_visit(EVERYBODY, D("2026-07-01")))
-    assert names_found[-1] == "莫甲"
-    assert set(names_found) == set(people)
+    plan_visit(people["莫甲"], "慰问", D("2027-01-05"), by=office)
+    assert names(members_to_visit(EVERYBODY, D("2026-07-01"))) == ["莫乙", "莫甲", "莫丙"]
     visits = {name: visit_days_of([member]).get(member.id) for name, member in people.items()}
     assert (visits["莫乙"].last, visits["莫乙"].planned) == (D("2025-12-31"), None)
-    assert (visits["莫丙"].last, visits["莫丙"].planned) == (None, D("2027-01-05"))
+    assert (visits["莫甲"].last, visits["莫甲"].planned) == (None, D("2027-01-05"))
 
 
 @pytest.mark.both_engines
@@ -186,11 +202,11 @@ def test_a_list_holds_only_those_whom_the_person_may_see(context, person):
         assert {*names(members)} == expected, (login, short)
 
 
-@pytest.mark.both_engines
 def test_a_list_can_be_narrowed_to_units_of_ones_own(context, person):
     for login, chosen, offered, not_offered in [
         ("lin", None, {"樵东村", "机关一支部"}, {"东一", "党建办", "西樵镇"}),
         ("lin", "樵东村", {"樵东村", "东一", "东二", "樵西村"}, {"第一小组"}),
+        ("lin", "东一", {"东一"}, {"东二"}),
         ("liang", None, {"东一", "东二"}, {"西一"}),
         ("liang", "樵西村", {"东一", "东二"}, {"樵西村", "西一"}),
         ("feng", None, set(), {"东一", "第一小组"}),

@@ -24,17 +24,8 @@ NAMES = {
 def test_a_name_is_found_as_it_looks(context):
     for stored, typed in NAMES.items():
         member = enrol(stored)
-        for words in (
-            stored,
-            typed,
-            typed[:2],
-            " ".join(typed),
-            f"{typed}，",
-            f"1. {typed}同志",
-            f"@{typed}",
-            f"({typed})",
-            f"“{typed}！”",
-        ):
+        pasted = (form.format(typed) for form in ("{}，", "1. {}同志", "@{}", "({})", "“{}！”"))
+        for words in (stored, typed, typed[:2], " ".join(typed), *pasted):
             assert member in db.session.scalars(select(Member).where(matches_name(words))).all(), (stored, words)
         for words in (stored, typed):
             assert db.session.scalars(select(Member).where(has_name(words))).all() == [member], (stored, words)

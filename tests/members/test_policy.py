@@ -1,11 +1,9 @@
 """Who sees and keeps what is known of members. The member of the table belongs to 东一; `own` is the asker's."""
 
-from sqlalchemy import select
-
 from tests import policy
+from tests.cast import unit
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
-from xiqiao.organisation.models import Unit
 
 TABLE = """
                           chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -30,10 +28,7 @@ keep_visit@somebody       .    o   o    .  .   .   .     .  o     o   .   o    .
 
 
 def test_each_cell_of_the_table(person):
-    def branch():
-        return db.session.scalars(select(Unit).where(Unit.short_name == "东一")).one()
-
-    somebody = Member(id=9001, branch=branch())
+    somebody = Member(id=9001, branch=unit("东一"))
     own = Member(id=9002, branch=None)
 
     def asker(login):
@@ -41,7 +36,7 @@ def test_each_cell_of_the_table(person):
         account.member_id = own.id
         return account
 
-    things = {"somebody": lambda: (somebody,), "own": lambda: (own,), "branch": lambda: (branch(),)}
+    things = {"somebody": lambda: (somebody,), "own": lambda: (own,), "branch": lambda: (unit("东一"),)}
     with db.session.no_autoflush:
         policy.check(TABLE, things, asker)
         db.session.rollback()

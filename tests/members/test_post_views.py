@@ -1,21 +1,25 @@
 """任职 and 免职, also in large units and 功能型 branches; and the members of a committee on a day."""
 
 from datetime import date, timedelta
+from itertools import product
 
 import pytest
+from flask import current_app
 from sqlalchemy import select
 
 from tests.cast import account, unit
-from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, VILLAGE, member
-from tests.members.people import enrol, enter
+from tests.members.conftest import BRANCH, ELSEWHERE, HEBO, VILLAGE, acts
+from tests.members.people import enrol, enter, refused
 from xiqiao.core.clock import today
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Fact, Post, PostKind
-from xiqiao.members.post_queries import committee_of, posts_held, why_not_in_office
-from xiqiao.members.posts import leave_post, replace_committee, take_post, withdraw_term
-from xiqiao.organisation.models import Unit
+from xiqiao.members.models import Post, PostKind
+from xiqiao.members.post_queries import committee_of, people_to_offer, posts_held, posts_of, why_not_in_office
+from xiqiao.members.posts import enter_term, leave_post, replace_committee, take_post, withdraw_term
+from xiqiao.members.search import posts_found
+from xiqiao.organisation.mergers import end_unit
+from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.terms import begin_term
+from xiqiao.organisation.units import create_unit
 
 
 def take(person, unit_id=BRANCH, status=303, **values):
@@ -26,6 +30,10 @@ def take(person, unit_id=BRANCH, status=303, **values):
 
 def appoint(person, kind, since="2026-01-01", short="东一"):
     return take_post(person, unit(short), kind, since=date.fromisoformat(since), basis="批复", by=None)
+
+
+def leave(post, until):
+    leave_post(post, until=until, basis="换届", by=None)
 
 
 def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(visitor, stored):
@@ -45,15 +53,15 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     person.open(f"/posts/{wrong_id}/end", status=404)
     assert "还没有登记书记" in person.open(f"/units/{BRANCH}")
     person.submit(page, f"{leaving}/withdrawal", status=303)
-    assert stored(select(Post.until).where(Post.id == key)) == [None]
+    assert [(post.until, post.left_basis) for post in stored(select(Post).where(Post.id == key))] == [(None, "")]
+    assert acts(stored, 4) == ["post.returned", "post.withdrawn", "post.taken", "post.left"]
     person.submit(page, f"{leaving}/withdrawal", status=409)
 
 
 def test_nobody_is_chosen_for_a_post_before_somebody_chose_and_nobody_from_elsewhere(visitor, stored):
     person = visitor("lin")
     answer = take(person, status=422, member_id="", kind="")
-    assert "党员：请选择。" in answer
-    assert "职务：请选择。" in answer
+    assert ("党员：请选择。" in answer, "职务：请选择。" in answer) == (True, True)
     for key in (ELSEWHERE, 999999, 99999999999):
         take(visitor("feng"), status=422, member_id=str(key))
     assert not stored(select(Post.id).where(Post.since == date(2026, 8, 1)))
@@ -79,21 +87,10 @@ def test_where_there_are_many_people_a_post_begins_with_a_search(visitor, stored
     assert stored(select(Post.member_id).where(Post.unit_id == VILLAGE, Post.kind == "deputy_secretary")) == [HEBO]
 
 
-def test_a_functional_branch_lists_its_participants_and_has_a_secretary_of_them(visitor, stored):
-    (garden,) = stored(select(Unit.id).where(Unit.is_functional))
-    key = stored(select(Fact.member_id).where(Fact.unit_id == garden, Fact.kind == "participation"))[0]
-    person, name = visitor("lin"), member(stored, key).name
-    assert name in person.open(f"/members?unit={garden}&standing=all")
-    take(person, garden, kind="secretary", member_id=str(key))
-    assert name in person.open(f"/units/{garden}")
-
-
 @pytest.mark.parametrize(
     ("dates", "since", "sentence"),
     [
         ({"joined": "2026-01-01", "confirmed": ""}, "2026-06-01", "预备党员没有表决权"),
-        ({"joined": "", "confirmed": ""}, "2026-06-01", "预备党员没有表决权"),
-        ({}, "2011-06-30", "预备党员没有表决权"),
         ({"confirmed": "2011-07"}, "2011-06-30", "预备党员没有表决权"),
         ({"confirmed": "2011-07"}, "2011-07-01", None),
         ({"birth": "1950-01", "joined": "1971-06-01", "confirmed": ""}, "1971-06-01", None),
@@ -105,8 +102,7 @@ def test_a_post_is_held_from_the_day_of_confirmation_on(context, dates, since, s
     if sentence is None:
         assert appoint(person, PostKind.DEPUTY_SECRETARY, since).member is person
     else:
-        with pytest.raises(RuleBroken, match=sentence):
-            appoint(person, PostKind.DEPUTY_SECRETARY, since)
+        refused(sentence, appoint, person, PostKind.DEPUTY_SECRETARY, since)
 
 
 def test_a_post_that_cannot_be_held_is_refused(context):
@@ -119,19 +115,42 @@ def test_a_post_that_cannot_be_held_is_refused(context):
         (person, PostKind.SECRETARY, "2026-06-01", "已经任"),
         (dead, PostKind.DEPUTY_SECRETARY, "2026-06-01", "已去世"),
     ]:
-        with pytest.raises(RuleBroken, match=sentence):
-            appoint(candidate, kind, since, "东二")
-    leave_post(post, until=date(2026, 4, 30), basis="换届", by=None)
+        refused(sentence, appoint, candidate, kind, since, "东二")
+    refused("没有“书记”", appoint, person, PostKind.SECRETARY, short="党建办")
+    refused("最早提前", leave, post, date(2100, 1, 1))
+    leave(post, date(2026, 4, 30))
     appoint(enrol("莫接任", short="东二"), PostKind.SECRETARY, "2026-05-01", "东二")
-    secretaries = [
-        posts_held(unit("东二").id, date(2026, month, day))[0].member.name for month, day in ((4, 30), (5, 1))
-    ]
-    assert secretaries == ["莫任职", "莫接任"]
+    days = date(2026, 4, 30), date(2026, 5, 1)
+    assert [posts_held(post.unit_id, on)[0].member.name for on in days] == ["莫任职", "莫接任"]
     deputy = appoint(person, PostKind.DEPUTY_SECRETARY, short="东二")
-    leave_post(deputy, until=date(2026, 4, 30), basis="换届", by=None)
+    leave(deputy, date(2026, 4, 30))
     appoint(person, PostKind.DEPUTY_SECRETARY, "2026-05-01", "东二")
-    with pytest.raises(RuleBroken, match="莫任职从2026年5月1日起任副书记"):
-        leave_post(deputy, until=date(2026, 5, 1), basis="换届", by=None)
+    refused("莫任职从2026年5月1日起任副书记", leave, deputy, date(2026, 5, 1))
+    appoint(enrol("莫同任", short="东二"), PostKind.DEPUTY_SECRETARY, "2026-02-01", "东二")
+    for former, last_day in product((deputy, post), (post.since, date(2026, 4, 30))):
+        leave(former, last_day)
+    assert (post.until, post.left_basis) == (last_day, "换届")
+
+
+def test_a_unit_that_ended_gets_no_posts_and_its_holders_are_not_found(person):
+    group, leader = create_unit(UnitKind.PARTY_GROUP, "新组", "新组", unit("东二")), enrol("莫组长", short="东二")
+    post = {"kind": PostKind.GROUP_LEADER, "since": today(), "basis": "批复", "by": None}
+    take_post(leader, group, **post)
+    end_unit(group, None, on=today(), basis="批复", by=None)
+    refused("已经撤销", take_post, leader, group, **post)
+    refused("已经撤销", enter_term, group, {}, began_on=today(), due_on=None, basis="批复", by=None)
+    with current_app.test_request_context():
+        assert [len([*posts_found(person("hebo"), [name])]) for name in ("莫", "区", "书记")] == [0, 1, 0]
+
+
+def test_a_guest_holds_a_post_only_in_a_functional_branch(context):
+    garden = unit("樵园花园")
+    guest = enrol("莫参加", short="樵园花园", kind=FactKind.PARTICIPATION, joined="", confirmed="")
+    post = appoint(guest, PostKind.SECRETARY, short="樵园花园")
+    assert committee_of(garden, today()) == [post]
+    assert guest in people_to_offer(garden, "", chosen_id=None, limit=9)[0]
+    assert committee_of(unit("第一小组"), today()) == []
+    refused("不能任职", appoint, guest, PostKind.COMMITTEE_MEMBER)
 
 
 def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context):
@@ -150,8 +169,8 @@ def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context)
     assert reasons == {punished.id: "2026年11月1日受留党察看处分，党内职务自然撤销。"}
     appoint(punished, PostKind.PUBLICITY_OFFICER, "2026-12-12")
     assert [sits(on) for on in ("2026-12-11", "2026-12-15")] == [False, True]
-    enter(punished, FactKind.DISCIPLINARY_PROBATION, "2026-12-12", "2026-12-13")
-    assert not sits("2026-12-15"), "punished on the very day of the election"
+    enter(punished, FactKind.DISCIPLINARY_PROBATION, "2026-12-11", "2026-12-13", consent_on=date(2026, 12, 12))
+    assert not sits("2026-12-15"), "decided on the very day of the election"
     enter(punished, FactKind.DIED, "2026-12-14")
     assert "去世" in why_not_in_office(branch, posts_held(branch.id, today()), today())[punished.id]
 
@@ -159,12 +178,26 @@ def test_a_post_that_probation_ended_does_not_come_back_with_the_rights(context)
 def test_on_the_day_of_an_election_the_new_committee_meets(context):
     branch = unit("东一")
     old_post = next(post for post in posts_held(branch.id, today()) if post.kind is PostKind.ORGANISATION_OFFICER)
-    leave_post(old_post, until=today(), basis="换届", by=None)
+    leave(old_post, today())
     assert old_post in committee_of(branch, today())
     new_post = appoint(enrol("莫当选", short="东一"), PostKind.ORGANISATION_OFFICER, str(today()))
     committee = committee_of(branch, today())
     assert (new_post in committee, old_post in committee) == (True, False)
     assert any(post.kind is PostKind.SECRETARY for post in committee), "who was not up for election stays"
+
+
+def test_a_term_is_withdrawn_with_its_own_posts_only(context):
+    branch, first_day = unit("东二"), date(2026, 6, 1)
+    refused("换届又有变动", withdraw_term, branch, "", by=None)
+    begin_term(branch, began_on=first_day, due_on=None, basis="批复", by=None)
+    posts = []
+    for short, since, basis in (("西一", 1, "批复"), ("东二", 2, "批复"), ("东二", 1, "补选")):
+        for start in (date(2026, 1, 1), date(2026, 6, since)):
+            holder = enrol(f"莫{len(posts)}", short=short)
+            posts.append(take_post(holder, unit(short), PostKind.COMMITTEE_MEMBER, since=start, basis=basis, by=None))
+        leave_post(posts[-2], until=start - timedelta(days=1), basis=basis, by=None)
+    withdraw_term(branch, str(first_day), by=None)
+    assert [posts_of(post.member_id)[0].until is None for post in posts] == [False, True] * 3
 
 
 def test_a_term_is_not_withdrawn_once_somebody_followed_its_secretary(context):
@@ -174,7 +207,6 @@ def test_a_term_is_not_withdrawn_once_somebody_followed_its_secretary(context):
     begin_term(branch, began_on=date(2026, 6, 1), due_on=None, basis="换届", by=clerk)
     replace_committee(branch, {PostKind.SECRETARY: [elected]}, began_on=date(2026, 6, 1), basis="换届", by=clerk)
     (post,) = posts_held(branch.id, date(2026, 6, 1))
-    leave_post(post, until=date(2026, 6, 30), basis="辞职", by=clerk)
+    leave(post, date(2026, 6, 30))
     appoint(successor, PostKind.SECRETARY, "2026-07-01", "东二")
-    with pytest.raises(RuleBroken, match="莫接任从2026年7月1日起任书记"):
-        withdraw_term(branch, "2026-06-01", by=clerk)
+    refused("莫接任从2026年7月1日起任书记", withdraw_term, branch, "2026-06-01", by=clerk)

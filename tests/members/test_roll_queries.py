@@ -7,6 +7,7 @@ from tests.cast import unit
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.roll_queries import counts_below, distinguish_namesakes, roll
 from xiqiao.members.rolls import totals
@@ -26,6 +27,12 @@ def test_each_row_is_the_roll_of_that_unit(context):
         rows = counts(unit(short), on)
         assert rows, "units are shown though nobody was there yet"
         assert rows == {key: totals(roll(db.session.get_one(Unit, key), on)) for key in rows}, (short, days)
+
+
+def test_who_left_stays_named_for_a_year(context):
+    last_day = today() - timedelta(days=365)
+    facts_of(enrol("莫转出").id)[-1].until = last_day
+    assert "莫转出" in {line.name for line in roll(unit("西一"), today())}
 
 
 def test_a_branch_is_counted_where_it_stood_that_day(context, person):

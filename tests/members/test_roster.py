@@ -68,7 +68,8 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     assert len(rows) == 2 + 10 + 1
     assert "林素芬" in rows[-1][0]
     assert "上报区委组织部" in rows[-1][0]
-    assert "'何炳坤', '男', '1948-03'" in str(rows)
+    assert "'麦小苗', '女', '2001-05-04'" in str(rows)
+    assert "支部委员会', '第一小组', '正式党员', '1966-01', '1967-01'" in str(rows)
     assert PHONE not in str(rows)
     assert PHONE in str(cells_of(exported(visitor, with_phone="y")))
     assert acts(stored) == ["member.roster_exported"]

@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 from tests.members.conftest import BRANCH
 from tests.members.people import enrol
 from xiqiao.core.clock import today
-from xiqiao.members.models import Member, Post
+from xiqiao.members.models import COMMITTEE, Member, Post
 from xiqiao.organisation.models import Term
 
 PATH = f"/units/{BRANCH}/term"
@@ -33,6 +33,7 @@ def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
         organisation_officer="黄国权",
         publicity_officer="",
         secretary="温家兴同志",
+        due_on="2099-1-1",
         committee_member="温家兴（兼）、李 丽 华 同志，郭美玲（女）同志",
     )
     assert committee(stored, today()) == {
@@ -41,6 +42,7 @@ def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
         ("委员", "李丽华", today()),
         ("委员", "郭美玲", today()),
     }
+    assert stored(select(Term.basis).where(Term.due_on == date(2099, 1, 1))) == ["西樵委〔2026〕88号"]
     assert committee(stored, today() - timedelta(days=1)) == {
         ("书记", "温家兴", BEFORE),
         ("组织委员", "罗耀祥", BEFORE),
@@ -72,17 +74,9 @@ def test_whoever_is_in_office_is_meant_and_not_a_namesake(in_db, visitor, stored
 
 def test_who_was_elected_by_a_record_is_filled_in(visitor):
     """Those who held a post keep it, and who is new is 委员 until the committee has met."""
-    fields = (
-        visitor("feng").open(f"{PATH}?name=李丽华、黄国权、温家兴&on=2026-12-18&basis=党员大会").form(PATH)["fields"]
-    )
-    assert [
-        fields[name] for name in ("secretary", "organisation_officer", "publicity_officer", "committee_member")
-    ] == [
-        "温家兴",
-        "",
-        "李丽华",
-        "黄国权",
-    ]
+    page = visitor("feng").open(f"{PATH}?name=李丽华、黄国权、温家兴&on=2026-12-18&basis=党员大会")
+    fields = page.form(PATH)["fields"]
+    assert [fields[kind.value] for kind in COMMITTEE] == ["温家兴", "", "", "李丽华", "", "黄国权"]
     assert (fields["began_on"], fields["basis"]) == ("2026-12-18", "党员大会")
 
 

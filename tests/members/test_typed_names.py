@@ -22,11 +22,9 @@ def test_a_list_copied_from_a_group_chat_names_its_people(context):
         "#接龙\n12月24日 14.30 主题党日，能来的接一下\n\n1. 麦小苗（东一）\n2. 冯月好。",
         "@麦小苗\u2005@冯月好\u2005",
         "（1）麦小苗；（2）冯　月　好（组织委员、书记）",
-        "麦小苗 1998。1\n冯月好",
+        "麦小苗 2001。5\n冯月好",
         f"{member(MAI).display_name}、冯月好",  # as rolls and lists name namesakes
     ):
-        birth = members_named(MAI, "names")[0].birth
-        text = text.replace("1998。1", f"{birth.year}。{birth.month}")
         assert [person.name for person in members_named(text, "names")] == [MAI, FENG], text
 
 
@@ -34,13 +32,13 @@ def test_whoever_is_not_known_is_named_without_the_number(context):
     with pytest.raises(RuleBroken, match="没有认出来：查无此人（名册里没有）。"):
         members_named("1. 麦小苗\n2. 查无此人", "names")
     former_member = member("何炳坤")
-    former_member.standing = Standing.MOVED_OUT
+    former_member.standing, former_member.name = Standing.MOVED_OUT, f"{FENG}（大）"
     db.session.flush()
-    with pytest.raises(RuleBroken, match="没有认出来"):
-        members_named("何炳坤", "names")
-    assert members_named("何炳坤", "names", former_members=[former_member]) == [former_member], (
-        "who stood there before stays"
-    )
+    assert members_named(former_member.name, "names") == [member(FENG)]
+    former_member.name = FENG
+    assert names_of([member(MAI), *members_named(FENG, "names")]) == f"{MAI}\n{FENG}", "who left is no namesake"
+    former_member.name = "何炳坤"
+    assert members_named("何炳坤", "names", former_members=[former_member]) == [former_member]
 
 
 def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name(context):
@@ -54,5 +52,8 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
     namesake.birth = PartialDate(people[0].birth.year, people[0].birth.month % 12 + 1, None)
     db.session.flush()
     assert members_named(names_of(people), "names") == people, "born in one year"
+    namesake.birth = None
+    assert members_named(names_of(people), "names") == people
     namesake.name = f"{FENG}（大）"
+    assert members_named(MAI, "names") == people[1:]
     assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, people[1]]

@@ -39,17 +39,10 @@ def test_the_list_is_narrowed_by_name_pinyin_unit_and_standing(visitor):
 
 def test_a_member_of_another_village_is_not_found(visitor, stored):
     jie, old_count = visitor("jie"), stored(select(func.count(Entry.seq)))
-    for path in ["", "/edit", "/facts/new", "/facts/new/away", "/transfer", "/visits/new"]:
+    paths = ["/edit", "/facts/new/away", "/transfer", "/visits/new"]
+    for path in [*paths, "", "/facts/new"]:
         jie.open(f"/members/{HEBO}{path}", status=404)
-    for path in [
-        "/edit",
-        "/phone",
-        "/facts/new/away",
-        "/facts/9/correct",
-        "/facts/9/withdraw",
-        "/transfer",
-        "/visits/new",
-    ]:
+    for path in [*paths, "/phone", "/facts/9/correct", "/facts/9/withdraw"]:
         assert jie.post(f"/members/{HEBO}{path}", since="2026-1-1", basis="x").status == 404, path
     assert stored(select(func.count(Entry.seq))) == old_count
     (key,) = stored(select(Fact.id).where(Fact.member_id == ELSEWHERE).limit(1))
