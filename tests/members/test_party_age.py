@@ -4,6 +4,8 @@ from datetime import date, timedelta
 from itertools import pairwise
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from xiqiao.core.dates import PartialDate
 from xiqiao.members.party_age import (
@@ -15,6 +17,7 @@ from xiqiao.members.party_age import (
     party_age_start,
     party_age_text,
     party_day,
+    period_of,
     probation_ends,
 )
 
@@ -26,25 +29,32 @@ def read(text):
 #: joined, confirmed, from when 党龄 counts
 STARTS = [
     # 七大党章以前和七大 (1945-04-23…1956-09-14): 转正之日
+    ("1945-04-22", "1945-10-22", "1945-10-22"),
     ("1945-04-23", "1946-04-23", "1946-04-23"),
+    ("1949-10-01", "1950-04-01", "1950-04-01"),
     ("1956-09-14", "1957-03-14", "1957-03-14"),
     ("1956-09-14", "", ""),
     # 八大党章 (1956-09-15…1969-03-31): 转正之日
     ("1956-09-15", "1957-09-15", "1957-09-15"),
     ("1969-03-31", "1970-03-31", "1970-03-31"),
     ("1969-03-31", "", ""),
+    ("1965-07", "1966-07", "1966-07"),
     # 九大、十大党章 (1969-04-01…1977-08-11): 没有预备期，入党之日
     ("1969-04-01", "", "1969-04-01"),
+    ("1969-04-01", "1970-04-01", "1969-04-01"),
     ("1969-04", "", "1969-04"),
     ("1971-12", "1972-12", "1971-12"),
+    ("1976-02-29", "", "1976-02-29"),
     ("1977-08-11", "", "1977-08-11"),
     ("1977-08-11", "1978-08-11", "1977-08-11"),
+    ("1977-07", "", "1977-07"),
     # the month in which the rule changed: a 转正 date shows that there was a probation
     ("1977-08", "", "1977-08"),
     ("1977-08", "1978-08", "1978-08"),
     # 十一大党章 (1977-08-12…1982-09-05): 转正之日
     ("1977-08-12", "1978-08-12", "1978-08-12"),
     ("1977-08-12", "", ""),
+    ("1982-09-05", "1983-09-05", "1983-09-05"),
     # 十二大以来 (1982-09-06…): 转正之日
     ("1982-09-06", "1983-09-06", "1983-09-06"),
     ("2025-07-01", "2026-07-01", "2026-07-01"),
@@ -65,6 +75,7 @@ def test_party_age_counts_from_what_the_rules_of_the_time_say(joined, confirmed,
     [
         ("1976-07-01", "2026-06-30", 49),
         ("1976-07-01", "2026-07-01", 50),
+        ("1976-07-01", "2026-07-02", 50),
         ("1976-02-29", "2026-02-28", 49),
         ("1976-02-29", "2026-03-01", 50),
         ("1976-02-29", "2028-02-29", 52),
@@ -79,9 +90,17 @@ def test_party_age_is_full_years_by_the_calendar(start, on, years):
     assert party_age(read(start), date.fromisoformat(on)) == years
 
 
-def test_a_rough_start_is_shown_as_rough():
-    texts = [party_age_text(read(start), date(2026, 11, 23)) for start in ("1974-03-05", "1974-03", "", "2027-01-01")]
-    assert texts == ["党龄 52 年", "党龄约 52 年", *["预备党员，尚无党龄"] * 2]
+@pytest.mark.parametrize(
+    ("start", "words"),
+    [
+        ("1974-03-05", "党龄 52 年"),
+        ("1974-03", "党龄约 52 年"),
+        ("", "预备党员，尚无党龄"),
+        ("2027-01-01", "预备党员，尚无党龄"),
+    ],
+)
+def test_a_rough_start_is_shown_as_rough(start, words):
+    assert party_age_text(read(start), date(2026, 11, 23)) == words
 
 
 @pytest.mark.parametrize(
@@ -142,3 +161,16 @@ def test_the_political_birthday_needs_a_day():
 def test_the_periods_follow_each_other_without_gap():
     for earlier, later in pairwise(PERIODS):
         assert later.since - earlier.until == timedelta(days=1)
+
+
+days = st.dates(date(1921, 7, 1), date(2100, 12, 31))
+
+
+@given(days, st.one_of(st.none(), days), days, st.integers(0, 5000))
+def test_party_age_never_falls_and_never_begins_before_joining(joined, confirmed, on, later):
+    start = party_age_start(PartialDate.of(joined), PartialDate.of(confirmed) if confirmed else None)
+    if start is not None and (confirmed is None or confirmed >= joined):
+        assert start.first >= joined
+    now, then = party_age(start, on), party_age(start, on + timedelta(days=later))
+    assert (now or 0) <= (then or 0)
+    assert period_of(PartialDate.of(joined)).since <= joined

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope
-from xiqiao.members.rolls import RollStanding, known, roll_line
+from xiqiao.members.rolls import RollStanding, Totals, known, roll_line, sentence, totals
 
 HERE, OTHER, GROUP = 7, 8, 70
 DAY = date(2026, 6, 15)
@@ -165,6 +165,10 @@ def test_the_roll_of_a_day(case, facts, marks, reason, source):
     assert marks_of(line) == marks, source
     assert reason in "".join(line.reasons), line.reasons
     assert line.reasons or marks == "ooo", "whoever is not wholly counted is told why"
+
+
+def test_a_general_branch_counts_the_people_of_all_its_branches():
+    assert line_of((here(unit=OTHER), joined(), confirmed()), unit_ids={HERE, OTHER}).is_entitled
 
 
 def test_moving_within_a_general_branch_leaves_no_gap():
@@ -337,6 +341,21 @@ def facts_(draw):
 some = st.lists(facts_(), max_size=8)
 
 
+@given(some, days, facts_())
+def test_a_fact_that_begins_later_never_changes_the_roll(facts, on, later):
+    future = replace(later, since=on + timedelta(days=1), until=None, superseded_at=None)
+    no_start = [one_fact for one_fact in facts if one_fact.kind not in (K.JOINED, K.CONFIRMED)]
+    if future.kind in (K.JOINED, K.CONFIRMED):
+        return  # that somebody joined later is what the roll of that day must say
+    assert line_of([*no_start, future], on) == line_of(no_start, on)
+
+
+@given(some, days, moments, facts_())
+def test_what_is_entered_later_never_changes_what_was_known(facts, on, known_at, more):
+    late = replace(more, entered_at=known_at + timedelta(seconds=1), superseded_at=None)
+    assert line_of([*facts, late], on, known_at=known_at) == line_of(facts, on, known_at=known_at)
+
+
 def flags(line):
     rights = line.is_entitled, line.is_entitled_to_elect, line.is_left_out_of_admissions
     return (line.standing, line.belongs, line.is_expected, *rights)
@@ -359,3 +378,31 @@ def test_what_a_meeting_decides_changes_no_right_at_it(facts, on, kind):
     # Whether somebody who left is named depends upon when the first of the facts was entered.
     here = [line and line.standing is not RollStanding.GONE and flags(line) for line in (before, after)]
     assert (here[0] or None) == (here[1] or None)
+
+
+@given(some, days)
+def test_rights_lie_within_each_other_and_the_order_of_facts_does_not_matter(facts, on):
+    line = line_of(facts, on)
+    if line is None:
+        return
+    assert line.belongs or not line.votes
+    assert line.votes or not line.is_entitled
+    assert line.is_entitled or not line.is_entitled_to_elect
+    assert line.is_expected or not line.is_entitled
+    kinds = [(one_fact.kind, one_fact.since) for one_fact in known(facts, None)]
+    if len(kinds) == len(set(kinds)):
+        assert line_of(list(reversed(facts)), on) == line
+
+
+@given(st.lists(some, max_size=3), days)
+def test_totals_add_up(people, on):
+    lines = [line for facts in people if (line := line_of(facts, on)) is not None]
+    figures = totals(lines)
+    assert figures.expected == figures.full + figures.probationary
+    assert figures.expected >= figures.entitled >= figures.entitled_to_elect
+
+
+def test_the_totals_are_a_sentence():
+    assert sentence(Totals(34, 31, 3, 30, 29)) == (
+        "应到 34 人（正式 31 人、预备 3 人），应到会有表决权 30 人，应到会有选举权 29 人。"
+    )

@@ -2,10 +2,12 @@
 
 import re
 from datetime import timedelta
+from types import SimpleNamespace
 
+import pytest
 from sqlalchemy import select
 
-from tests.cast import account, member, unit
+from tests.cast import account, unit
 from tests.members.conftest import HEBO, SHUGEN, acts
 from tests.members.people import enter, refused
 from xiqiao.audit.models import Entry
@@ -14,7 +16,7 @@ from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, Visit
-from xiqiao.members.visits import is_named, make_visit, make_visits, open_visits, plan_visit, plan_visits
+from xiqiao.members.visits import is_writer, make_visits, open_visits, plan_visits
 from xiqiao.organisation.mergers import end_unit
 
 LIST = "/lists/to-visit"
@@ -90,7 +92,7 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
 def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stored):
     feng = visitor("feng")
     stale = feng.open("/visits/1")
-    for note in (f"{day(today())}，老人的儿子补充：药费未报销", "能下床"):
+    for note in ("卧床", "能下床"):
         write(feng, note, made_by="梁彩霞")
     feng.submit(stale, "/visits/1", status=409, note="旧的")
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [("能下床", "梁彩霞（登记：冯月好）")]
@@ -99,18 +101,28 @@ def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stor
     write(feng, made_by="梁" * 92)
 
 
-def test_a_note_is_changed_only_by_the_account_that_entered_it(person):
-    feng, liang, wen = map(person, ("feng", "liang", "wen"))
-    first = db.session.scalar(open_visits(feng))
-    made = {"made_on": today(), "made_by": "冯月好、梁彩霞"}
-    refused("请勾选", make_visits, [first], **made, by=person("jie"))
-    refused("请勾选", plan_visits, [first.member], purpose="慰问", planned_for=today(), by=person("jie"))
-    make_visits([first], **made, by=feng)
-    for name, days, other in (("关树根", 0, wen), ("关树根", 1, liang), ("何炳坤", 0, liang)):  # other visits
-        on = today() - timedelta(days=days)
-        make_visits([plan_visit(member(name), "慰问", on, by=other)], made_on=on, made_by="梁彩霞", by=other)
-        refused("不能改动", make_visit, first, **made, note="", drawn_from=first.version, by=other)
-    assert [is_named(name, "阿依·古丽、王明华") for name in ("古丽", "王明", "王明华")] == [False, False, True]
+def test_another_branch_neither_plans_nor_registers_visits(person):
+    visit = db.session.scalar(open_visits(person("feng")))
+    refused("请勾选", make_visits, [visit], made_on=today(), made_by="冯月好", by=person("jie"))
+    refused("请勾选", plan_visits, [visit.member], purpose="慰问", planned_for=today(), by=person("jie"))
+
+
+@pytest.mark.parametrize(
+    ("name", "made_by", "is_theirs"),
+    [("冯月好", "梁彩霞（登记：冯月好）", True), ("古丽", "阿依·古丽", False), ("王明", "王明华、梁彩霞", False)],
+)
+def test_who_has_a_part_of_the_name_of_another_does_not_edit_their_note(name, made_by, is_theirs):
+    assert is_writer(Visit(made_by=made_by, note=""), SimpleNamespace(name=name)) is is_theirs
+
+
+def test_the_log_does_not_say_why_somebody_is_visited(visitor, stored):
+    feng = visitor("feng")
+    plan(feng, purpose="尿毒症慰问")
+    key = max(stored(select(Visit.id)))
+    feng.submit(feng.open(f"/visits/{key}"), f"/visits/{key}/withdrawal", status=303)
+    entries = stored(select(Entry))
+    assert {"visit.planned", "member.edited"} <= {entry.act for entry in entries}
+    assert not [entry.details for entry in entries if "尿毒症" in entry.details]
 
 
 def test_what_was_registered_by_mistake_goes_back_to_the_plan_and_a_plan_is_withdrawn(visitor, stored):

@@ -10,14 +10,12 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.audit.changes import NONE
-from xiqiao.audit.models import Entry, canonical
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, holds_any, verdict
-from xiqiao.core.clock import local, today
-from xiqiao.core.db import Reference, db, once_a_transaction
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
-from xiqiao.core.transactions import is_reading
 from xiqiao.members.dated_conditions import is_in_force_on, is_years_ago
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PRESENT, Fact, Member, Visit
@@ -29,6 +27,9 @@ from xiqiao.rulebook.queries import in_force
 #: Length of the column `Visit.made_by`.
 LONGEST_MADE_BY = 100
 NONE_TICKED = "请勾选还没有登记的。"
+#: Marker of an addition to a note. Stored notes are recognised by this text alone, so do not reword it.
+ADDED = "补充："
+ADDITION = re.compile(rf"^\d+年\d+月\d+日，.+{ADDED}", re.MULTILINE)
 
 
 def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -> Visit:
@@ -62,7 +63,7 @@ def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_fr
         raise RuleBroken(f"这是{visit.made_by}写的，您可以补充，不能改动。")
     if made_on > today():
         raise RuleBroken("走访日期不能在今天以后。", "made_on")
-    if not is_named(by.name, made_by):
+    if not is_named(by, made_by):
         made_by = f"{made_by}（登记：{by.name}）"
         if len(made_by) > LONGEST_MADE_BY:
             raise RuleBroken("走访人写得太长，请写短一些。", "made_by")
@@ -106,45 +107,20 @@ def unmake_visit(visit: Visit, *, by: Person) -> None:
     visit.bump()
 
 
-def is_named(name: str, made_by: str) -> bool:
-    """Return whether the list of visitors has this whole name: 王明华 does not name 王明."""
-    return re.search(rf"(?<![\w·]){re.escape(name)}(?![\w·])", made_by) is not None
+def is_named(person: Person, made_by: str) -> bool:
+    """Return whether the list of visitors has this person's whole name: 王明华 does not name 王明."""
+    return re.search(rf"(?<![\w·]){re.escape(person.name)}(?![\w·])", made_by) is not None
 
 
 def is_writer(visit: Visit, person: Person) -> bool:
-    """Return whether the person may edit the note: the visit is open, or their account alone wrote in it.
-
-    The log has the accounts. It knows a visit only by subject and day, so names tell the visits of one day apart.
-    """
-    if visit.made_on is None or visit.made_by is None:
-        return True
-    details = canonical({"on": day(visit.made_on)})
-    entries = [entry for entry in _logged_visits(visit.reference) if entry.details == details]
-    others = [entry for entry in entries if entry.actor_id != person.id]
-    if any(_signature(local(entry.at).date(), entry.actor_name) in visit.note for entry in others):
-        return False
-    return any(entry.actor_id == person.id and is_named(entry.actor_name, visit.made_by) for entry in entries)
-
-
-def _logged_visits(subject: Reference) -> Sequence[Any]:
-    """Return the log entries of visits to a member or village. A page with many notes reads them once."""
-
-    def read() -> Sequence[Any]:
-        entries = select(Entry.actor_id, Entry.actor_name, Entry.at, Entry.details).where(Entry.act == "visit.made")
-        return db.session.execute(entries.where(Entry.ref_kind == subject.kind, Entry.ref_id == subject.id)).all()
-
-    return once_a_transaction(f"visits to {subject.kind} {subject.id}", read) if is_reading() else read()
-
-
-def _signature(on: date, name: str) -> str:
-    """Return the words with which an addition begins. Stored notes have them, so do not reword them."""
-    return f"{day(on)}，{name}补充："
+    """Return whether the person may edit the note: the visit is open, or it is theirs and nobody added to the note."""
+    return visit.made_by is None or (is_named(person, visit.made_by) and ADDITION.search(visit.note) is None)
 
 
 def add_to_note(visit: Visit, note: str, *, drawn_from: int | None, by: Person) -> None:
     """Append a person's words to the note. Raises Outdated."""
     visit.check_version(drawn_from)
-    visit.note = f"{visit.note}\n{_signature(today(), by.name)}{note}".strip()
+    visit.note = f"{visit.note}\n{day(today())}，{by.name}{ADDED}{note}".strip()
     visit.bump()
     record("visit.made", by=by, about=visit, on=day(visit.made_on or today()))
 
