@@ -397,7 +397,6 @@ def remove(meeting_id: int, item_id: int) -> Response:
 def answer_proposal(meeting_id: int, key: str) -> Response:
     """Enter a proposal (记入) or refuse it (不要)."""
     meeting = kept_meeting(meeting_id)
-    refuse_settled(meeting)
     proposals = Proposals(meeting)
     act = request.form.get("act")
     if act == "refuse":
