@@ -22,7 +22,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.meetings.creation import refuse_event
 from xiqiao.meetings.models import Meeting, Sitting, Source, sitting_to_kind
-from xiqiao.meetings.queries import LISTED, visible_meetings, without_void
+from xiqiao.meetings.queries import LISTED, sibling_records, visible_meetings, without_void
 from xiqiao.meetings.settings import MOST_DAYS_FROM_EVENT
 from xiqiao.meetings.transitions import mark_event_held
 from xiqiao.organisation.models import Unit, UnitKind
@@ -96,7 +96,7 @@ def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> N
         return
     if meeting.sitting.event_id is not None:
         raise RuleBroken("这份记录已经是另一次活动的。")
-    refuse_event(event, [meeting.unit])
+    refuse_event(event, [unit_record.unit for unit_record in (meeting, *sibling_records(meeting))])
     meeting.sitting.event_id = event.id
     record("meeting.event_named", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
     if meeting.is_settled:
