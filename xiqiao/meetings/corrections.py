@@ -31,6 +31,8 @@ def change_facts(
     主持人 and 记录人 belong to this record alone, so they can still be changed after another unit has finalised its
     record of the same meeting. Raises Outdated or RuleBroken.
     """
+    if not meeting.is_kept_here:
+        raise RuleBroken("这份记录的全文另存，请用“更正并重新定稿”。")
     sitting = meeting.sitting
     is_other_kind = {kind.id for kind in outline.kinds} != {kind.id for kind in sitting.kinds}
     if is_other_kind or _shared_facts(outline) != _shared_facts(sitting):
