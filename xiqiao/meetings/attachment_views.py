@@ -7,14 +7,20 @@ from flask_login import current_user
 
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, part, say, wants_part
-from xiqiao.files.models import File
 from xiqiao.files.store import send
 from xiqiao.files.uploads import inspect_uploads
-from xiqiao.meetings.attachments import MOST_FILES, add_files, last_removal, move_file, put_file_back, remove_file
+from xiqiao.meetings.attachments import (
+    MOST_FILES,
+    add_files,
+    frozen_file,
+    last_removal,
+    move_file,
+    put_file_back,
+    remove_file,
+)
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.paper_check import is_changed_since_check, mark_checked
 from xiqiao.meetings.phone_uploads import valid_upload
@@ -99,9 +105,7 @@ def read_frozen(meeting_id: int, number: int, file_id: int) -> Response:
     content = content_in(frozen_version(meeting, number))
     if has_restricted_files(content):
         require("read_criticism", meeting)
-    file_facts = next((facts for facts in content["files"] if facts.get("id") == file_id), None) or abort(404)
-    file = db.session.get(File, file_id)
-    return send(file) if file is not None and file.digest == file_facts["sha256"] else abort(404)
+    return send(frozen_file(content, file_id) or abort(404))
 
 
 @bp.post("/files/<int:file_id>/move")

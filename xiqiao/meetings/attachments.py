@@ -21,6 +21,7 @@ from xiqiao.files.uploads import Received
 from xiqiao.meetings.models import Meeting, PhoneUpload, RecordFile, refuse_settled
 from xiqiao.meetings.paper_check import clear_check
 from xiqiao.meetings.queries import visible_meetings, with_relations
+from xiqiao.meetings.snapshot import Content
 
 #: The minutes of a long day alone can be twenty photographed pages.
 MOST_FILES = 60
@@ -148,6 +149,12 @@ def save_captions(meeting: Meeting, captions: Mapping[int, str]) -> None:
         if len(caption) > LONGEST_CAPTION:
             raise RuleBroken(f"照片的说明最多 {LONGEST_CAPTION} 个字，没有保存。")
         photograph.words = caption
+
+
+def frozen_file(content: Content, file_id: int) -> File | None:
+    """Return the stored file if a finalised version lists it with its digest."""
+    digests = [facts["sha256"] for facts in content["files"] if facts.get("id") == file_id]
+    return db.session.scalar(select(File).where(File.id == file_id, File.digest.in_(digests)))
 
 
 def record_with_file(person: Person, digest: str) -> Meeting | None:

@@ -87,6 +87,15 @@ def start_record(outline: Outline, *, event: Event | None = None, by: Person | N
     return meetings
 
 
+def start_own_record(outline: Outline, *, is_another: bool, event: Event | None, by: Person, at: datetime) -> Meeting:
+    """Begin the records of the units that this person chose, and return the first one that they keep."""
+    refuse_doubles(outline, is_another=is_another, by=by)
+    if not any(verdict("record_meeting_at", by, unit) for unit in outline.units):
+        raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
+    meetings = start_record(outline, event=event, by=by, at=at)
+    return next(meeting for meeting in meetings if verdict("keep_meeting", by, meeting))
+
+
 def sitting_from(outline: Outline) -> Sitting:
     sitting = Sitting()
     write_shared_facts(sitting, outline)
@@ -106,11 +115,9 @@ def write_shared_facts(sitting: Sitting, outline: Outline) -> None:
 
 
 def refuse_outline(outline: Outline, at: datetime) -> None:
-    """Raise RuleBroken for impossible facts: no kind or unit, a day in the future or too long ago, or wrong figures."""
+    """Raise RuleBroken for impossible facts: no kind, a day in the future or too long ago, or wrong figures."""
     if not outline.kinds:
         raise RuleBroken("请选择会议类别。", "kinds")
-    if not outline.units:
-        raise RuleBroken("请选择单位。", "units")
     if outline.starts_at > at + LEAD_TIME:
         raise RuleBroken("会议还没有开，不能记录。要安排以后的会议，请用日历。", "day")
     if at - outline.starts_at > OLDEST_MEETING:

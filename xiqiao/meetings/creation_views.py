@@ -19,12 +19,11 @@ from xiqiao.calendar.queries import kinds, units_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require, verdict
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import outline_of, refuse_doubles, start_record
+from xiqiao.meetings.creation import outline_of, start_own_record, start_record
 from xiqiao.meetings.event_records import readable_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.forms import (
@@ -155,14 +154,9 @@ def new() -> Response:
 
 
 def _begin(form: StartForm, event: Event | None) -> Meeting:
-    """Begin the records of all ticked units, and return the first one that this person keeps."""
     units = holding_units(form, units_by_ids(form.units.data or ()))
     outline = replace(whole_outline_in(form, units), headings=[MINUTES])
-    refuse_doubles(outline, is_another=form.is_another.data, by=current_user)
-    if units and not any(may("record_meeting_at", unit) for unit in units):
-        raise RuleBroken("至少要勾选一个由您记录的单位。", "units")
-    meetings = start_record(outline, event=event, by=current_user, at=now())
-    meeting = next(meeting for meeting in meetings if may("keep_meeting", meeting))
+    meeting = start_own_record(outline, is_another=form.is_another.data, event=event, by=current_user, at=now())
     if form.text.data:
         paste_minutes(meeting, form.text.data, by=current_user, at=now())
     return meeting
