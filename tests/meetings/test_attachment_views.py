@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import io
 import json
 import zlib
@@ -16,9 +15,9 @@ from tests.meetings.conftest import committed, loaded
 from tests.meetings.ready import finalised, photograph, ready
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
-from xiqiao.files.store import path_of
-from xiqiao.files.uploads import Received, inspect
+from xiqiao.files.uploads import MARKED, Received, inspect
 from xiqiao.meetings.attachments import add_files, remove_file
+from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records import Record, without_criticism
 from xiqiao.meetings.snapshot import content_in, digest_of, is_unchanged
@@ -38,14 +37,6 @@ def with_pages(meeting, *names):
 
 def names(meeting):
     return [each.file.name for each in meeting.files]
-
-
-def test_what_is_finalised_names_each_file_by_its_digest(context):
-    meeting = with_pages(ready("东一"), "一.jpg", "二.jpg")
-    version = confirm(meeting)
-    first, second = content_in(version)["files"]
-    assert [first["name"], second["name"], first["added_by"]] == ["一.jpg", "二.jpg", "冯月好"]
-    assert hashlib.sha256(path_of(first["sha256"]).read_bytes()).hexdigest() == first["sha256"]
 
 
 def test_a_version_of_the_first_layout_still_verifies_and_reads(context):
@@ -99,14 +90,21 @@ def test_papers_are_added_shown_small_and_opened(visitor, record):
     assert sent.data == office_file
 
 
-def test_one_spoilt_file_keeps_no_other_out_and_is_named(visitor, record):
+def test_one_spoilt_file_keeps_no_other_out_and_is_named(visitor, record, monkeypatch):
     feng = visitor("feng")
     upload(feng, record, ("坏的.jpg", b"\xff\xd8\xff\xe0 no picture"), ("好的.jpg", photograph()), ("程序.exe", b"MZ"))
     page = feng.open(f"{record}/files")
     assert "收到 1 个附件" in page
     assert "坏的.jpg：图片已损坏" in page
     assert "程序.exe：只能上传" in page
-    assert len(links(feng.open(record))) == 1
+    monkeypatch.setattr("xiqiao.meetings.attachments.MOST_FILES", 3)
+    for colour, name, status, words in (
+        ("white", "重复.jpg", 200, "共 1 个"),
+        ("red", "机密.jpg", 201, MARKED),
+        ("blue", "三.jpg", 201, "共 3 个"),
+        ("green", "四.jpg", 422, "最多 3 个附件"),
+    ):
+        assert words in feng.post(f"{record}/files", True, status, file=(io.BytesIO(photograph(colour)), name))
 
 
 @pytest.mark.parametrize("htmx", [False, True], ids=["page", "htmx"])
@@ -143,11 +141,13 @@ def test_papers_of_a_record_with_criticism_are_for_the_branch_and_the_office(vis
         meeting.sitting.items[-1].is_criticism = by_mark
         key = with_pages(meeting, "张三的意见.jpg").id
     (path,) = links(visitor("feng").open(f"/meetings/{key}"))
-    in_db(lambda: confirm(loaded(key)))
-    frozen_path = f"/meetings/{key}/versions/1/files/{in_db(lambda: loaded(key).files[0].file_id)}"
+    with in_db:
+        confirm(loaded(key))
+        ((file_id, digest),) = [(each.file_id, each.file.digest) for each in loaded(key).files]
+    frozen_path = f"/meetings/{key}/versions/1/files/{file_id}"
     for login, reads in (("feng", True), ("mai", True), ("liang", False)):
         somebody = visitor(login)
-        for address in (path, f"{path}?small=y", frozen_path):
+        for address in (path, f"{path}?small=y", frozen_path, f"/meetings/photographs/{digest}"):
             assert somebody.client.get(address).status_code == (200 if reads else 403), (login, address)
         for address in (f"/meetings/{key}", f"/meetings/{key}/versions/1", f"/meetings/{key}/documents/print"):
             assert ("张三的意见" in somebody.open(address)) is reads, (login, address)
@@ -167,16 +167,19 @@ def test_who_keeps_records_but_reads_no_criticism_does_not_handle_its_papers(vis
 
 def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_taken_off(visitor, in_db):
     with in_db:
-        meeting = with_pages(ready("东一"), "第一页.jpg")
+        meeting = with_pages(ready("东一"), "第一页.jpg", "第二页.jpg")
         confirm(meeting)
         reopen(meeting, "换一张清楚的")
         remove_file(meeting, meeting.files[0], by=account("feng"), at=now())
         key = meeting.id
     feng = visitor("feng")
-    (path,) = links(feng.open(f"/meetings/{key}/versions/1"))
-    assert feng.client.get(path).status_code == 200
+    path, _ = paths = links(feng.open(f"/meetings/{key}/versions/1"))
+    assert [feng.client.get(each).data for each in paths] == [
+        page_called(f"第{number}页.jpg").inspected.content for number in "一二"
+    ]
     feng.open(path.replace("/versions/1/", "/versions/2/"), status=404)
-    feng.open(f"/meetings/{key}/versions/1/files/999999", status=404)
+    later = in_db(lambda: with_pages(loaded(key), "后来的.jpg").files[-1].file_id)
+    feng.open(f"/meetings/{key}/versions/1/files/{later}", status=404)
     assert "附件" in feng.open(f"/meetings/{key}/versions")
 
 
@@ -186,7 +189,9 @@ def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(v
     shown = wen.open(record)
     assert "已核对" in shown
     assert "已与纸质记录核对：冯月好" in shown
-    wen.post(f"{record}/checking", act="undo")
+    assert "冯月好，" in wen.open(f"{record}/documents/print").words.partition("核对")[2]
+    for status in (303, 409):
+        wen.post(f"{record}/checking", status=status, act="undo")
     assert "已与纸质记录核对" not in feng.open(record)
 
 
@@ -201,3 +206,8 @@ def test_removing_a_file_clears_the_check_and_putting_it_back_restores_it(visito
     assert "又改过" not in feng.open(files)
     in_db(lambda: with_pages(loaded(key), "二.jpg"))
     assert "核对之后内容或附件又改过" in feng.open(files)
+    feng.post(f"/meetings/{key}/checking")
+    with in_db:
+        meeting = loaded(key)
+        write_item(meeting, meeting.sitting.items[0], {"text": "补写"}, drawn_from=1, by=None, at=now())
+    assert "又改过" in feng.open(files)

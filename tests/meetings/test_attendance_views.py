@@ -3,15 +3,15 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
 
+from tests.cast import one
 from tests.meetings.conftest import loaded, unit_named
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
-from xiqiao.meetings.attendance import AbsenceReason, Presence
+from xiqiao.core.text import day
+from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.attendance_actions import mark_of
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Fact, Member
+from xiqiao.members.models import Fact
 
 
 @pytest.fixture
@@ -43,42 +43,27 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(sheet, roll, 
             f"m{first}-presence": "absent",
             f"m{first}-absence": "work_away",
             f"m{first}-note": "在深圳打工",
-            f"m{first}-made_up_on": str(today()),
+            f"m{first}-made_up_on": str(today() - timedelta(days=3)),
             f"m{first}-made_up_how": "看录像",
             f"m{second}-presence": "online",
             f"m{second}-arrived_minute": "晚上7点50",
             f"m{third}-presence": "present",
+            f"m{third}-arrived_minute": "20:29",
             f"m{third}-left_minute": "20:30",
         },
     )
     lines = lines_of(in_db, key)
-    assert (lines[first].presence, lines[first].absence) == (Presence.ABSENT, AbsenceReason.WORK_AWAY)
-    assert (lines[first].note, lines[first].made_up_on, lines[first].made_up_how) == ("在深圳打工", today(), "看录像")
     assert (lines[second].presence, lines[second].arrived_minute) == (Presence.ONLINE, 19 * 60 + 50)
     assert lines[third].left_minute == 20 * 60 + 30
     assert {line.presence for who, line in lines.items() if who not in (first, second, third)} == {None}
     assert answer.location.endswith("/minutes#attendance")
     shown = feng.open(f"/meetings/{key}")
     assert "外出务工，在深圳打工" in shown
-    assert "19:50 到" in shown
-
-
-@pytest.fixture
-def counted(sheet, in_db):
-    """Return the people who count toward 应到; the roll of 东一 also has a guest."""
-    found = in_db(lambda: {line.member_id for line in loaded(sheet[3]).attendance if line.is_expected})
-    return found
-
-
-def test_the_rest_of_those_who_count_are_present_with_one_button(sheet, roll, counted, in_db):
-    feng, page, address, key = sheet
-    feng.submit(page, address, status=303, act="rest", **{f"m{roll[0]}-presence": "absent"})
-    lines = lines_of(in_db, key)
-    assert lines[roll[0]].presence is Presence.ABSENT
-    assert {line.presence for who, line in lines.items() if who in counted - {roll[0]}} == {Presence.PRESENT}
-    assert {lines[who].presence for who in lines.keys() - counted} == {None}
-    feng.fill_in(address, act="save", **{f"m{roll[0]}-presence": None})
-    assert lines_of(in_db, key)[roll[0]].presence is None, "撤销 of the script posts no presence"
+    assert in_db(lambda: loaded(key).version) == 2
+    feng.fill_in(f"/meetings/{key}/minutes", f"/meetings/{key}/absences", **{f"m{first}-note": "在佛山"})
+    printed = feng.open(f"/meetings/{key}/documents/print")
+    for words in (f"外出务工，在佛山；{day(today() - timedelta(days=3))}补课：看录像", "（线上，19:50"):
+        assert words in printed
 
 
 def test_what_cannot_be_is_said_beside_the_person_and_nothing_is_lost(sheet, roll, in_db):
@@ -86,11 +71,12 @@ def test_what_cannot_be_is_said_beside_the_person_and_nothing_is_lost(sheet, rol
     for fields, words in [
         ({"presence": "absent", "arrived_minute": "19:40"}, "请去掉到场时间"),
         ({"presence": None, "left_minute": "19:40"}, "请去掉离开时间"),
-        ({"presence": "present", "arrived_minute": "20:00", "left_minute": "19:40"}, "离开的时间要在到场以后"),
+        ({"presence": "present", "arrived_minute": "20:00", "left_minute": "20:00"}, "离开的时间要在到场以后"),
         ({"presence": "present", "arrived_minute": "很晚"}, "读不出时间"),
         ({"presence": "absent", "note": "因" * 101}, "说明最多 100 个字"),
         ({"presence": "present", "made_up_on": str(today())}, "不用补课"),
-        ({"presence": "absent", "made_up_on": str(today() + timedelta(days=2))}, "今天以前"),
+        ({"presence": "absent", "made_up_on": str(today() + timedelta(days=1))}, "今天以前"),
+        ({"presence": "absent", "made_up_on": str(today() - timedelta(days=4))}, "会议以后"),
         ({"presence": "absent", "made_up_how": "自学"}, "补课的日期"),
         ({"presence": "somewhere", "note": "记下来了"}, "选择"),
     ]:
@@ -126,9 +112,7 @@ class TestWhereTheRecordIsWritten:
         feng, _, _, key = sheet
         return feng.open(f"/meetings/{key}/minutes"), f"/meetings/{key}/absences"
 
-    def test_a_tick_and_its_reason_are_saved_by_themselves_and_the_rest_with_one_button(
-        self, sheet, page, roll, counted, in_db
-    ):
+    def test_a_tick_and_its_reason_are_saved_by_themselves_and_the_rest_with_one_button(self, sheet, page, roll, in_db):
         feng, (drawn, address), key = sheet[0], page, sheet[3]
         away = {"ticked": roll[:2], f"m{roll[0]}-absence": "illness", f"m{roll[1]}-note": "孙女摆酒"}
         answer = feng.submit(drawn, address, htmx=True, status=200, **away)
@@ -142,7 +126,8 @@ class TestWhereTheRecordIsWritten:
         finish = next(each for each in rest.document.all("section") if each.get("id") == "finish")
         assert "hx-swap-oob" in finish
         assert "没有写明到会情况" not in rest, "what is left to do is said anew"
-        assert {lines_of(in_db, key)[who].presence for who in counted - set(roll[:2])} == {Presence.PRESENT}
+        marks = in_db(lambda: {(line.is_expected, line.presence) for line in loaded(key).attendance[2:]})
+        assert marks == {(True, Presence.PRESENT), (False, None)}
 
     def test_who_is_not_ticked_any_more_came_once_that_was_said_of_the_others(self, sheet, page, roll, in_db):
         feng, (drawn, address), key = sheet[0], page, sheet[3]
@@ -152,6 +137,8 @@ class TestWhereTheRecordIsWritten:
         feng.fill_in(f"/meetings/{key}/minutes", address, act="rest", ticked=roll[0])
         feng.fill_in(f"/meetings/{key}/minutes", address, act="save", ticked=None)
         assert lines_of(in_db, key)[roll[0]].presence is Presence.PRESENT
+        feng.fill_in(sheet[2], act="save", **{f"m{roll[0]}-presence": None})
+        assert lines_of(in_db, key)[roll[0]].presence is None, "撤销 of the script posts no presence"
 
 
 def test_of_a_talk_those_who_took_part_are_ticked(visitor, begin, in_db):
@@ -163,22 +150,20 @@ def test_of_a_talk_those_who_took_part_are_ticked(visitor, begin, in_db):
     feng.submit(page, f"/meetings/{key}/absences", status=303, act="save", ticked=first)
     page = feng.open(f"/meetings/{key}")
     assert ("参加 1 人" in page, "应到 " in page) == (True, False)
-    assert {line.presence for line in lines_of(in_db, key).values()} == {Presence.PRESENT, None}
+    feng.fill_in(f"/meetings/{key}/attendance", act="save", **{f"m{first}-presence": "online"})
+    for ticked, presences in ((first, {Presence.ONLINE, None}), (None, {None})):
+        feng.fill_in(f"/meetings/{key}/minutes", f"/meetings/{key}/absences", ticked=ticked)
+        assert {line.presence for line in lines_of(in_db, key).values()} == presences
 
 
 def test_the_roll_is_read_anew_and_marks_of_those_who_stay_are_kept(sheet, roll, in_db):
     feng, page, address, key = sheet
     feng.submit(page, address, status=303, act="save", **{f"m{roll[0]}-presence": "absent", f"m{roll[0]}-note": "住院"})
-
     address_of_roll = f"/meetings/{key}/roll"
     assert "名册有变化" not in feng.open(f"/meetings/{key}/minutes")
     with in_db:
-        # The register had somebody of another branch here.
-        gone = db.session.get_one(Member, roll[1])
-        facts = select(Fact).where(Fact.member_id == gone.id, Fact.kind == FactKind.AFFILIATION)
-        for fact in db.session.scalars(facts):
-            fact.unit_id = unit_named("东二").id
-        name = gone.name
+        one(Fact, member_id=roll[1], kind=FactKind.AFFILIATION).unit_id = unit_named("东二").id
+        name = loaded(key).attendance[1].name
     for where in ("minutes", "confirmation/paper"):
         drawn = feng.open(f"/meetings/{key}/{where}")
         assert f"名册有变化：去掉{name}" in drawn, "whoever votes or finalises by the old one is told"

@@ -69,7 +69,9 @@ def test_each_of_these_posts_changes_a_record_that_is_open(visitor, in_db, outsi
     path, fields = outside(partial(sound_post, endpoint, key))
     answer = wen.post(path, **fields)
     assert answer.status == 303, answer.html[:3000]
-    assert in_db(partial(picture, key)) != before
+    *content, entries = in_db(partial(picture, key))
+    assert (*content, entries) != before
+    assert (entries > before[-1]) is not endpoint.endswith(".move"), "the log has all but a new order"
 
 
 @pytest.mark.parametrize("htmx", by_turns([False, True]))
@@ -80,7 +82,12 @@ def test_the_same_posts_to_a_settled_record_are_answered_with_a_sentence_and_cha
     wen, key = visitor("wen"), in_db(lambda: settled_as(state))
     before = in_db(partial(picture, key))
     posts = outside(lambda: {endpoint: sound_post(endpoint, key) for endpoint in POSTS})
+    posts |= {
+        path: (f"/meetings/{key}/{path}", {}) for path in ("files/putting-back", "photographs/words", "proposals/x")
+    }
+    posts["refusal"] = f"/meetings/{key}/proposals/x", {"act": "refuse"}
     answers = {endpoint: wen.post(path, htmx=htmx, **fields) for endpoint, (path, fields) in posts.items()}
+    answers |= {path: wen.open(f"/meetings/{key}/{path}", 409) for path in ("minutes", "attendance", "files")}
     taken = [
         (endpoint, answer.status)
         for endpoint, answer in answers.items()
@@ -99,4 +106,6 @@ def test_who_is_not_on_the_roll_is_marked_by_nobody(visitor, in_db, outside):
     for number in (unlisted, 999_999_999_999):
         answer = wen.post(path, **fields, **{f"m{number}-presence": "present"})
         assert (answer.status, "不在这次会议的名册上" in answer) == (422, True)
+    assert "不在这次会议的名册上" in wen.post(f"/meetings/{key}/absences", shown="", ticked=unlisted)
+    wen.post(path, status=422, **fields | {"version": fields["version"] + 1})
     assert in_db(partial(picture, key)) == before

@@ -21,10 +21,11 @@ def leaves(name, kind):
 @pytest.mark.parametrize("kind", [FactKind.DIED, FactKind.LEFT_PARTY])
 def test_the_secretary_is_asked_and_says_why(visitor, in_db, hold, kind):
     key = hold(awaiting, "东一", chair="何炳坤")
+    hold(awaiting, "东一", chair="何炳坤", kinds=("life_meeting",))
     wen, confirmation = visitor("wen"), f"/meetings/{key}/confirmation"
     assert "请确认会议记录" not in wen.open("/")
     in_db(lambda: leaves("何炳坤", kind))
-    assert "请确认会议记录" in wen.open("/")
+    assert wen.open("/").words.count("请确认会议记录") == 1, "the village reads no criticism"
     wen.fill_in(confirmation, why_not=kind.label)
     assert f"主持人{kind.label}，由书记确认（温家兴）" in wen.open(f"/meetings/{key}")
 

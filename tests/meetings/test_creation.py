@@ -5,11 +5,11 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import cancel_event, start_record, void
+from tests.actions import cancel_event, give_task, start_record, void
 from tests.calendar.answers import excuse, member
 from tests.calendar.conftest import published
-from tests.cast import one
 from tests.meetings.conftest import committed, loaded, outlined, started, task_given, unit_named
+from tests.meetings.duties import final
 from tests.members.people import enrol
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide
 from xiqiao.calendar.replies import arrive
@@ -19,10 +19,13 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import mark_of
-from xiqiao.meetings.corrections import change_facts
+from xiqiao.meetings.corrections import change_facts, move_to_unit
 from xiqiao.meetings.creation import outline_of
+from xiqiao.meetings.event_records import link_event
 from xiqiao.meetings.fact_proposals import stored_outline
-from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Task
+from xiqiao.meetings.models import FOLLOW_UP, MINUTES, Source, Task
+from xiqiao.meetings.numbering import numbers_of
+from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.organisation.models import Ending
 
@@ -64,14 +67,13 @@ def test_who_was_ticked_at_the_door_is_present_and_nothing_is_said_of_the_others
 
 
 def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start, context):
+    start("东一", day=today() - timedelta(days=45))
     before = start("东一", day=today() - timedelta(days=40), headings=["修路"])
-    item = one(AgendaItem, sitting_id=before.sitting_id)
-    item.is_unfinished = True
-    db.session.add(
-        Task(unit_id=before.unit_id, meeting_id=before.id, text="量路", owner_name="冯月好", created_at=now())
-    )
+    before.sitting.items[0].is_unfinished = True
+    give_task(before, None, Task(text="量路", owner_name="冯月好"))
     db.session.commit()
-    void(start("东一", day=today() - timedelta(days=20)), "重复")
+    void(loaded(task_given("东一", day=today() - timedelta(days=20)).meeting_id), "重复")
+    task_given("东二", day=today() - timedelta(days=10))
     meeting = start("东一", headings=["学习"])
     assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "学习"]
     assert [task.text for task in meeting.sitting.items[0].followed] == ["量路"]
@@ -81,6 +83,8 @@ def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start, co
     earlier = outlined("东一", day=today() - timedelta(days=50))
     change_facts(meeting, earlier, drawn_from=meeting.sitting.version, by=None, at=now())
     assert [item.title for item in meeting.sitting.items] == ["修路", "学习"], "no task was open on that day"
+    turned_to(meeting, "members_meeting")
+    assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "学习"]
 
 
 @pytest.fixture
@@ -122,6 +126,8 @@ def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
     assert start_record(outlined("东一", day=today() - timedelta(days=2)))
     with pytest.raises(RuleBroken, match="后已经不在"):
         start_record(outlined("东一", day=today() - timedelta(days=1)))
+    with pytest.raises(RuleBroken, match="后已经不在"):
+        move_to_unit(started("东二", day=today() - timedelta(days=1)), branch, by=None, at=now())
 
 
 def turned_to(meeting, kind):
@@ -145,6 +151,16 @@ def test_marks_survive_a_mistaken_kind_also_of_those_who_were_off_the_roll_meanw
     assert turned_to(meeting, "members_meeting") == marks
 
 
+def test_another_year_takes_along_the_records_of_all_units_and_frees_their_numbers(context):
+    meeting = started("东一", "东二")
+    (sibling,) = sibling_records(meeting)
+    sibling.number, earlier = 3, today() - timedelta(days=400)
+    change_facts(meeting, outlined(day=earlier), drawn_from=meeting.sitting.version, by=None, at=now())
+    assert (sibling.day, sibling.number) == (earlier, None)
+    later, _ = (final("东一", earlier.replace(day=day), source=Source.WORKBOOK) for day in (2, 1))
+    assert numbers_of([later]) == {later.id: 2}, "records kept elsewhere count by their days"
+
+
 def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed_back(context):
     task_given("东一", day=today() - timedelta(days=9))
     meeting = started("东一")
@@ -156,8 +172,20 @@ def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed
     assert len(started("东一", day=today() - timedelta(days=1)).sitting.items) == 1
 
 
-def test_a_cancelled_event_gets_no_record(context):
-    event = published("东一")
-    cancel_event(event, "台风")
-    with pytest.raises(RuleBroken, match="不能开始记录"):
-        start_record(outlined(), event=event)
+def test_a_unit_has_one_record_of_an_event_and_none_of_a_cancelled_one(context, person):
+    event, feng = published("东一"), person("feng")
+    (own,), (other,) = start_record(outlined(), event=event, by=feng), start_record(outlined("东二"), event=event)
+    assert (own.recorder_id, own.created_by_name) == (feng.member_id, "冯月好")
+    joint, cancelled = started("西一", "东二"), published("东一")
+    cancel_event(cancelled, "台风")
+    for action, words in (
+        (lambda: start_record(outlined(), event=event), "东一已经有这次活动"),
+        (lambda: move_to_unit(loaded(other.id), unit_named("东一"), by=None, at=now()), "东一已经有这次活动"),
+        (lambda: link_event(loaded(joint.id), event, by=feng, at=now()), "东二已经有这次活动"),
+        (lambda: start_record(outlined(), event=cancelled), "不能开始记录"),
+        (lambda: start_record(outlined(starts_at=now() + timedelta(minutes=62))), "还没有开"),
+        (lambda: start_record(outlined(starts_at=own.created_at, ends_at=own.created_at)), "结束时间"),
+    ):
+        with pytest.raises(RuleBroken, match=words):
+            action()
+    assert start_record(outlined(starts_at=now() + timedelta(hours=1)))

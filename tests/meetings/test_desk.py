@@ -4,18 +4,20 @@ import re
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
 
+from tests.actions import reopen
 from tests.calendar.conftest import published, unit_named
 from tests.cast import account
-from tests.meetings.duties import bare, enable, final
+from tests.meetings.conftest import loaded, started
+from tests.meetings.duties import bare, begin, enable, final
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.home import views
 from xiqiao.meetings import desk
 from xiqiao.meetings import duty_views as board_pages
+from xiqiao.meetings.duty_models import Waiver
+from xiqiao.meetings.models import Source
 from xiqiao.meetings.settings import FREQUENCIES
-from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.actions import change_rule
 
 #: Those marked so send, taken together, each statement of these desks.
@@ -90,11 +92,9 @@ def planned(in_db):
         return published("东一", YESTERDAY, title="十二月主题党日").id
 
 
-def test_who_records_for_the_branch_is_led_to_the_meeting_that_was_held_and_begins_with_one_more_tap(visitor, planned):
+def test_the_recorder_alone_is_asked_for_a_record_until_it_is_begun(visitor, planned):
     feng = visitor("feng")
-    page = feng.open("/")
-    assert "请记录：十二月主题党日" in page
-    assert f'href="/calendar/events/{planned}"' in page
+    assert "请记录：十二月主题党日" in feng.open("/")
     for login in ("jie", "hebo", "zhou", "gu"):
         assert "请记录：" not in visitor(login).open("/")
     feng.fill_in(f"/calendar/events/{planned}", f"/meetings/start/{planned}")
@@ -125,8 +125,7 @@ def test_what_is_to_come_or_owed_by_nobody_or_long_ago_asks_for_no_record(in_db,
 def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, on, visitor):
     on(LAST)
     with in_db:
-        first = final("东一", date(LAST.year, 4, 5), "party_day").id
-        own = db.session.scalar(select(Unit.id).where(Unit.short_name == "东一"))
+        first, own = final("东一", date(LAST.year, 4, 5), "party_day").id, unit_named("东一").id
     board = visitor("feng").open("/").html.split('class="board"')[1].split("</table>")[0]
     link = r"<td class=\"(\w+)\" colspan=\"1\"><a href=\"([^\"]+)\">(?:<span.*已开 </span>)?(.*?)<span class=\"visually-hidden\">(.*?)</span></a>"
     assert re.findall(link, board) == [
@@ -176,4 +175,20 @@ def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visit
         bare()
         enable("东一", on=today() - timedelta(days=800))
         published("东一", today() - timedelta(days=500), title="去年的主题党日")
-    assert "去年的主题党日" in visitor("feng").open("/")
+        published("第一小组", YESTERDAY, title="小组的会", kinds=("group_meeting",))
+        waived = published("东一", YESTERDAY, title="免计的党日")
+        key = {"unit_id": waived.unit_id, "kind_key": "party_day", "period_since": YESTERDAY.replace(day=1)}
+        db.session.add(Waiver(**key, reason="防汛", at=now(), by_name="周小敏"))
+    page = visitor("feng").open("/")
+    assert [f"请记录：{title}" in page for title in ("去年的主题党日", "小组的会", "免计的党日")] == [True, True, False]
+    in_db(lambda: begin(today()))
+    assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"
+
+
+def test_a_reopened_record_stands_there_with_its_reason_and_other_drafts_in_one_line(in_db, visitor):
+    with in_db:
+        reopen(loaded(final("东一", LAST, source=Source.WORKBOOK).id), "人数抄错", by=account("lin"))
+        _, oldest = (started("东一", day=YESTERDAY - timedelta(days)).id for days in (0, 1))
+    page = visitor("feng").open("/")
+    assert (page.words.count("：人数抄错"), "2 份会议记录没有写完" in page) == (1, True)
+    assert f"/meetings/{oldest}/minutes" in page

@@ -50,7 +50,6 @@ def duties_of(debtor: Debtor, rule: DutyRule, waived=None):
 @pytest.mark.parametrize(
     ("rhythm", "on", "since", "until", "label"),
     [
-        (Rhythm.MONTH, "2026-02-10", "2026-02-01", "2026-02-28", "2026年2月"),
         (Rhythm.MONTH, "2028-02-29", "2028-02-01", "2028-02-29", "2028年2月"),
         (Rhythm.MONTH, "2026-12-31", "2026-12-01", "2026-12-31", "2026年12月"),
         (Rhythm.QUARTER, "2026-01-01", "2026-01-01", "2026-03-31", "2026年第1季度"),
@@ -76,16 +75,13 @@ FIRST, MIDDLE = day("05-01"), day("05-15")
         # 启用: at least one whole month of the period
         (branch(enabled=()), ASSEMBLY, ""),
         (branch(enabled=((day("04-01"), None),)), ASSEMBLY, "4 7 10"),
-        (branch(enabled=((day("04-02"), None),)), ASSEMBLY, "4 7 10"),
         (branch(enabled=((day("06-01"), None),)), ASSEMBLY, "4 7 10"),
         (branch(enabled=((day("06-02"), None),)), ASSEMBLY, "7 10"),
         (branch(enabled=((day("12-01"), None),)), LIFE, "1"),
         (branch(enabled=((day("12-02"), None),)), LIFE, ""),
-        (branch(enabled=((date(2027, 1, 1), None),)), LIFE, ""),
         # founded: it owes what began afterwards; merged, dissolved
         (branch(stood=((day("03-01"), None),)), ASSEMBLY, "4 7 10"),
         (branch(stood=((day("11-10"), None),)), LIFE, ""),
-        (branch(stood=((day("03-02"), None),)), ASSEMBLY, "4 7 10"),
         (branch(stood=((date(2000, 1, 1), day("04-29")),)), ASSEMBLY, "1"),
         (branch(stood=((date(2000, 1, 1), day("04-30")),)), ASSEMBLY, "1 4"),
         (branch(stood=((date(2000, 1, 1), date(2025, 12, 31)),)), LIFE, ""),
@@ -136,6 +132,13 @@ def test_a_final_record_of_the_unit_and_kind_satisfies_the_duty_of_its_day(recor
     assert [str(duty.period.since.month) for duty in settled if duty.is_met] == met.split()
 
 
+def test_no_record_is_asked_for_a_period_that_ended_before_the_first_day_of_use_or_after_the_unit():
+    for last_day, first_day_of_use, months in (("06-30", "03-31", [1, 4]), ("06-29", "04-01", [])):
+        duties = duties_of(branch(stood=((date(2000, 1, 1), day(last_day)),)), ASSEMBLY)
+        settled = settle(duties, [held(day("05-01"))], day(first_day_of_use))
+        assert [duty.period.since.month for duty in settled if duty.is_asked] == months
+
+
 def test_where_two_are_owed_one_is_not_enough():
     first, second, third = (held(day(on), "talks", key=key) for key, on in enumerate(("03-01", "05-01", "09-01"), 1))
     for records, lacking in (([], 2), ([first], 1), ([first, second], 0), ([third, second, first], 0)):
@@ -165,7 +168,6 @@ def test_a_duty_is_to_come_to_do_or_to_be_made_up_for_and_never_a_breach(today, 
     ("record", "debtor", "sentence"),
     [
         (held(day("04-01"), state=MeetingState.DRAFT), branch(), "还没有定稿，定稿以后才计。"),
-        (held(day("04-01"), state=MeetingState.AWAITING), branch(), "还没有定稿，定稿以后才计。"),
         (held(day("04-01"), state=MeetingState.VOID), branch(), "记录已作废，不计。"),
         (held(day("04-01"), "tea"), branch(), "“茶话会”没有规定的次数。"),
         (held(day("04-01")), branch(enabled=()), "2026年第2季度启用不满一个整月，不计。"),

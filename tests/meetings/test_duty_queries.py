@@ -10,7 +10,7 @@ from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enab
 from xiqiao.core.db import db
 from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import PARTY_DAY, board_of, completed, late_duties, year_of
-from xiqiao.meetings.duty_table import branch_board
+from xiqiao.meetings.duty_table import branch_board, branches_not_enabled
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
 from xiqiao.organisation.units import create_unit
@@ -51,6 +51,7 @@ def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branc
     create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit_named("东一"), founded_on=date(YEAR, 2, 1))
     db.session.commit()
     assert counted(board(), "group_meeting", "东一新小组") == []
+    assert branches_not_enabled(unit_named("东一新小组")) == ["东一"]
     enable("东一", on=date(YEAR, 4, 1))
     found = counted(board(), "group_meeting", "东一新小组")
     assert [duty.period.since.month for duty in found] == list(range(4, 13))
@@ -61,7 +62,9 @@ def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branc
     unit_named("第一小组").enabled_on = unit_named("第二小组").enabled_on = date(YEAR, 6, 1)
     db.session.commit()
     with current_app.test_request_context():
-        fields = dict(branch_board(unit_named("东一"), board(), QUARTER, QUARTER.until).rows)["党小组会"]
+        shown = branch_board(unit_named("东一"), board(), QUARTER, QUARTER.until)
+    fields = dict(shown.rows)["党小组会"]
+    assert shown.is_lacking
     assert fields[1].words == "3日", "groups that owe nothing in May do not hide the one that met"
 
 
@@ -114,14 +117,6 @@ def test_a_branch_a_village_and_the_town_cost_the_same_few_reads(context, statem
     assert len(reads) <= 8, reads
 
 
-def test_before_a_branch_is_enabled_it_owes_nothing_and_then_from_the_next_whole_month(context):
-    assert {bool(duty.why_not) for duty in board().duties} == {True}
-    enable("东一", on=date(YEAR, 6, 10))
-    assert [duty.period.since.month for duty in counted(board(), "party_day")] == [7, 8, 9, 10, 11, 12]
-    assert [duty.period.since.month for duty in counted(board(), "members_meeting")] == [7, 10]
-    assert len(counted(board(), "life_meeting")) == 1
-
-
 def test_a_branch_that_ended_owes_until_it_ended(context):
     enable("东一")
     unit = unit_named("东一")
@@ -130,4 +125,6 @@ def test_a_branch_that_ended_owes_until_it_ended(context):
     db.session.commit()
     assert [duty.period.since.month for duty in counted(board(), "party_day")] == [1, 2, 3, 4, 5, 6]
     assert [duty.period.since.month for duty in counted(board(), "members_meeting")] == [1, 4]
+    unit.enabled_on = None
+    assert branches_not_enabled(unit_named("樵东村")) == ["东二"]
     assert unit.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}

@@ -22,26 +22,9 @@ def enabled(context):
 
 def test_held_of_owed_with_a_line_for_each(enabled):
     finalised("东一", kinds=("party_day",), day=date(2026, 3, 5))
-    held, owed, lines = completed(PARTY_DAY, [unit_named("东一")], date(2026, 1, 1), date(2026, 6, 30))[
-        unit_named("东一").id
-    ]
-    assert (held, owed) == (1, 6)
-    assert [line.rpartition("：")[2] for line in lines] == [
-        "没有记录",
-        "没有记录",
-        "2026年3月5日",
-        "没有记录",
-        "没有记录",
-        "没有记录",
-    ]
-
-
-def test_a_period_counts_that_lies_wholly_within_the_time(enabled):
-    _, owed, lines = completed(PARTY_DAY, [unit_named("东一")], date(2026, 1, 2), date(2026, 3, 30))[
-        unit_named("东一").id
-    ]
-    assert owed == 1
-    assert lines[0].startswith("2026年2月")
+    (completion,) = completed(PARTY_DAY, [unit_named("东一")], date(2026, 1, 2), date(2026, 4, 29)).values()
+    lines = "2026年2月 东一 主题党日：没有记录", "2026年3月 东一 主题党日：2026年3月5日"
+    assert completion == (1, 2, lines), "only whole periods count"
 
 
 def test_a_village_has_what_its_branches_have_together(enabled):

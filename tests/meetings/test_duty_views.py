@@ -6,11 +6,12 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.meetings.conftest import unit_named
+from tests.meetings.conftest import loaded, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final, sit_on_committee
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.meetings.counted_records import shortfalls
 from xiqiao.meetings.duties import period_of
 from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.kind_table import Rhythm
@@ -18,7 +19,7 @@ from xiqiao.meetings.models import Meeting, MeetingState, Source
 
 QUARTER = f"year={YEAR - 1}&quarter=2"
 BEFORE = YEAR - 1
-APRIL, MAY = f"party_day/{BEFORE}/4", f"party_day/{BEFORE}/5"
+MAY = f"party_day/{BEFORE}/5"
 
 
 @pytest.fixture
@@ -51,14 +52,16 @@ def test_a_whole_year_is_folded_by_quarter_and_the_present_one_is_open(visitor, 
     assert [label for is_open, label in folds if is_open] == ["全年各一次的", now.label]
     assert '<details class="fold" open>' not in feng.open(f"/duties/{branch}?year={BEFORE}").html
     assert 'class="fold"' not in feng.open(f"/duties/{branch}?{QUARTER}").html
+    assert "不计。" not in visitor("jie").open(f"/duties/{key_of(in_db, '西一')}").words.replace("会议还不计。", "")
 
 
 def test_a_record_that_counts_for_nothing_is_listed_with_its_reason(visitor, branch, in_db):
     in_db(lambda: final("东一", date(BEFORE, 5, 9), "training", title="读书班"))
+    in_db(lambda: final("东一", date(BEFORE, 5, 9), title="作废的", state=MeetingState.VOID))
     in_db(lambda: final("东一", date(BEFORE, 5, 9), "party_day", title="草稿", state=MeetingState.DRAFT))
     page = visitor("feng").open(f"/duties/{branch}?{QUARTER}")
     assert "《读书班》</a>：“学习培训”没有规定的次数。" in page
-    assert "《草稿》" not in page
+    assert ("《草稿》" in page, "《作废的》" in page) == (False, False)
     assert '草稿<span class="visually-hidden">：主题党日，5月' in page, "on the board"
 
 
@@ -93,8 +96,14 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     assert told.html.count("撤回提醒：东一") == 1
     zhou.submit(told, address, status=303)
     assert asked not in visitor("feng").open("/")
-    zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}", status=303)
-    assert asked in visitor("feng").open("/"), "a village is reminded with all its branches"
+    assert "樵东村的" in zhou.open(zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}").location)
+    zhou.post(f"/duties/{branch}/{MAY}/reminder")
+    assert zhou.open(f"/duties/{town}?{QUARTER}").html.count("撤回提醒：东") == 2, "all other reminders stay"
+    assert "不用提醒" in zhou.post(f"/duties/{key_of(in_db, '东二')}/{MAY}/reminder")
+    for unknown in (f"members_meeting/{BEFORE}/5", f"party_day/{BEFORE}/13", "party_day/0/1"):
+        zhou.open(f"/duties/{town}/{unknown}", status=404)
+    zhou.open(f"/duties/{village}/party_day/{BEFORE}/1/waiver", status=404)
+    zhou.open(f"/duties/{branch}/party_day/{BEFORE}/1/waiver")
 
 
 def test_the_office_waives_a_duty_with_a_reason_and_takes_it_back(visitor, branch, in_db):
@@ -125,19 +134,13 @@ def test_what_was_missed_long_ago_is_one_list_from_which_the_office_waives_many_
     assert "免计原因" not in page
     assert feng.post(path, chosen="x", reason="不想开").status == 403
     which = [f"{branch}-party_day-{BEFORE}-0{month}-01" for month in (1, 2)]
-    token = zhou.open(path).form(path)["fields"]
-
-    def send(reason, chosen):
-        return zhou.client.post(path, data={**token, "chosen": chosen, "reason": reason, "act": "waive"})
-
-    refused = send("", which)
-    assert (refused.status_code, refused.text.count(" checked")) == (422, 2)
-    assert send("防汛", ["x"]).status_code == 422
-    assert send("防汛", which).status_code == 303
+    assert zhou.fill_in(path, status=422, chosen=which).html.count(" checked") == 2
+    zhou.fill_in(path, status=422, chosen="x", reason="防汛")
+    zhou.fill_in(path, chosen=which, reason="防汛")
+    zhou.post(f"/duties/{branch}/party_day/{BEFORE}/2/waiver/withdrawal", status=303)
     page = feng.open(path)
-    assert f"{BEFORE}年2月主题党日" not in page
-    assert f"{BEFORE}年3月主题党日" in page
-    assert visitor("ji").open(f"/duties/{branch}/missed")
+    assert [f"{BEFORE}年{month}月主题党日" in page for month in (1, 2, 3)] == [False, True, True]
+    visitor("ji").open(path)
     assert visitor("hebo").client.get(path).status_code in (403, 404)
 
 
@@ -155,6 +158,8 @@ def test_typed_figures_are_held_against_the_committee_on_the_register(visitor, b
     assert f"{BEFORE}年4月支委会" not in page
     assert f"{BEFORE}年6月支委会" not in page, "without figures it counts"
     assert why in feng.open(f"/meetings/{record}")
+    feng.fill_in(f"/meetings/{record}/reopening", reason="抄错")
+    assert why in in_db(lambda: shortfalls(loaded(record))[0])
 
 
 def acts(count):
@@ -173,11 +178,7 @@ def test_what_remains_to_be_copied_is_ticked_many_at_once_and_what_was_ticked_le
     page = feng.open("/duties/platform")
     assert page.html.index("2月的会") < page.html.index("3月的会") < page.html.index("4月的会")
     assert not any(word in page for word in ("平台上的", "还没定稿", "别村的会"))
-    token = page.form("/duties/platform")["fields"]
-    answer = feng.client.post(
-        "/duties/platform", data={**token, "chosen": [str(key) for key in keys[:2]], "act": "done"}
-    )
-    assert answer.status_code == 303
+    feng.submit(page, "/duties/platform", status=303, chosen=keys[:2], act="done")
     page = feng.open("/duties/platform")
     assert "已勾选 2 份记录" in page
     assert "2月的会" not in page

@@ -7,13 +7,13 @@ import pytest
 from sqlalchemy import update
 
 from tests.calendar.conftest import published
-from tests.meetings.conftest import started
+from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import bare, enable, final
 from xiqiao.calendar.models import Event, EventState
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.event_records import is_record_of
-from xiqiao.meetings.models import Source
+from xiqiao.meetings.event_records import is_record_of, link_event, records_to_choose, unlink_event
+from xiqiao.meetings.models import Meeting, Source
 
 
 def held(day, *kinds, unit=1, source=Source.BRIEF):
@@ -72,21 +72,40 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
     def late():
         last = db.session.get_one(Event, second).day.replace(day=28) + timedelta(days=4)
         planned = published("东一", last - timedelta(days=last.day), title="月底的党日")
+        final("东一", planned.day, title="别的会")
+        taken = started("东一", day=planned.day, kinds=("party_day",), title="别的会")
+        taken.sitting.event_id = second
         return planned.id, final("东一", last.replace(day=2), "party_day", title="二号的党日").id
+
+    def state():
+        return in_db(lambda: db.session.get(Event, planned).state)
 
     planned, record = in_db(late)
     feng, url = visitor("feng"), f"/calendar/events/{planned}"
     assert "请记录：月底的党日" in feng.open("/")
     choose = f"/meetings/{record}/event/{planned}"
     page = feng.open(url)
-    assert "二号的党日" in page
+    assert ("二号的党日" in page, "别的会" in page) == (True, False)
     feng.submit(page, choose, status=303)
     assert "请记录：月底的党日" not in feng.open("/")
     assert feng.submit(page, choose, status=303).location == url, "twice is once"
     assert "另一次活动的" in feng.post(f"/meetings/{record}/event/{second}")
     chosen = feng.open(url)
+    assert state() is EventState.HELD
     assert choose not in [form["action"] for form in chosen.document.forms]
     for _ in range(2):
         feng.submit(chosen, f"{choose}/withdrawal", status=303)
         assert "请记录：月底的党日" in feng.open("/")
-    assert choose in feng.open(url)
+    assert (choose in feng.open(url), state()) == (True, EventState.PUBLISHED)
+    in_db(lambda: setattr(db.session.get(Meeting, record), "day", db.session.get(Event, planned).day))
+    feng.post(choose)
+    assert f"{choose}/withdrawal" in feng.open(url), "its title is still another"
+
+
+def test_an_event_is_held_while_a_final_record_is_linked(context, person):
+    event, acting = published("东一", today() - timedelta(days=3)), {"by": person("lin"), "at": now()}
+    draft, done = started("东二").id, final("东一", event.day).id
+    for action, key, is_held in ((link_event, draft, False), (link_event, done, True), (unlink_event, draft, True)):
+        action(loaded(key), event, **acting)
+        assert (event.state is EventState.HELD) is is_held, (action, key)
+    assert records_to_choose(published("东一")) is None, "it is still to come"

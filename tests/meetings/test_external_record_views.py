@@ -17,6 +17,7 @@ from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.external_records import record_brief
 from xiqiao.meetings.models import MeetingState
 from xiqiao.meetings.rolls import expected_by_roll
+from xiqiao.organisation.models import Unit, UnitForm
 
 ON = date(YEAR - 1, 5, 9)
 PAPER = "支部档案柜第3盒"
@@ -62,10 +63,10 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
         unit, kind = branch_and_kind("东一", "members_meeting")
     feng, path = visitor("feng"), f"/meetings/briefs/new?unit={unit}"
     page = feng.open(path)
-    fields = {"day": f"{ON}", "kinds": kind, "expected": "12", "present": "10", "kept_at": PAPER}
+    fields = {"day": f"{ON}", "kinds": kind, "expected": "12", "present": "10", "kept_at": PAPER, "starts": "19:07"}
     answer = feng.submit(page, path, status=303, **fields)
     shown = feng.open(answer.location)
-    for words in ("简录（纸质另存）", PAPER, "应到 12 人，实到 10 人", f"支部党员大会，{ON.year}年第2季度", "冯月好"):
+    for words in ("简录（纸质另存）", PAPER, "应到 12 人，实到 10 人", f"支部党员大会，{ON.year}年第2季度", "19:07"):
         assert words in shown
     assert re.search(rf"补录</dt><dd[^>]*>{today().year}年{today().month}月{today().day}日 \d\d:\d\d", shown.html)
     again = feng.fill_in(path, status=422, **fields)
@@ -84,11 +85,13 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
     page = feng.open(answer.location)
     assert f"应到 {by_roll} 人，实到 1 人" in page
     assert "请核对" not in page
-    assert "00:00" not in page, "nobody said when it began"
+    assert "00:00" not in page.html + feng.open(f"{answer.location}/documents/print").html, "nobody said when it began"
     other = feng.fill_in(path, expected=f"{by_roll + 1}", is_another="y", **fields)
     assert f"当天的名册应到 {by_roll} 人，登记的是 {by_roll + 1} 人" in feng.open(other.location)
     in_db(bare)
     fields["kinds"] = in_db(lambda: kinds_of("committee_meeting")[0].id)
+    office = in_db(lambda: one(Unit, form=UnitForm.OFFICE).id)
+    assert "工作机构不开" in visitor("lin").post(f"/meetings/briefs/new?unit={office}", expected=3, **fields)
     assert "请填写应到人数" in feng.fill_in(path, status=422, **fields), "no committee is registered"
     assert "请核对" not in feng.open(feng.fill_in(path, expected="3", **fields).location)
 
@@ -103,7 +106,11 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor):
     path = f"/meetings/briefs/new?unit={unit}"
     feng = visitor("feng")
     page = feng.open(path)
+    meeting_of_groups, groups = in_db(
+        lambda: (kinds_of("group_meeting")[0].id, [unit_named(f"第{number}小组").id for number in "一二"])
+    )
     for typed, words in [
+        ({"kinds": meeting_of_groups, "group": groups}, "只登记一个党小组"),
         ({"day": ""}, "请填写开会的日期"),
         ({"day": "0001-1-1"}, "年份应在"),
         ({"kinds": None}, "请选择会议类别"),
@@ -113,7 +120,6 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor):
         ({"present": "20"}, "不能多于应到"),
         ({"kept_at": " "}, "纸质记录在哪里"),
         ({"title": "长" * 61}, "60"),
-        ({"starts": "25:99"}, ""),
     ]:
         fields = {"day": f"{ON}", "kinds": kind, "expected": "12", "present": "10", "kept_at": PAPER, **typed}
         assert words in feng.submit(page, path, status=422, **fields), typed

@@ -39,6 +39,8 @@ def test_paragraphs_bold_words_lists_and_tables_keep_their_form():
         "[粗][/粗]",
         "[表格]\n没有结尾",
         "[/表格]",
+        "[表格]\n[/表格]",
+        f"[表格]\n{'｜' * 60}\n[/表格]",
         "见附件[表格]",
         "支出 12.5 万元",
         "2026. 5 月",

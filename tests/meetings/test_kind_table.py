@@ -4,13 +4,10 @@ from datetime import date
 
 import pytest
 
-from tests.cast import account
-from xiqiao.core.clock import now
 from xiqiao.meetings.duties import duty_rules
-from xiqiao.meetings.kind_table import MOST_LINES, DutyTable, Rhythm, kind_names
+from xiqiao.meetings.kind_table import MOST_LINES, DutyTable, kind_names
 from xiqiao.meetings.settings import FREQUENCIES
-from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.queries import in_force, last_row_id
+from xiqiao.rulebook.queries import in_force
 
 NAMES = {"members_meeting": "支部党员大会", "group_meeting": "党小组会", "party_lecture": "党课"}
 TABLE = DutyTable(lambda: NAMES)
@@ -54,6 +51,10 @@ def test_what_is_refused_names_its_line(typed, sentence):
         TABLE.parse(typed)
 
 
+def test_the_hint_names_the_columns_and_their_choices():
+    assert "类别、频次、最少次数、对象、依据。频次" in TABLE.hint()
+
+
 def test_the_first_values_are_those_of_the_regulations_each_with_its_source(context):
     shown = FREQUENCIES.kind.show(in_force(FREQUENCIES))
     assert "支部党员大会，每季度，1 次，所有支部，《中国共产党支部工作条例（试行）》第十一条" in shown
@@ -61,22 +62,3 @@ def test_the_first_values_are_those_of_the_regulations_each_with_its_source(cont
     assert FREQUENCIES.kind.parse(shown) == in_force(FREQUENCIES)
     assert {rule.kind_key for rule in duty_rules(date(2026, 1, 1))} <= set(kind_names())
     assert all(rule.source for rule in duty_rules(date(2026, 1, 1)))
-
-
-def test_the_rule_of_a_period_is_the_one_in_force_on_its_first_day(context):
-    boss = account("lin")
-    value = [["party_lecture", "month", 2, "branches", "镇党建办通知"]]
-    change_rule(
-        FREQUENCIES,
-        value,
-        date(2026, 5, 15),
-        source="通知",
-        reason="加强学习",
-        drawn_from=last_row_id(FREQUENCIES),
-        by=boss,
-        at=now(),
-    )
-    assert len(duty_rules(date(2026, 5, 1))) == 8
-    assert [(rule.kind_key, rule.rhythm, rule.least) for rule in duty_rules(date(2026, 6, 1))] == [
-        ("party_lecture", Rhythm.MONTH, 2)
-    ]

@@ -28,22 +28,15 @@ def stored(in_db, facts):
     return lambda name: in_db(lambda: getattr(loaded(key).sitting, name))
 
 
-def test_the_place_is_saved_without_a_button_and_the_answer_says_when(facts, stored):
-    feng, path, page = facts
-    answer = feng.submit(page, path, htmx=True, status=200, place="祠堂")
-    assert "已保存" in answer
-    assert DRAFT_IS_SAVED in answer.html
-    assert answer.response.headers["HX-Retarget"] == "#facts-answer"
-    assert stored("place") == "祠堂"
-
-
-@pytest.mark.parametrize("day", ["2026-1", "2026-1-1", ""])
-def test_another_date_or_half_of_one_waits_for_the_button_and_holds_up_nothing_else(facts, stored, day):
+@pytest.mark.parametrize(
+    ("typed", "words"),
+    [({}, "已保存"), ({"day": "2026-1"}, "日期还没有"), ({"day": "2026-1-1", "kinds": None}, "日期、类别还没有")],
+)
+def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(facts, stored, typed, words):
     feng, path, page = facts
     before = stored("day")
-    answer = feng.submit(page, path, htmx=True, status=200, place="祠堂", day=day)
-    assert "日期还没有保存" in answer
-    assert DRAFT_IS_SAVED not in answer.html
+    answer = feng.submit(page, path, htmx=True, status=200, place="祠堂", **typed)
+    assert (words in answer, DRAFT_IS_SAVED in answer) == (True, not typed)
     assert (stored("place"), stored("day")) == ("祠堂", before)
 
 

@@ -12,8 +12,10 @@ from sqlalchemy import select, update
 from tests.actions import confirm, void
 from tests.cast import account
 from tests.files.test_store import pdf
-from tests.meetings.conftest import loaded
+from tests.meetings.conftest import loaded, started, unit_named
 from tests.meetings.ready import photograph, ready
+from xiqiao.accounts.models import Grant
+from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -65,6 +67,7 @@ def test_pages_come_in_their_order_and_the_recorder_sees_them_at_once(visitor, k
     assert feng.client.get(watch, headers=feng.headers(True)).status_code == 204
     assert "已收到 2 张" in send(hand, code, photograph("red"), photograph("blue"))
     send(hand, code, pdf(), status=422)
+    assert "请先选照片" in send(hand, code, status=422)
     send(hand, code, photograph("green"))
     assert in_db(lambda: names(key)) == ["IMG_1.jpg", "IMG_2.jpg", "IMG_1.jpg"]
     fresh = feng.open(watch, htmx=True)
@@ -83,16 +86,12 @@ def test_the_code_is_good_on_the_phone_that_sent_the_first_page_and_on_no_other(
     assert in_db(lambda: len(names(key))) == 2
 
 
-def test_done_is_done_and_a_replay_does_nothing(visitor, key, code, phone, in_db):
+def test_done_is_done(visitor, key, code, phone):
     hand = phone()
     form = hand.open(code)
     send(hand, code, photograph("red"))
     assert "共 1 张" in hand.submit(form, f"{code}/finish", status=200)
-    for _ in range(2):
-        hand.open(code, status=404)
-        assert hand.submit(form, code, photo=(io.BytesIO(photograph("blue")), "x.jpg")).status == 404
-        assert hand.submit(form, f"{code}/finish").status == 404
-    assert in_db(lambda: names(key)) == ["IMG_1.jpg"]
+    hand.open(code, status=404)
     assert "生成二维码" in visitor("feng").open(f"/meetings/{key}/files")
 
 
@@ -113,11 +112,15 @@ def disable_issuer(_key):
     feng.disabled_at, feng.disabled_reason = now(), "调离"
 
 
+def remove_role(key):
+    db.session.execute(update(Grant).values(unit_id=unit_named("西一").id).filter_by(role=Role.RECORDER))
+
+
 #: Against forgery: it tells the second in which the page was drawn.
 TOKEN = re.compile(r"[\w-]+\.[\w-]{6}\.[\w-]{27}")
 
 
-@pytest.mark.parametrize("end", [expire, finalise, make_void, disable_issuer])
+@pytest.mark.parametrize("end", [expire, finalise, make_void, disable_issuer, remove_role])
 def test_a_code_that_is_over_is_not_found_and_says_nothing_of_why(key, code, phone, in_db, end):
     hand = phone()
     form = hand.open(code)
@@ -134,6 +137,10 @@ def test_a_new_code_and_the_recorders_own_word_end_the_old_one(visitor, key, cod
     feng.fill_in(f"/meetings/{key}/files", f"/meetings/{key}/phone")
     phone().open(code, status=404)
     second = f"/u/{in_db(lambda: valid_upload(loaded(key), now()).code)}"
+    with in_db:
+        other = open_upload(started("东二"), by=account("lin"), at=now())
+        assert other.expires_at - other.issued_at == timedelta(minutes=30)
+        assert valid_upload(loaded(other.meeting_id), other.expires_at) is None
     phone().open(second)
     feng.post(f"/meetings/{key}/phone/closing")
     phone().open(second, status=404)

@@ -1,12 +1,18 @@
 """Photographs of a meeting: put beside its text, described there, and on a sheet of its paper."""
 
+import re
+from datetime import timedelta
 from io import BytesIO
 
 import pytest
 from docx import Document
+from sqlalchemy import update
 
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import photograph, ready
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.core.taking_back import RememberedAct
 
 
 @pytest.fixture
@@ -40,7 +46,7 @@ def test_they_stand_with_their_words_on_the_page_in_print_and_in_word(feng, meet
         assert feng.client.post(address, data=fields, headers=by_itself).status_code == 200, changed
 
     save(**{first: "清理水圳"})
-    save(**{second: "合影"})
+    save(**{second: "合影" * 30})
     assert "最多 60 个字" in feng.post(address, **{second: "影" * 61})
     printed = feng.open(f"/meetings/{meeting}/documents/print").html
     assert "活动照片" in printed
@@ -53,20 +59,21 @@ def test_they_stand_with_their_words_on_the_page_in_print_and_in_word(feng, meet
 
 
 def test_the_sheet_takes_six_and_none_twice(feng, meeting, in_db):
-    add(feng, meeting, "red", "red", "green", "blue", "black", "white", "grey", "pink")
-    assert in_db(lambda: [file.words for file in loaded(meeting).files]) == [""] * 6 + [None]
+    feng.post(f"/meetings/{meeting}/files", file=(BytesIO(photograph("cyan")), "签到表.jpg"))
+    for colours in ("red red green", "blue black white grey", "pink"):
+        add(feng, meeting, *colours.split())
+        assert ("多出来的在附件里" in feng.open(f"/meetings/{meeting}/minutes")) is (colours == "pink")
+    assert in_db(lambda: [file.words for file in loaded(meeting).files]) == [None, *[""] * 6, None]
 
 
 def test_nobody_sees_one_who_may_not_read_the_record(feng, visitor, meeting):
-    add(feng, meeting, "red")
-    address = (
-        feng.open(f"/meetings/{meeting}/documents/print").html.split('src="/meetings/photographs/')[1].split('"')[0]
-    )
-    assert feng.client.get(f"/meetings/photographs/{address}").status_code == 200
-    assert visitor("jie").client.get(f"/meetings/photographs/{address}").status_code == 404
+    add(feng, meeting, "red", "green")
+    addresses = re.findall(r"/meetings/photographs/\w+", feng.open(f"/meetings/{meeting}/documents/print").html)
+    assert len({feng.client.get(address).data for address in addresses}) == 2
+    visitor("jie").open(addresses[0], status=404)
 
 
-def test_one_that_was_taken_off_by_mistake_comes_back_with_its_words(feng, meeting):
+def test_one_that_was_taken_off_by_mistake_comes_back_with_its_words(feng, meeting, in_db):
     add(feng, meeting, "red", "green")
     written, words = f"/meetings/{meeting}/minutes", f"/meetings/{meeting}/photographs/words"
     first = feng.open(written).html.split('name="words-')[1].split('"')[0]
@@ -78,3 +85,8 @@ def test_one_that_was_taken_off_by_mistake_comes_back_with_its_words(feng, meeti
         feng.submit(removed, address, status=303, **{"put-back": "y"})
         assert "去掉了" not in feng.open(page)
         assert "清理水圳" in feng.open(written)
+    feng.post(words, remove=first)
+    for hours in (23, 25):
+        with in_db:
+            db.session.execute(update(RememberedAct).values(at=now() - timedelta(hours=hours)))
+        assert ("去掉了" in feng.open(written)) is (hours < 24)

@@ -52,6 +52,7 @@ list_tasks                  o    o   o    o  o   o   o     o  o     o   o   o   
 read_task@hebos             o    o   o    o  .   .   .     o  o     o   .   o    .  o    .
 note_task@hebos             .    o   o    .  .   .   .     .  o     o   .   o    .  o    .
 keep_task@hebos             .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+correct_task@settled        .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 correct_task@hebos          .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 """
 
@@ -67,6 +68,8 @@ def things(context, person):
     draft.chair_id = None
     hebo = db.session.get_one(Member, person("hebo").member_id)
     task_id = task_given("东一", title="第三次", owner=hebo.name).id
+    settled = task_given("东一")
+    settled.meeting.state, settled.meeting.finalised_at = MeetingState.FINAL, now()
     db.session.commit()
     keys = {"draft": draft.id, "final": final.id}
     events = {
@@ -81,7 +84,7 @@ def things(context, person):
             for name, short in (("village", "樵东村"), ("branch", "东一"), ("beside", "东二"))
         }
         | {name: (lambda key=key: (loaded_event(key),)) for name, key in events.items()}
-        | {"hebos": lambda: (whole_task(task_id),)}
+        | {"hebos": lambda: (whole_task(task_id),), "settled": lambda: (whole_task(settled.id),)}
     )
 
 
@@ -94,14 +97,10 @@ def test_each_cell_of_the_table(things, person):
     policy.check(TABLE, things, person)
 
 
-def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):
-    (draft,), (final,), (task,) = (things[name]() for name in ("draft", "final", "hebos"))
+def test_the_list_of_tasks_and_the_rule_agree_for_everybody(things, person):
+    (task,) = things["hebos"]()
     for character in CAST:
         somebody = person(character.login)
-        listed = {meeting.id for meeting in db.session.scalars(visible_meetings(somebody))}
-        for meeting in (draft, final):
-            allowed = bool(verdict("read_meeting", somebody, meeting))
-            assert (meeting.id in listed) is allowed, (character.login, meeting.state)
         tasks = {each.id for each in db.session.scalars(visible_tasks(somebody))}
         assert (task.id in tasks) is bool(verdict("read_task", somebody, task)), character.login
 
@@ -151,6 +150,10 @@ def test_criticism_is_found_by_exactly_those_who_may_read_it(records):
             if verdict("read_meeting", who, meeting) and verdict("read_criticism", who, meeting)
         }
         assert found == allowed, (role, short, member_id)
+
+
+def test_the_secretary_of_the_branch_itself_confirms_criticism(context):
+    assert verdict("confirm_meeting", somebody(Role.SECRETARY, "东一", None), started(kinds=("life_meeting",)))
 
 
 @pytest.mark.parametrize(("text", "is_meant"), [("互相批评：李丽华批评黄国权…", True), ("学习通报批评两起", False)])

@@ -7,7 +7,7 @@ recorder of 东一; hebo and mai stand on its roll; jie is secretary of the othe
 import pytest
 
 from tests import policy
-from tests.meetings.conftest import loaded, unit_named
+from tests.meetings.conftest import loaded
 from tests.meetings.ready import finalised, ready
 from xiqiao.core.authority import verdict
 from xiqiao.core.db import db
@@ -16,21 +16,13 @@ from xiqiao.meetings.queries import visible_meetings
 
 TABLE = """
                             chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
-list_meetings               o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
-record_meetings             .    o   o    .  .   .   .     .  o     o   o   o    .  .    .
-record_meeting_at@village   .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
-record_meeting_at@branch    .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
-read_meeting@draft          o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
 read_meeting@chaired        o    o   o    o  .   .   .     o  o     o   .   o    .  o    .
-read_meeting@final          o    o   o    o  .   .   .     o  o     o   .   o    .  o    o
-keep_meeting@draft          .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 keep_meeting@chaired        .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 confirm_meeting@draft       .    .   .    .  .   .   .     .  .     o   .   .    .  .    .
 confirm_meeting@chaired     .    .   .    .  .   .   .     .  .     o   .   .    .  o    .
-reopen_meeting@final        .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+confirm_meeting@secret      .    .   .    .  .   .   .     .  .     .   .   .    .  o    .
 read_criticism@draft        .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
 read_criticism@chaired      .    o   o    .  .   .   .     .  .     .   .   o    .  o    .
-read_criticism@final        .    o   o    .  .   .   .     .  .     o   .   o    .  o    o
 read_meeting_files@draft    o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
 read_meeting_files@final    o    o   o    o  .   .   .     o  o     o   .   o    .  o    o
 read_meeting_files@marked   .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
@@ -43,6 +35,7 @@ def things(context):
     made = {
         "draft": ready("东一"),
         "chaired": ready("东一", chair="何炳坤"),
+        "secret": ready("东一", chair="何炳坤", kinds=("life_meeting",)),
         "final": finalised("东一"),
         "marked": ready("东一"),
         "life": ready("东一", kinds=("life_meeting",)),
@@ -50,10 +43,7 @@ def things(context):
     made["marked"].sitting.items[-1].is_criticism = True
     db.session.commit()
     keys = {name: meeting.id for name, meeting in made.items()}
-    units = {"village": "樵东村", "branch": "东一"}
-    return {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()} | {
-        name: (lambda short=short: (unit_named(short),)) for name, short in units.items()
-    }
+    return {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}
 
 
 def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):

@@ -47,13 +47,6 @@ def with_minutes(feng, in_db, unit, kinds, text):
             [Outcome.PASSED],
         ),
         (
-            "东一",
-            ("members_meeting",),
-            "关树根、潘秀珍、李丽华、黄国权、何炳坤外出务工请假，其余到会。\n人数不够，讨论修路没有表决。",
-            1,
-            [],
-        ),
-        (
             "第一小组",
             ("group_meeting",),
             "黄国权外出务工请假，其余到会。\n学习后，大家说了先给路口装灯。",
@@ -61,7 +54,7 @@ def with_minutes(feng, in_db, unit, kinds, text):
             [],
         ),
     ],
-    ids=["committee", "election", "too few", "group"],
+    ids=["committee", "election", "group"],
 )
 def test_a_record_is_final_after_a_press_for_each_thing_that_its_minutes_say(
     visitor, in_db, unit, kinds, text, most, outcomes

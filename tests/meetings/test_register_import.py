@@ -1,6 +1,6 @@
 """A register from elsewhere: each line is a record that counts and is labelled; what is here already is marked."""
 
-from datetime import date, timedelta
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -13,7 +13,7 @@ from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
 from tests.meetings.conftest import loaded, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action
@@ -21,13 +21,13 @@ from xiqiao.imports.staging import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.register_import import RegisterImporter
-from xiqiao.meetings.transitions import archive, finalise_entered
+from xiqiao.meetings.transitions import finalise_entered
 from xiqiao.meetings.upper_platform import tick_on_platform
 
 ON = date(YEAR - 1, 5, 9)
 HEAD = ["党支部", "召开日期", "会议类型", "应到人数", "实到人数", "会议名称", "存放处"]
 ASSEMBLY = ["东一", f"{ON}", "党员大会、党课", "12", "10人", "第二季度党员大会", "平台编号 17"]
-COMMITTEE = ["东一", f"{ON}", "支部委员会会议", "", "", "", ""]
+COMMITTEE = ["东一", f"{ON}", "支委", "", "", "", ""]
 
 
 @pytest.fixture
@@ -42,18 +42,12 @@ def test_a_day_is_read_with_the_hours_that_registers_write_beside_it(context):
     kept = Path(__file__).parents[1] / "imports" / "lists" / "register-times.xlsx"
     rows = staged_rows(taken_in(kept.read_bytes(), "台账.xlsx", "meetings_workbook"))
     assert [row.action for row in rows] == [*[Action.NEW] * 4, Action.ERROR]
-    assert [row.cells.get("day") for row in rows] == [
-        "2025-11-08",
-        "2025-10-03",
-        "2025-09-05",
-        "2025-09-08",
-        None,
-    ]
+    assert [row.cells.get("day") for row in rows] == ["2025-11-08", "2025-10-03", "2025-09-05", "2025-09-08", None]
 
 
-def reason(batch):
+def shown(batch, label="原因"):
     [row] = staged_rows(batch)
-    return row.changed["原因"][1]
+    return row.changed[label][1]
 
 
 def records():
@@ -63,8 +57,8 @@ def records():
 def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in):
     bare()
     enable("东一", on=date(ON.year, 1, 1))
-    batch = take_in(ASSEMBLY, COMMITTEE)
-    assert outcomes(batch) == [("第二季度党员大会", Action.NEW), ("支委会", Action.NEW)]
+    batch = take_in(ASSEMBLY, COMMITTEE, [*COMMITTEE[:2], "党课", *COMMITTEE[3:]])
+    assert outcomes(batch) == [("第二季度党员大会", Action.NEW), ("支委会", Action.NEW), ("党课", Action.CONFLICT)]
     confirmed(batch)
     first, second = records()
     assert [kind.key for kind in first.sitting.kinds] == ["members_meeting", "party_lecture"]
@@ -82,6 +76,19 @@ def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in)
     met = [duty.rule.kind_key for duty in board_of([unit_named("东一").path], year_of(ON)).duties if duty.is_met]
     assert sorted(met) == ["members_meeting", "party_lecture"]
     assert [action for _, action in outcomes(take_in(ASSEMBLY, COMMITTEE))] == [Action.SAME, Action.SAME], "sent again"
+    rolled_back(batch)
+    assert (records(), db.session.scalar(select(func.count(Sitting.id)))) == ([], 0)
+
+
+def test_the_register_that_goes_out_has_the_final_records_of_its_year(context, person):
+    final("东一", ON, title="归档", state=MeetingState.ARCHIVED)
+    final("东一", ON, title="已录", on_platform_at=now())
+    final("东一", ON, title="平台", source=Source.PLATFORM)
+    final("东一", ON, state=MeetingState.DRAFT)
+    final("东一", date(YEAR, 1, 1))
+    for source, titles in ((Source.WORKBOOK, ["平台", "已录", "归档"]), (Source.PLATFORM, ["平台", "已录"])):
+        assert [line["title"] for line in RegisterImporter(source).current_records(ON, person("lin"))] == titles
+    assert [RegisterImporter(source).likely_year(date(2026, month, 1)) for month in (6, 7)] == [2025, 2026]
 
 
 @pytest.mark.parametrize("state", [MeetingState.DRAFT, MeetingState.FINAL])
@@ -89,17 +96,17 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
     final("东一", ON, "party_lecture", state=state, title="自己记的")
     batch = take_in(ASSEMBLY, kind="meetings_workbook")
     assert outcomes(batch) == [("第二季度党员大会", Action.SAME)]
-    assert f"系统里已有：《自己记的》（{state.label}，本系统记录）" in reason(batch)
+    assert f"系统里已有：《自己记的》（{state.label}，本系统记录）" in shown(batch)
 
 
 @pytest.mark.parametrize(
     ("changed", "words"),
     [
         ({0: "东九"}, "没有找到单位“东九”"),
-        ({1: f"{today() + timedelta(days=2)}"}, "会议还没有开"),
         ({1: "2001-1-1"}, "十年以内"),
         ({2: "茶话会"}, "没有“茶话会”这个类别"),
         ({2: "会议"}, "没有“会议”这个类别"),
+        ({2: "、"}, "请选择会议类别"),
         ({4: "13"}, "实到人数不能多于应到人数"),
         ({4: "0"}, "没有开成"),
     ],
@@ -107,7 +114,7 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
 def test_a_line_that_cannot_be_says_why(take_in, changed, words):
     batch = take_in([changed.get(place, cell) for place, cell in enumerate(ASSEMBLY)])
     assert [action for _, action in outcomes(batch)] == [Action.CONFLICT]
-    assert words in reason(batch)
+    assert words in shown(batch)
 
 
 def test_of_a_meeting_of_several_days_the_first_counts(take_in):
@@ -121,7 +128,8 @@ def test_of_a_meeting_of_several_days_the_first_counts(take_in):
 def test_a_figure_that_cannot_be_read_does_not_cost_the_record(take_in):
     for written, figure in (
         ("全体", None),
-        ("99999", None),
+        ("5001", None),
+        ("5000", 5000),
         ("约12人", 12),
         ("12.0", 12),
         ("共12名", 12),
@@ -132,11 +140,6 @@ def test_a_figure_that_cannot_be_read_does_not_cost_the_record(take_in):
         assert (row.action, row.cells["expected"], bool(row.row_findings)) == (Action.NEW, figure, figure is None), (
             written
         )
-
-
-def test_the_same_meeting_twice_in_one_register_counts_once(take_in):
-    batch = take_in(ASSEMBLY, [*ASSEMBLY[:2], "党课", *ASSEMBLY[3:]])
-    assert [action for _, action in outcomes(batch)] == [Action.NEW, Action.CONFLICT]
 
 
 def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknown_kind(context):
@@ -166,21 +169,6 @@ def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknow
     assert "实到人数不能多于应到人数" in last[0].changed["原因"][1]
 
 
-def test_an_archived_record_stays_in_the_register_that_goes_out(take_in, person):
-    confirmed(take_in(ASSEMBLY))
-    [meeting] = records()
-    archive(meeting, by=None, at=now())
-    lines = RegisterImporter(Source.WORKBOOK).current_records(meeting.day, person("lin"))
-    assert (meeting.unit, meeting.day) in [(line["unit"], line["day"]) for line in lines]
-
-
-def test_a_batch_goes_back_as_it_came(take_in):
-    batch = confirmed(take_in(ASSEMBLY, COMMITTEE))
-    rolled_back(batch)
-    assert records() == []
-    assert db.session.scalar(select(func.count(Sitting.id))) == 0
-
-
 def test_a_record_that_was_opened_again_has_a_version_and_keeps_its_batch(take_in):
     batch = confirmed(take_in(ASSEMBLY, COMMITTEE))
     meeting = records()[0]
@@ -195,35 +183,23 @@ def test_a_record_that_was_opened_again_has_a_version_and_keeps_its_batch(take_i
 # -- what is kept here, and on the platform too
 
 
-def changed(batch):
-    [row] = staged_rows(batch)
-    return {label: pair[1] for label, pair in row.changed.items()}
-
-
 def ticks():
     return [(each.sitting.title, each.on_platform_at is not None, each.on_platform_by_name) for each in records()]
 
 
-@pytest.mark.parametrize("state", [MeetingState.DRAFT, MeetingState.FINAL, MeetingState.ARCHIVED])
-@pytest.mark.parametrize("source", [Source.HERE, Source.WORKBOOK])
+@pytest.mark.parametrize(
+    ("state", "source"), [(MeetingState.DRAFT, Source.HERE), (MeetingState.FINAL, Source.WORKBOOK)]
+)
 def test_a_line_of_the_platform_ticks_the_record_that_is_kept_here(take_in, state, source):
     final("东一", ON, "members_meeting", "party_lecture", state=state, source=source, title="第二季度党员大会")
     batch = take_in(ASSEMBLY)
     assert outcomes(batch) == [("第二季度党员大会", Action.UPDATE)]
-    assert changed(batch) == {"勾选已录上级平台": f"《第二季度党员大会》（{state.label}，{source.label}）"}
+    assert shown(batch, "勾选已录上级平台") == f"《第二季度党员大会》（{state.label}，{source.label}）"
     assert ticks() == [("第二季度党员大会", False, "")]
     confirmed(batch)
     assert ticks() == [("第二季度党员大会", True, account("lin").name)]
     assert records()[0].on_platform_at == batch.confirmed_at
     assert [action for _, action in outcomes(take_in(ASSEMBLY))] == [Action.SAME]
-
-
-def test_a_record_that_differs_from_the_platform_stays_as_it_is(take_in):
-    final("东一", ON, "party_lecture", title="自己记的", expected=12, present=11)
-    batch = take_in(ASSEMBLY)
-    confirmed(batch)
-    [kept] = records()
-    assert (kept.sitting.title, kept.expected, kept.present, kept.version) == ("自己记的", 12, 11, 1)
 
 
 def test_ticks_go_back_with_their_batch_and_no_others(take_in):
@@ -243,3 +219,4 @@ def test_a_tick_that_somebody_gave_anew_by_hand_stays(take_in):
     db.session.commit()
     rolled_back(batch)
     assert ticks() == [("自己记的", True, account("lin").name)]
+    assert (kept.present, kept.version) == (None, 1), "nothing else is taken from the platform"

@@ -9,14 +9,16 @@ from tests.cast import account
 from tests.meetings.conftest import loaded, started, task_given, unit_named
 from tests.meetings.duties import enable
 from tests.meetings.ready import finalised, ready
-from xiqiao.accounts.grant_queries import open_grants
+from xiqiao.accounts.grant_queries import open_grants, with_grants
 from xiqiao.accounts.grants import end_grant, give_grant
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
+from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.meetings.models import Meeting, Task
+from xiqiao.meetings.upper_platform import finalised_records
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
@@ -60,10 +62,12 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
     in_db(lambda: task_given("东一", title="交办的会").id and enable("东一", on=today() - timedelta(days=200)))
     in_db(merge_east_one)
     with in_db:
-        assert started("东二", day=today(), starts="00:00").sitting.items[0].followed
+        for short, days, count in (("东二", 0, 1), ("东二", 1, 0), ("西一", 0, 0)):
+            follower = started(short, day=today() - timedelta(days), starts="00:00")
+            assert len(follower.sitting.items) == count, (short, days)
         assert "东一" in {duty.debtor.name for duty in late_duties([unit_named("东二").path], today())}
     feng = visitor("feng")
-    assert "3 份会议记录没有写完" in feng.open("/")
+    assert "4 份会议记录没有写完" in feng.open("/")
     assert "没有写完" not in visitor("wen").open("/"), "whose village it is"
     page = feng.open(f"/meetings/{draft}")
     assert "东一" in page
@@ -72,6 +76,9 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
     feng.fill_in(f"/meetings/{draft}/confirmation/paper")
     assert "已定稿" in feng.open(f"/meetings/{draft}"), "who finished it goes on seeing it"
     assert in_db(lambda: loaded(draft).unit.short_name) == "东一"
-    lists = feng.open("/meetings")
-    assert "十一月党员大会" in lists
-    assert in_db(lambda: loaded(settled).unit_id) == in_db(lambda: unit_named("东一").id)
+    with in_db:
+        loaded(settled).finalised_at = now() - timedelta(days=3)
+        clerk = with_grants(account("feng"), today())
+        kept = db.session.scalars(finalised_records(clerk, is_ticked=False)).all()
+        assert [meeting.id for meeting in kept] == [draft], "what was final before the merger stays behind"
+        assert not verdict("keep_meeting", clerk, loaded(settled))

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.actions import give_task, reopen, void
-from tests.meetings.conftest import committed, loaded, started, unit_named
+from tests.meetings.conftest import committed, loaded, started, task_given, unit_named
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -16,7 +16,9 @@ from xiqiao.meetings.roll_names import on_roll
 
 def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visitor, in_db):
     def begin():
+        task_given("东一")
         meeting = started("樵东村", headings=[MINUTES])
+        meeting.recorder_name = "冯月好"
         meeting.sitting.items[0].text = "学习公报。"
         for line in meeting.attendance:
             line.presence = Presence.PRESENT
@@ -38,25 +40,12 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         assert (meeting.unit.short_name, meeting.chair_name) == ("东一", "温家兴")
         assert ("苏雪梅" in names, "冯月好" in names) == (False, True), "苏雪梅 belongs to 东二"
         assert {line.presence for line in meeting.attendance} == {Presence.PRESENT}
-        assert meeting.sitting.items[-1].text == "学习公报。"
+        assert (meeting.chair_id, meeting.recorder_id) == (on_roll(meeting, "温家兴"), on_roll(meeting, "冯月好"))
+        assert [item.text for item in meeting.sitting.items] == ["", "学习公报。"], "first the open task of 东一"
         assert [task.unit_id for task in meeting.tasks] == [meeting.unit_id]
 
     in_db(look)
     assert "可以换单位" not in wen.open(f"/meetings/{key}/minutes")
-
-
-def test_what_was_ticked_and_typed_is_there_again_when_a_mistaken_change_is_taken_back(context):
-    meeting = started("东一")
-    for line in meeting.attendance:
-        line.presence, line.note = Presence.ABSENT, f"{line.name}去广州"
-    before = {line.name: line.note for line in meeting.attendance}
-    move_to_unit(meeting, unit_named("东二"), by=None, at=now())
-    there = committed(meeting)
-    assert [line.note for line in there.attendance if line.name not in before] == [""] * len(there.attendance)
-    move_to_unit(there, unit_named("东一"), by=None, at=now())
-    back = committed(there)
-    assert {line.name: line.note for line in back.attendance} == before
-    assert (back.chair_name, back.chair_id) == ("温家兴", on_roll(back, "温家兴"))
 
 
 def test_what_was_finalised_or_is_there_already_stays_where_it_is(context):

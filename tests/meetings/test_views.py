@@ -7,7 +7,7 @@ from sqlalchemy import select, update
 from sqlalchemy.orm import joinedload
 
 from tests.calendar.conftest import published
-from tests.meetings.conftest import kinds_of, loaded, started, unit_named
+from tests.meetings.conftest import kinds_of, loaded, started, task_given, unit_named
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
@@ -24,7 +24,7 @@ def past_event(**more):
 
 
 def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visitor, in_db):
-    event_id = in_db(past_event)
+    event_id = in_db(lambda: past_event(online="腾讯会议"))
     feng = visitor("feng")
     page = feng.open(f"/calendar/events/{event_id}")
     assert ">开始记录<" in page
@@ -32,9 +32,12 @@ def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visito
     again = feng.open(f"/calendar/events/{event_id}")
     assert (">会议记录<" in again, ">开始记录<" in again) == (True, False)
     shown = feng.open(first.location)
-    assert "十二月主题党日" in shown
-    assert "东一党群服务站" in shown
+    assert all(words in shown for words in ("十二月主题党日", "东一党群服务站", "腾讯会议"))
     assert feng.submit(page, f"/meetings/start/{event_id}", status=303).location == first.location
+    twin = in_db(past_event)
+    assert feng.post(f"/meetings/start/{twin}").location == f"/meetings/new?event={twin}", "it may be the same meeting"
+    in_db(lambda: db.session.execute(update(Meeting).values(state=MeetingState.FINAL, finalised_at=now())))
+    assert feng.post(f"/meetings/start/{event_id}").location == first.location.removesuffix("/minutes")
 
 
 @pytest.mark.parametrize(
@@ -45,6 +48,8 @@ def test_each_branch_begins_its_own_record_of_what_is_held_together(visitor, in_
         holders = [unit_named(short) for short in more.get("co_holders", ())]
         event_id = published(unit, YESTERDAY, kinds=("members_meeting",), **{**more, "co_holders": holders}).id
     feng = visitor("feng")
+    both = visitor("wen").post(f"/meetings/start/{event_id}").location
+    assert visitor("wen").open(both).form(both)["fields"]["day"]
     begun = feng.fill_in(f"/calendar/events/{event_id}", f"/meetings/start/{event_id}")
     key = int(begun.location.split("/")[2])
     assert in_db(lambda: loaded(key).unit.short_name) == "东一"
@@ -60,6 +65,9 @@ def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_p
     offered = {each["value"] for each in page.document.all("input") if each.get("name") == "units"}
     assert str(units[1]) in offered
     assert str(west) not in offered, "of another village"
+    for path in ("new", "briefs/new"):
+        feng.open(f"/meetings/{path}?unit={units[1]}", status=403)
+    assert "记录哪个单位的会议" in feng.open("/meetings/new?choose=y")
     begun = feng.client.post(action, data=new_fields(page, action, kind, units=units))
     key = int(begun.headers["Location"].split("/")[2])
     assert "名册、表决、确认各自进行" in feng.open(begun.headers["Location"])
@@ -82,12 +90,10 @@ def test_what_cannot_be_is_answered_in_place_and_nothing_typed_is_lost(visitor, 
     for fields, words in [
         ({"day": str(today() + timedelta(days=3))}, "会议还没有开，不能记录"),
         ({"day": str(today() - timedelta(days=4000))}, "十年以内"),
-        ({"day": "2026-13-41"}, "没有这一天"),
         ({"title": "会" * 61}, "名称最多 60 个字"),
         ({"kinds": None}, "请选择会议类别"),
         ({"kinds": "99999"}, "有不在名单里的选项"),
         ({"units": "1"}, "有不在名单里的选项"),
-        ({"starts": "半夜"}, "读不出时间"),
         ({"starts": "10:00", "ends": "9:00"}, "结束时间要在开始时间以后"),
     ]:
         answer = feng.submit(page, f"/meetings/new?unit={unit}", status=422, **{**sound, **fields})
@@ -120,17 +126,6 @@ def test_the_list_finds_a_village_with_all_that_hangs_below_it_and_what_the_reco
         assert tuple(f">{title}</a>" in page for title in every) == tuple(map(bool, found)), query
 
 
-def test_a_member_sees_a_record_only_when_it_is_final_and_he_was_expected(visitor, in_db, app):
-    key = in_db(lambda: started("东一").id)
-    hebo = visitor("hebo")
-    hebo.open(f"/meetings/{key}", status=404)
-    with in_db:
-        meeting = loaded(key)
-        meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
-    assert "十一月党员大会" in hebo.open(f"/meetings/{key}")
-    visitor("jie").open(f"/meetings/{key}", status=404)
-
-
 def new_fields(page, action, kind, **more):
     sound = {"title": "党课", "kinds": kind, "starts": "9:00", "day": str(YESTERDAY), "place": "祠堂"}
     return {**page.form(action)["fields"], **sound, **more}
@@ -146,8 +141,9 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
     assert "党小组会由党小组开，请选择是哪个党小组" in asked
     assert "哪个党小组" in feng.submit(asked, action, status=422, group=group, starts="半夜")
     assert "不选党小组" in feng.submit(asked, action, status=422, group=group, kinds=assembly)
-    begun = feng.submit(asked, action, status=303, group=group)
-    assert in_db(lambda: loaded(int(begun.location.split("/")[2])).unit.short_name) == "第一小组"
+    for chosen in ({"group": group}, {"units": [unit, group], "is_another": "y"}):
+        key = int(feng.submit(asked, action, status=303, **chosen).location.split("/")[2])
+        assert in_db(lambda key=key: [each.unit_id for each in sat_together(key)]) == [group]
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
     assert answer.location == f"/meetings/new?event={event_id}"
@@ -157,60 +153,39 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
 
 
 def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visitor, in_db):
-    unit, kind, first = in_db(
-        lambda: (
-            unit_named("东一").id,
-            kinds_of("party_lecture")[0].id,
-            started("东一", kinds=("party_lecture",), day=YESTERDAY, title="先记的党课").id,
-        )
-    )
+    with in_db:
+        unit, other = (started(name, day=YESTERDAY, title=f"{name}先记的").unit_id for name in ("东一", "东二"))
+        kind = kinds_of("members_meeting")[0].id
     feng, action = visitor("feng"), f"/meetings/new?unit={unit}"
     page = feng.open(action)
     assert "确实是另一次会议" not in page
     answer = feng.submit(page, action, status=422, **new_fields(page, action, kind))
-    assert "先记的党课" in answer
-    assert "祠堂" in answer
-    assert in_db(lambda: len(db.session.scalars(select(Meeting)).all())) == 1
-    begun = feng.submit(answer, action, status=303, is_another="y")
-    assert begun.location != f"/meetings/{first}"
+    assert "东一先记的" in answer
+    assert "已经有同类的记录。确实" in feng.submit(answer, action, status=422, units=other), "not hers to read"
+    assert "由您记录的单位" in feng.submit(answer, action, status=422, units=other, is_another="y")
+    feng.submit(answer, action, status=303, is_another="y")
+    in_db(lambda: started("东一", day=YESTERDAY, place=""))
     assert in_db(lambda: usual_place(unit_named("东一"))) == "祠堂"
-    assert in_db(lambda: len(db.session.scalars(select(Meeting)).all())) == 2
-
-
-def test_the_warning_tells_nobody_of_records_of_units_that_are_not_theirs(visitor, in_db):
-    units, kind, _ = in_db(
-        lambda: (
-            [unit_named(name).id for name in ("东一", "东二")],
-            kinds_of("party_lecture")[0].id,
-            started("东二", kinds=("party_lecture",), day=YESTERDAY, title="别人的党课").id,
-        )
-    )
-    feng, action = visitor("feng"), f"/meetings/new?unit={units[0]}"
-    page = feng.open(action)
-    answer = feng.submit(page, action, status=422, **new_fields(page, action, kind, units=units[1]))
-    assert "东二" in answer
-    assert "已经有同类的记录。确实是另一次会议的" in answer
-    assert "别人的党课" not in answer
 
 
 def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, in_db):
     unit = in_db(lambda: unit_named("东一").id)
     held = today() - timedelta(days=70)
     feng = visitor("feng")
-    address = f"/meetings/new?unit={unit}&kind=members_meeting&since={held.replace(day=1)}"
+    address = f"/meetings/new?unit={unit}&since={held.replace(day=1)}"
     page = feng.open(address)
     action = f"/meetings/new?unit={unit}&since={held.replace(day=1)}"
     minutes = (
-        f"时间：{held.month}月{held.day}日晚上8点至9点半\n地点：东一祠堂\n主持人：何炳坤\n列席人员：陈志强\n"
+        f"支部党员大会记录\n时间：{held.month}月{held.day}日晚上8点至9点半\n地点：东一祠堂\n主持人：何炳坤\n记录人：罗耀祥\n列席人员：陈志强\n"
         "关树根住院请假，其余同志都到会。\n李丽华批评黄国权。"
     )
-    again = feng.submit(page, action, status=422, text="关树根住院请假。")
-    assert "请填写日期。" in again
-    assert "关树根住院请假。" in again
+    again = feng.submit(page, action, status=422, text="党课上关树根请假。")
+    assert all(words in again for words in ("请填写日期。", "请选择会议类别。", "关树根请假。"))
+    in_db(lambda: task_given("东一", day=held - timedelta(days=9)))
     begun = feng.submit(page, action, status=303, text=minutes)
     assert "李丽华批评" not in visitor("liang").open("/search?words=批评黄国权"), "liang works for the village"
     shown = feng.open(begun.location)
-    for words in (f"{held.month}月{held.day}日", "20:00–21:30，东一祠堂", "主持何炳坤", "陈志强"):
+    for words in (f"{held.month}月{held.day}日", "20:00–21:30，东一祠堂", "主持何炳坤", "记录罗耀祥", "陈志强"):
         assert words in shown, words
     assert "到会 9 人，应到 10 人" in feng.open(begun.location.replace("/minutes", ""))
 

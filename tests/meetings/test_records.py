@@ -1,0 +1,28 @@
+"""The words in which pages and papers give the content of a record."""
+
+from datetime import date
+
+from tests.meetings.ready import finalised
+from xiqiao.meetings.models import Confirmation, Task
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.snapshot import FORMATTED, content_in
+
+
+def test_times_places_signatures_and_tasks_are_described_without_repeating_anything(context):
+    times = {"starts_at": "2026-05-09T23:00", "ends_at": "2026-05-10T00:30"}
+    content = content_in(finalised("东一", how=Confirmation.PAPER).versions[0])
+    record = Record(content | times | {"online": "微信", "layout": FORMATTED})
+    assert (record.time_text, record.place_text) == (
+        "2026年5月9日（周六）23:00至5月10日00:30",
+        "东一党群服务站；线上：微信",
+    )
+    assert record.confirmation.endswith("日），系统登记")
+    assert record.blocks("[粗]好[/粗]")[0].text == "好"
+    for text, state, given, followed in (
+        ("量路", "已办结", "量路（何大，2026年6月1日前）", "量路（何大）：已办结"),
+        ("何大6月1日前量路", "", "何大6月1日前量路", "何大6月1日前量路"),
+    ):
+        task = {"text": text, "owner": "何大", "due_on": "2026-06-01", "problem": "", "state": state}
+        assert (record.task_text(task), record.followed_text(task)) == (given, followed)
+    task = Task(owner_name="何二", owners_before=[("2026-06-01", "何大")])
+    assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1))] == ["何大", "何二"]
