@@ -1,4 +1,4 @@
-"""Importers of applications for a round (申报名单) and of the stars of past years (往年星级)."""
+"""申报名单: import the applications for a round."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -8,25 +8,73 @@ from typing import Any
 from sqlalchemy import Select, delete, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.import_cells import STAR_HEADING, read_star, read_total, read_year, star_texts
-from xiqiao.appraisal.import_matches import PastStarRegister, StationRegister
-from xiqiao.appraisal.models import PastStar, Round, Station, StationState
-from xiqiao.appraisal.rounds.rules import ONE_TO_FIVE, STARS
+from xiqiao.appraisal.import_cells import read_total
+from xiqiao.appraisal.import_matches import PlaceRegister
+from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.station_moves import OPEN, OUT
 from xiqiao.appraisal.stations import enter_station, move_station
 from xiqiao.core.authority import Person
+from xiqiao.core.characters import folded
 from xiqiao.core.db import db
 from xiqiao.imports import cells
 from xiqiao.imports.columns import Column
-from xiqiao.imports.importers import Confirmed, RowOutcome
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
-STAR_HEADERS = ("评定星级", "等级", "定级", "评定等级", "结果", "级别", "拟定星级", "拟评星级", "最终星级", "评定结果")
+
+class StationRegister(PlaceRegister):
+    """Register of the rounds that are open for applications, and of their stations."""
+
+    def __init__(self, today: date) -> None:
+        places = db.session.scalars(select(Place).options(joinedload(Place.unit)))
+        super().__init__(today, (place for place in places if place.is_in_use(today)))
+        self.rounds = db.session.scalars(select(Round).where(Round.stage == Stage.APPLYING)).all()
+        stations = db.session.scalars(select(Station))
+        self.stations = {(station.round_id, station.place_id): station for station in stations}
+
+    def outcome_of(self, place: Place, row: Row) -> RowOutcome:
+        title = row.values.get("round")
+        rounds = self._rounds_for(place, title)
+        if not rounds:
+            quoted_title = f"“{title}”" if title else ""
+            return conflict(row, f"现在没有评{place.kind.label}的{quoted_title}一轮在申报。")
+        if len(rounds) > 1:
+            return conflict(row, "正在申报的不止一轮，请写明是哪一轮。")
+        round_ = rounds[0]
+        key = round_.id, place.id
+        if key in self.listed_keys:
+            return conflict(row, "同一张表里已有这个站点。")
+        self.listed_keys.add(key)
+        total = row.values.get("self_total")
+        if key in self.stations:
+            return _compare_entered(row, self.stations[key], total)
+        changes = {"评定": ("", round_.title)}
+        if total is not None:
+            changes["自评总分"] = ("", str(total))
+        plan = {"round_id": round_.id, "place_id": place.id, "self_total": total}
+        return RowOutcome(Action.NEW, place.name, row, changes=changes, plan=plan)
+
+    def _rounds_for(self, place: Place, title: Any) -> list[Round]:
+        """Return the open rounds for this kind of place, narrowed to the title if the row gives one."""
+        rounds = [round_ for round_ in self.rounds if round_.category.place_kind is place.kind]
+        return [round_ for round_ in rounds if not title or folded(round_.title) == folded(str(title))]
+
+
+def _compare_entered(row: Row, station: Station, total: Any) -> RowOutcome:
+    """Compare a row with a station that is already in the round. An import never changes such a station."""
+    if station.state in (*OPEN, *OUT):
+        return conflict(row, f"已经在这一轮里（{station.state.label}），要参评的请在申报页面办理。")
+    old_total = None if station.self_total is None else points_text(station.self_total)
+    if total not in (None, old_total):
+        return conflict(
+            row, f"已经申报（{station.state.label}），自评总分是 {old_total or '空'}，名单写 {total}，请核对。"
+        )
+    return RowOutcome(Action.SAME, station.name, row, target_id=station.id, changes={"申报": ("", station.state.label)})
 
 
 class StationsImporter(ModelImporter):
@@ -82,65 +130,3 @@ class StationsImporter(ModelImporter):
 
     def remove(self, instance: Station) -> None:
         db.session.execute(delete(Station).where(Station.id == instance.id))  # the database deletes its steps
-
-
-class StarHistoryImporter(ModelImporter):
-    model = PastStar
-    other_models = (Unit, Place)
-    old_order = ("star", "source")
-    kind = "star_history"
-    title = "往年星级"
-    rule = "keep_rounds"
-    page_endpoint = "star_history.index"
-    day_label = "哪一年的结果"
-    explanation = "往年评定的结果，一年一张表，或一年一列。站点要已经在阵地里；只作历史，不参加计算。"
-    columns = (
-        Column("name", "站点名称", cells.text(60), ("名称", "站点", "阵地名称", "服务站", "单位名称"), is_required=True,
-               example="东一经济社党群服务站", separator=r"[、，,;；\n]+"),
-        Column("unit", "所属单位", cells.text(100), ("所属村", "所属村（社区）", "村（社区）", "单位"),
-               hint="有同名站点时要填，单位的简称或全称", example="东一"),
-        Column("star", "星级", read_star, STAR_HEADERS, is_required=True, is_telling=True,
-               heading_pattern=STAR_HEADING, split=star_texts,
-               hint=f"{ONE_TO_FIVE}，没有评上的填“无”", example="四星", suggestions=STARS),
-        Column("source", "依据", cells.text(200), ("文件", "文号", "来源"), hint="镇党委会议或文件，写一行就够"),
-        Column("year", "年度", read_year, ("年份", "评定年度"), hint="不填按上传时填的那一年", example="2025"),
-    )  # fmt: skip
-
-    def likely_year(self, today: date) -> int:
-        """Propose last year, since this year's stars come from rounds in this program."""
-        return today.year - 1
-
-    def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        past = select(PastStar).where(PastStar.year == day.year).order_by(PastStar.star.desc(), PastStar.id)
-        for past_star in db.session.scalars(past.options(joinedload(PastStar.place).joinedload(Place.unit))):
-            place = past_star.place
-            yield {
-                "name": place.name,
-                "unit": place.unit,
-                "star": STARS[past_star.star],
-                "source": past_star.source,
-                "year": day.year,
-            }
-
-    def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
-        years = {int(row.values.get("year") or day.year) for row in rows}
-        register = PastStarRegister(today, years=years, default_year=day.year)
-        return [register.outcome(row) for row in rows if row.is_sound]
-
-    def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> PastStar:
-        past_star = PastStar(
-            place_id=plan["place_id"],
-            year=plan["year"],
-            star=plan["star"],
-            source=plan["source"] or confirmed.basis,
-            made_at=confirmed.at,
-            made_by_name=confirmed.by.name,
-            version=1,
-        )
-        db.session.add(past_star)
-        return past_star
-
-    def correct(self, instance: PastStar, values: dict[str, Any], confirmed: Confirmed) -> None:
-        instance.star = values["star"]
-        instance.source = values["source"]
-        instance.bump()
