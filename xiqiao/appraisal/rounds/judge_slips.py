@@ -32,8 +32,8 @@ PURPOSE = "judge-slip"
 
 def appoint_guest(round_: Round, name: str, unit: Unit | None, *, reason: str = "", by: Person, at: datetime) -> Judge:
     """Appoint a judge without an account. Two judges may only share a name if their units differ."""
-    namesake = next((judge for judge in round_.active_judges if judge.name == name), None)
-    if namesake and (unit is None or namesake.account.unit in (None, unit)):
+    namesakes = [judge for judge in round_.active_judges if judge.name == name]
+    if any(unit is None or namesake.account.unit in (None, unit) for namesake in namesakes):
         raise RuleBroken(f"{name}已经在评委里了。")
     account = open_account(f"guest-{secrets.token_hex(4)}", name, by=by, at=at, unit=unit, is_guest=True)
     return appoint_judge(round_, account, background="", is_chair=False, reason=reason, by=by, at=at)
