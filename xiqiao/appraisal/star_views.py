@@ -23,7 +23,6 @@ from xiqiao.appraisal.stars import (
 )
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import ChosenField, DayField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, ask
@@ -122,8 +121,6 @@ def change(station_id: int) -> Response:
     last_change_text = f"上一次登记的是{changes[-1].kind.label}：{changes[-1].reason}" if changes else ""
 
     def save_change() -> StarChange:
-        if form.version.data != star_record.version:
-            raise Outdated
         return change_star(
             station,
             kind,
@@ -132,6 +129,7 @@ def change(station_id: int) -> Response:
             star=form.data.get("star"),
             deadline=form.data.get("deadline"),
             minute=form.data.get("minute", ""),
+            drawn_from=form.version.data or 0,  # a form without a version is stale
             by=current_user,
             at=now(),
         )

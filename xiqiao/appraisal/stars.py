@@ -18,7 +18,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.cache import cached
 from xiqiao.core.clock import local
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.text import day
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
@@ -118,14 +118,18 @@ def change_star(
     star: int | None = None,
     deadline: date | None = None,
     minute: str = "",
+    drawn_from: int | None = None,
     by: Person,
     at: datetime,
 ) -> StarChange:
     """Store a change of a star. A change of the level only takes effect after `confirm_change`.
 
     `star` is the new level of a downgrade or correction, and `deadline` is the last day of a rectification.
+    `drawn_from` is the version of the star record, if the change comes from a page. Raises Outdated, RuleBroken.
     """
     star_record = present_record(station)
+    if drawn_from not in (None, star_record.version):
+        raise Outdated
     _refuse_wrong_day(star_record, since, today=local(at).date())
     _refuse_impossible_kind(star_record, kind)
     if deadline and deadline <= since:

@@ -18,7 +18,7 @@ from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
 from xiqiao.core.text import shortened
 
 LONGEST_REASON = 200
@@ -99,6 +99,17 @@ def settle_recusal(
         reason=with_minute(reason, minute),
     )
     return recusal
+
+
+def decide_recusal(
+    recusal: Recusal, state: RecusalState, reason: str, *, minute: str, drawn_from: int | None, by: Person, at: datetime
+) -> Recusal:
+    """Uphold or dismiss a recusal as the chair. Raises Outdated, RuleBroken."""
+    if drawn_from != recusal.version:
+        raise Outdated
+    return settle_recusal(
+        recusal.judge, recusal.station, recusal.kind, reason, state=state, is_pinned=True, minute=minute, by=by, at=at
+    )
 
 
 def withdraw_recusal(recusal: Recusal, *, by: Person, at: datetime) -> None:

@@ -128,8 +128,14 @@ def put_off(round_id: int, day_id: int) -> Response:
     days_to_move = days[days.index(day) :] if form.with_following.data else [day]
 
     def postpone() -> None:
-        day.event.check_version(form.version.data)
-        postpone_days(days_to_move, by_days=form.days.data, reason=form.reason.data, by=current_user, at=now())
+        postpone_days(
+            days_to_move,
+            by_days=form.days.data,
+            reason=form.reason.data,
+            drawn_from=form.version.data,
+            by=current_user,
+            at=now(),
+        )
 
     return ask(
         form,

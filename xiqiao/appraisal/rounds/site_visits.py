@@ -100,8 +100,11 @@ def _refuse_past(day: date, at: datetime, field: str) -> None:
         raise RuleBroken(f"{short_day(day)}已经过去了，请换一天。", field)
 
 
-def postpone_days(days: Sequence[VisitDay], by_days: int, reason: str, *, by: Person, at: datetime) -> None:
-    """Postpone these days by the same number of days, for example because of rain."""
+def postpone_days(
+    days: Sequence[VisitDay], by_days: int, reason: str, *, drawn_from: int | None, by: Person, at: datetime
+) -> None:
+    """Postpone these days by the same number of days. `drawn_from` is the version of the first day's event."""
+    days[0].event.check_version(drawn_from)
     delay = timedelta(days=by_days)
     for day in days:
         _refuse_past(day.event.day + delay, at, field="days")
