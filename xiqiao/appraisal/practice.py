@@ -47,7 +47,7 @@ def ready_samples() -> Select[Sample]:
 def samples_to_copy(round_: Round) -> Sequence[Sample]:
     """Return the complete samples of other rounds with the same table, unless this round has their name."""
     present_names = select(Sample.name).where(Sample.round_id == round_.id)
-    query = ready_samples().join(Sample.round).where(Round.rubric_id == round_.rubric_id, Round.id != round_.id)
+    query = ready_samples().join(Sample.round).where(Round.rubric_id == round_.rubric_id)
     return db.session.scalars(query.where(Sample.name.not_in(present_names))).all()
 
 
