@@ -15,14 +15,15 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
-from xiqiao.appraisal.inapplicable import declare_inapplicable
+from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, optional_indicators
 from xiqiao.appraisal.models import StationState, StationStep
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.panel import dismiss_judge
+from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
-from xiqiao.appraisal.self_scores import headings_of, self_totals
+from xiqiao.appraisal.self_scores import applicable_indicators, headings_of, self_totals
 from xiqiao.appraisal.stations import move_many, move_station, visible_stations, write_note
 from xiqiao.core.db import db
 
@@ -30,8 +31,10 @@ from xiqiao.core.db import db
 class TestSelfScores:
     def test_tell_nought_from_not_filled_in(self, context):
         round_, (station,) = applying("东一")
-        fill(station, round_, {"1": "0", "2": None})
-        db.session.flush()
+        for points in ("5", None, None):
+            fill(station, round_, {"1": "0", "2": points})
+            write_note(station, "新建", drawn_from=station.version, by=account("feng"))
+        assert station.version == 4, "saving the same again is no change"
         assert self_totals([station])[station.id].filled == 1
         assert headings_of(station)[0].missing == 1
         assert "只能改错字" in why_not_change_figures(round_)
@@ -47,12 +50,18 @@ class TestSelfScores:
         fill(station, round_, {"1": "18"})
 
     def test_of_what_does_not_apply_are_neither_asked_for_nor_counted(self, context):
-        round_, (station,) = applying("东一")
-        fill(station, round_, {"1": "18", "2": "20"})
+        round_, (station, other) = applying("东一", "东二")
+        for each in (station, other):
+            fill(each, round_, {"1": "18", "2": "20"})
         declare_inapplicable(station, indicator(round_, "2"), "没有台阶", **office())
         db.session.flush()
         assert (headings_of(station)[0].missing, headings_of(station)[0].total) == (0, 18)
-        assert self_totals([station])[station.id].total == 18
+        assert [row.total for row in self_totals([station, other]).values()] == [18, 38]
+        assert [each.number for each in applicable_indicators(station)] == ["1", "3", "4", "5"]
+        assert [len(optional_indicators(each)) for each in (station, other)] == [0, 1]
+        assert (station.version, station.inapplicable[indicator(round_, "2").id].by_name) == (3, "林素芬")
+        with refused("没有登记为不适用"):
+            apply_indicator_again(other, indicator(round_, "2"), **office())
 
 
 def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
@@ -61,23 +70,26 @@ def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
     assert (said, first.state) == ("1 个站点已通过，报镇初审。", StationState.REVIEWED)
     said = move_many([first, second], is_pass=True, opinion="同意", **office())
     assert (said, first.state, second.state) == ("2 个站点已通过，参评。", *[StationState.QUALIFIED] * 2)
-    db.session.flush()
-    steps = db.session.scalars(select(StationStep.opinion).where(StationStep.opinion != ""))
-    assert list(steps) == ["材料齐全", "同意", "同意", "同意"]
+    steps = db.session.scalars(select(StationStep).where(StationStep.opinion != ""))
+    assert [(step.opinion, step.by_name[0]) for step in steps] == [("材料齐全", "梁"), *[("同意", "林")] * 3]
 
 
 class TestADraftThatWasNotHandedIn:
     def test_is_named_to_who_ends_the_applications_and_to_who_begins_scoring(self, context):
-        round_, (first, _) = applying("东一", "东二")
+        round_, (second, first) = applying("东二", "东一")
         assert "东一服务站、东二服务站的申报还是草稿" in "".join(warnings(moved_to(round_, Stage.SCREENING)))
         move_station(first, StationState.APPLIED, **office("feng"))  # still possible
-
-
-class TestAWrongDecisionOfTheTown:
-    def test_stands_once_judges_score(self, context):
-        _, (station,) = scoring("东一")
+        with refused("不能改为“参评”"):
+            move_station(first, StationState.QUALIFIED, **office())
+        with refused("合起来最多"):
+            move_station(first, StationState.RETURNED, opinion="字" * 300, vetoes=["事故"], **office())
+        move_many([first], is_pass=True, opinion="", **office())
+        with refused("“评分”阶段，申报材料不能再改"):
+            fill(second, moved_to(round_, Stage.SCORING), {"1": "18"})
         with refused("“评分”阶段，不能改为“待镇初审”"):
-            move_station(station, StationState.REVIEWED, opinion="勾错站点", **office())
+            move_station(first, StationState.REVIEWED, opinion="勾错站点", **office())
+        move_station(second, StationState.QUALIFIED, **office())  # the office may still admit it
+        assert judged_stations(round_) == [first, second]
 
 
 class TestAStationThatLeavesWhileJudgesScore:

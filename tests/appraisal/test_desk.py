@@ -5,8 +5,10 @@ from datetime import timedelta
 
 import pytest
 
+from tests.appraisal.applications import applying
 from tests.appraisal.results import announced, closed, concluded
 from tests.appraisal.rounds import (
+    account,
     entered,
     judge_of,
     loaded,
@@ -22,16 +24,18 @@ from tests.appraisal.rounds import (
 from tests.appraisal.test_site_visits import day_planned
 from tests.appraisal.test_star_management import DECIDED, change, settled
 from xiqiao.appraisal import desk
+from xiqiao.appraisal.desk_queries import rounds_with_news
 from xiqiao.appraisal.models import ChangeKind, StationState
 from xiqiao.appraisal.results.published import last_objection_day
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
+from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
-from xiqiao.appraisal.rounds.recusals import note_absence, settle_recusal
+from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.appraisal.stations import enter_station, move_station, places_to_enter
 from xiqiao.calendar.date_format import short_day
 from xiqiao.core.clock import today
+from xiqiao.core.db import db
 
 #: Those marked so send, taken together, each statement by which the desk reads of rounds.
 both_engines = pytest.mark.both_engines
@@ -45,50 +49,42 @@ def links(page):
 
 class TestAJudge:
     def test_is_led_to_the_sheets_that_are_owed_and_told_why_one_came_back(self, in_db, visitor):
-        def make():
+        with in_db:
             round_, (first, second, _) = scoring()
             reopen_sheet(submitted(round_, first, "judge-b"), "第3项看错了", **office())
             submitted(round_, second, "judge-b")
-            return first.id
-
-        first = in_db(make)
         page = visitor("judge-b").open("/")
         assert "评分表被退回：东一服务站" in page
         assert "林素芬：第3项看错了" in page
         assert "请提交评分表：" in page
-        assert {f"/sheets/day#s{first}", "/sheets/day"} <= links(page)
+        assert {"/sheets/day#s1", "/sheets/day"} <= links(page)
 
     def test_owes_nothing_where_they_stand_aside_or_were_not_and_once_they_left(self, in_db, visitor):
-        def make():
+        with in_db:
             round_, (first, second, third) = scoring()
             for login in ("judge-b", "judge-c"):
-                judge = judge_of(round_, login)
-                settle_recusal(judge, first, RecusalKind.OTHER, "近亲属", state=RecusalState.UPHELD, **office())
-                note_absence(judge, second, "病假", **office())
+                recused(round_, first, login)
+                note_absence(judge_of(round_, login), second, "病假", **office())
             submitted(round_, third, "judge-b")
             dismiss_judge(judge_of(round_, "judge-c"), "调离", **office())
-
-        in_db(make)
         assert NOTHING in visitor("judge-b").open("/")
         assert NOTHING in visitor("judge-c").open("/")
+        assert "9 张评分表没有交" in visitor("lin").open("/")
 
     def test_is_told_of_the_next_visit(self, in_db, visitor):
         visit = today() + timedelta(days=20)
         in_db(lambda: day_planned(*scoring(), visit, invitees=[]))
-        assert f"{short_day(visit)}实地评分" in visitor("judge-b").open("/")
+        assert re.search(f"{short_day(visit)}实地评分.*镇政府门口集合", visitor("judge-b").open("/").words)
 
     def test_who_may_settle_a_recusal_is_led_to_it(self, in_db, visitor):
-        def make():
+        with in_db:
             round_, (first, *_) = scoring()
             recused(round_, first, "judge-b", state=RecusalState.PROPOSED)
-            return round_.id
-
-        round_ = in_db(make)
         for login in ("judge-a", "lin"):
             page = visitor(login).open("/")
             assert "1 项回避等您认定" in page
-            assert f"/rounds/{round_}/panel" in links(page)
-        in_db(lambda: setattr(judge_of(loaded(round_), "judge-b"), "is_chair", True))  # not for their own
+            assert "/rounds/1/panel" in links(page)
+        in_db(lambda: setattr(judge_of(loaded(1), "judge-b"), "is_chair", True))  # not for their own
         for login in ("judge-b", "zhou"):
             assert "回避" not in visitor(login).open("/")
 
@@ -117,10 +113,13 @@ class TestAnApplication:
         for login in ("feng", "jie"):
             assert "等您审核" not in visitor(login).open("/")
 
-    def test_that_came_back_waits_for_its_unit_with_the_reason(self, applied, visitor):
+    def test_that_came_back_waits_for_its_unit_with_the_reason(self, applied, in_db, visitor):
         page = visitor("feng").open("/")
         assert "申报退回补正：东一服务站" in page
         assert "缺面积" in page
+        in_db(lambda: setattr(loaded(applied), "stage", Stage.STOPPED))
+        assert "退回补正" not in visitor("feng").open("/")
+        assert "填写自评" not in visitor("feng").open("/stations/1")
 
     def test_that_a_village_passed_waits_for_the_office(self, applied, visitor):
         page = visitor("zhou").open("/")
@@ -157,73 +156,65 @@ class TestTheUnitOfAStation:
         for day, is_open in ((last, True), (last + timedelta(days=1), False)):
             monkeypatch.setattr(desk, "today", lambda day=day: day)
             assert ("星级正在公示" in visitor("feng").open("/")) == is_open, day
+            assert ("公示期满，等镇党委审定" in visitor("lin").open("/")) != is_open, day
+
+    def test_learns_of_a_signed_list_for_two_weeks_if_it_took_part(self, context):
+        round_, (first, *_) = closed()
+        round_.signed_on, round_.signed_by_name = today(), "林素芬"
+
+        def news(days):
+            return db.session.scalars(rounds_with_news(account("feng"), today() + timedelta(days=days))).all()
+
+        assert (news(14), news(15)) == ([round_], [])
+        round_.stage = Stage.STOPPED
+        assert (news(0), round_.is_signed) == ([], False)
+        round_.stage, first.state = Stage.DELIBERATING, StationState.LEFT
+        assert news(0) == []
 
     @both_engines
     def test_learns_what_is_to_be_put_right_and_that_a_star_was_lowered(self, in_db, visitor, monkeypatch):
-        def make():
-            _, (first, *_) = concluded()
+        with in_db:
+            _, (first, second, third) = concluded()
+            change(third, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30))
+            third.place.closed_on, third.place.closing_reason = today(), "撤并"
             change(first, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30), reason="标识破损")
-            return first.id
-
-        station = in_db(make)
+            change(first, ChangeKind.SPOT_CHECK)
+            settled(second, ChangeKind.REMOVAL)
         monkeypatch.setattr(desk, "today", lambda: DECIDED)
         page = visitor("feng").open("/")
         assert "限期整改：东一服务站</b> <small>标识破损" in page
-        assert f"/stars/{station}" in links(page)
-        assert "限期整改" not in visitor("jie").open("/")
-        assert "正在整改，期限是" in visitor("feng").open(f"/stations/{station}/star")
-        in_db(lambda: settled(loaded_station(station), ChangeKind.DOWNGRADE, star=4, reason="没有改好"))
+        assert "/stars/1" in links(page)
+        assert "限期整改" not in visitor("jie").open("/"), "that station has closed"
+        assert "摘牌：东二服务站" in visitor("wen").open("/")
+        assert "正在整改，期限是" in visitor("feng").open("/stations/1/star")
+        in_db(lambda: settled(loaded_station(1), ChangeKind.DOWNGRADE, star=4, reason="没有改好"))
         page = visitor("feng").open("/")
         assert "降级：东一服务站</b> <small>现在是四星。没有改好" in page
         assert "限期整改" not in page
-        assert "星级评好了" in page
-        monkeypatch.setattr(desk, "today", lambda: DECIDED + timedelta(days=16))
-        assert not re.search("星级评好了|降级：", visitor("feng").open("/").html), "it is no news any more"
+        for days, news in ((14, 2), (16, 0)):
+            monkeypatch.setattr(desk, "today", lambda days=days: DECIDED + timedelta(days=days))
+            assert len(re.findall("星级评好了|降级：", visitor("feng").open("/").words)) == news
+        in_db(lambda: concluded(title="又一轮"))
+        monkeypatch.setattr(desk, "today", lambda: DECIDED)
+        assert "降级：" not in visitor("feng").open("/"), "the station has a new star"
 
 
 class TestTheOffice:
-    def test_sees_what_holds_up_the_scoring(self, in_db, visitor):
-        def make():
-            round_, (first, *_) = scoring()
-            submitted(round_, first, "judge-b")
-            return round_.id
-
-        round_ = in_db(make)
-        page = visitor("lin").open("/")
-        assert "14 张评分表没有交" in page
-        assert f"/rounds/{round_}" in links(page)
-
-    def test_sees_which_stars_are_to_be_decided(self, in_db, visitor):
-        round_ = in_db(lambda: closed()[0].id)
-        page = visitor("lin").open("/")
-        assert "星级名单等签字" in page
-        assert f"/rounds/{round_}" in links(page)
-
     @both_engines
     def test_is_not_told_that_all_is_reviewed_while_a_village_has_an_application(self, in_db, visitor):
-        def make():
-            round_ = moved_to(planned(), Stage.APPLYING)
-            entered(round_, "东一", state=StationState.APPLIED)
-            moved_to(round_, Stage.SCREENING)
-
-        in_db(make)
+        in_db(lambda: moved_to(applying("东一", state=StationState.APPLIED)[0], Stage.SCREENING))
         assert "没有等镇初审的申报" in visitor("lin").open("/")
 
-    def test_is_led_to_each_round_that_can_go_on(self, in_db, visitor, monkeypatch):
-        in_db(lambda: (planned(title="筹备的一轮"), announced()))
+    def test_is_led_to_each_round_that_can_go_on(self, in_db, visitor):
+        in_db(lambda: (closed(), planned(title="筹备的一轮")))
         page = visitor("lin").open("/")
         assert "评定还在筹备</b> <small>筹备的一轮" in page
-        assert "公示期满" not in page
-        monkeypatch.setattr(desk, "today", lambda: today() + timedelta(days=30))
-        assert "公示期满，等镇党委审定" in visitor("lin").open("/")
+        assert "星级名单等签字" in page
+        assert {"/rounds/1", "/rounds/2"} <= links(page)
 
 
 def test_stars_that_are_to_be_checked_or_were_not_put_right_wait_for_the_office(in_db, visitor, monkeypatch):
-    def make():
-        _, (first, *_) = concluded()
-        change(first, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30), reason="标识破损")
-
-    in_db(make)
+    in_db(lambda: change(concluded()[1][0], ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30)))
     for days, late, unchecked in ((30, False, False), (31, True, False), (366, True, True)):
         monkeypatch.setattr(desk, "today", lambda days=days: DECIDED + timedelta(days=days))
         page = visitor("lin").open("/")

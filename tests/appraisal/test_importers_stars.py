@@ -12,6 +12,8 @@ from tests.imports.staged import reasons, staged_rows, taken_in
 from xiqiao.appraisal.import_cells import read_star
 from xiqiao.appraisal.models import PastStar
 from xiqiao.appraisal.rounds.lifecycle import stop_round
+from xiqiao.appraisal.star_list import past_stars_in
+from xiqiao.appraisal.stars import past_stars_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import roll_back, traces_of
@@ -46,11 +48,12 @@ def test_a_list_comes_in_once_and_is_corrected_by_the_next(take_in):
     confirmed(batch)
     east, west = place_of("东一").id, place_of("西一").id
     assert stars() == {east: (2025, 4), west: (2025, 3)}
-    again = take_in(EAST, ["西一服务站", None, "二星", None])
-    assert actions(again) == [Action.SAME, Action.UPDATE]
-    assert staged_rows(again)[1].changed == {"2025年": ["三星", "二星"]}
+    again = take_in([*EAST[:3], None], ["西一服务站", None, "二星", "更正"], EAST)
+    assert actions(again) == [Action.SAME, Action.UPDATE, Action.CONFLICT]
+    assert staged_rows(again)[1].changed["2025年"] == ["三星", "二星"]
     confirmed(again)
-    assert stars()[west] == (2025, 2)
+    assert [(each.star, each.source) for each in db.session.scalars(past_stars_in(2025))] == [(4, EAST[3]), (2, "更正")]
+    assert [each.place_id for each in past_stars_of(west)] == [west]
 
 
 def test_a_title_or_a_file_decides_on_the_year(take_in):
@@ -93,12 +96,14 @@ def test_a_correction_and_then_the_list_are_taken_back(take_in, person):
     [
         (["没有这个站", None, "四星", None], "阵地里没有这个站点"),
         (["东一服务站", "西一", "四星", None], "阵地里没有这个站点"),
+        (["东一服务站", "别处", "四星", None], "别处"),
+        ([*EAST, 2099], "还没有到"),
         ([*EAST[:2], "六星", None], ""),
         ([*EAST[:2], None, None], ""),
     ],
 )
 def test_a_row_that_says_nothing_sure_is_left_out(take_in, row, sentence):
-    batch = take_in(row)
+    batch = take_in(row, above=([*HEAD, "年度"],))
     assert actions(batch)[0] in (Action.CONFLICT, Action.ERROR)
     assert sentence in reasons(batch)
 
@@ -113,29 +118,9 @@ def test_a_year_with_a_round_of_its_own_is_left_out_unless_the_round_was_stopped
     assert actions(take_in(EAST)) == [Action.NEW]
 
 
-def test_a_list_by_village_finds_the_stations_of_its_branches(take_in):
-    batch = take_in(["东一服务站", "樵东村", "四星", None], ["西一服务站", "樵西村党总支", "三星", None])
-    assert actions(batch) == [Action.NEW, Action.NEW]
-
-
-@pytest.mark.parametrize(
-    ("word", "level"),
-    [
-        ("五星", 5),
-        ("5星级", 5),
-        ("４", 4),
-        (3, 3),
-        ("★★★☆☆", 3),
-        ("两星", 2),
-        ("三 星", 3),
-        ("无", 0),
-        ("不评星", 0),
-        ("未评上星级", 0),
-        (None, None),
-    ],
-)
-def test_a_star_is_read_in_any_spelling(word, level):
-    assert read_star(word) == level
+def test_a_star_is_read_in_any_spelling():
+    words = ["五星", "5星级", "４", 3, "★★★☆☆", "两星", "三 星", "无", "不评星", "未评上星级", None]
+    assert [*map(read_star, words)] == [5, 5, 4, 3, 3, 2, 3, 0, 0, 0, None]
 
 
 @pytest.mark.parametrize("word", ["六星", "优秀", "4.5星", "星", "★★★★★★", "☆☆☆☆"])
@@ -153,22 +138,25 @@ def test_the_import_is_of_last_year_unless_somebody_says_otherwise(visitor):
 @both_engines
 def test_the_page_shows_one_year_by_star_and_not_by_score(visitor, in_db):
     def enter():
-        for unit, level in (("西一", 3), ("东一", 4)):
-            add_past_star(unit, 2024, level)
+        for unit, year, level in (("东一", 2024, 3), ("西一", 2024, 4), ("东二", 2023, 5)):
+            add_past_star(unit, year, level)
 
     hebo = visitor("hebo")
     assert "还没有导入往年的名单" in hebo.open("/rounds/history")
     in_db(enter)
     page = hebo.open("/rounds/history?year=nonsense")
-    assert page.html.index("东一服务站") < page.html.index("西一服务站")
+    assert page.html.index("西一服务站") < page.html.index("东一服务站")
+    assert ["东二服务站" in each for each in (page, hebo.open("/rounds/history?year=2023"))] == [False, True]
     assert "2024年评定结果" in page
     assert "导入往年星级" not in page
     assert "导入往年星级" in visitor("lin").open("/rounds/history?year=1999")
 
 
-def test_a_list_with_a_column_for_each_year_is_read_for_each(take_in):
+def test_a_list_with_a_column_for_each_year_is_read_for_each_also_by_village(take_in):
     above = (["站点名称", "所属单位", "2023年", "2024年度星级"],)
-    batch = take_in(["东一服务站", "东一", "三星", "四星"], ["西一服务站", "西一", None, "五星"], above=above)
+    batch = take_in(
+        ["东一服务站", "樵东村", "三星", "四星"], ["西一服务站", "樵西村党总支", "未参评", "五星"], above=above
+    )
     assert [row.changed for row in staged_rows(batch)] == [
         {"2023年": ["", "三星"]},
         {"2024年": ["", "四星"]},

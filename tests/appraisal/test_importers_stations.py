@@ -1,43 +1,64 @@
 """申报 from a workbook: applications come in, wait for the village, and are rolled back."""
 
+import re
 from decimal import Decimal
 
 import pytest
 from sqlalchemy import select
 
 from tests.appraisal.applications import applying, whole
-from tests.appraisal.rounds import office, place_of, refused
+from tests.appraisal.rounds import moved_to, office, place_of, planned, refused, scoring
 from tests.batches import actions
+from tests.cast import one
 from tests.imports.books import book
-from tests.imports.staged import staged_rows, taken_in
+from tests.imports.staged import reasons, staged_rows, taken_in
 from xiqiao.appraisal.models import Station, StationState, StationStep
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations import move_station
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm, roll_back
-from xiqiao.imports.importers import Action
+from xiqiao.imports.importers import Action, importers
 
-HEAD = ["站点名称", "所属单位", "自评总分"]
+HEAD = ["站点名称", "所属单位", "自评总分", "评定"]
 
 
 @pytest.fixture
 def take_in(context):
     def make(*rows):
+        place_of("东一"), place_of("西一")
         return taken_in(book([HEAD, *rows], sheet="申报"), "申报.xlsx", "stations")
 
     return make
 
 
+def exported():
+    return [(row["name"], row["self_total"]) for row in importers()["stations"].current_records(today(), None)]
+
+
+def test_round_and_place_are_named_where_there_are_several(take_in):
+    scoring("东二")
+    for title in ("甲", "乙"):
+        moved_to(planned(title=title), Stage.APPLYING)
+    place_of("西一")
+    place_of("东二").name = "西一服务站"
+    rows = [["东一服务站", "", "", title] for title in ("", "2026年星级评定", "乙")]
+    batch = take_in(*rows, ["西一服务站"])
+    assert re.search("不止一轮.*没有评.*“2026年星级评定”.*有 2 处阵地", reasons(batch))
+    assert (staged_rows(batch)[2].changed, exported()) == ({"评定": ["", "乙"]}, [])
+
+
 class TestImporting:
     def test_applications_come_in_wait_for_the_village_and_are_rolled_back(self, take_in):
         applying("东二")
-        place_of("东一")
-        db.session.commit()
-        batch = take_in(["东一服务站", "东一", "92.5分"], ["东二服务站", "东二", ""], ["东一服务站"])
-        assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.CONFLICT]
+        batch = take_in(["东一服务站", "东一", "92.5分"], ["东二服务站", "东二", ""], ["东一服务站"], ["西一服务站"])
+        assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.CONFLICT, Action.NEW]
         confirm(batch, **office())
         db.session.commit()
-        station = db.session.scalars(select(Station).where(Station.name == "东一服务站")).one()
+        station = one(Station, name="东一服务站")
         assert (station.state, station.self_total) == (StationState.APPLIED, Decimal("92.5"))
+        assert actions(take_in(["东一服务站", "", "92.5"])) == [Action.SAME]
+        assert exported() == [("东一服务站", "92.5"), ("西一服务站", None)]
         roll_back(batch, **office())
         db.session.commit()
         kept = db.session.scalars(select(Station)).one()
@@ -64,12 +85,9 @@ class TestImporting:
 
     def test_what_was_reviewed_since_is_not_rolled_back(self, take_in):
         applying("东二")
-        place_of("东一")
-        db.session.commit()
-        batch = take_in(["东一服务站", "东一", "90"])
+        batch = take_in(["东一服务站", "东一", "100"])
         confirm(batch, **office())
-        station = db.session.scalars(select(Station).where(Station.name == "东一服务站")).one()
-        move_station(whole(station.id), StationState.REVIEWED, **office("liang"))
+        move_station(whole(one(Station, name="东一服务站").id), StationState.REVIEWED, **office("liang"))
         db.session.commit()
         with refused("1 处"):
             roll_back(batch, **office())
@@ -84,8 +102,6 @@ class TestImporting:
     )
     def test_what_does_not_fit_is_said_by_the_row(self, take_in, row, sentence):
         applying()
-        place_of("东一")
-        db.session.commit()
         batch = take_in(row)
         (line,) = staged_rows(batch)
         assert line.action is Action.CONFLICT
@@ -94,7 +110,5 @@ class TestImporting:
     @pytest.mark.parametrize("total", ["101", "很好", "1e2", "-1"])
     def test_a_self_total_that_is_none_is_left_out(self, take_in, total):
         applying()
-        place_of("东一")
-        db.session.commit()
         (line,) = staged_rows(take_in(["东一服务站", "东一", total]))
         assert line.action is Action.ERROR

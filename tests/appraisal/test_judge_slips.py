@@ -4,13 +4,14 @@ import re
 
 import pytest
 
-from tests.appraisal.rounds import loaded, loaded_station, office, planned
-from tests.appraisal.short import hand_in, last_round, short_round, stations_of
+from tests.appraisal.rounds import loaded, loaded_station, office, planned, scoring
+from tests.appraisal.short import hand_in, short_round
+from tests.cast import unit
 from xiqiao.appraisal.rounds.judge_slips import code_of, slips_of
-from xiqiao.appraisal.rounds.lifecycle import Guest, stop_round
+from xiqiao.appraisal.rounds.lifecycle import Guest
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
-from xiqiao.core.db import db
+from xiqiao.core.clock import now
 
 
 @pytest.fixture
@@ -19,11 +20,14 @@ def clerk(visitor, in_db):
     return visitor("lin")
 
 
+def addresses() -> list[str | None]:
+    """The address on the slip of each guest."""
+    return [slip and f"/judge-slips/{code_of(slip)}" for slip in slips_of(loaded(1)).values()]
+
+
 def issued(clerk, in_db) -> str:
-    """The address on the slip."""
-    place = f"/rounds/{in_db(lambda: last_round().id)}"
-    clerk.fill_in(place, f"{place}/judge-slips")
-    return in_db(lambda: "/judge-slips/" + code_of(next(iter(slips_of(loaded(last_round().id)).values()))))
+    clerk.fill_in("/rounds/1", "/rounds/1/judge-slips")
+    return in_db(addresses)[0]
 
 
 def opened(phone, address):
@@ -39,10 +43,11 @@ def test_the_slip_leads_to_the_sheets_and_nowhere_else(clerk, in_db, visitor):
     for path in ("/", "/members", "/rounds", "/stars", "/me", "/calendar"):
         assert phone.open(path, status=303).location.endswith("/sheets/day"), path
     assert phone.post("/suggestions/new", text="您好").status == 403
+    assert "不评的站点" in phone.open("/rounds/1/panel/own")
 
 
 def test_who_handed_in_on_paper_needs_no_slip_for_the_close(clerk, in_db):
-    place = f"/rounds/{in_db(lambda: last_round().id)}"
+    place = "/rounds/1"
     assert "1 名评委没有账号" in clerk.open(place)
     in_db(hand_in)
     clerk.fill_in(place, f"{place}/advance")
@@ -54,14 +59,14 @@ def test_it_works_on_one_phone_and_there_again(clerk, in_db, visitor):
     opened(phone, address)
     assert opened(phone, address).status == 303, "the same phone, once more"
     assert "别的手机上用过" in visitor().open(address, status=404)
-    assert visitor().open(re.sub("-.", "-x", address), status=404)
+    assert "作废" in visitor().open(address[:-1] + "x", status=404)
 
 
 def test_another_one_and_a_void_one_open_nothing_with_the_old_code(clerk, in_db, visitor):
     address = issued(clerk, in_db)
     phone = visitor()
     opened(phone, address)
-    place = f"/rounds/{in_db(lambda: last_round().id)}/judge-slips"
+    place = "/rounds/1/judge-slips"
     clerk.fill_in(place)
     assert "作废" in phone.open(address, status=404)
     assert phone.open("/sheets/day", status=303).location.startswith("/sign-in")
@@ -69,6 +74,7 @@ def test_another_one_and_a_void_one_open_nothing_with_the_old_code(clerk, in_db,
     clerk.fill_in(key, status=422, reason="丢" * 101)
     clerk.fill_in(key, reason="丢了")
     assert "制发评委条" in clerk.open(place)
+    assert "没有有效的评委条" in clerk.fill_in(key, status=422, reason="丢了")
 
 
 def test_it_ends_when_the_judge_leaves(clerk, in_db, visitor):
@@ -76,19 +82,14 @@ def test_it_ends_when_the_judge_leaves(clerk, in_db, visitor):
     assert "不用评委条" in clerk.post("/rounds/1/judge-slips", judge="1")
     clerk.fill_in("/rounds/1/panel/judges/4/leaving", reason="调离")
     assert "已经停用" in visitor().open(address, status=404)
+    assert "已经停用" in clerk.post("/rounds/1/judge-slips", judge="4")
 
 
 def test_it_ends_with_the_round(clerk, in_db, visitor):
     address = issued(clerk, in_db)
     phone = visitor()
     opened(phone, address)
-
-    def stop():
-        round_ = loaded(last_round().id)
-        stop_round(round_, "改期", drawn_from=round_.version, **office())
-        db.session.commit()
-
-    in_db(stop)
+    clerk.fill_in("/rounds/1/stop", reason="改期")
     phone.open("/sheets/day", status=403)
     assert visitor().open(address, status=404)
 
@@ -98,24 +99,23 @@ def test_it_opens_the_sheet_again_that_is_sent_back_after_the_signing(clerk, in_
     phone = visitor()
     opened(phone, address)
     in_db(hand_in)
-    place = f"/rounds/{in_db(lambda: last_round().id)}"
-    for step in ("advance", "signing"):
+    place = "/rounds/1"
+    for step, status in (("advance", 200), ("signing", 403)):
         clerk.fill_in(place, f"{place}/{step}")
+        phone.open("/sheets/day", status=status)
+
+    def sent_back(number):
+        reopen_sheet(effective_sheet(loaded_station(1), loaded(1).judges[number]), "异议成立", **office())
+
+    in_db(lambda: sent_back(0))
     phone.open("/sheets/day", status=403)
-
-    def sent_back():
-        round_ = loaded(last_round().id)
-        judge = next(judge for judge in round_.judges if judge.account.is_guest)
-        reopen_sheet(effective_sheet(loaded_station(stations_of(round_)[0]), judge), "异议成立", **office())
-        db.session.commit()
-
-    in_db(sent_back)
+    in_db(lambda: sent_back(3))
     assert "异议成立" in phone.open("/sheets/day")
     slips = f"{place}/judge-slips"
     assert slips in clerk.open(place).html
     clerk.fill_in(slips)
     another = visitor()
-    opened(another, in_db(lambda: "/judge-slips/" + code_of(next(iter(slips_of(loaded(last_round().id)).values())))))
+    opened(another, in_db(addresses)[0])
     assert "异议成立" in another.open("/sheets/day"), "on another phone"
     in_db(hand_in)
     another.open("/sheets/day", status=403)
@@ -126,3 +126,20 @@ def test_a_guest_is_appointed_with_a_slip_before_scoring_begins(in_db, visitor):
     lin = visitor("lin")
     lin.fill_in("/rounds/1/judge-slips/new", name="何佩珊", unit_id="0")
     assert "还没有打开过" in lin.open("/rounds/1/judge-slips")
+
+
+def test_namesakes_are_told_apart_by_their_units_and_keep_their_own_slips(in_db, visitor):
+    in_db(scoring)
+    lin, path = visitor("lin"), "/rounds/1/judge-slips"
+    east, west = in_db(lambda: [str(unit(name).id) for name in ("东一", "西一")])
+    assert "要写明原因" in lin.fill_in(f"{path}/new", status=422, name="何佩珊", unit_id=east)
+    for key, status in ((east, 303), (west, 303), (west, 422), ("0", 422)):
+        lin.fill_in(f"{path}/new", status=status, name="何佩珊", unit_id=key, reason="补位")
+    first, second = in_db(addresses)
+    lin.fill_in(f"{path}/7/voiding", reason="丢了")
+    lin.post(path, status=303)
+    assert [address in (first, second) for address in in_db(addresses)] == [True, False]
+    with in_db:
+        guest = loaded(1).judges[5].account
+        guest.disabled_at, guest.disabled_reason = now(), "调离"
+    assert "已经停用" in visitor().open(first, status=404)

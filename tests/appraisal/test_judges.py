@@ -1,5 +1,6 @@
 """评审组: who may be appointed, who was not there, and what becomes of n."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -11,6 +12,7 @@ from tests.appraisal.rounds import (
     filled,
     judge_account,
     judge_of,
+    loaded,
     moved_to,
     office,
     planned,
@@ -19,23 +21,41 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
+from tests.cast import one
 from tests.once import told_once
+from xiqiao.accounts.models import Grant
+from xiqiao.accounts.roles import Role
+from xiqiao.appraisal.rounds import panel
 from xiqiao.appraisal.rounds.panel import appoint_judge, dismiss_judge, name_chair, reinstate_judge
-from xiqiao.appraisal.rounds.queries import appointable_accounts
+from xiqiao.appraisal.rounds.queries import appointable_accounts, own_judge
 from xiqiao.appraisal.rounds.recusals import note_absence, take_back_absence
 from xiqiao.appraisal.rounds.seats import seats_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back
+from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 
 
 class TestAppointing:
-    def test_takes_the_role_of_a_judge(self, context):
+    def test_takes_the_role_of_a_judge_and_a_free_seat(self, context, monkeypatch):
         round_ = planned()
         with refused("没有“评委”角色"):
             appoint_judge(round_, account("hebo"), background="", is_chair=False, **office())
         with refused("已经是这一轮的评委"):
             appoint_judge(round_, account("judge-b"), background="", is_chair=False, **office())
+        judge = judge_of(round_, "judge-b")
+        dismiss_judge(judge, "调离", **office())
+        assert (judge.left_reason, own_judge(round_, judge.account_id)) == ("调离", None)
+        assert not verdict("declare_recusal", judge.account, judge)
+        for action in (lambda: dismiss_judge(judge, "调离", **office()), lambda: name_chair(judge, by=account("lin"))):
+            with refused("已经不在评审组里"):
+                action()
+        with refused("没有“评委”角色"):
+            reinstate_judge(judge, "回来", **office(at=now() - timedelta(days=2)))
+        monkeypatch.setattr(panel, "MOST_JUDGES", 5)
+        with refused("最多 5 人"):
+            appoint_judge(round_, account("gu"), background="", is_chair=False, **office())
 
     def test_and_all_other_changes_end_with_the_scoring(self, context):
         round_, (station, *_) = closed()
@@ -50,39 +70,50 @@ class TestAppointing:
         ):
             with refused(words):
                 action()
+        judge.left_at, judge.left_reason = now(), "调离"
+        with refused("不能再变"):
+            reinstate_judge(judge, "回来", **office())
+
+    def test_again_makes_no_second_hit_of_the_search(self, in_db, visitor):
+        in_db(lambda: [planned(title=title) for title in ("头一轮", "又一轮")])
+        page = visitor("lin").open("/find?words=评委b")
+        assert re.findall("评委，(.)一轮", page.words) == ["又"]
 
     def test_offers_those_who_hold_it_and_sit_not_yet(self, context):
         round_ = planned()
         assert [account.login for account in appointable_accounts(round_, today())] == ["gu"]
         assert appointable_accounts(round_, today() - timedelta(days=4000)) == []
         gu = account("gu")
-        gu.disabled_at, gu.disabled_reason = now(), "调离"
-        assert appointable_accounts(round_, today()) == []
-
-    def test_a_new_chair_follows_the_old_one(self, context):
-        round_ = planned()
-        name_chair(judge_of(round_, "judge-b"), by=account("lin"))
-        assert [judge.account.login for judge in round_.judges if judge.is_chair] == ["judge-b"]
+        grant = one(Grant, account_id=gu.id, role=Role.JUDGE)
+        grant.until = today()
+        assert [appointable_accounts(round_, today() + timedelta(days=days)) for days in (0, 1)] == [[gu], []]
+        db.session.commit()
+        for row, values in (
+            (gu, {"disabled_at": now(), "disabled_reason": "调离"}),
+            (grant, {"ended_at": now(), "ended_reason": "调离"}),
+            (grant, {"delegated_from_id": 1}),
+        ):
+            for name, value in values.items():
+                setattr(row, name, value)
+            assert appointable_accounts(loaded(1), today()) == [], values
+            db.session.rollback()
 
 
 class TestAbsence:
     def test_is_none_of_who_has_handed_in_a_sheet_though_they_took_it_back(self, context):
         round_, (station,) = scoring("东一")
+        filled(round_, station, "judge-c", {})
+        for _ in range(2):
+            note_absence(judge_of(round_, "judge-c"), station, "只有草稿", **office())
         sheet = submitted(round_, station, "judge-b")
         judge = judge_of(round_, "judge-b")
+        with refused("没有登记未到站"):
+            take_back_absence(judge, station, by=account("lin"))
         with refused("请组长退回以后"):
             note_absence(judge, station, "大雨", **office())
         take_back(sheet, **office("judge-b"))
         with refused("请组长退回以后"):
             note_absence(judge, station, "大雨", **office())
-
-
-def test_who_left_after_handing_in_a_sheet_counts_there(context):
-    round_, (first, second) = scoring("东一", "东二")
-    submitted(round_, first, "judge-b")
-    dismiss_judge(judge_of(round_, "judge-b"), "调离", **office())
-    seats = seats_of(round_, [first, second])
-    assert [seats[station.id].judges for station in (first, second)] == [5, 4]
 
 
 class TestAJudgeWhoWasDismissedByMistake:
@@ -92,10 +123,10 @@ class TestAJudgeWhoWasDismissedByMistake:
         submitted(round_, first, "judge-b")
         draft = filled(round_, second, "judge-b", {"3": "21"})
         dismiss_judge(judge, "调离", **office())
+        assert [seats.judges for seats in seats_of(round_, [first, second]).values()] == [5, 4], "what was handed in"
         reinstate_judge(judge, "点错了人", **office())
         submit_sheet(draft, drawn_from=draft.version, **office("judge-b"))
-        seats = seats_of(round_, [first, second])
-        assert [seats[station.id].judges for station in (first, second)] == [5, 5]
+        assert [seats.judges for seats in seats_of(round_, [first, second]).values()] == [5, 5]
         with refused("还在评审组里"):
             reinstate_judge(judge, "再来", **office())
 
@@ -149,16 +180,28 @@ class TestThePage:
         assert "组长" not in page.document.text("label"), "there is a chair already"
         assert "请勾选评委" in lin.submit(page, path, status=422)
         lin.submit(page, path, accounts=ticked, background="党代表", status=303)
-        page = lin.open(f"/rounds/{key}/panel")
-        (link,) = [a["href"] for a in page.document.all("a") if "leaving" in a.get("href", "")][-1:]
-        assert lin.submit(lin.open(link), link, reason="").status == 422
-        lin.fill_in(link, reason="出差")
-        page = lin.open(f"/rounds/{key}/panel")
-        assert "已退出" in page
-        (link,) = [a["href"] for a in page.document.all("a") if a.get("href", "").endswith("/return")]
-        assert lin.submit(lin.open(link), link, reason="").status == 422
-        lin.fill_in(link, reason="点错了人")
-        assert "已退出" not in lin.open(f"/rounds/{key}/panel")
+        panel_path = f"/rounds/{key}/panel"
+        for act, has_left in (("leaving", True), ("return", False)):
+            link = f"{panel_path}/judges/8/{act}"
+            assert link in lin.open(panel_path)
+            lin.fill_in(link, status=422, reason="")
+            lin.fill_in(link, reason="出差")
+            assert ("退出：出差" in lin.open(panel_path)) == has_left
+
+    def test_a_new_chair_takes_a_reason_while_judges_score(self, visitor, round_of_gu, in_db):
+        round_of_gu(Stage.SCORING)
+        new = str(in_db(lambda: judge_account("judge-f").id))
+        other = str(in_db(lambda: judge_account("judge-g").id))
+        lin, path = visitor("lin"), "/rounds/1/panel/judges"
+        lin.fill_in(f"{path}/1/leaving", reason="调离")
+        for page, fields, chair in (
+            ("new", {"accounts": other, "chair_id": new, "background": "群众"}, "评委f"),
+            ("2/chair", {}, "评委b"),
+        ):
+            assert "要写明原因" in lin.fill_in(f"{path}/{page}", status=422, **fields)
+            lin.fill_in(f"{path}/{page}", reason="补位", **fields)
+            assert in_db(lambda: [judge.name for judge in loaded(1).active_judges if judge.is_chair]) == [chair]
+        assert in_db(lambda: [judge.background for judge in loaded(1).judges[-2:]]) == ["群众"] * 2
 
 
 class TestDeclaring:
@@ -175,7 +218,9 @@ class TestDeclaring:
         assert "近亲属：站长是表兄" in page
         assert "表兄" not in visitor("judge-b").open(path)
         (form,) = [form for form in page.document.forms if form["action"].endswith("/withdrawal")]
+        visitor("judge-b").post(form["action"], status=403)
         gu.submit(page, form["action"], htmx)
+        assert "本人撤回：站长是表兄" in gu.open(path)
         assert "待确认" in gu.open(path)
 
     def test_the_chair_decides_and_the_judge_cannot_undo_it(self, visitor, round_of_gu):
@@ -186,9 +231,8 @@ class TestDeclaring:
         form_values = {"stations": str(first), "kind": "relative"}
         gu.fill_in(path, reason="站长是表兄", **form_values)
         page = lin.open(f"/rounds/{key}/panel")
-        link = next(
-            a["href"] for a in page.document.all("a") if "/recusals/" in a.get("href", "") and "new" not in a["href"]
-        )
+        link = f"/rounds/{key}/panel/recusals/1"
+        assert link in page
         assert "6 名评委，回避 1，未到站 0，计 5 名" in page
         page = lin.open(link)
         lin.submit(page, link, state="dismissed", reason="查无此关系", status=303)
@@ -213,6 +257,7 @@ def test_the_office_notes_who_was_not_there_at_several_stations_at_once(visitor,
     zhou.submit(page, path, judge_id=judge, stations=[str(first), str(second)], reason="大雨", status=303)
     page = zhou.open(f"/rounds/{key}/panel")
     assert "未到站 1，计 5 名" in page
+    assert "评委a，东二服务站：大雨 （周小敏登记）" in page.words
     assert "未到站 0，计 6 名" not in page
     form = next(form for form in page.document.forms if form["action"].endswith("/removal"))
     assert zhou.submit(page, form["action"]).status == 303

@@ -1,12 +1,13 @@
 """A round from preparation to results: what stands against each step, and what the results come to."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
 
+from tests.appraisal.applications import applying, fill
 from tests.appraisal.practice import written
-from tests.appraisal.results import announced, concluded
+from tests.appraisal.results import announced, closed, concluded
 from tests.appraisal.rounds import (
     FIGURES,
     LINES,
@@ -26,12 +27,19 @@ from tests.appraisal.rounds import (
     rubric_made,
     scoring,
 )
-from xiqiao.appraisal.models import StationState
+from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
-from xiqiao.appraisal.rounds.lifecycle import advance, go_back, new_round, plan_round, resume_round, stop_round
+from xiqiao.appraisal.rounds.lifecycle import advance, go_back, resume_round, steps_of, stop_round
+from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.table_corrections import (
+    correct_table,
+    correct_words,
+    last_reworded_round,
+    why_not_change_figures,
+)
 from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric, table_warnings
 from xiqiao.appraisal.rubrics.indicators import Scale
 from xiqiao.appraisal.rubrics.models import Category
@@ -113,10 +121,29 @@ class TestClosingTheApplications:
         on(round_)
         with pytest.raises(Outdated):
             go_back(round_, drawn_from=round_.version - 1, **office())
-        assert back(round_) is Stage.APPLYING
+        later = office(at=now() + timedelta(days=2))
+        assert go_back(round_, drawn_from=round_.version, **later) is Stage.APPLYING
+        assert round_.stage_since == later["at"]
         moved_to(round_, Stage.SCORING)
         with refused("不能退回"):
             back(round_)
+
+
+def test_a_round_is_not_held_up_by_what_another_has(context):
+    other, (draft,) = applying("东一")
+    fill(draft, other, {"1": "18"})
+    written(other)
+    recused(other, *entered(other, "东二"), "judge-b", state=RecusalState.PROPOSED)
+    round_ = moved_to(planned(title="另一轮"), Stage.APPLYING)
+    assert (why_not_change_figures(round_), blockers(round_)) == (None, ["还没有站点申报。"])
+    assert (back(round_), round_.version) == (Stage.PREPARING, 3)
+    entered(moved_to(round_, Stage.APPLYING), "西一")
+    on(round_)
+    assert (blockers(round_), warnings(round_)) == ([], [])
+    other.wording = {1: ("门牌", "")}
+    assert [last_reworded_round(key) for key in (other.rubric_id, 0)] == [other, None]
+    with refused("只能改错字"):
+        correct_table(other, LINES, drawn_from=other.version, **office())
 
 
 class TestStations:
@@ -144,23 +171,20 @@ class TestBeginningToScore:
     def test_wants_every_application_settled(self, context):
         round_ = moved_to(planned(), Stage.APPLYING)
         entered(round_, "东一")
-        entered(round_, "东二", state=StationState.APPLIED)
+        (station,) = entered(round_, "东二", state=StationState.APPLIED)
         moved_to(round_, Stage.SCREENING)
-        assert "还有 1 个站点的申报在“待村审核”" in "".join(blockers(round_))
+        for station.state in (StationState.APPLIED, StationState.REVIEWED, StationState.RETURNED):
+            assert blockers(round_) == [f"还有 1 个站点的申报在“{station.state.label}”。"]
 
 
 class TestAStationWithTooFewJudges:
-    @staticmethod
-    def recuse_all(round_, station, *logins):
-        for login in logins:
-            recused(round_, station, login)
-
     def test_is_named_before_scoring_begins_and_bars_nothing(self, context):
         round_ = moved_to(planned(), Stage.APPLYING)
         _, second = entered(round_, "东一", "东二")
-        self.recuse_all(round_, second, "judge-b", "judge-c")
+        for login in ("judge-b", "judge-c"):
+            recused(round_, second, login)
         assert warnings(moved_to(round_, Stage.SCREENING)) == []
-        self.recuse_all(round_, second, "judge-d")
+        recused(round_, second, "judge-d")
         assert warnings(round_) == ["东二服务站的评委不足 3 名，不出分。可以聘请或者加派评委。"]
         assert blockers(round_) == []
 
@@ -197,6 +221,10 @@ class TestStopping:
         for version, words in ((0, "改过"), (round_.version, "不能终止")):
             with refused(words):
                 stop_round(round_, "改期", drawn_from=version, **office())
+        with refused("没有下一个阶段"):
+            on(round_)
+        with refused("指标表不能再改"):
+            correct_words(round_, {}, drawn_from=round_.version, by=account("lin"))
 
     def test_during_the_notice_leaves_all_that_was_published_to_be_read(self, in_db, visitor):
         """And is the leaders' to do: one clerk would make a running 公示 vanish."""
@@ -205,35 +233,36 @@ class TestStopping:
         leader = visitor("chen")
         leader.fill_in(f"/rounds/{round_}/stop", reason="上级统一安排")
         assert "公示的结果没有生效" in visitor("hebo").open(f"/rounds/{round_}/notice")
-        assert (
-            leader.post(f"/rounds/{round_}/resumption", version=str(in_db(lambda: loaded(round_).version))).status
-            == 409
-        )
+        assert "公示以前" in leader.post(f"/rounds/{round_}/resumption", version=in_db(lambda: loaded(round_).version))
         inspector = visitor("ji")
         inspector.open(f"/rounds/{round_}/results")
         assert inspector.client.get(f"/rounds/{round_}/results/1/round.jsonl").status_code == 200
         visitor("lin").open(f"/rounds/{round_}/review/adjustments/new", status=409)
 
+    def test_of_a_short_round_lists_the_notice_only_if_it_came_to_one(self):
+        for stage, labels in (("scoring", "评分签字"), ("notice", "评分签字公示定级")):
+            steps = steps_of(Round(is_short=True, stage=Stage.STOPPED, stopped_in=stage))
+            assert "".join(step.stage.label for step in steps) == labels
+
     def test_by_mistake_is_undone_though_another_round_has_its_name_by_now(self, context):
-        round_, _ = scoring("东一")
+        round_, _ = closed()
         title = round_.title
         stop_round(round_, "按错了", drawn_from=round_.version, **office())
-        other_round = new_round(Category.STATION, 2026, "")
-        other_round.category = round_.category
-        other_round.title = title
-        other_round.since = round_.since
-        other_round.until = round_.until
-        plan_round(other_round, **office())
-        assert resume_round(round_, drawn_from=round_.version, **office()) is Stage.SCORING
+        other = planned(until=date(2026, 1, 1))
+        stop_round(other, "按错了", drawn_from=1, **office())
+        with pytest.raises(Outdated):
+            resume_round(other, drawn_from=1, **office())
+        later = office(at=now() + timedelta(days=2))
+        assert resume_round(other, drawn_from=2, **later) is Stage.PREPARING
+        assert (other.title, other.stage_since, other.stopped_in, other.version) == (title, later["at"], None, 3)
+        assert resume_round(round_, drawn_from=round_.version, **later) is Stage.DELIBERATING
         assert round_.title == f"{title}（第二轮）"
-        stop_round(round_, "又按错了", drawn_from=round_.version, **office())
-        resume_round(round_, drawn_from=round_.version, **office())
-        assert round_.title == f"{title}（第二轮）"
+        assert round_.stage_since < now(), "from the close of scoring"
 
 
 @pytest.mark.parametrize(
     ("begun_on", "year"),
-    [(date(2028, 1, 11), 2027), (date(2028, 3, 1), 2027), (date(2028, 4, 15), 2028), (date(2028, 12, 1), 2028)],
+    [(date(2028, 1, 11), 2027), (date(2028, 3, 31), 2027), (date(2028, 4, 1), 2028), (date(2028, 12, 1), 2028)],
 )
 def test_a_round_begun_early_in_the_year_judges_the_last_one(begun_on, year):
     assert year_to_judge(begun_on) == year

@@ -5,9 +5,9 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.practice import tried, written
-from tests.appraisal.rounds import account, count_of, judge_of, moved_to, planned, refused
+from tests.appraisal.rounds import account, count_of, indicator, judge_of, moved_to, office, planned, refused
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
-from xiqiao.appraisal.practice import own_tries, remove_sample
+from xiqiao.appraisal.practice import copy_sample, edit_sample, own_tries, remove_sample, samples_to_copy, texts_of
 from xiqiao.appraisal.practice_comparison import compare_marks, disagreements_of
 from xiqiao.appraisal.rounds.stages import Stage
 
@@ -30,6 +30,28 @@ class TestASample:
         with refused("最多准备 3 个"):
             written(round_, "丁")
 
+    def test_is_complete_with_every_reference_mark_and_changes_until_the_close(self, round_):
+        sample = written(round_)
+        texts, key = texts_of(sample), indicator(round_, "3").id
+        for part, state in (("name", (1, 0)), (f"entry_{key}", (2, 1)), (f"text_{key}", (3, 1))):
+            edit_sample(sample, texts | {part: "", "name": sample.name}, drawn_from=sample.version, **office())
+            assert (sample.version, sample.lacking, sample.text) == (*state, "总的情况")
+        round_.stage = Stage.DELIBERATING
+        for action in (
+            lambda: edit_sample(sample, texts, drawn_from=3, **office()),
+            lambda: remove_sample(sample, by=account("lin")),
+            lambda: tried(sample, "judge-a"),
+        ):
+            with refused("试评已经结束"):
+                action()
+
+    def test_is_copied_to_rounds_with_the_same_table(self, round_):
+        first, second = (written(round_, name) for name in ("甲", "乙"))
+        other = moved_to(planned(title="另一轮"), Stage.APPLYING)
+        assert texts_of(copy_sample(second.id, other, **office())) == texts_of(second)
+        assert samples_to_copy(other) == [first]
+        assert samples_to_copy(planned(title="第三轮", rubric=None)) == []
+
     def test_removed_takes_the_tries_along_and_nothing_else(self, round_):
         sample = written(round_)
         tried(sample, "judge-a")
@@ -43,7 +65,7 @@ class TestATry:
         for entry in ("20", "25"):
             tried(sample, "judge-a", {"3": entry})
         latest = own_tries(judge_of(round_, "judge-a"))[sample.id]
-        assert [line.deviation for line in compare_marks(sample, latest)] == [1, 0, 0]
+        assert [line.deviation_text for line in compare_marks(sample, latest)] == ["多 1 分", "一致", "一致"]
         assert (latest.number, count_of(PracticeSheet)) == (2, 2)
 
 
@@ -57,6 +79,7 @@ class TestWhatThePanelReadsDifferently:
         ):
             tried(sample, login, entries)
         tried(sample, "judge-a")  # knows the reference by now
+        tried(written(round_, "乙"), "judge-d", {"3": "0"})
         found = disagreements_of(sample)
         assert [(each.evidence.indicator.number, each.spread) for each in found] == [
             ("2", Decimal(20)),

@@ -86,44 +86,40 @@ class TestTheJudge:
 
 
 class TestTheOffice:
-    @pytest.mark.parametrize("htmx", [False, True])
-    def test_writes_a_sample_bit_by_bit(self, app, ids, visitor, htmx):
+    def test_writes_a_sample_bit_by_bit(self, ids, visitor):
         clerk = visitor("zhou")
         page = clerk.open("/rounds/1/samples/new")
         first = {
             "name": "样例丙",
+            "text": "总体尚好",
             f"text_{ids['1']}": "门牌褪色",
             f"entry_{ids['1']}": "1",
             f"reason_{ids['1']}": "两处",
         }
-        refused = clerk.submit(
-            page, "/rounds/1/samples/new", htmx=htmx, status=422, **first, **{f"entry_{ids['3']}": "31"}
-        )
+        refused = clerk.submit(page, "/rounds/1/samples/new", status=422, **first, **{f"entry_{ids['3']}": "31"})
         assert "满分 30 分" in refused
-        made = clerk.submit(page, "/rounds/1/samples/new", htmx=htmx, **first)
+        made = clerk.submit(page, "/rounds/1/samples/new", **first)
         assert made.location.endswith("/samples/3/edit")
         page = clerk.open("/samples/3/edit")
         assert "还有 2 项没写全" in page
+        assert first.items() <= page.form("/samples/3/edit")["fields"].items()
         rest = {
             f"{part}_{ids[number]}": value
             for number, entry in (("2", "A"), ("3", "20"))
             for part, value in (("text", "看到"), ("entry", entry), ("reason", "理由"))
         }
-        clerk.submit(page, "/samples/3/edit", htmx=htmx, **rest)
+        clerk.submit(page, "/samples/3/edit", **rest)
         assert "可以试评" in clerk.open("/samples/3/edit")
-        stale = clerk.submit(page, "/samples/3/edit", htmx=htmx, status=409, name="改名")
+        stale = clerk.submit(page, "/samples/3/edit", status=409, name="改名")
         assert "您的内容还没有保存" in stale
 
-    def test_takes_over_a_sample_and_removes_it_on_a_page_of_its_own(self, app, ids, visitor):
-        with app.app_context():
-            moved_to(planned(title="2027年星级评定", year=2027), Stage.APPLYING)
-            db.session.commit()
+    def test_takes_over_a_sample_and_removes_it_on_a_page_of_its_own(self, in_db, ids, visitor):
+        in_db(lambda: moved_to(planned(title="2027年星级评定", year=2027), Stage.APPLYING))
         clerk = visitor("zhou")
         clerk.fill_in("/rounds/2/drill", "/rounds/2/samples/copies")
         assert clerk.post("/rounds/2/samples/copies", sample="2").status == 409
         clerk.fill_in("/samples/3/removal")
-        with app.app_context():
-            assert count_of(Sample) == 2
+        assert in_db(lambda: count_of(Sample)) == 2
 
 
 class TestTheReadings:

@@ -1,14 +1,13 @@
 """回避 and 不适用 that come to light late: while judges score, and by the meeting's minute once scoring has closed."""
 
-from decimal import Decimal
-
 from tests.appraisal.results import closed, concluded, decided
-from tests.appraisal.rounds import indicator, judge_of, office, refused
-from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
+from tests.appraisal.rounds import indicator, judge_of, office, refused, scoring, submitted
+from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, why_not_apply_again
 from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal
+from xiqiao.appraisal.rounds.stages import Stage
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -26,11 +25,7 @@ class TestARecusalAfterTheClose:
         assert "请重新计算" in "".join(blockers(round_))
         made = compute_results(round_, "异议成立", **office())
         change = changes_between(results.id, made.id)[0]
-        assert (change.name, change.old.published, change.new.published) == (
-            "东一服务站",
-            Decimal("97.50"),
-            Decimal("97.75"),
-        )
+        assert (change.name, change.old.published, change.new.published) == ("东一服务站", 97.5, 97.75)
         recuse(judge_of(round_, "judge-e"), first, state=RecusalState.DISMISSED)
         assert compute_results(round_, "查无此事", **office()).digest == results.digest
 
@@ -48,10 +43,20 @@ class TestAnIndicatorThatDoesNotApply:
         assert "请重新计算" in "".join(blockers(round_))
         assert compute_results(round_, "登记错了", **office()).digest == valid_set(round_).digest
 
+    def test_applies_again_only_where_it_has_its_marks(self, context):
+        round_, (first, second) = scoring("东一", "东二")
+        declare_inapplicable(second, indicator(round_, "2"), "没有台阶", **office())
+        submitted(round_, second, "judge-b")
+        assert why_not_apply_again(first, indicator(round_, "2")) is None
+        assert why_not_apply_again(first, indicator(round_, "4")) is None
+        round_.stage = Stage.DELIBERATING
+        assert "没有采集过" in why_not_apply_again(first, indicator(round_, "4"))
+
     def test_is_settled_with_the_decision_and_so_is_a_recusal(self, context):
         round_, (first, *_) = concluded()
         for action in (
             lambda: declare_inapplicable(first, indicator(round_, "2"), "x", minute=MINUTE, **office()),
+            lambda: apply_indicator_again(first, indicator(round_, "2"), **office()),
             lambda: recuse(judge_of(round_, "judge-e"), first),
         ):
             with refused("“定级”阶段"):
@@ -59,20 +64,19 @@ class TestAnIndicatorThatDoesNotApply:
 
 
 def test_the_office_and_the_chair_register_both_on_pages_after_the_close(in_db, visitor):
-    def make():
-        round_, (first, *_) = closed()
-        return round_.id, first.id, judge_of(round_, "judge-e").id
-
-    round_, first, judge = in_db(make)
+    in_db(closed)
     lin = visitor("lin")
-    path = f"/stations/{first}/inapplicable"
+    path = "/stations/1/inapplicable"
     page = lin.open(path)
     assert "会议纪要编号" in lin.submit(page, path, reason="站点在二楼", status=422)
     lin.submit(page, path, reason="站点在二楼", minute=MINUTE, status=303)
-    assert f"站点在二楼（纪要 {MINUTE}）" in lin.open(f"/stations/{first}")
-    panel, path = f"/rounds/{round_}/panel", f"/rounds/{round_}/panel/recusals/new"
+    assert f"站点在二楼（纪要 {MINUTE}）" in lin.open("/stations/1")
+    panel, path = "/rounds/1/panel", "/rounds/1/panel/recusals/new"
     assert path in lin.open(panel)
-    form_values = {"judge_id": str(judge), "stations": str(first), "kind": "relative", "reason": "站长是其兄"}
+    form_values = {"judge_id": "5", "stations": "1", "kind": "relative", "reason": "站长是其兄"}
     lin.fill_in(path, minute=MINUTE, **form_values)
     assert f"站长是其兄（纪要 {MINUTE}）" in lin.open(panel)
+    assert "会议纪要编号" in lin.fill_in(f"{panel}/recusals/1", status=422, state="dismissed")
+    lin.fill_in(f"{panel}/recusals/1", state="dismissed", reason="查无此事", minute="6号")
+    assert "近亲属：查无此事（纪要 6号） 不回避 （林素芬认定）" in lin.open(panel).words
     assert "申报回避" not in visitor("judge-b").open(panel)

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, decided
-from tests.appraisal.rounds import office, refused
+from tests.appraisal.rounds import loaded, office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import changes_between, recompute
 from xiqiao.appraisal.results.models import AdjustmentKind
@@ -91,3 +91,6 @@ def test_a_fault_in_the_votes_stands_at_its_field_and_what_was_typed_stays(in_db
         assert page.status == 422
         assert fault in page
         assert page.form(action)["fields"][first] == "3"
+    clerk.post(action, station=keys, minute="纪要3号", status=303, **{first: "3", second: "6"})
+    stars = in_db(lambda: {line.name: line.result.computed_star for line in lines_of(valid_set(loaded(round_)))})
+    assert (stars["东一服务站"], stars["东二服务站"]) == (4, 5)

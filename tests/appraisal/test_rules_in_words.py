@@ -1,5 +1,6 @@
 """How a star comes about, in sentences: every policy has its own, and no figure of the rules is left out."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -57,6 +58,10 @@ def test_each_policy_has_its_sentence(rules, words, not_words):
         assert word not in text
 
 
+def test_nothing_flows_down_without_a_quota():
+    assert "下一级" not in str(rule_sections(RoundRules(STARS[2:]), ""))
+
+
 def test_a_survey_is_read_by_its_answers():
     survey = Scale(
         Decimal(10), answers=(SurveyAnswer("满意", Decimal(1)), SurveyAnswer("基本满意", Decimal("0.5"))), people=10
@@ -64,6 +69,8 @@ def test_a_survey_is_read_by_its_answers():
     for entry, scale, words in (
         ("8,2", survey, "满意 8、基本满意 2"),
         ("8,1", survey, "满意 8、基本满意 1，访问 10 人"),
+        ("8,1", replace(survey, people=None), "满意 8、基本满意 1"),
+        ("8", survey, "8"),
         ("1.5", Scale(Decimal(10)), "1.5"),
     ):
         assert entry_text(entry, scale) == words

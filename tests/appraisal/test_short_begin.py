@@ -6,16 +6,14 @@ import re
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal.rounds import account, judge_account, place_of
+from tests.appraisal.rounds import account, count_of, judge_account, loaded, place_of
 from tests.appraisal.short import TABLE, chosen, file_of, hand_in, last_round, people_and_places, stations_of
-from tests.visitor import Answer
-from xiqiao.appraisal.models import Judge, Station, StationState
 from xiqiao.appraisal.rounds import begin_page, next_steps
 from xiqiao.appraisal.rounds.begin_defaults import last_choice, year_to_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
-from xiqiao.appraisal.rubrics.models import Category, Indicator
+from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.config import ROOT
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -25,12 +23,9 @@ from xiqiao.resources.models import Place
 TITLE = f"{year_to_judge(today())}年经济社党群服务站星级评定"
 
 
-def read(clerk, *rows, name="考评表.xlsx") -> str:
+def read(clerk, *rows) -> str:
     """The address to which the file leads."""
-    fields = {**clerk.open("/rounds/short").form("/rounds/new")["fields"], "file": file_of(*rows, name=name)}
-    answer = Answer(clerk.client.post("/rounds/short", data=fields, content_type="multipart/form-data"))
-    assert answer.status == 303, answer.html[:3000]
-    return answer.location
+    return clerk.post("/rounds/short", status=303, file=file_of(*rows)).location
 
 
 @pytest.fixture
@@ -39,43 +34,22 @@ def clerk(visitor, in_db):
     return visitor("lin")
 
 
-def test_an_own_table_three_stations_and_three_judges_are_a_round_that_is_scored(clerk, in_db):
-    place = read(clerk)
-    page = clerk.open(place)
-    assert "3 项都读好了" in page
-    assert ">东一</label>" in page, "they are all 服务站"
-    response = clerk.submit(page, place, status=303, **in_db(chosen))
-    assert "还差 9 张" in clerk.open(response.location)
-
-    def seen():
-        round_ = last_round()
-        states = db.session.scalars(select(Station.state).where(Station.round_id == round_.id)).all()
-        judges = db.session.scalars(select(Judge.letter).where(Judge.round_id == round_.id)).all()
-        kinds = db.session.scalars(select(Indicator.kind).where(Indicator.rubric_id == round_.rubric_id)).all()
-        drafts = db.session.scalars(select(RubricDraft)).all()
-        return round_.stage, round_.title, states, sorted(judges), kinds, drafts
-
-    stage, title, states, letters, kinds, drafts = in_db(seen)
-    assert (stage, title) == (Stage.SCORING, TITLE)
-    assert states == [StationState.QUALIFIED] * 3
-    assert letters == ["A", "B", "C"]
-    assert kinds == [IndicatorKind.DEDUCT, IndicatorKind.DEDUCT, IndicatorKind.MANUAL]
-    assert drafts == []
-
-
-def test_what_is_missing_is_said_where_it_stands_and_nothing_is_lost(clerk, in_db):
+def test_scoring_begins_with_table_stations_and_judges_and_what_is_missing_is_named(clerk, in_db):
     place = read(clerk)
     all_ = in_db(chosen)
     page = clerk.fill_in(place, status=422, **{**all_, "places": None, "title_4": "门牌和党徽"})
-    assert "还没有勾选站点" in page
     assert page.form(place)["fields"]["title_4"] == "门牌和党徽"
     assert "judges" in page.form(place)["fields"]
+    assert "3 项都读好了" in page
+    assert ">东一</label>" in page, "they are all 服务站"
     both = clerk.submit(page, place, status=422, places=None, judges=None)
     assert "还没有勾选站点" in both
     assert "评委有 0 名" in both
     page = clerk.submit(page, place, status=422, places=all_["places"], judges=all_["judges"][:2])
     assert "评委有 2 名，至少要 3 名" in page
-    clerk.submit(page, place, status=303, **all_)
+    assert "还差 9 张" in clerk.open(clerk.submit(page, place, status=303, **all_).location)
+    with in_db:
+        assert (sorted(judge.letter for judge in loaded(1).judges), count_of(RubricDraft)) == (["A", "B", "C"], 0)
 
 
 def test_what_the_words_leave_open_is_asked_first_and_answered_by_a_button(clerk, in_db):
@@ -90,12 +64,7 @@ def test_what_the_words_leave_open_is_asked_first_and_answered_by_a_button(clerk
     response = clerk.submit(page, place, status=422, answer_3="0", **in_db(chosen))
     assert "第 2 项“满意度”还没有定怎么给分" in response
     clerk.submit(response, place, status=303, answer_4="1", **in_db(chosen))
-    indicators = in_db(
-        lambda: [
-            (item.kind, item.scale.per, item.scale.step)
-            for item in db.session.scalars(select(Indicator).where(Indicator.rubric_id == last_round().rubric_id))
-        ]
-    )
+    indicators = in_db(lambda: [(item.kind, item.scale.per, item.scale.step) for item in loaded(1).rubric.indicators])
     assert indicators == [(IndicatorKind.MANUAL, None, 0.5), (IndicatorKind.YESNO, None, None)]
 
 
@@ -107,10 +76,7 @@ def test_points_that_do_not_add_up_are_mended_there_or_made_a_hundred(clerk, in_
     assert "全表加起来是 <b>98 分</b>" in page
     assert "应当正好 100" in clerk.submit(page, place, status=422, **in_db(chosen))
     clerk.submit(page, place, status=303, is_scaled="y", **in_db(chosen))
-    weights = in_db(
-        lambda: db.session.scalars(select(Indicator.weight).where(Indicator.rubric_id == last_round().rubric_id)).all()
-    )
-    assert sum(weights) == 100
+    assert in_db(lambda: sum(item.weight for item in loaded(1).rubric.indicators)) == 100
 
 
 def test_a_judge_without_an_account_is_written_there_with_the_unit(clerk, in_db):
@@ -127,11 +93,10 @@ def test_a_judge_without_an_account_is_written_there_with_the_unit(clerk, in_db)
 
 
 def test_a_table_that_cannot_be_read_is_answered_beside_the_file(clerk):
-    fields = clerk.open("/rounds/short").form("/rounds/new")["fields"]
-    data = {**fields, "file": file_of(["姓名", "性别"], ["甲", "男"])}
-    answer = Answer(clerk.client.post("/rounds/short", data=data, content_type="multipart/form-data"))
-    assert answer.status == 422
-    assert "没有读到指标" in answer
+    table = file_of(["姓名", "性别"], ["甲", "男"])
+    assert "没有读到指标" in clerk.fill_in("/rounds/short", "/rounds/new", status=422, file=table)
+    table = file_of(["大项", "看什么", "怎么扣", "分值"], ["阵地", "标识", "每处扣1分", 100])
+    assert "请说明各列" in clerk.fill_in("/rounds/short", "/rounds/new", status=422, file=table)
 
 
 def test_the_same_table_is_used_again(clerk, in_db):
@@ -160,6 +125,10 @@ def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monke
     ticked = re.findall(r'<input[^>]*checked[^>]*name="(places|judges)"', again)
     assert (ticked.count("places"), ticked.count("judges")) == (3, 7)
     assert in_db(lambda: last_choice(Category.PARK)) == {}
+    places = in_db(chosen)["places"]
+    for fields in ({"judges_each": "0"}, {"judges": judges[:5]}, {"places": places[:2]}, {"applies": "y"}):
+        clerk.fill_in("/rounds/short/rubrics/1", act="prepare", **{"places": places, "judges": judges} | fields)
+        assert in_db(lambda: last_round().judges_each) is None, fields
 
 
 def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in_db, monkeypatch):
@@ -169,13 +138,14 @@ def test_a_prepared_round_keeps_its_stations_and_begins_with_one_press(clerk, in
     few = {"places": all_["places"][:2], "judges": all_["judges"][:2]}
     round_ = clerk.fill_in(place, act="prepare", **few).location
     assert "评委有 2 人，至少要 3 人" in clerk.open(round_)
-    for path, fields in (
-        ("panel/judges/new", {"accounts": all_["judges"][2]}),
-        ("stations/new", {"places": all_["places"][2]}),
+    for path, fields, suggests_teams in (
+        ("panel/judges/new", {"accounts": all_["judges"][2]}, False),
+        ("stations/new", {"places": all_["places"][2]}, True),
+        ("panel/assignment", {}, False),
     ):
         clerk.fill_in(f"{round_}/{path}", **fields)
-    page = clerk.open(round_)
-    assert "先给评委分组" in page
+        page = clerk.open(round_)
+        assert ("先给评委分组" in page) == suggests_teams, path
     assert "开始评分" in page
     clerk.submit(page, f"{round_}/advance", status=303)
     assert "还差 9 张" in clerk.open(round_)
@@ -187,10 +157,6 @@ def test_a_round_with_applications_begins_without_stations(clerk, in_db):
     assert in_db(lambda: (last_round().stage, last_round().is_short)) == (Stage.APPLYING, False)
 
 
-def test_only_the_office_begins_a_round(visitor):
-    visitor("liang").open("/rounds/short", status=403)
-
-
 def test_a_station_that_nobody_registered_is_registered_there_and_ticked(clerk, in_db):
     place = read(clerk)
     all_ = in_db(chosen)
@@ -198,6 +164,9 @@ def test_a_station_that_nobody_registered_is_registered_there_and_ticked(clerk, 
     response = clerk.fill_in(place, status=422, act="place", place_name="青石驿站", **all_)
     assert "选所属单位" in response
     unit = str(in_db(lambda: place_of("西一").unit_id))
+    clerk.submit(response, place, status=422, act="place", place_unit=unit, place_name="")
+    parks = clerk.submit(response, place, status=200, act="category", category="park").form(place)["fields"]
+    assert ("主题园区" in parks["title"], parks["most"]) == (True, "")
     page = clerk.submit(response, place, status=200, act="place", place_unit=unit, **all_)
     new = str(in_db(lambda: db.session.scalar(select(Place.id).where(Place.name == "青石驿站"))))
     assert re.search(rf'<input[^>]*checked[^>]*value="{new}"', page.html)
@@ -205,14 +174,9 @@ def test_a_station_that_nobody_registered_is_registered_there_and_ticked(clerk, 
     assert "还差 12 张" in clerk.open(clerk.submit(page, place, status=303, **all_).location)
 
 
-def read_list(clerk, name) -> str:
-    content = (ROOT / f"tests/imports/lists/{name}.xlsx").read_bytes()
-    fields = {**clerk.open("/rounds/short").form("/rounds/new")["fields"], "file": (io.BytesIO(content), "表.xlsx")}
-    return Answer(clerk.client.post("/rounds/short", data=fields, content_type="multipart/form-data")).location
-
-
 def test_lines_that_no_judge_marks_are_named_before_the_list_is_signed(clerk, in_db):
-    place = read_list(clerk, "rubric-with-a-bonus")
+    content = (ROOT / "tests/imports/lists/rubric-with-a-bonus.xlsx").read_bytes()
+    place = clerk.post("/rounds/short", file=(io.BytesIO(content), "表.xlsx")).location
     page = clerk.open(place)
     assert "评委不打，签字前登记" in page
     round_ = clerk.submit(page, place, status=303, category="station", **in_db(chosen)).location

@@ -139,6 +139,7 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
     rubric = in_db(lambda: last_round().rubric_id)
     page = clerk.open(f"{place}/table")
     assert "most_1" not in page.form(f"{place}/table")["fields"]
+    clerk.submit(page, f"{place}/table", status=303)  # changes nothing, nor the version
     clerk.submit(page, f"{place}/table", status=409, title_1="门牌", version="1")
     for words in ("不规范的每处扣3分", "不规范的每处扣半分"):
         assert "数字不能再改" in clerk.submit(page, f"{place}/table", status=422, text_1=words)
@@ -147,6 +148,7 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
         assert "门牌标识" in visitor(reader).open(address), address
     assert "缺一项扣1分" in visitor("judge-b").open("/sheets/day")
     code = in_db(lambda: code_of(loaded(last_round().id).judges[1].id, station))
+    clerk.submit(page, f"{place}/table", status=409, title_1="牌子")
     assert "门牌标识" in clerk.open(f"/paper-sheets/{code}"), "typists read the words that are on the paper"
     assert "标识标牌" in clerk.open(f"/rubrics/{rubric}"), "the table itself is frozen"
     assert "“标识标牌”改为“门牌标识”" in visitor("ashen").open("/log")
@@ -214,6 +216,7 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
 
     clerk.fill_in(f"{closed}/results/recalculation", reason="核对")
     assert "已签字，星级已生效" in clerk.open(closed), "no star changed"
+    assert "星级名单等签字" not in clerk.open("/")
     in_db(lambda: sent_back("10"))
     page = clerk.open(closed)
     assert "结果不是最新的" in page

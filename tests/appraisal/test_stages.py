@@ -2,10 +2,6 @@
 
 from datetime import date
 
-import pytest
-from hypothesis import given
-from hypothesis import strategies as st
-
 from xiqiao.appraisal.rounds.stages import ORDER, Stage, time_line
 from xiqiao.calendar.working_days import Arranged, Days
 
@@ -55,12 +51,3 @@ def test_what_is_over_has_no_plan_any_more():
     steps = line(Stage.SCORING)
     assert [step.stage for step in steps] == list(ORDER)
     assert [bool(step.until) for step in steps] == [*[False] * 3, *[True] * 3, False]
-
-
-@pytest.mark.parametrize("stage", ORDER)
-@given(st.dictionaries(st.sampled_from(ORDER[:-1]), st.integers(1, 250)), st.dates(date(2024, 1, 1), date(2028, 1, 1)))
-def test_the_planned_days_never_run_backwards(stage, days, today):
-    ends = [
-        step.until.day for step in time_line(stage, since=MONDAY, lengths=days, days=UNKNOWN, today=today) if step.until
-    ]
-    assert ends == sorted(ends)

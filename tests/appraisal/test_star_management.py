@@ -6,7 +6,7 @@ from datetime import date, timedelta
 import pytest
 
 from tests.appraisal.results import concluded
-from tests.appraisal.rounds import add_past_star, loaded, loaded_station, office, refused
+from tests.appraisal.rounds import account, add_past_star, loaded, loaded_station, office, place_of, refused
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal import star_views as star_management
 from xiqiao.appraisal.models import ChangeKind, Station
@@ -14,13 +14,13 @@ from xiqiao.appraisal.results.signed_lists import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.star_record import last_day
-from xiqiao.appraisal.stars import change_star, confirm_change, present_record
+from xiqiao.appraisal.stars import change_star, confirm_change, present_record, present_records, reminder_counts
 from xiqiao.core.clock import now, today
-from xiqiao.core.dates import later
 from xiqiao.resources.models import Place
 
 #: The 定级 that is told here.
 DECIDED = today() + timedelta(days=21)
+A_YEAR_ON = last_day(DECIDED, years=1) + timedelta(days=1)
 MINUTE = "纪要〔2027〕6号"
 
 
@@ -56,20 +56,26 @@ class TestAStar:
     def test_is_valid_for_years_and_checked_every_year(self, context):
         _, (first, *_) = concluded()
         record, decided = present_record(first), DECIDED
-        assert (record.decided_on, record.valid_until) == (decided, later(decided, years=3) - timedelta(days=1))
+        assert (record.decided_on, record.valid_until) == (decided, last_day(decided, years=3))
         assert record.is_held(record.valid_until)
         assert not record.is_held(record.valid_until + timedelta(days=1))
         assert not replace(record, station=Station(place=Place(closed_on=decided))).is_held(record.valid_until)
-        assert signs(first, later(decided, years=1) - timedelta(days=1)) == []
-        assert signs(first, later(decided, years=1)) == ["待年度复核"]
-        assert signs(first, later(decided, years=3)) == ["已过有效期"]
+        assert signs(first, last_day(decided, years=1)) == []
+        assert signs(first, A_YEAR_ON) == ["待年度复核"]
+        assert signs(first, record.valid_until) == ["待年度复核"]
+        assert signs(first, record.valid_until + timedelta(days=1)) == ["已过有效期"]
+        days = record.valid_until, record.valid_until + timedelta(days=1)
+        assert [record.due_change(day) for day in days] == [ChangeKind.RECHECK, None]
+        assert not replace(record, replaced_on=decided).is_recheck_due(days[0])
+        first.round.signed_on, first.round.signed_by_name = today(), "林素芬"
+        assert present_record(first).decided_on == decided, "a list that was signed before"
 
     def test_is_checked_a_year_after_the_last_check_whatever_else_happened(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.SPOT_CHECK, after=300, reason="抽查合格")
         with refused("早于上一次登记"):
             change(first, ChangeKind.RECHECK, after=299)
-        assert signs(first, later(DECIDED, years=1)) == ["待年度复核"]
+        assert signs(first, A_YEAR_ON) == ["待年度复核"]
         change(first, ChangeKind.RECHECK, after=370)
         assert signs(first, DECIDED + timedelta(days=400)) == []
         change(first, ChangeKind.WITHDRAWAL, after=380, reason="复核的是另一个站点")
@@ -81,6 +87,8 @@ class TestAStar:
         change(first, ChangeKind.SPOT_CHECK, after=10, reason="还没有换")
         assert signs(first, DECIDED + timedelta(days=30)) == ["正在整改"]
         assert signs(first, DECIDED + timedelta(days=31)) == ["整改已逾期"]
+        assert present_record(first).due_change(DECIDED) is ChangeKind.RECTIFIED
+        assert reminder_counts(DECIDED + timedelta(days=2000))["整改已逾期"] == 0, "the star has expired"
         change(first, ChangeKind.RECTIFIED, after=40)
         assert signs(first, DECIDED + timedelta(days=41)) == []
 
@@ -92,11 +100,14 @@ class TestAStar:
         assert signs(first, DECIDED) == [f"{kind.label}待复核"]
         with refused("先复核"):
             change(first, ChangeKind.RECHECK)
+        with refused("重新打开"):
+            confirm_change(first, made.id + 1, **office("wu"))
         with refused("两个人"):
             confirm_change(first, made.id, **office())
         confirm_change(first, made.id, **office("wu"))
         assert present_record(first).star == more.get("star", 0)
-        assert signs(first, DECIDED) == []
+        assert (signs(first, DECIDED), made.confirmed_by_name) == ([], account("wu").name)
+        assert present_record(first).is_recheck_due(A_YEAR_ON) == bool(more)
         with refused("重新打开"):
             confirm_change(first, made.id, **office("chen"))
 
@@ -109,7 +120,10 @@ class TestAStar:
         made = change(first, ChangeKind.WITHDRAWAL, reason="停用的是另一个站点", minute="")
         assert present_record(first).star == 0
         confirm_change(first, made.id, **office("wu"))
-        assert present_record(first).star == 4
+        record = present_record(first)
+        assert record.star == 4
+        assert record.possible_levels(ChangeKind.DOWNGRADE) == [3, 2, 1]
+        assert record.possible_levels(ChangeKind.CORRECTION) == [5, 3, 2, 1]
         settled(first, ChangeKind.WITHDRAWAL, reason="抽查的也是")
         assert present_record(first).star == 5
         with refused("现在不能登记"):
@@ -176,12 +190,8 @@ class TestAPlaceOfTwoRounds:
             assert "评定五星，到" in page
             assert "重新定级为止" in page
             assert f"/stars/{old}/changes/new" not in page
-
-        def check_refusal():
-            with refused("重新定级"):
-                change(loaded_station(old), ChangeKind.REMOVAL)
-
-        in_db(check_refusal)
+        assert in_db(lambda: [record.star for record in present_records()]) == [4, 0, 3]
+        assert "重新定级" in visitor("lin").open(f"/stars/{old}/changes/new?kind=removal", 409)
         listed = visitor("lin").open("/stars")
         assert "东一服务站" in listed
         assert "东二服务站" not in listed
@@ -203,6 +213,9 @@ class TestTheStarsOfAnImportedList:
                 ("樵西村", DECIDED.year - 3, 3),
             ):
                 add_past_star(unit, year, star)
+            add_past_star("樵东村", DECIDED.year - 1, 5)
+            place = place_of("樵东村")
+            place.closed_on, place.closing_reason = today(), "撤并"
 
         return enter
 
@@ -215,6 +228,7 @@ class TestTheStarsOfAnImportedList:
         assert "东二服务站" not in page, "valid no longer"
         assert "樵西村服务站" in page, "in its last year"
         assert "西一服务站" not in page
+        assert "樵东村服务站" not in page, "closed since"
 
     def test_give_way_to_the_star_of_a_round(self, imported, in_db, visitor):
         in_db(concluded)
@@ -229,38 +243,40 @@ def test_pages_show_them_by_village_and_the_history_of_a_place(in_db, visitor, m
     monkeypatch.setattr(star_management, "now", lambda: now() + timedelta(days=21))
 
     def make():
-        station = concluded()[1][0]
+        concluded()
+        add_past_star("东一", 2018, 2)
         add_past_star("东一", 2019, 3)
-        return station.id
 
-    first, office = in_db(make), visitor("lin")
+    in_db(make)
+    office = visitor("lin")
     assert "/stars" in [link["href"] for link in office.open("/rounds").document.all("a")]
     assert "樵东村" in office.open("/stars")
-    assert "2019年，三星（西樵委〔2019〕9号）" in office.open(f"/stations/{first}/star")
-    action = f"/stars/{first}/changes/new"
-    page = office.open(f"/stations/{first}/star")
+    action = "/stars/1/changes/new"
+    page = office.open("/stations/1/star")
+    assert page.html.index("2019年，三星（西樵委〔2019〕9号）") < page.html.index("2018年，二星")
     offered = [link["href"].partition("kind=")[2] for link in page.document.all("a") if action in link["href"]]
     assert offered == ["recheck", "spot_check", "rectify", "downgrade", "removal", "correction"]
     assert "请写明整改期限" in office.fill_in(f"{action}?kind=rectify", action, reason="旧", status=422)
+    assert office.open(action, 303).location == "/stars/1"
     page = office.open(f"{action}?kind=downgrade")
+    assert "改过" in office.submit(page, action, reason="旧", star="4", minute=MINUTE, version=None)
     refusal = office.submit(page, action, status=422)
     for sentence in ("请写明事由", "请写明会议纪要编号", "请选择"):
         assert sentence in refusal
     office.submit(page, action, reason="抽查不合格", star="4", minute=MINUTE, status=303)
-    assert f"{action}?kind=withdrawal" in office.open(f"/stations/{first}/star")
+    assert f"{action}?kind=withdrawal" in office.open("/stations/1/star")
     assert ["降级待复核" in reader.open("/stars") for reader in (office, visitor("hebo"))] == [True, False]
     stale_withdrawal = office.submit(page, action, kind="withdrawal", reason="写错", status=422)
     assert "上一次登记的是降级：抽查不合格" in stale_withdrawal
-    assert "现为五星" in visitor("feng").open(f"/stations/{first}/star")
-    verifier = visitor("wu")
-    page = verifier.open(f"/stations/{first}/star")
-    verifier.submit(page, f"/stars/{first}/changes/1/confirmation", status=303)
-    page = visitor("feng").open(f"/stations/{first}/star")
+    visitor("zhou").post("/stars/1/changes/1/confirmation", status=403)
+    assert "现为五星" in visitor("feng").open("/stations/1/star")
+    visitor("wu").fill_in("/stations/1/star", "/stars/1/changes/1/confirmation")
+    page = visitor("feng").open("/stations/1/star")
     assert "降为四星：抽查不合格" in page
     assert MINUTE in page
     assert "<b>五星</b>，现为四星" in page
     assert "四星" in visitor("hebo").open("/stars")
     page = office.open(f"{action}?kind=correction")
     office.submit(page, action, reason="抽查有误", star="5", minute=MINUTE, status=303)
-    assert "更正为五星：抽查有误" in visitor("feng").open(f"/stations/{first}/star")
-    visitor("hebo").open(f"/stations/{first}/star", status=403)
+    assert "更正为五星：抽查有误" in visitor("feng").open("/stations/1/star")
+    visitor("hebo").open("/stations/1/star", status=403)

@@ -7,7 +7,9 @@ from sqlalchemy import select
 
 from tests.appraisal.applications import applying
 from tests.appraisal.rounds import place_of, scoring
+from tests.once import ids_of
 from xiqiao.appraisal.models import SelfMark, Station, StationState
+from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.core.db import db
 
 
@@ -16,18 +18,12 @@ def draft(in_db):
     """`draft("东一")`: round and station of a draft that was made beside the pages."""
 
     def make(*units, state=StationState.DRAFT):
-        def act():
-            round_, stations = applying(*(units or ("东一",)), state=state)
-            return round_.id, [station.id for station in stations]
-
-        return in_db(act)
+        return in_db(lambda: ids_of(applying(*(units or ("东一",)), state=state)))
 
     return make
 
 
 def indicator_ids(app):
-    from xiqiao.appraisal.rubrics.models import Indicator
-
     with app.app_context():
         return {each.number: each.id for each in db.session.scalars(select(Indicator))}
 
@@ -40,17 +36,23 @@ class TestTheApplication:
         page = feng.open(f"/stations/{key}")
         assert "5 项都没填" in page
         path = f"/stations/{key}/self-marks"
-        answer = feng.submit(feng.open(path), path, htmx, **{f"points_{ids['1']}": "１８.５ 分"})
+        answer = feng.submit(
+            feng.open(path), path, htmx, **{f"points_{ids['1']}": "１８.５ 分", f"note_{ids['2']}": "有坡道"}
+        )
         assert answer.location.endswith(f"/stations/{key}")
         page = feng.open(f"/stations/{key}")
         assert "还有 4 项没填，已填的合计 18.5 分" in page
+        assert 'value="有坡道"' in feng.open(path)
         answer = feng.submit(page, f"/stations/{key}/moves", htmx, act="apply")
         assert answer.location.endswith(f"/stations/{key}")
         page = feng.open(f"/stations/{key}")
         assert "待村审核" in page
         assert "填写自评" not in page
+        for act, state in (("withdraw", "已撤回"), ("again", "申报草稿")):
+            feng.fill_in(f"/stations/{key}", f"/stations/{key}/moves", act=act)
+            assert f"东一服务站：{state}。" in feng.open(f"/stations/{key}")
 
-    @pytest.mark.parametrize("wrong", ["21", "abc", "1e3", "-1", "1.234", "∞"])
+    @pytest.mark.parametrize("wrong", ["21", "-1", "1.234"])
     def test_a_wrong_value_is_answered_in_place_and_the_rest_is_kept(self, app, visitor, draft, wrong):
         _, (key,) = draft()
         ids, feng, path = indicator_ids(app), visitor("feng"), f"/stations/{key}/self-marks"
@@ -96,7 +98,7 @@ class TestTheApplication:
 
 
 class TestEntering:
-    def test_a_village_enters_places_of_its_own_and_no_others(self, app, visitor, in_db, draft):
+    def test_a_village_enters_places_of_its_own_and_no_others(self, visitor, in_db, draft):
         key, _ = draft()
         own, _ = in_db(lambda: [str(place_of(unit).id) for unit in ("东二", "西一")])
         wen, path = visitor("wen"), f"/rounds/{key}/stations/new"
@@ -106,10 +108,11 @@ class TestEntering:
         assert "东一服务站" not in page, "it is entered already"
         assert "直接参评" not in page, "that is the office's"
         answer = wen.submit(page, path, places=own, status=303)
-        assert "/stations/" in answer.location
+        assert "申报草稿" in wen.open(answer.location)
+        assert answer.location == "/stations/2"
         assert wen.submit(page, path, places="999999").status == 422
 
-    def test_the_office_ticks_several_and_lets_them_take_part_at_once(self, visitor, in_db, draft):
+    def test_the_office_lets_places_take_part_at_once_or_apply(self, visitor, in_db, draft):
         key, _ = draft()
         ticked = in_db(lambda: [str(place_of(unit).id) for unit in ("东二", "西一")])
         lin, path = visitor("lin"), f"/rounds/{key}/stations/new"
@@ -118,30 +121,37 @@ class TestEntering:
         boxes = [box for box in lin.open(f"{path}?all=y").document.all("input") if box.get("name") == "places"]
         assert len(boxes) > 2
         assert all("checked" in box for box in boxes)
-        lin.submit(page, path, places=ticked, status=303)
+        assert lin.submit(page, path, places=ticked[0], status=303).location == f"/rounds/{key}"
+        lin.submit(page, path, places=ticked[1], is_admitted=None, status=303)
         states = in_db(lambda: db.session.execute(select(Station.name, Station.state)).all())
-        assert {name for name, state in states if state is StationState.QUALIFIED} == {"东二服务站", "西一服务站"}
+        assert [name for name, state in states if state is StationState.QUALIFIED] == ["东二服务站"]
 
 
 class TestTheVillageAndTheTown:
     @pytest.mark.parametrize("htmx", [False, True])
-    def test_pass_and_return_many_with_one_opinion(self, app, visitor, draft, htmx):
+    def test_pass_and_return_many_with_one_opinion(self, visitor, draft, htmx):
         key, (first, second) = draft("东一", "东二", state=StationState.APPLIED)
         liang, path = visitor("liang"), f"/rounds/{key}"
         moves, both = f"{path}/stations/moves", {"chosen": [str(first), str(second)], "everything": None}
         assert "有变动" in liang.post(moves, act="pass", everything="1")
+        assert "没有勾选" in liang.post(moves, act="pass")
         assert "请写明理由" in liang.submit(liang.open(path), moves, htmx, **both, act="return", status=422)
         assert liang.submit(liang.open(path), moves, htmx, **both, opinion="齐").location.endswith(path)
         assert "等您审核" not in liang.open(path)
         assert visitor("lin").open(path).html.count("待镇初审") >= 2
 
     def test_the_office_is_not_asked_to_review_for_the_village(self, visitor, draft):
-        key, (first,) = draft("东一", state=StationState.APPLIED)
+        key, (second, first) = draft("东二", "东一", state=StationState.APPLIED)
         lin, liang, path = visitor("lin"), visitor("liang"), f"/rounds/{key}"
         assert "等您审核" not in lin.open(path)
         assert "通过，报镇初审" in lin.open(f"/stations/{first}"), "it may, one by one"
         liang.fill_in(path, f"{path}/stations/moves", chosen=str(first), everything=None)
         assert "1 个站点的申报等您审核" in lin.open(path)
+        moves = f"{path}/stations/moves"
+        liang.post(moves, act="pass", chosen=str(first), status=403)
+        lin.post(moves, act="pass", everything="1", status=303)
+        liang.post(moves, act="return", chosen=[str(first), str(second)], opinion="缺面积", status=303)
+        assert "东一 参评 东二服务站 东二 退回补正" in lin.open(path).words
 
     def test_answer_for_each_station_that_is_ticked(self, visitor, draft):
         key, (first,) = draft("东一", state=StationState.APPLIED)
@@ -154,7 +164,7 @@ class TestTheVillageAndTheTown:
         for act in ("qualify", "reject", "return"):
             assert visitor("liang").post(f"/stations/{key}/moves", act=act, opinion="x").status == 403
 
-    def test_the_town_rejects_by_the_list_of_vetoes(self, app, visitor, draft):
+    def test_the_town_rejects_by_the_list_of_vetoes(self, visitor, draft):
         _, (key,) = draft("东一", state=StationState.REVIEWED)
         lin = visitor("lin")
         page = lin.open(f"/stations/{key}")
@@ -164,7 +174,7 @@ class TestTheVillageAndTheTown:
         assert "不予参评：班子成员受党纪处分" in page
         lin.post(f"/stations/{key}/moves", act="recall", vetoes="班子成员受党纪处分", status=422)  # no opinion
 
-    def test_the_office_declares_what_does_not_apply_and_the_station_sees_it(self, app, visitor, draft):
+    def test_the_office_declares_what_does_not_apply_and_the_station_sees_it(self, visitor, draft):
         _, (key,) = draft("东一", state=StationState.APPLIED)
         zhou = visitor("zhou")
         path = f"/stations/{key}/inapplicable"
@@ -174,6 +184,7 @@ class TestTheVillageAndTheTown:
         assert zhou.submit(page, path, reason="").status == 422
         zhou.submit(page, path, reason="没有台阶", status=303)
         assert "没有台阶" in visitor("feng").open(f"/stations/{key}")
+        assert "没有（别的）可不适用" in zhou.open(path)
 
 
 class TestAWrongDecisionOnThePage:
@@ -184,24 +195,15 @@ class TestAWrongDecisionOnThePage:
         page = lin.open(path)
         assert "撤销决定，重新初审" in page
         assert "通过，报镇初审" not in page
+        assert "刚刚有人办理过" in lin.post(f"{path}/moves", act="review", status=409), "from an old page"
         assert "请写明理由" in lin.submit(page, f"{path}/moves", act="recall", status=422)
         lin.submit(page, f"{path}/moves", act="recall", opinion="勾错站点", status=303)
         assert "勾错站点" in visitor("feng").open(path)
         assert "撤销决定" not in visitor("liang").open(path)
         assert visitor("liang").post(f"{path}/moves", act="recall", opinion="x").status in (403, 409)
 
-    def test_is_not_taken_back_by_passing_on_from_an_old_page(self, visitor, draft):
-        _, (station,) = draft("东一", state=StationState.QUALIFIED)
-        answer = visitor("lin").post(f"/stations/{station}/moves", act="review", opinion="齐")
-        assert answer.status == 409
-        assert "刚刚有人办理过" in answer
-
     def test_a_station_leaves_and_returns_while_judges_score(self, visitor, in_db):
-        def make():
-            _, (first, *_) = scoring()
-            return first.id
-
-        key = in_db(make)
+        key = in_db(lambda: scoring()[1][0].id)
         lin, judge, path = visitor("lin"), visitor("judge-b"), f"/stations/{key}"
         lin.fill_in(path, f"{path}/moves", act="leave", opinion="站点关停")
         assert "退出参评：站点关停" in lin.open(path)

@@ -1,7 +1,5 @@
 """Several teams: what every assignment keeps, found for many panels; and a refusal where none can keep it."""
 
-from itertools import product
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -9,6 +7,7 @@ from hypothesis import strategies as st
 from tests.appraisal.rounds import (
     JUDGES,
     account,
+    count_of,
     entered,
     judge_of,
     loaded,
@@ -23,6 +22,7 @@ from tests.appraisal.rounds import (
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.rounds.models import Assignment, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import judged_stations, teams_of
 from xiqiao.appraisal.rounds.seats import Seats, seats_of
@@ -65,24 +65,12 @@ def test_every_assignment_has_enough_judges_no_conflict_and_is_connected(panel):
     _, villages, aside, each = panel
     found, refusal = tried(*panel)
     if found is None:
-        assert refusal.endswith("。")
+        assert aside, refusal
         return
     assert found.keys() == set(range(len(villages)))
     assert all(len(team) >= each for team in found.values())
     assert not [judge for judge, station in aside if judge in found[station]]
     assert is_connected(found)
-
-
-def test_without_conflicts_every_wish_for_two_or_more_is_met():
-    for judges, stations, each in product(range(2, 9), (1, 2, 7, 20), range(2, 5)):
-        if each <= judges:
-            teams = make_teams(
-                judges_of(judges),
-                stations_in(*(station // 4 for station in range(stations))),
-                recused=(),
-                judges_each=each,
-            )
-            assert min(map(len, teams.values())) >= each, (judges, stations, each)
 
 
 @pytest.mark.parametrize(
@@ -155,6 +143,16 @@ class TestInARound:
         assert why_not_score(stations[0], judge) is None
         with refused("本来就评"):
             add_to_team(judge, stations[0], "一人生病", **office())
+        version = round_.version
+        dissolve_teams(round_, **office())  # nobody has marked yet
+        assert (count_of(Assignment), round_.version) == (0, version + 1)
+        with refused("本来就评"):
+            add_to_team(judge, stations[1], "一人生病", **office())
+        round_.stage = Stage.DELIBERATING
+        with refused("不能再变"):
+            add_to_team(judge, stations[1], "一人生病", **office())
+        with refused("分组不能再改"):
+            dissolve_teams(round_, **office())
 
 
 def test_the_office_divides_the_panel_on_its_page(visitor, in_db):
@@ -167,12 +165,15 @@ def test_the_office_divides_the_panel_on_its_page(visitor, in_db):
     path = f"/rounds/{in_db(act)}/panel/assignment"
     lin = visitor("lin")
     page = lin.open(path)
+    assert page.form(path)["fields"]["each"] == "5"
     for impossible in ("2", "9"):
         lin.submit(page, path, each=impossible, status=422)
     lin.submit(page, path, each="3", status=303)
     page = lin.open(path)
     assert page.html.count("：1 个") + page.html.count("：2 个") == 6
-    assert lin.submit(lin.open(f"{path}/more"), f"{path}/more", reason="").status == 422
+    assert "请写明原因" in lin.fill_in(f"{path}/more", status=422)
+    lin.fill_in(f"{path}/more", judge_id="6", station_id="1", reason="补位")
+    assert 6 in in_db(lambda: teams_of(loaded(1))[1])
     assert lin.submit(page, f"{path}/dissolution").status == 303
     assert "没有分组" in lin.open(path)
     visitor("gu").open(path, status=403)
@@ -185,10 +186,7 @@ def test_teams_are_made_again_without_a_judge_who_was_recused_since(context):
     assert "请重新分组" in "".join(blockers(round_))
     assign_teams(round_, judged_stations(round_), 3, **office())
     assert blockers(round_) == []
-
-
-def test_nobody_is_added_to_a_team_after_the_teams_were_dissolved(context):
-    round_, (first, *_) = divided(Stage.SCREENING)
-    dissolve_teams(round_, **office())
-    with refused("本来就评"):
-        add_to_team(round_.judges[0], first, "一人生病", **office())
+    recused(round_, first, judge.account.login, state=RecusalState.DISMISSED)
+    version = round_.version
+    assign_teams(round_, judged_stations(round_), 5, **office())
+    assert (round_.judges_each, len(teams_of(round_)[first.id]), round_.version) == (5, 5, version + 1)
