@@ -4,8 +4,9 @@ from datetime import timedelta
 
 from tests.appraisal.results import announced, signed
 from tests.appraisal.rounds import account, loaded, loaded_station, office, refused
+from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
-from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment, read_stored
+from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import last_objection_day, published_amendments, published_notice_end
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.sign_offs import prepare_sign_off

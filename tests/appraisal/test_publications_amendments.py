@@ -5,9 +5,9 @@ from datetime import timedelta
 from tests.appraisal.results import announced, signed, text_of, together
 from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, office, refused
 from tests.once import told_once
+from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment, waiting_amendment
 from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
 from xiqiao.appraisal.results.models import PublicationKind
-from xiqiao.appraisal.results.publications import confirm_amendment, prepare_amendment, waiting_amendment
 from xiqiao.appraisal.results.published import latest_publication, published_amendments, published_notice_end
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.rounds.blockers import blockers

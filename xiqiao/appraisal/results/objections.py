@@ -231,6 +231,13 @@ def object_for_station(
     return objection
 
 
+def withdraw_own_objection(objection: Objection, *, by: Person, at: datetime) -> None:
+    """Withdraw an objection as the person who made it. Raises RuleBroken if it is answered."""
+    if objection.state is not ObjectionState.WITHDRAWN:
+        note = f"本人{clock.local(at):%-m月%-d日}在站点的星级页面撤回。"
+        answer_objection(objection, ObjectionState.WITHDRAWN, reply=note, drawn_from=objection.version, by=by, at=at)
+
+
 def unread_answers(account_id: int) -> Sequence[Objection]:
     """Return this objector's answered objections whose answer or recomputed results are still unread."""
     query = answered_objections(account_id).options(joinedload(Objection.station), joinedload(Objection.indicator))

@@ -9,18 +9,15 @@ from xiqiao.accounts.roles import LOCAL
 from xiqiao.appraisal.forms import minute_field
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.policy import PUBLISHED
-from xiqiao.appraisal.results.models import Amendment, Publication, PublicationKind
-from xiqiao.appraisal.results.publications import (
+from xiqiao.appraisal.results.amendments import (
     amendment_blockers,
     amendment_paper,
     confirm_amendment,
-    phone_warnings,
     prepare_amendment,
-    publications_of,
-    read_stored,
-    visible_stations_of,
     waiting_amendment,
 )
+from xiqiao.appraisal.results.models import Amendment, Publication, PublicationKind
+from xiqiao.appraisal.results.publications import phone_warnings, publications_of, read_stored, visible_stations_of
 from xiqiao.appraisal.results.published import (
     UnpublishedStar,
     amendments_of,

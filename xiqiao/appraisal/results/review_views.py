@@ -21,7 +21,6 @@ from xiqiao.appraisal.results.review import (
     refuse_unreviewable,
 )
 from xiqiao.appraisal.results.sign_off_forms import SealedForm
-from xiqiao.appraisal.results.sign_offs import form_seal
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
@@ -32,6 +31,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField, choices, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.lookups import find_or_404
+from xiqiao.core.pages import go, page, say
 
 #: Choice for an adjustment that belongs to no indicator.
 NO_INDICATOR = 0
@@ -144,11 +144,10 @@ def decide(round_id: int, station_id: int) -> Response:
     results = valid_set(round_) or abort(404)
     line = next((line for line in lines_of(results) if line.result.station_id == station_id), None) or abort(404)
     station = line.result.station
-    form = StarForm(data={"star": line.star, "seal": form_seal(round_), "minute": latest_minute(round_)})
+    form = StarForm(data={"star": line.star, "minute": latest_minute(round_)})
     form.star.choices = choices((level, STARS[level]) for level in possible_stars(round_))
 
     def save_decision() -> None:
-        form.refuse_changed(round_)
         decide_star(
             station,
             star=form.star.data,
@@ -158,12 +157,14 @@ def decide(round_id: int, station_id: int) -> Response:
             at=now(),
         )
 
-    return ask(
-        form,
-        save_decision,
-        f"已确定{station.name}的星级。",
-        (url_for("round.show", round_id=round_id), round_.title),
-        template="appraisal/decide_star.html",
+    if form.accepts_unchanged(round_, save_decision):
+        say(f"已确定{station.name}的星级。")
+        return go("round.show", round_id=round_id)
+    return page(
+        "appraisal/decide_star.html",
+        form.status,
+        form=form,
+        back=(url_for("round.show", round_id=round_id), round_.title),
         station=station,
         results=results,
         line=line,

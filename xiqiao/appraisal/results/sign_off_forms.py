@@ -20,18 +20,12 @@ class SealedForm(Form):
 
     seal = StringField(widget=HiddenInput())
 
-    def refuse_changed(self, round_: Round) -> None:
-        """Raise RuleBroken if the seal is stale, and renew it: the refused page shows the current state."""
-        posted_seal = self.seal.data
-        self.seal.data = form_seal(round_)
-        if posted_seal != self.seal.data:
-            raise RuleBroken("这一页打开以后，结果、星级或者会签又有变动。请核对现在的内容，再登记。")
-
     def accepts_unchanged(self, round_: Round, action: Callable[[], Any]) -> bool:
-        """Like `accepts`, but refuse a stale seal first."""
+        """Like `accepts`, but refuse a stale seal first. The page then shows the current state, with its seal."""
 
         def act_if_unchanged() -> Any:
-            self.refuse_changed(round_)
+            if self.seal.data != form_seal(round_):
+                raise RuleBroken("这一页打开以后，结果、星级或者会签又有变动。请核对现在的内容，再登记。")
             return action()
 
         is_done = self.accepts(act_if_unchanged)

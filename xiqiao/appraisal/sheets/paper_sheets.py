@@ -16,7 +16,7 @@ from sqlalchemy import and_, bindparam, exists, func, or_, select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
-from xiqiao.appraisal.rubrics.indicators import Gathering, figures_in, normal_entry
+from xiqiao.appraisal.rubrics.indicators import figures_in, normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.entries import check_entries, save_entries
@@ -26,10 +26,7 @@ from xiqiao.appraisal.sheets.queries import (
     current_marks,
     effective_sheet,
     indicators_to_mark,
-    items_to_mark,
-    judged_indicators,
     last_marks,
-    stations_to_score,
     stations_with_panel,
     why_not_score,
 )
@@ -273,31 +270,3 @@ def _digest(salt: str, entry: PaperEntry) -> str:
     """Return the digest of a copy for the log."""
     marks = (f"{mark.indicator_id}|{mark.entry}|{mark.reason}" for mark in entry.marks)
     return log_digest([entry.judge_id, entry.station_id, *marks], salt=salt)
-
-
-#: Sheet to print. Each indicator comes with the reason why judges leave it empty, or "" if they mark it.
-BlankSheet = tuple[PaperSheet, list[tuple[Indicator, str]]]
-
-
-def blank_sheets(round_: Round, judges: Sequence[Judge], station_id: int | None = None) -> list[BlankSheet]:
-    """Return a blank sheet for each judge and each of their stations, or only for the given station."""
-    indicators = judged_indicators(round_)
-    ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
-    sheets = []
-    for judge in judges:
-        for station in stations_to_score(judge):
-            if station_id in (None, station.id):
-                paper = PaperSheet(station, judge, sheet=None, entries=())
-                reasons = [_why_blank(indicator, station, ids_to_mark[station.id]) for indicator in indicators]
-                sheets.append((paper, list(zip(indicators, reasons, strict=True))))
-    return sheets
-
-
-def _why_blank(indicator: Indicator, station: Station, ids_to_mark: Sequence[int]) -> str:
-    """Return why judges write nothing for the indicator, or "" if its id is among `ids_to_mark`."""
-    if indicator.id in ids_to_mark:
-        return ""
-    declaration = station.inapplicable.get(indicator.id)
-    if declaration:
-        return f"不适用：{declaration.reason}"
-    return "集体采集，不用填" if indicator.gathering is Gathering.COLLECTED else "系统数据，不用填"

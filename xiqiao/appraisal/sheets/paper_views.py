@@ -5,14 +5,13 @@ from collections.abc import Mapping
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
+from xiqiao.appraisal.sheets.blank_sheets import blank_sheets, judges_to_print
 from xiqiao.appraisal.sheets.cards import IndicatorCard, MarkRefusal
 from xiqiao.appraisal.sheets.entries import read_entries, with_present_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.paper_sheets import (
     PaperSheet,
-    blank_sheets,
     code_of,
     disputed_marks,
     enter_paper,
@@ -25,12 +24,8 @@ from xiqiao.appraisal.sheets.paper_sheets import (
 from xiqiao.appraisal.sheets.queries import indicators_to_mark
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken, refusal_of, refuse
+from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.pages import draft_saved, go, page, say
-
-#: Browsers cannot reliably print more sheets at once.
-MOST_SHEETS = 150
-
 
 paper_sheets = Blueprint("paper", __name__, url_prefix="/rounds/<int:round_id>/paper-sheets")
 
@@ -56,27 +51,13 @@ def index(round_id: int) -> Response:
     )
 
 
-def judges_to_print(round_: Round) -> list[Judge]:
-    """Return the judges whose sheets this person may print. Ordinary judges may print only their own."""
-    judges = round_.active_judges
-    if may("read_progress", round_):
-        return judges
-    return [judge for judge in judges if judge.account_id == current_user.id]
-
-
 @paper_sheets.get("/print")
 def print_sheets(round_id: int) -> Response:
     """Print blank sheets: all, or those of one judge or station."""
     round_ = round_for(round_id, "print_paper_sheets")
     judge_id = request.args.get("judge", type=int)
     station_id = request.args.get("station", type=int)
-    judges = [judge for judge in judges_to_print(round_) if judge_id in (None, judge.id)]
-    sheets = blank_sheets(round_, judges, station_id)
-    refuse(round_.why_not("没有评分表可以打印", unless=round_.switches.scores or round_.switches.corrects))
-    if not sheets:
-        raise RuleBroken("这位评委在这个站点不打分（回避、未到站或由别的组评），没有评分表。")
-    if len(sheets) > MOST_SHEETS:
-        raise RuleBroken(f"一共 {len(sheets)} 张，一次最多打印 {MOST_SHEETS} 张。请选一位评委或者一个站点。")
+    sheets = blank_sheets(round_, judge_id=judge_id, station_id=station_id)
     return page("appraisal/paper_print.html", round_=round_, sheets=sheets)
 
 
