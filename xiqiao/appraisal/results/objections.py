@@ -63,7 +63,7 @@ def _store_facts(objection: Objection, facts: ObjectionFacts, *, today: date) ->
     if received_on > today:
         raise RuleBroken("收到日期在今天以后。", "received_on")
     periods = objection_periods(round_, facts.station)
-    if periods and all(received_on < first for first, _ in periods):
+    if all(received_on < first for first, _ in periods):
         raise RuleBroken(f"收到日期早于{'签字' if round_.is_signed else '公示开始'}。", "received_on")
     if not any(first <= received_on <= last for first, last in periods):
         span = "提异议的期限" if round_.is_signed else "公示期"
@@ -255,12 +255,10 @@ def answered_objections(account_id: int) -> Select[Objection]:
 
 def _has_new_results(objection: Objection) -> bool:
     """Return whether the results were recomputed after the objector read the answer."""
-    if objection.recount_since is None or objection.read_at is None:
+    if objection.recount_since is None:
         return False
     query = select(ResultSet.id).where(
-        ResultSet.round_id == objection.round_id,
-        ResultSet.made_at > objection.recount_since,
-        ResultSet.settled_at > objection.read_at,
+        ResultSet.round_id == objection.round_id, ResultSet.settled_at > objection.read_at
     )
     return db.session.scalars(query.limit(1)).first() is not None
 

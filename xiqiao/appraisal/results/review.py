@@ -163,7 +163,7 @@ class ResultLine:
 
     @property
     def place(self) -> str:
-        return str(self.result.place or "") if self.is_ranked else ""
+        return str(self.result.place or "")
 
     @property
     def signs(self) -> Iterator[tuple[str, str]]:

@@ -285,7 +285,7 @@ def stars_of(places: Sequence[StationPlace], rules: RoundRules) -> dict[str, Sta
         joint = list(group)
         joint_levels = [levels.get(place.station, 0) for place in joint]
         highest = max(joint_levels)
-        reasons = {level: reason for level, reason in missed[joint[0].station].items() if level > highest}
+        reasons = missed[joint[0].station]  # the first has the highest level
         for place in joint:
             next_level, gap = _next_star(place.score, rules)
             starred[place.station] = Starred(

@@ -28,7 +28,7 @@ from xiqiao.appraisal.results.second_looks import was_looked_at_again
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import LEAST_JUDGES
-from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import db, grouped_rows
 
@@ -116,7 +116,6 @@ def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> M
         .where(
             ScoreSheet.station_id == station_id,
             Judge.letter.in_(letters),
-            ScoreSheet.state == SheetState.SUBMITTED,
             ScoreSheet.submitted_at <= results.made_at,
         )
     )

@@ -65,10 +65,6 @@ class DraftLine:
     row: int = 0
 
     @property
-    def name(self) -> str:
-        return f"{self.number} {self.title}"
-
-    @property
     def lacks_points(self) -> bool:
         return not self.scale.most and self.kind is not IndicatorKind.VETO
 

@@ -69,7 +69,6 @@ def add(station_id: int, indicator_id: int) -> Response:
     indicator = indicator_of(indicator_id)
     if not received_files:
         return photographs_page(sheet, indicator, faults=["请先选照片。"], status=422)
-    refuse_unmarkable(sheet, indicator)
     faults = []
     for received_file in received_files:
         try:
