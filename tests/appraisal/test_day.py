@@ -3,45 +3,32 @@
 import json
 import re
 import time
+from datetime import timedelta
 
 import pytest
 
-from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, loaded_station, office, scoring
+from tests.appraisal.rounds import FIGURES, account, at_hand, filled, loaded, loaded_station, recused, scoring
+from tests.appraisal.test_site_visits import day_planned
 from xiqiao.appraisal.models import StationState
-from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
-from xiqiao.appraisal.rounds.recusals import settle_recusal
+from xiqiao.appraisal.rounds.site_visits import days_of
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.day_lines import day_lines
 from xiqiao.appraisal.sheets.day_views import CACHE_HEADER, CACHE_SECONDS
 from xiqiao.appraisal.sheets.marks import token_for
-from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet
+from xiqiao.appraisal.sheets.models import ScoreSheet
+from xiqiao.appraisal.sheets.queries import current_marks
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 A = "judge-a"
 FULL = {"1": "0", "2": "A", "3": "25", "5": "20"}
 
 
-@pytest.fixture
-def ids(app):
-    """A round in which judges score 东一 (1, with data for 三会一课), 东二 and 西一."""
+@pytest.fixture(autouse=True)
+def round_(in_db):
+    """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
     FIGURES["东二"] = (11, 12, ("三月党员大会",))
-    with app.app_context():
-        round_, stations = scoring()
-        found = {"round": round_.id, "stations": [station.id for station in stations]}
-        found |= {number: indicator(round_, number).id for number in "12345"}
-        judge = judge_of(round_, A)
-        found["token"] = token_for(judge.id, stations[0].id)
-    return found
-
-
-def seat(ids):
-    """评委a, and 东一."""
-    station = loaded_station(ids["stations"][0])
-    return judge_of(loaded(ids["round"]), A), station
-
-
-def sheet_of(ids):
-    judge, station = seat(ids)
-    return effective_sheet(station, judge)
+    in_db(scoring)
 
 
 def told(page, station):
@@ -49,33 +36,48 @@ def told(page, station):
     return json.loads(line["data-told"])
 
 
-def send(judge, ids, number, entry, drawn=0, token=None):
-    values = {"entry": entry, "drawn_from": drawn, "token": token or ids["token"], "attempt": "a"}
-    return judge.post(f"/sheets/{ids['stations'][0]}/marks/{ids[number]}", **values)
+def token(judge):
+    with judge.app.app_context():
+        return token_for(judge_id=1, station_id=1)
 
 
-def hand_in(judge, ids, seen):
-    given = {str(ids[number]): version for number, version in seen.items()}
-    path = f"/sheets/day/{ids['stations'][0]}/submission"
-    return judge.post(path, token=ids["token"], seen=json.dumps(given))
+def send(judge, number, entry, drawn=0):
+    return judge.post(f"/sheets/1/marks/{number}", entry=entry, drawn_from=drawn, token=token(judge), attempt="a")
 
 
-def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor, ids):
+def hand_in(judge, seen):
+    return judge.post("/sheets/day/1/submission", token=token(judge), seen=json.dumps(seen))
+
+
+def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor):
     page = visitor(A).open("/sheets/day")
     assert "要评 3 站" in page
-    assert [told(page, station)["asked"] for station in ids["stations"]] == [4, 3, 4]
-    assert page.html.count(f'data-indicator="{ids["1"]}"') == 1
+    assert [told(page, station)["asked"] for station in (1, 2, 3)] == [4, 3, 4]
+    assert page.html.count('data-indicator="1"') == 1
 
 
-def test_a_visit_is_not_stored_and_what_a_phone_fetches_to_keep_is(visitor, ids):
+def test_the_visits_of_today_come_first_then_begun_sheets_and_a_place_in_two_rounds_names_them(context):
+    scoring("东一", title="另一轮")
+    round_, (first, second, third) = at_hand(1, [1, 2, 3])
+    filled(round_, second, A, {})
+    day_planned(round_, [first])
+    day_planned(round_, [third], today() + timedelta(days=1))
+    days_of(round_)[0].event.day = today()
+    lines = [(each.line.station.id, each.round_title) for each in day_lines(account(A).id)]
+    assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
+
+
+def test_a_visit_is_not_stored_and_what_a_phone_fetches_to_keep_is(visitor):
     judge = visitor(A)
     assert judge.client.get("/sheets/day").headers["Cache-Control"] == "no-store"
     kept = judge.client.get("/sheets/day", headers={CACHE_HEADER: str(int(time.time() * 1000))})
     assert kept.headers["Cache-Control"] == f"private, max-age={CACHE_SECONDS}"
     assert "Cookie" not in kept.headers["Vary"], "another sign-in of the same judge would not find it"
+    nobody = visitor().client.get("/sheets/day", headers={CACHE_HEADER: "1"})
+    assert (nobody.status_code, nobody.headers["Cache-Control"]) == (303, "no-store")
 
 
-def test_whoever_reloads_an_own_copy_has_one_again_and_nobody_else(visitor, ids):
+def test_whoever_reloads_an_own_copy_has_one_again_and_nobody_else(visitor):
     copy = visitor(A).client.get("/sheets/day", headers={CACHE_HEADER: "1"})
     reloaded = {"If-None-Match": copy.headers["ETag"]}
     for login, kept in ((A, f"private, max-age={CACHE_SECONDS}"), ("judge-b", "no-store")):
@@ -83,46 +85,39 @@ def test_whoever_reloads_an_own_copy_has_one_again_and_nobody_else(visitor, ids)
         assert (answer.status_code, answer.headers["Cache-Control"]) == (200, kept), login
 
 
-def test_nobody_gets_a_copy_without_signing_in(visitor, ids):
-    answer = visitor().client.get("/sheets/day", headers={CACHE_HEADER: "1"})
-    assert (answer.status_code, answer.headers["Cache-Control"]) == (303, "no-store")
-
-
-def test_the_first_mark_begins_the_sheet_and_the_page_knows_its_token_before(visitor, ids, app):
+def test_the_first_mark_begins_the_sheet_and_the_page_knows_its_token_before(visitor):
     judge = visitor(A)
-    assert told(judge.open("/sheets/day"), ids["stations"][0])["token"] == ids["token"]
-    assert send(judge, ids, "2", "A").status == 200
-    assert send(judge, ids, "1", "0").status == 200
-    assert told(judge.open("/sheets/day"), ids["stations"][0]) | {"done": 2, "token": ids["token"]} == told(
-        judge.open("/sheets/day"), ids["stations"][0]
-    )
+    assert told(judge.open("/sheets/day"), 1)["token"] == token(judge)
+    assert send(judge, "2", "A").status == 200
+    assert send(judge, "1", "0").status == 200
+    assert {"done": 2, "token": token(judge)}.items() <= told(judge.open("/sheets/day"), 1).items()
 
 
-def test_a_mark_goes_back_to_none_and_others_hear_of_it(visitor, ids, app):
+def test_a_mark_goes_back_to_none_and_others_hear_of_it(visitor, app):
     judge = visitor(A)
-    send(judge, ids, "2", "A")
-    back = send(judge, ids, "2", "", drawn=1)
+    send(judge, "2", "A")
+    back = send(judge, "2", "", drawn=1)
     assert (back.status, back.response.json["entry"], back.response.json["number"]) == (200, "", 2)
-    assert send(judge, ids, "2", "", drawn=1).response.json["number"] == 2, "sent twice it is once"
-    assert send(judge, ids, "2", "B", drawn=1).status == 409, "another phone has not heard of it"
+    assert send(judge, "2", "", drawn=1).response.json["number"] == 2, "sent twice it is once"
+    assert send(judge, "2", "B", drawn=1).status == 409, "another phone has not heard of it"
     marks = judge.client.get("/sheets/day/marks").json["marks"]
     assert [(mark["entry"], mark["number"]) for mark in marks] == [("", 2)]
     assert visitor("judge-b").client.get("/sheets/day/marks").json["marks"] == []
     with app.app_context():
-        assert current_marks(sheet_of(ids).id) == {}
-    assert send(judge, ids, "2", "B", drawn=2).response.json["number"] == 3
+        assert current_marks(1) == {}
+    assert send(judge, "2", "B", drawn=2).response.json["number"] == 3
 
 
 class TestHandingIn:
     @pytest.fixture
-    def judge(self, visitor, ids):
+    def judge(self, visitor):
         person = visitor(A)
         for number, entry in FULL.items():
-            assert send(person, ids, number, entry).status == 200
+            assert send(person, number, entry).status == 200
         return person
 
-    def test_is_once_however_often_it_is_sent(self, judge, ids):
-        first, second = hand_in(judge, ids, dict.fromkeys(FULL, 1)), hand_in(judge, ids, dict.fromkeys(FULL, 1))
+    def test_is_once_however_often_it_is_sent(self, judge, in_db):
+        first, second = hand_in(judge, dict.fromkeys(FULL, 1)), hand_in(judge, dict.fromkeys(FULL, 1))
         assert (first.status, first.response.json["mends"]) == (200, True)
         assert second.response.json["sentence"] == first.response.json["sentence"]
         said = first.response.json["sentence"]
@@ -132,54 +127,57 @@ class TestHandingIn:
         assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
         assert told(page, 1)["mends"]
         assert "东一服务站 40 25 20 85" in judge.open("/sheets/rounds/1/comparison").words
-        assert told(page, ids["stations"][0])["submitted"] == said, "the page and the phone say it alike"
+        assert told(page, 1)["submitted"] == said, "the page and the phone say it alike"
+        with in_db:
+            db.session.get(ScoreSheet, 1).submitted_at -= timedelta(days=1)
+        assert not told(judge.open("/sheets/day"), 1)["mends"]
 
-    def test_waits_for_a_look_where_another_phone_has_marked_since(self, judge, ids):
-        send(judge, ids, "2", "B", drawn=1)
-        answer = hand_in(judge, ids, dict.fromkeys(FULL, 1))
+    def test_waits_for_a_look_where_another_phone_has_marked_since(self, judge):
+        send(judge, "2", "B", drawn=1)
+        answer = hand_in(judge, dict.fromkeys(FULL, 1))
         assert answer.status == 409
         assert "在别处改过" in answer.response.json["refusal"]
-        assert hand_in(judge, ids, dict.fromkeys(FULL, 1) | {"2": 2}).status == 200
+        assert hand_in(judge, dict.fromkeys(FULL, 1) | {"2": 2}).status == 200
 
-    @pytest.mark.parametrize("seen", ["{", '{"1": 1e999}'])
-    def test_of_nothing_that_was_seen_is_refused(self, judge, ids, seen):
-        path = f"/sheets/day/{ids['stations'][0]}/submission"
-        assert judge.post(path, token=ids["token"], seen=seen).status == 409
+    def test_of_nothing_that_was_seen_is_refused_and_after_the_close_as_closed(self, judge, in_db):
+        for seen in ("{", '{"1": 1e999}'):
+            judge.post("/sheets/day/1/submission", token=token(judge), seen=seen, status=409)
+        in_db(close)
+        assert hand_in(judge, {}).response.json["closed"]
 
-    def test_is_mended_on_the_same_day_with_another_token(self, judge, ids):
-        hand_in(judge, ids, dict.fromkeys(FULL, 1))
-        path = f"/sheets/day/{ids['stations'][0]}/withdrawal"
+    def test_is_mended_on_the_same_day_with_another_token(self, judge):
+        hand_in(judge, dict.fromkeys(FULL, 1))
+        path = "/sheets/day/1/withdrawal"
         judge.post(path, token="0", status=422)
-        assert judge.post(path, token=ids["token"]).status == 200
-        assert judge.post(path, token=ids["token"]).status == 200, "a second tap finds it taken back"
-        assert told(judge.open("/sheets/day"), ids["stations"][0])["token"] != ids["token"]
-        assert "refusal" in hand_in(judge, ids, dict.fromkeys(FULL, 1)).response.json
+        assert judge.post(path, token=token(judge)).status == 200
+        assert judge.post(path, token=token(judge)).status == 200, "a second tap finds it taken back"
+        assert told(judge.open("/sheets/day"), 1)["token"] != token(judge)
+        assert "refusal" in hand_in(judge, dict.fromkeys(FULL, 1)).response.json
 
 
-def leave(ids):
-    loaded_station(ids["stations"][0]).state = StationState.LEFT
+def leave():
+    loaded_station(1).state = StationState.LEFT
 
 
-def stand_aside(ids):
-    judge, station = seat(ids)
-    settle_recusal(judge, station, RecusalKind.RELATIVE, "近亲属在站里", state=RecusalState.UPHELD, **office())
+def stand_aside():
+    station = loaded_station(1)
+    recused(loaded(1), station, A)
 
 
-def close(ids):
+def close():
     """The phone was in a drawer for a week."""
-    loaded(ids["round"]).stage = Stage.DELIBERATING
+    loaded(1).stage = Stage.DELIBERATING
 
 
 @pytest.mark.parametrize(
     ("change", "word", "left"),
     [(leave, "没有参评", "要评 2 站"), (stand_aside, "回避", "要评 2 站"), (close, "签字", "没有要评")],
 )
-def test_what_a_phone_brings_too_late_is_refused_in_words(visitor, ids, app, change, word, left):
-    with app.app_context():
-        change(ids)
-        db.session.commit()
+def test_what_a_phone_brings_too_late_is_refused_in_words(visitor, in_db, change, word, left):
+    with in_db:
+        change()
     judge = visitor(A)
-    answer = send(judge, ids, "2", "A").response.json
+    answer = send(judge, "2", "A").response.json
     assert word in answer["refusal"]
     assert answer["closed"]
     assert left in judge.open("/sheets/day")

@@ -88,19 +88,16 @@ def test_no_more_stars_are_announced_than_the_cap_of_the_round_and_none_beside_a
 
 
 def test_a_star_that_departs_is_decided_on_a_page(in_db, visitor):
-    def make():
-        round_, (first, *_) = closed()
-        return round_.id, first.id
-
-    round_, first = in_db(make)
+    in_db(closed)
     clerk = visitor("lin")
-    action = f"/rounds/{round_}/review/stars/{first}"
+    action = "/rounds/1/review/stars/1"
     page = clerk.open(action)
     assert "要写明理由" in clerk.submit(page, action, star="4", minute="纪要3号", status=422)
+    assert "又有变动" in clerk.submit(page, action, minute="纪要3号", seal=None, status=422)
     clerk.submit(page, action, star="4", minute="纪要3号", reason="整改没有完成", status=303)
     response = clerk.submit(page, action, star="5", minute="纪要3号")
     assert ("又有变动" in response, "林素芬已确定为四星" in response) == (True, True), "that page is outdated"
-    assert "计算为五星：整改没有完成" in clerk.open(f"/rounds/{round_}")
-    assert "评定星级：<strong>四星" in clerk.open(f"/stations/{first}/star")
-    assert "评审会评为四星：整改没有完成" in clerk.open(f"/stations/{first}/star")
+    assert "计算为五星：整改没有完成" in clerk.open("/rounds/1")
+    assert "评定星级：<strong>四星" in clerk.open("/stations/1/star")
+    assert "评审会评为四星：整改没有完成" in clerk.open("/stations/1/star")
     assert clerk.open(action).form(action)["fields"]["star"] == "4", "it opens with what was decided"

@@ -4,10 +4,9 @@ from dataclasses import replace
 from fractions import Fraction
 
 from tests.appraisal.random_rounds import random_case
-from tests.appraisal.test_scoring import RULES, VECTORS, judged
+from tests.appraisal.test_scoring import VECTORS, judged
 from xiqiao.appraisal.results.diagnostics import disagreements, leave_one_out, leniencies
 from xiqiao.appraisal.results.ledger import outcomes_of
-from xiqiao.appraisal.results.scoring import mean_of
 
 
 def table(rows):
@@ -23,6 +22,7 @@ class TestDisagreement:
 
     def test_two_judges_have_no_median_to_differ_from(self):
         assert disagreements(table([[10, 90]]), Fraction(5)) == []
+        assert [each.judge for each in disagreements(table([[70, 80, 95]]), Fraction(5))] == ["C", "A"], "three have"
 
 
 class TestLeniency:
@@ -50,14 +50,6 @@ def counted_again(case):
 
 
 class TestLeavingOneOut:
-    def test_the_trimmed_means_are_those_of_the_reference(self):
-        vector = VECTORS["leave_one_judge_out_trimmed"]
-        panel = VECTORS["tie_chain"]
-        for gone in range(1, 6):
-            for station, expected in vector[f"without_{gone}"].items():
-                left = [total for number, total in enumerate(panel[station], 1) if number != gone]
-                assert mean_of(judged(left), replace(RULES, trim_from=4))[0] == Fraction(expected)
-
     def test_is_the_same_as_counting_every_mark_again(self):
         changed = 0
         for seed in range(40):

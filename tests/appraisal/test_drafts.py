@@ -1,12 +1,20 @@
 """The office's file becomes lines of a draft; what it lacks is asked, what is prose stays prose."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
+from flask import request
 
-from tests.appraisal.rounds import table_read
-from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, line_as_plain, line_from
+from tests.appraisal.rounds import LINES, rubric_made
+from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form, with_points
+from xiqiao.appraisal.rubrics.drafts import (
+    RubricDraft,
+    category_of,
+    lines_of,
+    table_faults,
+    table_warnings,
+)
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
@@ -27,12 +35,6 @@ class TestTheTablesThatComeAlong:
         assert read_text(text, encoding).lines == read_text(text).lines
 
 
-def test_a_line_is_stored_and_read_again():
-    for name in ("station", "centre", "park"):
-        for line in table_read(name).lines:
-            assert line_from(line_as_plain(line)) == line
-
-
 def test_what_no_source_can_tell_is_a_mark_of_the_judges():
     head = "一级指标,二级指标,类型,分值,来源\n"
     lines = read_text(f"{head}组织,三会一课,系统数据,60,三会一课完成率\n组织,活动,系统数据,40,\n").lines
@@ -43,14 +45,15 @@ def test_what_no_source_can_tell_is_a_mark_of_the_judges():
 
 
 def test_as_many_people_are_asked_as_the_table_says():
-    head = "一级指标,二级指标,评分标准,类型,分值\n"
-    (line,) = read_text(f"{head}评价,满意度,随机访20人,问卷,10\n").lines
-    assert (line.scale.people, line.scale.answers[0].points) == (20, Decimal("0.5"))
+    head = "一级指标,二级指标,评分标准,类型,分值,访问人数\n"
+    lines = read_text(f"{head}评价,满意度,随机访20人,问卷,10,\n评价,知晓率,入户,问卷,10,5人\n").lines
+    assert [(line.scale.people, line.scale.answers[0].points) for line in lines] == [(20, Decimal("0.5")), (5, 2)]
 
 
 def test_criteria_without_a_name_are_called_by_their_first_clause():
     (line,) = read_text(f"一级指标,二级指标,分值\n阵地,标识醒目；{'规范' * 30},100\n").lines
     assert (line.title, len(line.text)) == ("标识醒目", 65)
+    assert len(read_text(f"一级指标,二级指标,分值\n阵地,标识；{'规' * 57},100\n").lines[0].title) == 60
 
 
 @pytest.mark.parametrize(
@@ -66,16 +69,44 @@ def test_the_category_is_guessed_from_the_title(name, category):
     assert category_of(RubricDraft(name=name)) is category
 
 
+def checked(app, line, **typed):
+    """How the only line of a table is marked, or its faults, once these fields were typed on the page that checks it."""
+    lines = read_text(f"一级指标,二级指标,评分标准,分值\n{line}\n").lines
+    with app.test_request_context(method="POST", data={f"{name}_2": text for name, text in typed.items()}):
+        lines = with_points(lines, request.form)
+        (line,) = changed_lines(table_form(Form, lines), lines)
+    return [*table_faults([line])][:-1] or line.marking_text
+
+
+def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
+    for line, typed, marking in (
+        ("加分项,获奖,每次加1分,6", {"figure": "7"}, "每次 7，最多 6。评委不打，签字前登记"),
+        ("甲,门牌,每处扣1分,6", {"figure": "6", "cap": "6", "most": ""}, "每处扣 6"),
+        ("甲,门牌,每处扣1分,6", {"cap": "5.5"}, "每处扣 1，最多 5.5"),
+        ("甲,门牌,每处扣1分,6", {"figure": "7"}, ["第 1 项“门牌”满分 6 分，每次不能多于 6 分。"]),
+        ("甲,门牌,每处扣1分,6", {"figure": ""}, ["第 1 项“门牌”还没有定怎么给分。"]),
+        ("甲,门牌,每处扣1分,", {}, ["第 1 项“门牌”还没有填分值。"]),
+        ("甲,门牌,每处扣1分,", {"most": "6"}, "每处扣 1"),
+        ("甲,门牌,看现场,6", {"answer": "1", "most": "8"}, "做到 8，没做到 0"),
+        ("甲,门牌,看现场,6", {"answer": "1", "kind": "tier"}, "A、B、C、D"),
+        ("减分项,通报,看文件,6", {"answer": "1", "figure": "3"}, "每次 3，最多 6。评委不打，签字前登记"),
+    ):
+        assert checked(app, line, **typed) == marking, (line, typed)
+
+
+def test_more_than_thirty_points_of_system_data_are_warned_of():
+    for most, count in (("30", 0), ("30.01", 1)):
+        assert len([*table_warnings([replace(LINES[4], weight=Decimal(most))])]) == count
+
+
+def test_a_version_gives_its_lines_back(context):
+    lines = [replace(LINES[1], weight=Decimal(80), subheading="外观", way="看现场", row=1), replace(LINES[0], row=2)]
+    assert lines_of(rubric_made(*lines)) == RubricDraft(lines=lines).lines == lines
+
+
 def test_a_line_without_weight_gets_none_when_the_table_is_scaled():
-    lines = read_text("一级指标,二级指标,分值,权重\n阵地,标识,10,20\n阵地,场地,10,30\n阵地,台账,5,0\n").lines
-    assert [line.weight for line in lines_to_store(lines, is_scaled=True)] == [40, 60, 0]
-
-
-def test_the_points_for_each_time_of_a_bonus_can_be_corrected(app):
-    lines = read_text("一级指标,二级指标,评分标准,分值\n加分项,获奖,每次加1分,6\n").lines
-    with app.test_request_context():
-        form = table_form(Form, lines)
-        field = form[f"figure_{lines[0].row}"]
-        assert field.data == "1"
-        field.data = "3"
-        assert changed_lines(form, lines)[0].scale.per == 3
+    lines = read_text(
+        "一级指标,二级指标,分值,权重\n阵地,标识,10,20\n阵地,场地,10,30\n阵地,台账,5,0\n加分项,获奖,5,\n"
+    ).lines
+    assert [line.weight for line in lines_to_store(lines, is_scaled=True)] == [40, 60, 0, None]
+    assert lines_to_store(lines[2:], is_scaled=True)[0].weight == 0

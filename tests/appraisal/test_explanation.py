@@ -8,7 +8,7 @@ import pytest
 
 from tests.appraisal.test_ledger import found, station
 from xiqiao.appraisal.results.computation import derivation_of
-from xiqiao.appraisal.results.explanation import derivation_steps
+from xiqiao.appraisal.results.explanation import arithmetic_of, derivation_steps
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Basis, RoundRules, Star, Tie, TieStep
 
 LINES = (Decimal(90), Decimal(80), Decimal(70))
@@ -59,7 +59,14 @@ def test_each_star_says_what_came_of_it(scores, rules, came):
 def test_equal_stations_are_told_what_was_compared():
     chain = replace(rules(1, 1, 1), ties=(Tie(TieStep.UNTRIMMED), Tie(TieStep.VOTE)))
     assert told([95, 95], chain, {"0": 2, "1": 5}).ties == [("全部评委的平均分", "95.00"), ("评审会表决", "5 票")]
+    assert told([95, 95], replace(chain, ties=(Tie(TieStep.INDICATORS, ("9",)),))).ties[0][1] == "有站点不适用"
     assert [line.quota for line in told([95], rules(1, 1, 1, basis=Basis.THRESHOLD)).stars] == ["不设"] * 3
+
+
+@pytest.mark.parametrize(("malus", "line"), [(5, "-1.00，低于 0 按 0 计"), (4, "0.00")])
+def test_a_score_is_never_below_nothing(malus, line):
+    derivation = {"mean": "4.00", "exact": {"A": "4"}, "dropped": [], "bonus": "0.00", "published": "0.00"}
+    assert arithmetic_of(derivation | {"malus": f"{malus}.00"})[2].endswith(f"= {line}")
 
 
 def test_of_an_older_result_no_cause_is_made_up():

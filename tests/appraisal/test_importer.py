@@ -25,11 +25,6 @@ def read(*rows, merged=(), **more):
     return read_rubric(book(rows, sheet="指标", arrange=merge, **more), "指标.xlsx", SOURCES)
 
 
-def test_a_table_may_leave_points_to_the_page():
-    (line,) = read([*HEAD[:-1]], [1, "阵地", "整洁", "每处扣1分", None, "现场"]).lines
-    assert line.lacks_points
-
-
 def test_a_sum_above_the_lines_names_no_section():
     lines = read(PLAIN[2:], [None, None, 100], ["整洁", "每处扣1分", 40], ["整齐", "每处扣1分", 60]).lines
     assert {line.heading for line in lines} == {"考评内容"}
@@ -46,9 +41,6 @@ def test_a_plan_of_activities_is_no_table_of_indicators():
 
 class TestAWorkbook:
     def test_has_a_title_merged_headings_and_a_total(self):
-        def merge(page):
-            page.merge_cells("B3:B4")
-
         rows = [
             ["西樵镇党群服务站评分表"],
             HEAD,
@@ -56,7 +48,7 @@ class TestAWorkbook:
             ["2", None, "功能", "", "manual", "查资料", "60分"],
             ["合计", None, None, None, None, None, 100],
         ]
-        draft = read_rubric(book(rows, sheet="指标", arrange=merge), "指标.xlsx", {})
+        draft = read(*rows, merged=["B3:B4"], Sheet2=[])
         assert [(line.number, line.heading, line.title, line.kind) for line in draft.lines] == [
             ("1", "阵地建设", "标识", IndicatorKind.DEDUCT),
             ("2", "阵地建设", "功能", IndicatorKind.MANUAL),
@@ -80,7 +72,7 @@ class TestAWorkbook:
             head,
             [1, "甲", "分档", "", "分档", "", 5, 10, "", "", "A=100、B=50", "", "", "", "", "是"],
             [2, "甲", "问卷", "", "问卷", "", 6, 90, "", "", "", "满意=0.6、不满意=0", 10, "", "集体采集", ""],
-            [3, "甲", "数据", "", "系统数据", "", 5, 0, 0.5, "", "", "", "", "三会一课完成率", "", ""],
+            [3, "甲", "数据", "", "系统数据", "", 5, 0, 0.5, "", "", "无", "", "三会一课完成率", "", ""],
         ).lines
         assert lines[0].scale == Scale(Decimal(5), tiers=(Tier("A", 100), Tier("B", 50)))
         assert (lines[0].weight, lines[0].is_optional) == (Decimal(10), True)
@@ -101,6 +93,8 @@ class TestAWorkbook:
             ([HEAD, [1, "甲", None, "", "manual", "", 5]], ["没有指标名称"]),
             ([HEAD, [1, "甲" * 61, "乙", "", "manual", "", 5]], ["B2", "最多 60 个字"]),
             ([HEAD, [1, "甲", "乙", "字" * 1001, "manual", "", 5]], ["最多 1000 个字"]),
+            *(([[*PLAIN, "访问人数"], [1, "甲", "乙", "", 5, people]], ["1 到 1000"]) for people in (0, 1001, "a")),
+            ([PLAIN, ["一", "组织建设"]], ["没有读到指标。"]),
             ([HEAD, *[[n, "甲", f"乙{n}", "", "manual", "", 1] for n in range(201)]], ["超过 200 项"]),
         ],
     )
@@ -139,10 +133,17 @@ class TestATableAsOfficesWriteIt:
         draft = read(PLAIN, [1, "甲", "门牌", "", 10], [2, "甲", "党徽", "", 20], [1, "乙", "值班", "", 70])
         assert [line.number for line in draft.lines] == ["1", "2", "3"]
         assert "重新编号" in draft.notes
+        numbers = [read(PLAIN, ["A" * length, "甲", "门牌", "", 100]).lines[0].number for length in (10, 11)]
+        assert numbers == ["A" * 10, "1"]
 
     def test_may_have_one_figure_for_several_indicators(self):
-        lines = read(PLAIN, [1, "甲", "门牌", "整洁", 100], [2, None, "党徽", "规范"], merged=["E2:E3"]).lines
-        assert [(line.title, line.text) for line in lines] == [("门牌", "整洁\n党徽：规范")]
+        rows = [1, "甲", "门牌", "整洁", 100], [2, None, "党徽", "规范"], [3, None, "门牌", "醒目"], [4, None, "灯箱"]
+        lines = read(PLAIN, *rows, merged=["E2:E5"]).lines
+        assert [(line.title, line.text) for line in lines] == [("门牌", "整洁\n党徽：规范\n醒目\n灯箱")]
+
+    def test_may_leave_points_to_the_page_and_such_a_line_is_no_section(self):
+        rows = ["门牌", "每处扣1分", 60], ["值班"], ["一、台账", "每处扣1分"]
+        assert [line[2:] for line in self.said(PLAIN[2:], *rows)] == [("门牌", "60"), ("值班", "0"), ("一、台账", "0")]
 
     @pytest.mark.parametrize("total", [None, 30])
     def test_may_name_its_sections_on_lines_of_their_own(self, total):
@@ -187,10 +188,12 @@ class TestATableAsOfficesWriteIt:
             [4, "其他", "弄虚作假", "", -5],
             [5, "其他", "创新", "", "+3"],
             [6, "六、加分项", "获奖", "每次加1分", 2],
+            [7, "其他", "加分：推广", "", 2],
+            ["加分项", None, "试点", "", 2],
         ).lines
-        kinds = [None, IndicatorKind.BONUS, IndicatorKind.VETO, IndicatorKind.MALUS, *[IndicatorKind.BONUS] * 2]
+        kinds = [None, IndicatorKind.BONUS, IndicatorKind.VETO, IndicatorKind.MALUS, *[IndicatorKind.BONUS] * 4]
         assert [line.kind for line in lines] == kinds
-        assert [points_text(line.scale.most) for line in lines] == ["100", "5", "0", "5", "3", "2"]
+        assert [points_text(line.scale.most) for line in lines] == ["100", "5", "0", "5", "3", "2", "2", "2"]
 
     @pytest.mark.parametrize("weights", [(0.125, 0.875), ("12.5%", "87.5％"), (12.5, 87.5)])
     def test_may_have_weights_in_percent(self, weights):
@@ -204,5 +207,8 @@ class TestATableAsOfficesWriteIt:
         ]
 
     def test_is_refused_with_the_headers_that_nobody_knows(self):
+        assert self.said(["项目", "分值", "谁来看"], ["台账", 100]) == [("1", "考评内容", "台账", "100")], (
+            "an empty column"
+        )
         with refused("表头“看什么”不认识。请把写指标名称的那一列的表头改成“二级指标”再传"):
             read(["序号", "考核项目", "看什么", "分值"], [1, "组织建设", "班子健全", 100])

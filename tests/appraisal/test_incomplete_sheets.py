@@ -15,12 +15,15 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable
+from xiqiao.appraisal.models import StationState
+from xiqiao.appraisal.results.computation import compute_results
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
+from xiqiao.appraisal.sheets.progress import incomplete_sheets
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
@@ -81,6 +84,14 @@ def test_a_judge_who_scores_after_all_completes_the_sheet_before_the_close(stati
     assert blockers(loaded(station.round_id)) == [], "a sheet that does not count holds nothing up"
     settle(RecusalState.DISMISSED)
     assert "没有评“无障碍”" in "".join(blockers(loaded(station.round_id)))
+    station.state = StationState.LEFT
+    assert incomplete_sheets(station.round) == []
+    station.state = StationState.QUALIFIED
+    for stage, refusal in ((Stage.SCORING, "评分还没有结束"), (Stage.DELIBERATING, "没有评“无障碍”")):
+        station.round.stage = stage
+        with refused(refusal):
+            compute_results(loaded(station.round_id), "计算", **office())
+    station.round.stage = Stage.SCORING
     reopen_sheet(sheet_of(station, first), "补评无障碍", **office())
     complete(station, first)
     assert blockers(loaded(station.round_id)) == []

@@ -110,6 +110,7 @@ def test_an_entry_has_one_spelling(typed, stored):
         (K.MANUAL, MANUAL, "3.7", "0.5 分一档"),
         (K.MANUAL, Scale(Decimal("2.5"), step=Decimal(1)), "1.5", "得分按 1 分一档，满分填 2.5。"),
         (K.MANUAL, MANUAL, "1e1", "数字"),
+        (K.MANUAL, Scale(Decimal(4), only=(Decimal(0), Decimal(4))), "2", "得分只能是 0、4。"),
         (K.MANUAL, MANUAL, "NaN", "数字"),
         (K.MANUAL, MANUAL, "٣", "数字"),
         (K.SURVEY, SURVEY, "7", "依次填写满意、基本满意"),

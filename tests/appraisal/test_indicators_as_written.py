@@ -17,13 +17,21 @@ from xiqiao.appraisal.rubrics.indicators import (
     tiers_text,
 )
 
-WORDS = st.text("好较一般差甲乙丙丁ABCD", min_size=1, max_size=5)
+WORDS = st.text("好较一般差甲乙丙丁ABCD", min_size=1, max_size=10)
 POINTS = st.integers(0, 99_999).map(lambda cents: Decimal(cents) / 100)
 
 
 @pytest.mark.parametrize(
     ("text", "points"),
-    [("5", "5"), ("5.0", "5"), ("０.５分", "0.5"), ("0.25", "0.25"), ("3。5", "3.5"), ("12 分", "12")],
+    [
+        ("5", "5"),
+        ("5.0", "5"),
+        ("０.５分", "0.5"),
+        ("0.25", "0.25"),
+        ("3。5", "3.5"),
+        ("12 分", "12"),
+        ("1000", "1000"),
+    ],
 )
 def test_points_are_read_in_any_spelling(text, points):
     assert str(points_from(text)) == points
@@ -43,7 +51,8 @@ def test_tiers_are_read_in_any_spelling(text):
 @pytest.mark.parametrize(
     ("text", "word"),
     [("A=100", "至少要有两档"), ("A=101、B=0", "0 到 100"), ("A=1.5、B=0", "整数"), ("A=1、A=2", "读不出来"),
-     ("好坏", "读不出来"), ("、".join(f"{n}x=1" for n in range(11)), "最多 10 项")],
+     ("好坏", "读不出来"), ("好" * 11 + "=1、B=0", "读不出来"),
+     ("、".join(f"{n}x=1" for n in range(11)), "最多 10 项")],
 )  # fmt: skip
 def test_tiers_that_cannot_be_are_refused_in_words(text, word):
     with pytest.raises(ValueError, match=word):

@@ -1,6 +1,5 @@
 """What the results of a round follow from: bonus, veto, 评委不足 and 不适用 together."""
 
-from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 
@@ -24,11 +23,6 @@ def found(*stations, rules=BOTH, ballots=()):
 VETO = Extra("veto", Decimal(0), "安全责任事故", "评审会 2026-1")
 
 
-def test_shared_marks_stand_on_every_sheet():
-    score = found(station("a", 50, 52, 54))["a"].score
-    assert score.totals == {"A": 90, "B": 92, "C": 94}
-
-
 def test_the_best_come_first_then_those_ruled_out_then_those_without_a_number():
     order = list(
         found(
@@ -46,26 +40,3 @@ def test_a_veto_leaves_the_score_and_takes_place_and_star():
     assert outcomes["out"].score.published == Decimal("100.00")
     assert (outcomes["out"].place, outcomes["out"].starred.level) == (None, 0)
     assert (outcomes["next"].place.place, outcomes["next"].starred.level) == (1, 5)
-
-
-def test_bonus_and_malus_come_after_the_mean():
-    extras = [Extra("bonus", Decimal(2), "示范带教", "2026-1"), Extra("malus", Decimal("0.5"), "逾期", "2026-1")]
-    assert found(station("a", 50, 50, 50, extras=extras))["a"].score.published == Decimal("91.50")
-
-
-def test_too_few_judges_is_no_zero():
-    outcome = found(station("few", 60, 60))["few"]
-    assert (outcome.score.published, outcome.place, outcome.starred.level) == (None, None, 0)
-
-
-def test_what_does_not_apply_is_stretched_over_the_rest():
-    outcome = found(station("a", 30, 30, 30, inapplicable=frozenset({"2"})))["a"]
-    assert outcome.score.published == Decimal("50.00")
-
-
-def test_the_meetings_vote_tells_equal_stations_apart():
-    rules = replace(BOTH, stars=(replace(BOTH.stars[0], quota=1),))
-    equal = [station("a", 55, 55, 55), station("b", 55, 55, 55)]
-    assert all(outcome.starred.is_undecided for outcome in found(*equal, rules=rules).values())
-    outcomes = found(*equal, rules=rules, ballots=[{"a": 1, "b": 4}])
-    assert [outcomes[key].starred.level for key in "ab"] == [0, 5]

@@ -66,7 +66,8 @@ class TestTheLastDay:
             with refused(sentence) as refusal:
                 prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=noon(later_day)))
             assert refusal.value.field == "met_on"
-        prepare_sign_off(round_, "党委纪要1号", until + timedelta(days=1), **office(at=noon(later_day)))
+        met_on = until + timedelta(days=1)
+        assert prepare_sign_off(round_, "党委纪要1号", met_on, **office(at=noon(later_day))).met_on == met_on
 
 
 class TestAnAmendment:

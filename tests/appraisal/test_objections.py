@@ -8,9 +8,9 @@ from flask import current_app
 from sqlalchemy import select
 
 from tests.appraisal.results import adjustment, announced
-from tests.appraisal.rounds import JUDGES, indicator, office, refused
+from tests.appraisal.rounds import FIGURES, JUDGES, indicator, office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
-from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState
+from xiqiao.appraisal.results.models import AdjustmentKind, ObjectionState
 from xiqiao.appraisal.results.objection_views import ObjectionForm
 from xiqiao.appraisal.results.objections import (
     ObjectionFacts,
@@ -21,10 +21,12 @@ from xiqiao.appraisal.results.objections import (
     recompute_deadlines,
 )
 from xiqiao.appraisal.results.queries import has_correction
+from xiqiao.appraisal.results.second_looks import returned_sheets
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rubrics.drafts import DraftLine, indicator_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.sheets.queries import submitted_sheets
+from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import working_days_between
@@ -38,8 +40,7 @@ STAR = "/stations/1/star"
 
 class TestAnObjection:
     def test_is_answered_in_time_and_once(self, context):
-        round_, (first, *_) = announced()
-        made = receive_objection(round_, _facts(first, indicator(round_, "3")), **office())
+        made = received("3")
         made.due_on = today()  # until days off were announced
         recompute_deadlines()
         assert working_days_between(today(), made.due_on, known_days()) == 5
@@ -47,41 +48,49 @@ class TestAnObjection:
             correct_answer(made, ObjectionState.DISMISSED, "不属实", "写错", drawn_from=1, **office())
         with pytest.raises(Outdated):
             answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=99, **office())
-        answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=made.version, **office())
+        answer_objection(made, ObjectionState.DISMISSED, "经查不属实", drawn_from=1, **office())
+        assert (made.reply, made.replied_on, made.replied_by_name, made.version) == ("经查不属实", today(), "林素芬", 2)
+        made.due_on = today()
+        recompute_deadlines()
+        assert made.due_on == today(), "it is answered"
         with refused("已经答复"):
-            answer_objection(
-                made, ObjectionState.UPHELD, "再答", changes_results=True, drawn_from=made.version, **office()
+            uphold(made)
+
+    def test_has_an_answer_that_is_corrected_and_then_asks_the_judges(self, context):
+        made = received("3")
+        answer_objection(made, ObjectionState.DISMISSED, "不属实", drawn_from=1, **office())
+        correct_answer(made, ObjectionState.DISMISSED, "不属实", "没有改", drawn_from=2, **office())
+        assert made.corrected_on is None
+        for version, reply in ((3, "属实"), (4, "经查属实")):
+            correct_answer(
+                made, ObjectionState.UPHELD, reply, "写错", changes_results=True, drawn_from=version, **office()
             )
+            assert (made.reply, made.corrected_on, submitted_sheets(1)) == (reply, today(), [])
+        assert last_told("objection.answer_corrected")["changes"] == {"答复": ["属实", "经查属实"]}
+        assert made.recount_since == returned_sheets(made)[0].began_at, "since it was first upheld"
 
     @pytest.mark.parametrize(("days_ago", "is_late"), [(0, False), (1, True)])
     def test_that_is_overdue_is_called_so_until_it_is_answered(self, in_db, visitor, days_ago, is_late):
-        def make():
-            round_, (first, *_) = announced()
-            made = receive_objection(round_, _facts(first), **office())
-            made.due_on = today() - timedelta(days=days_ago)
-            return f"/rounds/{round_.id}/objections", made.id
-
-        listed, key = in_db(make)
+        with in_db:
+            received().due_on = today() - timedelta(days=days_ago)
+        listed = "/rounds/1/objections"
         lin = visitor("lin")
         assert ("逾期未答复" in lin.open(listed)) is is_late
         page = lin.open(STAR)
         assert ("逾期未答复" in page) is is_late
-        lin.submit(page, f"{listed}/{key}", outcome="upheld" if is_late else "settled", reply="属实", status=303)
+        lin.submit(page, f"{listed}/1", outcome="upheld" if is_late else "settled", reply="属实", status=303)
         assert ("还没有更正" in lin.open(STAR)) is is_late, "only what changes results"
         assert "逾期未答复" not in lin.open(listed)
 
     def test_is_of_a_day_since_the_notice_began(self, context):
         round_, (first, *_) = announced()
-        for received_on, sentence in (
-            (today() + timedelta(days=1), "今天以后"),
-            (today() - timedelta(days=1), "早于公示"),
-        ):
+        for days, sentence in ((1, "今天以后"), (-1, "早于公示")):
             with refused(sentence):
-                receive_objection(round_, _facts(first, day=received_on), **office())
+                receive_objection(round_, _facts(first, day=today() + timedelta(days=days)), **office())
 
     def test_holds_up_the_decision(self, context):
-        round_, (first, *_) = announced()
-        objection = receive_objection(round_, _facts(first), **office())
+        objection = received()
+        round_ = objection.round
         assert "公示还没有结束" in "".join(blockers(round_))
         later_day = today() + timedelta(days=21)
         assert blockers(round_, later_day) == ["还有 1 件异议没有答复。", "还没有登记镇党委会议纪要。"]
@@ -92,13 +101,22 @@ class TestAnObjection:
         round_, (first, *_) = announced()
         taken_off = make_adjustment(first, *adjustment(), **office())
         objection = receive_objection(round_, _facts(first), **office())
-        answer_objection(
-            objection, ObjectionState.UPHELD, "成立", changes_results=True, drawn_from=objection.version, **office()
-        )
+        uphold(objection)
         assert not has_correction(objection)
         withdraw_adjustment(taken_off, "查无此事", **office())
         assert has_correction(objection)
         assert "有 1 件异议成立，还没有改正、重新计算。" in blockers(round_)
+
+    def test_to_a_shared_mark_is_not_settled_by_correcting_another(self, context):
+        FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
+        objection = received("5")
+        uphold(objection)
+        grounds = "漏计", "纪要5号", "周小敏"
+        for number, entry in (("4", "9,1"), ("5", "19.99")):
+            correct_mark(
+                objection.station, indicator(objection.round, number), entry, *grounds, drawn_from=1, **office()
+            )
+            assert has_correction(objection) is (number == "5")
 
     def test_to_a_bonus_is_settled_by_the_meeting_and_asks_no_judge(self, context):
         round_, (first, *_) = announced()
@@ -107,10 +125,8 @@ class TestAnObjection:
         db.session.add(bonus)
         db.session.flush()
         objection = receive_objection(round_, _facts(first, bonus), **office())
-        answer_objection(
-            objection, ObjectionState.UPHELD, "漏了", changes_results=True, drawn_from=objection.version, **office()
-        )
-        assert len(submitted_sheets(first.id)) == len(JUDGES), "none was returned"
+        uphold(objection)
+        assert len(submitted_sheets(1)) == len(JUDGES), "none was returned"
         assert not has_correction(objection)
         with current_app.test_request_context():
             form = ObjectionForm()
@@ -126,11 +142,8 @@ class TestAnObjection:
         with pytest.raises(Outdated):
             correct_objection(objection, corrected_facts, "听错", drawn_from=99, **office())
         correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
-        assert (objection.station, objection.objector_name, objection.indicator) == (
-            second,
-            "何秀芬",
-            indicator(round_, "4"),
-        )
+        assert {name: getattr(objection, name) for name in vars(corrected_facts)} == vars(corrected_facts)
+        assert objection.version == 2
         log_entry = last_told("objection.corrected")
         assert log_entry["changes"]["异议内容"] == ["党员作用分数偏低", "满意度偏低"]
         assert log_entry["changes"]["站点"] == [first.name, second.name]
@@ -141,49 +154,32 @@ class TestAnObjection:
             correct_objection(objection, corrected_facts, "听错", drawn_from=objection.version, **office())
 
     def test_shows_who_it_is_to_the_office_alone_and_masked_in_the_list(self, in_db, visitor):
-        def make():
-            round_, (first, *_) = announced()
-            return round_.id, receive_objection(round_, _facts(first), **office()).id
-
-        round_, key = in_db(make)
-        page = visitor("lin").open(f"/rounds/{round_}/objections")
+        in_db(received)
+        page = visitor("lin").open("/rounds/1/objections")
         assert f"东一服务站 整个结果 何某某 138****9999 {day(today())} " in page.words
         assert "13800009999" not in page
-        assert (
-            visitor("lin").open(f"/rounds/{round_}/objections/{key}", status=303).location == f"{STAR}#objection-{key}"
-        )
+        assert visitor("lin").open("/rounds/1/objections/1", status=303).location == f"{STAR}#objection-1"
         assert "13800009999" in visitor("lin").open(STAR)
         for checks in ("chen", "wu", "ji"):
             read = visitor(checks).open(STAR)
             assert ("党员作用分数偏低" in read, "何秀芳" in read, "13800009999" in read) == (True, False, False), checks
-        visitor("feng").open(f"/rounds/{round_}/objections", status=403)
-        assert "查看异议人" in visitor("ashen").open("/log")
+        visitor("feng").open("/rounds/1/objections", status=403)
+        assert "分数偏低" not in visitor("feng").open(STAR), "the station reads only what it objected itself"
+        visitor("zhou").open("/rounds/1/objections/1/facts")
+        assert visitor("ashen").open("/log").words.count("的异议人姓名和电话") == 2, "zhou in the form, and lin"
 
     def test_against_one_indicator_is_stored_and_shown_so_and_put_right_on_pages(self, in_db, visitor):
-        def make():
-            round_, _ = announced()
-            item = indicator(round_, "3")
-            return round_.id, item.id, item.name
-
-        round_, item, name = in_db(make)
+        in_db(announced)
         clerk = visitor("zhou")
-        path = f"/rounds/{round_}/objections"
-        page = clerk.open(f"{path}/new")
-        clerk.submit(
-            page,
-            f"{path}/new",
-            station_id=page.first_choice("station_id"),
-            indicator_id=str(item),
-            objector_name="何秀芳",
-            text="分数偏低",
-            status=303,
-        )
-        assert in_db(lambda: db.session.get(Objection, 1).indicator_id) == item
-        assert name in clerk.open(path)
-        assert f'id="i{item}" class="has-talk"' in clerk.open(STAR).html
+        path = "/rounds/1/objections"
+        facts = {"indicator_id": "3", "objector_name": "何秀芳", "objector_phone": "13800009999", "text": "分数偏低"}
+        clerk.fill_in(f"{path}/new?station_id=1", f"{path}/new", **facts)
+        assert "东一服务站 3 党员作用 何某某 138****9999" in clerk.open(path).words
+        assert 'id="i3" class="has-talk"' in clerk.open(STAR).html
         page = clerk.open(f"{path}/1/facts")
         assert "更正原因" in clerk.submit(page, f"{path}/1/facts", objector_name="何秀芬", status=422)
         clerk.submit(page, f"{path}/1/facts", objector_name="何秀芬", reason="听错", status=303)
+        clerk.submit(page, f"{path}/1/facts", reason="旧的页面", status=409)
         page = clerk.open(STAR)
         assert "何秀芬" in page
         clerk.submit(page, f"{path}/1", outcome="withdrawn", reply="本人来电撤回", status=303)
@@ -191,6 +187,17 @@ class TestAnObjection:
         page = clerk.open(f"{path}/1/answer")
         clerk.submit(page, f"{path}/1/answer", reply="本人当面撤回", reason="写错", status=303)
         assert "本人当面撤回" in clerk.open(STAR)
+
+
+def received(number=None):
+    """An objection to the result of 东一, or to this item of it, during the notice."""
+    round_, (first, *_) = announced()
+    return receive_objection(round_, _facts(first, number and indicator(round_, number)), **office())
+
+
+def uphold(objection):
+    version = objection.version
+    answer_objection(objection, ObjectionState.UPHELD, "成立", changes_results=True, drawn_from=version, **office())
 
 
 def last_told(act):

@@ -1,14 +1,28 @@
 """Results that do not know what came in since: every page says so, and nothing is decided, adopted or signed by them."""
 
 import pytest
+from sqlalchemy import select
 
 from tests.appraisal import histories, rounds
 from tests.appraisal.histories import History
-from tests.appraisal.results import EQUAL, announced, closed, decided
+from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, announced, closed, decided
 from tests.appraisal.rounds import loaded, loaded_station, office, refused
-from xiqiao.appraisal.results.computation import valid_set
-from xiqiao.appraisal.results.queries import why_outdated
-from xiqiao.appraisal.results.review import decide_as_computed, decide_star
+from tests.appraisal.test_notice_periods import amended
+from tests.appraisal.test_station_star import upheld
+from tests.meetings.test_papers import words_of
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.results.adjustments import make_adjustment
+from xiqiao.appraisal.results.blockers import decision_blockers
+from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
+from xiqiao.appraisal.results.published import amendments_of
+from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, outdated_condition, why_outdated
+from xiqiao.appraisal.results.review import decide_as_computed, decide_star, record_votes
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.queries import submitted_sheets
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 
 TOLD = "结果不是最新的"
 #: What a computation reads, each changed after it.
@@ -30,9 +44,8 @@ def figures():
     rounds.FIGURES.update(dict.fromkeys(EQUAL, (3, 4, ())))
 
 
-def changed(*acts, what=closed, **more):
-    round_, _ = what(**more)
-    history = History(round_)
+def changed(*acts):
+    history = History(closed()[0])
     for act in acts:
         act(history, 1)
     return history
@@ -40,63 +53,68 @@ def changed(*acts, what=closed, **more):
 
 @pytest.mark.parametrize("acts", CHANGES.values(), ids=CHANGES)
 def test_no_star_is_decided_after(context, figures, acts):
-    round_, (first, *_) = closed()
-    history = History(round_)
-    for act in acts:
-        act(history, 1)
-    for action in (
-        lambda: decide_star(loaded_station(first.id), 5, minute="纪要3号", **office()),
-        lambda: decide_as_computed(loaded(round_.id), [first], minute="纪要3号", **office()),
-    ):
-        with refused(TOLD):
-            action()
+    changed(*acts)
+    with refused(TOLD):
+        decide_star(loaded_station(1), 5, minute="纪要3号", **office())
+    with refused(TOLD):
+        decide_as_computed(loaded(1), [loaded_station(1)], minute="纪要3号", **office())
 
 
 def test_a_return_that_was_withdrawn_changed_nothing(context):
     history = changed(histories.give_back, histories.withdraw_a_return)
     assert why_outdated(valid_set(history.round_)) == ""
+    submitted_sheets(1)[0].submitted_at = now()
+    assert TOLD in why_outdated(valid_set(history.round_)), "but a sheet that was begun before and handed in since"
 
 
-class TestPages:
-    @pytest.fixture
-    def paths(self, in_db):
-        """All that is drawn from the valid results."""
+def test_what_happens_in_one_round_is_nothing_to_another(in_db, visitor):
+    def outdated_ids():
+        ids = list(db.session.scalars(select(Round.id).where(outdated_condition())))
+        assert ids == [key for key in (1, 2) if why_outdated(valid_set(loaded(key)))]
+        return ids
 
-        def make(*acts, what=decided):
-            def ids():
-                history = changed(*acts, what=what)
-                return history.key, history.stations[0]
+    with in_db:
+        closed(EQUAL, rules=ONE_OF_FIVE)
+        announced({"东一": ["20"] * 5}, title="另一轮")
+        record_votes(loaded(1), {1: 3, 2: 6}, "纪要3号", **office())
+        make_adjustment(loaded_station(1), *adjustment(), **office())
+        assert (outdated_ids(), adjustments_of(2), ballots_of(loaded(2))) == ([1], [], [])
+        amended(loaded_station(4), 3, today())
+        upheld(2, "4", station=4)
+        receive_objection(loaded(2), ObjectionFacts(loaded_station(4), "何秀芳", "偏低", today()), **office())
+        assert amendments_of(1) == []
+        assert "异议" not in "".join(decision_blockers(loaded(1), today()))
+        loaded(1).stage = Stage.STOPPED
+        assert outdated_ids() == [], "nobody computes a stopped round"
+        loaded(1).stage = Stage.DELIBERATING
+        returned = reopen_sheet(submitted_sheets(2)[1], "看错", **office())
+        recompute(loaded(2), "核对", **office())
+        withdraw_reopening(returned, "没有看错", **office())
+    visitor("lin").post("/rounds/1/second-looks/1", status=404)
+    for path in ("/rounds/1/results/stations/4/sheets.docx", "/rounds/2/sheets/1/reopening"):
+        visitor("lin").open(path, status=404)
 
-            round_, station = in_db(ids)
-            inner = ("/results", "/results/1", "", f"/review/stars/{station}")
-            return [
-                *(f"/rounds/{round_}{each}" for each in inner),
-                f"/stations/{station}/star",
-            ]
 
-        return make
-
-    def test_say_so_and_lead_the_office_to_another_computation(self, paths, visitor):
-        lin = visitor("lin")
-        ji = visitor("ji")
-        for path in paths(histories.adjust):
-            page = lin.open(path)
-            assert TOLD in page, path
-            assert "/results/recalculation" in page.html, path
-            if "review/stars" not in path:
-                reader = ji.open(path)
-                assert TOLD in reader, path
-                assert "/results/recalculation" not in reader.html, path
-
-    def test_say_nothing_while_all_is_known(self, paths, visitor):
-        lin = visitor("lin")
-        for path in paths():
-            assert TOLD not in lin.open(path), path
+def test_pages_say_so_and_lead_the_office_to_another_computation(in_db, visitor):
+    paths = ("/rounds/1/results", "/rounds/1/results/1", "/rounds/1", "/stations/1/star", "/rounds/1/review/stars/1")
+    in_db(decided)
+    lin = visitor("lin")
+    ji = visitor("ji")
+    assert [path for path in paths if TOLD in lin.open(path)] == []
+    in_db(lambda: make_adjustment(loaded_station(1), *adjustment(), **office()))
+    for reader, readable in ((lin, paths), (ji, paths[:-1])):
+        for path in readable:
+            page = reader.open(path)
+            assert (TOLD in page, "/results/recalculation" in page) == (True, reader is lin), path
 
 
 def test_no_paper_to_sign_is_drawn(in_db, visitor):
-    path = f"/rounds/{in_db(lambda: changed(histories.adjust, what=announced).key)}/results"
+    in_db(lambda: make_adjustment(announced()[1][0], *adjustment(), **office()))
+    path = "/rounds/1/results"
     lin = visitor("lin")
     for name in ("sheet.docx", "summary.xlsx"):
         assert TOLD in lin.open(f"{path}/{name}", status=409), name
         assert name not in lin.open(path).html
+    in_db(lambda: recompute(loaded(1), "减分", **office()))
+    digest = in_db(lambda: valid_set(loaded(1)).digest)
+    assert digest in words_of(lin.client.get(f"{path}/sheet.docx").data), "not the published one"

@@ -67,17 +67,9 @@ def test_each_action_about_that_judge_is_for_another_person(round_, stations):
 
 
 def test_who_typed_in_the_round_becomes_no_judge_of_it(round_):
+    town = unit_named("西樵镇")
     for login in ("zhou", "wen"):
-        give_grant(
-            account(login),
-            Role.JUDGE,
-            unit_named("西樵镇"),
-            since=today(),
-            until=None,
-            reason="评审",
-            by=None,
-            at=now(),
-        )
+        give_grant(account(login), Role.JUDGE, town, since=today(), until=None, reason="评审", by=None, at=now())
     common = {"background": "群众代表", "is_chair": False, "reason": "加人", **office()}
     with refused("录入过这一轮的纸质评分表") as refusal:
         appoint_judge(loaded(round_.id), account("zhou"), **common)

@@ -6,15 +6,14 @@ import re
 import pytest
 from sqlalchemy import select
 
-from tests.appraisal.results import POINTS
 from tests.appraisal.rounds import (
     account,
     all_submitted,
+    at_hand,
     count_of,
     indicator,
     judge_of,
     loaded,
-    loaded_station,
     moved_to,
     office,
     refused,
@@ -57,6 +56,7 @@ class TestAPhotograph:
         assert photographs_at(sheet.station_id) == [], "only those of handed-in sheets"
         sheet = submitted(round_[0], round_[1][0], A)
         assert added(round_[0], sheet) is first
+        assert [len(photographs_at(station.id)) for station in round_[1]] == [1, 0, 0]
         assert count_of(Photograph) == count_of(File) == 1
         with refused("已经提交"):
             added(round_[0], sheet, KEYS[1])
@@ -93,18 +93,13 @@ class TestAPhotograph:
 
 
 @pytest.fixture
-def ids(app):
-    with app.app_context():
+def here(in_db):
+    """The photographs of indicator 1 at station 1, where two judges have begun their sheets."""
+    with in_db:
         round_, stations = scoring()
         for login in (A, B):
             begin_sheet(stations[0], judge_of(round_, login), at=now())
-        db.session.commit()
-        return {"round": round_.id, "station": stations[0].id, "1": indicator(round_, "1").id}
-
-
-@pytest.fixture
-def here(ids):
-    return f"/sheets/{ids['station']}/photographs/{ids['1']}"
+    return "/sheets/1/photographs/1"
 
 
 def uploads(*contents):
@@ -112,14 +107,14 @@ def uploads(*contents):
 
 
 class TestThePage:
-    def test_takes_several_by_a_plain_form_and_shows_them_on_the_sheet(self, visitor, ids, here):
+    def test_takes_several_by_a_plain_form_and_shows_them_on_the_sheet(self, visitor, here):
         judge = visitor(A)
         pictures = uploads(photograph("red"), photograph("blue"), photograph("red"))
         page = judge.fill_in(here, photograph=pictures)
         page = judge.open(here)
         assert "收到 3 张照片" in page
         assert len(page.document.all("img")) == 2  # the same bytes are one picture
-        assert "照片 2 张" in judge.open(f"/sheets/{ids['station']}")
+        assert "照片 2 张" in judge.open("/sheets/1")
         small = judge.client.get(page.document.all("img")[0]["src"])
         assert (small.status_code, small.mimetype, small.headers["Cache-Control"]) == (200, "image/jpeg", "no-store")
         assert "sandbox" in small.headers["Content-Security-Policy"]
@@ -129,6 +124,11 @@ class TestThePage:
         assert sentence in judge.fill_in(here, photograph=uploads(b"text"), status=422)
         answer = judge.post(f"{here}/{KEYS[0]}", htmx=True, photograph=uploads(b"text")).response
         assert (answer.status_code, sentence in answer.json["refusal"]) == (422, True)
+        assert "请先选照片" in judge.fill_in(here, status=422)
+        assert "没有收到照片" in judge.post(f"{here}/{KEYS[0]}").response.json["refusal"]
+        assert (
+            "不是从评分表上传的" in judge.post(f"{here}/x", photograph=uploads(photograph())).response.json["refusal"]
+        )
         with app.app_context():
             assert count_of(Photograph) == 0
 
@@ -139,14 +139,15 @@ class TestThePage:
         assert "IMG_0.jpg：这里只收照片" in page
         assert len(page.document.all("img")) == 1
 
-    def test_takes_one_off_while_the_sheet_is_open(self, visitor, ids, here):
+    def test_takes_one_off_while_the_sheet_is_open(self, visitor, here):
         judge = visitor(A)
         assert judge.post(f"{here}/{KEYS[0]}", photograph=uploads(photograph())).response.json == {"count": 1}
         assert judge.post(f"{here}/{KEYS[0]}", photograph=uploads(photograph())).response.json == {"count": 1}
+        judge.post(f"{here}/{KEYS[1]}/removal", status=404)
         judge.fill_in(here, f"{here}/{KEYS[0]}/removal")
         assert "还没有照片" in judge.open(here)
 
-    def test_of_another_judge_is_not_found(self, visitor, here):
+    def test_of_another_judge_is_not_found_and_takes_no_more_once_it_is_handed_in(self, visitor, here, in_db):
         judge = visitor(A)
         judge.post(f"{here}/{KEYS[0]}", photograph=uploads(photograph()))
         other = visitor(B)
@@ -154,62 +155,32 @@ class TestThePage:
         assert other.open(f"{here}/{KEYS[0]}", status=404)
         assert other.post(f"{here}/{KEYS[0]}/removal").status == 404
         assert visitor("lin").open(f"{here}/{KEYS[0]}", status=404)
-
-    def test_after_the_sheet_was_handed_in_shows_and_takes_no_more(self, app, visitor, ids, here):
-        judge = visitor(A)
-        judge.post(f"{here}/{KEYS[0]}", photograph=uploads(photograph()))
-        with app.app_context():
-            station, round_ = loaded_station(ids["station"]), loaded(ids["round"])
+        with in_db:
+            round_, (station,) = at_hand(1, [1])
             submitted(round_, station, A)
-            db.session.commit()
-        assert "照片 1 张" in judge.open(f"/sheets/{ids['station']}")
+        assert "照片 1 张" in judge.open("/sheets/1")
         page = judge.open(here)
-        assert len(page.document.all("img")) == 1
-        assert "已经提交" in page
-        assert here not in [form["action"] for form in page.document.forms]
-        assert judge.post(f"{here}/{KEYS[0]}/removal").status == 409
-        answer = judge.post(f"{here}/{KEYS[1]}", photograph=uploads(photograph("blue"))).response
-        assert "已经提交" in answer.json["refusal"]
+        assert (len(page.document.all("img")), "已经提交" in page, f'action="{here}"' in page) == (1, True, False)
+        judge.post(f"{here}/{KEYS[0]}/removal", status=409)
+        assert judge.post(f"{here}/{KEYS[1]}", photograph=uploads(photograph("blue"))).response.json["closed"]
 
 
-class TestForOthers:
-    """评委a took a photograph at 东一."""
-
-    @pytest.fixture
-    def round_at(self, app):
-        """`round_at(stage)`: the address of the picture for those who may see marks."""
-
-        def make(stage):
-            with app.app_context():
-                round_, stations = scoring()
-                sheet = begin_sheet(stations[0], judge_of(round_, A), at=now())
-                key = added(round_, sheet).id
-                if stage is not Stage.SCORING:
-                    all_submitted(round_, stations, POINTS)
-                    moved_to(round_, Stage.DELIBERATING)
-                round_.stage = stage
-                db.session.commit()
-                return f"/rounds/{round_.id}/sheets/{sheet.id}/photographs/{key}", stations[0].id
-
-        return make
-
-    def test_there_is_nothing_until_scoring_has_closed(self, visitor, round_at):
-        url, _ = round_at(Stage.SCORING)
-        for login in ("lin", "ji", "ashen", "feng", A, B):
-            visitor(login).open(url, status=403)
-
-    def test_afterwards_the_office_and_who_checks_see_it_with_the_marks(self, visitor, round_at):
-        url, station = round_at(Stage.DELIBERATING)
-        for login in ("lin", "zhou", "wu", "chen", "ji"):
-            assert visitor(login).client.get(url).mimetype == "image/jpeg"
-        for login in ("wen", "feng", "ashen", B):
-            visitor(login).open(url, status=403)
-        office = visitor("lin")
-        marks = office.open(f"/stations/{station}/star")
-        assert re.search("1 站点标识，评委 [A-E]<", marks.html)
-        assert f"{url}?small=y" in marks
-        assert f"{url}?small=y" in office.open(url.partition("/photographs")[0] + "/versions")
-
-    def test_the_stations_own_unit_sees_its_star_and_no_photograph(self, visitor, round_at):
-        url, _ = round_at(Stage.NOTICE)
-        visitor("feng").open(url, status=403)
+def test_others_see_it_with_the_marks_once_scoring_has_closed_but_never_the_station(visitor, in_db):
+    url = "/rounds/1/sheets/1/photographs/1"
+    with in_db:
+        round_, (station,) = scoring("东一")
+        added(round_, begin_sheet(station, judge_of(round_, A), at=now()))
+        all_submitted(round_, [station])
+    for login in ("lin", "ji", "ashen", "feng", A, B):
+        visitor(login).open(url, status=403)
+    in_db(lambda: moved_to(loaded(1), Stage.DELIBERATING))
+    in_db(lambda: setattr(loaded(1), "stage", Stage.NOTICE))
+    for login in ("lin", "zhou", "wu", "chen", "ji"):
+        assert visitor(login).client.get(url).mimetype == "image/jpeg"
+    for login in ("wen", "feng", "ashen", B):
+        visitor(login).open(url, status=403)
+    marks = visitor("lin").open("/stations/1/star")
+    assert re.search("1 站点标识，评委 [A-E]<", marks.html)
+    assert f"{url}?small=y" in marks
+    assert f"{url}?small=y" in visitor("lin").open("/rounds/1/sheets/1/versions")
+    assert url not in visitor("feng").open("/stations/1/star")

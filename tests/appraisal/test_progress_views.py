@@ -1,5 +1,6 @@
 """谁还没交 for the chair and the office; sending back; collected marks; and never a mark before the close."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -7,6 +8,8 @@ from sqlalchemy import select
 
 from tests.appraisal.rounds import (
     all_submitted,
+    at_hand,
+    filled,
     indicator,
     judge_of,
     loaded,
@@ -16,51 +19,58 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
+from tests.appraisal.test_teams import divided
 from xiqiao.appraisal.results.computation import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
-from xiqiao.appraisal.sheets.queries import effective_sheet, shared_marks
+from xiqiao.appraisal.sheets.queries import effective_sheet, shared_marks, why_not_score
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
-from xiqiao.appraisal.sheets.submissions import take_back, withdraw_reopening
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back, withdraw_reopening
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 
 
 @pytest.fixture
-def ids(app):
-    with app.app_context():
+def handed_in(in_db):
+    """Sheet 1, of 评委b at station 1. The id of each indicator is its number."""
+    with in_db:
         round_, stations = scoring()
-        sheet = submitted(round_, stations[0], "judge-b", {"3": "27.5"})
-        db.session.commit()
-        return {
-            "round": round_.id,
-            "station": stations[0].id,
-            "sheet": sheet.id,
-            "4": indicator(round_, "4").id,
-            "3": indicator(round_, "3").id,
-        }
+        submitted(round_, stations[0], "judge-b", {"3": "27.5"})
 
 
+@pytest.mark.usefixtures("handed_in")
 class TestProgress:
-    def test_lists_what_was_handed_in_and_no_mark(self, ids, visitor):
+    def test_lists_returned_sheets_then_the_newest_and_no_mark(self, visitor, in_db):
+        with in_db:
+            round_, (station,) = at_hand(1, [1])
+            reopen_sheet(submitted(round_, station, "judge-c"), "看错", **office())
+            submitted(round_, station, "judge-d")
+            filled(round_, station, "judge-e", {})
         for login in ("lin", "judge-a"):
-            page = visitor(login).open(f"/rounds/{ids['round']}/progress")
-            assert "评委b" in page
+            page = visitor(login).open("/rounds/1/progress")
+            assert re.findall("评委(.) 东一", page.words) == ["c", "d", "b"]
             assert "27.5" not in page
 
-    def test_reaches_the_reader_of_the_log_after_the_close(self, ids, visitor, in_db):
+    def test_reaches_the_reader_of_the_log_after_the_close(self, visitor, in_db):
         """Marks stand there as digests, but who marks and hands in when is progress too."""
         ashen = visitor("ashen")
-        for path in ("/log", "/log?act=sheet.submitted", "/log?actor=评委b", f"/log?thing=score_sheet+{ids['sheet']}"):
+        for path in ("/log", "/log?act=sheet.submitted", "/log?actor=评委b", "/log?thing=score_sheet+1"):
             assert "提交了" not in ashen.open(path), path
-        in_db(lambda: setattr(loaded(ids["round"]), "stage", Stage.DELIBERATING))
+        in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
         assert "提交了" in ashen.open("/log?act=sheet.submitted")
 
+    def test_offers_to_return_a_sheet_until_the_round_is_over(self, visitor, in_db):
+        for stage in (Stage.DELIBERATING, Stage.STOPPED):
+            with in_db:
+                loaded(1).stage = stage
+            assert ("/reopening" in visitor("judge-a").open("/rounds/1/progress")) is (stage is not Stage.STOPPED)
 
+
+@pytest.mark.usefixtures("handed_in")
 class TestSendingBack:
-    def test_is_the_chairs_with_a_reason_and_so_is_its_withdrawal(self, ids, visitor, in_db):
-        path, progress = f"/rounds/{ids['round']}/sheets/{ids['sheet']}/reopening", f"/rounds/{ids['round']}/progress"
+    def test_is_the_chairs_with_a_reason_and_so_is_its_withdrawal(self, visitor, in_db):
+        path, progress = "/rounds/1/sheets/1/reopening", "/rounds/1/progress"
         visitor("judge-b").open(path, status=403)
         chair = visitor("judge-a")
         page = chair.open(path)
@@ -68,13 +78,13 @@ class TestSendingBack:
         assert "请写明为什么退回" in chair.submit(page, path, reason="", status=422)
         chair.submit(page, path, reason="漏看了公开栏", status=303)
         assert "评委a：漏看了公开栏" in visitor("judge-b").open("/sheets")
-        own = visitor("judge-b").open(f"/sheets/{ids['station']}")
+        own = visitor("judge-b").open("/sheets/1")
         assert "漏看了公开栏" in own
-        assert own.form(f"/sheets/{ids['station']}")["fields"][f"m{ids['3']}-entry"] == "27.5"
-        withdrawal = f"/rounds/{ids['round']}/sheets/{ids['sheet'] + 1}/reopening/withdrawal"
+        assert own.form("/sheets/1")["fields"]["m3-entry"] == "27.5"
+        withdrawal = "/rounds/1/sheets/2/reopening/withdrawal"
         assert withdrawal in chair.open(progress)
         assert withdrawal not in visitor("zhou").open(progress)
-        listed_at = f"/rounds/{ids['round']}"
+        listed_at = "/rounds/1"
         assert [progress in each.open(listed_at) for each in (chair, visitor("zhou"))] == [True, False]
         page = chair.open(withdrawal)
         assert "请写明为什么撤销退回" in chair.submit(page, withdrawal, reason="", status=422)
@@ -82,9 +92,6 @@ class TestSendingBack:
         assert withdrawal not in chair.open(progress)
         last = in_db(lambda: db.session.scalar(select(Entry.details).order_by(Entry.seq.desc()).limit(1)))
         assert "评委住院" in last
-
-    def test_of_a_sheet_of_another_round_is_not_found(self, ids, visitor):
-        visitor("judge-a").open(f"/rounds/{ids['round']}/sheets/999999/reopening", status=404)
 
 
 def test_collected_marks_are_missed_at_each_of_two_stations_with_the_same_name(context):
@@ -94,21 +101,22 @@ def test_collected_marks_are_missed_at_each_of_two_stations_with_the_same_name(c
     assert list(progress_of(round_).uncollected) == [first, loaded_station(3)]
 
 
+@pytest.mark.usefixtures("handed_in")
 class TestCollectedMarks:
-    def test_are_entered_once_by_two_and_stand_on_every_sheet(self, app, ids, visitor):
-        path = f"/stations/{ids['station']}/collecting"
-        office, judge, action = visitor("lin"), visitor("judge-c"), f"{path}/{ids['4']}"
+    def test_are_entered_once_by_two_and_stand_on_every_sheet(self, app, visitor):
+        path = "/stations/1/collecting"
+        office, judge, action = visitor("lin"), visitor("judge-c"), f"{path}/4"
         page, old_page = office.open(path), judge.open(path)
         assert {"周小敏", "评委a"} <= {each.get("value") for each in page.document.all("option")}
-        given = {f"m{ids['4']}-entry": ["8", "1"], f"m{ids['4']}-note": "在村口访问"}
+        given = {"m4-entry": ["8", "1"], "m4-note": "在村口访问"}
         refusal = office.submit(page, action, **given, status=422)
         assert "请写明另一位采集人" in refusal
-        office.submit(page, action, **given, **{f"m{ids['4']}-second_name": "周小敏"}, status=303)
+        office.submit(page, action, **given, **{"m4-second_name": "周小敏"}, status=303)
         with app.app_context():
-            assert shared_marks(ids["station"])[ids["4"]].entry == "8,1"
-        sheet = visitor("judge-b").open(f"/sheets/{ids['station']}")
+            assert (shared_marks(1)[4].entry, shared_marks(1)[4].note) == ("8,1", "在村口访问")
+        sheet = visitor("judge-b").open("/sheets/1")
         assert "周小敏" in sheet
-        other = {f"m{ids['4']}-entry": ["6", "3"], f"m{ids['4']}-second_name": "周小敏"}
+        other = {"m4-entry": ["6", "3"], "m4-second_name": "周小敏"}
         late = judge.submit(old_page, action, **other, status=422)
         assert "已由林素芬、周小敏录入" in late
         assert 'value="6"' in late
@@ -142,3 +150,10 @@ def test_the_grid_has_complete_stations_last(context):
     round_, (first, second) = scoring("东一", "东二")
     all_submitted(round_, [first])
     assert [row.station for row in grid_of(round_, progress_of(round_)).rows] == [second, first]
+
+
+def test_the_grid_leaves_empty_who_is_in_another_team(context):
+    round_, (first, *_) = divided(Stage.SCORING)
+    submitted(round_, first, next(judge.account.login for judge in round_.judges if not why_not_score(first, judge)))
+    cells = grid_of(round_, progress_of(round_)).rows[0].cells
+    assert sorted(cells) == [("", False, False)] * 2 + [("", False, True)] + [("没交", True, False)] * 2

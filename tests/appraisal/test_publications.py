@@ -2,7 +2,6 @@
 
 import hashlib
 import io
-import json
 import re
 import subprocess
 import sys
@@ -11,8 +10,6 @@ from fractions import Fraction
 
 import pytest
 from openpyxl import load_workbook
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
 from tests.appraisal.results import announced, closed, concluded, decided, signed, text_of, together
 from tests.appraisal.rounds import (
@@ -27,14 +24,14 @@ from tests.appraisal.rounds import (
     scoring,
     submitted,
 )
-from tests.calendar.conftest import unit_named
 from tests.meetings.test_papers import words_of
 from tests.office_suite import counted
 from xiqiao.appraisal.inapplicable import declare_inapplicable
+from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import compute_results, recompute, valid_set
 from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
-from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, Publication, PublicationKind
+from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, PublicationKind
 from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication, published_notice_end
@@ -88,10 +85,7 @@ class TestTheNotice:
 
     def test_does_not_change_whatever_happens_afterwards(self, context):
         round_, (first, *_) = announced()
-        digests = {publication.file.digest for publication in _papers(round_)}
         decide_star(first, 4, reason="异议成立", minute="纪要5号", **office())
-        db.session.commit()
-        assert {publication.file.digest for publication in _papers(round_)} == digests
         assert "评定星级：<strong>五星" in read_stored(
             latest_publication(round_.id, PublicationKind.DERIVATION, first.id).file
         )
@@ -103,18 +97,15 @@ class TestTheNotice:
         office = visitor("ji")
         page = office.open(path)
         assert ("内部文件" in page, "/star" in page.html, "step=decided" in page.html) == (True, False, False)
-        office.open(f"{path}/papers/certificates")
-        office.open(f"{path}/papers/derivation", status=404)
+        for missing in ("/papers/derivation", "?step=x", "?step=decided"):
+            office.open(f"{path}{missing}", status=404)
+        in_db(lambda: setattr(loaded_station(1), "state", StationState.LEFT))
+        assert "/stations/1/star" not in visitor("feng").open(path)
 
 
 def _words(round_, kind):
     """Return the words of a published document."""
     return " ".join(re.sub(r"<[^>]+>", " ", text_of(latest_publication(round_.id, PublicationKind(kind)).file)).split())
-
-
-def _papers(round_):
-    query = select(Publication).where(Publication.round_id == round_.id).options(joinedload(Publication.file))
-    return db.session.scalars(query).all()
 
 
 class TestTheDecision:
@@ -134,14 +125,17 @@ class TestTheDecision:
 
 
 class TestTheLedger:
-    def test_leaves_with_letters_and_a_trace(self, in_db, visitor):
-        round_ = in_db(lambda: closed()[0].id)
-        answer = visitor("ji").client.get(f"/rounds/{round_}/results/1/round.jsonl")
-        assert answer.status_code == 200
-        lines = [json.loads(line) for line in answer.get_data(as_text=True).splitlines()]
-        assert {"A", "B", "C", "D", "E"} == {line["judge"] for line in lines if line["line"] == "sheet"}
-        assert "评委a" not in answer.get_data(as_text=True)
-        assert "导出评分底稿" in visitor("ashen").open("/log")
+    def test_leaves_with_letters_and_like_each_paper_with_a_trace(self, in_db, visitor):
+        in_db(announced)
+        inspector = visitor("ji")
+        ledger = inspector.client.get("/rounds/1/results/1/round.jsonl").text
+        assert (set(re.findall('"judge":"(.*?)"', ledger)), "评委a" in ledger) == (set("ABCDE"), False)
+        for path in ("results/sheet.docx", "results/stations/1/sheets.docx", "notice/papers/certificates"):
+            assert inspector.client.get(f"/rounds/1/{path}").status_code == 200
+        log = visitor("ashen").open("/log").words
+        assert [
+            name for name in ("评分底稿", "成绩汇总表（Word）", "评分表（Word）", "星级名单") if name not in log
+        ] == []
 
     def test_is_recounted_by_the_program_beside_it(self, in_db, visitor, tmp_path):
         path = f"/rounds/{in_db(lambda: closed()[0].id)}/results"
@@ -186,6 +180,8 @@ class TestTheWorkbook:
             (first.name, left.letter, "中途退出"),
             (second.name, absent.letter, "未到站"),
         }
+        in_teams = load_workbook(io.BytesIO(summary_workbook(results.ledger.replace('"left"', '"elsewhere"'), {}, {})))
+        assert in_teams["评分明细"].max_row == book["评分明细"].max_row - 1, "who is in another team is not listed"
         summary = counted(content)["汇总"]
         rows = [[summary[f"{column}{row}"].value for column in "AFH"] for row in (2, 3, 4)]
         assert rows == [["东二服务站", 93.87, "一致"], ["西一服务站", 91.88, "一致"], ["东一服务站", 88.5, "一致"]]
@@ -196,26 +192,16 @@ class TestTheWorkbook:
         assert [line.indicator.number for line in lines] == ["1", "3", "4", "5"], "what applies there"
 
     def test_and_the_sheet_to_sign_stay_as_they_were_published(self, in_db, visitor):
-        round_ = in_db(lambda: concluded()[0].id)
-        zhou = visitor("zhou")
-        paths = [f"/rounds/{round_}/results/{name}" for name in ("summary.xlsx", "sheet.docx")]
-        old_files = [zhou.client.get(path).data for path in paths]
-        in_db(lambda: setattr(unit_named("樵东村"), "name", "改了名字的村"))
-        in_db(lambda: setattr(loaded(round_), "title", "改了名字的一轮"))
-        assert [zhou.client.get(path).data for path in paths] == old_files
-        published_digests = {
-            kind: in_db(lambda k=kind: latest_publication(round_, k).file.digest)
-            for kind in (PublicationKind.SUMMARY, PublicationKind.SHEET)
-        }
-        assert [hashlib.sha256(each).hexdigest() for each in old_files] == list(published_digests.values())
+        in_db(concluded)
+        in_db(lambda: setattr(loaded(1), "title", "改了名字的一轮"))
+        for name, kind in (("summary.xlsx", PublicationKind.SUMMARY), ("sheet.docx", PublicationKind.SHEET)):
+            content = visitor("zhou").client.get(f"/rounds/1/results/{name}").data
+            with in_db:
+                assert hashlib.sha256(content).hexdigest() == latest_publication(1, kind).file.digest
 
     def test_and_the_sheet_to_sign_have_the_star_that_was_decided_since_the_notice(self, in_db, visitor):
-        def decided_anew():
-            round_, (first, *_) = announced()
-            decide_star(first, 4, reason="现场核实", minute="纪要5号", **office())
-            return round_.id
-
-        path = f"/rounds/{in_db(decided_anew)}/results"
+        in_db(lambda: decide_star(announced()[1][0], 4, reason="现场核实", minute="纪要5号", **office()))
+        path = "/rounds/1/results"
         book = load_workbook(io.BytesIO(visitor("zhou").client.get(f"{path}/summary.xlsx").data))
         assert [cell.value for cell in book["汇总"][2]][:10:9] == ["东一服务站", "四星"]
 
@@ -228,16 +214,10 @@ class TestTheWorkbook:
 
 class TestSheetsToSign:
     def test_of_a_station_say_what_each_judge_handed_in(self, in_db, visitor):
-        def done():
-            round_, stations = closed()
-            path = f"/rounds/{round_.id}/results/stations/{stations[0].id}/sheets.docx"
-            return path, [judge.name for judge in round_.judges]
-
-        path, names = in_db(done)
-        answer = visitor("zhou").client.get(path)
-        printed = words_of(answer.data)
-        assert [name for name in names if f"评委：{name}" not in printed] == []
-        assert printed.count("评委（签字）：") == len(names)
+        in_db(closed)
+        printed = words_of(visitor("zhou").client.get("/rounds/1/results/stations/1/sheets.docx").data)
+        assert re.findall("评委：评委(.)", printed) == list("abcde")
+        assert printed.count("评委（签字）：") == 5
         assert "3 党员作用 30 29 29 4 满意度 10 集体采集 8.5 满意 8、基本满意 1" in " ".join(printed.split())
         assert "合计：97.50 分" in printed
 

@@ -2,14 +2,16 @@
 
 from datetime import timedelta
 
-from tests.appraisal.results import announced, signed, text_of, together
-from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, office, refused
+from tests.appraisal.results import adjustment, announced, signed, text_of, together
+from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, loaded, office, refused
 from tests.once import told_once
+from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment, waiting_amendment
-from xiqiao.appraisal.results.computation import apply_results, compute_results, valid_set
+from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.models import PublicationKind
 from xiqiao.appraisal.results.published import latest_publication, published_amendments, published_notice_end
 from xiqiao.appraisal.results.review import decide_star
+from xiqiao.appraisal.results.sign_offs import sign_offs_of
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.stages import Stage
@@ -24,10 +26,8 @@ MINUTE = "纪要〔2026〕5号"
 def lowered():
     """An upheld objection: nobody at 东一 was satisfied, so it has four stars and no more five."""
     round_, (first, *_) = announced({"东一": ["24"] * 5, "东二": ["15"] * 5, "西一": ["5"] * 5})
-    assert valid_set(round_).number == 1
     correct_mark(first, indicator(round_, "4"), "0,0", "答卷有假", MINUTE, "周小敏", drawn_from=1, **office())
-    results = compute_results(round_, "异议成立", **office())
-    apply_results(results, **office())
+    recompute(round_, "异议成立", **office())
     decide_star(first, 4, minute=MINUTE, **office())
     db.session.commit()
     return together(round_, [first])
@@ -49,6 +49,9 @@ class TestAnAmendment:
         assert blockers(round_, later_moment.date()) == ["还没有登记镇党委会议纪要。"]
         signed(round_, later_moment)
         assert advance(round_, drawn_from=round_.version, by=account("lin"), at=later_moment) is Stage.DECIDED
+        assert [label for label, _ in sign_offs_of(round_.id)] == ["定级", "更正公告", "公示"]
+        with refused("只有公示期间"):
+            prepared(round_, first)
 
     def test_is_signed_by_two_on_what_holds_then(self, context):
         round_, (first,) = lowered()
@@ -61,6 +64,10 @@ class TestAnAmendment:
         second_amendment = prepared(round_, first)
         with refused("重新准备过"):
             confirm_amendment(amendment, **office("wu"))
+        malus = make_adjustment(first, *adjustment(), **office())
+        with refused("不是最新"):
+            confirm_amendment(second_amendment, **office("wu"))
+        db.session.delete(malus)
         confirm_amendment(second_amendment, **office("wu"))
         assert waiting_amendment(round_.id) is None
         assert [star.new_star for star in second_amendment.stars] == [3]
@@ -82,46 +89,47 @@ class TestAnAmendment:
             assert (valid_set(round_).digest[:12] in text) is (paper is amendment.copy), "on the office's copy alone"
 
 
-def papers(clerk, round_):
+def papers(clerk):
     """Address → bytes of the internal papers of the 公示."""
-    links = clerk.open(f"/rounds/{round_}/notice").document.all("a")
+    links = clerk.open("/rounds/1/notice").document.all("a")
     found = [link["href"] for link in links if "/notice/papers/" in link["href"]]
     return {each: clerk.client.get(each).data for each in found}
 
 
 def test_it_is_prepared_confirmed_and_read_on_pages(in_db, visitor):
-    def make():
-        round_, (first,) = lowered()
-        return round_.id, first.id
-
-    round_, first = in_db(make)
+    in_db(lowered)
     clerk = visitor("zhou")
     verifier = visitor("wu")
     member = visitor("hebo")
-    path = f"/rounds/{round_}/amendments"
+    path = "/rounds/1/amendments"
     page = clerk.open(path)
     clerk.submit(page, path, status=422)
-    clerk.submit(page, path, **{f"reason_{first}": "满意度有误", "minute": MINUTE}, status=303)
+    clerk.submit(page, path, reason_1="满意度有误", minute=MINUTE, status=303)
     assert "满意度有误" not in member.open(path)
-    assert "满意度有误" not in member.open(f"/rounds/{round_}/notice")
+    assert "满意度有误" not in member.open("/rounds/1/notice")
     member.open(f"{path}/1", status=404)
-    assert "<b>五星</b>　92.50 分" in visitor("feng").open(f"/stations/{first}/star"), "as published"
+    assert "<b>五星</b>　92.50 分" in visitor("feng").open("/stations/1/star"), "as published"
     clerk.post(f"{path}/1/confirmation", status=403)
     waits = "还要由复核人或镇领导确认"
     assert waits in clerk.open(path)
     page = verifier.open(path)
     assert "更正公告等您确认" in verifier.open("/")
     assert waits not in page
-    old_papers = papers(clerk, round_)
+    old_papers = papers(clerk)
     verifier.submit(page, f"{path}/1/confirmation", status=303)
-    new_papers = papers(clerk, round_)
+    new_papers = papers(clerk)
     assert {name: new_papers[name] for name in old_papers} == old_papers
     assert len(new_papers) > len(old_papers)
-    notice = member.open(f"/rounds/{round_}/notice")
+    notice = member.open("/rounds/1/notice")
     assert "五星（1 个）" in notice
     assert "由五星更正为四星" in notice
     assert "由五星更正为四星" in member.open(f"{path}/1")
     assert member.client.get(f"{path}/1/file").status_code == 200
     member.open(f"{path}/1/copy", status=403)
     assert verifier.client.get(f"{path}/1/copy").status_code == 200
-    assert "评定星级：<strong>四星" in visitor("feng").open(f"/stations/{first}/star")
+    assert "更正公告存档件" in visitor("ashen").open("/log")
+    assert "评定星级：<strong>四星" in visitor("feng").open("/stations/1/star")
+    with in_db:
+        signed(loaded(1), now() + timedelta(days=21))
+        advance(loaded(1), drawn_from=loaded(1).version, **office(at=now() + timedelta(days=21)))
+    assert ["更正为" in member.open(f"/rounds/1/notice{step}") for step in ("", "?step=notice")] == [False, True]

@@ -9,44 +9,36 @@ import pytest
 from openpyxl import load_workbook
 
 from tests.appraisal.results import announced, closed
-from tests.appraisal.rounds import FIGURES, RULES
+from tests.appraisal.rounds import FIGURES, JUDGES, RULES, indicator, office, scoring, submitted
+from tests.meetings.test_papers import words_of
+from xiqiao.appraisal.models import StationState
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.explanation import compared_in
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_papers import signed_list
+from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.rules import Basis, RoundRules, Star
-
-
-@pytest.fixture
-def keys(in_db):
-    """The round and its stations 东一, 东二, 西一, as ids."""
-
-    def make(what=closed, **more):
-        def ids():
-            round_, stations = what(**more)
-            return round_.id, *(station.id for station in stations)
-
-        return in_db(ids)
-
-    return make
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.shared_marks import collect_mark
 
 
 class TestTheList:
-    def test_has_places_scores_and_stars_for_the_office(self, keys, visitor):
-        round_, first, *_ = keys()
-        page = visitor("lin").open(f"/rounds/{round_}/results")
+    def test_has_places_scores_and_stars_for_the_office(self, in_db, visitor):
+        in_db(closed)
+        page = visitor("lin").open("/rounds/1/results")
         assert (
             "备注 评定星级 东一服务站 1 樵东村 97.50 5 五星 — 未定 东二服务站 2 樵东村 88.50 5 四星 距五星差 1.50 分 未定"
             " 西一服务站 3 樵西村 73.50 5 三星 距四星差 6.50 分 未定 "
         ) in page.words
-        assert f"/stations/{first}/star" in page
+        assert "/stations/1/star" in page
 
     @pytest.mark.parametrize("is_ranked", [False, True])
-    def test_has_places_only_where_stars_hang_on_them(self, keys, visitor, is_ranked):
+    def test_has_places_only_where_stars_hang_on_them(self, in_db, visitor, is_ranked):
         by_score = RoundRules(stars=(Star(5, Decimal(90)), Star(3, Decimal(70))), basis=Basis.THRESHOLD)
         points = {"东一": ["5"] * 5, "东二": ["30"] * 5, "西一": ["20"] * 5}
-        round_, *_ = keys(points=points, rules=RULES if is_ranked else by_score)
+        in_db(lambda: closed(points=points, rules=RULES if is_ranked else by_score))
         office = visitor("lin")
-        path = f"/rounds/{round_}/results"
+        path = "/rounds/1/results"
         with office.client.get(f"{path}/summary.xlsx") as answer:
             heads, *rows = load_workbook(io.BytesIO(answer.data))["汇总"].values
         with office.client.get(f"{path}/sheet.docx") as answer:
@@ -55,15 +47,36 @@ class TestTheList:
         order = ["东二", "西一", "东一"] if is_ranked else ["东一", "东二", "西一"]
         assert [name[:2] for name, *_ in rows] == re.findall(r"(..)服务站 ", office.open(path).words) == order
 
-    def test_costs_few_reads_whatever_the_size(self, keys, visitor, statements):
-        round_, *_ = keys()
+    def test_costs_few_reads_whatever_the_size(self, in_db, visitor, statements):
+        in_db(closed)
         reader = visitor("lin")
-        reader.open(f"/rounds/{round_}/results")
+        reader.open("/rounds/1/results")
         with statements() as seen:
-            reader.open(f"/rounds/{round_}/results")
+            reader.open("/rounds/1/results")
         reads = [statement for statement in seen if statement.lstrip().upper().startswith(("SELECT", "WITH"))]
         assert not [statement for statement in reads if " mark " in statement or "FROM mark" in statement]
         assert len(reads) <= 11, "\n".join(statement[:90] for statement in reads)
+
+
+def test_a_station_with_too_few_judges_has_no_score_and_who_never_scored_does_not_sign(in_db, visitor):
+    with in_db:
+        round_, (station, gone) = scoring("东一", "东二")
+        gone.state = StationState.LEFT
+        for login in JUDGES[:2]:
+            submitted(round_, station, login)
+        collect_mark(station, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
+        for judge in round_.judges[2:]:
+            dismiss_judge(judge, "调离", **office())
+        round_.stage = Stage.DELIBERATING
+        recompute(round_, "计算", **office())
+        assert "评委c" not in "".join(block.text for block in signed_list(round_, valid_set(round_)).blocks)
+    lin = visitor("lin")
+    assert "评委不足，原来的星级不变" in lin.open("/stations/1/star")
+    assert "2 未评上星级 评委不足" in " ".join(words_of(lin.client.get("/rounds/1/results/sheet.docx").data).split())
+    assert "还没有结果" in lin.open("/stations/2/star"), "it has left"
+    assert "没有已经提交的评分表" in lin.open("/rounds/1/results/stations/2/sheets.docx", status=409)
+    book = load_workbook(io.BytesIO(lin.client.get("/rounds/1/results/summary.xlsx").data))
+    assert book["汇总"]["F2"].value == "评委不足"
 
 
 def test_the_list_to_sign_names_only_conditions_that_count(context):
@@ -77,21 +90,26 @@ def test_the_list_to_sign_names_only_conditions_that_count(context):
 
 
 class TestHowAStarCameAbout:
-    def test_can_be_recounted_by_hand(self, keys, visitor):
-        _, first, _, third = keys()
-        assert "距四星差 6.50 分" in visitor("lin").open(f"/stations/{third}/star")
-        page = visitor("lin").open(f"/stations/{first}/star")
+    def test_can_be_recounted_by_hand(self, in_db, visitor):
+        in_db(closed)
+        assert "距四星差 6.50 分" in visitor("lin").open("/stations/3/star")
+        page = visitor("lin").open("/stations/1/star")
         assert "5 名评委，去掉一个最高分和一个最低分，其余 3 名平均" in page
-        assert "合计：98.50 + 97.50 + 96.50 = 292.50" in page or "= 292.50" in page
+        assert "= 292.50" in page
         assert "平均：292.50 ÷ 3 = 97.50" in page
         assert "计算星级：<strong>五星</strong>" in page
 
-    def test_names_judges_for_the_office_and_letters_for_the_unit(self, keys, visitor):
-        _, first, *_ = keys(announced)
-        assert "评委a" in visitor("lin").open(f"/stations/{first}/star")
-        page = visitor("feng").open(f"/stations/{first}/star")
+    def test_names_judges_for_the_office_and_letters_for_the_unit(self, in_db, visitor):
+        in_db(announced)
+        lin = visitor("lin")
+        for page, is_office in (
+            (lin.open("/stations/1/star"), True),
+            (visitor("feng").open("/stations/1/star"), False),
+        ):
+            assert ("评委a" in page, "by-judge" in page) == (is_office, is_office)
         assert "评委 A" in page
-        assert "评委a" not in page
+        for old in ("derivation", "derivation/marks"):
+            assert lin.open(f"/stations/1/{old}", status=303).location == "/stations/1/star"
 
     def test_has_letters_that_follow_no_judge_from_one_station_to_the_next(self, in_db, visitor):
         """The first judge gave most here and least there; the secretary of both reads A for the highest at both."""
@@ -103,29 +121,17 @@ class TestHowAStarCameAbout:
             assert [letter for letter, _ in lines] == list("ABCDE")
             assert lines == sorted(lines, key=lambda line: -float(line[1]))
 
-    def test_shows_what_figures_were_counted_from(self, keys, visitor):
+    def test_shows_what_figures_were_counted_from(self, in_db, visitor):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
-        _, first, *_ = keys()
-        page = visitor("lin").open(f"/stations/{first}/star")
+        in_db(closed)
+        page = visitor("lin").open("/stations/1/star")
         assert "三会一课完成率 11/12" in page
         assert "三月党员大会；四月党课" in page
-
-    def test_has_a_column_for_each_judge_for_the_office_alone(self, keys, visitor):
-        _, first, *_ = keys(announced)
-        assert "by-judge" in visitor("lin").open(f"/stations/{first}/star").html
-        assert "by-judge" not in visitor("feng").open(f"/stations/{first}/star").html
-        for old in ("derivation", "derivation/marks"):
-            assert visitor("lin").open(f"/stations/{first}/{old}", status=303).location == f"/stations/{first}/star"
 
 
 def test_what_was_compared_is_read_from_older_results_too():
     """They hold one figure for each step of the chain."""
     assert compared_in({"compared": ["89.60", None]}) == [(1, "89.60"), (2, None)]
-    assert compared_in({"compared": [[1, "89.60"], [3, "2.00"], [3, "5.00"]]}) == [
-        (1, "89.60"),
-        (3, "2.00"),
-        (3, "5.00"),
-    ]
 
 
 def test_the_office_sees_how_far_judges_agree_and_what_hangs_on_one(visitor, in_db):

@@ -13,6 +13,7 @@ from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.rules import Tie, TieStep
+from xiqiao.appraisal.rounds.stages import Stage
 
 ALL_EQUAL = dict.fromkeys(("东一", "东二", "西一"), ["20"] * 5)
 
@@ -44,6 +45,13 @@ class TestEqualStations:
         recompute(round_, "表决", **office())
         changes = {each.station_id: each.new for each in changes_between(None, valid_set(round_).id)}
         assert (changes[second.id].computed_star, changes[first.id].computed_star) == (5, 4)
+        for kind in (AdjustmentKind.MALUS, AdjustmentKind.VETO):
+            make_adjustment(first, *adjustment(kind), **office())
+            recompute(round_, "复核", **office())
+            assert offered(round_) == [], "they are equal no more"
+        round_.stage = Stage.STOPPED
+        with refused("不能办理评审"):
+            record_votes(round_, {first.id: 4, second.id: 6}, "纪要3号", **office())
 
     def test_are_voted_on_again_in_a_run_off_and_whenever_a_vote_was_mistyped(self, context):
         round_, stations = closed(ALL_EQUAL, rules=ONE_OF_FIVE)
@@ -63,6 +71,7 @@ class TestEqualStations:
         """As the rules of the round say it: 仍分不出的，由评审会议决定."""
         round_, stations = closed(EQUAL, rules=replace(ONE_OF_FIVE, ties=ties))
         first, second, third = stations
+        assert len(offered(round_)) == len(ties)
         decide_star(third, 3, minute="纪要3号", **office())
         with refused("写明评审会怎样决定"):
             decide_star(second, 4, minute="纪要3号", **office())

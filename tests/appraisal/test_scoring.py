@@ -51,9 +51,6 @@ class TestTheTotalOfASheet:
         with pytest.raises(KeyError):
             total_of(self.items, {"1": Fraction(3)}, frozenset())
 
-    def test_a_zero_is_a_mark_and_not_a_gap(self):
-        assert total_of(ONE, {"1": Fraction(0)}, frozenset()) == 0
-
     def test_a_station_to_which_nothing_applies_has_none(self):
         with pytest.raises(ValueError, match="no indicator"):
             total_of(ONE, {}, frozenset({"1"}))

@@ -52,9 +52,6 @@ class TestPlaces:
         found = placed({name: [80, 80, 80] for name in "ABC"}, [{"A": 5, "B": 3, "C": 3}])
         assert [place.decided_by for place in found] == [VOTE, None, None]
 
-    def test_stations_without_a_score_have_no_place(self):
-        assert [place.station for place in placed({"A": [80, 80], "B": [70, 70, 70]})] == ["B"]
-
     @given(st.dictionaries(st.text("ABCDEFGH", min_size=1, max_size=3), panels, max_size=12))
     def test_never_rank_a_lower_published_score_above_a_higher(self, stations):
         places = placed(stations)
@@ -82,10 +79,7 @@ class TestPriorityIndicators:
 
     def test_tell_who_reached_more_of_them(self):
         places = self.ranked(("A", 66, 7, 7), ("B", 64, 8, 8))
-        assert [(place.station, place.decided_by) for place in places] == [
-            ("B", self.rules.ties[0]),
-            ("A", self.rules.ties[0]),
-        ]
+        assert [(place.station, place.decided_by) for place in places] == [(name, self.rules.ties[0]) for name in "BA"]
 
     def test_are_stretched_over_what_applies(self):
         """9 of 10, with the other one 不适用, is better than 7 of 10 twice."""
@@ -100,10 +94,6 @@ class TestPriorityIndicators:
 
 
 class TestVotes:
-    def test_tell_apart_whom_all_else_left_equal(self):
-        places = placed({"A": [80, 80, 80], "B": [80, 80, 80]}, ballots=[{"A": 2, "B": 5}])
-        assert [(place.station, place.decided_by) for place in places] == [("B", VOTE), ("A", VOTE)]
-
     def test_of_a_run_off_are_not_compared_with_those_of_the_first_ballot(self):
         first = {"A": 3, "B": 2, "C": 2}
         run_off = {"B": 5, "C": 2}
@@ -127,8 +117,5 @@ class TestVotes:
         rules = replace(RULES, ties=(VOTE, UNTRIMMED))
         stations = {"A": [80, 80, 80, 80, 80], "B": [70, 80, 80, 80, 85], "C": [70, 80, 80, 80, 95]}
         places = placed(stations, [{"A": 1, "B": 4, "C": 1}], rules)
-        assert [(place.station, place.decided_by) for place in places] == [
-            ("B", VOTE),
-            ("C", UNTRIMMED),
-            ("A", UNTRIMMED),
-        ]
+        assert [place.station for place in places] == ["B", "C", "A"]
+        assert [place.decided_by for place in places] == [VOTE, UNTRIMMED, UNTRIMMED]

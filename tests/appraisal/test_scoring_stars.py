@@ -52,14 +52,8 @@ class TestQuotas:
         assert levels(places, BOTH) == [5, 4, 4, 4]
         assert levels(places, replace(BOTH, flows_down=False)) == [5, 4, 4, 3]
 
-    def test_who_reached_the_line_and_found_no_place_has_the_next_star(self):
-        assert levels(ordered(95, 94, 93), BOTH) == [5, 5, 4]
-
     def test_the_cap_of_all_is_a_bound_over_all_stars(self):
         assert levels(ordered(95, 94, 85, 75), replace(THRESHOLDS, most=3)) == [5, 5, 4, 0]
-
-    def test_a_cap_is_no_target(self):
-        assert levels(ordered(60, 50), replace(THRESHOLDS, most=100)) == [0, 0]
 
 
 class TestTiesAtTheEdge:

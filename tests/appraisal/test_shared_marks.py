@@ -5,13 +5,29 @@ from datetime import timedelta
 import pytest
 
 from tests.appraisal.results import closed, concluded
-from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, office, recused, refused, scoring
-from xiqiao.appraisal.results.computation import apply_results, compute_results
+from tests.appraisal.rounds import (
+    FIGURES,
+    account,
+    indicator,
+    judge_of,
+    loaded,
+    office,
+    planned,
+    recused,
+    refused,
+    scoring,
+)
+from xiqiao.appraisal.models import Inapplicable
+from xiqiao.appraisal.results.computation import recompute
+from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.data_sources import DataSource
 from xiqiao.appraisal.sheets.marks import begin_sheet
-from xiqiao.appraisal.sheets.shared_marks import changed_figures, correct_mark
+from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
+from xiqiao.appraisal.sheets.queries import indicators_to_mark
+from xiqiao.appraisal.sheets.shared_marks import changed_figures, collect_mark, correct_mark, other_collectors
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -22,36 +38,29 @@ def correct(station, item, *said, login="lin", drawn_from=1):
 
 @pytest.fixture
 def figure(in_db):
-    """A round being scored, where 东一 has 6 of 12: round, station, indicator, as ids."""
-
-    def make():
-        FIGURES["东一"] = (6, 12, ("三月党员大会", "四月党课"))
+    """Round 1 is being scored, and station 1 has 6 of 12 for indicator 5."""
+    FIGURES["东一"] = (6, 12, ("三月党员大会", "四月党课"))
+    with in_db:
         round_, (station, *_) = scoring()
         begin_sheet(station, judge_of(round_, "judge-b"), at=now())
-        return round_.id, station.id, indicator(round_, "5").id
-
-    yield in_db(make)
-    FIGURES.clear()
 
 
 class TestAFigure:
     def test_is_corrected_by_a_judge_and_the_drawn_one_stays_beside_it(self, figure, visitor):
-        round_, station, item = figure
-        judge, path = visitor("judge-b"), f"/stations/{station}/collecting"
-        assert f"{path}#m{item}" in judge.open(f"/sheets/{station}")
-        assert f"{path}/{item}/correction" in judge.open(path)
-        form = judge.open(f"{path}/{item}/correction")
-        judge.submit(form, f"{path}/{item}/correction", **{f"m{item}-entry": "20"}, status=422)
-        given = {f"m{item}-entry": "20", f"m{item}-reason": "纸质记录齐全"}
-        judge.submit(form, f"{path}/{item}/correction", **given, status=303)
+        judge, path = visitor("judge-b"), "/stations/1/collecting"
+        assert f"{path}#m5" in judge.open("/sheets/1")
+        assert f"{path}/5/correction" in judge.open(path)
+        form = judge.open(f"{path}/5/correction")
+        judge.submit(form, f"{path}/5/correction", **{"m5-entry": "20"}, status=422)
+        given = {"m5-entry": "20", "m5-reason": "纸质记录齐全"}
+        judge.submit(form, f"{path}/5/correction", **given, status=303)
         page = visitor("judge-c").open(path)
         for words in ("20 分", "评委b更正为 20 分：纸质记录齐全", "三会一课完成率 6/12", "10 分", "四月党课"):
             assert words in page
-        assert "更正过 1 项" in visitor("lin").open(f"/rounds/{round_}/collecting")
+        assert "更正过 1 项" in visitor("lin").open("/rounds/1/collecting")
 
     def test_that_changed_since_is_drawn_anew_by_the_office_while_judges_score(self, figure, visitor):
-        round_, station, item = figure
-        lin, judge, path = visitor("lin"), visitor("judge-b"), f"/rounds/{round_}/collecting"
+        lin, judge, path = visitor("lin"), visitor("judge-b"), "/rounds/1/collecting"
         assert "重新提取" not in lin.open(path)
         FIGURES["东一"] = (9, 12, ("三月党员大会", "四月党课", "十一月支委会"))
         assert "由党建办重新提取" in judge.open(path)
@@ -59,72 +68,84 @@ class TestAFigure:
         page = lin.open(path)
         for _ in range(2):
             lin.submit(page, f"{path}/figures", status=303)
-        told = judge.open(f"/stations/{station}/collecting")
+        told = judge.open("/stations/1/collecting")
         assert "十一月支委会" in told
         assert told.html.count("系统提取") == 2, "twice is once"
-        correction = f"/stations/{station}/collecting/{item}/correction"
-        given = {f"m{item}-entry": "20", f"m{item}-reason": "纸质记录齐全"}
+        correction = "/stations/1/collecting/5/correction"
+        given = {"m5-entry": "20", "m5-reason": "纸质记录齐全"}
         lin.fill_in(correction, **given)
         FIGURES["东一"] = (12, 12, ())
         assert "重新提取" not in lin.open(path), "what was corrected stands"
 
+    def test_is_marked_by_the_judges_only_where_that_very_one_has_no_data(self, figure, context):
+        db.session.add(
+            SharedMark(station_id=1, indicator_id=4, number=1, origin=SharedOrigin.DATA, by_name="", at=now())
+        )
+        assert [each.number for each in indicators_to_mark(1)] == ["1", "2", "3"]
+
     def test_stays_as_it_was_once_scoring_has_closed(self, figure, in_db, visitor):
-        round_, station, _ = figure
-        in_db(lambda: setattr(loaded(round_), "stage", Stage.DELIBERATING))
+        in_db(lambda: setattr(loaded(1), "stage", Stage.DELIBERATING))
         FIGURES["东一"] = (9, 12, ())
         lin = visitor("lin")
-        assert "今天的数据" not in lin.open(f"/stations/{station}/collecting")
-        assert lin.post(f"/rounds/{round_}/collecting/figures").status == 409
+        assert "今天的数据" not in lin.open("/stations/1/collecting")
+        assert lin.post("/rounds/1/collecting/figures").status == 409
 
     def test_that_another_corrected_meanwhile_shows_both(self, figure, visitor):
-        _, station, item = figure
-        path = f"/stations/{station}/collecting/{item}/correction"
+        path = "/stations/1/collecting/5/correction"
         one, other = visitor("judge-b"), visitor("lin")
         drawn = other.open(path)
-        one.fill_in(path, **{f"m{item}-entry": "18", f"m{item}-reason": "漏录两次"})
-        given = {f"m{item}-entry": "20", f"m{item}-reason": "记录齐全"}
+        one.fill_in(path, **{"m5-entry": "18", "m5-reason": "漏录两次"})
+        given = {"m5-entry": "20", "m5-reason": "记录齐全"}
         answer = other.submit(drawn, path, **given, status=409)
         assert "漏录两次" in answer
         assert 'value="20"' in answer
         other.submit(answer, path, **given, status=303)
 
-    def test_is_not_corrected_by_a_judge_who_stands_aside_there(self, context):
+    def test_is_not_corrected_by_a_judge_who_stands_aside_nor_without_data(self, context):
         round_, (station, *_) = scoring()
         recused(round_, station, "judge-b")
         with refused("回避"):
             correct(station, indicator(round_, "5"), "20", "记录齐全", login="judge-b")
+        with refused("没有系统数据"):
+            correct(station, indicator(round_, "5"), "20", "记录齐全")
 
 
 class TestACollectedMark:
+    def test_needs_a_second_person_of_the_office_or_of_this_panel(self, context):
+        round_, (station, *_) = scoring()
+        appoint_judge(planned(title="另一轮"), account("gu"), background="", is_chair=False, **office())
+        disabled = account("judge-c")
+        disabled.disabled_at, disabled.disabled_reason = now(), "调离"
+        recused(round_, station, "judge-d")
+        assert set(other_collectors(station, account("lin"), today())) == {"周小敏", "评委a", "评委b", "评委e"}
+
+    def test_is_not_asked_for_where_it_does_not_apply_nor_corrected_before_it_is_there(self, figure, visitor, in_db):
+        assert "还没有录入" in visitor("lin").open("/stations/1/collecting/4/correction", status=409)
+        in_db(lambda: db.session.add(Inapplicable(station_id=1, indicator_id=4, reason="新站", by_name="林", at=now())))
+        assert "满意度" not in visitor("lin").open("/stations/1/collecting")
+
     def test_is_settled_with_the_decision(self, context):
         round_, (first, *_) = concluded()
         with refused("现在不能打分"):
             correct(first, indicator(round_, "4"), "9,1", "漏计一人", MINUTE, "周小敏")
+        with refused("现在不能打分"):
+            collect_mark(first, indicator(round_, "4"), "9,1", second_name="周小敏", **office())
 
 
 def test_the_office_corrects_after_the_close_and_is_led_to_the_recalculation(in_db, visitor):
-    def make():
-        round_, (first, *_) = closed()
-        return round_.id, first.id, indicator(round_, "4").id
-
-    round_, first, item = in_db(make)
-    clerk, path = visitor("zhou"), f"/stations/{first}/collecting"
+    in_db(closed)
+    clerk, path = visitor("zhou"), "/stations/1/collecting"
     page = clerk.open(path)
-    assert f"/rounds/{round_}/results/recalculation" in page
+    assert "/rounds/1/results/recalculation" in page
     assert "更正</a>" not in visitor("judge-b").open(path)
-    visitor("judge-b").open(f"{path}/{item}/correction", status=403)
-    form = clerk.open(f"{path}/{item}/correction")
+    visitor("judge-b").open(f"{path}/4/correction", status=403)
+    form = clerk.open(f"{path}/4/correction")
     given = {"reason": "漏计一人", "second_name": "林素芬", "minute": MINUTE}
-    given = {f"m{item}-entry": ["9", "1"], **{f"m{item}-{name}": words for name, words in given.items()}}
-    clerk.submit(form, f"{path}/{item}/correction", **given, status=303)
+    given = {"m4-entry": ["9", "1"], **{f"m4-{name}": words for name, words in given.items()}}
+    clerk.submit(form, f"{path}/4/correction", **given, status=303)
     assert f"漏计一人（纪要 {MINUTE}）" in clerk.open(path)
-    in_db(lambda: applied_anew(loaded(round_)))
-    assert "漏计一人" in clerk.open(f"/stations/{first}/star")
-
-
-def applied_anew(round_):
-    made = compute_results(round_, "更正", **office())
-    apply_results(made, **office())
+    in_db(lambda: recompute(loaded(1), "更正", **office()))
+    assert "漏计一人" in clerk.open("/stations/1/star")
 
 
 def test_figures_are_counted_until_today(context, monkeypatch):

@@ -2,134 +2,131 @@
 
 import pytest
 
-from tests.appraisal.rounds import FIGURES, indicator, judge_of, loaded, loaded_station, scoring
-from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet
+from tests.appraisal.rounds import FIGURES, loaded, office, scoring
+from tests.meetings.test_papers import words_of
+from xiqiao.appraisal.rounds.panel import dismiss_judge
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.queries import current_marks
 
 A, B = "judge-a", "judge-b"
 FULL = {"1": "0", "2": "A", "3": "30", "5": "20"}
 
 
-@pytest.fixture
-def ids(app):
-    """A round in which judges score 东一 (1, with data for 三会一课), 东二 and 西一."""
+@pytest.fixture(autouse=True)
+def round_(in_db):
+    """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
     FIGURES["东二"] = (11, 12, ("三月党员大会",))
-    with app.app_context():
-        round_, stations = scoring()
-        found = {"round": round_.id, "stations": [station.id for station in stations]}
-        found |= {number: indicator(round_, number).id for number in "12345"}
-    return found
+    in_db(scoring)
 
 
 @pytest.fixture
-def sheet_page(ids, visitor):
+def sheet_page(visitor):
     """评委a with the sheet of 东一 before them."""
     judge = visitor(A)
-    path = f"/sheets/{ids['stations'][0]}"
+    path = "/sheets/1"
     judge.fill_in(path, f"{path}/beginning")
     return judge, path, judge.open(path)
 
 
-def fields(ids, entries, reasons=None):
+def fields(entries, reasons=None):
     """The fields of the plain form for these entries."""
-    given = {f"m{ids[number]}-entry": entry for number, entry in entries.items()}
-    return given | {f"m{ids[number]}-reason": reason for number, reason in (reasons or {}).items()}
+    given = {f"m{number}-entry": entry for number, entry in entries.items()}
+    return given | {f"m{number}-reason": reason for number, reason in (reasons or {}).items()}
 
 
-def station_and_round(ids, station=0):
-    """In this order: a station that is read again brings its round without the panel."""
-    return loaded_station(ids["stations"][station]), loaded(ids["round"])
-
-
-def entries(app, ids, login=A, station=0):
+def entries(app):
     with app.app_context():
-        there, round_ = station_and_round(ids, station)
-        sheet = effective_sheet(there, judge_of(round_, login))
-        names = {each.id: each.number for each in round_.rubric.indicators}
-        return {names[key]: mark.entry for key, mark in current_marks(sheet.id).items()}
+        return {str(key): mark.entry for key, mark in current_marks(1).items()}
 
 
-def send(sheet_page, ids, number, **more):
+def send(sheet_page, number, **more):
     """As the page sends one mark by itself."""
     judge, path, page = sheet_page
     values = {"entry": "20", "reason": "", "drawn_from": "0", "token": page.form(path)["fields"]["token"], **more}
-    return judge.post(f"{path}/marks/{ids[number]}", htmx=True, **values).response
+    return judge.post(f"{path}/marks/{number}", htmx=True, **values).response
 
 
 class TestTheList:
-    def test_shows_only_own_stations_and_how_far_they_are(self, ids, sheet_page):
+    def test_shows_only_own_stations_and_how_far_they_are(self, sheet_page):
         judge, path, page = sheet_page
-        judge.submit(page, path, **fields(ids, {"3": "25"}), status=303)
+        judge.submit(page, path, **fields({"3": "25"}), status=303)
         listed = judge.open("/sheets")
         assert "评分中 1/4" in listed
         assert listed.html.count("没开始") == 2
 
-    def test_is_empty_for_who_is_no_judge(self, ids, visitor):
+    def test_is_empty_for_who_is_no_judge(self, visitor):
         page = visitor("feng").open("/sheets")
         assert "现在没有要您评分的站点" in page
         assert "东一服务站" not in page
 
 
 class TestTheSheet:
-    def test_shows_what_is_not_the_judges_to_mark(self, ids, visitor):
+    def test_shows_what_is_not_the_judges_to_mark(self, visitor):
         judge = visitor(A)
-        path = f"/sheets/{ids['stations'][1]}"
+        path = "/sheets/2"
         judge.submit(judge.open(path), f"{path}/beginning")
         page = judge.open(path)
         assert "三月党员大会" in page
         assert "集体采集还没有录入" in page
-        assert f"m{ids['5']}-drawn" not in page.form(path)["fields"]
+        assert "m5-drawn" not in page.form(path)["fields"]
 
-    def test_says_where_there_are_no_data_and_lets_the_judge_mark_from_paper(self, app, ids, sheet_page):
+    def test_is_saved_whole_by_the_plain_form(self, app, sheet_page):
         judge, path, page = sheet_page
         assert "三会一课完成率：无数据，请按纸质资料评分。" in page
-        judge.submit(page, path, **fields(ids, {"5": "12.5"}), status=303)
-        assert entries(app, ids) == {"5": "12.5"}
-
-    def test_is_saved_whole_by_the_plain_form(self, app, ids, sheet_page):
-        judge, path, page = sheet_page
-        given = fields(ids, {**FULL, "1": "1.5"}, {"1": "门牌缺失"})
+        given = fields({**FULL, "1": "1.5"}, {"1": "门牌缺失"})
         judge.submit(page, path, **given, status=303)
-        assert entries(app, ids) == {**FULL, "1": "1.5"}
+        assert entries(app) == {**FULL, "1": "1.5"}
         again = judge.open(path)
         assert ">4</span> / 4" in again
         assert "门牌缺失" in again
 
-    def test_keeps_nothing_of_a_form_that_is_refused_and_all_of_what_was_typed(self, app, ids, sheet_page):
+    def test_keeps_nothing_of_a_form_that_is_refused_and_all_of_what_was_typed(self, app, sheet_page):
         judge, path, page = sheet_page
-        answer = judge.submit(page, path, **fields(ids, {"3": "30.5", "2": "B"}), status=422)
+        answer = judge.submit(page, path, **fields({"3": "30.5", "2": "B"}), status=422)
         assert "满分 30 分" in answer
-        assert answer.form(path)["fields"][f"m{ids['3']}-entry"] == "30.5"
-        assert answer.form(path)["fields"][f"m{ids['2']}-entry"] == "B"
-        assert entries(app, ids) == {}
+        assert answer.form(path)["fields"]["m3-entry"] == "30.5"
+        assert answer.form(path)["fields"]["m2-entry"] == "B"
+        assert entries(app) == {}
 
-    def test_drawn_before_another_save_shows_both_and_saves_nothing(self, app, ids, sheet_page):
+    def test_drawn_before_another_save_shows_both_and_saves_nothing(self, app, sheet_page):
         judge, path, page = sheet_page
-        judge.fill_in(path, **fields(ids, {"3": "20"}))
-        answer = judge.submit(page, path, **fields(ids, {"3": "25", "2": "A"}), status=409)
+        judge.fill_in(path, **fields({"3": "20"}))
+        judge.submit(page, path, status=303)  # what was left as it was drawn overwrites nothing
+        answer = judge.submit(page, path, **fields({"3": "25", "2": "A"}), status=409)
         assert "您填的：25" in answer
         assert "已保存的：20" in answer
-        assert entries(app, ids) == {"3": "20"}
+        assert entries(app) == {"3": "20"}
         judge.submit(answer, path, status=303)  # in sight of both
-        assert entries(app, ids) == {"3": "25", "2": "A"}
+        assert entries(app) == {"3": "25", "2": "A"}
 
-    def test_what_was_left_as_it_was_drawn_overwrites_nothing(self, app, ids, sheet_page):
-        judge, path, page = sheet_page
-        judge.fill_in(path, **fields(ids, {"3": "20"}))
-        judge.submit(page, path, **fields(ids, {"2": "A"}), status=303)
-        assert entries(app, ids) == {"3": "20", "2": "A"}
-
-    def test_with_a_forged_token_is_refused_in_words(self, app, ids, sheet_page):
+    def test_with_a_forged_token_is_refused_in_words(self, app, sheet_page):
         judge, path, page = sheet_page
         for token in ("", "0" * 30, "假"):
-            answer = judge.submit(page, path, **fields(ids, {"3": "20"}), token=token, status=409)
+            answer = judge.submit(page, path, **fields({"3": "20"}), token=token, status=409)
             assert "不是从您现在的这张评分表" in answer, token
-        assert entries(app, ids) == {}
+        assert entries(app) == {}
 
-    def test_of_another_judge_is_nobodys_business(self, ids, sheet_page, visitor):
+    @pytest.mark.parametrize("why", ["您已不在这一轮的评审组里", "阶段，不能再改"])
+    def test_that_is_locked_is_no_form_and_is_not_on_the_phone(self, sheet_page, in_db, why):
+        judge, path, _ = sheet_page
+        send(sheet_page, "3")
+        with in_db:
+            round_ = loaded(1)
+            if "评审组" in why:
+                dismiss_judge(round_.judges[0], "调离", **office())
+            else:
+                round_.stage = Stage.STOPPED
+        assert why in judge.open(path)
+        assert "其他轮次 2026年星级评定" in judge.open("/sheets").words
+        assert "试评：" not in judge.open("/sheets")
+        assert "今天没有要评" in judge.open("/sheets/day")
+        assert judge.client.get("/sheets/day/marks").json["marks"] == []
+
+    def test_of_another_judge_is_nobodys_business(self, sheet_page, visitor):
         _, path, page = sheet_page
         other = visitor(B)
         token = page.form(path)["fields"]["token"]
-        answer = other.post(path, token=token, **fields(ids, {"3": "20"}))
+        answer = other.post(path, token=token, **fields({"3": "20"}))
         assert answer.status == 409
         assert "您还没有开始" in answer
         visitor("lin").open(path, status=404)
@@ -137,36 +134,31 @@ class TestTheSheet:
 
 
 class TestOneMark:
-    def test_is_saved_by_itself_and_answers_what_is_stored(self, app, ids, sheet_page):
-        answer = send(sheet_page, ids, "3", entry="２5.5")
+    def test_is_saved_by_itself_and_answers_what_is_stored(self, sheet_page):
+        answer = send(sheet_page, "3", entry="２5.5")
         assert answer.status_code == 200
         assert answer.json["sentence"].startswith("已保存 ")
-        assert {**answer.json, "sentence": ""} == {
-            "sentence": "",
-            "number": 1,
-            "entry": "25.5",
-            "reason": "",
-            "points": "25.5",
-            "attempt": "",
-        }
+        stored = {"number": 1, "entry": "25.5", "reason": "", "points": "25.5", "attempt": ""}
+        assert answer.json == {"sentence": answer.json["sentence"], **stored}
 
-    def test_drawn_from_another_version_answers_the_stored_one_and_its_attempt(self, ids, sheet_page):
+    def test_drawn_from_another_version_answers_the_stored_one_and_its_attempt(self, sheet_page):
+        assert send(sheet_page, "3", drawn_from="1").json["stored"]["number"] == 0
         for _ in range(2):  # sent again it is one mark
-            assert send(sheet_page, ids, "3", attempt="123").json["number"] == 1
-        answer = send(sheet_page, ids, "3", entry="25", attempt="456")
+            assert send(sheet_page, "3", attempt="123").json["number"] == 1
+        answer = send(sheet_page, "3", entry="25", attempt="456")
         assert answer.status_code == 409
         assert (answer.json["stored"]["entry"], answer.json["stored"]["attempt"]) == ("20", "123")
 
-    def test_that_overtakes_another_makes_that_one_outdated(self, app, ids, sheet_page):
+    def test_that_overtakes_another_makes_that_one_outdated(self, app, sheet_page):
         """20 is stored; 25 hangs on its way while the judge goes back to 20; then 25 arrives."""
-        send(sheet_page, ids, "3", attempt="1")
-        back = [send(sheet_page, ids, "3", drawn_from="1", attempt="3", overtakes="1") for _ in range(2)]
-        late = send(sheet_page, ids, "3", entry="25", drawn_from="1", attempt="2")
+        send(sheet_page, "3", attempt="1")
+        back = [send(sheet_page, "3", drawn_from="1", attempt="3", overtakes="1") for _ in range(2)]
+        late = send(sheet_page, "3", entry="25", drawn_from="1", attempt="2")
         assert [each.json["number"] for each in back] == [2, 2]
         assert late.status_code == 409
-        assert entries(app, ids) == {"3": "20"}
+        assert entries(app) == {"3": "20"}
 
-    def test_that_is_none_is_refused_in_words(self, app, ids, sheet_page):
+    def test_that_is_none_is_refused_in_words(self, app, sheet_page):
         for number, more, word in (
             ("3", {"entry": "31"}, "满分 30 分"),
             ("3", {"entry": "0.3"}, "0.5 分一档"),
@@ -175,18 +167,19 @@ class TestOneMark:
             ("3", {"drawn_from": "-1"}, "介于"),
             ("3", {"token": "0" * 30}, "不是从您现在的这张评分表"),
             ("4", {"entry": "8,1"}, "不由评委打分"),
+            ("99", {}, "不在这一轮的指标表里"),
         ):
-            answer = send(sheet_page, ids, number, **more)
+            answer = send(sheet_page, number, **more)
             assert answer.status_code == 422, more
             assert word in answer.json["refusal"], more
             assert not answer.json.get("closed"), f"phones send again what only a closed sheet refused: {more}"
-        assert entries(app, ids) == {}
+        assert entries(app) == {}
 
 
 class TestHandingIn:
-    def test_names_what_is_missing_and_does_not_offer_it(self, ids, sheet_page):
+    def test_names_what_is_missing_and_does_not_offer_it(self, sheet_page):
         judge, path, page = sheet_page
-        judge.submit(page, path, **fields(ids, {"3": "25", "1": "0.5"}), status=303)
+        judge.submit(page, path, **fields({"3": "25", "1": "0.5"}), status=303)
         asked = judge.open(f"{path}/submission")
         judge.open(f"{path}/document", status=409)
         assert "2 无障碍" in asked
@@ -196,22 +189,25 @@ class TestHandingIn:
         assert answer.status == 422
         assert "还有 2 项没评" in answer
 
-    def test_locks_the_sheet_until_it_is_taken_back(self, app, ids, sheet_page):
+    def test_locks_the_sheet_until_it_is_taken_back(self, app, sheet_page):
         judge, path, page = sheet_page
-        answer = judge.submit(page, path, **fields(ids, FULL, {"3": "资料齐全"}), act="submit", status=303)
+        answer = judge.submit(page, path, **fields(FULL, {"3": "资料齐全"}), act="submit", status=303)
         assert answer.location == f"{path}/submission"
-        judge.fill_in(answer.location, f"{path}/submission")
+        assert "不是从您现在的这张评分表" in judge.fill_in(answer.location, token="0", status=422)
+        judge.fill_in(answer.location)
         locked = judge.open(path)
+        assert "当天之内可以自己撤回" in locked
+        assert "3 党员作用 30 30 30 资料齐全" in " ".join(words_of(judge.client.get(f"{path}/document").data).split())
         assert "不能再改" not in locked, "until tomorrow it can be taken back"
         assert "撤回重评" in locked
         assert 'input type="radio"' not in locked.html
         assert "已交" in judge.open("/sheets")
         old = page.form(path)["fields"]["token"]
-        assert judge.post(path, token=old, **fields(ids, {"3": "1"})).status in (409, 422)
+        assert judge.post(path, token=old, **fields({"3": "1"})).status in (409, 422)
         judge.post(f"{path}/withdrawal", token="0", status=409)
         for _ in range(2):  # a finger that taps twice
             assert judge.submit(locked, f"{path}/withdrawal", status=303).location == path
-        assert entries(app, ids) == FULL
+        assert entries(app) == FULL
         assert "资料齐全" in judge.open(path)
-        late = judge.post(f"{path}/marks/{ids['3']}", entry="1", drawn_from="1", token=old).response
+        late = judge.post(f"{path}/marks/3", entry="1", drawn_from="1", token=old).response
         assert "不是从您现在的这张评分表" in late.json["refusal"]

@@ -1,22 +1,29 @@
 """A short round to its end: all have handed in, the stars, the list signed on paper; and what may follow."""
 
 import io
+import json
 from dataclasses import replace
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
 from openpyxl import load_workbook
 
-from tests.appraisal.rounds import judge_account, loaded, loaded_station, office, place_of
+from tests.appraisal.rounds import judge_account, loaded, loaded_station, office, place_of, refused
 from tests.appraisal.short import chosen, hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal.results.computation import recompute
+from xiqiao.appraisal.results.objections import last_day_to_object
+from xiqiao.appraisal.results.published import published_notice_end
+from xiqiao.appraisal.results.signed_lists import sign_list, take_back_signing
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.rules import Star
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.marks_file import FORMAT
 from xiqiao.appraisal.sheets.paper_sheets import code_of
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.appraisal.stars import present_records
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 
@@ -101,6 +108,8 @@ def test_it_was_signed_too_early(clerk, closed, in_db):
     old = clerk.open(closed)
     response = clerk.submit(old, f"{closed}/signing", status=422, met_on="2020-1-1")
     assert "签字日期要在评分结束以后" in response, "beside the day, on the list"
+    with refused("今天以前"), in_db:
+        sign_list(loaded(1), today() + timedelta(days=1), **office())
     clerk.submit(old, f"{closed}/signing", status=303)
     assert "又有变动" in clerk.submit(old, f"{closed}/signing", status=422), "an old page"
     assert "已经签好" in clerk.fill_in(closed, f"{closed}/signing", status=422)
@@ -108,6 +117,8 @@ def test_it_was_signed_too_early(clerk, closed, in_db):
     clerk.fill_in(closed, f"{closed}/signing/withdrawal")
     assert in_db(present_records) == []
     assert "请评委签字" in clerk.open(closed)
+    version = in_db(lambda: last_round().version)
+    assert "没有可以撤回的" in clerk.post(f"{closed}/signing/withdrawal", version=version, status=409)
 
 
 def test_what_a_full_round_has_can_be_added_and_nothing_is_entered_again(clerk, closed, in_db, visitor):
@@ -118,6 +129,14 @@ def test_what_a_full_round_has_can_be_added_and_nothing_is_entered_again(clerk, 
     assert in_db(lambda: last_round().stage) is Stage.NOTICE
     notice = clerk.open(f"{closed}/notice")
     assert "经实地评分和评审会评议" in notice, "nobody applied"
+    with in_db:
+        round_ = last_round()
+        round_.signed_on -= timedelta(days=30)
+        assert last_day_to_object(loaded_station(1)) == published_notice_end(1)
+        with refused("没有可以撤回的"):
+            take_back_signing(round_, drawn_from=round_.version, by=None)
+        with refused("公示还没有结束"):
+            sign_list(loaded(1), today(), **office())
 
 
 def test_a_typing_error_in_the_table_is_mended_until_somebody_marks(clerk, place, in_db, visitor):
@@ -173,7 +192,9 @@ def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked
     sheet = f"/sheets/{station}"
     judge.fill_in(sheet, f"{sheet}/beginning")
     old = judge.open(sheet)
-    first, second, _ = in_db(lambda: [item.id for item in indicators_to_mark(station)])
+    paper = f"/paper-sheets/{in_db(lambda: code_of(2, station))}"
+    old_paper = clerk.open(paper)
+    first, second, third = in_db(lambda: [item.id for item in indicators_to_mark(station)])
     clerk.fill_in(f"{place}/table", title_1="门牌", figure_2="2")
     judge.submit(old, sheet, status=303, **{f"m{first}-entry": "1", f"m{first}-reason": "门牌旧"})
 
@@ -185,6 +206,15 @@ def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked
     response = judge.submit(old, sheet, status=422, **{f"m{second}-entry": "1", f"m{second}-reason": "缺一室"})
     assert "指标表刚改过" in response
     assert "缺一室" in response
+    assert "指标表刚改过" in judge.submit(old, sheet, status=422, **{f"m{second}-reason": "缺一室"})
+    token = old.form(sheet)["fields"]["token"]
+    assert judge.post(f"{sheet}/marks/{third}", entry="40", token=token).status == 200
+    assert "指标表刚改过" in judge.post(f"{sheet}/marks/{second}", entry="2", token=token).response.json["refusal"]
+    marks = [{"station": station, "indicator": second, "entry": "2", "drawn_from": 0, "token": token}]
+    content = json.dumps({"format": FORMAT, "account": judge.public_id, "marks": marks}).encode()
+    assert "指标表刚改过" in judge.fill_in("/sheets/import", file=(io.BytesIO(content), "评分.json"), status=200)
+    assert in_db(entries) == ["1", "", "40"]
+    assert "指标表刚改过" in clerk.submit(old_paper, paper, status=422, **{f"m{second}-entry": "2"})
 
 
 def test_a_table_without_marks_to_collect_leads_to_none(place, visitor):
@@ -223,12 +253,10 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
     assert "结果不是最新的，要重新计算" in clerk.open("/")
     assert f'{closed}/signing"' not in page.html
     assert clerk.open(f"{closed}/signed-list", status=409)
+    with refused("不是最新"), in_db:
+        sign_list(loaded(1), today(), **office())
 
-    def counted():
-        recompute(loaded(last_round().id), "退回重评", **office())
-        db.session.commit()
-
-    in_db(counted)
+    in_db(lambda: recompute(loaded(1), "退回重评", **office()))
     assert "重新签字" in clerk.open(closed)
     assert "星级名单等签字" in clerk.open("/")
     assert in_db(lambda: [record.star for record in present_records()]) == [5, 5, 5], (
@@ -241,6 +269,8 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
 def test_a_star_that_is_changed_after_the_signing_asks_for_new_signatures(clerk, closed, in_db):
     clerk.fill_in(closed, f"{closed}/signing")
     station = in_db(lambda: stations_of(last_round())[0])
+    clerk.fill_in(f"{closed}/review/stars/{station}", minute="纪要3号")
+    assert "重新签字" not in clerk.open(closed), "it is the same star"
     clerk.fill_in(f"{closed}/review/stars/{station}", star="4", reason="台账不实", minute="纪要3号")
     assert "重新签字" in clerk.open(closed)
     clerk.fill_in(closed, f"{closed}/signing")

@@ -15,6 +15,7 @@ def test_who_signs_reads_what_is_to_be_published_and_that_it_has_no_telephone_nu
     verifier = visitor("wu")
     clerk.fill_in(path, f"{path}/signing")
     page = verifier.open(path)
+    assert "纪要〔2026〕3号" in page, "the minute of the meeting that decided was proposed"
     for words in ("拟评定 3 个站点的星级", "五星（1 个）", "东一服务站（", "没有电话", "核对无误，进入“公示”"):
         assert words in page
     assert f"/rules/{CONTACT.key}" in [link["href"] for link in page.document.all("a")]
@@ -29,26 +30,15 @@ def test_who_signs_reads_what_is_to_be_published_and_that_it_has_no_telephone_nu
     assert "核对无误" not in verifier.open(path), "nobody confirms their own signature"
 
 
-def test_the_minute_of_the_meeting_that_decided_stands_there_already(in_db, visitor):
-    def make():
+def test_a_mistyped_minute_is_mended_after_both_have_signed(in_db, visitor):
+    with in_db:
         round_, (first, *_) = decided()
         decide_star(first, 5, minute="纪要〔2026〕4号", **office())
-        return round_.id
-
-    path = f"/rounds/{in_db(make)}"
-    assert visitor("lin").open(path).form(f"{path}/signing")["fields"]["minute"] == "纪要〔2026〕4号"
-
-
-def test_a_mistyped_minute_is_mended_after_both_have_signed(in_db, visitor):
-    def make():
-        round_, _ = decided()
+        assert latest_minute(round_) == "纪要〔2026〕4号"
         signed(round_)
-        return round_.id
-
-    path = f"/rounds/{in_db(make)}"
+    path = "/rounds/1"
     clerk = visitor("lin")
-    page = clerk.open(path)
-    clerk.submit(page, f"{path}/signing", minute="纪要〔2026〕8号", status=303)
+    clerk.fill_in(path, f"{path}/signing", minute="纪要〔2026〕8号")
     assert "等复核人或镇领导核对" in clerk.open(path)
 
 
@@ -56,14 +46,7 @@ def test_the_office_and_those_who_check_read_for_good_who_signed_by_which_minute
     path = f"/rounds/{in_db(lambda: concluded()[0].id)}"
     for login in ("zhou", "wu", "chen", "ji"):
         page = visitor(login).open(path)
-        for words in (
-            "会签记录",
-            "纪要〔2026〕3号",
-            "林素芬",
-            in_db(lambda: account("wu").name),
-            "公示",
-            "定级",
-        ):
+        for words in ("会签记录", "纪要〔2026〕3号", "林素芬", in_db(lambda: account("wu").name), "公示", "定级"):
             assert words in page
         assert f"{path}/review" not in page.html
     assert "会签记录" not in visitor("feng").open(path)

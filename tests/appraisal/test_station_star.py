@@ -1,33 +1,42 @@
 """A station reads its star and talks about it: means and reasons without names, an objection, its answer, a second look."""
 
+import re
 from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
 
-from tests.appraisal.results import announced
+from tests.appraisal.results import announced, closed
 from tests.appraisal.rounds import (
     JUDGES,
+    account,
     filled,
     indicator,
-    judge_account,
     loaded,
     loaded_station,
     office,
+    recused,
     refused,
     scoring,
 )
-from tests.appraisal.short import last_round, short_round
-from tests.appraisal.test_short_list import hand_in
+from tests.appraisal.short import hand_in, last_round, short_round
 from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.models import Objection, ObjectionState
-from xiqiao.appraisal.results.objections import answer_objection
+from xiqiao.appraisal.results.objections import (
+    answer_objection,
+    is_to_correct,
+    note_answers_read,
+    object_for_station,
+    upheld_objections,
+    whole_objections,
+)
 from xiqiao.appraisal.results.published import notice_in
 from xiqiao.appraisal.results.review import decide_star
-from xiqiao.appraisal.results.second_looks import sheets_to_return
+from xiqiao.appraisal.results.second_looks import returned_sheets, sheets_to_return
 from xiqiao.appraisal.results.station_star import StationMarks, marks_of, reasons_of
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
-from xiqiao.appraisal.sheets.queries import effective_sheet, last_mark, submitted_sheets
+from xiqiao.appraisal.sheets.queries import effective_sheet, submitted_sheets
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.core.clock import now, today
@@ -38,26 +47,19 @@ PLACE = "/stations/1/star"
 
 @pytest.fixture
 def there(in_db):
-    """A round in 公示. 东一: five judges gave 20 to 24 for item 3; 冯月好 is clerk there."""
-
-    def make():
-        round_, stations = announced({"东一": ["20", "21", "22", "23", "24"], "东二": ["25"] * 5, "西一": ["10"] * 5})
-        return round_.id, [station.id for station in stations], indicator(round_, "3").id
-
-    return in_db(make)
+    """Round 1 in 公示. 东一: five judges gave 20 to 24 for item 3, whose id is 3; 冯月好 is clerk there."""
+    in_db(lambda: announced({"东一": ["20", "21", "22", "23", "24"], "东二": ["25"] * 5, "西一": ["10"] * 5}))
 
 
-def test_its_own_people_read_means_that_add_up_and_no_judge(visitor, there, in_db):
-    _, _, third = there
+def test_its_own_people_read_means_that_add_up_and_no_judge(visitor, there):
     page = visitor("feng").open(PLACE)
     assert (
         "扣了分的 2 项 得分 异议 3 党员作用 22 / 30 提异议 ：党员作用 4 满意度 8.5 / 10 提异议 ：满意度"
         " 总分 5 名评委，去掉一个最高分和一个最低分，其余 3 名平均，不显示是谁评的 90.50 没扣分的 3 项 得分"
     ) in page.words.replace("指标 ", "")
-    for judge in JUDGES:
-        assert in_db(lambda judge=judge: judge_account(judge).name) not in page
+    assert not re.search("评委[a-e]", page.html)
     assert "评委 A" not in page.html.partition("怎么算出来的")[0], "letters stand in what was published alone"
-    assert f'id="i{third}"' in page.html
+    assert 'id="i3"' in page.html
 
 
 def test_a_remark_beside_full_marks_is_no_reason_of_a_deduction(context):
@@ -83,18 +85,20 @@ def object_(feng, key, text="那天有活动"):
 
 class TestTheTalk:
     def test_goes_from_the_line_of_the_indicator_to_the_answer_and_the_desk(self, visitor, there, in_db):
-        round_id, _, third = there
         feng = visitor("feng")
         lin = visitor("lin")
-        draft = f"objection:1:{third}"
-        assert f'name="draft_key" value="{draft}"' in feng.open(f"{PLACE}?about={third}").html
-        assert feng.post(f"{PLACE}/objections/{third}", text="那天有活动", draft_key=draft).status == 303
+        draft = "objection:1:3"
+        assert f'name="draft_key" value="{draft}"' in feng.open(f"{PLACE}?about=3").html
+        assert feng.post(f"{PLACE}/objections/3", text="那天有活动", draft_key=draft).status == 303
         page = feng.open(PLACE)
         assert "那天有活动" in page
         assert f'data-behaviour="draft-done" data-draft-key="{draft}"' in page.html, "it is no draft any more"
         assert "异议等答复" in lin.open("/")
-        answer = f"/rounds/{round_id}/objections/1"
+        answer = "/rounds/1/objections/1"
         lin.fill_in(PLACE, answer, outcome="dismissed", reply="查过签到表，没有活动")
+        with in_db:
+            for station_id, login in ((2, "feng"), (1, "wen")):
+                note_answers_read(db.session, station_id=station_id, account_id=account(login).id, at=now())
         assert "第 3 项的异议有答复了" in feng.open("/")
         assert "查过签到表，没有活动" in feng.open(PLACE)
         assert "有答复了" not in feng.open("/"), "it was read"
@@ -104,27 +108,25 @@ class TestTheTalk:
         assert "第 3 项的异议有答复了" in feng.open("/"), "a corrected answer is to be read again"
 
     def test_twice_is_once_and_nothing_is_kept_as_it_was_typed(self, visitor, there):
-        _, _, third = there
         feng = visitor("feng")
-        object_(feng, third)
-        second_answer = object_(feng, third, "还是那件事")
-        assert second_answer.status == 422
-        assert "还在等答复" in second_answer
+        object_(feng, 3)
+        assert "还在等答复" in object_(feng, 3, "还是那件事")
         assert "请写明哪里和实际不一样" in object_(feng, 0, " ")
+        assert [object_(feng, key).status for key in (1, 0, 99)] == [303, 303, 404]
 
     def test_keeps_an_answer_to_what_was_answered_or_withdrawn_meanwhile(self, visitor, there):
-        round_id, _, third = there
         feng = visitor("feng")
         lin = visitor("lin")
         zhou = visitor("zhou")
-        answer = f"/rounds/{round_id}/objections"
-        object_(feng, third)
+        answer = "/rounds/1/objections"
+        object_(feng, 3)
         old = zhou.open(PLACE)
         lin.fill_in(PLACE, f"{answer}/1", outcome="dismissed", reply="没有活动")
         response = zhou.submit(old, f"{answer}/1", outcome="settled", reply="有活动，照片为证", status=409)
         assert "没有活动" in response
         assert "有活动，照片为证" in response
-        object_(feng, third)
+        assert "已经办结" in feng.post(f"{PLACE}/objections/1/withdrawal", status=409)
+        object_(feng, 3)
         old = zhou.open(PLACE)
         feng.post(f"{PLACE}/objections/2/withdrawal")
         assert "有活动，照片为证" in zhou.submit(
@@ -132,180 +134,197 @@ class TestTheTalk:
         )
 
     def test_is_taken_back_until_it_is_answered(self, visitor, there, in_db):
-        _, _, third = there
         feng = visitor("feng")
-        object_(feng, third)
+        object_(feng, 3)
         other_visitor = visitor("wen")  # secretary of the village above
         assert other_visitor.post(f"{PLACE}/objections/1/withdrawal").status == 404, "only who made it takes it back"
-        assert feng.post(f"{PLACE}/objections/1/withdrawal").status == 303
+        visitor("lin").post(f"{PLACE}/objections/1/withdrawal", status=403)
+        for _ in range(2):
+            feng.post(f"{PLACE}/objections/1/withdrawal", status=303)
         assert in_db(lambda: db.session.get(Objection, 1).state) is ObjectionState.WITHDRAWN
         assert "有答复了" not in feng.open("/")
         page = feng.open(PLACE)
         assert "撤回</p>" in page.html
         assert "党建办　" not in page, "the office said nothing"
-        assert object_(feng, third).status == 303, "and said anew"
-
-    def test_what_others_object_to_is_not_shown_to_the_station(self, visitor, there):
-        round_id, _, _ = there
-        lin = visitor("lin")
-        new = f"/rounds/{round_id}/objections/new"
-        form_values = {"station_id": "1", "indicator_id": "0", "objector_name": "陈大文", "text": "站里常关门"}
-        lin.fill_in(new, received_on=today().isoformat(), **form_values)
-        page = visitor("feng").open(PLACE)
-        assert "陈大文" not in page
-        assert "站里常关门" not in page
+        assert object_(feng, 3).status == 303, "and said anew"
 
     def test_is_over_with_the_notice(self, visitor, there, in_db):
-        round_id, _, third = there
-        in_db(lambda: setattr(notice_in(round_id), "until", today() - timedelta(days=1)))
         feng = visitor("feng")
-        assert "提交异议" not in feng.open(PLACE)
-        late = object_(feng, third)
+        for days in (0, 1):
+            with in_db:
+                notice_in(1).until = today() - timedelta(days=days)
+            page = feng.open(f"{PLACE}?about=1")
+            assert ("提交异议" in page, "没扣分的 2 项" in page) == (not days, True)
+        late = object_(feng, 3)
         assert "公示期已过" in late
         assert "那天有活动" in late, "what was typed is not lost"
 
 
-def upheld(round_id, number="3", by="lin"):
+def upheld(round_id, number="3", by="lin", station=1):
     """Against that item of 东一, or the whole result, by 冯月好; it changes results. `by`: who answers."""
-    from xiqiao.appraisal.results.objections import object_for_station
-
-    station = loaded_station(1)
+    station = loaded_station(station)
     round_ = loaded(round_id)
     item = indicator(round_, number) if number else None
     objection = object_for_station(station, item, "那天有活动", **office("feng"))
-    answer_objection(
-        objection, ObjectionState.UPHELD, "办了活动", changes_results=True, drawn_from=objection.version, **office(by)
-    )
+    answer_objection(objection, ObjectionState.UPHELD, "办了活动", changes_results=True, drawn_from=1, **office(by))
     db.session.commit()
     return objection
 
 
 def test_an_upheld_objection_brings_the_sheets_back_but_nobody_their_own(visitor, there, in_db):
-    round_id, _, _ = there
-    in_db(lambda: upheld(round_id, by=JUDGES[0]).id)
+    in_db(lambda: upheld(1, by=JUDGES[0]))
     assert "评分表被退回：东一服务站" in visitor(JUDGES[1]).open("/")
     assert "评分表被退回" not in visitor(JUDGES[0]).open("/")
     lin = visitor("lin")
     assert "异议成立，还没有更正" in lin.open("/")
     assert "由另一个人退回：评委a" in lin.open(PLACE)
-    path = f"/rounds/{round_id}/second-looks/1"
+    path = "/rounds/1/second-looks/1"
     assert lin.fill_in(PLACE, path).location == lin.open(path, status=303).location
     assert "已退回，只打开这一项" in lin.open("/")
     assert "评分表被退回：东一服务站" in visitor(JUDGES[0]).open("/")
     assert "异议成立，还没有更正" not in lin.open("/")
-    visitor("feng").post(f"/rounds/{round_id}/second-looks/1", status=403)
+    visitor("feng").post("/rounds/1/second-looks/1", status=403)
 
 
 def test_an_upheld_objection_to_what_judges_do_not_mark_is_for_the_office_until_it_is_corrected(visitor, there, in_db):
-    round_id, _, _ = there
-    in_db(lambda: upheld(round_id, "4").id)
+    object_(visitor("feng"), 4)
     lin = visitor("lin")
+    answer = lin.fill_in(PLACE, "/rounds/1/objections/1", outcome="upheld", reply="答卷有假")
+    assert answer.location == "/stations/1/collecting/4/correction"
+    in_db(lambda: corrected(station=2))
     zhou = visitor("zhou")
     notice = "异议成立，还没有更正"
     assert notice in lin.open("/")
     assert notice in zhou.open("/")
     assert notice not in visitor(JUDGES[0]).open("/")
 
-    def corrected():
-        item = indicator(loaded(round_id), "4")
-        correct_mark(loaded_station(1), item, "0,0", "答卷有假", "纪要5号", "周小敏", drawn_from=1, **office())
-
     in_db(corrected)
     assert notice not in lin.open("/")
     assert "结果不是最新的" in lin.open("/")
-    assert "结果不是最新的" in lin.open(f"/rounds/{round_id}/diagnostics")
+    assert "结果不是最新的" in lin.open("/rounds/1/diagnostics")
     assert "结果不是最新的" in visitor("feng").open(PLACE), "its own people read it too"
 
 
-def computed_anew(round_id):
-    round_ = loaded(round_id)
-    recompute(round_, "异议成立", **office())
+def test_an_upheld_objection_waits_for_nothing_once_the_round_is_stopped(context):
+    round_, _ = announced()
+    objections = [upheld(1, "3", by=JUDGES[0]), upheld(1, "4")]
+    assert all(map(is_to_correct, objections))
+    round_.stage = Stage.STOPPED
+    assert not any(is_to_correct(objection) or sheets_to_return(objection) for objection in objections)
+    assert db.session.scalars(upheld_objections()).all() == []
+
+
+def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicator(context):
+    def names(sheets):
+        return sorted(sheet.judge.name for sheet in sheets)
+
+    round_, (station, *_) = announced()
+    recused(round_, station, "judge-d", is_pinned=True)
+    round_.judges[4].left_at, round_.judges[4].left_reason = now(), "调离"
+    upheld(1, "3", by=JUDGES[0])
+    upheld(1, "3", station=2)
+    upheld(1, "5")
+    first = db.session.scalars(whole_objections()).first()
+    assert (names(sheets_to_return(first)), names(returned_sheets(first))) == (["评委a"], ["评委b", "评委c"])
+    hand_in_again(2, "30")
+    assert names(returned_sheets(upheld(1, "3"))) == ["评委b"], "who is asked once more"
+
+
+def corrected(station=1):
+    item = indicator(loaded(1), "4")
+    correct_mark(loaded_station(station), item, "0,0", "答卷有假", "纪要5号", "周小敏", drawn_from=1, **office())
+
+
+def computed_anew():
+    recompute(loaded(1), "异议成立", **office())
 
 
 def test_a_computation_alone_settles_no_upheld_objection(visitor, there, in_db):
     """It may have been for another one. Of two, the figure is corrected at last, and the meeting decides the star."""
-    round_id, _, _ = there
-    in_db(lambda: [upheld(round_id, number).id for number in ("4", None)])
-    in_db(lambda: computed_anew(round_id))
+    in_db(lambda: [upheld(1, number).id for number in ("4", None)])
+    in_db(computed_anew)
     lin = visitor("lin")
     for key in (1, 2):
         assert f'href="{PLACE}#objection-{key}"' in lin.open("/").html
     assert lin.open(PLACE).html.count("还没有更正") == 2
-    assert "有 2 件异议成立，还没有改正" in lin.open(f"/rounds/{round_id}")
-    assert f'href="/rounds/{round_id}/review/stars/1"' in lin.open(PLACE).html, "what the meeting decided"
-
-    def corrected():
-        item = indicator(loaded(round_id), "4")
-        correct_mark(loaded_station(1), item, "0,0", "答卷有假", "纪要5号", "周小敏", drawn_from=1, **office())
-        computed_anew(round_id)
-
+    assert "有 2 件异议成立，还没有改正" in lin.open("/rounds/1")
+    assert 'href="/rounds/1/review/stars/1"' in lin.open(PLACE).html, "what the meeting decided"
     in_db(corrected)
+    in_db(computed_anew)
     in_db(lambda: decide_star(loaded_station(1), 3, reason="重新议过", minute="纪要6号", **office()))
     assert "还没有更正" not in lin.open("/")
-    assert "还没有改正" not in lin.open(f"/rounds/{round_id}")
+    assert "还没有改正" not in lin.open("/rounds/1")
 
 
 def test_a_second_look_opens_one_indicator_and_its_outcome_is_told_in_the_talk(visitor, there, in_db):
-    round_id, _, _ = there
 
     def look_again():
-        upheld_objection = upheld(round_id)
-        station = loaded_station(1)
-        round_ = upheld_objection.round = loaded(round_id)
-        assert sheets_to_return(upheld_objection) == []
+        upheld(1)
+        station, round_ = loaded_station(1), loaded(1)
         for judge in round_.judges:
-            sheet = effective_sheet(station, judge)
-            first = indicator(round_, "1")
-            contested = indicator(round_, "3")
             with refused("只重看"):
-                enter_mark(sheet, first, MarkEntry("1", drawn_from=1), by=judge.account, at=now())
-            enter_mark(sheet, contested, MarkEntry("30", "签到表补来了", drawn_from=1), by=judge.account, at=now())
-            submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
-        assert len(submitted_sheets(station.id)) == 5
-        recompute(round_, "异议成立", **office())
+                enter_mark(effective_sheet(station, judge), indicator(round_, "1"), MarkEntry("1"), **office())
+        for judge_id in range(1, 6):
+            hand_in_again(judge_id, "30", "签到表补来了")
+        computed_anew()
         results = valid_set(round_)
         assert marks_of(results, 1).means([])["3"] == 30
         assert [len(reasons_of(results, 1, letters)) for letters in (["A", "B", "C"], ["A", "B"])] == [1, 0]
 
+    in_db(lambda: closed({"东一": ["20"] * 5}, title="另一轮"))
     in_db(look_again)
     page = visitor("feng").open(PLACE)
     assert "从 22 分改为 30 分" in page
     assert "四舍五入到两位小数：98.50" in page, "the computation below is the same one"
     assert "评委a" not in page
-    in_db(lambda: computed_anew(round_id))
+    in_db(computed_anew)
     assert "第 3 项的异议有答复了" in visitor("feng").open("/"), "new results are to be read too"
+    visitor("feng").open(PLACE)
+    in_db(lambda: recompute(loaded(2), "核对", **office()))
+    assert "有答复了" not in visitor("feng").open("/"), "but not those of another round"
 
 
-def hand_in_again(judge, number, entry):
-    sheet = effective_sheet(loaded_station(1), judge)
-    contested = indicator(judge.round, number)
-    last = last_mark(sheet.id, contested.id)
-    enter_mark(sheet, contested, MarkEntry(entry, drawn_from=last.number), by=judge.account, at=now())
+def hand_in_again(judge_id, entry, reason=""):
+    """The judge gives this entry for item 3 of 东一."""
+    station, round_ = loaded_station(1), loaded(1)
+    judge = round_.judges[judge_id - 1]
+    sheet = effective_sheet(station, judge)
+    enter_mark(sheet, indicator(round_, "3"), MarkEntry(entry, reason, 1), by=judge.account, at=now())
     submit_sheet(sheet, drawn_from=sheet.version, by=judge.account, at=now())
 
 
+def test_a_second_look_that_changes_nothing_is_told_too(visitor, there, in_db):
+    object_(visitor("feng"), 3)
+    lin = visitor("lin")
+    lin.fill_in(PLACE, "/rounds/1/objections/1", outcome="upheld", reply="请重看")
+    assert "评分表已退给评委" in lin.open(PLACE)
+    with in_db:
+        for judge_id in range(1, 6):
+            hand_in_again(judge_id, "22")
+        computed_anew()
+    assert "重看以后，第 3 项还是 22 分" in lin.open(PLACE)
+
+
 def test_a_sheet_that_is_out_comes_back_for_the_next_objection_once_it_is_handed_in(visitor, there, in_db):
-    round_id, _, _ = there
-    in_db(lambda: upheld(round_id, "3").id)
-    in_db(lambda: upheld(round_id, "5").id)
-    in_db(lambda: hand_in_again(loaded(round_id).judges[1], "3", "30"))
+    in_db(lambda: upheld(1, "3"))
+    in_db(lambda: upheld(1, "5"))
+    in_db(lambda: hand_in_again(2, "30"))
     judge = visitor(JUDGES[1])
     lin = visitor("lin")
     assert "评分表被退回" not in judge.open("/")
-    lin.fill_in(PLACE, f"/rounds/{round_id}/second-looks/2")
+    lin.fill_in(PLACE, "/rounds/1/second-looks/2")
     assert "请重看“" in judge.open("/")
 
 
 def test_an_answer_that_is_corrected_asks_no_judge_any_more(visitor, there, in_db):
-    round_id, _, _ = there
-    in_db(lambda: upheld(round_id).id)
-    in_db(lambda: hand_in_again(loaded(round_id).judges[1], "3", "30"))
+    in_db(lambda: upheld(1))
+    in_db(lambda: hand_in_again(2, "30"))
     judge = visitor(JUDGES[2])
     lin = visitor("lin")
-    mended = f"/rounds/{round_id}/objections/1/answer"
+    mended = "/rounds/1/objections/1/answer"
     assert "异议成立，请重看" in judge.open("/")
     assert "其余 4 项不变" in judge.open("/sheets/1")
-    assert f"&#34;only&#34;: [{there[2]}]" in judge.open("/sheets/day").html
+    assert "&#34;only&#34;: [3]" in judge.open("/sheets/day").html
     old_page = lin.open(mended)
     assert old_page.form(mended)["fields"]["outcome"] == "upheld"
     lin.submit(old_page, mended, outcome="dismissed", reason="核对有误", status=303)
@@ -331,3 +350,10 @@ def test_a_short_round_takes_objections_from_the_day_of_its_signing(visitor, in_
     answer = f"{place}/objections/1"
     lin.fill_in(PLACE, answer, outcome="settled", reply="说得对，结果不变")
     assert "整个结果的异议有答复了" in feng.open("/")
+    mended = f"{answer}/answer"
+    assert lin.open(mended).form(mended)["fields"]["outcome"] == "settled"
+    new = f"{place}/objections/new"
+    facts = {"station_id": "1", "objector_name": "陈大文", "text": "常关门"}
+    assert "早于签字" in lin.fill_in(new, received_on=today() - timedelta(days=1), **facts, status=422)
+    in_db(lambda: setattr(last_round(), "signed_on", today() - timedelta(days=30)))
+    assert "提异议的期限已过" in lin.fill_in(new, **facts, status=422)

@@ -14,9 +14,9 @@ from tests.appraisal.results import signed
 from tests.appraisal.rounds import (
     JUDGES,
     account,
+    at_hand,
     entered,
     judge_of,
-    loaded,
     loaded_station,
     moved_to,
     office,
@@ -77,9 +77,7 @@ def test_a_round_from_the_workbook_to_the_list_of_plaques(context, tmp_path):
     round_ = moved_to(planned(rubric=rubric, rules=rules_for(1, 2, 100)), Stage.APPLYING)
     keys = [station.id for station in entered(round_, "东一", "东二", "西一")]
     moved_to(round_, Stage.SCORING)
-    round_ = loaded(round_.id)
-    stations = [loaded_station(key) for key in keys]
-    round_ = loaded(round_.id)
+    round_, stations = at_hand(round_.id, keys)
     for place, station in enumerate(stations):
         for number, login in enumerate(JUDGES):
             score(round_, station, login, place + number // 4)
@@ -88,9 +86,7 @@ def test_a_round_from_the_workbook_to_the_list_of_plaques(context, tmp_path):
                 entry = "8,2,0" if indicator.kind is IndicatorKind.SURVEY else "7"
                 collect_mark(station, indicator, entry, second_name="周小敏", **office())
     moved_to(round_, Stage.DELIBERATING)
-    round_ = loaded(round_.id)
-    stations = [loaded_station(key) for key in keys]
-    round_ = loaded(round_.id)
+    round_, stations = at_hand(round_.id, keys)
     decide_as_computed(round_, stations, minute="纪要〔2026〕3号", **office())
     signed(round_)
     advance(round_, drawn_from=round_.version, **office())

@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
-from xiqiao.appraisal.rubrics.indicators import Scale, Tier, points_text
+from xiqiao.appraisal.rubrics.indicators import Scale, Tier, answers_text, points_text
 from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wording, without_points
 
 
@@ -24,6 +24,8 @@ from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wordi
         (6, "每发现一处扣1-2分，扣完为止", "1", None),
         (5, "缺失的不得分，不规范的每处扣0.5分", "0.5", None),
         (5, "不达标的扣2分", "2", None),
+        (5, "不达标的扣5分", "5", None),
+        (5, "每处扣2分，最多扣2分", "2", "2"),
         (6, "每发现一处减1分；无台账不得分，最多扣3分", "1", None),
         (6, "少一次扣1.5分，少两次扣3分", "1.5", None),
         (6, "未公示扣2分，公示不全扣0.5分", "0.5", None),
@@ -58,6 +60,8 @@ def test_what_is_taken_off(most, text, per, cap):
         (30, "按月开支委会，8分；按季开党员大会，12分；上党课，10分", K.MANUAL, "打 0 到 30 分"),
         (10, "优秀（10分）、良好（6分）、一般（4分）", K.TIER, "优秀、良好、一般"),
         (4, "每开展一场得0.5分，最多得4分", K.COUNT, "每次 0.5，最多 4"),
+        (4, "每开展一场得4分", K.COUNT, "每次 4，最多 4"),
+        (6, "满意0.6/人", K.COUNT, "每次 0.6，最多 6"),
         (4, "走访有回应，每人次 0.5 封顶 4", K.COUNT, "每次 0.5，最多 4"),
         (15, "现场访问10人，满意1人得1.5分", K.COUNT, "每次 1.5，最多 15"),
         (6, "清单具体；A/B/C/D", K.TIER, "A、B、C、D"),
@@ -71,19 +75,35 @@ def test_what_is_given(most, text, kind, words):
     assert marking_text(reading.kind, reading.scale) == words
 
 
+OPEN = ("怎么给分？", ["评委打 0 到 1 分", "做到给 1 分，没做到 0 分"])
+
+
 @pytest.mark.parametrize(
-    ("most", "text", "question", "answers"),
+    ("text", "kind", "asked"),
     [
-        (5, "随机访问5名群众。", "怎么给分？", ["评委打 0 到 5 分", "做到给 5 分，没做到 0 分"]),
-        (5, "环境十分整洁", "怎么给分？", ["评委打 0 到 5 分", "做到给 5 分，没做到 0 分"]),
-        (5, "", "怎么给分？", ["评委打 0 到 5 分", "做到给 5 分，没做到 0 分"]),
-        (5, "未公示扣10分", "怎么给分？", ["评委打 0 到 5 分", "做到给 5 分，没做到 0 分"]),
+        *((text, None, OPEN) for text in ("随机访问5名群众。", "环境十分整洁", "", "未公示扣10分", "每次得2分")),
+        ("好1分，较好1分，差0.5分", None, OPEN),
+        ("看现场", K.DEDUCT, ("每处扣几分？", ["0.5 分", "1 分"])),
+        ("随机访3人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
+        ("随机访20人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
     ],
 )
-def test_what_is_left_open_is_asked_with_its_answers(most, text, question, answers):
-    reading = read_wording(text, Decimal(most))
-    assert (reading.question, [proposal.label for proposal in reading.proposals]) == (question, answers)
+def test_what_is_left_open_is_asked_with_its_answers(text, kind, asked):
+    reading = read_wording(text, Decimal(1), kind=kind)
+    assert (reading.question, [proposal.label for proposal in reading.proposals]) == asked
     assert all(not proposal.scale.missing_measures(proposal.kind) for proposal in reading.proposals)
+
+
+@pytest.mark.parametrize(
+    ("text", "answers"),
+    [
+        ("满意1分/人", "满意=1、不满意=0"),
+        ("了解1分/人", "了解=1、其他=0"),
+        ("了解1分/人，不了解0分/人", "了解=1、不了解=0"),
+    ],
+)
+def test_a_survey_has_one_answer_without_points(text, answers):
+    assert answers_text(read_wording(f"随机访5人，{text}", Decimal(5)).scale.answers) == answers
 
 
 def test_the_table_itself_says_the_kind():
@@ -93,6 +113,7 @@ def test_the_table_itself_says_the_kind():
     assert read_wording("每缺一项扣1分", Decimal(5), kind=K.YESNO).scale == Scale(Decimal(5))
     tiers = read_wording("好得4分，差得1分", Decimal(4), kind=K.TIER).scale.tiers
     assert tiers == (Tier("好", 100), Tier("差", 25))
+    assert read_wording("有制度得2分，有台账得3分", Decimal(5), kind=K.TIER).kind is K.TIER
 
 
 @pytest.mark.parametrize(
