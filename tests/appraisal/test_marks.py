@@ -76,7 +76,7 @@ class TestAMark:
 
     def test_that_is_removed_counts_no_more_and_may_overtake_the_first(self, round_, sheet):
         enter(round_[0], sheet, "3", "20")
-        enter(round_[0], sheet, "3", "", drawn_from=1)
+        enter(round_[0], sheet, "3", "", drawn_from=1, reason="长" * 301)
         assert [card.mark for card in cards_of(sheet)] == [None] * 5
         assert enter(round_[0], sheet, "2", "", overtakes=True).number == 1
         assert enter(round_[0], sheet, "5", "", attempt="a").number == 1

@@ -38,7 +38,7 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
     stars = "；".join(star_text(star, round_.rules) for star in round_.rules.stars)
     use_note = "没有公示，供内部使用。" if round_.is_short else ""
     letters = {letter for line in lines for letter in line.result.derivation["totals"]}
-    judges = [judge.name for judge in round_.judges if judge.letter and (judge.is_active or judge.letter in letters)]
+    judges = [judge.name for judge in round_.judges if judge.is_active or judge.letter in letters]
     return Paper(
         f"{round_.title.replace('星级评定', '')}星级评定名单",
         [

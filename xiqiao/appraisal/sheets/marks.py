@@ -112,7 +112,7 @@ def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *,
         number=number + 1,
         entry=entry,
         points=points,
-        reason=reason,
+        reason=reason[:LONGEST_REASON],  # `points_for` has not checked that of a removal
         is_current=not is_removal,
         by_name=by.name,
         at=at,

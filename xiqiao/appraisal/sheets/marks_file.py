@@ -19,8 +19,6 @@ from xiqiao.core.fields import clean_text
 FORMAT = "xiqiao-marks/1"
 #: Upper limit of marks in a file; no judge has this many.
 MOST_LINES = 5000
-#: Upper limit for any text in a file. Saving a mark applies its own, stricter limit to the reason.
-LONGEST_TEXT = 10_000
 
 
 class QueuedMark(NamedTuple):
@@ -60,9 +58,7 @@ def _read_mark(line: Any) -> QueuedMark:
 
 def _is_text(value: object) -> bool:
     """Return whether the value is a text that the database can store."""
-    if not isinstance(value, str) or len(value) > LONGEST_TEXT:
-        return False
-    return value == value.replace("\0", "").encode("utf-8", "ignore").decode()
+    return isinstance(value, str) and value == value.replace("\0", "").encode("utf-8", "ignore").decode()
 
 
 @dataclass(frozen=True)
