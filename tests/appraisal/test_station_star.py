@@ -271,7 +271,7 @@ def test_a_second_look_opens_one_indicator_and_its_outcome_is_told_in_the_talk(v
         assert marks_of(results, 1).means([])["3"] == 30
         assert [len(reasons_of(results, 1, letters)) for letters in (["A", "B", "C"], ["A", "B"])] == [1, 0]
 
-    in_db(lambda: closed({"东一": ["20"] * 5}, title="另一轮"))
+    in_db(lambda: recompute(closed({"东一": ["20"] * 5}, title="另一轮")[0], "核对", **office()))
     in_db(look_again)
     page = visitor("feng").open(PLACE)
     assert "从 22 分改为 30 分" in page
