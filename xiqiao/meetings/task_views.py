@@ -25,7 +25,6 @@ from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.policy import has_criticism, is_from_criticism
 from xiqiao.meetings.queries import kept_meeting
-from xiqiao.meetings.roll_names import on_roll_or_beside
 from xiqiao.meetings.tasks import (
     WHOLE_TASK,
     close_task,
@@ -34,7 +33,6 @@ from xiqiao.meetings.tasks import (
     hand_on_task,
     is_withheld,
     listed_tasks,
-    names_in,
     note_progress,
     outcome_text,
     put_off_task,
@@ -42,6 +40,7 @@ from xiqiao.meetings.tasks import (
     set_task_target,
     target_choices,
     target_link,
+    unknown_names,
     visible_tasks,
     withdraw_task,
     working_days_late,
@@ -291,8 +290,7 @@ def _back_to_record(meeting: Meeting, form: TaskForm, *, is_given: bool = False)
 
 
 def warn_of_unknown_names(task: Task) -> None:
-    """Warn of names that match nobody on the roll, or several people."""
-    if names := [name for name in names_in(task.owner_name) if on_roll_or_beside(task.meeting, name) is None]:
+    if names := unknown_names(task):
         say(f"名册上没有对上“{'、'.join(names)}”，不会出现在本人的工作台。写错了的可以更正。", "warning")
 
 

@@ -243,6 +243,11 @@ def names_in(owner_name: str) -> list[str]:
     return [name for name in re.split(r"[、，,;；/\s]+", owner_name) if name]
 
 
+def unknown_names(task: Task) -> list[str]:
+    """Return the owners' names that match nobody on the roll, or several people."""
+    return [name for name in names_in(task.owner_name) if on_roll_or_beside(task.meeting, name) is None]
+
+
 def _owners(meeting: Meeting, owner_name: str, old_owners: Sequence[TaskOwner] = ()) -> list[TaskOwner]:
     return _owner_rows([on_roll_or_beside(meeting, name) for name in names_in(owner_name)], old_owners)
 

@@ -9,7 +9,6 @@ from wtforms import HiddenField
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.pages import go, page, say
@@ -84,8 +83,7 @@ def _confirmation_page(meeting: Meeting, form: ConfirmForm, confirmation: Confir
     why_not = form.data.get("why_not") or ""
 
     def action() -> None:
-        if form.seen.data != digest_now(meeting):
-            raise RuleBroken("您打开页面之后，记录又改过。这一页已经换成现在的内容，请看过再确认。")
+        transitions.refuse_changed(meeting, form.seen.data)
         signed_on = form.data.get("signed_on")
         transitions.confirm(meeting, confirmation, why_not=why_not, signed_on=signed_on, by=current_user, at=now())
 

@@ -36,7 +36,7 @@ from xiqiao.meetings.phone_uploads import close_uploads
 from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.rolls import refresh_roll
-from xiqiao.meetings.snapshot import Content, content_of, digest_of
+from xiqiao.meetings.snapshot import Content, content_of, digest_now, digest_of
 from xiqiao.meetings.tasks import end_task, reopen_task
 
 #: Confirmation text of a record that is kept elsewhere. No chair confirms it here, and it is stored as PAPER.
@@ -75,6 +75,11 @@ def confirmation_by(person: Person, meeting: Meeting) -> Confirmation:
 def confirmation_text(confirmation: Confirmation, why_not: str = "") -> str:
     """Describe the confirmation, with the reason (such as 已去世) if the chair can no longer confirm."""
     return f"主持人{why_not}，由书记确认" if why_not else confirmation.label
+
+
+def refuse_changed(meeting: Meeting, seen_digest: str | None) -> None:
+    if seen_digest != digest_now(meeting):
+        raise RuleBroken("您打开页面之后，记录又改过。这一页已经换成现在的内容，请看过再确认。")
 
 
 def confirm(
@@ -201,13 +206,12 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     """Reopen a final record (重新打开). The finalised content remains as a version."""
     if not meeting.is_settled:
         raise RuleBroken(f"这份记录是“{meeting.state.label}”，已定稿的才能重新打开。")
-    if not meeting.versions and not meeting.is_kept_here:
+    if not meeting.versions:
         freeze(meeting, at=meeting.finalised_at or at, by_name=meeting.created_by_name)
-    if meeting.versions:
-        last_version = meeting.versions[-1]
-        last_version.reopened_at = at
-        last_version.reopened_by_name = actor_name(by)
-        last_version.reopen_reason = reason
+    last_version = meeting.versions[-1]
+    last_version.reopened_at = at
+    last_version.reopened_by_name = actor_name(by)
+    last_version.reopen_reason = reason
     meeting.state = MeetingState.DRAFT
     meeting.finalised_at = None
     if meeting.is_kept_here and meeting.sitting.is_for_some:  # 定稿 removed the people without a mark
@@ -292,6 +296,6 @@ def _mark_unrecorded(meeting: Meeting, by: Person | None, at: datetime) -> None:
     event_id = meeting.sitting.event_id
     if event_id is None:
         return
-    other_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED), Meeting.id != meeting.id)
+    other_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED))
     if db.session.scalar(other_records.where(Sitting.event_id == event_id).limit(1)) is None:
         mark_unrecorded(db.session.get_one(Event, event_id, options=[joinedload(Event.unit)]), by=by, at=at)

@@ -50,7 +50,7 @@ def unsaved_vote(
     person = reading.person if decision == NAMED_DECISIONS.get(reading.decision, "") else ""
     return Vote(
         decision_key=decision,
-        subject=_subject_of(mention, reading, is_on_person=bool(person)),
+        subject=_subject_of(mention, reading),
         person_name=person,
         member_id=on_roll(meeting, person) if decision in ON_PROBATION else None,
         item_id=mention.item.id if mention.item else None,
@@ -71,9 +71,9 @@ def unsaved_vote(
     )
 
 
-def _subject_of(mention: Mention, reading: VoteReading, *, is_on_person: bool) -> str:
-    """Return the official subject of a decision on a person, else the subject in the text, else the item title."""
-    if reading.subject and not is_on_person:
+def _subject_of(mention: Mention, reading: VoteReading) -> str:
+    """Return the subject in the text, else the official one of a decision on a person, else the item title."""
+    if reading.subject:
         return reading.subject
     item_title = mention.item.title if mention.item and not mention.item.is_minutes else ""
     return subject_on(NAMED_DECISIONS.get(reading.decision, ""), reading.person) or item_title

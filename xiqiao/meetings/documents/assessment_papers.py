@@ -27,23 +27,20 @@ SUMMARY_COLUMNS = {
 
 def assessment_paper(record: Record, _mark: str = "") -> Paper:
     """Draw a blank 民主测评表 for the roll of the record. A blank form carries no draft mark."""
-    return assessment_sheet(
-        record.unit,
-        record.starts.date(),
-        full_members=_names(record, FULL_MEMBER),
-        probationary_members=_names(record, PROBATIONARY_MEMBER),
-    )
+    people = [(line["standing"], line["name"]) for line in record.content["roll"]]
+    return assessment_sheet(record.unit, record.starts.date(), people)
 
 
-def assessment_sheet(unit: str, on: date, *, full_members: Sequence[str], probationary_members: Sequence[str]) -> Paper:
-    """Draw a blank 民主测评表 with the names of full members; 预备党员 get no grade."""
+def assessment_sheet(unit: str, on: date, people: Sequence[tuple[str, str]]) -> Paper:
+    """Draw a blank 民主测评表 from the standing and name of each person; 预备党员 get no grade."""
+    names = grouped_rows(people)
     heads = ("序号", "姓名", *(grade.label for grade in Grade))
-    rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(full_members, 1)]
+    rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(names[FULL_MEMBER], 1)]
     blocks: list[Block] = [
         Note(f"{unit}　　{on.year}年{on.month}月"),
         Table(heads, rows, widths=(16, 36, 26, 26, 26, 26), height=9),
     ]
-    if probationary_members:
+    if probationary_members := names[PROBATIONARY_MEMBER]:
         blocks.append(Note(f"预备党员不评定等次：{'、'.join(probationary_members)}。"))
     blocks.append(Note("在同意的一格内画“○”，每人只选一格，多选的无效。本表不署名。"))
     return Paper("民主评议党员测评表", blocks)

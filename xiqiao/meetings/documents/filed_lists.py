@@ -114,7 +114,7 @@ def _note(meeting: Meeting) -> str:
     """Return where the paper of a record is, if it is kept elsewhere."""
     if meeting.source is Source.BRIEF:
         return f"纸质在{meeting.kept_at}"
-    return "" if meeting.source is Source.HERE else meeting.source.label
+    return "" if meeting.is_kept_here else meeting.source.label
 
 
 def rectifications(

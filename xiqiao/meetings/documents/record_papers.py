@@ -166,7 +166,7 @@ def all_facts_of(record: Record, kinds: Sequence[RecordedKind]) -> dict[str, str
 
 
 def _ordinal(record: Record, kinds: Sequence[RecordedKind]) -> str:
-    """Return 第几次. Records are numbered by their first_kind kind, so a sheet without that kind has no number."""
+    """Return 第几次. Records are numbered by their first kind, so a sheet without that kind has no number."""
     first_kind = record.sheet_kinds[0]
     if not record.ordinal or first_kind not in kinds:
         return ""

@@ -95,6 +95,19 @@ def templates_for(meeting: Meeting) -> dict[tuple[int, DocumentKind], Template]:
     return templates_at(at, meeting.sitting.kinds)
 
 
+def template_for(meeting: Meeting, document_kind: DocumentKind, kind_key: str | None) -> Template | None:
+    """Return the template for this kind of meeting, or else for the first; None for the built-in form.
+
+    The 会议记录 of several kinds uses the built-in form, unless one kind is chosen.
+    """
+    kinds = meeting.sitting.kinds
+    chosen_kinds = [kind for kind in kinds if kind.key == kind_key]
+    if not chosen_kinds and len(kinds) > 1 and document_kind is DocumentKind.RECORD:
+        return None
+    first_kind = next(iter(chosen_kinds or kinds), None)
+    return templates_for(meeting).get((first_kind.id, document_kind)) if first_kind else None
+
+
 def add_template(
     kind: Kind, document_kind: DocumentKind, upload: Inspected, *, name: str, note: str, by: Person, at: datetime
 ) -> Template:

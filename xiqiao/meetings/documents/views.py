@@ -19,7 +19,6 @@ from xiqiao.accounts.roles import OFFICE
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.clock import now
-from xiqiao.core.db import grouped_rows
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.names import bare_name
 from xiqiao.core.pages import page
@@ -28,10 +27,11 @@ from xiqiao.core.text import moment
 from xiqiao.imports.downloads import as_download, papers_at, papers_page
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, summary_paper
 from xiqiao.meetings.documents.final_documents import final_document, template_of
+from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text
 from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers, sign_in_sheet
 from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.documents.template_fields import office_document
-from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_for
+from xiqiao.meetings.documents.templates import DocumentKind, template_for, templates_for
 from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks
 from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, ballot_papers, election_ballot, papers_of_vote
 from xiqiao.meetings.documents.workbooks import (
@@ -41,17 +41,15 @@ from xiqiao.meetings.documents.workbooks import (
     meeting_cells,
     read_for_workbook,
 )
-from xiqiao.meetings.models import Meeting, MeetingVersion, Source
+from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.queries import LISTED, visible_meeting
 from xiqiao.meetings.records import Record, frozen_version, read_record
 from xiqiao.meetings.rolls import call_roll
 from xiqiao.meetings.snapshot import content_in
-from xiqiao.meetings.upper_platform import platform_fields, whole_text
 from xiqiao.meetings.views import RecordFilter, recorded_event, select_records, ticked_records
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, MOST_CANDIDATES
-from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.queries import unit_as_of
 
 VOTE_ADDRESS = "/<int:meeting_id>/documents/votes/<int:vote_id>"
@@ -108,21 +106,6 @@ PAPERS = {
 def draft_line(meeting: Meeting) -> str:
     """Return the mark on papers of a record that is not settled: its state, and who printed it when."""
     return "" if meeting.is_settled else f"{meeting.state.label}，{moment(now())} {current_user.name}打印"
-
-
-def requested_template(meeting: Meeting, document_kind: DocumentKind) -> Template | None:
-    """Return the template for the kind of meeting in `?kind=`, or else for the first kind.
-
-    Return None for the built-in form. It is used with `?form=plain`, and by default for the 会议记录 of several kinds.
-    """
-    if request.args.get("form") == "plain":
-        return None
-    kinds = meeting.sitting.kinds
-    chosen_kinds = [kind for kind in kinds if kind.key == request.args.get("kind")]
-    if not chosen_kinds and len(kinds) > 1 and document_kind is DocumentKind.RECORD:
-        return None
-    first_kind = next(iter(chosen_kinds or kinds), None)
-    return templates_for(meeting).get((first_kind.id, document_kind)) if first_kind else None
 
 
 def word_links(meeting: Meeting, *keys: str) -> Iterator[tuple[str, str]]:
@@ -203,7 +186,6 @@ def _print_page(meetings: Sequence[Meeting], back: str, *, is_passed_on: bool = 
         file_name="",
         labels={},
         back=(back, "返回"),
-        empty_text="没有您能查看的会议记录。",
         advice=advice,
     )
 
@@ -213,7 +195,7 @@ def version_file(meeting_id: int, number: int) -> Response:
     """Download the Word file of any version."""
     meeting = visible_meeting(meeting_id)
     version = frozen_version(meeting, number)
-    if meeting.source is not Source.HERE:
+    if not meeting.is_kept_here:
         abort(404)
     _log_grades_access(meeting, Record(content_in(version)))
     return _frozen_word_file(meeting, version)
@@ -264,11 +246,12 @@ def _frozen_or_template_file(meeting: Meeting, record: Record, record_paper: Rec
     """
     if record_paper.document_kind is None:
         return None
-    template = requested_template(meeting, record_paper.document_kind)
+    is_plain = request.args.get("form") == "plain"
+    template = None if is_plain else template_for(meeting, record_paper.document_kind, request.args.get("kind"))
     if record_paper.document_kind is DocumentKind.RECORD:
         _log_grades_access(meeting, record)
         last_version = meeting.versions[-1] if meeting.is_settled and meeting.versions else None
-        if last_version and meeting.source is Source.HERE and template == template_of(last_version):
+        if last_version and meeting.is_kept_here and template == template_of(last_version):
             return _frozen_word_file(meeting, last_version)
     if template is None:
         return None
@@ -295,14 +278,7 @@ def planned_paper(event_id: int, key: str, form: str) -> Response:
             papers += query.ballots(unit_name, event.day) or [election_ballot(unit_name, event.day)]
             count_texts.append(f"{unit.short_name}有选举权的 {sum(line.is_entitled_to_elect for line in lines)} 人")
         else:
-            names = grouped_rows((line.standing, line.name) for line in lines)
-            sheet = assessment_sheet(
-                unit_name,
-                event.day,
-                full_members=names[RollStanding.FULL],
-                probationary_members=names[RollStanding.PROBATIONARY],
-            )
-            papers.append(sheet)
+            papers.append(assessment_sheet(unit_name, event.day, [(line.standing.label, line.name) for line in lines]))
             count_texts.append(f"{unit.short_name}应到 {sum(line.is_expected for line in lines)} 人")
     name = PAPERS[key].name
     back = (url_for("reply.index", event_id=event.id), "回复情况")

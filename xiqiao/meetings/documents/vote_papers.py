@@ -64,11 +64,11 @@ def election_ballot(
     return Paper("选　　票", blocks, copies=2 if 0 < len(names) <= SHORT_BALLOT else 1)
 
 
-def person_ballot(unit: str, on: date, name: str, subject: str = "") -> Paper:
+def person_ballot(unit: str, on: date, name: str, subject: str) -> Paper:
     """Draw 表决票 for one person."""
     blocks: list[Block] = [
         Note(f"{unit}　　{day(on)}"),
-        *([Note(f"表决事项：{subject}")] if subject else []),
+        Note(f"表决事项：{subject}"),
         Table(("姓名", "赞成", "反对", "弃权"), [[name, "", "", ""]], widths=(60, 32, 32, 32), height=12),
         Note(f"在同意的一格内画“○”，只选一格，多画的无效。{UNSIGNED}", is_small=True),
     ]

@@ -1,0 +1,40 @@
+"""Page for the full-text search in records."""
+
+from flask import Blueprint, Response
+from flask_login import current_user
+from wtforms import StringField
+from wtforms.validators import Length, Optional
+
+from xiqiao.core.authority import require
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.pages import page
+from xiqiao.meetings.queries import visible_meetings, without_void
+from xiqiao.meetings.search import hits_of
+from xiqiao.meetings.search_index import SearchTerm, terms_of
+from xiqiao.meetings.views import RecordFilter
+
+
+class RecordSearchForm(RecordFilter):
+    """Form for the full-text search."""
+
+    words = StringField("找什么", [Optional(), Length(max=200)], default="")
+
+
+bp = Blueprint("meeting_search", __name__)
+
+
+@bp.get("/search")
+def index() -> Response:
+    """Show the passages with all terms; without terms only the form."""
+    require("list_meetings")
+    form = RecordSearchForm.read()
+    terms = list[SearchTerm]()
+    status = 200
+    try:
+        terms = terms_of(form.words.data or "")
+    except RuleBroken as error:
+        form.words.errors = [error.sentence]
+        status = 422
+    readable = without_void(visible_meetings(current_user))
+    hits = hits_of(form.narrow(readable), current_user, terms=terms, page_number=form.number.data)
+    return page("meetings/search.html", status, form=form, terms=terms, listing=hits)
