@@ -34,13 +34,13 @@ def settled(meeting):
     return meeting
 
 
-def found(who, words: str, page_number: int = 1, unit: str = "", **filters):
-    asked = {"unit_name": unit, "kind_id": None, "state": None, "year": None, **filters}
-    return hits_of(filter_records(without_void(visible_meetings(who)), **asked), who, terms_of(words), page_number)
+def found(who, words: str, page_number: int = 1, unit: str = ""):
+    records = filter_records(without_void(visible_meetings(who)), unit_name=unit, kind_id=None, state=None, year=None)
+    return hits_of(records, who, terms_of(words), page_number)
 
 
-def hit_kinds(who, words: str, **filters) -> list[str]:
-    return [hit.kind for hit in found(who, words, **filters).rows]
+def hit_kinds(who, words: str) -> list[str]:
+    return [hit.kind for hit in found(who, words).rows]
 
 
 def items_found(who, words: str) -> list[int]:

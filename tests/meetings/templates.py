@@ -1,8 +1,6 @@
 """Templates of the office, as tests of their pages and of documents want them."""
 
-from sqlalchemy import select
-
-from tests.cast import account
+from tests.cast import account, one
 from tests.files.words import word
 from tests.meetings.conftest import kinds_of
 from xiqiao.core.clock import now
@@ -13,23 +11,11 @@ from xiqiao.meetings.documents.templates import DocumentKind, Template, add_temp
 
 def template_added(*paragraphs, kind="members_meeting", document=DocumentKind.RECORD, is_used=False) -> Template:
     """Store a tested template, and commit."""
-    content = word(*(paragraphs or ("西樵镇的表样：{{ 会议名称 }}，{{ 地点 }}",)))
+    upload = inspect(word(*(paragraphs or ("西樵镇的表样：{{ 会议名称 }}，{{ 地点 }}",))), "表样.docx")
     template = add_template(
-        kinds_of(kind)[0],
-        document,
-        inspect(content, "表样.docx"),
-        name="表样.docx",
-        note="",
-        by=account("zhou"),
-        at=now(),
+        kinds_of(kind)[0], document, upload, name="表样.docx", note="", by=account("zhou"), at=now()
     )
-    db.session.commit()
     if is_used:
-        change_use(read(template.id), puts_in_use=True, by=account("zhou"), at=now())
-        db.session.commit()
-    return read(template.id)
-
-
-def read(key: int) -> Template:
-    found = select(Template).where(Template.id == key)
-    return db.session.scalars(found, execution_options={"populate_existing": True}).one()
+        change_use(template, puts_in_use=True, by=account("zhou"), at=now())
+    db.session.commit()
+    return one(Template, id=template.id)

@@ -59,9 +59,7 @@ def test_each_decision_has_its_ballot_its_resolution_and_its_request(context, ke
     record, vote = vote_in(meeting)
     assert [each for each, _ in papers_of_vote(vote)] == ["report", "ballot", "resolution", "request"]
     resolution, request = (text_of(draw(record, vote).blocks) for draw in (resolution_paper, request_paper))
-    assert said in resolution
-    assert said in request
-    assert f"赞成 {vote['in_favour']} 票" in resolution
+    assert (said in resolution, said in request) == (True, True)
     assert "入党介绍人：李丽华、黄国权" in resolution
     assert request.startswith("中共西樵镇委员会：")
 
@@ -75,6 +73,7 @@ def test_introducers_are_named_with_their_applicant_where_there_are_several(cont
 def test_what_did_not_pass_is_neither_written_down_there_nor_asked_for(context):
     _, vote = vote_in(decided(ADMISSION, "梁晓岚", against=5))
     assert [each for each, _ in papers_of_vote(vote)] == ["report", "ballot"]
+    assert papers_of_vote(vote | {"person_name": ""}) == [("report", "报告单")]
 
 
 def test_they_are_pages_to_print_and_word_files(visitor, in_db):

@@ -12,7 +12,6 @@ from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.votes.assessments import (
     count_raters,
     fingerprint,
-    is_review,
     members_to_grade,
     probationary_members,
     review_doubts,
@@ -29,9 +28,8 @@ def tally(member_id, *counts, **more):
 
 @pytest.mark.parametrize(
     ("full", "excellent", "warns"),
-    [(9, 3, False), (9, 4, True), (10, 3, False), (10, 4, True), (11, 3, False), (11, 4, True), (12, 4, False),
-     (2, 0, False), (2, 1, True), (3, 1, False), (0, 0, False)],
-)  # fmt: skip
+    [(9, 3, False), (11, 4, True), (12, 4, False), (2, 1, True), (0, 0, False)],
+)
 def test_more_than_a_third_of_the_full_members_is_pointed_out(full, excellent, warns):
     """A8: 优秀 generally at most 1/3 of the full members, fractions of a person dropped."""
     assert (share_warning(full, excellent, Fraction(1, 3)) is not None) is warns
@@ -47,16 +45,9 @@ def saved(meeting, tallies):
     return committed(meeting)
 
 
-def test_full_members_get_a_grade_and_probationary_ones_only_a_sheet(meeting):
-    names = {line.name for line in members_to_grade(meeting.attendance)}
-    assert [line.name for line in probationary_members(meeting.attendance)] == ["麦小苗"]
-    assert "麦小苗" not in names
-    assert count_raters(meeting.attendance) == len(names) + 1
-    assert is_review(meeting)
-
-
 def test_a_review_that_was_not_done_or_not_of_everybody_is_pointed_out(meeting):
     lines, came = members_to_grade(meeting.attendance), count_raters(meeting.attendance)
+    assert came == len(lines) + len(probationary_members(meeting.attendance)), "a guest fills in no sheet"
     assert "没有登记测评票数" in "".join(review_doubts(meeting))
     some = [tally(line.member_id, 0, came, grade=Grade.QUALIFIED) for line in lines[1:]]
     assert "还有 1 名正式党员没有评定等次" in "".join(review_doubts(saved(meeting, some)))

@@ -52,6 +52,8 @@ def test_ticked_records_are_printed_from_the_list(visitor, hold):
     feng = visitor("feng")
     page = feng.fill_in("/meetings", MANY, status=200, act="print", chosen=keys)
     assert page.html.count('class="official"') == 2
+    for count, status in ((50, 200), (51, 409)):
+        feng.post("/meetings/documents/print", status=status, chosen=list(range(1, count + 1)))
 
 
 def test_strangers_and_other_branches_do_nothing_with_them_and_the_recorder_confirms_none(visitor, hold, states):

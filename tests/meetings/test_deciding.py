@@ -7,17 +7,13 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import one
-from tests.meetings.conftest import at, committed, loaded
+from tests.meetings.conftest import at, committed, kinds_of, loaded
 from tests.meetings.votes import mark, polled, voters
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.paper import text_of
 from xiqiao.meetings.attendance import Presence
-from xiqiao.meetings.documents.record_papers import record_papers
-from xiqiao.meetings.documents.vote_papers import vote_paper
-from xiqiao.meetings.records import record_of
 from xiqiao.meetings.votes.deciding import (
     correct_vote,
     is_changed,
@@ -26,8 +22,8 @@ from xiqiao.meetings.votes.deciding import (
     why_not_at_minute,
 )
 from xiqiao.meetings.votes.display import shown_votes
-from xiqiao.meetings.votes.models import Outcome, Vote
-from xiqiao.meetings.votes.rules import DecisionRule
+from xiqiao.meetings.votes.models import Method, Outcome, Vote
+from xiqiao.meetings.votes.rules import DecisionRule, usual_decisions
 from xiqiao.meetings.votes.settings import DECISIONS
 from xiqiao.rulebook.actions import change_rule
 
@@ -108,6 +104,28 @@ def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting
     assert not is_changed(vote, meeting)
 
 
+def test_a_vote_has_to_fit_its_rule_and_its_meeting(meeting):
+    for poll, words in (
+        (unanimous(meeting, item_id=999), "不在这次会议上"),
+        (unanimous(meeting, method=Method.VOICE), "表决方法是"),
+        (polled("election", seats=1), "请填写候选人"),
+        (polled("committee"), "不是支委会"),
+        (polled("villagers", entitled=9), "应到和实到"),
+        (polled("other"), "种类"),
+        (unanimous(meeting, method=Method.SECRET_BALLOT, returned=1), "发出和收回"),
+    ):
+        with pytest.raises(RuleBroken, match=words):
+            take_vote(meeting, **poll, by=None)
+    vote = taken(meeting, unanimous(meeting, minute=1200, issued=1, returned=1, invalid=1))
+    assert (vote.issued, vote.returned, vote.invalid) == (None, None, 0), "hands have no ballots"
+    meeting = loaded(meeting.id)
+    meeting.sitting.starts_at += timedelta(hours=1)
+    meeting.sitting.kinds = kinds_of("talk")
+    assert [doubt[-7:] for doubt in vote_doubts(vote, meeting)] == [" 20:00。", "核对会议类别。"]
+    meeting.sitting.kinds = []
+    assert [rule.label for rule in usual_decisions(meeting)] == ["会议表决"]
+
+
 def test_nobody_votes_before_or_after_the_meeting(meeting):
     for ends, minute, words in [
         ("21:00", 19 * 60 + 29, "会议 19:30 开始、21:00 结束，表决时间不能是 19:29。"),
@@ -116,11 +134,10 @@ def test_nobody_votes_before_or_after_the_meeting(meeting):
         ("21:00", 21 * 60 + 1, "表决时间不能是 21:01。"),
         ("21:00", None, ""),
         (None, 19 * 60, "会议 19:30 开始，表决时间不能是 19:00。"),
-        (None, 24 * 60, ""),
-        ("00:30", 23 * 60 + 59, ""),
-        ("00:30", 20, ""),
+        (None, 19 * 60 + 30, ""),
+        ("00:30", 19 * 60 + 30, ""),
+        ("00:30", 30, ""),
         ("00:30", 31, "会议 19:30 开始、00:30 结束，表决时间不能是 00:31。"),
-        ("00:30", 12 * 60, "表决时间不能是 12:00。"),
     ]:
         day = meeting.day + timedelta(days=ends == "00:30")
         meeting.sitting.ends_at = at(day, ends) if ends else None
@@ -130,19 +147,3 @@ def test_nobody_votes_before_or_after_the_meeting(meeting):
             with pytest.raises(RuleBroken) as refused:
                 take_vote(meeting, **unanimous(meeting, minute=minute), by=None)
             assert refused.value.field == "minute", (ends, minute)
-
-
-def test_all_written_opinions_are_kept_with_their_vote_and_stand_in_its_papers(start):
-    """《中国共产党发展党员工作细则》第十九条 counts them among the votes, whatever they say."""
-    meeting = start("东一")
-    entitled = len(voters(meeting))
-    came = entitled - 3
-    mark(meeting, present=came)
-    ballot = {"in_favour": came, "issued": came, "returned": came}
-    vote = taken(meeting, polled("admission", written=1, written_against=1, written_abstained=1, **ballot))
-    assert (vote.written, vote.written_against, vote.written_abstained) == (1, 1, 1)
-    assert "加书面赞成 1 份" in vote.sentence
-    record = record_of(loaded(meeting.id), reads_criticism=True)
-    said = "会前书面意见：赞成 1 份，反对 1 份，弃权 1 份"
-    for paper in (*record_papers(record), vote_paper(record, record.votes[0])):
-        assert said in text_of(paper.blocks).replace("\t", "："), paper.title

@@ -5,6 +5,7 @@ from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
 from tests.meetings.ready import finalised
+from tests.meetings.test_external_record_views import brief, save
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.settings import DOCX
@@ -24,6 +25,10 @@ def stored() -> int:
     )
     db.session.flush()
     return meeting.id
+
+
+def test_a_record_that_is_kept_elsewhere_has_no_file_of_its_version(visitor, in_db):
+    visitor("feng").open(f"/meetings/{in_db(lambda: save(brief()).id)}/versions/1/record.docx", status=404)
 
 
 def test_a_stored_document_is_served_as_it_was_drawn(visitor, in_db):

@@ -1,7 +1,6 @@
 """Documents of a record: what stands in them, and that those of a settled record are drawn from its version."""
 
 import io
-from datetime import timedelta
 
 import pytest
 from docx import Document
@@ -9,11 +8,13 @@ from docx import Document
 from tests.actions import confirm
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import a_vote, criticised, finalised, ready
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now
 from xiqiao.core.paper import Signatures, text_of
 from xiqiao.core.word import word_of
 from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.records import record_of
+from xiqiao.meetings.settings import LECTURE_APART
+from xiqiao.rulebook.actions import change_rule
 
 
 def words_of(content: bytes) -> str:
@@ -22,11 +23,6 @@ def words_of(content: bytes) -> str:
     header = [paragraph.text for paragraph in document.sections[0].header.paragraphs]
     found = [element.text or "" for element in document.element.body.iter() if element.tag.endswith("}t")]
     return "\n".join(header + found)
-
-
-def file_of(papers) -> bytes:
-    """One paper or several as the Word file that people get."""
-    return word_of(papers if isinstance(papers, list) else [papers])
 
 
 def read(meeting):
@@ -40,28 +36,6 @@ def with_vote(**more):
     return meeting
 
 
-def test_the_record_holds_everything_the_official_form_asks_for(context):
-    meeting = with_vote()
-    words = words_of(file_of(record_papers(read(loaded(meeting.id)))))
-    wanted = (
-        "支部党员大会会议记录",
-        "第1次",
-        "修缮党群服务站",
-        "东一党群服务站",
-        "温家兴",
-        "冯月好",
-        "应到会有表决权",
-        "因病，住院",
-        "李丽华：先修屋顶。",
-        "同意修缮方案，十二月动工。",
-        "超过应到 4 人的半数，通过",
-        "录入：",
-        "主持人确认：系统",
-        "主持人（签字）",
-    )
-    assert [each for each in wanted if each not in words] == []
-
-
 def test_what_was_held_together_is_one_sheet_that_names_all_kinds(context):
     for kinds, title, number, signed in (
         (
@@ -72,20 +46,23 @@ def test_what_was_held_together_is_one_sheet_that_names_all_kinds(context):
         ),
         (("party_day", "party_lecture"), "党课、主题党日记录", "党课", ("主持人", "授课人", "记录人")),
     ):
-        (paper,) = record_papers(read(finalised("东一", kinds=kinds, day=today() - timedelta(days=len(title)))))
+        meeting = finalised("东一", kinds=kinds)
+        (paper,) = record_papers(read(meeting))
         assert (paper.title, paper.blocks[-1]) == (title, Signatures(signed))
         words = text_of(paper.blocks)
-        assert f"次数：{number}{today().year}年第1次" in words
+        assert f"次数：{number}{meeting.day.year}年第1次" in words
         assert "一并召开" not in words
 
 
-def test_a_lecture_held_with_a_members_meeting_has_a_sheet_of_its_own(context):
+def test_a_lecture_held_with_a_members_meeting_has_a_sheet_of_its_own(person):
     meeting = finalised("东一", kinds=("members_meeting", "party_lecture"))
-    words = words_of(file_of(record_papers(read(meeting))))
+    words = words_of(word_of(record_papers(read(meeting))))
     assert "支部党员大会会议记录" in words
     assert "党课记录" in words
     assert words.count("主持人（签字）") == 2
     assert words.count("年第1次") == 1  # the number is that of the first kind
+    change_rule(LECTURE_APART, False, meeting.day, source="镇", reason="省纸", drawn_from=0, by=person("lin"), at=now())
+    assert len(record_papers(read(meeting))) == 1
 
 
 def test_documents_of_a_settled_record_are_drawn_from_its_version(visitor, hold, in_db):
@@ -111,6 +88,9 @@ def test_every_document_can_be_had_from_one_page(visitor, hold):
         if link.endswith(".docx"):
             assert len(Document(io.BytesIO(answer.data)).element.body) > 3
     assert '复制<span class="visually-hidden">会议决议</span>' in page.html
+    assert ">李某<" in feng.open(f"/meetings/{key}/documents/ballot?names=李某")
+    for path in ("votes/99", "votes/1/request", "other"):
+        feng.open(f"/meetings/{key}/documents/{path}", status=404)
 
 
 @pytest.mark.parametrize("kind", ["life_meeting", "member_review"])

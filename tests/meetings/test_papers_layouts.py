@@ -1,54 +1,24 @@
 """The sheet of each kind of meeting: its head, its items in the order of the meeting, and nothing lost on the way."""
 
+from copy import deepcopy
+from datetime import date
+
 import pytest
 
-from tests.meetings.conftest import committed
-from tests.meetings.ready import a_vote, ready
-from tests.meetings.test_papers import words_of
-from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.paper import Facts, Table, text_of
-from xiqiao.core.word import WordFile, word_of
+from xiqiao.core.word import WordFile
+from xiqiao.meetings.documents.assessment_papers import assessment_paper, summary_paper
+from xiqiao.meetings.documents.platform_fields import whole_text
 from xiqiao.meetings.documents.record_papers import ADMISSION_LAYOUT, LAYOUTS, STANDARD, record_papers
 from xiqiao.meetings.documents.summary_paper import minutes_paper
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.documents.topic_blocks import meeting_blocks
-from xiqiao.meetings.models import MINUTES, AgendaItem
-from xiqiao.meetings.records import Record, record_of
-from xiqiao.meetings.upper_platform import whole_text
-from xiqiao.meetings.votes.models import Candidate, Method, Outcome
+from xiqiao.meetings.documents.vote_papers import ballot, ballot_papers, resolution_paper, vote_paper
+from xiqiao.meetings.models import MINUTES
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.votes.models import TALLIES
 
 EVERY = {"": STANDARD, "admission": ADMISSION_LAYOUT, **LAYOUTS}
-
-
-def kept(*titles: str, kind: str, criticism=(), **more):
-    """A record of this kind with an item for each title, some of them criticism."""
-    meeting = ready("东一", kinds=(kind,), **more)
-    meeting.sitting.items[0].title = titles[0]
-    for position, title in enumerate(titles[1:], 2):
-        db.session.add(
-            AgendaItem(
-                sitting_id=meeting.sitting_id,
-                position=position,
-                title=title,
-                text=f"{title}的内容",
-                changed_at=now(),
-                changed_by_name="冯月好",
-            )
-        )
-    meeting = committed(meeting)
-    for item in meeting.sitting.items:
-        item.is_criticism, item.presenter = item.title in criticism, ""
-    return meeting
-
-
-def paper_of(meeting, *, reads_criticism=True):
-    (paper,) = record_papers(record_of(meeting, reads_criticism=reads_criticism))
-    return paper
-
-
-def words_on(meeting, *, reads_criticism=True) -> str:
-    return words_of(word_of([paper_of(meeting, reads_criticism=reads_criticism)]))
 
 
 def an_example(key: str) -> dict:
@@ -90,46 +60,90 @@ def test_every_paper_of_every_kind_tells_of_each_item_vote_and_task_in_the_same_
         assert places == sorted(places), name
 
 
-def test_what_was_frozen_before_there_were_signs_is_printed_as_it_was_written():
-    content = {**an_example(""), "layout": 3}
-    content["agenda"][0]["text"] = "[粗]旧[/粗]\n[表格]\n甲\t乙\n[/表格]"
-    words = text_of(record_papers(Record(content))[0].blocks)
-    assert "[粗]旧[/粗]\n[表格]\n甲\t乙\n[/表格]\n" in words
+TABLE = "[表格]\n甲｜乙\n[/表格]"
+PASTED = {"title": MINUTES, "text": "时间：昨晚\n地点：祠堂\n一、会议时间\n二、修水渠\n大家发言。会议决定先修东段。"}
+LECTURE = {"title": MINUTES, "presenter": "", "text": "样例丁讲党课，题目是“廉洁”。"}
+TASK = {"item_id": 1, "text": "会议决定由样例丁量路", "problem": "", "owner": "样例丁", "due_on": None}
+TASKED = {"item": {"title": MINUTES, "text": f"{TASK['text']}。"}, "tasks": [TASK]}
+BALLOT = {"in_favour": 6, "against": 2, "abstained": 1, "invalid": 3, "issued": 13, "returned": 12}
+ADMITTED = BALLOT | {"decision_key": "voting.admission", "person_name": "梁某", "introducers": "李某", "written": 1}
+LOST = [{"name": "何某", "in_favour": 1, "against": 2, "abstained": 3, "outcome": "未通过"}]
+ELECTION = {"candidates": LOST, "sentence": "当选 0 人，未通过。"}
+GRADE = dict.fromkeys(TALLIES, 0) | {"name": "样例甲", "grade": "优秀"}
+GRADED = {"roll": an_example("")["roll"][:1], "assessments": [GRADE]}
+BRIEF = {"agenda": [], "votes": [], "tasks": [], "roll": [], "source": "简录", "kept_at": "柜里"}
+#: By paper: changes of the example, words that it then has, and perhaps words that it has not.
+WORDINGS = {
+    lambda record: record_papers(record)[0]: [
+        ({"item": {"text": "[粗]旧[/粗]"}, "layout": 3}, "\n[粗]旧[/粗]\n"),
+        ({"kinds": [{"key": "x", "name": "学习、讨论会"}]}, "次数：2026年第3次", "一并召开"),
+        ({"item": PASTED}, "议题：修水渠", "昨晚"),
+        ({"item": PASTED}, "地点：祠堂", "1. 补选"),
+        ({"item": {"decision": TABLE, "is_unfinished": True}}, "决议：\n甲\t乙"),
+        ({"item": {"is_unfinished": True}}, "日前）\n（未完，下次会议继续。）\n2. 补选"),
+        ({"item": LECTURE, "key": "party_lecture", "agenda": an_example("")["agenda"][:1]}, "题目：廉洁\n授课人：样例丁"),
+        ({"key": "talk"}, "谈话人：样例甲\n谈话对象：样例乙、样例丙、样例丁、欧阳样例、样例己、样例庚\n", "人数："),
+        (TASKED, "量路。", "落实："),
+        ({"vote": BALLOT}, "反对 2 票，弃权 1 票。发出选票 13 张，收回 12 张，有效 9 张，废票 3 张。监票人：样例乙。"),
+        ({"vote": {"in_favour": 0}}, "通过。监票人"),
+        ({"vote": {"in_favour": 0, "against": 4}}, "反对 4 票"),
+        ({"vote": ELECTION}, "当选 0 人。\n姓名\t赞成\t反对\t弃权\t结果\n何某\t1\t2\t3\t未当选"),
+        ({"vote": ADMITTED, "key": "members_meeting"}, "入党介绍人：李某\n"),
+        ({"checked": {"by": "何某", "at": "2026-01-16T09:00+08:00"}}, "已与纸质记录核对：何某"),
+        (BRIEF, "内容在柜里。"),
+        (BRIEF, "来源：简录；纸质存放：柜里"),
+    ],
+    lambda record: record_papers(record)[-1]: [({"files": [{"words": "", "sha256": ""}]}, "会议照片")],
+    minutes_paper: [
+        ({}, "应到 6 人，实到 5 人。现将会议议定事项纪要如下：\n一、听取", "缺席："),
+        ({"absent": {"absence": "未请假"}}, "缺席：样例戊（未请假，住院）", "请假："),
+        ({"place": "", "online": "腾讯会议"}, "样例甲通过线上方式主持"),
+        ({"place": ""}, "样例甲主持"),
+        ({"item": PASTED}, "先修东段", "大家发言"),
+        ({"item": {"text": "一、屋顶", "is_unfinished": True}}, "（未完，下次会议继续。）\n补选"),
+        ({"item": {"decision": TABLE}}, "会议决定：\n甲\t乙"),
+        (TASKED, "量路\n", "量路。"),
+        (BRIEF, "主持召开样例。", "召开样例。应到", "纪要如下"),
+    ],
+    lambda record: vote_paper(record, record.votes[0]): [
+        ({"vote": BALLOT}, "表决权：5 人\n实到会有表决权：4 人\n发出选票：13 张\n收回选票：12 张"),
+        ({"vote": BALLOT}, "有效 9 张，废票 3 张\n赞成：6 票\n反对、弃权：反对 2 票，弃权 1 票"),
+        ({"vote": ELECTION}, "选举权：4 人\n结果：当选 0 人。\n监票人：样例乙\n计票人：样例丙\n姓名", "表决结果"),
+    ],
+    lambda record: resolution_paper(record, record.votes[0]): [
+        ({"vote": ADMITTED}, "5 名，实到会 4 名。以举手方式表决，赞成 6 票，反对 2 票，弃权 1 票；会前书面意见赞成 1 份。赞成共 7 票"),
+    ],
+    lambda record: ballot_papers(record)[-1]: [
+        ({}, "补选支部委员，应选 1 名"),
+        ({"vote": ADMITTED}, "表决事项：党群服务站修缮方案", "另选他人"),
+    ],
+    summary_paper: [(GRADED, "姓名\t评定等次\n1\t样例甲\t优秀\n正式党员 1 人", "未评定", "预备")],
+    assessment_paper: [({}, "5\t样例戊", "6\t"), (GRADED, "样例甲", "预备")],
+}  # fmt: skip
 
 
-def test_an_election_names_who_was_elected_and_is_signed_by_those_who_counted(context):
-    meeting = kept("选举支部委员会", kind="committee_election")
-    elected = Candidate(
-        position=1, name="李丽华", in_favour=2, against=0, abstained=0, outcome=Outcome.PASSED, sentence=""
-    )
-    lost = Candidate(
-        position=2, name="何炳坤", in_favour=0, against=2, abstained=0, outcome=Outcome.FAILED, sentence=""
-    )
-    vote = a_vote(
-        method=Method.SECRET_BALLOT,
-        issued=3,
-        returned=3,
-        invalid=1,
-        scrutineer="罗耀祥",
-        sentence="应选 1 人，当选 1 人（李丽华），通过。",
-        candidates=[elected, lost],
-    )
-    meeting.votes.append(vote)
-    db.session.flush()
-    words = words_on(meeting)
-    assert "发出选票 3 张，收回 3 张，有效 2 张，废票 1 张。监票人：罗耀祥。" in words
-    assert "监票人（签字）" in words
-    assert vote.against_and_abstained(elected) == (0, 0), "every valid ballot was for her"
-    assert words.count("未当选") == 1
-    assert words.replace("未当选", "").count("当选") == 2
-    assert "通过" not in words
+def varied(key="", item=(), vote=(), absent=(), **more) -> Record:
+    """The example with changes of its first item, its first vote, its absent member and the rest."""
+    content = an_example(key) | deepcopy(more)
+    for rows, changes in ((content["agenda"], item), (content["votes"], vote), (content["roll"][4:], absent)):
+        if changes:
+            rows[0].update(changes)
+    return Record(content)
 
 
-def test_a_kind_with_a_comma_in_its_name_is_not_held_together_with_itself():
-    content = {**an_example(""), "kinds": [{"key": "office1", "name": "学习、讨论会"}]}
-    facts = record_papers(Record(content))[0].blocks[0].text
-    assert "一并召开" not in facts
-    assert "次数：2026年第3次" in facts
+@pytest.mark.parametrize(("draw", "case"), [(draw, case) for draw, cases in WORDINGS.items() for case in cases])
+def test_each_paper_says_what_the_record_holds(draw, case):
+    changes, said, *unsaid = case
+    paper = draw(varied(**changes))
+    text = f"{paper.title}\n{text_of(paper.blocks)}"
+    assert said in text
+    assert [words for words in unsaid if words in text] == []
+
+
+def test_one_name_is_voted_on_only_for_a_membership():
+    asked = (("甲", "接收"), ("甲", "选举"), ("甲乙", "接收"))
+    titles = [ballot("东一", date(2026, 7, 1), [*names], subject).title for names, subject in asked]
+    assert titles == ["表　决　票", "选　　票", "选　　票"]
 
 
 def test_two_tables_never_touch_since_word_would_make_one_of_them():
@@ -138,16 +152,3 @@ def test_two_tables_never_touch_since_word_would_make_one_of_them():
     file.add(Table(("甲",), [["乙"]], (30,)))
     tags = [element.tag.rpartition("}")[2] for element in file.document.element.body]
     assert tags == ["tbl", "p", "tbl", "sectPr"]
-
-
-def test_pasted_minutes_give_their_headings_and_decisions_and_lose_their_head():
-    content = an_example("")
-    content["agenda"][0] |= {
-        "title": MINUTES,
-        "text": "时间：昨晚\n一、会议时间\n二、修水渠\n大家发言。会议决定先修东段。",
-    }
-    record = Record(content)
-    assert record.subjects[0] == "修水渠"
-    assert "昨晚" not in text_of(meeting_blocks(record))
-    decided = text_of(minutes_paper(record).blocks)
-    assert ("先修东段" in decided, "大家发言" in decided) == (True, False)

@@ -8,22 +8,20 @@ from docx import Document
 from docx.oxml.ns import qn
 from docx.shared import Mm
 
-from tests.meetings.ready import finalised
 from xiqiao.core.paper import Signed
 from xiqiao.core.word import CENTER, WordFile, word_of
 from xiqiao.meetings.documents.summary_paper import minutes_paper
+from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.documents.topic_blocks import without_head
 from xiqiao.meetings.formatted_text import blocks_of
-from xiqiao.meetings.records import Record, record_of
 
 #: A character of 三号 as it stands in a line of 28: 156 mm / 28, but for what no reader sees.
 CHARACTER = 15.75
 
 
-@pytest.fixture
-def minutes(context):
-    record = record_of(finalised("东一"), reads_criticism=True)
-    record.agenda.append({**record.agenda[-1], "id": 0, "title": "学习"})
+@pytest.fixture(scope="module")
+def minutes():
+    record = example_record("党员大会")
     return Document(io.BytesIO(word_of([minutes_paper(record)])))
 
 
@@ -94,13 +92,6 @@ def test_without_a_seal_the_date_begins_two_characters_right_of_the_author():
         paper.add(Signed(author, "2026年7月1日"))
         unit, day = Document(io.BytesIO(paper.content())).paragraphs
         assert [in_characters(each.paragraph_format.left_indent) for each in (unit, day)] == indents, author
-
-
-@pytest.mark.parametrize("online", ["", "腾讯会议"])
-def test_a_meeting_without_a_place_was_online_only_if_its_record_says_so(context, online):
-    content = record_of(finalised("东一"), reads_criticism=True).content
-    opening = minutes_paper(Record({**content, "place": "", "online": online})).blocks[0]
-    assert ("通过线上方式" in opening.text) is bool(online)
 
 
 @pytest.mark.parametrize("head", ["", "党员大会会议记录\n时间：19:30\n温家兴主持，冯月好记录\n"])

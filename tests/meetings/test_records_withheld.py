@@ -12,6 +12,7 @@ from xiqiao.meetings.models import Task
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.records import without_criticism
 from xiqiao.meetings.snapshot import content_in, content_of
+from xiqiao.meetings.tasks import outcome_text
 from xiqiao.meetings.votes.deciding import take_vote
 
 CAME_OF_IT = "三月起不再迟到。"
@@ -88,12 +89,14 @@ def test_the_village_that_writes_in_a_draft_reads_neither_there(visitor, in_db):
     assert liang.post(f"/meetings/{voted}/votes/{vote}/edit", subject="x").status == 403
 
 
-def test_a_joint_sitting_tells_no_other_branch_what_came_of_criticism(context):
+def test_a_joint_sitting_tells_no_other_branch_what_came_of_criticism(context, monkeypatch):
     meeting = followed_up("东一", "东二")
     (beside,) = sibling_records(meeting)
     other = loaded(beside.id)
     states = [content_of(each)["agenda"][0]["followed"][0]["state"] for each in (meeting, other)]
     assert states == [CAME_OF_IT, "已办结"]
+    monkeypatch.setattr("xiqiao.meetings.tasks.may", lambda *_: True)
+    assert outcome_text(other.sitting.items[0].followed[0], other) == "已办结"
 
 
 def test_what_was_finalised_before_tasks_said_where_they_came_from_withholds_them_all(context):

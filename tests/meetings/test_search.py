@@ -1,13 +1,15 @@
 """搜索 as a page: hits in their surroundings, filters in the address, nothing that ends in an error."""
 
+import re
+from datetime import date
 from urllib.parse import urlencode
 
 import pytest
 
 from tests.actions import give_task
 from tests.cast import account
-from tests.meetings.conftest import started
-from tests.meetings.searching import written
+from tests.meetings.conftest import kinds_of, started
+from tests.meetings.searching import settled, written
 from tests.meetings.votes import mark, polled, voters
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import Task
@@ -33,6 +35,29 @@ def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_ite
     assert 'href="/meetings/1#said-' in page
     assert "议题：事项" in page
     assert "东一" in page
+    for words, status in (
+        ("党" * 60, 200),
+        ("党" * 61, 422),
+        (" ".join("12345678"), 200),
+        (" ".join("123456789"), 422),
+    ):
+        visitor("feng").open(address(words=words), status=status)
+
+
+def test_unit_kind_year_and_state_narrow_what_is_found(visitor, in_db):
+    with in_db:
+        written(started("东一", kinds=("party_lecture",)), "学习")
+        written(settled(started("东二", day=date(2025, 5, 8))), "学习")
+        kind = kinds_of("party_lecture")[0].id
+    lin = visitor("lin")
+    for filters, keys in (
+        ({}, "12"),
+        ({"kind": kind}, "1"),
+        ({"year": 2025}, "2"),
+        ({"state": "final"}, "2"),
+        ({"unit": "东二"}, "2"),
+    ):
+        assert re.findall(r"/meetings/(\d)#", lin.open(address(words="学习", **filters)).html) == [*keys], filters
 
 
 def test_the_one_search_field_finds_minutes_beside_what_is_called_by_the_words(visitor, in_db):

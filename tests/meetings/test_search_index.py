@@ -17,17 +17,17 @@ pytestmark = pytest.mark.both_engines
 
 def test_the_index_follows_every_change_in_the_same_transaction(start, person):
     meeting = start("东一")
-    (item,) = written(meeting, "修路")
+    (item,) = written(meeting, "修路", presenter="何某", points="太窄", decision="同意")
     who = person("feng")
     item.text = "架桥"
     db.session.flush()
-    assert (hit_kinds(who, "修路"), hit_kinds(who, "架桥")) == ([], ["议题"])
+    assert (hit_kinds(who, "修路"), hit_kinds(who, "架桥 何某 太窄 同意")) == ([], ["议题"])
     db.session.rollback()
     assert (hit_kinds(who, "修路"), hit_kinds(who, "架桥")) == (["议题"], [])
     sitting = db.session.get(Sitting, meeting.sitting_id)
-    sitting.title = "改了名称的会"
+    sitting.title, sitting.place, sitting.observers = "改了名称的会", "祠堂", "何站长"
     db.session.commit()
-    assert hit_kinds(who, "改了名称") == ["名称、地点和列席"]
+    assert hit_kinds(who, "改了名称 祠堂 站长") == ["名称、地点和列席"]
     db.session.delete(db.session.get(AgendaItem, item.id))
     db.session.commit()
     assert hit_kinds(who, "修路") == []
@@ -57,12 +57,8 @@ def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app):
     first, second, third = written(meeting, "修路", "架桥", "植树")
     vote = a_vote(meeting_id=meeting.id)
     db.session.add(vote)
-    note_progress(
-        give_task(meeting, None, Task(text="量路", owner_name="某人")),
-        "已量",
-        by=person("feng"),
-        at=now(),
-    )
+    task = give_task(meeting, None, Task(text="量路", owner_name="某人"))
+    note_progress(task, "已量", by=person("feng"), at=now())
     db.session.commit()
     for statement in (
         f"UPDATE agenda_item SET text = '修桥' WHERE id = {first.id}",
@@ -81,9 +77,4 @@ def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app):
     assert "任务进展 1没有收录" in answer.output
     assert run(app, "rebuild").exit_code == 0
     assert run(app, "verify").output == "检索与记录一致。\n"
-    assert (
-        hit_kinds(person("feng"), "修桥")
-        == hit_kinds(person("feng"), "架桥")
-        == hit_kinds(person("feng"), "植树")
-        == ["议题"]
-    )
+    assert [hit_kinds(person("feng"), words) for words in ("修桥", "架桥", "植树")] == [["议题"]] * 3

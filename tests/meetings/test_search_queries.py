@@ -7,8 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.meetings.conftest import started
-from tests.meetings.searching import found, items_found, settled, written
-from xiqiao.calendar.queries import kinds
+from tests.meetings.searching import found, items_found, written
 from xiqiao.core.clock import today
 from xiqiao.meetings.search import HITS_PER_PAGE
 
@@ -39,22 +38,3 @@ def test_the_newest_comes_first_and_pages_follow(context, person):
     page = found(person("feng"), "修路")
     assert (page.rows[0].anchor, len(page.rows), page.has_more) == (f"said-{first.id}", HITS_PER_PAGE, True)
     assert items_found(person("feng"), "修路") == [first.id, *(item.id for item in others)]
-
-
-def test_unit_kind_year_and_state_narrow_what_is_found(context, person):
-    lecture = started("东一", kinds=("party_lecture",), title="党课", day=today() - timedelta(days=3))
-    written(lecture, "学习")
-    elsewhere = settled(started("东二", day=today() - timedelta(days=400)))
-    written(elsewhere, "学习")
-    who = person("lin")
-    key = next(kind.id for kind in kinds() if kind.key == "party_lecture")
-
-    def units(**filters) -> list[int]:
-        return [hit.meeting.id for hit in found(who, "学习", **filters).rows]
-
-    assert units() == [lecture.id, elsewhere.id]
-    assert units(kind_id=key) == [lecture.id]
-    assert units(year=elsewhere.day.year) == [elsewhere.id]
-    assert units(state="final") == [elsewhere.id]
-    assert units(state="archived") == []
-    assert units(unit="东二") == [elsewhere.id]

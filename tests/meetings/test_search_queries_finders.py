@@ -35,34 +35,17 @@ def test_a_note_is_found_by_those_alone_who_may_open_its_task(start, person):
     assert "mai" in finders("把路量好", person), "where the task stands, without how far it has come"
 
 
-def test_a_vote_of_one_branch_is_not_found_in_the_record_of_another_that_sat_with_it(context, person):
-    first, second = start_record(outlined("东一", "东二"))
-    db.session.add(a_vote(subject="青石板", meeting_id=second.id))
-    db.session.commit()
-    assert found(person("feng"), "青石板").rows == []
-    assert [hit.meeting.id for hit in found(person("wen"), "青石板").rows] == [second.id]
-    assert first.sitting_id == second.sitting_id
-
-
-def test_a_draft_is_found_by_those_who_keep_or_oversee_it(start, person):
-    written(start("东一"), "青石板")
+def test_a_draft_is_found_by_its_keepers_a_final_record_by_its_roll_too_and_a_void_one_by_nobody(start, person):
+    meeting = start("东一", kinds=("life_meeting",))
+    written(meeting, "青石板")
+    db.session.add(a_vote(meeting_id=meeting.id, dissent="太贵"))
+    assert [bool(found(person(login), "太贵").rows) for login in ("feng", "liang")] == [True, False], "criticism"
     everywhere = finders("青石板", person)
     assert {"feng", "wen", "liang", "lin", "zhou", "ji"} <= everywhere
     assert not {"hebo", "mai", "jie", "gu", "axi", "aan", "ashen"} & everywhere
-
-
-def test_a_final_record_is_found_by_the_members_on_its_roll_too(start, person):
-    written(settled(start("东一")), "青石板")
-    everywhere = finders("青石板", person)
-    assert {"hebo", "mai", "feng"} <= everywhere
-    assert "jie" not in everywhere
-
-
-def test_a_record_that_was_declared_void_is_found_by_nobody(start, person):
-    meeting = start("东一")
-    written(meeting, "青石板")
+    settled(meeting)
+    assert finders("青石板", person) - everywhere == {"hebo", "mai"}
     meeting.state, meeting.voided_at, meeting.void_reason = MeetingState.VOID, now(), "记重了"
-    db.session.commit()
     assert finders("青石板", person) == set()
 
 
@@ -109,9 +92,10 @@ def test_a_sitting_of_two_branches_is_one_hit_and_each_reads_it_in_their_own_rec
     db.session.commit()
     written(first, "青石板")
     db.session.add(Task(unit_id=second.unit_id, meeting_id=second.id, text="量路", owner_name="某人", created_at=now()))
+    db.session.add(a_vote(subject="量路", meeting_id=second.id))
     db.session.commit()
     assert [hit.meeting.id for hit in found(person("lin"), "青石板").rows] == [first.id]
     assert [hit.meeting.id for hit in found(person("feng"), "青石板").rows] == [first.id]
     assert [hit.meeting.id for hit in found(person("lin"), "青石板", unit="东二").rows] == [second.id]
-    assert found(person("feng"), "量路").rows == [], "a task is of the record that gave it"
-    assert [hit.meeting.id for hit in found(person("wen"), "量路").rows] == [second.id]
+    assert found(person("feng"), "量路").rows == [], "tasks and votes are of one record"
+    assert [hit.meeting.id for hit in found(person("wen"), "量路").rows] == [second.id] * 2

@@ -1,7 +1,6 @@
 """What was finalised can be proved: one spelling, its digest, a table that refuses changes, and readable differences."""
 
 import json
-from copy import deepcopy
 from pathlib import Path
 
 import pytest
@@ -10,16 +9,17 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
-from tests.actions import confirm, reopen
+from tests.actions import reopen
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import finalised, newest, ready
 from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
-from xiqiao.meetings.records import WITHHELD, Record, without_criticism
-from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.snapshot import is_unchanged
 from xiqiao.meetings.version_differences import differences
 from xiqiao.operations.doctor import examine
 
@@ -72,38 +72,30 @@ def test_doctor_verifies_every_version(context):
     assert "meeting_version_no_update" in guards.sentence
 
 
-def test_nothing_of_a_criticism_is_left_for_those_outside_the_branch(context):
-    meeting = ready("东一", kinds=("life_meeting",))
-    item = meeting.sitting.items[-1]
-    item.is_criticism, item.points, item.text, item.decision = True, "张三：太急。", "批评意见", "虚心接受"
-    confirm(meeting)
-    content = content_in(newest(meeting))
-    shown = canonical(without_criticism(content))
-    assert "太急" in canonical(content)
-    assert not [words for words in ("太急", "批评意见", "虚心接受") if words in shown]
-    assert WITHHELD in shown
-    changed = deepcopy(content)
-    changed["agenda"][-1]["points"] = "张三：太慢。"
-    assert differences(without_criticism(content), without_criticism(changed)) == []
-
-
-def told(old, new):
-    return {change.label: (change.old, change.new) for change in differences(old, new)}
-
-
-def test_two_versions_differ_in_the_words_of_the_page(context):
-    old = content_of(ready("东一"))
-    new = deepcopy(old)
-    assert differences(old, new) == []
-    new["place"] = "东一祠堂"
-    new["figures"]["present"] = 3
-    new["agenda"][-1]["points"] = "李丽华：先修屋顶。\n何炳坤：先修门窗。"
-    changes = told(old, new)
-    assert changes["地点"] == ("东一党群服务站", "东一祠堂")
-    assert changes["实到"][1] == "3"
-    number = len(new["agenda"])
-    assert changes[f"议题{number}：发言"] == ("何炳坤：同意。", "何炳坤：先修门窗。")
-    assert len(changes) == 3
+def test_two_versions_differ_in_the_words_of_the_page():
+    old, new = (example_record("党课").content for _ in range(2))
+    new |= {"ends_at": None, "checked": {"by": "何某", "at": "今天"}, "files": [], "observers": []}
+    new["chair"]["name"], new["figures"]["present"], new["tasks"][0]["id"] = "何某", 3, 9
+    new["agenda"][0] |= {
+        "points": "样例丁：先修屋顶，再换灯。\n样例戊：不。",
+        "presenter": "样例丙\n何某",
+        "is_unfinished": True,
+    }
+    new["roll"][4] |= {"is_entitled": False, "left": "20:00", "made_up_on": "2026-01-20", "made_up_how": "送学"}
+    new["votes"][1]["candidates"][0]["against"] = new["votes"][0]["against"] = new["assessments"][0]["basic"] = 1
+    changes = differences(old, new)
+    assert " ".join(change.label for change in changes if change.label[:2] != "任务") == (
+        "结束时间 主持人 列席 实到 到会情况：样例戊 议题1：汇报人 议题1：发言 议题1：未完 表决1：反对 "
+        "表决“补选支部委员”：样例乙 民主测评样例甲：基本合格 与纸质记录核对 附件"
+    )
+    assert {
+        ("到会情况：样例戊", "缺席，因病，住院，20:00离开，2026-01-20补课：送学，正式党员，计入应到，无表决权"),
+        ("议题1：汇报人", "何某"),
+        ("议题1：发言", "样例戊：不。"),
+        ("议题1：未完", "是"),
+        ("任务1：责任人", ""),
+        ("任务1：责任人", "样例丁"),
+    } <= {(change.label, change.new) for change in changes}
 
 
 #: What 定稿 stored at schema 0035, with its SHA-256: two votes, an election, tasks, and what looks like a sign of today.

@@ -51,9 +51,7 @@ def test_the_recorder_says_which_matter_it_became(visitor, given, stored, matter
     assert '<dt>转为重要事项</dt><dd><a href="/matters/7">修村口的桥</a></dd>' in page
     assert page.form(address)["fields"]["target"] == "matter:7"
     seen = visitor("hebo").open(f"/tasks/{given}")
-    assert "<dt>转为重要事项</dt><dd>修村口的桥</dd>" in seen, (
-        "the owner may not read the matter, and gets no way there"
-    )
+    assert "<dt>转为重要事项</dt><dd>修村口的桥</dd>" in seen, "the owner may not read the matter"
     assert address not in seen
     feng.submit(page, address, status=303, target="")
     assert stored() is None
@@ -68,13 +66,6 @@ def test_what_is_not_offered_any_more_can_be_kept_and_the_second_to_save_is_told
     stale = wen.submit(theirs, address, status=409, target="matter:8")
     assert "重要事项：村道路灯" in stale
     assert stored() == BRIDGE
-    register_task_target(Nothing())
+    task_targets._target_kinds.clear()
     feng.fill_in(f"/tasks/{given}", address)
     assert stored() == BRIDGE
-
-
-class Nothing(Matters):
-    """All matters were settled."""
-
-    def targets_for(self, unit, person):
-        return []

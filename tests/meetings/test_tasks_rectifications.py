@@ -60,22 +60,11 @@ def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(contex
     assert seen[4].endswith(WENT_WELL)
 
 
-def test_the_page_of_a_task_tells_what_was_found_in_criticism_only_to_who_may_read_it(visitor, in_db):
-    with in_db:
-        meeting = found_wanting(is_criticism=True)
-        close_task(meeting.tasks[0], WENT_WELL)
-        key = meeting.tasks[0].id
-    for login, reads in (("feng", True), ("lin", True), ("liang", False), ("ji", False)):
-        page = visitor(login).open(f"/tasks/{key}")
-        assert "每月公开站务" in page
-        assert ("=站务公开不及时" in page) is reads, login
-        assert (WENT_WELL in page) is reads, login
-
-
 def test_what_hangs_on_no_item_of_a_meeting_held_for_criticism_is_withheld_too(visitor, in_db):
     """The form at the foot of the page gives it to the meeting as a whole."""
     with in_db:
         meeting = found_wanting(has_item=False)
+        close_task(meeting.tasks[0], WENT_WELL)
         key, task, unit, year = meeting.id, meeting.tasks[0].id, meeting.unit_id, meeting.day.year
     places = (
         f"/tasks/{task}",
@@ -84,10 +73,12 @@ def test_what_hangs_on_no_item_of_a_meeting_held_for_criticism_is_withheld_too(v
         f"/meetings/{key}/documents/print",
         f"/meetings/books/{unit}/rectification?year={year}",
     )
-    for login, reads in (("feng", True), ("liang", False), ("ji", False)):
+    for login, reads in (("feng", True), ("lin", True), ("liang", False), ("ji", False)):
         asked = visitor(login)
         for place in places:
             assert ("公开不及时" in asked.open(place)) is reads, (login, place)
+        page = asked.open(places[0])
+        assert ("每月公开站务" in page, WENT_WELL in page) == (True, reads), login
     liang = visitor("liang")
     assert f"/tasks/{task}/edit" not in liang.open(f"/meetings/{key}/minutes").html
     for page in ("edit", "owner"):
@@ -104,21 +95,13 @@ def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, 
         assert text in words
     assert "买两盏灯" not in words
     page = load_workbook(io.BytesIO(feng.client.get(f"/meetings/{key}/documents/rectification.xlsx").data)).active
-    assert [cell.value for cell in page[2]] == [
-        "序号",
-        "查出的问题",
-        "整改措施",
-        "责任人",
-        "整改时限",
-        "完成情况",
-        "会议",
-    ]
-    assert page["B3"].value == "=站务公开不及时"
-    assert page["B3"].data_type == "s"
+    assert " ".join(cell.value for cell in page[2]) == "序号 查出的问题 整改措施 责任人 整改时限 完成情况 会议"
+    assert [cell.value for cell in page[3][:4]] == [1, "=站务公开不及时", "每月公开站务", "李丽华"]
 
 
 def test_the_year_of_a_branch_holds_all_its_meetings_but_not_what_is_void(visitor, hold, in_db):
-    first, last = today().replace(month=1, day=1) - timedelta(days=300), today() - timedelta(days=3)
+    last = today() - timedelta(days=3)
+    first = last - timedelta(days=400)
     hold(day=first)
     hold(day=last, title="十一月")
     gone = hold(day=last, title="作废的", headings=["别的"])

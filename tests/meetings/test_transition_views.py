@@ -4,12 +4,16 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import reopen
+from tests.actions import confirm, reopen
+from tests.cast import account
 from tests.meetings.conftest import loaded
-from tests.meetings.ready import awaiting, criticised, finalised, ready
-from xiqiao.core.clock import today
+from tests.meetings.ready import awaiting, criticised, finalised, photograph, ready
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.files.uploads import Received, inspect
+from xiqiao.meetings.attachments import add_files
 from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.workflow import can_chair_sign_in
 
 
 @pytest.fixture
@@ -21,6 +25,7 @@ def test_the_recorder_submits_and_the_chair_confirms_on_the_own_phone(visitor, h
     key = hold(ready, "东一", chair="何炳坤")
     feng = visitor("feng")
     feng.fill_in(f"/meetings/{key}", f"/meetings/{key}/confirmation/request")
+    assert "还没有定稿" in feng.open(f"/meetings/{key}/versions")
     assert "已经提交过" in feng.post(f"/meetings/{key}/confirmation/request")
     hebo = visitor("hebo")
     assert "请确认会议记录</b> <small>十一月党员大会" in hebo.open("/")
@@ -40,7 +45,7 @@ def test_the_secretary_confirms_as_delegate_and_the_record_says_so(visitor, hold
     assert "受主持人委托确认（温家兴）" in wen.open(f"/meetings/{key}")
 
 
-def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, hold):
+def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, hold, in_db):
     """罗耀祥 has no account: nobody would ever have heard of it."""
     key = hold(ready, "东一", chair="罗耀祥")
     feng, wen = visitor("feng"), visitor("wen")
@@ -53,6 +58,7 @@ def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, 
     assert "请确认会议记录" in desk
     assert f"/meetings/{key}/confirmation" in desk
     assert "请确认会议记录" not in visitor("liang").open("/")
+    assert not in_db(lambda: can_chair_sign_in(Meeting(chair_name="外来的人")))
 
 
 def test_nobody_confirms_what_was_changed_after_they_opened_the_page(visitor, hold, in_db, state_of):
@@ -84,6 +90,8 @@ def test_archiving_reopening_and_voiding_from_the_page(visitor, hold, state_of):
     feng = visitor("feng")
     feng.fill_in(f"/meetings/{key}", f"/meetings/{key}/archive")
     assert state_of(key) is MeetingState.ARCHIVED
+    for part in ("votes/new", "votes/new?decision=voting.resolution", "tasks/new", "assessments"):
+        assert "已归档，不能再改" in feng.open(f"/meetings/{key}/{part}", status=409), part
     page = feng.fill_in(f"/meetings/{key}/reopening", status=422)
     assert "请写明原因" in page
     opened = feng.submit(page, f"/meetings/{key}/reopening", reason="漏记请假人员", status=303)
@@ -106,15 +114,19 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
         meeting.sitting.place = "东一祠堂"
     feng = visitor("feng")
     page = feng.open(f"/meetings/{key}/versions")
-    for words in ("校验码相符", "地点写错", "东一祠堂", "SHA-256", "还没有定稿"):
+    for words in ("校验码相符", "地点写错", "东一祠堂", "SHA-256", "还没有定稿", "由系统重新打开"):
         assert words in page
     assert "东一祠堂" not in feng.open(f"/meetings/{key}/versions/1")
     assert "看与第 1 版的差别" in visitor("wen").open(f"/meetings/{key}/confirmation")
     feng.open(f"/meetings/{key}/versions/2", status=404)
 
 
-def test_members_read_what_is_final_and_no_draft(visitor, hold):
-    draft, final = hold(ready, "东一"), hold(finalised, "东一", title="定稿的")
+def test_members_read_what_is_final_and_no_draft(visitor, hold, in_db):
+    draft, final = hold(ready, "东一"), hold(ready, "东一", title="定稿的")
+    with in_db:
+        add_files(loaded(final), [Received("页.jpg", inspect(photograph(), "页.jpg"))], by=account("feng"), at=now())
+        confirm(loaded(final))
+    assert "页.jpg</a>" in visitor("liang").open(f"/meetings/{final}/versions/1")
     mai = visitor("mai")
     mai.open(f"/meetings/{draft}", status=404)
     assert "重新打开" not in mai.open(f"/meetings/{final}")

@@ -4,28 +4,26 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.actions import ask_confirmation, confirm, give_task, reopen, restore, start_record, void
+from tests.actions import ask_confirmation, confirm, give_task, reopen, restore, start_record, usual, void
 from tests.calendar.conftest import published
-from tests.meetings.conftest import committed, loaded, outlined, started
+from tests.meetings.conftest import committed, loaded, outlined, started, task_given
+from tests.meetings.duties import final
 from tests.meetings.ready import finalised, made_ready, newest, ready
 from tests.meetings.test_creation import turned_to
 from tests.meetings.votes import polled, voters
-from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Presence
-from xiqiao.meetings.models import Confirmation, MeetingState, Task
+from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, Task
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged
-from xiqiao.meetings.tasks import end_task
+from xiqiao.meetings.tasks import correct_task, end_task, reopen_task, withdraw_task
+from xiqiao.meetings.transitions import archive, finalise_entered
 from xiqiao.meetings.votes.deciding import take_vote
-
-
-def sentences(meeting) -> str:
-    return "\n".join(sentence for sentence, _ in publication_errors(meeting))
 
 
 @pytest.mark.parametrize(
@@ -44,12 +42,9 @@ def sentences(meeting) -> str:
 def test_what_the_form_asks_for_must_be_there_before_anybody_is_asked_to_confirm(context, spoil, words):
     meeting = ready("东一")
     spoil(meeting)
-    for action in (
-        lambda: ask_confirmation(meeting),
-        lambda: confirm(meeting),
-    ):
+    for action in (ask_confirmation, confirm, usual(finalise_entered)):
         with pytest.raises(RuleBroken, match=words):
-            action()
+            action(meeting)
     assert meeting.state is MeetingState.DRAFT
     assert meeting.versions == []
 
@@ -69,36 +64,52 @@ def test_finalising_counts_the_people_and_freezes_what_is_written(context):
     meeting = finalised("东一", absent=2)
     expected = [line for line in meeting.attendance if line.is_expected]
     assert (meeting.expected, meeting.present) == (len(expected), len(expected) - 2)
-    assert meeting.entitled == sum(line.is_entitled for line in meeting.attendance)
+    assert meeting.entitled == len(voters(meeting))
+    assert meeting.entitled_present == sum(line.was_there for line in voters(meeting))
     version = newest(meeting)
     assert is_unchanged(version)
     content = content_in(version)
     assert content["figures"]["present"] == meeting.present
     assert content["agenda"][-1]["decision"] == "同意修缮方案，十二月动工。"
     assert content["confirmation"]["how"] == "主持人确认"
+    assert (content["chair"]["name"], content["recorder"]["name"], content["number"]) == ("温家兴", "冯月好", 1)
+    assert [(line["absence"], line["note"]) for line in content["roll"] if line["absence"]] == [("因病", "住院")] * 2
 
 
-@pytest.mark.parametrize(("signed", "words"), [(None, "签字的日期"), (-1, "不能早于开会"), (4, "不能晚于今天")])
-def test_a_signature_on_paper_has_its_day(context, signed, words):
-    meeting = ready("东一", day=today() - timedelta(days=3))
-    signed_on = None if signed is None else meeting.day + timedelta(days=signed)
-    with pytest.raises(RuleBroken, match=words):
-        confirm(meeting, Confirmation.PAPER, signed_on=signed_on)
+def test_each_step_has_its_state_and_its_time_and_is_a_new_version_of_the_record(context):
+    def refused(action, words, *args, **more):
+        with pytest.raises(RuleBroken, match=words):
+            action(*args, **more)
+
+    meeting, one_day = ready("东一"), timedelta(days=1)
+    task, ends_at = give_task(meeting, None, Task(text="量路", owner_name="甲")), meeting.sitting.ends_at
+    refused(usual(archive), "才能归档", meeting)
+    refused(confirm, "才结束", meeting, at=ends_at - timedelta(seconds=1))
+    for signed_on, words in ((None, "请填写"), (meeting.day - one_day, "早于"), (today() + one_day, "晚于")):
+        refused(confirm, words, meeting, Confirmation.PAPER, signed_on=signed_on)
+    meeting.source = Source.PLATFORM
+    for action in (ask_confirmation, confirm):
+        refused(action, "材料另存", meeting)
+    meeting.source, version = Source.HERE, meeting.version
+    confirm(meeting, Confirmation.PAPER, signed_on=meeting.day, at=ends_at)
+    assert (meeting.finalised_at, content_in(newest(meeting))["confirmation"]["signed_on"]) == (
+        ends_at,
+        str(meeting.day),
+    )
+    refused(withdraw_task, "已定稿", task, by=None)
+    refused(correct_task, "已定稿", task, task, drawn_from=task.version, by=None)
+    for step, *reason in ((usual(archive),), (reopen, "漏记"), (ask_confirmation,), (void, "重复")):
+        step(meeting, *reason)
+    assert meeting.version == version + 5
+    refused(usual(reopen_task), "已经作废", task, "再办")
 
 
 def test_records_of_a_year_are_numbered_by_their_first_kind(context):
     first = finalised("东一", kinds=("members_meeting", "party_lecture"), title="甲", day=today() - timedelta(days=3))
     lecture = finalised("东一", kinds=("party_lecture",), title="乙", day=first.day)
     second = finalised("东一", kinds=("members_meeting",), title="丙", day=first.day)
-    elsewhere = finalised("东二", kinds=("members_meeting",), title="丁", day=first.day, chair=of_unit("东二"))
+    elsewhere = finalised("东二", kinds=("members_meeting",), title="丁", day=first.day, chair="苏雪梅")
     assert [meeting.number for meeting in (first, lecture, second, elsewhere)] == [1, 1, 2, 1]
-
-
-def of_unit(name):
-    """Somebody who can take the chair there; the record that tells is of no meeting."""
-    meeting = started(name, title="看名册")
-    void(meeting, "只看名册")
-    return meeting.attendance[0].name
 
 
 def test_numbers_go_on_in_the_order_in_which_records_were_finalised_and_none_comes_twice(context):
@@ -130,23 +141,42 @@ def test_a_number_goes_with_its_record_and_that_of_a_void_one_with_its_paper(con
 
 def test_the_event_that_was_planned_is_over_with_its_record(context):
     event = published("东一")
-    meeting = started("东一")
-    meeting.sitting.event_id = event.id
-    db.session.commit()
-    confirm(made_ready(meeting))
-    db.session.commit()
-    assert db.session.get(Event, event.id).state is EventState.HELD
-    void(loaded(meeting.id), "重复")
-    assert event.state is not EventState.HELD
+    meeting, beside = started("东一"), final("东二", today())
+    final("西一", today())
+    for record in (meeting, loaded(beside.id)):
+        db.session.get(Sitting, record.sitting_id).event_id = event.id
+    confirm(made_ready(loaded(meeting.id)))
+    states = []
+    for step, record, *reason in (
+        (void, meeting, "重复"),
+        (void, beside, "重复"),
+        (restore, beside),
+        (void, beside, "又"),
+    ):
+        states.append(event.state)
+        whole = loaded(record.id)
+        db.session.refresh(event, ["unit"])
+        step(whole, *reason)
+    assert [state is EventState.HELD for state in (*states, event.state)] == [True, True, False, True, False]
     start_record(outlined(), event=event)
     with pytest.raises(RuleBroken, match="已经有这次活动的记录"):
-        restore(meeting)
+        restore(loaded(meeting.id))
+    event.state, event.reason = EventState.CANCELLED, "台风"
+    restore(loaded(beside.id))
+    assert event.state is EventState.CANCELLED
 
 
 def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(context):
+    other = task_given("东二")
+    void(loaded(other.meeting_id), "重复")
     meeting = ready("东一", kinds=("committee_meeting",))
     open_task, done = (give_task(meeting, None, Task(text=text, owner_name="村外的人")) for text in ("量路", "买灯"))
     end_task(done, "买好了", by=None, at=now())
+    kept = give_task(
+        started("东一", kinds=("committee_meeting",), title="另一次"), None, Task(text="修门", owner_name="甲")
+    )
+    later = started("东一", kinds=("committee_meeting",), day=today() - timedelta(days=1))
+    meeting = loaded(meeting.id)
     for state in (MeetingState.DRAFT, MeetingState.FINAL):
         if state is MeetingState.FINAL:
             confirm(meeting)
@@ -159,8 +189,10 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
         assert (meeting.state, meeting.void_reason, meeting.voided_at) == (state, "", None)
         assert content_of(meeting) == before
         assert (open_task.closed_on, done.closing_note) == (None, "买好了")
+        assert (other.is_void, open_task.is_void) == (True, False)
     with pytest.raises(RuleBroken, match="没有作废"):
         restore(meeting)
+    assert loaded(later.id).sitting.items[0].followed == [kept], "tasks of a void record leave later agendas"
 
 
 class TestATalk:
@@ -187,11 +219,8 @@ class TestATalk:
     def test_is_final_when_those_who_took_part_are_marked(self, of_two):
         confirm(loaded(of_two.id))
         db.session.commit()
-        final = loaded(of_two.id)
-        assert (final.expected, final.present, len(final.attendance)) == (2, 2, 2)
-        assert [line["name"] for line in content_in(final.versions[0])["roll"]] == [
-            line.name for line in final.attendance
-        ]
+        talk = loaded(of_two.id)
+        assert (talk.expected, talk.present, len(talk.attendance), len(content_in(newest(talk))["roll"])) == (2,) * 4
 
 
 def test_a_record_whose_vote_counted_others_than_are_marked_now_is_not_finalised(context):

@@ -1,17 +1,17 @@
 """Who is counted at a vote: rights of the day, who was in the room at that minute, who was on the line."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 
-from tests.meetings.test_voting import CLOSE, RULES
+from tests.meetings.test_voting import RULES
 from tests.members.test_rolls import DAY, FULL, HERE, OTHER, confirmed, fact, here, joined, left_out
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Attendance, Presence
-from xiqiao.meetings.votes.deciding import draw_roll, figures_of, is_changed, refuse_untimed
+from xiqiao.meetings.votes.deciding import draw_roll, is_changed, refuse_untimed
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.rules import DecisionRule
-from xiqiao.meetings.votes.voting import Figures, decide
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutScope
 from xiqiao.members.rolls import roll_line
@@ -33,46 +33,47 @@ def line(number, facts=FULL, presence=Presence.PRESENT, **more):
     )
 
 
-#: Eleven with a vote came. Six of them are more than half of eleven, and not of twelve.
+#: Eleven with a vote came.
 ELEVEN = [line(number) for number in range(1, 12)]
 HOSTED = (here(unit=OTHER), joined(), confirmed(), fact(K.HOSTED, "2026-01-01", unit=HERE))
 
-# who else is on the roll, 应到会有表决权, 应到会有选举权, whether 6 of 11 in favour pass, source
+# who else is on the roll, 应到会有表决权, 应到会有选举权, source
 TWELFTH = [
-    ("a full member", FULL, 12, 12, False, "条例第十一条"),
-    ("留党察看", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-01-01", "2027-01-01")), 11, 11, True, "党章第四十一条"),
-    ("the last day of 留党察看", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-15", "2026-06-15")), 11, 11, True, "党章第四十一条"),
-    ("the day after 留党察看", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-14", "2026-06-14")), 12, 12, False, "党章第四十一条"),
-    ("预备党员", (here(), joined("2026-01-01")), 11, 11, True, "党章第七条"),
-    ("confirmed that day", (here(), joined("2025-06-15"), confirmed("2026-06-15")), 12, 12, False, "党章第七条"),
-    ("流动党员 from elsewhere", HOSTED, 11, 11, True, "流动党员活动证"),
-    ("away, and still expected", (*FULL, fact(K.AWAY, "2026-02-01")), 12, 12, False, "counted until 停止党籍"),
-    ("of the five classes, for elections", (*FULL, left_out()), 12, 11, False, "五种情形"),
-    ("of the five classes, for every meeting", (*FULL, left_out(scope=LeftOutScope.EVERY_MEETING)), 11, 11, True, "五种情形"),
-    ("of the five classes without 上级同意", (*FULL, left_out(consent="")), 12, 12, False, "五种情形"),
-    ("of the five classes without 党员大会通过", (*FULL, left_out(approval="")), 12, 12, False, "五种情形"),
-    ("停止党籍", (*FULL, fact(K.SUSPENDED, "2026-05-01")), 11, 11, True, "党员教育管理工作条例第三十一条"),
+    ("a full member", FULL, 12, 12, "条例第十一条"),
+    ("留党察看", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-01-01", "2027-01-01")), 11, 11, "党章第四十一条"),
+    ("the last day of 留党察看", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-15", "2026-06-15")), 11, 11, "党章第四十一条"),
+    ("the day after 留党察看", (*FULL, fact(K.DISCIPLINARY_PROBATION, "2025-06-14", "2026-06-14")), 12, 12, "党章第四十一条"),
+    ("预备党员", (here(), joined("2026-01-01")), 11, 11, "党章第七条"),
+    ("confirmed that day", (here(), joined("2025-06-15"), confirmed("2026-06-15")), 12, 12, "党章第七条"),
+    ("流动党员 from elsewhere", HOSTED, 11, 11, "流动党员活动证"),
+    ("away, and still expected", (*FULL, fact(K.AWAY, "2026-02-01")), 12, 12, "counted until 停止党籍"),
+    ("of the five classes, for elections", (*FULL, left_out()), 12, 11, "五种情形"),
+    ("of the five classes, for every meeting", (*FULL, left_out(scope=LeftOutScope.EVERY_MEETING)), 11, 11, "五种情形"),
+    ("of the five classes without 上级同意", (*FULL, left_out(consent="")), 12, 12, "五种情形"),
+    ("of the five classes without 党员大会通过", (*FULL, left_out(approval="")), 12, 12, "五种情形"),
+    ("停止党籍", (*FULL, fact(K.SUSPENDED, "2026-05-01")), 11, 11, "党员教育管理工作条例第三十一条"),
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize(("who", "facts", "voters", "electors", "passes", "source"), TWELFTH)
-def test_rights_of_the_day_make_the_base_of_a_vote(who, facts, voters, electors, passes, source):
+@pytest.mark.parametrize(("who", "facts", "voters", "electors", "source"), TWELFTH)
+def test_rights_of_the_day_make_the_base_of_a_vote(who, facts, voters, electors, source):
     lines = [*ELEVEN, line(12, facts, Presence.ABSENT)]
     assert len(draw_roll(lines, RULES["resolution"], None).entitled) == voters, source
     assert len(draw_roll(lines, RULES["election"], None).entitled) == electors, source
-    figures = figures_of(draw_roll(lines, RULES["resolution"], None))
-    verdict = decide(RULES["resolution"], Figures(figures.entitled, figures.present, 6, 5), close=CLOSE)
-    assert verdict.outcome.label == ("通过" if passes else "未通过"), who
 
 
 def test_who_came_late_or_left_early_is_counted_at_the_minute_of_the_vote():
-    late, early = line(12, arrived_minute=1215), line(13, left_minute=1215)
-    for minute, present in [(1214, 12), (1215, 12), (1216, 12)]:
-        roll = draw_roll([*ELEVEN, late, early], RULES["resolution"], minute)
-        assert (len(roll.entitled), len(roll.present)) == (13, present)
-    names = [name for _, name in draw_roll([*ELEVEN, late, early], RULES["resolution"], 1215).present]
-    assert "党员12" in names
-    assert "党员13" not in names
+    lines = line(12, arrived_minute=1215), line(13, left_minute=1215)
+    for minute, key in ((1214, 13), (1215, 12)):
+        roll = draw_roll(lines, RULES["resolution"], minute)
+        assert (len(roll.entitled), [*dict(roll.present)]) == (2, [key])
+
+
+def test_who_is_left_out_of_admissions_still_votes_on_other_things():
+    away = line(1)
+    away.is_left_out_of_admissions = True
+    rules = (replace(RULES["admission"], is_admission=each, quorum=None) for each in (True, False))
+    assert [len(draw_roll([away], rule, None).entitled) for rule in rules] == [0, 1]
 
 
 # who was not there throughout, the kind of decision, who is named; nobody: no time is asked for

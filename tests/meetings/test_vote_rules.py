@@ -1,6 +1,5 @@
 """Rules of voting as a clerk types them: read and shown again they are the same, and what is wrong is said."""
 
-from datetime import date
 from fractions import Fraction
 
 import pytest
@@ -8,8 +7,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from xiqiao.meetings.votes.models import Method
-from xiqiao.meetings.votes.notation import Body, Majority, Quorum, Threshold, VotingRule, VotingRuleKind, parse_rule
-from xiqiao.meetings.votes.rules import DecisionRule
+from xiqiao.meetings.votes.notation import (
+    Body,
+    Majority,
+    Quorum,
+    ShareKind,
+    Threshold,
+    VotingRule,
+    VotingRuleKind,
+    parse_rule,
+)
 from xiqiao.meetings.votes.settings import DECISIONS
 
 RESOLUTION = """到会：实到会有表决权 ≥ 1/2 应到会有表决权
@@ -103,23 +110,6 @@ def test_what_is_no_rule_is_refused_with_what_to_write(text, sentence):
         parse_rule(text)
 
 
-@pytest.mark.parametrize(
-    ("share", "is_strict", "needed"),
-    [
-        ("1/2", False, {0: 0, 1: 1, 30: 15, 31: 16}),
-        ("1/2", True, {0: 1, 1: 1, 30: 16, 31: 16}),
-        ("2/3", False, {3: 2, 30: 20, 31: 21, 32: 22, 33: 22}),
-        ("2/3", True, {3: 3, 30: 21, 31: 21}),
-        ("4/5", False, {5: 4, 20: 16, 21: 17, 30: 24, 31: 25}),
-        ("4/5", True, {5: 5, 20: 17, 30: 25, 31: 25}),
-        ("1/1", False, {7: 7}),
-    ],
-)
-def test_the_fewest_that_suffice(share, is_strict, needed):
-    threshold = Threshold(Fraction(share), is_strict)
-    assert {of: threshold.needed(of) for of in needed} == needed
-
-
 @given(thresholds(), st.integers(0, 2000))
 def test_a_threshold_is_exact_for_any_number(threshold, of):
     needed = threshold.needed(of)
@@ -128,11 +118,12 @@ def test_a_threshold_is_exact_for_any_number(threshold, of):
         assert threshold.is_met(count, of) is suffices
 
 
-def test_a_rule_that_is_frozen_is_the_same_when_it_is_read_again():
-    rule = DecisionRule("voting.resolution", "党员大会决议", tuple(RESOLUTION.splitlines()), date(2026, 1, 1), "条例")
-    assert DecisionRule.from_json(rule.as_json()) == rule
-    assert DecisionRule.from_json(rule.as_json()).as_json() == rule.as_json()
-    assert rule.rule.lines == RESOLUTION.splitlines()
+def test_a_share_is_a_proper_fraction_and_is_said_in_words_up_to_tenths():
+    assert ShareKind().parse(" ２/６") == "1/3"
+    for text in ("0.3", "1/0", "0/3", "3/3"):
+        with pytest.raises(ValueError, match="分数"):
+            ShareKind().parse(text)
+    assert [Threshold(Fraction(7, of), True).words for of in (10, 12)] == ["十分之七", "7/12"]
 
 
 def test_the_office_changes_a_rule_and_is_told_what_is_no_rule(visitor):

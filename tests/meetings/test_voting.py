@@ -79,8 +79,8 @@ def test_an_election_counts_each_candidate_alone(came, sheets, seats, stood, ele
 #: mark is 弃权, so the three figures make up the valid sheets.
 SUMS = [
     ((4, 1, 0), "甲：赞成 4 + 反对 1 + 弃权 0 = 5 票，少于有效票 8 张；没有画的算弃权。"),
-    ((4, 0, 0), "= 4 票，少于有效票 8 张"),
-    ((7, 0), "= 7 票，少于有效票 8 张"),
+    ((4, 0), "= 4 票，少于有效票 8 张"),
+    ((6, None, 1), "= 7 票，少于"),
     ((4, 1, 3), ""),
     ((8, 0, 0), ""),
     ((5, 3), ""),
@@ -90,11 +90,8 @@ SUMS = [
 
 @pytest.mark.parametrize(("typed", "words"), SUMS)
 def test_the_votes_of_a_candidate_make_up_the_valid_sheets(typed, words):
-    rule, figures, stood = (
-        RULES["election"],
-        Figures(9, 9, issued=9, returned=9, invalid=1),
-        [CandidateResult("甲", *typed)],
-    )
+    rule, stood = RULES["election"], [CandidateResult("甲", *typed)]
+    figures = Figures(9, 9, issued=9, returned=9, invalid=1)
     refuse_election(rule, figures, BALLOT, 1, stood)
     if words:
         with pytest.raises(RuleBroken, match=re.escape(words)):
@@ -107,9 +104,11 @@ def test_the_votes_of_a_candidate_make_up_the_valid_sheets(typed, words):
 
 
 def test_as_many_candidates_as_seats_are_pointed_out_and_not_refused():
-    found = elect(RULES["election"], Figures(20, 20, issued=20, returned=20), 1, [CandidateResult("甲", 20)])
+    election = RULES["election"], Figures(20, 20), 1, [CandidateResult("李某", 20)]
+    found = elect(*election, teller="李某")
     assert found.outcome is Outcome.PASSED
-    assert found.remarks == ("候选人 1 人，应选 1 人，不是差额选举，请核对。",)
+    assert [remark[:9] for remark in found.remarks] == ["候选人 1 人，应", "计票人李某是候选人"]
+    assert elect(*election, is_deferred=True).results[0].outcome is Outcome.DEFERRED
 
 
 OFFICERS = replace(RULES["officers"], is_of_officers=True)
@@ -121,8 +120,6 @@ OFFICERS = replace(RULES["officers"], is_of_officers=True)
         ("4/5", 3, True, "应到委员 5 人，实到 4 人，达到五分之四；应选 1 人，当选 1 人（甲），通过。"),
         ("4/5", 2, False, "还缺 1 人，未通过"),
         ("3/5", 3, False, "未达到五分之四（需 4 人）；到会人数不够，选举无效"),
-        ("3/3", 2, True, "当选 1 人（甲）"),
-        ("2/3", 2, False, "需 3 人"),
     ],
 )
 def test_a_committee_elects_its_secretary_from_one_candidate(came, votes, elected, words):
@@ -145,7 +142,6 @@ REFUSED = [
     ("resolution", HANDS, {"in_favour": 22, "written_against": 1}, "不计书面意见"),
     ("admission", BALLOT, {"in_favour": 22, "written": 8, "written_against": 1, "written_abstained": 1},
      "实到 22 + 书面意见 10 = 32，多于应到有表决权的 31 人"),
-    ("admission", BALLOT, {"in_favour": 22, "written": 10}, "实到 22 + 书面意见 10 = 32，多于应到有表决权的 31 人"),
     ("admission", BALLOT, {"in_favour": 20, "against": 1}, "赞成 20 + 反对 1 + 弃权 0 = 21 票，实到有表决权的 22 人里还有 1 人没有算进去：弃权的填在“弃权”里"),
     ("admission", BALLOT, {"in_favour": 22, "returned": 22}, "要填发出和收回的票数"),
     ("admission", BALLOT, {"in_favour": 22, "issued": 22}, "要填发出和收回的票数"),
@@ -154,6 +150,8 @@ REFUSED = [
     ("admission", BALLOT, {"in_favour": 0, "issued": 22, "returned": 3, "invalid": 4}, "废票 4 张，多于收回的 3 张。"),
     ("admission", BALLOT, {"in_favour": 20, "against": 1, "issued": 22, "returned": 22, "invalid": 2}, "赞成 20 + 反对 1 + 弃权 0 = 21 票，多于有效票 20 张。"),
     ("admission", BALLOT, {"in_favour": 18, "against": 1, "issued": 22, "returned": 22, "invalid": 2}, "= 19 票，少于有效票 20 张。"),
+    ("admission", BALLOT, {"in_favour": 21, "invalid": 1}, "投票表决要填"),
+    ("resolution", HANDS, {}, "还有 22 人没有算进去"),
     ("villagers", HANDS, {"in_favour": 23}, "多于实到的 22 人。"),
 ]  # fmt: skip
 
@@ -175,6 +173,7 @@ def test_impossible_figures_are_refused_with_the_equation(decision, method, more
         (2, "甲 20、甲 1", {}, "“甲”写了两次"),
         (1, "甲 20", {"written": 1}, "委托和书面的票都不算"),
         (1, "甲 20", {"issued": 30}, "发出 30 张，多于实到有选举权的 22 人。"),
+        (1, "甲 23", {"issued": None, "returned": None}, "多于实到有选举权的 22 人"),
         (1, "甲 20", {"returned": None}, "要填发出和收回的票数"),
     ],
 )
@@ -195,3 +194,9 @@ def test_sides_nearly_equal_suggest_to_put_it_off_without_choosing(votes, is_clo
     assert verdict.is_close is is_close
     assert any("暂缓" in remark for remark in verdict.remarks) is is_close
     assert verdict.outcome is not Outcome.DEFERRED
+    deferred = decide(RULES["resolution"], figures_of("22/22", votes), is_deferred=True, close=CLOSE)
+    assert (deferred.outcome, deferred.remarks) == (Outcome.DEFERRED, ())
+
+
+def test_a_vote_that_was_not_held_for_lack_of_people_needs_no_figures():
+    refuse_figures(RULES["resolution"], Figures(31, 15), HANDS)

@@ -68,11 +68,7 @@ def test_every_sheet_prints_whole_on_a4_with_its_headers_on_each(files):
             assert page.print_area.replace("$", "").rpartition("!")[2] == f"A1:{used}", where
             assert page.print_title_rows, where
             setup = page.page_setup
-            assert (setup.paperSize, setup.orientation, setup.fitToHeight) == (
-                int(page.PAPERSIZE_A4),
-                "landscape",
-                0,
-            ), where
+            assert (str(setup.paperSize), setup.orientation, setup.fitToHeight) == (page.PAPERSIZE_A4, "landscape", 0)
             assert page.sheet_properties.pageSetUpPr.fitToPage, where
             assert page.freeze_panes, where
 

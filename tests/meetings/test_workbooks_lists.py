@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
 
 from tests.actions import close_task
 from tests.meetings.conftest import task_given, unit_named
@@ -11,8 +10,6 @@ from tests.meetings.duties import bare, enable, final
 from tests.meetings.test_yearbook import rows_in, traces
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.meetings.models import Task
-from xiqiao.meetings.tasks import LISTED_TASK
 
 HELD = today() - timedelta(days=40)
 LAST = today().year - 1
@@ -24,14 +21,12 @@ def tasks(in_db):
     """东一 has a task that is late and one that is done, 西一 one that is to do."""
     with in_db:
         task_given("东一", day=HELD, due=HELD + timedelta(days=5), problem="账目不清")
-        key = task_given("东一", day=HELD, owner="冯月好").id
-        done = db.session.scalars(select(Task).where(Task.id == key).options(*LISTED_TASK)).one()
-        close_task(done, "每月公开一次")
+        close_task(task_given("东一", day=HELD, due=HELD, owner="冯月好"), "每月公开一次")
         task_given("西一", owner="西一的人")
         db.session.commit()
 
 
-def test_the_tasks_are_those_of_the_page_and_of_its_filter(visitor, tasks):
+def test_the_tasks_are_those_of_the_page_and_of_its_filter(visitor, tasks, in_db):
     feng = visitor("feng")
     *rows, footer = rows_in(feng.client.get("/tasks/list.xlsx"))
     ((unit, text, mends, owner, due, state, late, closed, meeting, held),) = rows
@@ -42,7 +37,8 @@ def test_the_tasks_are_those_of_the_page_and_of_its_filter(visitor, tasks):
     assert meeting == "十一月党员大会"
     assert footer[0].startswith("说明：冯月好 于 ")
     *rows, _ = rows_in(feng.client.get("/tasks/list.xlsx?which=closed"))
-    assert [(row[3], row[5], row[7]) for row in rows] == [("冯月好", "已办结", str(today()))]
+    assert [(row[3], *row[5:8]) for row in rows] == [("冯月好", "已办结", None, str(today()))]
+    assert [facts["count"] for *_, facts in traces(in_db, "access.tasks_exported")] == [1, 1]
 
 
 @pytest.fixture

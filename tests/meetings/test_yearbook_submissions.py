@@ -1,20 +1,23 @@
 """报送 of 支部工作手册: kept as it was handed in, and what is missing in a list that compares nobody."""
 
 import io
-from datetime import date
+from datetime import date, timedelta
 
+import pytest
 from docx import Document
 from sqlalchemy import select
 
 from tests.actions import void
 from tests.meetings.conftest import started, unit_named
-from tests.meetings.duties import begin
+from tests.meetings.duties import begin, final
 from tests.meetings.ready import finalised
 from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.documents.yearbook import missing_yearbooks, without_yearbook
+from xiqiao.meetings.documents.yearbook import last_submission, missing_yearbooks, submit_yearbook, without_yearbook
+from xiqiao.meetings.documents.yearbook_views import YearQuery
+from xiqiao.meetings.models import MeetingState
 
 YEAR = today().year - 1
 MAY = date(YEAR, 5, 8)
@@ -71,11 +74,33 @@ def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor,
     assert ">东一" not in liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
 
 
-def test_a_register_of_a_year_before_the_office_began_asks_for_no_book(context):
+def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(person):
+    def missing():
+        asked = [each.short_name for each in db.session.scalars(without_yearbook(["/"], YEAR))]
+        return asked, {each.unit.short_name: each.state_text[-2:] for each in missing_yearbooks(village, YEAR)}
+
     enabled()
-    finalised("东一", day=MAY)
-    asked = ([each.short_name for each in db.session.scalars(without_yearbook(["/"], YEAR))] for _ in range(2))
-    assert next(asked) == ["东一"]
+    village, branch, other = map(unit_named, ("樵东村", "东一", "东二"))
+    finalised_at = final("东一", MAY).finalised_at
+    final("东二", MAY, state=MeetingState.VOID)
+    other.enabled_on = date(YEAR, 12, 31)
+    begin(date(YEAR, 12, 31))
+    submit_yearbook(branch, YEAR - 1, b"book", by=person("feng"), at=now())
+    assert missing() == (["东一"], {"东一": "报送", "东二": "报送"})
+    other.enabled_on = date(YEAR + 1, 1, 1)
+    submit_yearbook(branch, YEAR, b"book", by=person("feng"), at=finalised_at - timedelta(seconds=1))
+    assert missing() == ([], {"东一": "定稿"})
+    newest = submit_yearbook(branch, YEAR, b"book", by=person("feng"), at=finalised_at)
+    final("东一", MAY.replace(YEAR - 1))
+    assert (missing(), last_submission(branch, YEAR)) == (([], {}), newest)
+    other.enabled_on = MAY
+    final("东二", MAY)
     begin(date(YEAR + 1, 1, 1))
-    assert next(asked) == []
-    assert missing_yearbooks(unit_named("西樵镇"), YEAR) == []
+    assert missing() == ([], {}), "the office began later"
+
+
+@pytest.mark.parametrize(("on", "year"), [(date(2027, 1, 31), 2026), (date(2027, 2, 1), 2027)])
+def test_january_shows_the_year_before(app, monkeypatch, on, year):
+    monkeypatch.setattr("xiqiao.meetings.documents.yearbook_views.today", lambda: on)
+    with app.test_request_context():
+        assert YearQuery.read().year.data == year

@@ -31,6 +31,7 @@ def test_what_is_read_is_quoted_as_it_was_written():
         ("潘丽萍因公外出请假。", "公出", "因公外出"),
         ("潘丽萍外出看病请假。", "因病", "外出看病"),
         ("潘丽萍因外出务工请假。", "外出务工", ""),
+        ("潘丽萍生病请假。", "因病", ""),
         ("除潘丽萍住院以外全体到会。", "因病", "住院"),
         ("缺席：潘丽萍（住院，何伟强陪护）。", "因病", "住院，何伟强陪护"),
         ("出席：刘\ue863、李少芬。潘丽萍住院请假。", "因病", "住院"),
@@ -59,10 +60,10 @@ def test_a_span_of_time_is_not_the_day_of_the_meeting(times):
     assert day_in(f"时间：{times}，12月18日", HELD) == HELD
 
 
-def test_nobody_is_given_a_task_whose_name_others_have_too():
-    people = RollName(1, "黄建华（1960-03生）"), RollName(2, "黄建华（1988-11生）"), RollName(3, "李少芬")
-    tasks = read("鱼塘边的杂草由黄建华清理，1月5日前。水渠由李少芬清理，1月5日前。", people).tasks
-    assert [task.owners for task in tasks] == [("李少芬",)]
+def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_longer_one():
+    people = RollName(1, "黄建华（1960-03生）"), RollName(2, "黄建华（1988-11生）"), RollName(3, "李少")
+    reading = read("黄建华请假。由黄建华负责除草。请李少芬明天前买灯。由李少负责修门。", people)
+    assert (reading.attendance, [task.words for task in reading.tasks]) == (None, ["由李少负责修门"])
 
 
 @pytest.mark.parametrize("row", ["李少芬、", "赞成6票，反对1票。", "李少芬6票，", "一致通过", "由李少芬负责修路，"])

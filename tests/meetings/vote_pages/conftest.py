@@ -7,9 +7,7 @@ from sqlalchemy import select
 
 from tests.meetings.conftest import loaded, started
 from tests.meetings.votes import mark, voters
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.models import Meeting, MeetingState
 from xiqiao.meetings.votes.models import Vote
 
 
@@ -40,17 +38,6 @@ def votes(in_db):
 def stored(vote):
     candidates = [(one.name, one.in_favour) for one in vote.candidates]
     return SimpleNamespace(id=vote.id, subject=vote.subject, candidates=candidates)
-
-
-@pytest.fixture
-def settle(in_db):
-    """`settle(key)`: the record is finalised."""
-
-    def do(key):
-        meeting = db.session.get(Meeting, key)
-        meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
-
-    return lambda key: in_db(lambda: do(key))
 
 
 def url(key, decision="resolution", part="new"):

@@ -4,6 +4,8 @@ import pytest
 
 from tests.meetings.conftest import loaded
 from tests.meetings.vote_pages.conftest import take
+from xiqiao.meetings.retention import retention_of
+from xiqiao.meetings.snapshot import content_of
 from xiqiao.meetings.votes.fields import parse_candidate
 from xiqiao.meetings.votes.voting import CandidateResult
 
@@ -25,7 +27,6 @@ THREE = CandidateResult("罗耀祥", 35, 4, 1)
         ("罗耀祥：赞成35票，反对4票，弃权1票。", THREE),
         ("罗耀祥 35票赞成，4票反对，1票弃权", THREE),
         ("罗耀祥 得赞成票 35 票，反对票 4 票，弃权票 1 票", THREE),
-        ("罗耀祥 35票", CandidateResult("罗耀祥", 35)),
         ("罗耀祥35票", CandidateResult("罗耀祥", 35)),
         ("罗耀祥得35票", CandidateResult("罗耀祥", 35)),
         ("罗耀祥 得票数：35", CandidateResult("罗耀祥", 35)),
@@ -63,3 +64,5 @@ def test_a_candidate_is_not_监票人_however_both_are_written(visitor, key, in_
     assert "罗耀祥是候选人，不能当监票人" in refused
     take(feng, key, "election", scrutineer="冯月好", **typed)
     assert votes()[0].candidates == [("罗耀祥", count), ("李丽华", 0)]
+    assert in_db(lambda: content_of(loaded(key))["votes"][0]["candidates"][0]["against"]) == 0, "all were for him"
+    assert in_db(lambda: retention_of(loaded(key))) == "永久"

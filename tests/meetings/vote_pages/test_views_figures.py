@@ -2,18 +2,8 @@
 
 from tests.meetings.conftest import loaded, started
 from tests.meetings.vote_pages.conftest import take, url
-from tests.meetings.votes import voters
+from tests.meetings.votes import mark, voters
 from xiqiao.meetings.snapshot import content_of
-
-
-def test_a_vote_outside_the_times_of_the_meeting_is_refused_at_its_field(visitor, key, many, votes):
-    feng = visitor("feng")
-    answer = take(feng, key, status=422, in_favour=many, minute="18:15")
-    assert "表决时间：会议 19:30 开始" in answer
-    assert answer.form(url(key))["fields"]["minute"] == "18:15"
-    part = feng.post(url(key, part="sentence"), htmx=True, method="hands", in_favour=str(many), minute="18:15")
-    assert "表决时间不能是 18:15。" in part.html
-    assert votes() == []
 
 
 def test_the_time_is_asked_for_at_its_field_as_soon_as_somebody_came_late(visitor, key, many, in_db, votes):
@@ -52,26 +42,29 @@ def test_a_vote_is_typed_and_stands_in_the_record_as_a_sentence(visitor, key, ma
         assert words in page, words
 
 
-def test_a_ballot_asks_for_its_sheets(visitor, key, many):
-    feng = visitor("feng")
-    less = take(feng, key, "admission", status=422, method="secret_ballot", in_favour=many - 1)
-    assert "要填发出和收回的票数" in less
-    take(
-        feng,
-        key,
-        "admission",
-        method="secret_ballot",
-        in_favour=many - 1,
-        against=0,
-        invalid=1,
-        issued=many,
-        returned=many,
-        scrutineer="罗耀祥",
-        teller="潘秀珍",
-    )
-    page = feng.open(f"/meetings/{key}")
-    assert f"发出选票 {many} 张，收回 {many} 张，有效 {many - 1} 张，废票 1 张。" in page
-    assert "监票人：罗耀祥。计票人：潘秀珍。" in page
+def test_every_figure_of_a_ballot_is_kept_and_shown_again(visitor, key, many, in_db):
+    came = many - 3
+    in_db(lambda: mark(loaded(key), present=came).id)
+    feng, address = visitor("feng"), f"/meetings/{key}/votes/1/edit"
+    typed = {
+        "method": "secret_ballot",
+        "in_favour": came - 3,
+        "abstained": 1,
+        "invalid": 1,
+        "scrutineer": "甲",
+        "teller": "乙",
+    }
+    typed |= dict.fromkeys(("written", "written_against", "written_abstained"), 1)
+    assert "要填发出和收回的票数" in take(feng, key, "admission", status=422, **typed)
+    typed |= {"issued": came, "returned": came - 1}
+    take(feng, key, "admission", **typed)
+    assert typed.items() <= in_db(lambda: content_of(loaded(key))["votes"][0] | {"method": "secret_ballot"}).items()
+    for path in ("", "/documents/votes/1"):
+        assert "赞成 1 份，反对 1 份，弃权 1 份" in feng.open(f"/meetings/{key}{path}")
+    part = feng.post(address.replace("edit", "sentence"), htmx=True, **typed | {"against": 9})
+    assert "多于实到" in part
+    feng.fill_in(address, against=1, returned=came)
+    assert feng.open(address).form(address)["fields"]["issued"] == "", "it follows from the other figures"
 
 
 def test_an_election_is_typed_a_candidate_a_line(visitor, key, votes, in_db):
@@ -80,18 +73,24 @@ def test_an_election_is_typed_a_candidate_a_line(visitor, key, votes, in_db):
     ballot = {"method": "secret_ballot", "issued": electors, "returned": electors, "seats": 1}
     wrong = take(feng, key, "election", status=422, candidates="梁甲", **ballot)
     assert "第 1 行请写成：姓名 赞成 反对 弃权" in wrong
-    take(feng, key, "election", candidates=f"梁甲 {electors - 1} 1 0\n\n　梁乙，１，{electors - 1}", **ballot)
+    take(feng, key, "election", candidates=f"梁甲 {electors - 1} 0 1\n\n　梁乙，１，{electors - 1}", **ballot)
     page = feng.open(f"/meetings/{key}")
     assert "应选 1 人，当选 1 人（梁甲），通过。" in page
     assert "未当选" in page
     (vote,) = votes()
     assert vote.candidates == [("梁甲", electors - 1), ("梁乙", 1)]
+    address = f"/meetings/{key}/votes/{vote.id}/edit"
+    assert f"梁甲 {electors - 1} 0 1\n梁乙 1 {electors - 1} 0" in feng.open(address)
+    for count in (30, 31):
+        assert ("最多 30 人" in feng.fill_in(address, status=422, candidates="梁甲 1\n" * count)) is (count == 31)
+    feng.fill_in(address, candidates=f"梁甲 {electors - 1} 0 1\n另选的 1", issued="", returned="")
+    assert "另选的 1</textarea>" in feng.open(address)
     wrong = take(feng, key, "election", status=422, candidates=f"李丽华 {electors - 4} 1 0", **ballot)
     assert f"= {electors - 3} 票，少于有效票 {electors} 张；没有画的算弃权" in wrong
     take(feng, key, "election", candidates=f"李丽华 {electors - 4}", **ballot)
     assert "李丽华：只写了赞成票，合计没有核对" in feng.open(f"/meetings/{key}")
-    candidate = in_db(lambda: content_of(loaded(key))["votes"][1]["candidates"][0])
-    assert (candidate["against"], candidate["abstained"]) == ("—", "—"), "nobody said that there were none"
+    firsts = in_db(lambda: [vote["candidates"][0] for vote in content_of(loaded(key))["votes"]])
+    assert [(each["against"], each["abstained"]) for each in firsts] == [(0, 1), ("—", "—")]
 
 
 def test_people_on_no_roll_are_typed(visitor, key):

@@ -46,7 +46,10 @@ def test_转正_is_of_the_only_one_on_probation_and_asks_when_the_time_is_not_up
     assert EARLY in page
     refused = feng.submit(page, url(key, "confirmation"), status=422, in_favour=str(many))
     assert "会上确实表决了的，勾选后再保存" in refused
+    assert "请写明是谁" in feng.submit(refused, url(key, "confirmation"), status=422, member_id="0")
+    assert "请写明是谁" not in feng.submit(refused, url(key, "confirmation"), member_id="0", subject="转正", against=1)
     feng.submit(refused, url(key, "confirmation"), status=303, is_early="y")
+    assert "勾选后再保存" in feng.fill_in(f"/meetings/{key}/votes/1/edit", status=422, is_early=None)
     (vote,) = in_db(lambda: [(each.subject, each.person_name) for each in loaded(key).votes])
     assert vote == ("麦小苗转为正式党员", "麦小苗")
     finalise(key)
@@ -64,7 +67,10 @@ def test_the_form_tells_nothing_of_a_member_whom_it_does_not_offer(visitor, key,
         lines = {line.name: line for line in loaded(key).attendance}
         lines["麦小苗"].standing, lines["何炳坤"].standing = lines["何炳坤"].standing, lines["麦小苗"].standing
         member_id = lines["麦小苗"].member_id
-    assert EARLY not in visitor("feng").post(url(key, "confirmation"), status=422, member_id=str(member_id))
+        lines["李丽华"].standing = lines["何炳坤"].standing
+    feng, address = visitor("feng"), url(key, "confirmation")
+    assert EARLY not in feng.post(address, status=422, member_id=str(member_id))
+    assert "member_id" not in feng.open(address).form(address)["fields"], "of two, nobody is chosen"
 
 
 def test_接收_leads_to_the_form_of_the_register_with_the_name_in_it(visitor, key, many, in_db, finalise):
