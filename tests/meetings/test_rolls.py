@@ -60,6 +60,7 @@ def test_only_a_leave_for_this_event_as_it_was_held_marks_somebody_absent(contex
     lines[1].is_entitled_to_elect = not lines[1].is_entitled_to_elect
     assert refresh_roll(meeting, by=None) == [f"应到或表决资格有变化的：{lines[1].name}", "按活动的签到和请假登记 2 人"]
     assert [line.note for line in lines if line.presence is Presence.ABSENT] == ["住院", "出差"]
+    assert refresh_roll(meeting, by=None) == []
 
 
 def test_a_roll_has_somebody_and_not_too_many(context, monkeypatch):

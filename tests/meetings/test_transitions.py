@@ -90,12 +90,10 @@ def test_each_step_has_its_state_and_its_time_and_is_a_new_version_of_the_record
     meeting.source = Source.PLATFORM
     for action in (ask_confirmation, confirm):
         refused(action, "材料另存", meeting)
-    meeting.source, version = Source.HERE, meeting.version
+    meeting.source, meeting.return_note, version = Source.HERE, "改", meeting.version
     confirm(meeting, Confirmation.PAPER, signed_on=meeting.day, at=ends_at)
-    assert (meeting.finalised_at, content_in(newest(meeting))["confirmation"]["signed_on"]) == (
-        ends_at,
-        str(meeting.day),
-    )
+    signed_on = content_in(newest(meeting))["confirmation"]["signed_on"]
+    assert (meeting.finalised_at, meeting.return_note, signed_on) == (ends_at, None, str(meeting.day))
     refused(withdraw_task, "已定稿", task, by=None)
     refused(correct_task, "已定稿", task, task, drawn_from=task.version, by=None)
     for step, *reason in ((usual(archive),), (reopen, "漏记"), (ask_confirmation,), (void, "重复")):
