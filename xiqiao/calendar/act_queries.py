@@ -33,7 +33,7 @@ LACKS_RESOURCE = or_(
 def units_in_acts(series: Series) -> int:
     """Count the units that wait for an act which ends the series, or continues it."""
     is_waiting = or_(
-        and_(Act.state == ActState.RUNNING, ActEvent.state == ActEventState.WAITING),
+        ActEvent.state == ActEventState.WAITING,
         and_(Act.state == ActState.UNDOING, ActEvent.state == ActEventState.DONE),
     )
     unit_count = select(func.count(ActEvent.unit_id.distinct())).join(Act, ActEvent.act_id == Act.id)
@@ -63,8 +63,7 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
     is_as_wanted: ColumnElement[bool] = ActEvent.state.in_((ActEventState.DONE, ActEventState.WAITING))
     if act.state in (ActState.UNDOING, ActState.UNDONE):
         is_restored = and_(ActEvent.state == ActEventState.UNDONE, ActEvent.why == "")
-        is_untouched = and_(ActEvent.state == ActEventState.LEFT, ActEvent.why == STOPPED)
-        is_as_wanted = or_(is_restored, is_untouched)
+        is_as_wanted = or_(is_restored, ActEvent.why == STOPPED)
     unit_ids = select(ActEvent.unit_id).where(ActEvent.act_id == act.id)
     names = select(Unit.short_name).order_by(Unit.path)
     followed = db.session.scalars(names.where(Unit.id.in_(unit_ids.where(is_as_wanted)))).all()

@@ -5,7 +5,7 @@ stays as it is, with the reason, and the others go on.
 """
 
 from collections.abc import Iterable
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from posixpath import commonpath
 from time import sleep
 from typing import Any
@@ -23,8 +23,9 @@ from xiqiao.calendar.holidays import KEEP_UP
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series import Series
+from xiqiao.calendar.settings import MOST_AHEAD
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.taking_back import to_column_values, to_json_value
@@ -57,8 +58,6 @@ def begin(
     the act.
     """
     keys = list(dict.fromkeys(events))
-    if not keys and series is None:
-        raise RuleBroken("没有这样的活动。")
     act = Act(
         kind=kind,
         title=shortened(title, 200),
@@ -102,8 +101,7 @@ def begin_on(
     if selection is None:
         raise RuleBroken(f"没有能{kind.label}的活动。")
     if kind is ActKind.MOVE:
-        for event in db.session.scalars(events.where(Event.window_since.is_not(None)).options(*WHOLE_EVENTS)):
-            refuse_outside(event, event.starts_at + timedelta(days=by_days))
+        _refuse_move(events, selection.day, timedelta(days=by_days))
     new_place = _new_place(place_id, place_words) if kind is ActKind.PLACE else ""
     own_unit = db.session.get(Unit, by.unit_id or 0)
     return begin(
@@ -124,6 +122,15 @@ def begin_on(
             "place_words": place_words,
         },
     )
+
+
+def _refuse_move(events: Select[Event], first_day: date, shift: timedelta) -> None:
+    if not shift:
+        raise RuleBroken("日子没有变。", "day")
+    if not today() <= first_day + shift <= today() + MOST_AHEAD:
+        raise RuleBroken("请选今天到一年以内的日子；以前的活动请逐项改。", "day")
+    for event in db.session.scalars(events.where(Event.window_since.is_not(None)).options(*WHOLE_EVENTS)):
+        refuse_outside(event, event.starts_at + shift)
 
 
 def _new_place(place_id: int, words: str) -> str:

@@ -10,7 +10,6 @@ from xiqiao.calendar.artworks import (
     artworks_of,
     choose_artwork,
     collecting_events,
-    refuse_chosen,
     remove_artwork,
     send_artwork,
     why_closed,
@@ -59,11 +58,10 @@ def index() -> Response:
 
 
 def _editable_artwork(event: Event, artwork_id: int) -> Artwork:
-    """Return a work that this person sent or whose event they organise. Raises RuleBroken if it was chosen."""
+    """Return a work that this person sent or whose event they organise."""
     artwork = find_or_404(artworks_of(event), artwork_id)
     if artwork.account_id != current_user.id:
         require("keep_event", event)
-    refuse_chosen(artwork)
     return artwork
 
 

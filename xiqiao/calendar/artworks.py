@@ -58,14 +58,14 @@ def collecting_events(viewer: Viewer) -> Select[Event]:
 
 def why_closed(event: Event, today: date) -> str:
     """Return why no work can be sent now; "" if one can."""
-    if event.artworks_until is not None and event.state is EventState.DRAFT:
+    if event.artworks_until and event.state is EventState.DRAFT:
         return "活动发布以后开始收作品。"
     if event.artworks_until is None or event.state not in PUBLISHED_STATES:
         return "这项活动现在不收作品。"
     return f"收作品到{day(event.artworks_until)}为止，已经截止。" if today > event.artworks_until else ""
 
 
-def refuse_chosen(artwork: Artwork) -> None:
+def _refuse_chosen(artwork: Artwork) -> None:
     if artwork.is_chosen:
         raise RuleBroken("这件作品已经选用，不能再改；要改请联系举办单位。")
 
@@ -82,10 +82,11 @@ def send_artwork(
     at: datetime,
     today: date,
 ) -> Artwork:
-    """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken after the deadline."""
+    """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken if late, or if it was chosen."""
     if why_not := why_closed(event, today):
         raise RuleBroken(f"{why_not}您写的都还在下面，可以复制下来，问一问{event.unit.short_name}。")
     saved_artwork = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at, is_chosen=False)
+    _refuse_chosen(saved_artwork)
     saved_artwork.title = title
     saved_artwork.text = text
     if author:
@@ -99,6 +100,7 @@ def send_artwork(
 
 def remove_artwork(event: Event, artwork: Artwork, *, by: Person) -> None:
     """Delete a work. Its file is kept, since other records may refer to the same content."""
+    _refuse_chosen(artwork)
     _record_change(event, artwork, change="收回了", by=by)
     db.session.delete(artwork)
 

@@ -39,7 +39,7 @@ MOST_LINES = 12
 
 
 def is_sent_out(kind: NoticeKind) -> bool:
-    return bool(kind in CHANNEL_RULES and in_force(CHANNEL_RULES[kind]))
+    return bool(in_force(CHANNEL_RULES[kind]))
 
 
 def _is_for_town() -> ColumnElement[bool]:

@@ -24,6 +24,7 @@ from xiqiao.calendar.event_plan import (
     refuse_times,
     set_times,
     texts_of,
+    unavailable_resources,
 )
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
@@ -80,6 +81,7 @@ def edit_event(
     """Change an event to this plan, and log the changes. Raises Outdated or RuleBroken."""
     event.check_version(drawn_from)
     refuse_settled(event)
+    refuse_outside(event, plan.starts_at)
     had_open_day = event.has_open_day
     if (plan.starts_at, plan.ends_at) != (event.starts_at, event.ends_at):
         _update_series_flags(event, plan.starts_at, plan.ends_at)
@@ -212,8 +214,7 @@ def move_event(
 ) -> None:
     """Move an event (改期) together with its deadline for replies. A cancelled event is restored.
 
-    Fixing the day of an event that had none needs no reason. `note` is appended to the announcement. Bulk moves must
-    not fail for a closed place, so checking `unavailable_resources` is left to the caller.
+    Fixing the day of an event that had none needs no reason. `note` is appended to the announcement.
     """
     was_cancelled = event.state is EventState.CANCELLED
     if not was_cancelled:
@@ -243,6 +244,16 @@ def move_event(
     record("event.moved", by=by, about=event, old=old_time, new=event_time_text(event), reason=reason or "—")
 
 
+def move_by_hand(
+    event: Event, starts_at: datetime, ends_at: datetime, reason: str, *, by: Person, at: datetime
+) -> None:
+    """Move one event within its window, unless its place is closed."""
+    refuse_outside(event, starts_at)
+    move_event(event, starts_at, ends_at, reason, by=by, at=at)
+    if event.state is not EventState.DRAFT:
+        refuse_all(unavailable_resources(event))
+
+
 def cancel_event(event: Event, reason: str, *, by: Person | None, at: datetime) -> None:
     """Cancel an event. It stays in the calendar, struck through, with the reason."""
     refuse_settled(event)
@@ -263,6 +274,7 @@ def restore_event(event: Event, reason: str, place_words: str = "", *, by: Perso
         raise RuleBroken("只有已取消的活动可以恢复。")
     if place_words:
         event.place, event.place_words = place_called(place_words)
+    refuse_all(unavailable_resources(event))
     event.state = EventState.PUBLISHED
     event.reason = ""
     _touch(event, at)

@@ -23,7 +23,7 @@ from xiqiao.calendar.event_forms import (
     plan_from,
     refuse_unseen_change,
 )
-from xiqiao.calendar.event_plan import audience_text, unavailable_resources
+from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
@@ -182,7 +182,6 @@ def edit(event_id: int) -> Response:
 
 def _save(form: EventForm, event: Event) -> None:
     plan = plan_from(form, event.unit)
-    actions.refuse_outside(event, plan.starts_at)
     actions.edit_event(event, plan, reason=form.reason.data, drawn_from=form.version.data, by=current_user, at=now())
     store_confirmed_day_off(event, form)
 
@@ -234,10 +233,7 @@ def _move(form: EventMoveForm, event: Event) -> None:
     starts_at, ends_at = moved_span(form, event)
     if form.day.data != event.day:
         refuse_all(form.day_questions())
-    actions.refuse_outside(event, starts_at)
-    actions.move_event(event, starts_at, ends_at, reason=form.reason.data, by=current_user, at=now())
-    if event.state is not EventState.DRAFT:
-        refuse_all(unavailable_resources(event))
+    actions.move_by_hand(event, starts_at, ends_at, reason=form.reason.data, by=current_user, at=now())
     store_confirmed_day_off(event, form)
 
 

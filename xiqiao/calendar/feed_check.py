@@ -5,9 +5,7 @@ from io import BytesIO
 
 from icalendar import Calendar
 
-from xiqiao.calendar.ical import (
-    LONGEST_LINE,
-)
+from xiqiao.calendar.ical import LONGEST_LINE
 
 #: Properties without which phones reject an event.
 REQUIRED_PROPERTIES = ("UID", "DTSTAMP", "DTSTART", "SUMMARY")

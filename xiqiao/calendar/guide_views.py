@@ -54,7 +54,7 @@ bp = Blueprint("guide", __name__, url_prefix="/calendar/guides")
 @bp.get("")
 def index() -> Response:
     require("read_calendar")
-    visible_guides = [guide for guide in all_guides() if guide.published_at or may("keep_guide")]
+    visible_guides = all_guides(with_drafts=bool(may("keep_guide")))
     months = [later(today().replace(day=1), months=number) for number in range(MONTHS_TO_WRITE)]
     months_written = {(guide.year, guide.month) for guide in visible_guides}
     missing = [month for month in months if (month.year, month.month) not in months_written]

@@ -1,6 +1,5 @@
 """月度指引: written by the town for a month, and copied by branches into their events."""
 
-from collections.abc import Sequence
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, Index, Select, String, Text, bindparam, select, tuple_
@@ -44,8 +43,9 @@ class MonthlyGuide(Model, Versioned):
 NEWEST_FIRST = (MonthlyGuide.year.desc(), MonthlyGuide.month.desc())
 
 
-def all_guides() -> Sequence[MonthlyGuide]:
-    return db.session.scalars(select(MonthlyGuide).order_by(*NEWEST_FIRST)).all()
+def all_guides(*, with_drafts: bool) -> list[MonthlyGuide]:
+    guides = db.session.scalars(select(MonthlyGuide).order_by(*NEWEST_FIRST))
+    return [guide for guide in guides if guide.published_at or with_drafts]
 
 
 def guide_of(year: int, month: int) -> MonthlyGuide | None:

@@ -184,11 +184,7 @@ def _values_of(event: Event) -> dict[str, Any]:
 
 
 def asked_event(event_id: int) -> Event:
-    """Return the event of a request that this person may answer. Raises RuleBroken if it was answered."""
-    event = calendar.visible_event(event_id)
-    require("answer_lecture", event)
-    if event.asked_at is None or event.lecturer is None:
-        raise RuleBroken("这次约课已经答复过了，或者没有请讲师。")
+    event = calendar.event_for("answer_lecture", event_id)
     refuse_answer_to_old_time(event)
     return event
 

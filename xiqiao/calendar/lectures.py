@@ -14,7 +14,7 @@ from xiqiao.accounts.models import HERE
 from xiqiao.audit.record import record
 from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.date_format import clock_text, event_time_text
-from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event, refuse_outside
+from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Event, EventState, Theme
 from xiqiao.calendar.viewers import Viewer, viewer_of
@@ -40,7 +40,6 @@ def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | No
     elif event.state is not EventState.DRAFT:
         raise RuleBroken("讲师已经答应了，改时间请用“改期”，换讲师请用“修改”。")
     else:
-        refuse_outside(event, plan.starts_at)
         edit_event(event, plan, reason="", drawn_from=drawn_from, by=by, at=at)
     event.asked_at = at
     event.reason = ""
@@ -69,9 +68,15 @@ def _refuse_unavailable_time(event: Event, by: Person, at: datetime) -> None:
             )
 
 
+def _asked_lecturer(event: Event) -> Lecturer:
+    if event.asked_at is None or event.lecturer is None:
+        raise RuleBroken("这次约课已经答复过了，或者没有请讲师。")
+    return event.lecturer
+
+
 def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
     """Record that the lecturer declines. The requesting unit sees the reason, but the log omits it."""
-    name = event.lecturer.name if event.lecturer else ""
+    name = _asked_lecturer(event).name
     event.lecturer = None
     event.lecturer_id = None
     event.reason = f"{name}不能来：{reason}"
@@ -81,6 +86,7 @@ def decline_lecture(event: Event, reason: str, *, by: Person) -> None:
 
 def accept_lecture(event: Event, *, by: Person, at: datetime) -> None:
     """Record that the lecturer accepts, and publish the event."""
+    _asked_lecturer(event)
     _refuse_unavailable_time(event, by, at)
     event.asked_at = None
     publish_event(event, by=by, at=at)

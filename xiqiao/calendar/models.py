@@ -290,14 +290,9 @@ class Event(Model, Planned, Versioned):
     def hours(self) -> "Hours":
         return Hours(self.day, self.starts_at, self.ends_at)
 
-    def is_answered_by(self, answer: "ForOneDay | Hours | None") -> bool:
+    def is_answered_by(self, answer: "ForOneDay | Hours") -> bool:
         """Return whether a reply or sign-up still applies: it is for the same day and an overlapping time."""
-        return (
-            answer is not None
-            and answer.day == self.day
-            and answer.starts_at < self.ends_at
-            and self.starts_at < answer.ends_at
-        )
+        return answer.day == self.day and answer.starts_at < self.ends_at and self.starts_at < answer.ends_at
 
     def shared_with(self, other: "Event") -> list[str]:
         """Return the names of place and lecturer that both events need."""

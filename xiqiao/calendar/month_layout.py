@@ -15,7 +15,7 @@ SEVERAL_SHEETS = "several"
 DAY_NUMBER_HEIGHT = 1.5
 LANE_HEIGHT = 1.3
 GAP_HEIGHT = 0.2
-#: Width of Latin line_length and digits, as a part of the width of a Chinese character.
+#: Width of Latin letters and digits, as a part of the width of a Chinese character.
 NARROW_WIDTH = 0.55
 FIRST_WIDE_CHARACTER = "\u2e80"
 

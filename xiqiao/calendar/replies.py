@@ -250,6 +250,13 @@ def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> 
     return row
 
 
+def arrive_at_door(event: Event, member: Member, *, by: Person, at: datetime) -> None:
+    """Store that a member scanned the code, which is void after the event."""
+    if local(at).date() > event.last_day:
+        raise RuleBroken("二维码只在活动当天有效。")
+    arrive(event, member, by=by, at=at)
+
+
 def undo_arrival(event: Event, member: Member, *, by: Person) -> None:
     row = db.session.get(Arrival, (event.id, member.id))
     if row is not None:

@@ -27,7 +27,7 @@ from xiqiao.calendar.reply_forms import (
     store_answer,
 )
 from xiqiao.core.authority import may, person_here
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import enum_field, text_field
@@ -266,12 +266,9 @@ def sheet(event_id: int, form: str) -> Response:
 
 
 def event_by_door_code(event_id: int, code: str) -> Event:
-    """Return the event; 404 for a wrong code. Raises RuleBroken unless the event takes place today."""
     event = read_event(event_id)
     if not replies.is_door_code(event, code):
         abort(404)
-    if not event.day <= today() <= event.last_day:
-        raise RuleBroken("二维码只在活动当天有效。")
     return event
 
 
@@ -292,6 +289,6 @@ def at_the_door(event_id: int, code: str) -> Response:
 @bp.post("/door/<code>")
 def arrive_myself(event_id: int, code: str) -> Response:
     event = event_by_door_code(event_id, code)
-    replies.arrive(event, own_member(), by=current_user, at=now())
+    replies.arrive_at_door(event, own_member(), by=current_user, at=now())
     say("已登记到场。")
     return go("event.show", event_id=event.id)
