@@ -8,17 +8,19 @@ from sqlalchemy import select
 
 from tests.actions import cancel_event, edit_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, member, states
-from tests.calendar.conftest import events_of, loaded
+from tests.calendar.conftest import events_of, loaded, unit_named
 from tests.cast import one
 from xiqiao.calendar import acts
-from xiqiao.calendar.act_models import ActEvent, ActEventState, ActKind, ActState
-from xiqiao.calendar.act_queries import counts_of, lacking_events, lacking_rows, units_by_outcome
+from xiqiao.calendar.act_models import ActEventState, ActKind, ActState
+from xiqiao.calendar.act_queries import ActCounts, counts_of, lacking_events, lacking_rows, rows_of, units_by_outcome
+from xiqiao.calendar.act_words import OWN_HALL
 from xiqiao.calendar.acts import begin, take_back
 from xiqiao.calendar.date_format import short_day
+from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.event_plan import plan_of, texts_of
 from xiqiao.calendar.models import Answer, Audience, EventState
 from xiqiao.calendar.participants import expected_people
-from xiqiao.calendar.queries import hall_of
+from xiqiao.calendar.queries import changes_of, hall_of
 from xiqiao.calendar.replies import sign_ups, summary_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
@@ -31,8 +33,7 @@ BRANCHES = ("东一", "东二", "西一")
 
 
 def all_of(act, state):
-    query = select(ActEvent).where(ActEvent.act_id == act.id, ActEvent.state == state).order_by(ActEvent.event_id)
-    return [(row.event_id, row.why) for row in db.session.scalars(query)]
+    return [(row.event_id, row.why) for row in rows_of(act, state)]
 
 
 def act_on(events, kind=ActKind.MOVE, *, day=None, **asked):
@@ -57,7 +58,7 @@ def three(publish):
 
 
 def test_all_are_moved_and_back_again_as_if_nothing_had_happened(three, person):
-    old_values = [texts_of(event) for event in three]
+    old_values, versions = [texts_of(event) for event in three], [event.version + 2 for event in three]
     uids, sequences = [event.uid for event in three], [event.sequence for event in three]
     act = act_on(three)
     assert {(event.day, event.state) for event in three} == {(DAY + timedelta(days=1), EventState.MOVED)}
@@ -66,7 +67,7 @@ def test_all_are_moved_and_back_again_as_if_nothing_had_happened(three, person):
     restored = [loaded(event.id) for event in three]
     assert [texts_of(event) for event in restored] == old_values
     assert {(event.state, event.reason) for event in restored} == {(EventState.PUBLISHED, "")}
-    assert [event.uid for event in restored] == uids
+    assert ([event.uid for event in restored], [event.version for event in restored]) == (uids, versions)
     assert [event.sequence for event in restored] == [number + 2 for number in sequences], "programs take the newer one"
     assert (act.state, counts_of(act.id).undone) == (ActState.UNDONE, 3)
 
@@ -93,12 +94,7 @@ def test_a_place_is_for_one_day_and_the_queue_of_the_old_day_is_as_it_was(publis
     enter(event, "李丽华")
     assert states(event)["李丽华"] == "confirmed", "who cannot come on the new day is not in the way"
     undo(act, person)
-    on_old_day = [(row.member_id, row.state.value) for row in acts_rows(event)]
-    assert [state for _, state in on_old_day] == ["confirmed", "waiting"]
-
-
-def acts_rows(event):
-    return sign_ups(loaded(event.id))
+    assert [row.state.value for row in sign_ups(loaded(event.id))] == ["confirmed", "waiting"]
 
 
 def test_dates_of_a_series_belong_to_it_again(repeat, person):
@@ -124,18 +120,40 @@ def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, person, monk
     assert act.state is ActState.DONE
     assert all_of(act, ActEventState.LEFT) == [(three[1].id, f"已经另外改到{short_day(DAY + timedelta(days=9))}。")]
     assert loaded(three[2].id).day == DAY + timedelta(days=1)
+    undo(act, person)
+    take_back(act, by=person("lin"), at=now())
+    assert (changes_of(three[2].id)[0].by_name, act.undone_by_name) == ("周小敏", "周小敏")
+    assert units_by_outcome(act) == (["东一", "西一"], ["东二"])
+
+
+def test_what_cannot_follow_is_left_with_the_reason(publish, draw_up, person):
+    hall = hall_of(unit_named("东一"))
+    gone, draft = (plan_event(draw_up("东二", DAY)) for _ in range(2))
+    open_day, cancelled = publish("机关一支部", DAY), publish("东一", DAY, place=hall)
+    cancellation, move = act_on([cancelled], ActKind.CANCEL), act_on([gone, draft])
+    open_day.is_provisional, hall.closed_on, hall.closing_reason = True, today(), "危房"
+    discard_draft(gone := loaded(gone.id), by=None)
+    for act, reason in (
+        (act_on([gone]), "已经删除"),
+        (act_on([open_day]), "具体日子还没有定"),
+        (act_on([open_day], ActKind.PLACE, place_id=OWN_HALL), "没有登记党群服务站"),
+        (act_on([cancelled], ActKind.RESTORE), "只用到"),
+    ):
+        [(_, why)] = all_of(act, ActEventState.LEFT)
+        assert (reason in why, counts_of(act.id), units_by_outcome(act)[0]) == (True, ActCounts(left=1), [])
+    for act, reason in ((cancellation, "只用到"), (move, "已经删除")):
+        undo(act, person)
+        assert reason in all_of(act, ActEventState.KEPT)[0][1]
+    assert (cancelled.state, draft.day, changes_of(draft.id)) == (EventState.CANCELLED, DAY, [])
 
 
 def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(three, person, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
-    act = act_on(three)
-    undo(act, person)
+    act, other = act_on(three), act_on(three, ActKind.PUBLISH)
+    take_back(act, by=person("zhou"), at=now())
+    assert counts_of(other.id).waiting == 2
     assert {loaded(event.id).day for event in three} == {DAY}
-    assert (act.state, counts_of(act.id).undone, counts_of(act.id).left) == (
-        ActState.UNDONE,
-        1,
-        2,
-    )
+    assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=1, left=2))
     assert units_by_outcome(act) == (list(BRANCHES), []), "it is true of all that nothing moves"
 
 
@@ -206,12 +224,31 @@ def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named
     }
 
 
-def test_a_lecturer_who_is_taken_then_is_asked_for_on_the_desk_unless_both_events_move(publish):
+def test_a_lecturer_who_is_taken_then_is_asked_for_on_the_desk_unless_both_events_move(publish, person):
     lecturer = one(Lecturer, name="何炳坤")
     first, second, _ = (publish("东一", DAY + timedelta(days=days), lecturer=lecturer) for days in range(3))
-    act_on([first, second])
+    act = act_on([first, second])
     assert (first.lecturer, second.lecturer) == (lecturer, None)
-    assert db.session.scalars(lacking_events([first.unit_id], DAY)).all() == [second]
+
+    def lacking(unit_id=first.unit_id, on=second.day):
+        return db.session.scalars(lacking_events([unit_id], on)).all()
+
+    assert (lacking(), lacking(unit_id=0), lacking(on=second.day + timedelta(days=1))) == ([second], [], [])
+    second.state = EventState.CANCELLED
+    assert lacking() == []
+    second.state = EventState.MOVED
+    undo(act, person)
+    assert loaded(second.id).lecturer == lecturer
+
+
+def test_a_hall_is_kept_beside_bookings_that_only_touch_its_hours(publish):
+    hall, lecturer = hall_of(unit_named("东一")), one(Lecturer, name="何炳坤")
+    for starts, ends in (("13:00", "14:30"), ("16:00", "17:00")):
+        publish("东二", DAY + timedelta(days=1), place=hall, starts=starts, ends=ends)
+    act_on([publish("西一", DAY, lecturer=lecturer)])
+    act_on([event := publish("东一", DAY, place=hall, lecturer=lecturer)])
+    assert (event.place, event.lecturer) == (hall, None)
+    assert changes_of(event.id)[0].sentence.endswith("原因：台风。讲师待定，另行通知。")
 
 
 def test_an_answer_of_the_same_day_counts_as_long_as_the_hours_overlap(publish):
@@ -229,7 +266,7 @@ def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(pub
     undo(act, person)
     assert loaded(begun.id).state is EventState.PUBLISHED
     act = act_on([ahead], ActKind.CANCEL)
-    take_back(act, by=person("zhou"), at=now() + timedelta(days=3))
+    take_back(act, by=person("zhou"), at=ahead.starts_at)
     assert all_of(act, ActEventState.KEPT) == [(ahead.id, "已经开始或者过了日子。")]
 
 

@@ -12,8 +12,10 @@ from tests.cast import one
 from xiqiao.calendar.agenda_lines import by_day, year_plan
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, events_of_line, lines, lines_up_to, scopes_for
 from xiqiao.calendar.models import Audience, Event, Theme
+from xiqiao.calendar.queries import hall_of
+from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Fact, Member, Post
@@ -53,33 +55,17 @@ def titles(found):
 # -- whose
 
 
-def test_a_branchs_meeting_is_its_peoples_and_stands_in_village_and_town(publish, seen):
-    event = publish("东一", DAY)
-    assert seen(event, Scope.MINE) == OF_EAST_ONE
-    assert seen(event, Scope.BRANCH) == OF_EAST_ONE
-    assert seen(event, Scope.VILLAGE) == OF_EAST
-    assert seen(event, Scope.TOWN) == EVERYBODY
-
-
-def test_a_villages_event_is_everybodys_below_it(publish, seen):
-    event = publish("樵东村", DAY)
-    assert seen(event, Scope.MINE) == OF_EAST
-    assert seen(event, Scope.BRANCH) == set()
-    assert seen(event, Scope.VILLAGE) == OF_EAST
-
-
-def test_a_draft_stands_in_no_schedule_not_even_its_planners(draw_up, seen):
-    event = plan_event(draw_up("东一", DAY))
-    db.session.commit()
-    assert all(seen(event, scope) == set() for scope in Scope)
-
-
-def test_a_joint_event_is_that_of_all_who_hold_it(publish, seen):
-    event = publish("东一", DAY, audience=["东一", "西一"], co_holders=[unit_named("西一")])
-    assert seen(event, Scope.MINE) == OF_EAST_ONE | OF_WEST_ONE
-    assert seen(event, Scope.VILLAGE) == OF_EAST | OF_WEST_ONE
-    western = viewer_of_member(somebody_of("西一").id)
-    assert event.id in {line.event_id for line in lines(AgendaCriteria(western, Scope.MINE, DAY, DAY))}
+def test_each_scope_shows_an_event_to_those_whom_it_concerns(publish, draw_up, seen):
+    joint = publish("东一", DAY, audience=["东一", "西一"], co_holders=[unit_named("西一")])
+    closed = publish("东一", DAY, audience=(), audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
+    for number, (event, *readers) in enumerate((
+        (publish("东一", DAY + timedelta(days=1)), OF_EAST_ONE, OF_EAST_ONE, OF_EAST, EVERYBODY),
+        (publish("樵东村", DAY + timedelta(days=2)), OF_EAST, set(), OF_EAST, EVERYBODY),
+        (joint, OF_EAST_ONE | OF_WEST_ONE, OF_EAST_ONE | OF_WEST_ONE, OF_EAST | OF_WEST_ONE, EVERYBODY),
+        (closed, {"hebo"}, OF_EAST_ONE, OF_EAST, OF_EAST | {"zhou"}),
+        (plan_event(draw_up("东一", DAY + timedelta(days=3))), set(), set(), set(), set()),
+    )):  # fmt: skip
+        assert [seen(event, scope) for scope in Scope] == readers, number
 
 
 @pytest.mark.parametrize(("days_left", "is_guest"), [(None, True), (30, True), (0, True), (-1, False)])
@@ -88,6 +74,8 @@ def test_a_guest_belongs_to_the_branch_until_the_last_day_of_the_visit(context, 
     visit.until = None if days_left is None else today() + timedelta(days=days_left)
     db.session.flush()
     assert (visit.unit_id in viewer_of_member(visit.member_id).unit_ids) is is_guest
+    visit.superseded_at, visit.superseded_reason = now(), "录错了"
+    assert visit.unit_id not in viewer_of_member(visit.member_id).unit_ids
 
 
 def somebody_of(branch):
@@ -125,12 +113,6 @@ def test_a_committee_meeting_before_or_after_ones_post_is_not_ones_own(publish):
     )
     assert db.session.scalar(other) is None
     assert event.id not in {line.event_id for line in lines(own_criteria)}
-
-
-def test_a_meeting_of_invited_people_is_seen_by_them_and_by_those_who_plan_it(publish, seen):
-    event = publish("东一", DAY, audience=(), audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
-    assert seen(event, Scope.MINE) == {"hebo"}
-    assert seen(event, Scope.TOWN) == {"hebo", "feng", "wen", "liang", "zhou"}
 
 
 @pytest.mark.both_engines
@@ -185,7 +167,10 @@ def test_a_line_of_many_says_hours_and_place_where_they_have_them_in_common(publ
     for name in ("东一", "东二"):
         publish(name, DAY, place_words="各党群服务站")
         publish(name, DAY + timedelta(days=1), place_words=f"{name}祠堂", ends="16:00" if name == "东一" else "17:00")
-    alike, others = lines(criteria(person("zhou"), Scope.TOWN, DAY, DAY + timedelta(days=1)))
+    publish("东一", DAY + timedelta(days=2))
+    publish("东二", DAY + timedelta(days=2), starts="15:00", place=hall_of(unit_named("东一")))
+    alike, others, third = lines(criteria(person("zhou"), Scope.TOWN, DAY, DAY + timedelta(days=2)))
+    assert (third.hours_text(), third.place_label) == ("14:30起", "地点各自定")
     assert (alike.title, alike.hours_text(), alike.place_label) == ("十二月主题党日", "14:30–16:00", "各党群服务站")
     assert (others.title, others.hours_text(), others.place_label) == ("十二月主题党日", "14:30起", "地点各自定")
 
@@ -219,20 +204,17 @@ def test_what_branches_plan_for_themselves_is_gathered_under_its_theme_where_it_
     alike = db.session.scalars(events_of_line(question, DAY, series_id=line.series_id, like=line.title_event_id))
     assert [event.unit.short_name for event in alike.unique()] == ["东一", "东二"]
     publish("东二", DAY, title="读书", starts="9:00", ends="10:00")
-    repeat("樵西村", since=DAY, on=DAY - timedelta(days=2), until=DAY, rhythm=daily(DAY), title="村里每月一次")
+    assert titles(lines(question)) == [("读书", 1), ("义诊", 1), ("清塘", 2)]
+    once = {"since": DAY, "on": DAY, "until": DAY, "rhythm": RepeatRule(Repeat.MONTHLY_DAY, day=DAY.day)}
+    repeat("樵西村", title="村里每月一次", **once)
     (line,) = lines(question)
     assert (line.title, line.count, line.series_id, line.title_event_id) == ("主题党日", 5, None, None)
     assert line.starts_at == at(DAY, "9:00")
-    query = db.session.scalars(
-        events_of_line(criteria(person("zhou"), Scope.TOWN, theme_id=line.theme.id), DAY, series_id=None)
-    )
-    assert [event.unit.short_name for event in query.unique()] == ["东一", "东二", "东二", "樵西村", "西一"]
-
-
-def daily(day):
-    from xiqiao.calendar.recurrence import Repeat, RepeatRule
-
-    return RepeatRule(Repeat.MONTHLY_DAY, day=day.day)
+    repeat("西樵镇", units=["东一"], **once)
+    publish("东一", DAY, theme="三会一课")
+    publish("东一", DAY - timedelta(days=1), ends="40:00")
+    events = events_of_line(criteria(person("jie"), Scope.TOWN, theme_id=line.theme.id), DAY, series_id=None)
+    assert [event.unit.short_name for event in db.session.scalars(events)] == ["樵西村", "西一", "东一", "东二", "东二"]
 
 
 def test_few_units_or_their_villages_are_named_so_that_each_finds_its_day(publish, person):
@@ -269,14 +251,15 @@ def test_an_event_of_several_days_stands_under_each_of_them(publish, person):
     assert [line.event_id for line in agenda] == [event.id]
     days = by_day(agenda, later_day, later_day + timedelta(days=10))
     assert sorted(days) == [later_day, later_day + timedelta(days=1)]
+    assert agenda[0].time_text(later_day).endswith("开始，到3月15日 周五 12:00")
 
 
 def test_what_ends_in_the_small_hours_is_listed_under_its_evening_alone(publish, person):
     event = publish("东一", DAY, starts="22:00", ends_at=at(DAY + timedelta(days=1), "1:00"))
     agenda = lines(criteria(person("feng"), Scope.MINE, DAY, DAY + timedelta(days=1)))
-    assert [
-        (day, line.event_id) for day, lines_ in by_day(agenda, DAY, DAY + timedelta(days=1)).items() for line in lines_
-    ] == [(DAY, event.id)]
+    assert list(by_day(agenda, DAY, DAY + timedelta(days=1))) == [DAY]
+    event.ends_at = at(DAY, "30:00")
+    assert agenda[0].last_day == event.last_day
 
 
 @pytest.mark.both_engines
@@ -328,6 +311,7 @@ def test_the_plan_of_a_year_sends_nobody_to_another_place_or_hour(publish, perso
     """What differs in place, hour or length is an entry of its own; what differs in the day alone is one."""
     for day, title, more in (
         (DAY, "志愿服务", {"place_words": "东一涌边"}),
+        (date(2029, 12, 31), "去年的", {"ends": "40:00"}),
         (DAY + timedelta(days=7), "志愿服务", {"place_words": "镇文化中心"}),
         (DAY + timedelta(days=14), "志愿服务", {"place_words": "东一涌边"}),
         (DAY + timedelta(days=15), "志愿服务", {"place_words": "东一涌边", "starts": "19:30", "ends": "21:00"}),

@@ -8,9 +8,13 @@ from docx import Document
 
 from tests.actions import cancel_event, move_event
 from tests.calendar.conftest import at, loaded
-from xiqiao.calendar.announcements import change_text, notice_paper
+from tests.cast import one
+from xiqiao.calendar.announcements import change_text, event_text, notice_paper
+from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.queries import changes_of
+from xiqiao.core.db import db
 from xiqiao.core.word import word_of
+from xiqiao.resources.models import Lecturer, Route
 
 DAY = date(2026, 12, 5)
 
@@ -19,22 +23,33 @@ def words_of(paper):
     return "\n".join(paragraph.text for paragraph in Document(io.BytesIO(word_of([paper]))).paragraphs)
 
 
-def test_the_notice_says_when_and_where_and_whom_to_ask(publish):
-    text = words_of(notice_paper(publish("东一", DAY, title="春季党课", contact="冯月好", contact_phone="13800000001")))
-    assert "关于举行“春季党课”的通知" in text
-    assert "时间：2026年12月5日（周六）14:30–16:00" in text
-    assert "地点：东一党群服务站" in text
-    assert "联系人：冯月好 13800000001" in text
-
-
-def test_the_notice_of_a_cancelled_event_calls_nobody_together(publish):
-    event = publish("东一", DAY, title="春季党课", wants_reply=True)
-    cancel_event(event, "台风红色预警")
-    text = words_of(notice_paper(loaded(event.id)))
-    assert "关于取消“春季党课”的通知" in text
-    assert "原定于2026年12月5日（周六）14:30–16:00举行的主题党日取消" in text
-    assert "原因：台风红色预警" in text
-    assert ("请按时参加" in text, "关于举行" in text) == (False, False)
+def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publish):
+    route, lecturer = db.session.get(Route, 1), one(Lecturer, name="何炳坤")
+    texts = {"online": "腾讯会议", "content": "学习", "teaching": "宣誓", "contact": "冯月好", "contact_phone": "138"}
+    event = publish(
+        day=DAY, title="党课", route=route, lecturer=lecturer, wants_reply=True, artworks_until=DAY, **texts
+    )
+    when = "时间：2026年12月5日（周六）14:30–16:00"
+    facts = [when, "地点：东一党群服务站，线上：腾讯会议", "参加人员：东一党员", f"线路：{route.name}"]
+    facts += ["主讲人：何炳坤", "内容：学习", "教学内容：宣誓"]
+    asked, contact = [f"收作品：到{short_day(DAY)}为止", "有关要求：请回复参加或请假"], "联系人：冯月好 138"
+    assert event_text(event).split("\n") == ["【活动通知】党课", *facts, *asked, contact, "东一"]
+    paper = words_of(notice_paper(event))
+    for text in (
+        "关于举行“党课”的通知",
+        "东一党员：",
+        f"一、{when}",
+        "二、地点：东一党群服务站",
+        "请按时参加",
+        contact,
+    ):
+        assert text in paper
+    cancel_event(event, "台风")
+    assert event_text(event).split("\n") == ["【活动取消】党课", *facts, contact, "原因：台风", "东一"]
+    paper = words_of(notice_paper(event))
+    for text in ("关于取消“党课”的通知", "原定于2026年12月5日（周六）14:30–16:00举行的主题党日取消", "原因：台风"):
+        assert text in paper
+    assert "请按时参加" not in paper
 
 
 def test_the_poster_of_a_cancelled_event_says_so_above_its_name(hold, in_db, visitor):

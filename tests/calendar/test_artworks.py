@@ -3,8 +3,13 @@
 import io
 from datetime import timedelta
 
+from tests.actions import cancel_event, plan_event
+from tests.calendar.conftest import loaded
+from tests.cast import member
 from tests.meetings.ready import photograph
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.artworks import collecting_events, why_closed
+from xiqiao.calendar.models import Audience, Event
+from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
@@ -37,11 +42,17 @@ def test_a_member_sends_a_poem_and_a_picture_which_only_author_and_holder_see_un
     for path in (EVENT + "/artworks/2/file", EVENT + "/artworks/2/edit"):
         mai.open(path, status=404)
     assert hebo.post(EVENT + "/artworks/1/choice", chosen="y").status == 403
+    for chosen, titles in (("y", ["福字", "鱼塘月色"]), ("", ["鱼塘月色", "福字"])):
+        feng.post(EVENT + "/artworks/2/choice", chosen=chosen)
+        assert sorted(titles, key=hebo.open(EVENT).html.index) == titles
     feng.fill_in(EVENT, EVENT + "/artworks/1/choice")
     page = mai.open(EVENT)
     assert ("灯连渔火夜生凉" in page, "入选" in page, "福字" in page) == (True, True, False)
     assert mai.post(EVENT + "/artworks/1/removal").status == 403
     assert hebo.post(EVENT + "/artworks/1/removal").status == 409, "what was chosen is shown to others already"
+    assert "已经选用" in hebo.fill_in(EVENT + "/artworks/1/edit", status=422, title="改了")
+    hebo.fill_in(EVENT + "/artworks/2/edit", title="福字一幅")
+    assert hebo.client.get(EVENT + "/artworks/2/file").status_code == 200, "it keeps its file"
     hebo.fill_in(EVENT, EVENT + "/artworks/2/removal")
     assert "福字" not in feng.open(EVENT)
 
@@ -80,6 +91,19 @@ def test_the_holder_enters_what_came_on_paper_under_its_authors_name(visitor, in
     feng.fill_in(SEND, **POEM, author="关树根")
     feng.fill_in(EVENT, EVENT + "/artworks/1/choice")
     assert "关树根" in visitor("mai").open(EVENT)
+    in_db(lambda: setattr(db.session.get(Event, 2), "artworks_until", today()))
+    assert "关树根" not in feng.open("/calendar/events/2")
+
+
+def test_only_what_is_published_and_may_be_seen_collects_works(publish, draw_up, person):
+    event, draft = publish(artworks_until=today()), plan_event(draw_up(artworks_until=today()))
+    closed = publish("西一", artworks_until=today(), audience_kind=Audience.INVITED, invitees=[member("谭永福")])
+    assert {event, draft, closed} & {*db.session.scalars(collecting_events(viewer_of(person("feng"))))} == {event}
+    cancel_event(loaded(event.id), "停办")
+    assert [why_closed(event, today()), why_closed(draft, today())] == [
+        "这项活动现在不收作品。",
+        "活动发布以后开始收作品。",
+    ]
 
 
 def test_after_the_last_day_the_desk_says_that_one_can_choose(visitor, in_db):

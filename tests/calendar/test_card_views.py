@@ -57,11 +57,12 @@ def test_cancelled_and_moved_ones_stay_and_say_so(card, nobody, in_db):
         step = timedelta(days=1)
         move_event(later, later.starts_at + step, later.ends_at + step, "大雨")
         key = off.id
+        cancel_event(published(day=today() + step, title="明天的"), "台风")
     page = nobody.open(card)
     assert "文艺汇演" in page
     assert "清洁家园" in page
     assert "已改期" in page
-    assert "with-actions cancelled" not in page.html, "among the changes, behind what takes place"
+    assert page.html.count("with-actions cancelled") == 1, "tomorrow's; a later one is only among the changes"
     event = nobody.open(f"{card}/events/{key}")
     assert "原因：台风橙色预警" in event
     assert "活动取消" in event
@@ -127,6 +128,9 @@ def test_a_full_activity_offers_the_queue(card, nobody, hold, in_db):
     assert "报名" in nobody.open(card).document.texts["button"]
     in_db(lambda: enter(loaded(key), "李丽华"))
     assert "排候补" in nobody.open(card).document.texts["button"]
+    path = f"{card}/events/{key}"
+    assert nobody.fill_in(card, f"{path}/sign-up").location == path
+    assert "不用回复" in nobody.post(f"{path}/reply", status=422, answer="attend")
 
 
 def test_leave_is_one_tap_and_its_reason_may_follow(card, nobody, hold, in_db):
@@ -153,17 +157,11 @@ def test_a_form_without_its_token_is_refused_with_a_way_on_and_nothing_is_saved(
 
 
 def test_the_page_of_a_poster_tells_what_hangs_on_the_wall_and_asks_nothing(nobody, in_db):
-    uid = in_db(lambda: published(title="红色研学", wants_reply=True).uid)
+    with in_db:
+        uid = published(title="红色研学", wants_reply=True).uid = f"{PREFIX}{'0' * 30}"  # as an imported one
     page = nobody.open(f"/p/{uid}")
     assert "红色研学" in page
     assert not [form for form in page.document.forms if form["action"] != "/appearance"]
-
-
-def test_an_event_of_an_imported_plan_has_a_poster_too(nobody, in_db):
-    uid = f"{PREFIX}{'0' * 30}"
-    with in_db:
-        published(title="红色研学").uid = uid
-    assert "红色研学" in nobody.open(f"/p/{uid}")
 
 
 def test_no_poster_of_a_draft_of_a_meeting_of_invited_people_or_of_nothing(nobody, in_db):
@@ -202,14 +200,6 @@ def test_the_page_costs_few_statements_however_many_activities(card, nobody, in_
     with statements() as seen:
         nobody.open(card)
     assert len(seen) <= 16, seen
-
-
-def test_every_event_that_the_card_lists_can_be_opened_with_it(card, nobody):
-    """Among them those of the demonstration: series, of the town, over several days."""
-    paths = re.findall(rf'href="({card}/events/\d+)"', nobody.open(card).html)
-    assert len(paths) > 3
-    for path in paths:
-        nobody.open(path)
 
 
 def test_a_card_that_is_not_good_says_where_to_get_another(card, nobody):

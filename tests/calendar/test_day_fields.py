@@ -2,6 +2,7 @@
 
 import re
 from datetime import UTC, date, datetime
+from functools import partial
 
 import pytest
 from sqlalchemy import select
@@ -9,13 +10,15 @@ from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event
 from tests.calendar.conftest import coming_day_off, published, unit_named
+from xiqiao.calendar import day_fields
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_fields import PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
 from xiqiao.calendar.models import Audience, Kind
-from xiqiao.calendar.viewers import viewer_of
+from xiqiao.calendar.viewers import viewer_of, viewer_of_member
 from xiqiao.core import clock, fields
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.filters import QueryForm
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Lecturer, Place
@@ -65,6 +68,8 @@ def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
     publish("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
     cancel_event(publish("东一", DAY, title="取消的", theme="三会一课"), "停办")
     publish("西樵镇", DAY, title="自愿的", audience_kind=Audience.OPEN)
+    publish("东一", DAY, title="为别人办的", audience=["西一"])
+    publish("东一", DAY, title="日子待定的", theme="听红色党课").is_provisional = True
     assert facts(DAY, "东一") == {"人": "都有空"}
     own_event = publish("东一", DAY, title="党课")
     assert facts(DAY, "东一") == {"人": "!14:30–16:00 党课"}
@@ -73,22 +78,39 @@ def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
         publish(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
     assert facts(DAY, "东一") == {"人": "!09:00–10:00 樵东村大会；09:00–10:00 西樵镇大会，另有 1 项"}
     assert facts(DAY, "樵东村") == facts(DAY, "东一"), "a village's people are those of its branches"
+    days = days_to_choose(DaySearch(), viewer_of_member(None), DAY, date(2030, 3, 16))
+    assert [(day.is_free, day.description) for day in days] == [(True, "上班"), (False, "周末")]
 
 
 def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visitor, in_db):
-    place_id = in_db(lambda: published("西一", DAY, place=db.session.scalar(select(Place))).place_id)
-    for starts, is_taken in (("13:00", True), ("12:30", False)):
-        page = visitor("feng").open(f"/calendar/days/pick?day={DAY}&starts={starts}&place_id={place_id}&lecturer_id=0")
-        assert ('class="full"><b>15' in page.html) is is_taken, starts
+    with in_db:
+        event = published("东一", DAY, title="读书会", place=db.session.scalar(select(Place)))
+        hall, own = f"place_id={event.place_id}", f"unit={event.unit_id}"
+        other, itself = f"unit={published('西一', DAY).unit_id}", f"event={event.id}"
+    feng = visitor("feng")
+    for asked, signs in (
+        (f"starts=13:00&{hall}", ["地"]),
+        (f"starts=12:30&{hall}&turn-to=2030-13", []),
+        (f"{own}&{hall}", ["人", "地"]),
+        (itself, []),
+        (other, []),  # not hers to plan for
+    ):
+        page = feng.open(f"/calendar/days/pick?day={DAY}&{asked}")
+        assert re.findall(r'clash"><i>(.)</i>14:30', page.html) == signs, asked
 
 
 def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_may(publish, facts):
     other_members = select(Member).where(Member.branch_id == unit_named("东一").id, Member.name != "冯月好")
     guests = list(db.session.scalars(other_members.limit(3)))
-    publish("樵西村", DAY, title="只请几位", audience_kind=Audience.INVITED, invitees=guests)
+    invited = {"audience_kind": Audience.INVITED, "invitees": guests}
+    event = publish("樵西村", DAY, title="只请几位", **invited)
+    cancel_event(publish("樵西村", DAY, **invited), "停办")
+    assert facts(DAY, "东一", except_id=event.id) == {"人": "都有空"}
     assert facts(DAY, "东一") == {"人": "!有 3 人没空"}
     assert facts(DAY, "东一", who="zhou") == {"人": "!14:30–16:00 只请几位，3 人去"}
     assert facts(DAY, "西樵镇", who="zhou") == {"人": "都有空"}, "three of a town are no reason"
+    publish("樵西村", DAY, title="直联", kinds=["outreach"], starts="9:00", **invited)
+    assert facts(DAY, "东一") == {"人": "!09:00–16:00 直联，3 人去；有 3 人没空"}
 
 
 def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
@@ -98,10 +120,13 @@ def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
     assert facts(DAY, **both) == {"地": "!14:30–16:00 读书会", "讲": "!14:30–16:00 读书会"}
     for minutes in ((780, 870), (960, 1080)):  # until it begins, and from its end on
         assert facts(DAY, **both, minutes=minutes) == {"地": "空着", "讲": "有空"}, minutes
-    assert facts(DAY, place_id=hall.id + 1) == {"地": "空着"}
+    assert facts(DAY, place_id=hall.id + 1, lecturer_id=lecturer.id) == {"地": "空着", "讲": "!14:30–16:00 读书会"}
     event.audience = Audience.INVITED
     assert facts(DAY, place_id=hall.id) == {"地": "!14:30–16:00 已有安排"}
     cancel_event(event, "停办")
+    training = publish("西一", DAY, place=hall, ends="40:00")
+    assert facts(DAY, place_id=hall.id, minutes=(0, 60))["地"].startswith("!14:30至"), "it takes its days whole"
+    training.is_provisional = True
     assert facts(DAY, place_id=hall.id) == {"地": "空着"}
 
 
@@ -138,6 +163,19 @@ def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatc
 def test_a_day_without_its_year_lies_ahead_in_a_plan(app, monkeypatch):
     monkeypatch.setattr(fields, "today", lambda: date(2026, 12, 23))
     assert Form(MultiDict({"day": "8月2日"})).day.data == date(2027, 8, 2)
+
+
+def test_a_past_day_is_asked_about_and_a_holiday_only_while_it_is_to_come(context, monkeypatch):
+    monkeypatch.setattr(day_fields, "today", lambda: date(2026, 10, 2))
+    for refuse, day, text in (
+        (day_fields.refuse_unlikely_year, date(2026, 10, 2), ""),
+        (day_fields.refuse_unlikely_year, date(2026, 1, 5), "2026年1月5日已经过去，是不是2027年？"),
+        (day_fields.refuse_unlikely_year, date(2026, 10, 1), "2026年10月1日已经过去。"),
+        (day_fields.refuse_day_off, date(2026, 10, 2), "国庆节放假，还是这一天吗？"),
+        (day_fields.refuse_day_off, date(2026, 10, 1), ""),
+    ):
+        refusal = refusal_of(partial(refuse, day, is_meant=False))
+        assert (text in refusal, bool(refusal)) == (True, bool(text)), day
 
 
 # -- planning
@@ -178,3 +216,5 @@ def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visit
     assert f'value="{day}"' in page
     response = feng.submit(page, url, status=303, **{"day-picked": day})
     assert short_day(day) in feng.open(response.location)
+    for part in ("edit", "move"):
+        feng.fill_in(f"{response.location}/{part}", status=200, starts="8:00", **{"turn-to": f"{day.year}-04"})

@@ -165,6 +165,7 @@ def test_at_night_it_waits_and_what_follows_waits_with_it(group, town, clock):
     first, second = town(soon(9), title="先"), town(soon(10), title="后")
     call_off(first, clock.set(22))
     call_off(second, clock.set(23))
+    put_off(town(soon(9), title="不急"), at(soon(11)), clock())
     work()
     clock.set(6.9, days=1)
     work()
@@ -172,8 +173,7 @@ def test_at_night_it_waits_and_what_follows_waits_with_it(group, town, clock):
     clock.set(7, days=1)
     work()
     (body,) = bodies(group)
-    assert "先" in body
-    assert "后" in body
+    assert [line[3] for line in body.splitlines()[::2]] == ["先", "后"]
 
 
 def test_what_was_taken_back_before_it_was_told_is_told_as_it_is(group, town, clock):
@@ -240,10 +240,14 @@ def test_the_digest_tells_tomorrows_events_and_yesterdays_changes(group, town, p
     moved = town(soon(9), title="党课")
     publish("东一", soon(1), title="支部的")
     put_off(moved, at(soon(11), "9:00"), at(soon(-1), "15:00"))
+    for title, day, moment in (("零点的", 9, "0:00"), ("今天的", 9, "24:00"), ("开过的", -2, "9:00")):
+        put_off(town(soon(9), title=title), at(soon(day), "9:00"), at(soon(-1), moment))
+    call_off(town(soon(1), title="取消的"), at(soon(-1), "15:00"))
     text = digest_text(today(), clock.set(8))
+    assert [title in text for title in ("零点的", "今天的", "开过的", "取消的")] == [True, False, False, False]
     assert text.startswith("【明天的活动】")
     assert text.splitlines()[1] == "14:30–16:00　动员大会　樵山文化中心　全镇党员"
-    assert "【昨天的新活动和变更】\n改期：党课（西樵镇）\n时间：" in text
+    assert "【昨天的新活动和变更】\n改期：零点的（西樵镇）\n时间：" in text
     assert "支部的" not in text
     assert "哪天还没有定　" not in text.split("【昨天")[0]
 
@@ -261,11 +265,12 @@ def test_there_is_one_a_day_however_often_the_worker_starts(group, town, clock):
     assert jobs(DIGEST) == [clock.set(8, days=2)]
 
 
-def test_a_digest_that_would_have_to_wait_until_tomorrow_is_left_out(group, town, clock):
+def test_no_digest_is_sent_before_its_hour_or_to_arrive_tomorrow(group, town, clock):
     town(soon(1))
     ensure_digest()
-    clock.set(22)
-    digest.send_digest()
+    for hour in (7.5, 22):
+        clock.set(hour)
+        digest.send_digest()
     db.session.commit()
     work()
     assert db.session.scalar(select(func.count(Outbox.id))) == 0

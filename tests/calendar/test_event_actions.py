@@ -20,10 +20,11 @@ from tests.calendar.conftest import at, loaded
 from tests.cast import member
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import event_time_text
-from xiqiao.calendar.event_actions import discard_draft, revocable_ids
-from xiqiao.calendar.event_plan import audience_text, layer_of, plan_of, whose_of
+from xiqiao.calendar.event_actions import discard_draft, invite_anew, revocable_ids
+from xiqiao.calendar.event_plan import audience_text, layer_of, plan_of, refuse_plan, whose_of
 from xiqiao.calendar.models import Audience, Change, EventState, Kind, Layer, Whose
 from xiqiao.calendar.queries import changes_of
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 
@@ -42,7 +43,7 @@ def acts_of(event):
     [
         ({"starts": "16:00", "ends": "14:30"}, "结束时间应在开始时间之后"),
         ({"starts": "14:30", "ends": "14:30"}, "结束时间应在开始时间之后"),
-        ({"ends_at": at(DAY + timedelta(days=200))}, "最长半年"),
+        ({"ends_at": at(DAY + timedelta(days=184), "14:31")}, "最长半年"),
         ({"kinds": ()}, "至少选一个类别"),
         ({"audience": ()}, "请选择参加的单位"),
         ({"capacity": 30}, "只有自愿报名的活动可以限名额"),
@@ -53,6 +54,9 @@ def acts_of(event):
 def test_what_no_event_can_be_is_refused_with_a_sentence(draw_up, more, sentence):
     with pytest.raises(RuleBroken, match=sentence):
         plan_event(draw_up(**{"day": DAY, **more}))
+    event = plan_event(draw_up(day=DAY, ends_at=at(DAY + timedelta(days=184))))
+    with pytest.raises(RuleBroken, match=sentence):
+        edit_event(event, draw_up(**{"day": DAY, **more}), reason="", drawn_from=event.version)
 
 
 def test_a_theme_is_used_in_its_years_only(draw_up):
@@ -60,6 +64,14 @@ def test_a_theme_is_used_in_its_years_only(draw_up):
     plan.theme.until_year = 2025
     with pytest.raises(RuleBroken, match="在2026年没有启用"):
         plan_event(plan)
+
+
+def test_a_unit_takes_part_until_its_last_day(draw_up):
+    plan = draw_up(day=DAY, audience=["东二"])
+    plan.audience_units[0].ended_on = DAY
+    refuse_plan(plan)
+    with pytest.raises(RuleBroken, match="东二已经撤销"):
+        refuse_plan(replace(plan, starts_at=at(DAY, "24:00"), ends_at=at(DAY, "25:00")))
 
 
 def test_an_end_at_midnight_belongs_to_the_day_before(draw_up):
@@ -106,6 +118,7 @@ def test_publishing_says_when_and_where(publish):
     assert change.what is Change.PUBLISHED
     assert change.sentence == "2026年12月5日（周六）14:30–16:00，东一党群服务站。"
     assert [event.state_at(moment) for moment in (event.starts_at, event.ends_at)] == [event.state, EventState.HELD]
+    assert [event.is_coming(moment) for moment in (at(DAY, "14:29"), event.starts_at)] == [True, False]
     assert not revocable_ids([event], event.published_at + timedelta(minutes=30))
 
 
@@ -158,6 +171,12 @@ def test_another_guest_in_place_of_one_is_a_change_and_is_told(publish):
     event = publish(audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
     edit_event(event, replace(plan_of(event), invitees=[member("麦小苗")]), reason="", drawn_from=event.version)
     assert (event.sequence, acts_of(event)[-1]) == (1, "event.edited")
+    for _ in range(2):
+        invite_anew(event, [member("何炳坤")], by=None, at=now())
+    assert (event.sequence, event.invitees) == (2, [member("何炳坤")])
+    cancel_event(event, "停办")
+    with pytest.raises(RuleBroken, match="不能再改"):
+        invite_anew(event, [], by=None, at=now())
 
 
 def test_hours_given_to_a_whole_day_are_told_and_a_whole_day_stays_one(publish):
@@ -240,7 +259,7 @@ def test_the_workflow_is_this_table(draw_up, state, verb):
         mark_held(event)
     db.session.flush()
     wanted = WORKFLOW.get((state, verb))
-    old_values = len(acts_of(event))
+    old_values, version, changed_at = len(acts_of(event)), event.version, event.changed_at
     if wanted is None:
         with pytest.raises(RuleBroken):
             VERBS[verb](event, draw_up(day=DAY, starts="10:00", ends="11:00"))
@@ -250,6 +269,8 @@ def test_the_workflow_is_this_table(draw_up, state, verb):
     db.session.flush()
     is_again = verb.startswith("mark_") and state == wanted
     assert len(acts_of(event)) == old_values + (not is_again)
+    is_changed = not is_again and verb != "discard"
+    assert (event.version - version, event.changed_at > changed_at) == (is_changed, is_changed and verb != "publish")
     assert ("gone" if event not in db.session else event.state.value) == wanted
 
 
@@ -257,15 +278,11 @@ def test_the_workflow_is_this_table(draw_up, state, verb):
 
 
 def test_the_audience_in_words(draw_up):
-    words = {
-        plan_words(draw_up("东一")),
-        plan_words(draw_up("西樵镇", audience=["西樵镇"])),
-        plan_words(draw_up("樵东村", audience=["东一", "东二"])),
-        plan_words(draw_up("东一", kinds=("committee_meeting",))),
-        plan_words(draw_up("西樵镇", audience=["西樵镇"], audience_kind=Audience.OPEN)),
-    }
-    assert words == {"东一党员", "全镇党员", "东一、东二党员", "东一支委会委员", "自愿报名（全镇）"}
-
-
-def plan_words(plan):
-    return audience_text(plan_event(plan))
+    for text, plan in {
+        "东一党员": draw_up("东一"),
+        "全镇党员": draw_up("西樵镇"),
+        "东一、东二党员": draw_up("樵东村", audience=["东一", "东二"]),
+        "东一支委会委员": draw_up("东一", kinds=("committee_meeting",)),
+        "自愿报名（全镇）": draw_up("西樵镇", audience_kind=Audience.OPEN),
+    }.items():
+        assert audience_text(plan_event(plan)) == text

@@ -6,7 +6,7 @@ import pytest
 
 from tests.actions import cancel_event, plan_event
 from xiqiao.calendar import desk
-from xiqiao.calendar.guides import guide_text, publish_guide, save_guide, take_guide
+from xiqiao.calendar.guides import publish_guide, save_guide, take_guide, withdraw_guide
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 
@@ -48,12 +48,17 @@ def test_it_is_published_once_and_may_still_be_changed(guide, write, person):
     with pytest.raises(RuleBroken, match="已经发布"):
         publish_guide(guide, by=person("zhou"), at=now())
     assert write(drawn_from=guide.version, topic="改一改").published_at is not None
+    assert write(drawn_from=guide.version, topic="改一改").version == 3, "the same again changes nothing"
+    withdraw_guide(guide, by=person("zhou"))
+    with pytest.raises(RuleBroken, match="还没有发布"):
+        withdraw_guide(guide, by=person("zhou"))
 
 
 def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up, person):
     event = plan_event(draw_up(content="先点名"))
     take_guide(event, guide, by=person("feng"), at=now())
-    assert event.content == f"先点名\n{guide_text(guide)}"
+    parts = "规定动作：\n1. 重温入党誓词\n2. 交纳党费\n学习内容：\n1. 上级印发的材料\n议程：\n1. 传达学习\n2. 民主议事"
+    assert event.content == f"先点名\n本月主题：学党史、办实事\n{parts}"
     assert (event.guide_id, event.version) == (guide.id, 2)
     assert event.changed_at > event.created_at, "or its plan, come again, would write over it"
     with pytest.raises(RuleBroken, match="已经取用过"):
@@ -75,5 +80,5 @@ def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor):
         return zhou.open(path).form(path)["fields"]
 
     zhou.fill_in("/calendar/guides/2029/5/edit", **SAID)
-    assert {name: drawn(7)[name] for name in SAID} == {**SAID, "topic": "", "readings": ""}
+    assert {name: drawn(12)[name] for name in SAID} == {**SAID, "topic": "", "readings": ""}
     assert drawn(4)["acts"] != SAID["acts"]

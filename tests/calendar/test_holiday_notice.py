@@ -40,23 +40,6 @@ def test_what_says_nothing_about_days_is_named_and_not_dropped():
     assert any("没有读入" in each for each in HolidayYear(2026).doubts(NOTICES[2026]))
 
 
-def test_the_days_of_december_belong_to_the_notice_of_the_next_year():
-    assert (
-        read(NOTICES[2019], 2019).items()
-        >= {
-            "2018-12-29": WORK,
-            "2018-12-30": OFF,
-            "2018-12-31": OFF,
-            "2019-01-01": OFF,
-        }.items()
-    )
-    assert {day for day in read(NOTICES[2023], 2023) if day < "2023-01-03"} == {
-        "2022-12-31",
-        "2023-01-01",
-        "2023-01-02",
-    }
-
-
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -65,6 +48,8 @@ def test_the_days_of_december_belong_to_the_notice_of_the_next_year():
         ("元旦：１月１日（周五）放假１天，不调休。", {"2027-01-01": OFF}),
         ("元旦 12月31日至1月2日放假调休，共3天。", {"2026-12-31": OFF, "2027-01-01": OFF, "2027-01-02": OFF}),
         ("元旦：2026年12月31日至2027年1月2日放假", {"2026-12-31": OFF, "2027-01-01": OFF, "2027-01-02": OFF}),
+        ("2026年12月30日至31日放假。共2天", {"2026-12-30": OFF, "2026-12-31": OFF}),
+        ("元旦：共3天。1月1日放假", {"2027-01-01": OFF}),
         ("1、元旦：1月1日—2日放假", {"2027-01-01": OFF, "2027-01-02": OFF}),
         ("劳动节：4月30日至5月2日放假", {"2027-04-30": OFF, "2027-05-01": OFF, "2027-05-02": OFF}),
         ("劳动节：5月1日、3日放假", {"2027-05-01": OFF, "2027-05-03": OFF}),

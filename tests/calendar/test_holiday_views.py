@@ -105,6 +105,7 @@ def test_what_lies_on_a_holiday_and_follows_no_series_is_listed_with_the_day_it_
         published("东一", after, title="上班那天的")
         published("东一", off, title="七天的", ends="160:00")
         cancel_event(published("东一", off, title="取消的"), "停办")
+        published("东一", off - timedelta(days=5), title="跨到那天的", ends="136:00")
         alone = published("西一", off, title="西一走访").id
     zhou, feng = visitor("zhou"), visitor("feng")
     page = zhou.open(page_of_year)
@@ -112,7 +113,7 @@ def test_what_lies_on_a_holiday_and_follows_no_series_is_listed_with_the_day_it_
         "节日慰问，2 个单位",
         "西一走访，西一",
     ]
-    assert "上班那天的" not in page
+    assert ("上班那天的" in page, "跨到那天的" in page) == (False, True)
     link = next(
         each["href"] for each in page.document.all("a") if each["href"].startswith(f"/calendar/events/{alone}/")
     )

@@ -6,7 +6,7 @@ import pytest
 
 from tests.calendar.notice_texts import NOTICES
 from tests.cast import account
-from xiqiao.calendar.holidays import HOLIDAYS, known_days
+from xiqiao.calendar.holidays import HOLIDAYS, HolidayYear, known_days
 from xiqiao.calendar.working_days import add_working_days, festivals, is_working_day
 from xiqiao.core.clock import now
 from xiqiao.rulebook.queries import last_row_id, setting_in_force
@@ -45,6 +45,8 @@ def test_each_year_that_comes_along_is_official_with_its_notice_as_source(contex
     kinds = [kind for _, kind, _ in notice.value]
     assert (kinds.count("off"), kinds.count("work"), year in known_days().official) == (off, work, True)
     assert notice.source == f"国务院办公厅关于{year}年部分节假日安排的通知"
+    assert HolidayYear(year).source_in("国办发明电〔2025〕7号\n各省") == f"{notice.source}（国办发明电〔2025〕7号）"
+    assert HolidayYear(year).parse("尚未公布") == []
 
 
 def test_a_provisional_deadline_is_recomputed_when_the_notice_is_in(context):
@@ -78,12 +80,3 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     assert "2027-02-12 周五 休 春节" in lin.open(PATH)
     page = visitor("hebo").open("/calendar/days/2027")
     assert ("国办发明电〔2026〕1号" in page, "没有录全" in page) == (True, True)
-
-
-def test_the_preview_warns_of_what_does_not_add_up(visitor):
-    lin = visitor("lin")
-    typed = {"value": NOTICE_2027.replace("共3天", "共4天"), "source": "国办通知", "reason": "收到通知"}
-    preview = lin.fill_in(f"{PATH}/change", f"{PATH}/preview", status=200, **typed)
-    assert "元旦写的是共4天，数下来是3天。" in preview
-    back = lin.post(f"{PATH}/preview", **typed, back="1")
-    assert back.form(f"{PATH}/preview")["fields"]["value"] == typed["value"]

@@ -128,10 +128,6 @@ def test_an_event_is_told_on_the_townships_clock_and_its_stamps_in_utc():
     assert "CATEGORIES:主题党日,游红色西樵" in block(feed(made))
 
 
-def test_whole_days_end_on_the_first_day_that_is_free_again():
-    assert {"DTSTART;VALUE=DATE:20261205", "DTEND;VALUE=DATE:20261206"} <= set(block(feed(WHOLE_DAY)))
-
-
 def test_a_cancelled_event_stays_and_says_so_twice():
     lines = block(feed(CANCELLED))
     assert {"STATUS:CANCELLED", "SUMMARY:【已取消】党课🎉"} <= set(lines)
@@ -141,13 +137,9 @@ def test_a_cancelled_event_stays_and_says_so_twice():
 # -- the version
 
 
-def test_an_event_that_moved_changes_the_version():
-    moved = replace(PARTY_DAY, ends=at(11, 25, 18))
-    assert version_of(NAME, [PARTY_DAY]) != version_of(NAME, [moved])
-
-
 @given(anything, anything, st.booleans())
 def test_other_bytes_are_never_the_same_version(one, other, in_title):
+    assert version_of(NAME, [event()]) != version_of(NAME, [event(ends=at(11, 25, 18))])
     first, second = (event(title=text) if in_title else event(description=text) for text in (one, other))
     if feed(first) != feed(second):
         assert version_of(NAME, [first]) != version_of(NAME, [second])

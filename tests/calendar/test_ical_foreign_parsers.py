@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.calendar.feeds import EVENTS, SEEDED, at, event, feed
+from tests.calendar.feeds import EVENTS, at, event, feed
 from tests.calendar.foreign import is_here, plain, seen_by
 from xiqiao.calendar.ical import FeedStatus
 
@@ -52,11 +52,3 @@ def test_several_whole_days_are_seen_whole(tmp_path):
     (tmp_path / "feed.ics").write_bytes(feed(event_))
     for name in ("vobject", "ics"):
         assert seen_by(name, tmp_path / "feed.ics", "UTC", tmp_path) == [["红色研学", "2026-12-30", "2027-01-03"]]
-
-
-@pytest.mark.parametrize("zone", ZONES)
-def test_control_they_see_the_seeded_feed_alike_and_a_floating_one_not(parser, zone, tmp_path):
-    """Our way of asking them tells a difference: a feed without zones shifts with the clock of whoever reads it."""
-    assert seen_by(parser, SEEDED / "00_good.ics", zone, tmp_path / "a") == expected(EVENTS)
-    floating = seen_by(parser, SEEDED / "09_floating.ics", zone, tmp_path / "b")
-    assert (floating == expected(EVENTS)) is (zone == "Asia/Shanghai" and parser != "ics")

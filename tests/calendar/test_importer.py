@@ -2,16 +2,16 @@
 
 import io
 import re
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
 from sqlalchemy import func, select
 
-from tests.actions import move_event, publish_event
+from tests.actions import cancel_event, move_event, publish_event
 from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.calendar.conftest import loaded
-from tests.calendar.feeds import at, event
+from tests.calendar.feeds import CANCELLED, at, event
 from tests.cast import account, one
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
@@ -22,7 +22,7 @@ from xiqiao.calendar.date_format import time_words
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import as_feed_event
 from xiqiao.calendar.ical import render_feed
-from xiqiao.calendar.importer import lines_of_plan
+from xiqiao.calendar.importer import drafts_to_publish, lines_of_plan
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series_upkeep import wrong_labels
@@ -79,14 +79,14 @@ def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content
         "樵山文化中心",
         "做红色达人",
     )
-    assert talk.content == "带笔记本\n参加范围：各支部书记"
+    assert (talk.content, talk.contact, talk.unit.short_name) == ("带笔记本\n参加范围：各支部书记", "党建办", "西樵镇")
     assert (walk.is_whole_day, walk.unit.short_name, walk.day) == (True, "樵东村", date(2026, 12, 12))
 
 
 def test_the_same_plan_again_changes_nothing_and_a_mended_one_updates_its_drafts(take_in):
     confirmed(take_in([HEAD, TALK]))
     assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
-    later = [*TALK[:2], "14:30", "16:00", *TALK[4:]]
+    later = [*TALK[:2], "14:30", "16:00", "听音湖广场", *TALK[5:8], "长" * 21]
     batch = take_in([HEAD, later])
     (row,) = staged_rows(batch)
     assert (row.action, row.changed["时间"]) == (
@@ -94,7 +94,11 @@ def test_the_same_plan_again_changes_nothing_and_a_mended_one_updates_its_drafts
         ["2026年12月8日（周二）09:00–11:00", "2026年12月8日（周二）14:30–16:00"],
     )
     confirmed(batch)
-    assert event_called("专题学习会").version == 2
+    talk = event_called("专题学习会")
+    assert row.changed["地点"] == ["樵山文化中心", "听音湖广场"]
+    assert (talk.version, talk.place.name, talk.place_words, talk.contact) == (2, "听音湖广场", "", "党建办")
+    assert talk.content.endswith("联系人：" + "长" * 21)
+    assert actions(take_in([HEAD, later])) == [Action.SAME]
     rolled_back(batch)
     assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
 
@@ -153,7 +157,11 @@ def test_a_revised_plan_moves_what_it_puts_off_and_names_what_it_leaves_out(take
     ]
     confirmed(batch)
     assert event_called("专题学习会").day == date(2026, 12, 15)
-    assert outcomes(take_in([HEAD, *revised]))[0][1] is Action.SAME
+    walk = event_called("红色研学")
+    walk.teaching = "宣誓"
+    publish_event(walk)
+    cancel_event(walk, "停办")
+    assert actions(take_in([HEAD, *revised])) == [Action.SAME] * 3, "nobody misses what is cancelled"
     rolled_back(batch)
     assert event_called("专题学习会").day == date(2026, 12, 8)
 
@@ -180,6 +188,7 @@ def test_the_preview_says_when_where_and_for_whom(take_in):
         ({6: "没有这个单位"}, "没有找到承办单位"),
         ({3: "8:00"}, "结束时间不晚于开始时间"),
         ({0: "很" * 61}, "标题最多 60 个字"),
+        ({0: "很" * 60, 1: "2027年1月1日至12月1日"}, "最长半年"),
     ],
 )
 def test_what_cannot_be_an_event_is_a_conflict_with_its_reason(take_in, change, sentence):
@@ -208,12 +217,30 @@ def test_the_kind_is_told_by_the_title_and_the_theme_by_the_kind(take_in):
     assert [kind.key for kind in event_called("第一季度党员大会").kinds] == ["members_meeting"]
 
 
+def test_the_heading_of_a_list_tells_the_kind_only_if_it_names_one(take_in):
+    for heading, kind in (("党课", "党课"), ("党课和主题党日", "群众性活动")):
+        rows = [[f"2027年{heading}计划"], ["标题", "日期", "类别"], ["学习", "3月5日"], ["学习", "3月5日", "支委会"]]
+        assert [row.changed["类别"][1] for row in staged_rows(take_in(rows))] == [kind, "支委会"]
+
+
+def test_the_download_has_what_was_imported_and_the_next_step_counts_its_drafts(take_in, app):
+    rows = [["研学", "2029年3月5日至7日", "听音湖广场", "东一"], ["义诊", "2029-3-9"], ["读书", "2029-3-10"]]
+    batch = confirmed(take_in([["标题", "日期", "地点", "承办单位"], *rows]))
+    publish_event(cancelled := event_called("读书"))
+    cancel_event(cancelled, "停办")
+    lines = lines_of_plan(2029, with_grants(account("lin"), today()))
+    assert [(line["last_day"], line["place"]) for line in lines] == [(date(2029, 3, 7), "听音湖广场"), (None, "")]
+    with app.test_request_context():
+        assert [step.title for step in drafts_to_publish(batch)] == ["去发布这 2 项草稿"]
+
+
 def test_a_day_that_is_over_or_far_off_is_to_be_checked(take_in):
-    rows = [["甲", f"{today().year}-1-2"], ["乙", f"{today().year + 45}-1-20"], ["丙", f"{today().year + 1}-1-20"]]
-    first, second, third = staged_rows(take_in([["标题", "日期"], *rows]))
+    days = [today() - timedelta(days=1), date(today().year + 2, 1, 1), today(), date(today().year + 1, 12, 31)]
+    rows = [["党课", str(day)] for day in days]
+    first, second, *others = staged_rows(take_in([["标题", "日期"], *rows]))
     assert "已经过去" in first.changed["请核对"][1]
     assert "还很远" in second.changed["请核对"][1]
-    assert "请核对" not in third.changed
+    assert ["请核对" in row.changed for row in others] == [False, False]
 
 
 YEARLY = [
@@ -318,6 +345,7 @@ def test_two_events_of_another_calendar_that_say_the_same_stay_two(take_in):
     twins = render_feed("别处", [event(1, title="值守"), event(2, title="值守")])
     confirmed(take_in(twins, "计划.ics"))
     assert outcomes(take_in(twins, "计划.ics")) == [("值守", Action.SAME)] * 2
+    assert "已取消，没有导入" in reasons(take_in(render_feed("别处", [CANCELLED]), "计划.ics"))
 
 
 def test_our_own_calendar_comes_back_as_nothing_new(take_in):

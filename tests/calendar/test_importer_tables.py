@@ -1,7 +1,7 @@
 """Hours and days as plans write them: what is read, what is refused and how it is said."""
 
 import io
-from datetime import date, time
+from datetime import date, datetime, time
 from zipfile import ZipFile
 
 import pytest
@@ -171,56 +171,14 @@ def test_an_hour_reads_the_same_however_it_is_written(first, last):
 
 # -- the table of a plan
 
-HEAD = ["标题", "日期", "开始时间", "结束时间", "地点", "主题", "承办单位", "参加范围", "联系人", "内容"]
-
-
-def planned(rows, folder):
-    tables = read_workbook(unpack(on_disk(book(rows), folder), "名册.xlsx"), EventsImporter.columns, {})
-    return tables.rows, tables.findings
-
 
 def test_a_table_with_cells_of_excel_becomes_planned_events(tmp_path):
-    from datetime import datetime
-
     at_once = datetime(2026, 12, 5, 14, 59, 59, 999999)  # noqa: DTZ001  # as Excel keeps 15:00
-    rows = [
-        HEAD,
-        [
-            "主题党日",
-            date(2026, 12, 5),
-            time(14, 30),
-            time(16, 0),
-            "东一党群服务站",
-            "听红色党课",
-            "党建办",
-            "全体党员",
-            "冯月好",
-            "一\n二",
-        ],
-        ["志愿服务", "2026年12月5日（周六）", None, None],
-        ["红歌", at_once, None, "下午4时"],
-    ]
-    read, findings = planned(rows, tmp_path)
-    assert ([row.findings for row in read], findings) == ([[]] * 3, [])
-    said = read[0].values
-    assert [said[key] for key in ("title", "organiser", "audience", "contact", "content")] == [
-        "主题党日",
-        "党建办",
-        "全体党员",
-        "冯月好",
-        "一\n二",
-    ]
-    assert [written(row.values) for row in read] == [
-        ("12-05 06:30", "12-05 08:00", False),
-        ("12-04 16:00", "12-05 16:00", True),
-        ("12-05 07:00", "12-05 08:00", False),
-    ]
-
-
-def written(values):
-    """In UTC, eight hours behind the township."""
-    starts_at, ends_at, is_whole_day = times_of(values)
-    return f"{starts_at:%m-%d %H:%M}", f"{ends_at:%m-%d %H:%M}", is_whole_day
+    rows = [["党课", date(2026, 12, 5), time(14, 30), time(16)], ["义诊", "2026年12月5日（周六）"], ["红歌", at_once]]
+    content = book([["标题", "日期", "开始时间", "结束时间"], *rows])
+    read = read_workbook(unpack(on_disk(content, tmp_path), "计划.xlsx"), EventsImporter.columns, {}).rows
+    spans = [[f"{local(moment):%d %H:%M}" for moment in times_of(row.values)[:2]] for row in read]
+    assert spans == [["05 14:30", "05 16:00"], ["05 00:00", "06 00:00"], ["05 15:00", "05 17:00"]]
 
 
 @pytest.mark.parametrize(
@@ -228,7 +186,7 @@ def written(values):
     [
         ({"day": None}, "都要填"),
         ({"end": "09:00"}, "只有结束时间"),
-        ({"start": "10:00", "end": "09:00"}, "结束时间不晚于开始时间"),
+        ({"start": "09:00", "end": "09:00"}, "结束时间不晚于开始时间"),
         ({"day": "2026-12-05 15:00", "start": "16:00"}, "不一样"),
         ({"start": "15:00-16:00", "end": "17:00"}, "不一样"),
         ({"last_day": "2026-12-04"}, "早于开始日期"),
@@ -259,6 +217,8 @@ def test_an_end_may_come_with_its_day():
         ("支委会 党小组会", ["支委会", "党小组会"]),
         ("支委会、主题党日（参观樵园、植树）", ["支委会", "主题党日（参观樵园、植树）"]),
         ("1.学习文件 2.讨论转正", ["1.学习文件 2.讨论转正"]),  # the agenda of one meeting
+        ("党日：1.植树 2.读书", ["党日：1.植树 2.读书"]),
+        ("1.植树", ["1.植树"]),
         ("植树、读书", ["植树、读书"]),
         ("第2次党员大会", ["第2次党员大会"]),
         ("3.5公里健步走", ["3.5公里健步走"]),
@@ -267,6 +227,10 @@ def test_an_end_may_come_with_its_day():
 )
 def test_several_things_in_one_cell_are_as_many_events(cell, titles):
     assert [*meetings_apart(cell)] == titles
+
+
+def test_from_october_on_a_plan_is_taken_for_next_years():
+    assert [EventsImporter().likely_year(date(2026, month, 30)) for month in (9, 10)] == [2026, 2027]
 
 
 def test_a_state_that_denies_a_cancellation_is_none():

@@ -2,17 +2,23 @@
 
 from datetime import timedelta
 
-from tests.actions import cancel_event
-from tests.calendar.conftest import drawn_up, events_of, loaded, published, week_without_holiday
+import pytest
+
+from tests.actions import cancel_event, move_event, plan_event
+from tests.calendar.answers import excuse
+from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, published, week_without_holiday
 from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
-from xiqiao.calendar.lectures import ask_lecturer
+from xiqiao.calendar.lectures import ask_lecturer, decline_lecture
 from xiqiao.calendar.models import EventState, Layer
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
+from xiqiao.calendar.replies import excuse_of_lecturer
 from xiqiao.calendar.series import new_series
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import now, today
+from xiqiao.core.desk import lines_of
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Lecturer
@@ -49,7 +55,10 @@ def asked(in_db, **said):
 
 def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor, in_db):
     jie, hebo = visitor("jie"), visitor("hebo")
-    event = ask(jie)
+    assert "放假，还是这一天吗" in ask(jie, day=coming_day_off(), status=422)
+    ask(jie, status=200, **{"turn-to": f"{DAY:%Y-%m}"})
+    event = ask(jie, contact_phone="13800000001")
+    assert "13800000001" in hebo.open(event)
     assert "等讲师答复" in jie.open(event)
 
     def facts():
@@ -88,7 +97,8 @@ def test_accepted_it_stands_in_the_calendar_of_both(visitor, in_db):
         assert "一名老党员的入党故事" in person.open(f"/calendar?day={DAY}&scope=mine")
     assert "这次由您主讲" in hebo.open(event)
     assert "请您讲课" not in hebo.open("/")
-    assert hebo.post(accept).status == 409
+    for part in ("acceptance", "refusal"):
+        assert "已经答复过了" in hebo.post(lecture_path(event, part), reason="有事")
     assert "讲师已经答应了" in jie.fill_in(lecture_path(event, "edit"), status=422)
 
 
@@ -133,6 +143,7 @@ def test_declined_whoever_asked_is_told_and_asks_somebody_else_with_the_same_wor
     assert hebo.fill_in(event, decline, reason="那天住院").location == "/calendar/lectures"
     assert "讲师不能来：一名老党员的入党故事" in jie.open("/")
     assert "何炳坤不能来：那天住院" in jie.open(event)
+    assert f'"{event}"' in jie.open("/calendar/lectures")
     hebo.open(event, status=404)
     jie.fill_in(f"{event}/edit", teaching="对照党章议一议")
     again = lecture_path(event, "edit")
@@ -166,6 +177,9 @@ def test_a_lecturer_who_cannot_come_after_all_tells_those_who_asked_and_may_come
 
 def test_asked_twice_for_one_hour_the_other_hour_is_named_and_not_who_asked(visitor, in_db):
     wen, event = visitor("wen"), asked(in_db)
+    in_db(
+        lambda: plan_event(drawn_up("东二", DAY, ends="20:00", lecturer=one(Lecturer, name="何炳坤")))
+    )  # binds nobody
     refusal = ask(wen, starts="16:30", place_words="东一祠堂", status=422)
     assert "15:00–17:00已有安排，请换个时间，或另请一位。" in refusal
     assert "樵西村" not in refusal
@@ -173,6 +187,7 @@ def test_asked_twice_for_one_hour_the_other_hour_is_named_and_not_who_asked(visi
     assert (fields["starts"], fields["place_words"], fields["topic"][-10:]) == ("16:30", "东一祠堂", HEBO[-10:])
     assert "（樵西村“一名老党员的入党故事”）" in ask(visitor("zhou"), guest="西樵中学", place_words="礼堂", status=422)
     ask(wen, starts="17:00")
+    ask(wen, CHENG, starts="17:00")  # the same hall is only a warning
     hebo = visitor("hebo")
     hebo.fill_in(event, lecture_path(event, "refusal"), reason="有事")
     ask(visitor("liang"), starts="15:00")
@@ -190,6 +205,7 @@ def test_a_school_without_an_account_is_a_guest_for_whom_nobody_of_ours_is_told(
 
     assert in_db(facts) == (Layer.TOWN, ["holder"])
     assert "西樵中学" in zhou.open(f"/calendar/lectures?day={DAY}")
+    assert "读懂党章" not in zhou.open(f"{NEW}?lecturer={in_db(lambda: one(Lecturer, name='何炳坤').id)}")
     assert "读懂党章" in zhou.open(f"/calendar/month/{DAY.year}/{DAY.month}?day={DAY}")
     mai = visitor("mai")
     assert "读懂党章" not in mai.open(f"/calendar?day={DAY}&scope=mine")
@@ -227,14 +243,41 @@ def test_a_lecturer_accepts_no_second_booking_that_was_planned_meanwhile(visitor
     assert (answer.status, "16:00–17:00已有安排（东一" in answer) == (409, True)
 
 
-def test_the_desk_asks_for_another_lecturer_for_one_who_died_until_the_event_is_cancelled(visitor, in_db):
-    with in_db:
-        key = published("樵西村", DAY, title="村史", lecturer=one(Lecturer, name="何炳坤")).id
-        member("何炳坤").standing = Standing.DIED
-    jie = visitor("jie")
-    assert "请另请一位：村史" in jie.open("/")
-    in_db(lambda: cancel_event(loaded(key), "停办"))
-    assert "请另请一位" not in jie.open("/")
+def test_the_desks_say_what_a_lecture_waits_for_until_its_last_day(app, draw_up, publish, person):
+    lecturer = one(Lecturer, name="何炳坤")
+    event = ask_lecturer(
+        draw_up("樵西村", DAY, title="村史", lecturer=lecturer), drawn_from=None, by=person("jie"), at=now()
+    )
+
+    def told(days=0):
+        event.day = event.last_day = today() + timedelta(days=days)
+        with app.test_request_context():
+            titles = [line.title for login in ("jie", "lin") for line in lines_of(person(login))]
+        return [title.removesuffix("：村史") for title in titles if title.endswith("：村史")]
+
+    assert (told(), told(-1)) == (["等讲师答复"], [])
+    cancelled = publish("樵西村", DAY, title="村史", lecturer=lecturer)
+    excuse(cancelled, "何炳坤")
+    cancel_event(cancelled, "停办")
+    member("何炳坤").standing = Standing.DIED
+    assert (told(), told(-1), cancelled.is_coming(now())) == (["讲师已不在，请另请一位"], [], False)
+    decline_lecture(event, "有事", by=person("lin"))
+    assert (told(), told(-1), event.version) == (["讲师不能来"], [], 2)
+
+
+def test_only_the_lecturers_own_leave_for_this_event_and_day_counts(publish):
+    lecturer = one(Lecturer, name="何炳坤")
+    event, other = (publish("东一", DAY, lecturer=lecturer, wants_reply=True) for _ in range(2))
+    excuse(event, "罗耀祥")
+    one(Lecturer, name="程晓岚").member_id = member("罗耀祥").id
+    excuse(other, "何炳坤")
+    assert (excuse_of_lecturer(event), excuse_of_lecturer(other).reason) == (None, "外出务工")
+    move_event(other, other.ends_at, other.ends_at + timedelta(hours=1), "等他")
+    assert excuse_of_lecturer(other) is None
+    excuse(other, "何炳坤")
+    assert excuse_of_lecturer(other)
+    with pytest.raises(RuleBroken, match="没有通知谭永福"):
+        excuse(event, "谭永福")
 
 
 def test_each_who_keeps_the_event_answers_only_for_lecturers_without_an_account(visitor, in_db):
@@ -242,3 +285,7 @@ def test_each_who_keeps_the_event_answers_only_for_lecturers_without_an_account(
     event = asked(in_db)
     assert jie.post(lecture_path(event, "acceptance")).status == 403
     assert visitor("mai").post(lecture_path(event, "acceptance")).status == 404
+    with in_db:
+        hebo = account("hebo")
+        hebo.disabled_at, hebo.disabled_reason = now(), "停用"
+    jie.post(lecture_path(event, "acceptance"), status=303)

@@ -8,10 +8,12 @@ from sqlalchemy import select
 from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import AUGUST, at, loaded, unit_named
 from xiqiao.audit.models import Entry
+from xiqiao.calendar.date_format import time_words
 from xiqiao.calendar.models import EventState, Part
 from xiqiao.calendar.month_copying import copy_month
-from xiqiao.core.clock import local, now
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 
 SEPTEMBER, OCTOBER = date(2026, 9, 1), date(2026, 10, 1)
 
@@ -32,22 +34,16 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
         date(2026, 9, 15),
         content="学习",
         wants_reply=True,
+        reply_until=at(SEPTEMBER),
+        artworks_until=SEPTEMBER,
         co_holders=[unit_named("东一")],
         audience=["西一", "东一"],
     )
     (new,) = copy()
     assert (new.state, new.day, new.uid != old.uid, new.sequence) == (EventState.DRAFT, date(2026, 10, 15), True, 0)
-    assert (new.title, new.content, new.wants_reply, new.contact) == (old.title, "学习", True, old.contact)
-    assert (local(new.starts_at).time(), new.ends_at - new.starts_at) == (
-        local(old.starts_at).time(),
-        old.ends_at - old.starts_at,
-    )
-    assert {(part.unit_id, part.part) for part in new.parts} == {
-        (unit_named("西一").id, Part.HOLDER),
-        (unit_named("东一").id, Part.HOLDER),
-        (unit_named("西一").id, Part.AUDIENCE),
-        (unit_named("东一").id, Part.AUDIENCE),
-    }
+    assert (new.title, new.content, new.wants_reply, time_words(new)) == (old.title, "学习", True, "14:30–16:00")
+    assert (new.reply_until, new.artworks_until) == (None, None)
+    assert [{unit.short_name for unit in new.units_as(part)} for part in Part] == [{"西一", "东一"}] * 2
     entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
     assert (entry.act, entry.facts["count"]) == ("month.copied", 1)
 
@@ -73,3 +69,6 @@ def test_series_and_what_was_cancelled_or_has_no_day_yet_are_not_copied_drafts_a
     cancel_event(publish("西一", date(2026, 9, 15), title="取消的"), "停办")
     plan_event(draw_up("西一", date(2026, 9, 16), title="草稿"))
     assert [event.title for event in copy()] == ["草稿"]
+    draw_up().theme.until_year = 2026
+    with pytest.raises(RuleBroken, match="没有启用"):
+        copy(new=date(2027, 1, 1))

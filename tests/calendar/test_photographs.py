@@ -42,11 +42,12 @@ def test_a_recorder_sends_pictures_and_whoever_sees_the_event_sees_them(visitor)
     assert hebo.client.get(small.replace("/events/1/", "/events/2/")).status_code == 404
 
 
-def test_what_is_no_picture_is_refused_and_what_is_there_is_kept_once(visitor):
+def test_what_is_no_picture_is_refused_and_what_is_there_is_kept_once(visitor, monkeypatch):
+    monkeypatch.setattr("xiqiao.calendar.photographs.MOST_PHOTOGRAPHS", 1)
     feng = visitor("feng")
     answers = [send(feng, photograph("red"), htmx=True) for _ in range(2)]
     assert [(answer.status, len(pictures_on(answer))) for answer in answers] == [(201, 1), (200, 1)]
-    for pictures, why in (((b"%PDF-1.4",), "这里只收照片"), ((), "请先选照片。")):
+    for pictures, why in (((b"%PDF-1.4",), "这里只收照片"), ((), "请先选照片。"), ((photograph("blue"),), "最多 1 张")):
         answer = send(feng, *pictures, htmx=True)
         assert (answer.status, why in answer) == (409, True)
 
@@ -94,6 +95,7 @@ def test_the_latest_pictures_are_those_of_a_units_own_events_and_of_no_closed_me
     first = pictured("red", "东一", today() - timedelta(days=9))
     second = pictured("blue", "东二", today() - timedelta(days=2))
     pictured("green", "东一", today() - timedelta(days=1), audience_kind=Audience.INVITED, invitees=[member("麦小苗")])
+    pictured("white", "西一", audience=["东一"])
     monkeypatch.setattr("xiqiao.calendar.photographs.person_here", lambda: person("hebo"))
     for unit, event_ids in (("东一", [first]), ("樵东村", [second, first])):
         assert [each.event_id for each in photographs_below(unit_named(unit))] == event_ids

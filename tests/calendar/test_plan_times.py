@@ -14,6 +14,13 @@ MAY = "2027-05-01..2027-05-31"
     [
         ({"title": "5日", "theme": "支委会"}, "day", "2027-05-05"),
         ({"title": "√", "theme": "支委会"}, "title", "支委会"),
+        ({"title": "5日（议计划）", "theme": "支委会"}, "title", "议计划"),
+        ({"start": "2027年5月31日"}, "day", "2027-05-31"),
+        ({"day": "2027-05-05", "start": "5日"}, "content", ""),
+        ({"end": "待定"}, "content", "时间：5月待定"),
+        ({"end": "12月31日"}, "content", "时间：12月31日"),
+        ({"end": "4月至6月"}, "day", "2027-05-01..2027-06-30"),
+        ({"day": "2027-05-05", "end": "5日"}, "last_day", "2027-05-05"),
         ({"end": "中旬"}, "day", "2027-05-11..2027-05-20"),
         ({"end": "6月3日"}, "day", "2027-05-01..2027-06-03"),
         ({"day": "2027-05-05", "end": "6月3日"}, "last_day", "2027-06-03"),
@@ -26,7 +33,7 @@ def test_columns_complete_each_other(row, key, text):
     assert texts[key] == text
 
 
-@pytest.mark.parametrize("key", ["start", "end"])
-def test_a_day_before_the_month_is_refused(key):
+@pytest.mark.parametrize(("key", "text"), [("start", "4月30日"), ("end", "4月30日"), ("start", "6月1日")])
+def test_a_day_outside_the_month_is_refused(key, text):
     with pytest.raises(ValueError, match=r"不一样|早于"):
-        settle_day(defaultdict(str, {"day": MAY, key: "4月30日"}))
+        settle_day(defaultdict(str, {"day": MAY, key: text}))

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from tests import policy
 from tests.actions import plan_event
 from tests.calendar.conftest import act_begun, loaded, unit_named
-from tests.cast import one
+from tests.cast import member, one
 from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.queries import visible_events
@@ -18,7 +18,6 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
-from xiqiao.members.models import Member
 from xiqiao.resources.models import Lecturer
 
 TABLE = """
@@ -35,6 +34,7 @@ answer_lecture@known   .    o   o    .  .   .   .     .  o     o   .   o    .  .
 read_event@for-hebo    .    o   o    .  .   .   .     .  o     o   .   o    .  o    .
 read_event@of-town     .    o   o    .  .   .   .     .  .     .   .   .    .  o    .
 keep_act@of-feng       .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+read_event@spoken      .    o   o    .  .   .   .     .  .     .   o   .    .  o    o
 read_event@together    .    o   o    .  .   .   .     .  o     o   o   o    .  o    .
 plan_events            .    o   o    .  .   .   .     .  o     o   o   o    .  .    .
 plan_event_at@town     .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
@@ -63,14 +63,18 @@ def things(draw_up, publish, person):
     Of invited people is also the one that 西一 holds together with 东一. A village's is for its branches, the town's for
     everybody.
     """
-    invited = {"audience": (), "audience_kind": Audience.INVITED, "invitees": [member_of(person("hebo"))]}
+    invited = {"audience": (), "audience_kind": Audience.INVITED, "invitees": [member("何炳坤")]}
+    hebo = one(Lecturer, name="何炳坤")
     made = {
         "known": publish("东一"),
         "draft": plan_event(draw_up("东一")),
-        "asked": plan_event(draw_up("西一", lecturer=one(Lecturer, name="何炳坤"))),
+        "asked": plan_event(draw_up("西一", lecturer=hebo)),
         "for-hebo": publish("东一", **invited),
         "of-town": publish("西樵镇", **invited),
         "together": publish("西一", co_holders=[unit_named("东一")], **invited),
+        "spoken": publish(
+            "西一", audience=["东一"], audience_kind=Audience.INVITED, invitees=[member("麦小苗")], lecturer=hebo
+        ),
         "village's": publish("樵东村", audience=["东一", "东二"]),
         "of-all": publish("西樵镇"),
     }
@@ -85,10 +89,6 @@ def things(draw_up, publish, person):
             for name, short in (("town", "西樵镇"), ("village", "樵东村"), ("branch", "东一"))
         }
     )
-
-
-def member_of(account):
-    return db.session.get_one(Member, account.member_id)
 
 
 def test_each_cell_of_the_table(things, person):

@@ -1,10 +1,13 @@
 """Words and kinds of an event that stand for a place or a theme on the list."""
 
+from datetime import timedelta
+
 import pytest
 from sqlalchemy import delete
 
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import kind_of, place_called, usual_theme
+from xiqiao.calendar.search import events_found
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
@@ -17,6 +20,19 @@ def test_the_first_event_of_a_kind_stands_under_the_theme_that_speaks_of_it(cont
     db.session.execute(delete(Event))
     theme = usual_theme([kind_of(key)], today().year)
     assert (theme and theme.name) == name
+
+
+def test_the_theme_of_the_last_such_event_is_proposed_while_it_is_in_use(publish):
+    theme = publish(theme="做红色达人").theme
+    theme.until_year = 2030
+    assert [usual_theme([kind_of("party_day")], year).name for year in (2030, 2031)] == ["做红色达人", "主题党日"]
+
+
+def test_the_search_finds_what_comes_next_first_and_then_what_was_last(app, publish, person):
+    keys = {days: publish(day=today() + timedelta(days=days), title="修桥").id for days in (-2, 3, -1, 0)}
+    with app.test_request_context():
+        urls = [hit.url for hit in events_found(person("hebo"), ["修桥"])]
+    assert urls == [f"/calendar/events/{keys[days]}" for days in (0, 3, -1, -2)]
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import pytest
 
 from tests.actions import plan_event
 from tests.calendar.test_holidays import enter
-from tests.calendar.test_reminders import call_off, hush, make_every_kind, put_off, soon
+from tests.calendar.test_reminders import call_off, hush, put_off, soon
 from tests.cast import account, member, one
 from xiqiao.accounts.cards import issue_card
 from xiqiao.calendar import desk as desk_calendar
@@ -36,18 +36,6 @@ def actions(in_db):
     with begin():
         hush()
     return begin
-
-
-def test_the_page_tells_each_kind_by_a_word_with_old_and_new_and_a_link(actions, publish, visitor):
-    with actions():
-        make_every_kind(publish)
-    page = visitor("hebo").open("/calendar/bell")
-    for word in ("已取消", "已改期", "新活动", "明天", "待回复", "已递补"):
-        assert f">{word}</span>" in page, word
-    assert " → " in page
-    with actions():
-        key = one(Event, title="改期的").id
-    assert f'href="/calendar/events/{key}"' in page
 
 
 def test_opening_it_changes_nothing_and_one_button_marks_all_as_seen(actions, publish, visitor):

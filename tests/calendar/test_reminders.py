@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import delete, select, update
 
 from tests.actions import cancel_event, edit_event, move_event, plan_event, publish_event, restore_event
-from tests.calendar.answers import enter, excuse, leave
+from tests.calendar.answers import answer, enter, excuse, leave
 from tests.calendar.conftest import at, loaded
 from tests.cast import member, one
 from xiqiao.calendar.act_models import ActKind
@@ -14,6 +14,7 @@ from xiqiao.calendar.acts import begin
 from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Event, EventChange, NoticeKind
 from xiqiao.calendar.reminders import choose_kinds, moves_and_cancellations, notices_for, reminder_state, see_all
+from xiqiao.calendar.replies import queued_event_ids
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
 from xiqiao.core.clock import now, start_of_day, today
@@ -202,7 +203,9 @@ def test_what_is_some_day_of_the_month_is_not_tomorrow(publish, bell):
 def test_whoever_asked_for_leave_is_not_reminded_of_the_day(publish, bell):
     event = publish("东一", soon(1), wants_reply=True)
     excuse(event, "何炳坤")
+    answer(event, "冯月好")
     db.session.commit()
+    assert kinds(bell("feng")) == [NoticeKind.TOMORROW]
     assert kinds(bell("hebo")) == [NoticeKind.PUBLISHED]
     assert kinds(bell("mai")) == [NoticeKind.REPLY], "one event is one piece of news"
     call_off(event)
@@ -238,11 +241,20 @@ def test_a_place_that_came_free_is_news_to_whoever_got_it(publish, bell):
     assert NoticeKind.PROMOTED not in kinds(bell("mai"))
 
 
-def test_news_of_a_move_asks_for_another_sign_up(publish, bell):
+def test_tomorrow_tells_who_has_no_place_since_a_move_or_in_the_queue(publish, bell):
     event = publish("东一", soon(), audience_kind=Audience.OPEN, capacity=1)
-    enter(event, "何炳坤")
-    put_off(loaded(event.id), soon(21))
+    for name in ("何炳坤", "麦小苗", "冯月好"):
+        enter(event, name)
+    put_off(loaded(event.id), soon(1))
     assert "报过名的，要来请再报一次" in bell()[0].detail
+    for name in ("何炳坤", "麦小苗"):
+        enter(event, name)
+    when = event_time_text(event)
+    assert [
+        [(notice.heading, notice.detail.partition(when)[0][:5]) for notice in bell(login)[1:]]
+        for login in ("hebo", "mai", "feng", "wen")
+    ] == [[("明天", "")], [("明天（候补）", "您还在候补")], [("明天", "时间改过，")], [("明天", "")]]
+    assert [queued_event_ids(member(name).id) for name in ("麦小苗", "冯月好")] == [[event.id], []]
 
 
 # -- what was seen, and what is not wanted
@@ -262,12 +274,18 @@ def test_a_page_that_was_drawn_earlier_takes_nothing_back(person):
     db.session.flush()
     see_all(person("hebo").id, late - timedelta(hours=1))
     assert reminder_state(person("hebo").id)[0] == late
+    see_all(person("hebo").id, late + timedelta(days=9))
+    assert reminder_state(person("hebo").id)[0] is None, "a wrong clock hides no news"
 
 
 def test_each_kind_can_be_turned_off(publish, bell, person):
     make_every_kind(publish)
     before = kinds(bell())
+    choose_kinds(person("mai").id, [])
     assert set(before) == set(NoticeKind)
+    see_all(person("hebo").id, bell()[0].at)
+    assert [notice.heading for notice in bell() if notice.is_new] == ["已递补"]
+    assert [notice.heading for notice in bell()] == ["已改期", "已取消", "明天", "待回复", "已递补", "新活动"]
     for kind in NoticeKind:
         choose_kinds(person("hebo").id, set(NoticeKind) - {kind})
         db.session.commit()
@@ -275,6 +293,7 @@ def test_each_kind_can_be_turned_off(publish, bell, person):
         choose_kinds(person("hebo").id, NoticeKind)
         db.session.commit()
         assert kinds(bell()) == before, kind
+    assert bell("mai") == []
 
 
 def make_every_kind(publish):

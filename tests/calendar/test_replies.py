@@ -6,12 +6,12 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import move_event
-from tests.calendar.answers import answer, excuse, member, replies
+from tests.calendar.answers import acts_of, answer, excuse, member, replies
 from tests.calendar.conftest import at, unit_named
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Answer, Audience
 from xiqiao.calendar.participants import expected_people
-from xiqiao.calendar.replies import may_answer
+from xiqiao.calendar.replies import may_answer, own_reply
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -33,6 +33,9 @@ def test_the_reason_of_a_leave_is_kept_from_the_log(meeting):
     entry = db.session.scalars(select(Entry).where(Entry.act == "event.replied").order_by(Entry.seq.desc())).first()
     assert "住院" not in entry.details
     assert "请假" in entry.details
+    excuse(meeting, "罗耀祥", "住院")
+    assert acts_of(meeting) == ["event.replied"], "said twice it is one"
+    assert answer(meeting, "罗耀祥", reason="住院").reason == ""
 
 
 # -- until when
@@ -46,6 +49,8 @@ def test_until_the_close_and_not_after_and_the_close_moves_with_the_event(publis
     closed, later = event.reply_until, timedelta(days=1)
     move_event(event, event.starts_at + later, event.ends_at + later, "台风")
     answer(event, "李丽华", at=closed)
+    texts = [own_reply(event, member("罗耀祥"), moment).text for moment in (closed, event.starts_at)]
+    assert texts == ["时间改了，请再回复一次。您原来回复的是参加。", ""]
 
 
 def test_the_branch_enters_what_it_was_told_after_the_close_until_the_start(publish):

@@ -8,7 +8,7 @@ from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
 from tests.actions import cancel_event, edit_event
-from tests.calendar.answers import enter, leave, member, states
+from tests.calendar.answers import acts_of, enter, leave, member, states
 from tests.calendar.conftest import at
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.replies import own_reply, promote, sign_up_of, sign_up_text, sign_ups
@@ -72,12 +72,17 @@ def test_not_for_what_is_cancelled_not_open_or_of_others(activity, publish):
 # -- giving it back
 
 
-def test_who_comes_back_asks_anew_at_the_end_of_the_queue(full):
+def test_who_comes_back_asks_anew_at_the_end_of_the_queue_and_a_second_tap_changes_nothing(full, activity):
+    enter(activity(), "李丽华")
+    enter(full, "李丽华")
     leave(full, "罗耀祥")
+    leave(full, "罗耀祥")
+    assert acts_of(full)[4:] == ["event.withdrew", "event.promoted"]
     enter(full, "罗耀祥")
     assert list(states(full)) == ["李丽华", "黄国权", "郭美玲", "罗耀祥"]
     assert states(full)["罗耀祥"] == "waiting"
-    assert len(sign_ups(full)) == 4
+    leave(full, "李丽华")
+    assert [row.member.name for row in sign_ups(full)] == ["黄国权", "郭美玲", "罗耀祥", "李丽华"]
 
 
 def test_a_freed_place_goes_to_the_queue_and_not_to_whoever_comes_just_then(full):

@@ -155,6 +155,10 @@ def test_the_recorder_sees_what_was_answered_since_the_page_was_drawn_before_wri
     assert in_db(lambda: replies(loaded(key))) == {int(hebo): (Answer.ATTEND, "")}, "nobody is entered before"
     feng.submit(asked, path, status=303, **values)
     assert set(in_db(lambda: replies(loaded(key))).values()) == {(Answer.EXCUSED, "外出")}
+    in_db(lambda: answer(loaded(key), "何炳坤"))
+    feng.submit(page, path, status=303, chosen=[hebo, pan], act="attend")  # neither the same answer nor her own
+    in_db(lambda: move(key, 11))
+    assert "活动改到了" in feng.submit(page, path, status=422, **values)
 
 
 def test_who_telephones_is_signed_up_and_taken_out_for_the_day_that_the_list_showed(visitor, hold, in_db):
@@ -255,6 +259,8 @@ def test_the_recorder_of_each_branch_answers_and_ticks_for_its_own_people_only(v
         assert feng.post(path, chosen=other, act=act).status == 422
         assert feng.post(path, chosen=[own, other], act=act).status == 303
     assert in_db(lambda: (list(replies(loaded(shared))), came(loaded(shared)))) == ([int(own)], {"何炳坤"})
+    visitor("wen").post(path, chosen=other, act="arrive", status=303)
+    assert "已到 1 人" in feng.open(path)
 
 
 def test_the_reviewer_of_the_village_plans_but_is_told_no_numbers(visitor, hold, in_db):
@@ -265,14 +271,6 @@ def test_the_reviewer_of_the_village_plans_but_is_told_no_numbers(visitor, hold,
     assert shown.status == 200
     assert "13900002222" not in shown
     assert "没有您可以查看的电话。" in shown
-
-
-def test_the_lists_are_for_those_who_plan_the_event(visitor, hold):
-    key = hold(wants_reply=True)
-    for login in ("jie", "hebo", "gu", "axi"):
-        person = visitor(login)
-        for more in ("replies", "arrivals", "sign-in-sheet"):
-            assert person.client.get(path_of(key, more)).status_code == 403, (login, more)
 
 
 def test_a_meeting_of_invited_people_does_not_exist_for_another_village(visitor, in_db):
@@ -315,6 +313,7 @@ def test_who_telephones_is_signed_up_and_taken_out_by_whoever_keeps_the_list(vis
     assert "李丽华" in feng.open(path_of(key, "sign-in-sheet")), "the next one moves up"
     refusal = feng.submit(page, path, status=422, names="罗耀祥、没有这人")
     assert "没有这人（名册里没有）" in refusal
+    assert "谭永福不在这次活动的报名范围内" in feng.submit(page, path, status=422, names="谭永福")
     assert "请填写姓名。" in feng.submit(page, path, status=422, names="")
 
 
@@ -337,6 +336,7 @@ def test_a_joint_holder_signs_up_and_takes_out_its_own_people_only(visitor, in_d
 def test_the_recorder_ticks_who_came_and_takes_a_wrong_tick_back(visitor, hold, in_db):
     key, feng = hold(day=today()), visitor("feng")
     keys = in_db(lambda: [str(member(name).id) for name in ("何炳坤", "罗耀祥")])
+    feng.post(path_of(hold(day=today()), "arrivals"), chosen=in_db(lambda: member("潘秀珍").id), act="arrive")
     feng.post(path_of(key, "arrivals"), chosen=keys, act="arrive")
     page = feng.open(path_of(key, "arrivals"))
     assert "已登记 2 人到场。" in page

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import func, select, update
 
-from tests.actions import cancel_event, edit_event, move_event
+from tests.actions import cancel_event, edit_event, mark_held, move_event
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, unit_named
 from tests.calendar.test_holidays import enter
 from xiqiao.audit.models import Entry
@@ -13,7 +13,7 @@ from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Change, Event, EventChange, EventState, Part, Theme
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.series import Series, dates_ahead, preview_of
+from xiqiao.calendar.series import Series, dates_ahead, days_ahead, preview_of
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.series_upkeep import (
     DUPLICATE_REASON,
@@ -56,17 +56,13 @@ def test_the_fifth_is_put_off_brought_forward_or_kept_around_weekends_and_guoqin
     assert all(each.nominal.day == 5 for each in dates)
 
 
-def test_two_dates_that_would_fall_on_one_day_are_held_once(draw_series):
-    weekly = draw_series(rhythm=THURSDAYS, since=date(2026, 9, 28), until=date(2026, 10, 16))
-    dates = [each.actual.day.isoformat() for each in dates_ahead(weekly, AUGUST)]
-    assert dates == ["2026-10-08", "2026-10-15"]
-
-
 def test_what_a_holiday_moves_into_the_next_week_gives_way_to_the_date_of_that_week(draw_series):
     """The Tuesday of the Spring Festival would be held on the Monday after it, a day before the next one."""
     weekly = draw_series(rhythm=RepeatRule(Repeat.WEEKLY, weekday=1), since=date(2028, 1, 17), until=date(2028, 2, 9))
     dates = [each.actual.day.isoformat() for each in dates_ahead(weekly, AUGUST)]
     assert dates == ["2028-01-18", "2028-02-01", "2028-02-08"]
+    weekly = draw_series(rhythm=THURSDAYS, since=date(2026, 9, 28), until=date(2026, 10, 16))
+    assert [each.actual.day.day for each in dates_ahead(weekly, AUGUST)] == [8, 15], "two on one day are one"
     saturdays = draw_series(
         rhythm=RepeatRule(Repeat.WEEKLY, weekday=5), since=date(2026, 11, 1), until=date(2026, 11, 15)
     )
@@ -77,8 +73,9 @@ def test_what_a_holiday_moves_into_the_next_week_gives_way_to_the_date_of_that_w
 
 
 def test_each_unit_has_an_event_of_its_own_for_its_own_people(repeat):
-    series = repeat("樵东村", units=["东一", "东二"], until=YEAR_END)
-    for name in ("东一", "东二"):
+    series = repeat("樵东村", units=["樵东村", "东一", "东二"], audience=["西一"], until=YEAR_END)
+    assert [(event.day.month, count) for event, count in days_ahead(series, date(2026, 11, 5))] == [(11, 3), (12, 3)]
+    for name in ("樵东村", "东一", "东二"):
         events = events_of(series, name)
         assert days_of(events) == ["2026-09-07", "2026-10-08", "2026-11-05", "2026-12-07"]
         for event in events:
@@ -103,17 +100,11 @@ def test_drafts_are_told_to_nobody_until_each_branch_publishes_its_own(repeat):
     assert not db.session.scalar(select(func.count(EventChange.id)).join(Event).where(Event.series_id == series.id))
 
 
-def test_a_village_gives_its_branches_some_days_to_either_side(repeat):
-    series = repeat("樵东村", units=["东一"], window_days=3, until=date(2026, 10, 31))
-    windows = [(event.window_since.isoformat(), event.window_until.isoformat()) for event in events_of(series)]
-    assert windows == [("2026-09-04", "2026-09-10"), ("2026-10-05", "2026-10-11")]
-
-
 @pytest.mark.parametrize(
     ("more", "field"),
     [
         ({"until": date(2026, 8, 31)}, "until"),
-        ({"starts": "16:00", "ends": "14:30"}, "ends"),
+        ({"ends": "14:30"}, "ends"),
         ({"audience_kind": Audience.INVITED}, "invitees"),
     ],
 )
@@ -126,6 +117,15 @@ def test_what_no_series_can_be_is_refused_before_its_dates_are_shown(draw_series
         with pytest.raises(RuleBroken) as refusal:
             action()
         assert refusal.value.field == field
+
+
+def test_the_preview_names_what_takes_place_in_the_same_months_or_on_the_same_days(draw_series, publish):
+    for title, month, day in (("当天", 3, 14), ("当月", 3, 29), ("下月", 4, 1)):
+        publish(day=date(2030, month, day), title=title)
+    cancel_event(publish(day=date(2030, 3, 14)), "停办")
+    march = {"since": date(2030, 3, 1), "until": date(2030, 3, 31)}
+    for more, titles in (({}, {"当天", "当月"}), ({"rhythm": THURSDAYS}, {"当天"})):
+        assert {title for title, _ in preview_of(draw_series(**march, **more), AUGUST).similar_events} == titles
 
 
 def test_more_than_five_thousand_events_at_once_are_refused_and_none_is_planned(draw_series):
@@ -167,21 +167,36 @@ def test_a_series_goes_on_up_to_a_year_ahead_and_nobody_is_told_again(repeat):
 
 def test_where_its_place_has_closed_a_series_goes_on_at_the_place_of_its_last_event(repeat):
     hall = hall_of(unit_named("东一"))
-    series = repeat(place=hall, place_words="")
+    series = repeat("樵东村", units=["东一", "东二"], place=hall, place_words="")
     for event in events_of(series):
-        event.place, event.place_words = None, "村委会"
+        event.place, event.place_words = None, event.unit.short_name
+    cancel_event(last := events_of(series, "东一")[-1], "停办")
+    last.place_words = "别处"
     hall.closed_on, hall.closing_reason = SEPTEMBER, "危房"
     db.session.commit()
-    assert extend_series(series, date(2026, 10, 20), now()) == 2
-    db.session.flush()
-    assert {(event.place_label, event.state) for event in events_of(series)} == {("村委会", EventState.PUBLISHED)}
+    assert extend_series(series, date(2026, 10, 20), now()) == 4
+    for name in ("东一", "东二"):
+        event = events_of(series, name)[-1]
+        assert (event.place_label, event.state) == (name, EventState.PUBLISHED)
+    with pytest.raises(RuleBroken, match="只用到"):
+        repeat(place=hall)
 
 
 def test_a_series_with_an_end_is_planned_up_to_it_and_no_further(repeat):
     series = repeat(until=date(2027, 9, 30))
+    assert series.id in due_series(date(2027, 1, 10))
     extend_series(series, date(2027, 1, 10), now())
     assert series.planned_until == date(2027, 9, 30)
     assert series.id not in due_series(date(2027, 12, 1))
+
+
+def test_a_series_goes_no_further_than_its_theme(repeat):
+    series = repeat()
+    series.planned_until, series.theme.until_year = date(2028, 11, 30), 2028
+    assert extend_series(series, date(2028, 6, 1), now()) == 1
+    assert series.planned_until == date(2028, 12, 31)
+    with pytest.raises(RuleBroken, match="在2029年没有启用"):
+        repeat(since=date(2028, 12, 1))
 
 
 def test_units_that_ended_get_no_further_events(repeat):
@@ -276,29 +291,30 @@ def test_a_day_that_was_chosen_by_hand_or_has_passed_is_certain(repeat):
 
 
 def test_what_was_changed_by_hand_or_cancelled_stays_where_it_is(repeat, draw_up):
-    series = repeat("樵东村", units=["东一", "东二"])
-    by_hand, off = (
-        next(each for each in events_of(series, name) if each.nominal == date(2027, 2, 5)) for name in ("东一", "东二")
-    )
+    series = repeat("西樵镇", units=["东一", "东二", "西一"])
+    by_hand, off, held = (event for event in events_of(series) if event.nominal == date(2027, 2, 5))
+    mark_held(held)
     edit_event(
         by_hand, draw_up("东一", day=by_hand.day, starts="9:00"), reason="借到了会议室", drawn_from=by_hand.version
     )
     cancel_event(off, "停办")
     enter(2027, SPRING_2027)
     assert misplaced_in(series) == {}
+    assert realign({by_hand.id: None, off.id: None}, AUGUST, now()) == 0, "also if that was done meanwhile"
 
 
 def test_what_has_passed_is_not_moved_any_more(late_notice):
     assert misplaced_in(late_notice, date(2027, 2, 8))
     assert misplaced_in(late_notice, date(2027, 2, 9)) == {}
+    enter(2027, "元旦：1月1日放假。")  # 2月5日 is worked after all
+    assert [bool(misplaced_in(late_notice, date(2027, 2, day))) for day in (4, 5)] == [True, False]
 
 
-def test_an_event_that_would_come_to_stand_beside_another_of_its_series_is_given_up(repeat):
+def test_an_event_that_would_share_day_or_week_with_another_of_its_series_is_given_up(repeat):
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
-    enter(2027, "元旦：1月1日放假。春节：1月7日至13日放假，共7天。")
-    found = misplaced_in(series)
-    assert list(found.values()) == [None]
-    realign(found, AUGUST, now())
-    db.session.flush()
+    for last in (10, 13):
+        enter(2027, f"元旦：1月1日放假。春节：1月7日至{last}日放假。")
+        assert list(misplaced_in(series).values()) == [None]
+    realign(misplaced_in(series), AUGUST, now())
     (off,) = [each for each in events_of(series) if each.state is EventState.CANCELLED]
     assert (off.nominal, off.reason) == (date(2027, 1, 7), DUPLICATE_REASON)

@@ -9,6 +9,7 @@ from tests.actions import cancel_event, edit_event, move_event
 from tests.calendar.answers import answer
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, loaded
 from xiqiao.audit.models import Entry
+from xiqiao.calendar import acts
 from xiqiao.calendar import series_actions as actions
 from xiqiao.calendar.act_queries import counts_of
 from xiqiao.calendar.acts import take_back
@@ -217,13 +218,29 @@ def test_an_end_leaves_what_has_been_held_before_its_date_by_the_rhythm(repeat, 
     assert [event.state for event in events_of(series)] == [EventState.PUBLISHED] * 4 + [EventState.CANCELLED]
 
 
-def test_an_ended_series_is_neither_ended_again_nor_planned_on(repeat, person):
-    series = repeat()
-    end_series(series, NOVEMBER, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
+def test_an_end_leaves_what_was_moved_by_hand_before_its_day_and_may_fall_on_the_last_day(repeat, person):
+    last_day = date(2026, 11, 5)
+    series = repeat("樵东村", units=["东一", "东二"], since=NOVEMBER, until=last_day)
+    for event, day in zip(events_of(series), (date(2026, 11, 4), last_day), strict=True):
+        move_event(event, at(day, "9:00"), at(day, "10:00"), "提前")
+    end_series(series, last_day, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
+    assert [event.state for event in events_of(series)] == [EventState.MOVED, EventState.CANCELLED]
+
+
+def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, person, monkeypatch):
+    series, other = repeat(until=YEAR_END), repeat()
+    monkeypatch.setattr(acts, "PORTION", 1)
+    monkeypatch.setattr(acts, "now", lambda: at(date(2026, 11, 5)))
+    zhou = {"by": person("zhou"), "at": ADJUSTMENT_KINDS}
+    act = end_series(series, date(2026, 10, 1), "停办", today=AUGUST, **zhou)
     db.session.commit()
-    assert series.id not in due_series(date(2028, 1, 1))
-    with pytest.raises(RuleBroken, match="为止，之后没有活动可改"):
-        end_series(series, date(2026, 12, 1), "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
+    assert (units_waiting(series), units_waiting(other)) == (1, 0)
+    while run_next_job():
+        pass
+    assert [event.state is EventState.CANCELLED for event in events_of(series)] == [False, True, False, True]
+    end_series(series, date(2026, 9, 20), "早些停", today=AUGUST, **zhou)
+    take_back(act, **zhou)
+    assert (units_waiting(series), series.until) == (1, date(2026, 9, 19)), "it was ended again since"
 
 
 def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat, person):
@@ -248,6 +265,7 @@ def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change,
     assert (units_waiting(series), {event.unit.short_name for event in events_of(series)}) == (1, {"东一"})
     with pytest.raises(RuleBroken, match="还没有全部办完"):
         change(series, "樵东村", units=["东一", "东二"])
+    assert units_waiting(repeat()) == 0
     assert run_next_job()
     assert (units_waiting(series), len(events_of(series, "东二"))) == (0, 4)
     following = change(
@@ -265,6 +283,7 @@ def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change,
 def test_a_unit_that_is_left_out_has_its_events_cancelled(repeat, change):
     series = repeat("樵东村", units=["东一", "东二"], until=YEAR_END)
     event_ids = [event.id for event in events_of(series, "东二") if event.nominal >= NOVEMBER]
+    cancel_event(loaded(event_ids[0]), "先停的")
     following = change(series, "樵东村", units=["东一"])
     assert {event.unit.short_name for event in events_of(following)} == {"东一"}
-    assert [loaded(key).state for key in event_ids] == [EventState.CANCELLED] * 2
+    assert [loaded(key).reason for key in event_ids] == ["先停的", "场地调整"]

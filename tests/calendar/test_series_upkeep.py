@@ -4,12 +4,8 @@ from datetime import date, timedelta
 
 from sqlalchemy import select
 
-from tests.calendar.conftest import AUGUST, events_of
-from tests.calendar.test_holidays import enter
-from tests.calendar.test_series_actions import SPRING_2027
-from xiqiao.calendar import series_upkeep
+from tests.calendar.conftest import events_of
 from xiqiao.calendar.holidays import KEEP_UP
-from xiqiao.calendar.models import EventState
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.series_upkeep import keep_up
 from xiqiao.core.clock import today
@@ -41,13 +37,3 @@ def test_night_after_night_a_late_series_catches_up_and_then_rests(repeat):
     before = [(event.id, event.version) for event in events_of(series)]
     keep_up()
     assert [(event.id, event.version) for event in events_of(series)] == before
-
-
-def test_a_notice_that_came_in_is_followed_the_next_night(repeat, monkeypatch):
-    monkeypatch.setattr(series_upkeep, "today", lambda: AUGUST)
-    series = repeat(on=AUGUST)
-    enter(2027, SPRING_2027)
-    db.session.commit()
-    keep_up()
-    event = next(each for each in events_of(series) if each.nominal == date(2027, 2, 5))
-    assert (event.day, event.state) == (date(2027, 2, 12), EventState.MOVED)

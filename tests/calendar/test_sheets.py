@@ -50,6 +50,7 @@ def test_what_lasts_three_weeks_is_one_bar_in_each_of_them():
         True,
         True,
     ]
+    assert month_sheet(MONTH, [single("周日", date(2027, 1, 10))])[1][6].count == 1
     assert not month_sheet(MONTH, [single("从周一起", MONDAY, date(2027, 1, 5))])[1][0].lanes[0].is_begun
     assert [line.title for line in weeks[1][0].lines] == ["清塘"]
     assert (weeks[1][0].count, weeks[1][1].count, weeks[3][1].count) == (2, 1, 0)
@@ -102,6 +103,16 @@ def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
     thursdays = [single("每周红歌", date(2027, 2, 4) + timedelta(days=7 * number)) for number in range(20)]
     thursdays[3] = single("每周红歌", date(2027, 2, 26))
     assert rows_of(thursdays) == [("每周红歌", ["东一", "14:30–16:00", "祠堂"], [*empty(1), (5, "每周四"), *empty(6)])]
+    for days, text in (((1, 2, 3), "1、2、3"), ((1, 2, 3, 4), "4 次"), ((1, 8, 15, 22, 23), "每周一")):
+        assert rows_of([single("值守", date(2027, 3, day)) for day in days])[0][2][2] == (1, text)
+
+
+def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
+    lines = [replace(series(date(2027, 1, day), 2, THEME.name, str(day)), series_id=None) for day in (4, 5, 6)]
+    assert [(facts, fields[0]) for _, facts, fields in rows_of(lines)] == [
+        (["单次活动，时间和地点见各月"], (1, "4、5、6"))
+    ]
+    assert rows_of(lines[:1])[0][1] == ["2 个单位", "14:30–16:30", "4"]
 
 
 def test_what_lasts_into_another_month_or_year_has_one_field():
@@ -124,10 +135,12 @@ def test_a_row_names_its_units_however_many_events_they_hold():
 
 
 def test_an_open_day_is_no_bar_and_no_span():
-    line = replace(single("植树", date(2027, 1, 1), date(2027, 1, 31)), has_open_day=True)
+    line = replace(
+        single("植树", date(2027, 1, 1), date(2027, 1, 31), place=""), has_open_day=True, is_provisional=True
+    )
     weeks = month_sheet(MONTH, [line])
     assert [(cell.day, cell.lanes) for week in weeks for cell in week if cell.lines] == [(date(2027, 1, 31), [])]
-    assert rows_of([line]) == [("植树", ["东一", "日子待定", "祠堂"], [(1, "待定"), *empty(11)])]
+    assert rows_of([line]) == [("植树", ["东一", "日子待定"], [(1, "待定"), *empty(11)])]
 
 
 def test_the_plan_sends_nobody_to_another_place_or_hour():

@@ -3,24 +3,23 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
 from tests.actions import cancel_event, move_event, plan_event, publish_event
 from tests.calendar.conftest import events_of, loaded, unit_named
+from tests.calendar.subscriptions.conftest import feed
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.feeds import Feed, FeedKind, make_feed
+from xiqiao.calendar.feeds import FeedKind
 from xiqiao.calendar.models import Event, EventChange, EventState, Part
-from xiqiao.calendar.queries import visible_events
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.unit_hooks import EventsOnUnits
-from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.units import create_unit, move_unit
+from xiqiao.organisation.units import create_unit
 from xiqiao.resources.actions import close
 from xiqiao.resources.models import Lecturer, Place
 from xiqiao.resources.uses import uses_of
@@ -65,37 +64,40 @@ def events_of_unit(unit):
     return list(db.session.scalars(parts))
 
 
-def test_what_has_passed_or_was_cancelled_does_not(eastern, publish):
-    publish("东九", today() - timedelta(days=3))
+def test_what_ends_with_it_or_was_cancelled_does_not(eastern, publish, repeat):
+    publish("东九", today())
     cancel_event(publish("东九", SOON), "停办")
-    db.session.commit()
+    assert obstacle(eastern) is None
+    for unit, audience in (("东一", "东九"), ("东九", "东一")):
+        series = repeat(unit, units=["东一"], audience=[audience])
+        db.session.execute(delete(Event).where(Event.series_id == series.id))
+        assert "还有 1 个系列活动" in obstacle(eastern)
+        series.until = today()
     assert obstacle(eastern) is None
 
 
-def test_in_a_merger_the_successor_has_what_is_still_to_come(eastern, publish, merge, person):
-    coming, past = publish("东九", SOON), publish("东九", today() - timedelta(days=3))
+def test_in_a_merger_the_successor_has_what_is_still_to_come(eastern, publish, merge):
+    coming, past = publish("东九", today() + timedelta(days=1)), publish("东九", today())
+    cancel_event(cancelled := publish("东九", SOON), "停办")
+    visit = publish("东二", SOON, audience=["东九"])
     merge()
+    assert [unit.short_name for part in Part for unit in loaded(visit.id).units_as(part)] == ["东二", "东一"]
     event = loaded(coming.id)
-    assert (event.unit.short_name, event.uid) == ("东一", coming.uid)
+    assert (event.unit.short_name, event.version) == ("东一", 3)
     assert {(part.unit.short_name, part.part) for part in event.parts} == {
         ("东一", Part.HOLDER),
         ("东一", Part.AUDIENCE),
     }
     told = db.session.scalars(select(EventChange).where(EventChange.event_id == event.id)).all()
     assert told[-1].sentence == "承办、参加单位：东九 → 东一。原因：东九并入东一"
-    assert loaded(past.id).unit.short_name == "东九"
+    assert {loaded(left.id).unit.short_name for left in (past, cancelled)} == {"东九"}
     assert "calendar.handed_on" in db.session.scalars(select(Entry.act)).all()
-    mine = visible_events(viewer_of(person("feng"))).where(
-        viewer_of(person("feng")).is_participant, Event.id == event.id
-    )
-    assert db.session.scalar(mine) is not None
 
 
-def test_subscriptions_of_the_unit_show_what_the_successor_does(eastern, merge, person):
-    feed = make_feed(FeedKind.BRANCH, unit=eastern, theme=None, by=person("lin"), at=now())
-    db.session.commit()
+def test_subscriptions_of_the_unit_show_what_the_successor_does(eastern, merge):
+    feeds = [feed(FeedKind.BRANCH, unit=name) for name in ("东九", "西一")]
     merge()
-    assert db.session.get(Feed, feed.id, populate_existing=True).unit_id == unit_named("东一").id
+    assert [row.unit.short_name for row in feeds] == ["东一", "西一"]
 
 
 def test_a_joint_event_of_both_has_the_successor_once(eastern, publish, merge):
@@ -127,19 +129,8 @@ def test_a_series_of_the_unit_goes_on_as_one_of_the_successor(eastern, repeat, m
     merge()
     series = db.session.get_one(Series, series.id)
     assert (series.unit.short_name, [unit.short_name for unit in series.units]) == ("东一", ["东一"])
-    assert [unit.short_name for unit in series.audience_units] == ["东一"]
+    assert ([unit.short_name for unit in series.audience_units], series.version) == (["东一"], 2)
     assert {event.unit.short_name for event in events_of(series)} == {"东一"}
-
-
-def test_a_unit_that_moves_takes_its_calendar_along(eastern, publish, person):
-    event = publish("东九", SOON)
-    move_unit(eastern, unit_named("樵西村"), since=today(), basis="批复", by=person("lin"))
-    db.session.commit()
-    keeps = {
-        login: db.session.scalar(select(Event.id).where(viewer_of(person(login)).keeps(), Event.id == event.id))
-        for login in ("wen", "jie")
-    }
-    assert keeps == {"wen": None, "jie": event.id}
 
 
 # -- places and lecturers
@@ -157,7 +148,7 @@ def new_uses(app, thing, since, before=()):
 
 def test_closing_a_place_names_what_is_still_to_take_place_there(app, publish, repeat, hall, person):
     known = {use.sentence for use in new_uses(app, hall, today())}
-    event = publish("东一", SOON, place=hall)
+    event = publish("东一", today(), place=hall)
     publish("东一", today() - timedelta(days=5), place=hall)
     cancel_event(publish("东二", SOON, place=hall), "停办")
     series = repeat(

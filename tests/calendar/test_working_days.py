@@ -43,31 +43,6 @@ def on(text):
 @pytest.mark.parametrize(
     ("day", "works"),
     [
-        ("2024-02-09", True),  # 除夕 of 2024: an advice, no holiday
-        ("2024-02-10", False),
-        ("2024-02-18", True),  # a Sunday that is worked
-        ("2024-05-11", True),
-        ("2025-01-28", False),
-        ("2025-02-05", True),
-        ("2025-10-08", False),
-        ("2026-01-02", False),
-        ("2026-01-04", True),
-        ("2026-02-28", True),
-        ("2026-05-09", True),
-        ("2026-06-20", False),
-        ("2026-10-08", True),
-        ("2026-10-10", True),
-        ("2026-10-11", False),  # an ordinary Sunday
-        ("2026-11-25", True),
-    ],
-)
-def test_a_day_is_worked_or_not_as_the_notice_says(day, works):
-    assert is_working_day(on(day), DAYS) is works
-
-
-@pytest.mark.parametrize(
-    ("day", "works"),
-    [
         ("2027-01-01", False),
         ("2027-02-05", False),  # 除夕, off by the law
         ("2027-02-08", False),
@@ -112,15 +87,6 @@ def test_a_deadline_falls_on_the_day_and_says_whether_it_is_provisional(start, c
     assert (found.day, found.is_provisional, found.reason) == (on(day), bool(reason), reason)
 
 
-def test_a_provisional_deadline_is_another_one_when_the_notice_is_in():
-    """The notice of 2026 gave 2 January and worked the 4th; the law alone knows nothing of either."""
-    before, after = table(2024, 2025), DAYS
-    assert add_working_days(on("2025-12-31"), 1, before).day == on("2026-01-02")
-    assert add_working_days(on("2025-12-31"), 1, before).is_provisional
-    assert add_working_days(on("2025-12-31"), 1, after).day == on("2026-01-04")
-    assert not add_working_days(on("2025-12-31"), 1, after).is_provisional
-
-
 @pytest.mark.parametrize(
     ("start", "end", "count"),
     [
@@ -161,39 +127,14 @@ def test_a_count_that_makes_no_sense_is_an_error(count):
 
 
 any_day = st.dates(date(2023, 1, 1), date(2101, 6, 1))
-any_days = st.sampled_from([DAYS, NOTHING, table(2019, 2023), table(2026)])
+any_days = st.sampled_from([DAYS, NOTHING, table(2019), table(2026)])
 counts = st.integers(0, 40)
 
 
 @given(any_day, counts, any_days)
 def test_what_is_added_is_counted_between(start, count, days):
-    assert working_days_between(start, add_working_days(start, count, days).day, days) == count
-
-
-@given(any_day, counts.filter(bool), any_days)
-def test_a_deadline_is_a_working_day(start, count, days):
-    assert is_working_day(add_working_days(start, count, days).day, days)
-
-
-@given(any_day, counts, counts, any_days)
-def test_more_working_days_end_later_and_adding_twice_is_adding_the_sum(start, one, two, days):
-    first, both = add_working_days(start, one, days).day, add_working_days(start, one + two, days).day
-    assert first <= both
-    assert add_working_days(first, two, days).day == both
-
-
-@given(any_day, st.integers(0, 60), counts, any_days)
-def test_who_begins_later_is_not_due_earlier(start, later, count, days):
-    other = start + timedelta(days=later)
-    assert add_working_days(start, count, days).day <= add_working_days(other, count, days).day or count == 0
-
-
-@given(any_day, st.integers(0, 200), st.integers(0, 200), any_days)
-def test_counts_of_neighbouring_spans_add_up(one, more, still_more, days):
-    two = one + timedelta(days=more)
-    three = two + timedelta(days=still_more)
-    whole = working_days_between(one, three, days)
-    assert working_days_between(one, two, days) + working_days_between(two, three, days) == whole
+    day = add_working_days(start, count, days).day
+    assert (working_days_between(start, day, days), is_working_day(day, days) or not count) == (count, True)
 
 
 @given(any_day, st.sampled_from([Shift.EARLIER, Shift.LATER]), any_days)

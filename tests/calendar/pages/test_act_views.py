@@ -1,6 +1,7 @@
 """一起办的 from the first press to 撤回, as the office, its members and their phones see it."""
 
 import re
+from datetime import timedelta
 
 import pytest
 
@@ -8,6 +9,8 @@ from tests.calendar.conftest import events_of, loaded, unit_named
 from tests.calendar.pages.conftest import SOON
 from tests.calendar.subscriptions.conftest import feed, read
 from tests.calendar.test_holidays import enter
+from tests.cast import one
+from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.feeds import FeedKind
 from xiqiao.calendar.queries import hall_of
@@ -57,7 +60,7 @@ def test_a_typhoon_that_did_not_come(visitor, app, party_day):
     new = loaded(event.id).day
     moved, is_answered, heads = seen()
     assert {loaded(key).day for key in party_day} == {new} != {day}
-    assert f"改到：{short_day(new)}" in zhou.open(done)
+    assert f"改到：{short_day(new)} 14:30–16:00\n地点：东一党群服务站\n请重新回复" in zhou.open(done)
     assert (f"{new:%Y%m%d}T" in moved, is_answered, heads) == (True, False, ["已改期"])
 
     assert done in zhou.open("/calendar/month").html, "the calendar leads to it"
@@ -67,6 +70,7 @@ def test_a_typhoon_that_did_not_come(visitor, app, party_day):
     assert done not in visitor("wen").open("/calendar/acts").html
     zhou.post(f"{done}/taking-back")
     work()
+    assert done not in zhou.open("/calendar/month").html
     back, is_answered, heads = seen()
     assert VERSION.sub("", back) == VERSION.sub("", calendar)
     assert sequences(back) > sequences(moved) > sequences(calendar)
@@ -89,6 +93,10 @@ def test_a_place_closes_after_what_is_planned_there_has_moved(visitor, publish):
     refusal = lin.fill_in(path, status=422, reason="危房")
     assert "处安排要用到，请先改好" in refusal
     (link,) = [a["href"] for a in refusal.document.all("a") if "/acts/new/place" in a["href"]]
-    lin.fill_in(link, place_id="0", place_words="村委会")
-    assert loaded(event).place_label == "村委会"
+    other = hall_of(unit_named("樵东村"))
+    assert f"换到{other.name}，东一" in lin.open(lin.fill_in(link, place_id=other.id).location)
+    assert loaded(event).place == other
+    one(Act).at -= timedelta(days=1)
+    db.session.commit()
+    assert "/calendar/acts/1" not in lin.open("/calendar/month").html, "the calendar leads to it for a day"
     lin.fill_in(path, reason="危房")

@@ -3,8 +3,6 @@
 import re
 from datetime import date, timedelta
 
-import pytest
-
 from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import coming_day_off, events_of, loaded, unit_named
 from tests.calendar.pages.conftest import SOON
@@ -20,6 +18,8 @@ def two(publish, unit="东一", **more):
 
 def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor, publish):
     feng, events = visitor("feng"), two(publish)
+    printed = feng.post("/calendar/manage", act="print", chosen=events[1])
+    assert ("第0项" in printed, "第1项" in printed) == (False, True)
     act_url = feng.post("/calendar/manage", act="cancel", chosen=events).location
     done = feng.fill_in(act_url)
     assert {(loaded(key).state, loaded(key).reason) for key in events} == {(EventState.CANCELLED, "台风")}
@@ -47,14 +47,11 @@ def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor, publis
     assert {loaded(key).place_label for key in events} == {"祠堂"}
 
 
-@pytest.mark.parametrize("chosen", [[], ["x"], ["-1"], ["9" * 30], ["999999"], ["²"]])
-def test_nothing_that_one_keeps_was_ticked(visitor, chosen):
-    assert "没有勾选活动" in visitor("feng").post("/calendar/manage", act="cancel", chosen=chosen)
-
-
 def test_events_of_others_cannot_be_ticked(visitor, publish):
     event = publish("西一", SOON)
-    assert "没有勾选活动" in visitor("feng").post("/calendar/manage/cancellation", chosen=[event.id], reason="x")
+    assert "没有勾选活动" in visitor("feng").post(
+        "/calendar/manage/cancellation", chosen=[event.id, "x", "-1", "9" * 30, "²"]
+    )
     assert loaded(event.id).state is EventState.PUBLISHED
 
 
@@ -99,8 +96,10 @@ def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor, publish)
     picked = SOON + timedelta(days=2)
     feng.fill_in(act_url, **{"day-picked": picked.isoformat()})
     assert {loaded(key).day for key in events} == {picked}
-    for day, sentence in ((picked, "日子没有变"), (today() - timedelta(days=1), "请选今天到一年以内")):
-        assert sentence in feng.fill_in(act_url, status=422, day=day)
+    assert "日子没有变" in feng.fill_in(act_url, status=422, day=picked)
+    for days, is_refused in ((-1, True), (367, True), (366, False), (0, False)):
+        answer = feng.fill_in(act_url, status=None, day=today() + timedelta(days=days), is_off="y")
+        assert ("请选今天到一年以内" in answer) is is_refused, days
     question = feng.fill_in(act_url, status=422, day=(holiday := coming_day_off()).isoformat())
     assert "放假，还是这一天吗" in question
     feng.submit(question, act_url, status=303, is_off="y")
@@ -120,7 +119,8 @@ def test_who_was_quicker_is_seen_before_all_are_moved_again(visitor, publish):
 
 
 def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
-    events, feng = two(publish, place_words="", online="腾讯会议"), visitor("feng")
+    whole_day = {"starts": "0:00", "ends": "24:00", "is_whole_day": True}
+    events, feng = two(publish, place_words="", online="腾讯会议", **whole_day), visitor("feng")
     act_url = feng.post("/calendar/manage", act="place", chosen=events).location
     page = feng.open(act_url)
     assert "各单位自己的党群服务站" in page
@@ -129,6 +129,7 @@ def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
     assert "没有登记党群服务站的，仍在原来的地点" in feng.open(done)
     assert {loaded(key).place.unit_id for key in events} == {unit_named("东一").id}
     feng.post(f"{done}/taking-back")
+    assert "全天\n地点：线上" in feng.open(done)
     assert "地点改回线上" in feng.open(f"/calendar/events/{events[0]}")
 
 
@@ -165,6 +166,10 @@ def test_the_drafts_of_a_plan_are_published_in_portions(visitor, draw_up, monkey
     (bar,) = feng.open(f"{act_url}/progress", htmx=True).document.all("progress")
     assert (bar["value"], bar["max"], other.state) == ("1", "2", EventState.DRAFT)
     assert "【活动通知】" in feng.open(act_url)
+    assert f'name="chosen" value="{first.id}"' not in feng.open("/calendar/manage?batch=7")
+    done = feng.post("/calendar/manage?batch=7", act="publish", everything="1")
+    assert done.location == f"/calendar/year/{second.day.year}"
+    assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=first.id)
 
 
 def test_a_month_is_copied(visitor, publish):

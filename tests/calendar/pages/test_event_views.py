@@ -3,17 +3,16 @@
 import re
 from datetime import timedelta
 
-import pytest
 from sqlalchemy import select
 
 from tests.actions import plan_event
-from tests.calendar.conftest import loaded, published
+from tests.calendar.conftest import loaded
 from tests.calendar.pages.conftest import NEW, SOON, kinds_of
 from tests.cast import member, one
 from tests.cast import unit as unit_named
 from xiqiao.calendar.date_format import short_day, time_words
 from xiqiao.calendar.models import Audience, Event, EventState, Kind, Theme
-from xiqiao.calendar.queries import hall_of
+from xiqiao.calendar.queries import changes_of, hall_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place, Route
@@ -39,6 +38,8 @@ def test_an_event_is_planned_seen_by_its_planners_published_and_then_seen_by_all
     hebo.open(response.location, status=404)
     shown_page = feng.open(response.location)
     assert "草稿" in shown_page
+    feng.open(f"{response.location}/text", status=404)
+    feng.fill_in(f"{response.location}/move", starts="9:00")  # a draft moves without a reason
     feng.submit(shown_page, f"{response.location}/publication", status=303)
     assert "可以把通知文字复制到微信群" in feng.open(response.location)
     page = hebo.open(response.location)
@@ -60,6 +61,8 @@ def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
     assert (event.version, event.wants_reply, event.reply_until) == (1, True, event.starts_at)
     feng.fill_in(f"{url}/edit", starts="16:00")
     assert time_words(loaded(event.id)) == "16:00–17:30"
+    feng.fill_in(f"{url}/edit", audience="units", starts="18:00", last_day=SOON + timedelta(days=1))
+    assert (loaded(event.id).capacity, event.ends_at - event.starts_at) == (None, timedelta(hours=23.5))
 
 
 def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
@@ -102,7 +105,10 @@ def test_all_that_is_missing_is_said_at_once_and_a_kind_is_name_enough(visitor, 
 
 #: What can be wrong at once, and what is said of it.
 BAD = [
-    ({"ends": "13:00"}, ["结束时间应在开始时间之后"]),
+    ({"ends": "14:30"}, ["到第二天才结束的"]),
+    ({"starts": "17:59", "ends": "1:00"}, ["到第二天才结束的"]),
+    ({"kinds": None}, ["请至少选一个类别"]),
+    ({"audience": "invited", "invitees": "没有这人", "starts": ""}, ["名册里没有", "请填写开始时间"]),
     (
         {"day": "2026-13-1", "starts": "二十五点", "title": "长" * 61, "contact_phone": "12"},
         ["没有这一天", "时间", "最多 60 个字", "电话只能是数字"],
@@ -134,6 +140,8 @@ def test_one_plans_for_ones_own_units_only(visitor, ids):
     assert visitor("wen").open("/calendar/events/new").document.text("h1") == "安排活动", "for the own unit at once"
     page = visitor("wen").open("/calendar/events/new?choose=1")
     assert ("樵东村" in page, "东一" in page, "樵西村" in page) == (True, True, False)
+    page = visitor("wen").open("/calendar/events/new?choose=1&words=一")
+    assert ("东一" in page, "东二" in page, "西一" in page) == (True, False, False)
 
 
 def test_what_is_already_over_is_entered_by_whoever_says_so(visitor, ids):
@@ -154,21 +162,27 @@ def test_last_years_number_is_asked_about(visitor, ids):
 
 
 def test_who_ends_early_stays_over_night_and_the_theme_is_that_of_the_last_such_event(visitor, ids):
-    late = event_said(ids, starts="22:00", ends="1:00", theme_id="0")
+    late = event_said(ids, starts="18:00", ends="6:00", theme_id="0")
     response = visitor("feng").fill_in(NEW.format(ids["east"]), **late)
     event = loaded(int(response.location.rsplit("/")[-1]))
-    assert (event.last_day - event.day, event.ends_at - event.starts_at) == (timedelta(days=1), timedelta(hours=3))
+    assert (event.last_day - event.day, event.ends_at - event.starts_at) == (timedelta(days=1), timedelta(hours=12))
     assert event.theme.name == "主题党日"
+    visitor("feng").fill_in(f"{response.location}/edit")
+    assert loaded(event.id).version == 1, "saved again it is the same"
 
 
-def test_an_event_is_not_moved_to_a_day_on_which_its_place_is_closed(visitor, in_db):
-    with in_db:
-        hall = hall_of(unit_named("樵东村"))
-        path = f"/calendar/events/{published('东一', SOON, place=hall).id}/move"
-        hall.closed_on = SOON
-        hall.closing_reason = "装修"
+def test_an_event_is_neither_moved_nor_restored_to_a_day_on_which_its_place_is_closed(visitor, publish):
+    feng, hall = visitor("feng"), hall_of(unit_named("樵东村"))
+    path = f"/calendar/events/{publish('东一', SOON, place=hall).id}"
+    hall.closed_on, hall.closing_reason = SOON, "装修"
+    db.session.commit()
     next_day = {"day": (SOON + timedelta(days=1)).isoformat(), "is_off": "y"}
-    assert "只用到" in visitor("feng").fill_in(path, status=422, reason="台风", **next_day)
+    assert "只用到" in feng.fill_in(f"{path}/move", status=422, reason="台风", **next_day)
+    feng.fill_in(f"{path}/cancellation", reason="台风")
+    hall.closed_on = today()
+    db.session.commit()
+    assert "只用到" in feng.fill_in(f"{path}/restoration", status=422, reason="台风已过")
+    feng.fill_in(f"{path}/restoration", reason="台风已过", place_words="祠堂")
 
 
 def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, stored):
@@ -193,10 +207,13 @@ def test_who_moves_to_another_hour_need_not_say_the_end(visitor, publish):
         (("9:00", "11:00"), {"starts": "22:00", "ends": "1:00"}, f"22:00至{short_day(SOON + timedelta(days=1))} 01:00"),
         (("22:00", "25:00"), {"starts": "14:00", "ends": "16:00"}, "14:00–16:00"),
         (("0:00", "24:00"), {"day": (SOON + timedelta(days=1)).isoformat()}, "全天"),
+        (("9:00", "35:00"), {"ends": "12:00"}, f"09:00至{short_day(SOON + timedelta(days=1))} 12:00"),
         (("0:00", "24:00"), {"starts": "9:00"}, "09:00–11:00"),
     ):
         event = publish("东一", SOON, starts=old[0], ends=old[1], is_whole_day=old == ("0:00", "24:00")).id
         path = f"/calendar/events/{event}/move"
+        if typed == {"starts": "9:00"}:
+            assert "请填写开始时间" in feng.fill_in(path, status=422, reason="场地", ends="11:00")
         feng.fill_in(path, reason="场地", **typed)
         assert time_words(loaded(event)) == new, (old, typed)
     refusal = feng.fill_in(path, status=422, reason="场地", starts="14:00", ends="13:00")
@@ -228,13 +245,12 @@ def test_an_open_activity_for_which_people_signed_up_stays_open(visitor, publish
     assert f"请报名，到{short_day(today() + timedelta(days=3))}为止" in feng.open(f"/calendar/events/{event.id}/text")
 
 
-@pytest.mark.parametrize("htmx", [False, True])
-def test_a_stale_form_shows_both_versions_in_words(visitor, stored, htmx):
+def test_a_stale_form_shows_both_versions_in_words(visitor, stored):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     kinds = kinds_of(loaded(stored))
     early, late = feng.open(path), wen.open(path)
     feng.submit(early, path, status=303, title="冯月好改的", place_words="祠堂")
-    conflict = wen.submit(late, path, htmx=htmx, status=409, title="温家兴改的", starts="15:00", kinds=kinds)
+    conflict = wen.submit(late, path, status=409, title="温家兴改的", starts="15:00", kinds=kinds)
     assert "冯月好改的" in conflict
     assert "温家兴改的" in conflict
     assert ("14:30" in conflict, "15:00" in conflict) == (True, True)
@@ -263,6 +279,7 @@ def test_what_was_published_too_early_is_a_draft_again_also_after_it_was_moved(v
     feng.fill_in(f"{path}/move", starts="9:00", reason="场地")
     sequence = loaded(stored).sequence
     feng.fill_in(path, f"{path}/taking-back")
+    assert (changes_of(stored), bool(changes_of(1))) == ([], True)
     visitor("hebo").open(path, status=404)
     feng.fill_in(path, f"{path}/publication")
     event = loaded(stored)
@@ -300,9 +317,11 @@ def test_a_cancelled_event_is_put_on_another_day_in_one_step_by_who_knows_of_it(
     feng.fill_in(f"{event}/cancellation", reason="停电")
     warning = wen.submit(old, f"{event}/move", status=422, **later)
     assert "活动刚刚取消了" in warning
+    restoration = feng.open(f"{event}/restoration")
     assert f'href="{event}/move"' in feng.open(event).html
     wen.submit(warning, f"{event}/move", status=303)
     assert "已取消" not in visitor("hebo").open(event)
+    assert "活动刚刚改到了" in feng.submit(restoration, f"{event}/restoration", reason="来电了")
 
 
 def test_strangers_to_an_event_change_nothing(visitor, stored, draw_up):
@@ -346,6 +365,8 @@ def test_a_place_is_one_place(visitor, publish, repeat):
     assert loaded(event.id).place_label == "樵山文化中心报告厅"
     feng.fill_in(path, place_words="二楼")
     assert loaded(event.id).place_label == "樵山文化中心报告厅，二楼"
+    feng.fill_in(path, place_words="樵山文化中心报告厅三楼")
+    assert loaded(event.id).place_label == "樵山文化中心报告厅，三楼"
     both = feng.fill_in(path, status=422, place_words="听音湖广场")
     assert "阵地选的是樵山文化中心报告厅，地点写的是听音湖广场，请只留一个。" in both
     feng.fill_in(path, place_id="0", place_words="听音湖广场 舞台")

@@ -49,11 +49,11 @@ def test_a_hall_that_is_taken_is_a_warning_and_names_the_other_event_to_those_wh
     assert "未定的事" in visitor("wen").open(path)
 
 
-def test_a_lecturer_who_is_taken_is_a_warning_and_one_who_has_just_ended_is_none(visitor, publish, teacher):
+def test_a_lecturer_who_is_taken_is_a_warning_and_one_who_has_just_ended_is_none(visitor, publish, teacher, hall):
     publish("西一", SOON, lecturer=teacher, starts="14:30", ends="16:00", title="西一的党课")
-    booked_event = publish("东一", SOON, lecturer=teacher, starts="15:59", ends="16:30").id
+    booked_event = publish("东一", SOON, lecturer=teacher, place=hall, starts="15:59", ends="16:30").id
     free = publish("东一", SOON, lecturer=teacher, starts="16:30", ends="17:30").id
     feng = visitor("feng")
     warned = feng.open(f"/calendar/events/{booked_event}")
-    assert ("关老师这个时间已有其他活动" in warned, "西一《西一的党课》" in warned) == (True, True)
+    assert (">关老师这个时间已有其他活动" in warned, "西一《西一的党课》" in warned) == (True, True)
     assert "已有其他活动" not in feng.open(f"/calendar/events/{free}")

@@ -8,7 +8,9 @@ from tests.calendar.conftest import events_of, loaded, unit_named
 from tests.cast import one
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Audience, Theme
+from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series
+from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
@@ -41,8 +43,8 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
     many = {"chosen": event.id, "days": 4, "reason": "书记出差"}
     act_url = feng.post("/calendar/manage/putting-off", **many).location
     assert "与安排的单位商量" in feng.fill_in(act_url, status=422)
-    near = {**values, "day": (event.day + timedelta(days=2)).isoformat()}
-    feng.fill_in(path, **near)
+    for day in (event.window_since, event.window_until):
+        feng.fill_in(path, **values | {"day": day}, is_past="y", is_off="y")
     wen.fill_in(path, **values)
     assert loaded(event.id).day == far
     edit = f"/calendar/events/{event.id}/edit"
@@ -53,30 +55,27 @@ def test_a_branch_keeps_to_the_days_that_its_village_left_it_and_the_village_goe
     assert "看整个系列" in wen.open(f"/calendar/events/{event.id}")
 
 
-def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids):
+def test_a_series_shows_its_dates_before_it_is_saved_with_what_guoqing_moved(visitor, ids, publish):
+    publish("东一", date(2026, 9, 20))
     feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"
-    first = feng.fill_in(path, status=200, **series_said(ids))
+    first = feng.fill_in(path, status=200, **series_said(ids, ends=""))
     assert f"2026年10月8日（周四）（原为 {short_day(date(2026, 10, 5))}，遇休息日调整）" in first
+    assert "同一个月已有“" in first
     assert db.session.scalar(select(Series.id).where(Series.title == "每月学习")) is None
     saved = feng.submit(first, path, status=303, kinds=ids["kinds"], units=[ids["east"]])
     assert "每月学习" in feng.open(saved.location)
+    assert one(Series, title="每月学习").rhythm_text == "每月5日 14:30–16:30"
 
 
 def test_a_village_plans_for_all_its_branches_in_each_rhythm(visitor, ids):
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
-    values = series_said(ids, units=[0, ids["village"]], shift="keep", week=2, weekday=3, month=11)
+    values = series_said(ids, units=[0, ids["village"]], shift="keep", week=2, weekday=3, month=12)
     for repeat, text in (
         ("weekly", "2026年9月3日"),
         ("monthly_weekday", "2026年9月10日"),
         ("yearly", "2 个单位 × 1 次"),
     ):
         assert text in wen.fill_in(path, status=200, repeat=repeat, **values), repeat
-
-
-def test_a_second_party_day_of_a_month_is_told_before_it_is_saved(visitor, ids, repeat):
-    repeat("东一", until=date(2026, 12, 31))
-    feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"
-    assert "同一个月已有“" in feng.fill_in(path, status=200, **series_said(ids, on_day="20"))
 
 
 def test_other_dates_than_those_that_were_seen_are_shown_again(visitor, ids):
@@ -132,6 +131,17 @@ def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visito
     assert "以后没有活动了" in feng.open(saved.location)
 
 
+def test_the_form_of_a_change_holds_the_series_as_it_is_also_for_many_branches(visitor, repeat, monkeypatch):
+    monkeypatch.setattr("xiqiao.calendar.series_views.MOST_NAMED", 1)
+    rhythm = RepeatRule(Repeat.MONTHLY_WEEKDAY, week=3, weekday=2)
+    span = {"since": today(), "on": today(), "until": today() + timedelta(days=70)}
+    series = repeat("樵东村", units=["东一", "东二"], rhythm=rhythm, shift=Shift.EARLIER, **span)
+    wen, path = visitor("wen"), f"/calendar/series/{series.id}/change"
+    wen.submit(wen.fill_in(path, status=200, reason="照旧"), path, status=303)
+    same = one(Series, continues_id=series.id)
+    assert (same.rhythm, same.shift, same.until, same.units) == (rhythm, Shift.EARLIER, span["until"], series.units)
+
+
 def test_a_series_whose_theme_ends_says_where_it_stands_still(visitor, repeat):
     series = repeat("东一")
     assert "年底，系列排到那时为止" not in visitor("feng").open(f"/calendar/series/{series.id}")
@@ -151,7 +161,9 @@ def test_the_series_of_others_is_not_ones_own_to_change(visitor, repeat):
 def test_a_branch_sees_what_is_planned_for_it_already(visitor, repeat):
     key = repeat("西樵镇", units=["东一", "西一"], title="每月5日主题党日").id
     repeat("西樵镇", units=["西一"], title="别人的")
+    repeat("东一", units=["西一"], title="后排的", until=date(2026, 9, 30))
     page = visitor("feng").open("/calendar/series")
     assert "每月5日主题党日" in page
     assert "别人的" not in page
+    assert page.html.index("后排的") < page.html.index("每月5日主题党日")
     assert f"/calendar/series/{key}" not in page.html, "it is changed by who planned it"

@@ -46,15 +46,16 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou, path = visitor("zhou"), "/calendar/themes/new"
     values = {"name": "学榜样", "sign": "榜", "palette": "rose", "position": "300", "since_year": "2026"}
     assert "请选择颜色" in zhou.fill_in(path, status=422, **{**values, "palette": None})
-    zhou.fill_in(path, **values, until_year="2027", needs_teaching="y")
+    zhou.fill_in(path, **values, until_year="2026", needs_teaching="y")
     assert "学榜样" in zhou.open("/calendar/themes")
     theme = themes()[-1]
     assert (theme.name, theme.sign, theme.palette.value, theme.needs_teaching) == ("学榜样", "榜", "rose", True)
-    assert [theme in themes(year) for year in (2025, 2026, 2027, 2028)] == [False, True, True, False]
+    assert [theme in themes(year) for year in (2025, 2026, 2027)] == [False, True, False]
     assert "已有这个名称" in zhou.fill_in(path, status=422, **values)
     assert "早于开始的年份" in zhou.fill_in(path, status=422, **{**values, "name": "x", "until_year": "2025"})
     old = f"/calendar/themes/{ids['theme_id']}"
     early, late = zhou.open(old), zhou.open(old)
+    zhou.fill_in(old)  # unchanged, which makes no page stale
     zhou.submit(early, old, status=303, explanation="先改的")
     conflict = zhou.submit(late, old, status=409, explanation="后改的")
     assert "先改的" in conflict

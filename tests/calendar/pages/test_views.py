@@ -11,7 +11,6 @@ from tests.calendar.answers import enter
 from tests.calendar.conftest import events_of
 from tests.calendar.pages.conftest import SOON, apart
 from xiqiao.calendar.models import Audience, Palette, Theme
-from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text import brief_day
 
@@ -38,6 +37,7 @@ ADDRESSES = {
     "/month/2100/12": 200, "/month/2101/1": 404, f"/month/{10**30}/1": 404, "/week/2026/2/30": 404, "/week/0/1/1": 404,
     "/week/2100/12/31": 200, "/year/0": 404, "/year/2100": 200, "/day/2026/2/30": 404, "/day/2026/11/5": 200,
     "/month/2026/13/text": 404, f"/events/{10**30}": 404, f"/series/{10**30}": 404, f"/guides/{10**30}/1": 404,
+    "/days/1999": 404, "/guides/1999/1/edit": 404, "/series/new?choose=1": 200, "/manage/copy?choose=1": 200,
     "/guides/2026/13": 404, "/guides/2026/13/edit": 404, f"/themes/{10**30}": 404, "/events/999999": 404,
 }  # fmt: skip
 
@@ -70,17 +70,19 @@ def test_a_day_of_a_month_lists_its_events_and_each_link_says_its_date(visitor, 
     assert f'<span class="visually-hidden">{SOON.month}月{SOON.day}日 周' in page.html
 
 
-def test_what_repeats_at_many_branches_is_one_line_with_all_of_them_behind_it(visitor, repeat):
-    first = today() + timedelta(days=1)
-    series = repeat(
-        "西樵镇", units=["东二", "西一"], since=first, until=first + timedelta(days=40), on=today(), title="各支部学习"
-    )
-    event = events_of(series)[0]
-    page = visitor("hebo").open(f"/calendar?scope=town&day={event.day}")
-    link = re.search(r'href="([^"]+)">(?:(?!</a>).)*各支部学习 · 东二、西一', page.html)
-    assert link is not None
-    in_db = visitor("hebo").open(link[1].replace("&amp;", "&"))
-    assert ("东二" in in_db, "西一" in in_db) == (True, True)
+def test_beside_a_month_stand_its_chosen_day_or_the_coming_ones(visitor, publish, monkeypatch):
+    for month, day in ((2, 25), (3, 1), (3, 31), (4, 14), (4, 15)):
+        publish("东一", date(2030, month, day), title=f"第{month}.{day}项")
+    hebo = visitor("hebo")
+    for on, query, days in (
+        (1, "", ["3.1", "3.31"]),
+        (31, "", ["3.31", "4.14"]),
+        (1, "?day=2030-2-25", ["2.25"]),
+        (1, "?day=2030-3-31", ["3.31"]),
+    ):
+        monkeypatch.setattr("xiqiao.calendar.views.today", lambda on=on: date(2030, 3, on))
+        beside = hebo.open(f"/calendar/month/2030/3{query}").html.partition('<h2 id="day">')[2]
+        assert re.findall(r"第([\d.]+)项", beside) == days, (on, query)
 
 
 def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish):
@@ -89,6 +91,7 @@ def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish)
     for name, title in (("东一", "清塘"), ("东二", "清塘"), ("西一", "义诊")):
         publish(name, day, title=title)
     zhou = visitor("zhou")
+    assert "清塘 · 东一、东二" in zhou.open(f"/calendar?scope=town&day={day}")
     month = zhou.open("/calendar/month/2030/3?scope=town")
     line = re.search(r'href="(/calendar/day/2030/3/12[^"]+)"', month.html)[1].replace("&amp;", "&")
     page = zhou.open(line)
@@ -150,6 +153,7 @@ def test_at_the_ends_of_the_calendar_no_link_leads_beyond(visitor):
         ("/calendar/month/2000/1", "/month/1999/"),
         ("/calendar/week/2100/12/30", "/week/2101/"),
         ("/calendar/year/2100", "/year/2101"),
+        ("/calendar/days/2100", "/days/2101"),
     ):
         assert beyond not in hebo.open(path).html
 

@@ -43,7 +43,3 @@ def read(client, path, **headers):
 def kept(hold):
     """An event that stands in the feed, and wants replies."""
     return hold("东一", wants_reply=True, title="学习会", contact="冯月好", contact_phone="13800001012")
-
-
-def tag(client, address):
-    return read(client, address).headers["ETag"]

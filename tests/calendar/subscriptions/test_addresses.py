@@ -7,7 +7,7 @@ from tests.calendar.subscriptions.conftest import LOGIN, NAME, feed, read
 from tests.cast import account
 from xiqiao.accounts.cards import card_of, issue_card
 from xiqiao.audit.models import Entry
-from xiqiao.calendar.feeds import Feed, FeedKind, feed_of, revoke_feed
+from xiqiao.calendar.feeds import Feed, FeedKind, feed_of, feeds_of, revoke_feed
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
@@ -69,6 +69,9 @@ def test_revoking_is_done_by_its_owner_on_the_page(visitor, in_db, client):
     assert f"/feeds/{code}.ics" not in hebo.open("/calendar/feeds")
     acts = list(in_db(lambda: db.session.scalars(select(Entry.act).where(Entry.ref_kind == "feed")).all()))
     assert acts == ["feed.made", "feed.revoked"]
+    for kind, title in (("branch", "东一"), ("village", "樵东村")):
+        hebo.post("/calendar/feeds", kind=kind)
+        assert in_db(lambda: feeds_of(account(LOGIN).id)[-1].title) == f"西樵党建：{title}"
 
 
 def test_what_one_cannot_subscribe_to_is_refused(visitor):

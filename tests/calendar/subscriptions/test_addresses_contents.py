@@ -5,15 +5,17 @@ from datetime import timedelta
 import icalendar
 import pytest
 
-from tests.actions import cancel_event, plan_event
+from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, leave, member
 from tests.calendar.conftest import at, drawn_up, loaded, published
 from tests.calendar.subscriptions.conftest import NAME, feed, read
+from tests.cast import one
 from xiqiao.calendar.feed_check import check_feed
 from xiqiao.calendar.feeds import FeedKind, events_in
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.resources.models import Lecturer
 
 
 def titles(of):
@@ -30,6 +32,7 @@ def planned(context):
         published("樵东村", title="樵东村的会"),
         published("樵西村", title="樵西村的会"),
         published("西樵镇", title="全镇的会"),
+        published("西樵镇", title="全镇书记会", kinds=("committee_meeting",), theme="传红色经典"),
         published("西樵镇", title="全镇研学", audience_kind=Audience.OPEN, theme="传红色经典"),
         published("东一", title="约何炳坤谈话", audience=(), audience_kind=Audience.INVITED, invitees=[member(NAME)]),
         published("东一", title="约别人谈话", audience=(), audience_kind=Audience.INVITED, invitees=[member("罗耀祥")]),
@@ -39,25 +42,31 @@ def planned(context):
 
 
 def test_each_kind_holds_what_it_says(planned):
+    town = {"全镇的会", "全镇书记会", "全镇研学"}
     for kind, unit, about, expected in [
         (FeedKind.PERSONAL, None, None, {"东一的会", "樵东村的会", "全镇的会", "约何炳坤谈话"}),
-        (FeedKind.BRANCH, "东一", None, {"东一的会", "东一支委会", "樵东村的会", "全镇的会", "全镇研学"}),
-        (FeedKind.VILLAGE, "樵东村", None, {"樵东村的会", "全镇的会", "全镇研学"}),
-        (FeedKind.TOWN, None, None, {"全镇的会", "全镇研学"}),
-        (FeedKind.THEME, None, "传红色经典", {"全镇研学"}),
+        (FeedKind.BRANCH, "东一", None, {"东一的会", "东一支委会", "樵东村的会", *town}),
+        (FeedKind.VILLAGE, "樵东村", None, {"樵东村的会", *town}),
+        (FeedKind.TOWN, None, None, town),
+        (FeedKind.THEME, None, "传红色经典", town - {"全镇的会"}),
         (FeedKind.THEME, None, "主题党日", {"东一的会", "樵东村的会", "全镇的会"}),
     ]:
         assert titles(feed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
-def test_an_open_activity_comes_into_ones_own_feed_by_signing_up(context):
-    event = published("西樵镇", title="全镇研学", audience_kind=Audience.OPEN)
+def test_an_open_activity_is_in_ones_own_feed_with_a_place_for_its_day_or_as_its_lecturer(context):
+    event, other = (published("西樵镇", title=title, audience_kind=Audience.OPEN) for title in ("研学", "义诊"))
     mine = feed(FeedKind.PERSONAL)
-    assert "全镇研学" not in titles(mine)
     enter(event, NAME)
-    assert "全镇研学" in titles(mine)
+    assert titles(mine) & {"研学", "义诊"} == {"研学"}
     leave(event, NAME)
-    assert "全镇研学" not in titles(mine)
+    enter(other, NAME)
+    move_event(other, other.ends_at, other.ends_at + timedelta(hours=1), "下雨")
+    assert not titles(mine) & {"研学", "义诊"}
+    enter(other, NAME)
+    assert "义诊" in titles(mine)
+    event.lecturer = one(Lecturer, name=NAME)
+    assert "研学" in titles(mine)
 
 
 def test_a_feed_follows_its_account_to_another_member(context):
@@ -76,20 +85,23 @@ def test_two_months_back_and_a_year_ahead(context, days, is_there):
 
 
 def parsed(client, address, title):
-    calendar = icalendar.Calendar.from_ical(read(client, address).get_data())
+    content = read(client, address).get_data()
+    assert not list(check_feed(content))
+    calendar = icalendar.Calendar.from_ical(content)
     return next(each for each in calendar.walk("VEVENT") if title in each["SUMMARY"])
 
 
-@pytest.mark.parametrize("days", [-60, -1, 30])
+@pytest.mark.parametrize("days", [-60, 30])
 def test_what_was_cancelled_stays_two_months_and_says_so(client, address, in_db, days):
     def make():
-        event = published(title="广场晚会", day=today() + timedelta(days=days))
+        event = published(title="广场晚会", day=today() + timedelta(days=days), online="直播", contact="冯")
         cancel_event(event, "台风橙色预警")
 
     in_db(make)
     event = parsed(client, address, "广场晚会")
     assert (event["SUMMARY"], event["STATUS"]) == ("【已取消】广场晚会", "CANCELLED")
-    assert "原因：台风橙色预警" in event["DESCRIPTION"]
+    assert event["DESCRIPTION"] == "承办：东一\n线上：直播\n原因：台风橙色预警"
+    assert (event["LOCATION"], event["CONTACT"]) == ("东一党群服务站，线上", "冯")
     assert event["SEQUENCE"] == 1
     assert event["DTSTART"].dt == at(today() + timedelta(days=days), "14:30")
 
@@ -102,15 +114,6 @@ def test_an_open_day_is_one_entry_on_the_last_day_on_which_it_can_be(client, add
         published(title="新年灯会", day=first, **whole).is_provisional = True
     event = parsed(client, address, "新年灯会（日子待定）")
     assert (event["STATUS"], event["DTSTART"].dt, event["DTEND"].dt) == ("TENTATIVE", last, last + timedelta(days=1))
-
-
-def test_our_own_checker_finds_no_fault_in_any_feed(client, in_db):
-    units, abouts = {FeedKind.BRANCH: "东一", FeedKind.VILLAGE: "樵东村"}, {FeedKind.THEME: "主题党日"}
-    codes = in_db(lambda: {kind: feed(kind, unit=units.get(kind), about=abouts.get(kind)).code for kind in FeedKind})
-    for kind, code in codes.items():
-        content = read(client, f"/feeds/{code}.ics").get_data()
-        assert not list(check_feed(content)), kind
-        assert content.count(b"BEGIN:VEVENT") > 0, kind
 
 
 def test_an_events_own_file_carries_the_same_uid_and_sequence(client, address, kept, visitor):

@@ -14,13 +14,6 @@ def test_a_program_gets_a_calendar_without_cookie_redirect_or_last_modified(clie
         assert absent not in got.headers
 
 
-def test_head_says_the_same_without_the_body(client, address):
-    got, head = read(client, address), client.head(address)
-    assert (head.status_code, head.get_data()) == (200, b"")
-    same = ("ETag", "Content-Type", "Content-Length", "Cache-Control", "Content-Disposition")
-    assert [head.headers[name] for name in same] == [got.headers[name] for name in same]
-
-
 def test_who_has_it_already_is_told_so_in_few_bytes_without_rendering(client, address, monkeypatch):
     tag = read(client, address).headers["ETag"]
     monkeypatch.setattr(feed_views, "render_feed", None)

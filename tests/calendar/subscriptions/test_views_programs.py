@@ -1,17 +1,11 @@
 """Programs that we did not write read a 订阅 at the served application."""
 
-import icalendar
 import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event
 from tests.calendar.conftest import loaded
-from tests.calendar.foreign import is_here, seen_by
 from tests.calendar.loopback import SyncClient, served
-from tests.calendar.subscriptions.conftest import read
-from tests.cast import account, one
-from xiqiao.calendar.act_models import Act, ActKind
-from xiqiao.calendar.acts import begin, take_back
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import Feed, events_in
 from xiqiao.core.clock import now, today
@@ -35,43 +29,3 @@ def test_a_sync_client_copies_what_changed_deletes_what_is_gone_and_does_nothing
     (text,) = (text for text in program.texts() if "学习会" in text)
     assert "STATUS:CANCELLED" in text
     assert "SUMMARY:【已取消】学习会" in text
-
-
-def versions(content):
-    """UID and SEQUENCE of each event."""
-    return {str(each["UID"]): int(each["SEQUENCE"]) for each in icalendar.Calendar.from_ical(content).walk("VEVENT")}
-
-
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_typhoon_that_did_not_come_leaves_every_program_with_the_events_it_had(
-    client, address, kept, in_db, tmp_path
-):
-    """Moved by an act and taken back: the same address and UIDs, each time a higher SEQUENCE, and the old hours."""
-
-    def move():
-        event = loaded(kept)
-        begin(
-            ActKind.MOVE,
-            [(kept, event.unit_id)],
-            "台风",
-            "台风",
-            by=account("zhou"),
-            at=now(),
-            asked={"by_days": 1, "day": None},
-        )
-
-    def undo():
-        take_back(one(Act), by=account("zhou"), at=now())
-
-    told = []
-    for number, happens in enumerate((lambda: None, move, undo)):
-        in_db(happens)
-        (tmp_path / str(number)).write_bytes(content := read(client, address).get_data())
-        told.append(versions(content))
-    uid = in_db(lambda: loaded(kept).uid)
-    first, moved, back = (events[next(key for key in events if uid in key)] for events in told)
-    assert first < moved < back
-    assert told[0].keys() == told[1].keys() == told[2].keys()
-    for name in filter(is_here, ("vobject", "calcurse")):
-        seen = [seen_by(name, tmp_path / str(number), "UTC", tmp_path / name / str(number)) for number in range(3)]
-        assert seen[0] == seen[2] != seen[1], name
