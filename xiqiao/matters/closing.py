@@ -126,10 +126,10 @@ def is_rateable(own_matter: Matter, matter: Matter) -> bool:
 
     The two differ if the report was joined to another one. Each reporter may rate each answer once.
     """
+    if matter.state is MatterState.DROPPED:
+        return False
     if own_matter is matter:
         return rating_step(matter.steps) is not None
-    if matter.state not in (MatterState.OPEN, MatterState.DONE):
-        return False
     answers = [step for step in matter.steps if step.entry == ANSWER and not step.is_skipped]
     answered_at = [step.entered_at for step in answers if step.entered_at]
     if not answers or len(answered_at) < len(answers):

@@ -78,14 +78,12 @@ def from_task(task_id: int) -> Response:
     require("begin_matter_at", task.unit)
     refuse_converted(task)
     form = chosen_form()
-    may_copy_text = not is_from_criticism(task)
-    if may_copy_text and not form.is_submitted():
-        form.text.data = task.text
     return ask_text(
         form,
         lambda: convert_task(task, form.begin(task.unit, MatterOrigin.TASK, task.id), by=current_user, at=now()),
         unit=task.unit,
-        restricted_text="" if may_copy_text else task.text,
+        source_text=task.text,
+        may_copy=not is_from_criticism(task),
         back=(url_for("task.show", task_id=task.id), "会议任务"),
     )
 
@@ -95,19 +93,22 @@ def ask_text(
     begin: Callable[[], Matter],
     *,
     unit: Unit,
-    restricted_text: str,
+    source_text: str,
+    may_copy: bool,
     back: tuple[str, str],
 ) -> Response:
     """Show the form for a matter that comes from a task or a visit, and call `begin` when it is posted.
 
-    `restricted_text` is source text that the matter's readers may not see. It is shown beside the form instead of being
-    copied into it.
+    Unless `may_copy` is true, `source_text` is shown beside the form instead of being copied into it.
     """
+    if may_copy and not form.is_submitted():
+        form.text.data = source_text
     if isinstance(form, SmallMatterForm):
         village = queries.village_of(unit)
         form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
     if form.accepts(begin):
         return go_to_new_matter(form.action_result)
+    restricted_text = "" if may_copy else source_text
     return page("matters/from_origin.html", form.status, form=form, restricted_text=restricted_text, back=back)
 
 

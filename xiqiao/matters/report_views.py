@@ -14,7 +14,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import Edit
 from xiqiao.matters.closing import can_object, is_rateable, object_to_dropping, rate
-from xiqiao.matters.models import Matter, MatterOrigin, MatterState, Satisfaction
+from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction
 from xiqiao.matters.queries import handled_as
 from xiqiao.matters.report_forms import (
     MatterObjectionForm,
@@ -111,6 +111,6 @@ def show(code: str) -> Response:
         code=code,
         form=form,
         url=outward_url("report_receipt.show", code=code),
-        is_rateable=matter.state is not MatterState.DROPPED and is_rateable(own_matter, matter),
+        is_rateable=is_rateable(own_matter, matter),
         **progress_values(own_matter),
     )

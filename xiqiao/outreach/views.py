@@ -1,4 +1,4 @@
-"""Pages of 驻点直联 and 主题直联, and the page that turns a note into a matter."""
+"""Pages of 驻点直联 and 主题直联."""
 
 from datetime import date
 from typing import Self
@@ -14,20 +14,17 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.db import LARGEST_ID, db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, choices, field_of, not_blank, phone_field, text_field
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
-from xiqiao.matters.models import MatterOrigin
-from xiqiao.matters.origin_views import SmallMatterForm, ask_text, chosen_form, go_to_new_matter, origins
-from xiqiao.matters.own_units import find_home, home_unit
+from xiqiao.matters.own_units import find_home
 from xiqiao.matters.queries import villages
 from xiqiao.members.models import Visit
 from xiqiao.members.typed_names import members_named
-from xiqiao.members.visit_views import AdditionForm, visit_or_404
+from xiqiao.members.visit_views import AdditionForm
 from xiqiao.members.visits import add_to_note, is_writer
 from xiqiao.organisation.queries import town
 from xiqiao.outreach.actions import (
@@ -40,7 +37,6 @@ from xiqiao.outreach.actions import (
 )
 from xiqiao.outreach.queries import (
     arrangements,
-    find_visible_note,
     matters_of,
     next_team_day,
     notes_of_theme,
@@ -275,31 +271,6 @@ def plan_theme() -> Response:
         heading="安排主题直联",
         submit="发布",
         draft="outreach:theme",
-    )
-
-
-@origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
-def from_visit(visit_id: int) -> Response:
-    """Turn the note of a home visit or a team into a matter. If it already has one, go to that matter."""
-    team_visit = find_visible_note(visit_id, person_here())
-    visit = team_visit or visit_or_404(visit_id)
-    unit = visit.visited_unit or home_unit()
-    require("keep_outreach" if team_visit else "begin_matter_at", unit)
-    if not visit.note:
-        raise RuleBroken("请先登记走访情况，写明听到的事。")
-    if matter := matters_of([visit]).get(visit.id):
-        return go_to_new_matter(matter)
-    endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
-    form = chosen_form()
-    has_same_readers = team_visit is not None and isinstance(form, SmallMatterForm)  # the village and the office
-    if has_same_readers and not form.is_submitted():
-        form.text.data = visit.note
-    return ask_text(
-        form,
-        lambda: form.begin(unit, MatterOrigin.VISIT, visit.id),
-        unit=unit,
-        restricted_text="" if has_same_readers else visit.note,
-        back=(url_for(endpoint, visit_id=visit.id), label),
     )
 
 

@@ -1,0 +1,33 @@
+"""Page that turns the note of a visit into a matter."""
+
+from flask import Response, url_for
+
+from xiqiao.core.authority import person_here, require
+from xiqiao.matters.models import MatterOrigin
+from xiqiao.matters.origin_views import ask_text, chosen_form, go_to_new_matter, origins
+from xiqiao.matters.own_units import home_unit
+from xiqiao.members.visit_views import visit_or_404
+from xiqiao.outreach.conversion import may_copy_note, refuse_without_note
+from xiqiao.outreach.queries import find_visible_note, matters_of
+
+
+@origins.route("/visits/<int:visit_id>/matter", methods=["GET", "POST"])
+def from_visit(visit_id: int) -> Response:
+    """Turn the note of a home visit or a team into a matter. If it already has one, go to that matter."""
+    team_visit = find_visible_note(visit_id, person_here())
+    visit = team_visit or visit_or_404(visit_id)
+    unit = visit.visited_unit or home_unit()
+    require("keep_outreach" if team_visit else "begin_matter_at", unit)
+    refuse_without_note(visit)
+    if matter := matters_of([visit]).get(visit.id):
+        return go_to_new_matter(matter)
+    endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
+    form = chosen_form()
+    return ask_text(
+        form,
+        lambda: form.begin(unit, MatterOrigin.VISIT, visit.id),
+        unit=unit,
+        source_text=visit.note,
+        may_copy=may_copy_note(visit, form.track),
+        back=(url_for(endpoint, visit_id=visit.id), label),
+    )
