@@ -126,8 +126,9 @@ def test_money_below_its_heading():
     read = money_below("资金（万元）")
     assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
     assert (read("无"), money_below("资金（元）")("25")) == (None, "25.00\t\t")
-    with pytest.raises(ValueError, match="读不出金额"):
-        read("12,5")  # nobody knows whether it is 12.5 or 125
+    for cell in ("12,5", "12 5万", "12万5千", "3万-5万"):
+        with pytest.raises(ValueError, match="读不出金额"):
+            read(cell)
 
 
 def figures_of(there):

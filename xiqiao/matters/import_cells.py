@@ -88,7 +88,8 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
 def _last_day(text: str, default_year: int, today: date) -> date:
     if year_end := YEAR_END.search(text):
         return date(int(year_end[1] or default_year), 12, 31)
-    last_day, _ = parse_milestone(f"{text} {COMPLETION}", today, default_year)  # the parser requires a name
+    line = f"{''.join(text.split())} {COMPLETION}"  # the parser requires a name, and a date without spaces
+    last_day, _ = parse_milestone(line, today, default_year)
     return last_day
 
 
