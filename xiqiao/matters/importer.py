@@ -128,7 +128,7 @@ class ProjectsImporter(ModelImporter):
         while (step := next_step(project.steps)) and (plan["is_done"] or project.responsible is None):
             _enter_step(project, step, plan=plan, confirmed=confirmed)
         progress_text = plan.get("told")
-        if progress_text and not plan["is_done"]:
+        if progress_text:
             sheet = sheet_now(project)
             edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
             report_progress(project, text=progress_text, spent=sheet.spent, problem=sheet.problem, on=today, edit=edit)

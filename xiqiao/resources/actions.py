@@ -75,7 +75,7 @@ def _unit_of(resource: Resource) -> Unit | None:
 def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) -> None:
     """Refuse a unit that has ended, and a name that is taken within the unit or, for a route, anywhere."""
     model: Any = type(resource)
-    namesakes = select(model).where(model.name == name, model.id.is_distinct_from(resource.id))
+    namesakes = select(model).where(model.name == name)
     if unit is not None:
         if unit.ended_on is not None:
             raise RuleBroken(f"{unit.short_name}已经撤销或并入其他组织，请选别的单位。", "unit_id")
