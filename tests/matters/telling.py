@@ -12,7 +12,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.accepting import accept
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
-from xiqiao.matters.models import Matter, MatterOrigin, Track
+from xiqiao.matters.closing import drop, rate
+from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction, Track
 from xiqiao.matters.project_changes import plan_project
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.reports import report_matter
@@ -46,6 +47,16 @@ def done(matter, text="换好了。", by="wen", **entered):
 
 def answered(**more):
     return done(accepted(reported(**more)))
+
+
+def dropped(matter):
+    drop(matter, "归物业管", edit(matter))
+    return read_whole(matter)
+
+
+def rated(matter, satisfaction=Satisfaction.SATISFIED, by="wen"):
+    rate(matter, satisfaction, "又不亮了", edit=edit(matter, by))
+    return read_whole(matter)
 
 
 def begun(track=Track.VILLAGE, at="樵东村", title="五八科创园改造方案", listed_as="村4"):
@@ -91,6 +102,17 @@ def step_url(in_db, key):
     """Return the address of the next step."""
     step = in_db(lambda: next_step(load(key).steps).id)
     return f"/matters/{key}/steps/{step}"
+
+
+def enter(person, key, **fields):
+    """Send the form of the next step."""
+    with person.app.app_context():
+        step = next_step(load(key).steps).id
+    return person.fill_in(f"/matters/{key}", f"/matters/{key}/steps/{step}", **fields)
+
+
+def ago(days):
+    return today() - timedelta(days=days)
 
 
 def edit(matter, by="wen"):

@@ -7,7 +7,7 @@ import pytest
 from tests.matters.telling import LINE, accepted, begun, done, edit, load, refusal, reported, unit
 from xiqiao.core.clock import today
 from xiqiao.matters.accepting import rename
-from xiqiao.matters.models import Matter
+from xiqiao.matters.models import NO_LIMIT, Matter
 from xiqiao.matters.wording import proposed_title, text_for_others
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -29,6 +29,7 @@ LINES = [
     ("市场门口 微信zxl8899", "停车难", "东一的停车"),
     ("就在东一祠堂后面", "井盖松了", "东一祠堂后面的井盖"),
     ("村口公厕", "堵了，路灯也不亮", "村口公厕的路灯"),
+    ("村口公厕", "堵了", "村口公厕"),
     ("陈大文鱼塘", "很臭", ""),
     ("李秀英家门口路灯", "不亮", "东一的路灯"),
     ("李秀英和陈大文中间的巷口", "很吵", ""),
@@ -52,19 +53,20 @@ def test_the_text_for_others_has_none_of_the_reporters_words():
     matter = accepted(matter)
     matter.due_on = date(2126, 12, 23)
     assert text_for_others(matter) == f"{LINE}\n地点：东一\n请在2126年12月20日 周五前办好\n办好请告诉樵东村"
-    matter.due_on = today()
+    matter.due_on = NO_LIMIT
     matter.holder.phone = "0757-86800000"
     assert text_for_others(matter).endswith("请尽快办好\n办好请告诉樵东村：0757-86800000")
-    matter.holder = unit("东一")
-    assert text_for_others(matter).endswith("办好请告诉东一：0757-86800000"), "the phone of its village"
+    matter.holder, matter.due_on = unit("东一"), today()
+    assert text_for_others(matter).endswith("尽快办好\n办好请告诉东一：0757-86800000"), "the phone of its village"
     assert text_for_others(done(matter)) == ""
 
 
 def test_a_line_is_mended_and_of_a_decision_the_former_words_stay():
-    for matter, kept in ((reported(), []), (begun(), ["五八科创园改造方案"])):
-        rename(matter, "村口的路灯", edit=edit(matter))
-        assert load(matter.id).title == "村口的路灯"
-        assert [step.text for step in load(matter.id).steps if step.name == "更正"] == kept
+    for matter, kept in ((reported(), []), (begun(), ["五八科创园改造方案\n旧厂房改造成科创园。"])):
+        for text in ("换灯", ""):
+            rename(matter, "村口的路灯", text, edit=edit(matter))
+        assert (load(matter.id).title, matter.text) == ("村口的路灯", "换灯")
+        assert [step.text for step in matter.steps if step.name == "更正"] == kept
 
 
 def test_a_typed_title_is_never_taken_for_a_provisional_one():

@@ -1,14 +1,20 @@
 """The way of a matter: who holds it, until when, and what is refused. By the actions, on a database."""
 
+from dataclasses import replace
+
 import pytest
 
 from tests.matters.telling import (
     LAMP,
     accepted,
     account,
-    answered,
+    ago,
+    begun,
     done,
+    dropped,
     edit,
+    load,
+    planned,
     refusal,
     reported,
     unit,
@@ -16,59 +22,52 @@ from tests.matters.telling import (
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
-from xiqiao.matters.actions import add_note, extend, hand_over, send_back, skip_step
-from xiqiao.matters.closing import drop, rate, reopen
+from xiqiao.matters.accepting import accept, rename
+from xiqiao.matters.actions import add_note, extend, finish_step, hand_over, send_back, skip_step
+from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
 from xiqiao.matters.joining import join, separate
-from xiqiao.matters.models import ANSWER, MatterState, Satisfaction, Track
-from xiqiao.matters.project_changes import propose
-from xiqiao.matters.queries import read_whole
+from xiqiao.matters.models import NO_LIMIT, Satisfaction, Track
+from xiqiao.matters.notices import post_notice
+from xiqiao.matters.project_changes import propose, report_progress
 from xiqiao.matters.reports import title_of
+from xiqiao.matters.search_index import matter_differences
 from xiqiao.matters.settings import TRACK_STEPS
 from xiqiao.matters.steps import next_step, steps_now
 from xiqiao.matters.taking_back import rewrite, take_back
+from xiqiao.matters.votes import enter_votes
+from xiqiao.meetings.votes.models import Method
+from xiqiao.meetings.votes.voting import Figures
 from xiqiao.rulebook.actions import change_rule
 
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_who_did_the_last_step_takes_it_back_and_it_waits_as_before():
-    matter = accepted(reported(), to=unit("东一"))
-    due = matter.due_on
-    matter = done(matter, "通了下水道。", by="feng")
-    assert (matter.stage, matter.holder.short_name) == ("回访", "樵东村")
-    assert "只能撤回自己刚办的一步" in refusal(take_back, matter, "错了", edit=edit(matter))
-    add_note(matter, "打过电话。", edit(matter))
-    take_back(matter, "写到别的事上了", edit=edit(matter, "feng"))
-    matter = read_whole(matter)
-    assert (matter.stage, matter.holder.short_name, matter.due_on) == ("答复", "东一", due)
-    told = {step.name: step.text for step in matter.steps}
-    assert (told["答复（已撤回）"], told["撤回"]) == ("通了下水道。", "写到别的事上了")
-    assert "只能撤回自己刚办的一步" in refusal(take_back, matter, "再撤", edit=edit(matter, "feng"))
-    matter = done(matter, "灯泡换了。", by="feng")
-    rate(matter, Satisfaction.SATISFIED, "", edit=edit(matter))
-    matter = read_whole(matter)
-    assert (matter.state, [step.text for step in matter.steps if step.entry == ANSWER]) == (
-        MatterState.DONE,
-        ["灯泡换了。"],
-    )
-    assert "只能撤回自己刚办的一步" in refusal(take_back, matter, "晚了", edit=edit(matter, "feng"))
-
-
 def test_more_time_is_asked_for_once():
     matter = accepted(reported())
     due = matter.due_on
-    assert "最多延 6 个工作日" in refusal(extend, matter, 7, "等配件", edit(matter))
+    for due_on, days, why in (
+        (ago(1), 1, "以前"),
+        (NO_LIMIT, 1, "以前"),
+        (due, 0, "最多延 6 个"),
+        (today(), 7, "最多延 6 个"),
+    ):
+        matter.due_on = due_on
+        assert why in refusal(extend, matter, days, "等配件", edit(matter))
     extend(matter, 6, "等配件", edit(matter))
     assert matter.due_on == add_working_days(due, 6, known_days()).day
     assert "已经延过期" in refusal(extend, matter, 1, "还在等", edit(matter))
     take_back(done(matter), "写错了", edit=edit(matter))
     assert next_step(matter.steps).more_days == 6, "nobody gets a second extension by taking a step back"
+    project = planned()
+    assert "事先定好" in refusal(extend, project, 1, "雨季", edit(project))
 
 
 def test_a_matter_is_sent_back_once():
     matter = accepted(reported(), to=unit("东一"))
     send_back(matter, "不归我们管", edit(matter, "feng"))
     assert matter.holder == unit("樵东村")
+    for other in (matter, accepted(reported(), unit("樵东村")), done(accepted(reported(), unit("樵西村")))):
+        assert "只有交办来、还没有答复" in refusal(send_back, other, "不归我们管", edit(other))
     hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
     assert "已经退回过一次" in refusal(send_back, matter, "还是不归我们管", edit(matter, "feng"))
 
@@ -76,9 +75,15 @@ def test_a_matter_is_sent_back_once():
 def test_what_has_to_be_cannot_be_skipped_and_the_rest_only_with_a_reason():
     matter = reported()
     assert "必经的步骤" in refusal(skip_step, matter, "不想办", edit(matter))
-    matter = answered(text="井盖松了")
+    for is_skipped in (False, True):
+        assert "现在要办的是“受理”" in refusal(
+            finish_step, matter, matter.steps[3], is_skipped=is_skipped, edit=edit(matter)
+        )
+    assert "今天以后" in refusal(done, matter, on=ago(-1))
+    matter = done(accepted(matter, unit("西樵镇")))
+    assert matter.holder == unit("樵东村"), "the village calls when the town has answered"
     skip_step(matter, "没有留电话", edit(matter))
-    assert matter.state is MatterState.DONE
+    assert "已办结，没有登记。要接着办的，先重新办理" in refusal(add_note, matter, "晚了", edit(matter))
 
 
 def test_a_matter_keeps_the_steps_of_its_first_day():
@@ -95,7 +100,8 @@ def test_a_matter_keeps_the_steps_of_its_first_day():
     [
         (LAMP, "村口第二盏路灯不亮，晚上看不见路"),
         ("请打13800009999找我。路灯不亮", "请打138****9999找我"),
-        ("路" * 80, "路" * 23 + "…"),
+        ("路" * 24, "路" * 24),
+        ("路" * 25, "路" * 23 + "…"),
         ("井盖松了\n很危险", "井盖松了"),
         ("1、校门口没地方停车\n2、饭太硬", "校门口没地方停车"),
         ("1.5米高的墙要倒了", "1.5米高的墙要倒了"),
@@ -108,14 +114,25 @@ def test_a_title_is_the_first_sentence_without_phones(text, title):
 def test_a_direct_report_is_not_handed_to_its_village():
     matter = reported(is_direct=True)
     assert "直接交镇" in refusal(accepted, matter, unit("东一"), "lin")
+    assert not reported(at="西樵镇", is_direct=True).is_hidden_from(unit("西樵镇"))
 
 
-def test_each_act_refuses_a_stale_version():
-    matter = reported()
-    stale = edit(matter)
-    matter.bump()
-    for act, *arguments in (
-        (rewrite, 1, ""), (take_back, ""), (reopen, ""), (drop, ""), (propose, ""), (rate, None, ""), (send_back, ""),
-        (skip_step, ""), (extend, 1, ""), (join, matter), (separate,),
+def test_each_act_refuses_a_stale_version_and_counts_as_a_change_that_the_search_knows():
+    lamp, other, decision, funded = reported(), reported(), begun(), done(done(done(begun(Track.FUNDED))))
+    first, hand, _, answer, *_ = lamp.steps
+    late = dropped(reported())
+    for act, matter, *arguments in (
+        (accept, lamp, first, None, "", "路灯"), (extend, lamp, 1, "甲"), (hand_over, lamp, hand, unit("东一"), "乙"),
+        (send_back, lamp, "丙"), (join, lamp, other), (separate, lamp), (drop, lamp, "丁"), (reopen, lamp, "戊"),
+        (finish_step, lamp, answer, "己"), (skip_step, lamp, "庚"), (rate, lamp, Satisfaction.FAIRLY, "辛"),
+        (take_back, lamp, "壬"), (propose, lamp, "癸"), (rename, lamp, "灯"), (rewrite, lamp, hand.id, "子"),
+        (object_to_dropping, late, late, "丑"), (report_progress, planned(), "寅", None, "", today()),
+        (enter_votes, decision, decision.steps[0], Method.HANDS, Figures(5, 5, against=5), "卯", today()),
+        (post_notice, funded, funded.steps[3], "辰", "公开栏", today()),
     ):  # fmt: skip
-        assert "有人在您打开页面之后改过" in refusal(act, matter, *arguments, edit=stale), act
+        fresh = edit(load(matter.id), "lin")
+        stale = replace(fresh, drawn_from=matter.version - 1)
+        assert "打开页面之后改过" in refusal(act, matter, *arguments, edit=stale), act
+        act(matter, *arguments, edit=fresh)
+        assert load(matter.id).version > fresh.drawn_from, act
+        assert not list(matter_differences()), act

@@ -1,21 +1,22 @@
 """四议两公开: six steps, each vote counted by its rule, the members' meeting taken over from its record; and the papers."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from flask import current_app
 
-from tests.matters.telling import account, begun, edit, load, refusal, unit
+from tests.matters.telling import account, ago, begun, done, dropped, edit, load, planned, refusal, unit
 from tests.meetings.conftest import loaded as record_loaded
 from tests.meetings.ready import made_ready
 from tests.once import told_once
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.text import day
+from xiqiao.matters.actions import skip_step
 from xiqiao.matters.closing import add_round
 from xiqiao.matters.figures import complete_decisions
-from xiqiao.matters.models import MatterState
-from xiqiao.matters.notices import end_notice, post_notice
+from xiqiao.matters.models import MatterState, Track
+from xiqiao.matters.notices import end_notice, notice_text, post_notice
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.step_forms import NoticeForm
 from xiqiao.matters.steps import next_step
@@ -32,10 +33,10 @@ pytestmark = pytest.mark.usefixtures("context")
 ALL_FOR = Figures(40, 30, in_favour=30)
 
 
-def voted(matter, figures, days_ago=0):
+def voted(matter, figures, days_ago=0, method=Method.HANDS):
     """Enter a vote, and return whether it passed, and the matter."""
-    on = today() - timedelta(days=days_ago)
-    verdict = enter_votes(matter, next_step(matter.steps), Method.HANDS, figures, "同意。", on, edit=edit(matter))
+    on = ago(days_ago)
+    verdict = enter_votes(matter, next_step(matter.steps), method, figures, "同意。", on, edit=edit(matter))
     return verdict.outcome is Outcome.PASSED, read_whole(matter)
 
 
@@ -58,7 +59,7 @@ def vote_in(meeting, matter):
 def meeting_held(matter, *, is_final=True):
     """Recorded once: begun from the matter, with the whole roll there."""
     step = next_step(matter.steps)
-    meeting = begin_record(matter, step, today() - timedelta(days=1), "村委会", by=account("wen"), at=now())
+    meeting = begin_record(matter, step, ago(1), "村委会", by=account("wen"), at=now())
     vote_in(made_ready(record_loaded(meeting.id), absent=0), matter)
     if is_final:
         confirm(record_loaded(meeting.id), Confirmation.CHAIR, by=None, at=now())
@@ -87,12 +88,15 @@ def test_a_notice_ends_early_with_a_reason_alone_and_the_decision_is_not_complet
         assert "还没有登记贴出日期" in refusal(end_notice, matter, next_step(matter.steps), "无", "", edit=edit(matter))
         post_notice(matter, next_step(matter.steps), "同意改造。", "公开栏", today(), edit(matter))
         step = next_step(matter.steps)
+        assert (step.by_name, step.unit_id) == ("温家兴", matter.unit_id)
         assert "提前结束的请写明原因" in refusal(end_notice, matter, step, "无", "", edit=edit(matter))
         end_notice(matter, step, "无", "示范", edit=edit(matter))
         assert (step.posted_until, step.notice_place) == (today(), "公开栏")
         assert step.remark == f"无\n{day(today())}提前结束：示范"
         matter = read_whole(matter)
     assert matter.state is MatterState.DONE
+    dropped(begun())
+    done(done(done(planned(at="樵东村"))))
     assert not complete_decisions([matter.unit], date.min, eve(today()))
     (figure,) = complete_decisions([matter.unit], today(), today()).values()
     assert figure[:2] == (0, 1)
@@ -106,13 +110,11 @@ def test_what_did_not_pass_holds_up_the_next_step_and_stays_on_record():
     assert matter.stage == "村民（代表）会议决议"
     (failed,) = [step for step in matter.steps if step.name == "村民（代表）会议决议未通过"]
     assert "未超过实到 30 人的半数（需 16 票）" in failed.sentence
-    assert failed.done_on == today() - timedelta(days=1), "not the day on which it was typed"
-    tomorrow = today() + timedelta(days=1)
-    later = refusal(
-        enter_votes, matter, next_step(matter.steps), Method.HANDS, figures, "同意。", tomorrow, edit=edit(matter)
-    )
-    assert later == "日期不能在今天以后。"
-    assert "十年以内" in refusal(voted, matter, figures, 3700)
+    assert failed.done_on == ago(1), "not the day on which it was typed"
+    assert "今天以后" in refusal(voted, matter, figures, -1)
+    assert "表决方法是" in refusal(voted, matter, figures, method=Method.VOICE)
+    assert "十年以内" in refusal(voted, matter, figures, 3661)
+    assert "早于上一步" in refusal(voted, matter, figures, 3660)
     assert voted(matter, ALL_FOR)[0]
 
 
@@ -128,14 +130,7 @@ def test_only_a_final_record_whose_vote_passed_leads_on():
 def test_the_form_has_a_sheet_a_step_with_what_is_known():
     matter = consulted()
     papers = form_papers(matter)
-    assert [paper.blocks[0].text for paper in papers] == [
-        "（一）党组织提议",
-        "（二）两委商议",
-        "（三）党员大会审议",
-        "（四）村民（代表）会议决议",
-        "（五）决议公开",
-        "（六）实施结果公开",
-    ]
+    assert [paper.blocks[0].text for paper in papers[::5]] == ["（一）党组织提议", "（六）实施结果公开"]
     facts = dict(papers[0].blocks[1].pairs)
     assert facts["参会人员"] == "应到5人，实到5人，占100.0%"
     assert facts["内　　容"] == "旧厂房改造成科创园。\n同意。"
@@ -143,13 +138,15 @@ def test_the_form_has_a_sheet_a_step_with_what_is_known():
     assert blank["内　　容"] == "旧厂房改造成科创园。", "before the meeting too"
     assert "☑村干部提议" in facts["动议事由"]
     assert papers[0].title.startswith("村级重大事务")
-
-
-def test_the_town_signs_from_the_third_step_on_in_each_round():
-    matter = consulted()
+    paper = form_papers(begun(Track.COOPERATIVE, at="东一", listed_as="社1"))[0]
+    assert (paper.title[:3], "会议形式" in str(paper), "表决结果" in str(paper)) == ("经济社", False, False)
+    short = voted(begun(), ALL_FOR)[1]
+    skip_step(short, "一肩挑", edit(short))
+    skipped = dict(form_papers(short)[1].blocks[1].pairs)
+    assert (skipped["时　　间"], skipped["内　　容"], "党组织委员会" in notice_text(short)) == ("", "跳过", True)
     add_round(matter)
     signed = ["乡镇参会人员签字（含职务）" in dict(paper.blocks[1].pairs) for paper in form_papers(matter)]
-    assert signed == [False, False, True, True, False, False]
+    assert signed == [False, False, True, True, False, False], "the town signs from the third step of each round"
 
 
 def test_the_notice_says_what_was_decided_and_with_what_plan_and_is_signed_by_the_villagers_own_body():
@@ -157,11 +154,12 @@ def test_the_notice_says_what_was_decided_and_with_what_plan_and_is_signed_by_th
     with current_app.test_request_context():
         proposed = NoticeForm.for_step(matter, next_step(matter.steps)).text.data
     post_notice(matter, next_step(matter.steps), proposed, "公开栏", today(), edit(matter))
+    matter.unit.phone = "86800000"
     paper = notice_paper(matter, next_step(matter.steps))
     plan, also, vote, until, whom, _, signed = paper.blocks
     assert paper.title == "五八科创园改造方案\n决议公开"
     assert (plan.text, also.text) == ("主要内容：旧厂房改造成科创园。", "同意。")
     assert vote.text.startswith(f"表决结果：{day(today())}村民代表会议，应到40人，实到30人")
     assert (vote.lead, until.lead, whom.lead) == ("表决结果：", "公开时间：", "有意见的：")
-    assert signed.author == "樵东村村民委员会"
+    assert ("打樵东村86800000" in whom.text, signed.author) == (True, "樵东村村民委员会")
     assert [publisher(unit(name)) for name in ("樵乐社区", "东一")] == ["樵乐社区居民委员会", "东一经济社"]

@@ -1,14 +1,24 @@
 """Lines of 办事 on the desk, for whoever holds a matter, whoever brought it, and the office once it is late."""
 
-from datetime import timedelta
+import pytest
 
-from tests.matters.telling import LINE, accepted, account, answered, done, edit, load, reported, step_url, unit
-from xiqiao.core.clock import now, today
+from tests.matters.telling import (
+    LINE,
+    accepted,
+    account,
+    ago,
+    answered,
+    begun,
+    done,
+    dropped,
+    enter,
+    load,
+    reported,
+    unit,
+)
+from tests.matters.test_figures import joined, rejected
 from xiqiao.core.text import brief_day
-from xiqiao.matters.closing import drop
-from xiqiao.matters.joining import join
-from xiqiao.matters.models import MatterOrigin
-from xiqiao.matters.reports import report_matter
+from xiqiao.matters.models import Track
 
 
 def test_the_holder_has_the_only_one_by_name_and_several_by_number(visitor, in_db):
@@ -22,6 +32,12 @@ def test_the_holder_has_the_only_one_by_name_and_several_by_number(visitor, in_d
     desk = visitor("wen").open("/")
     assert "办事：2 件在您手上" in desk
     assert "新反映 2 件" in desk
+    in_db(lambda: rejected(done(accepted(load(matter), unit("东一")))))
+    assert "新反映 1 件，不满意 1 件" in visitor("wen").open("/")
+    in_db(lambda: dropped(load(matter + 1)))
+    assert "反映人不满意" in visitor("wen").open("/")
+    in_db(lambda: begun(Track.FUNDED, at="西一", listed_as=""))
+    assert "没有期限" in visitor("jie").open("/")
 
 
 def test_whoever_left_a_phone_alone_is_to_be_called_until_somebody_has(visitor, in_db):
@@ -30,42 +46,26 @@ def test_whoever_left_a_phone_alone_is_to_be_called_until_somebody_has(visitor, 
     in_db(lambda: answered(text="没有留电话", phone="").id)
     assert f"请打电话：{LINE}" in wen.open("/")
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
-
-    def join_one():
-        """Of these two the neighbour left a phone."""
-        own, other = answered(phone=""), reported(text="井盖松了")
-        join(other, own, edit(other))
-
-    in_db(join_one)
+    in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
     desk = wen.open("/")
     assert "请打电话：2 件事有结果了" in desk
     assert f'href="/matters/{of_branch}"' in desk
     assert "都打过再登记" not in wen.open(f"/matters/{of_branch}")
-
-    def join_another():
-        other = reported(phone="13800008888")
-        join(other, load(of_branch), edit(other))
-
-    in_db(join_another)
+    in_db(lambda: [joined(reported(account=by), load(of_branch)) for by in (None, account("hebo"))])
     assert "有2位反映人要打电话，都打过再登记" in wen.open(f"/matters/{of_branch}")
     for key in (of_branch, of_branch + 2):
-        wen.fill_in(f"/matters/{key}", step_url(in_db, key), satisfaction="satisfied")
+        enter(wen, key, satisfaction="satisfied")
     assert "请打电话" not in wen.open("/")
 
 
-def test_whoever_left_a_phone_is_called_also_where_nothing_will_be_done(visitor, in_db):
-    def given_up():
-        matter = accepted(reported())
-        drop(matter, "归物业管", edit(matter))
-        return matter.id
-
-    key, wen = in_db(given_up), visitor("wen")
-    assert f"请打电话：{LINE}" in wen.open("/")
-    in_db(lambda: setattr(load(key), "ended_on", today() - timedelta(days=200)))
-    assert "请打电话" not in wen.open("/"), "not for ever"
-    in_db(lambda: setattr(load(key), "ended_on", today()))
-    path = f"/matters/{key}/note"
-    wen.fill_in(path, text="打过电话了")
+def test_whoever_left_a_phone_is_called_for_a_week_where_nothing_will_be_done(visitor, in_db):
+    key, wen = in_db(lambda: dropped(accepted(reported())).id), visitor("wen")
+    in_db(reported)
+    for days in (8, 7):
+        with in_db:
+            load(key).ended_on = ago(days)
+        assert (f"请打电话：{LINE}" in wen.open("/")) is (days == 7)
+    wen.fill_in(f"/matters/{key}/note", text="打过电话了")
     assert "请打电话" not in wen.open("/")
 
 
@@ -73,26 +73,24 @@ def test_what_is_late_comes_to_the_office_some_days_after_it_came_to_the_holder(
     matter = in_db(lambda: reported().id)
 
     def due(days):
-        load(matter).due_on = today() - timedelta(days=days)
+        load(matter).due_on = ago(days)
 
     in_db(lambda: due(1))
     assert "逾期没有办" not in visitor("lin").open("/")
     in_db(lambda: due(30))
     desk = visitor("lin").open("/")
     assert "逾期没有办：" in desk
-    assert f"逾期 {brief_day(today() - timedelta(days=30))}" in desk  # so it stands among what is late
+    assert f"逾期 {brief_day(ago(30))}" in desk  # so it stands among what is late
 
 
-def test_whoever_brought_it_is_told_for_a_week_that_nothing_will_be_done(visitor, in_db):
-    def given_up():
-        by = account("hebo")
-        report_matter(unit("东一"), "公交站没有凳子", "", MatterOrigin.ACCOUNT, account=by, by=by, at=now())
-        matter = load(1)
-        drop(matter, "归物业管", edit(matter))
-
-    in_db(given_up)
+@pytest.mark.parametrize("is_joined", [False, True])
+def test_whoever_brought_it_is_told_for_a_week_that_nothing_will_be_done(visitor, in_db, is_joined):
+    with in_db:
+        matter = reported("公交站没有凳子", account=account("hebo"))
+        key = dropped(load(joined(matter, reported()).joined_to_id) if is_joined else matter).id
     hebo = visitor("hebo")
-    assert "没有办理：公交站没有凳子" in hebo.open("/")
     assert "没有办理，请看原因" in hebo.open("/matters")
-    in_db(lambda: setattr(load(1), "ended_on", today() - timedelta(days=8)))
-    assert "没有办理：" not in hebo.open("/")
+    for days in (8, 7):
+        with in_db:
+            load(key).ended_on = ago(days)
+        assert ("没有办理：公交站没有凳子" in hebo.open("/")) is (days == 7)

@@ -1,17 +1,28 @@
 """Pages for the members of a village: notices of decisions, projects, what was done this month."""
 
-from datetime import timedelta
-from decimal import Decimal
+from types import SimpleNamespace
 
 import pytest
 
 from tests.cast import member
-from tests.matters.telling import LAMP, accepted, account, begun, done, edit, load, planned, reported, unit
+from tests.matters.telling import (
+    LAMP,
+    accepted,
+    account,
+    begun,
+    done,
+    dropped,
+    planned,
+    rated,
+    reported,
+    unit,
+)
+from tests.matters.test_project_changes import plan
+from tests.matters.test_public import switch
 from tests.matters.test_taking_back import finished
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
-from xiqiao.matters.models import Satisfaction
-from xiqiao.matters.project_changes import plan_project
+from xiqiao.matters.village_papers import finished_paper
 
 
 @pytest.fixture
@@ -29,6 +40,9 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
     hung = hebo.open(f"/matters/{decision}/notices")
     assert "换好了。" in hung
     assert "樵东村村民委员会" in hung
+    assert hung.html.count("公开时间") == 2
+    assert "换好了。" in visitor("wen").open(f"/matters/{decision}/steps/5/notice")
+    visitor("wen").open(f"/matters/{decision}/steps/4/notice", status=404)
     hebo.open(f"/matters/{decision}", status=404)
     hebo.open(f"/matters/{decision + 1}/notices", status=404)
     in_db(lambda: setattr(member("何炳坤"), "branch", unit("西一")))
@@ -37,18 +51,14 @@ def test_members_read_the_notices_of_what_their_village_has_decided(visitor, in_
 
 
 def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
-    def publish():
-        project = planned()
-        facts = {"is_public": True, "ends_on": today() + timedelta(days=100), "starts_on": None, "planned": Decimal(1)}
-        plan_project(project, unit("樵东村"), facts, [], "已经贴出", edit=edit(project, "lin"))
-
-    hebo = visitor("hebo")
-    in_db(lambda: planned(title="没有公示的项目").id)
-    assert "没有公示的项目" not in hebo.open("/matters")
-    in_db(publish)
-    page = hebo.open("/matters")
-    assert "穗丰市场停车场" in page
-    assert "没有公示的项目" not in page
+    with in_db:
+        plan(planned(), [], is_public=True)
+        plan(planned(title="村里提的", at="东一"), [], to="西樵镇", is_public=True)
+        hidden = planned(title="不再公示的")
+        for is_public in (True, False):
+            plan(hidden, [], is_public=is_public)
+    page = visitor("hebo").open("/matters")
+    assert [title in page for title in ("穗丰市场停车场", "村里提的", "不再公示的")] == [True, True, False]
     for other in ("gu", "axi"):
         in_db(lambda other=other: setattr(account(other), "unit", unit("樵东村")))
         assert "穗丰市场停车场" not in visitor(other).open("/matters"), "no member of the village"
@@ -59,17 +69,19 @@ def test_members_read_of_projects_once_they_were_made_public(visitor, in_db):
 def test_the_sheet_of_a_month_says_what_was_done_in_the_line_for_everybody(visitor, in_db):
     def tell():
         def over(title, **more):
-            matter = accepted(reported(**more), by="lin", title=title)
-            done(done(matter, "换好了，陈大妈知道。"), satisfaction=Satisfaction.SATISFIED)
+            rated(done(accepted(reported(**more), title=title), "换好了，陈大妈知道。"))
 
         over("村口牌坊的路灯")
+        over("祠堂的水管")
         over("村里的账目", is_direct=True)
         over("西一的井盖", at="西一")
         over("")
-        done(done(planned(at="樵东村"), ""), "")
-        done(load(5), by="lin", satisfaction=Satisfaction.SATISFIED)
+        done(done(done(planned(at="樵东村"))))
+        dropped(accepted(reported(), title="不修的井盖"))
+        switch(True)
         reported()
         unit("樵东村").phone = "0757-86800000"
+        assert "还有1件" in str(finished_paper(unit("樵东村"), SimpleNamespace(since=today(), until=today()), ""))
 
     in_db(tell)
     wen, month = visitor("wen"), today()
@@ -77,11 +89,12 @@ def test_the_sheet_of_a_month_says_what_was_done_in_the_line_for_everybody(visit
     address = f"/matters/done/{village}/{month.year}/{month.month}"
     assert f'href="{address}"' in wen.open("/matters").html
     sheet = wen.open(address)
-    for word in ("村口牌坊的路灯", "还有1件正在办", "打0757-86800000", "樵东村村民委员会"):
+    for word in ("村口牌坊的路灯", "还有1件正在办", "扫码，或者打0757-86800000", "樵东村村民委员会"):
         assert word in sheet, word
     for hidden in ("东一，", "账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
         assert hidden not in sheet, hidden
+    assert sheet.html.index("村口牌坊") < sheet.html.index("水管")
     former = eve(month.replace(day=1))
     assert "正在办" not in wen.open(f"/matters/done/{village}/{former.year}/{former.month}"), "that was so today"
     assert wen.client.get(f"{address}/sheet.docx").status_code == 200
-    wen.open(f"/matters/done/{village}/{month.year + 1}/1", status=404)
+    visitor("jie").open(address, status=403)

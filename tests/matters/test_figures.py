@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from tests.matters.telling import accepted, answered, done, edit, reported, unit
+from tests.matters.telling import accepted, ago, answered, done, dropped, edit, rated, reported, unit
 from tests.matters.test_taking_back import taken_back
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.actions import update_deadline
-from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
+from xiqiao.matters.closing import object_to_dropping, reopen
 from xiqiao.matters.figures import answered_in_time
 from xiqiao.matters.joining import join, separate
 from xiqiao.matters.models import Satisfaction
@@ -23,24 +23,22 @@ def test_answers_are_counted_by_their_last_day_and_never_told_in_words():
     answered(text="井盖松了")
     for text, days, is_answered in (("路灯不亮", 1, True), ("水沟堵了", 2, False)):
         matter = accepted(reported(text=text))
-        matter.due_on = today() - timedelta(days=days)
+        matter.due_on = ago(days)
         if is_answered:
             done(matter)
     accepted(reported(text="公交站没有凳子")).due_on = today()  # there is time left
     answered(is_direct=True)
-    dropped = reported(text="小区门禁坏了")
-    drop(dropped, "归物业管", edit(dropped))
+    dropped(reported())
 
     village, branch, other = unit("樵东村"), unit("东一"), unit("樵西村")
-    month = timedelta(days=30)
-    figures = answered_in_time([village, branch, other], today() - month, today() + month)
+    figures = answered_in_time([village, branch, other], today() - MONTH, today() + MONTH)
     assert {key: figure[:2] for key, figure in figures.items()} == {village.id: (1, 3), branch.id: (1, 3)}
     told = "".join(figures[village.id][2])
     assert told.count("还没有答复") == 1
     assert "水沟" not in told
-    before = answered_in_time([village], today() - month, today() - timedelta(days=1))
+    before = answered_in_time([village], today() - MONTH, ago(1))
     assert before[village.id][:2] == (0, 2)
-    assert answered_in_time([village], today() - timedelta(days=1), today())[village.id][:2] == (0, 1)
+    assert answered_in_time([village], ago(1), today())[village.id][:2] == (0, 1)
 
 
 def count(at="樵东村"):
@@ -66,13 +64,7 @@ def days_later(matter, days):
 
 
 def rejected(matter):
-    rate(matter, Satisfaction.DISSATISFIED, "又不亮了", edit=edit(matter, None))
-    return read_whole(matter)
-
-
-def dropped(matter):
-    drop(matter, "不用办了", edit(matter))
-    return read_whole(matter)
+    return rated(matter, Satisfaction.DISSATISFIED, None)
 
 
 def joined(matter, into):
@@ -93,8 +85,8 @@ def taken_up_again(matter):
 #: What happens to a streetlight, and what it counts: in time, and at all.
 WAYS = {
     "taken up late, answered soon": (lambda: done(accepted(days_later(reported(), 9))), (0, 1)),
-    "taken up soon, worded anew days later, answered soon": (
-        lambda: done(accepted(taken_back(days_later(accepted(reported()), 4)))), (1, 1),
+    "taken up soon, worded anew twice days later, answered soon": (
+        lambda: done(accepted(taken_back(accepted(taken_back(days_later(accepted(reported()), 4)))))), (1, 1),
     ),
     "late, taken back and taken up again, answered soon after": (
         lambda: done(accepted(taken_back(days_later(accepted(reported()), 20)))), (0, 1),

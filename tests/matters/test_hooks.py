@@ -2,12 +2,24 @@
 
 import pytest
 
-from tests.matters.telling import accepted, account, done, edit, load, planned, refusal, reported, unit
+from tests.matters.telling import (
+    accepted,
+    account,
+    ago,
+    done,
+    dropped,
+    load,
+    planned,
+    rated,
+    refusal,
+    reported,
+    unit,
+)
 from tests.organisation.conftest import BASIS, branch
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.closing import drop
-from xiqiao.matters.models import MatterState, Satisfaction
+from xiqiao.matters.hooks import MattersOnUnits
+from xiqiao.matters.models import MatterState
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.queries import town
 
@@ -18,7 +30,7 @@ def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
     old, new = branch("西二"), unit("西一")
     own = reported(text="水沟堵了", at="西二").id
     held = accepted(reported(text="路灯不亮", at="西一"), to=old, by="lin").id
-    closed = done(done(accepted(reported(text="井盖松了", at="西二"), by="lin")), satisfaction=Satisfaction.SATISFIED)
+    closed = rated(done(accepted(reported(at="西二"))))
     project = planned(to="西二").id
     end_unit(old, new, on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
@@ -33,8 +45,7 @@ def test_what_went_past_a_village_to_the_town_does_not_come_to_it_by_a_merger():
     village, neighbours = unit("樵泰社区"), unit("山根社区")
     past = {"at": "樵泰社区", "is_direct": True}
     held = accepted(reported(text="账目没有公开", **past), to=neighbours, by="lin").id
-    over = accepted(reported(text="招标不公开", **past), to=neighbours, by="lin")
-    drop(over, "查过了", edit(over, "lin"))
+    over = dropped(accepted(reported(**past), to=neighbours, by="lin"))
     elsewhere = accepted(reported(text="账目没有公开", is_direct=True, at="樵乐社区"), to=neighbours, by="lin").id
     end_unit(village, neighbours, on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
@@ -45,6 +56,9 @@ def test_a_unit_is_not_dissolved_while_something_is_open_there():
     old = branch("西二")
     matter = done(done(planned(to="西二", at="樵东村"), ""), "")  # the office has it now, and they answer for it
     end = {"on": today(), "basis": BASIS, "by": account("lin")}
-    assert "还有 1 件事" in refusal(end_unit, old, None, **end)
-    drop(matter, "不建了", edit(matter, "lin"))
+    matters = [matter, reported(at="西二"), accepted(reported(), old)]
+    reported()
+    assert "还有 3 件事" in refusal(end_unit, old, None, **end)
+    list(map(dropped, matters))
+    assert "还有 3 件事" in MattersOnUnits().why_not_end(old, ago(1)), "they began later"
     end_unit(old, None, **end)

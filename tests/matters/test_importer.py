@@ -5,18 +5,17 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.batches import actions
+from tests.batches import actions, confirmed, rolled_back
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
-from tests.matters.telling import account, edit, unit
+from tests.matters.telling import account, begun, edit, unit
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.imports.batches import confirm, roll_back
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
-from xiqiao.matters.import_cells import is_finished, money_below, parse_period
+from xiqiao.matters.import_cells import is_finished, money_below, parse_period, read_period
 from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.project_changes import plan_project
@@ -27,42 +26,9 @@ from xiqiao.meetings.search_index import SearchPassage
 
 pytestmark = pytest.mark.usefixtures("context")
 YEAR = today().year - 1
-HEAD = [
-    "序号",
-    "项目名称",
-    "民生领域",
-    "牵头单位",
-    "资金（万元）",
-    "起止时间",
-    "时间节点",
-    "进展情况",
-    "完成情况",
-    "群众满意度",
-]
-PARK = [
-    1,
-    "穗丰市场停车场",
-    "交通",
-    "樵乐社区",
-    25,
-    f"{YEAR}年3月—11月底前",
-    "4月底完成设计；11月完工",
-    "已完成",
-    "建成84个车位",
-    "满意",
-]
-LIGHTS = [
-    2,
-    "环山步道照明",
-    "安全",
-    "樵东村党总支",
-    "12。5万元（镇财政），已用3万元。",
-    "长期",
-    "视天气安排",
-    "正在施工",
-    None,
-    None,
-]
+HEAD = ["序号", "项目名称", "民生领域", "牵头单位", "资金（万元）", "起止时间", "时间节点", "进展情况", "完成情况", "群众满意度"]  # fmt: skip
+PARK = [1, "穗丰市场停车场", "交通", "樵乐社区", 25, f"{YEAR}年3月—11月底前", "4月底完成设计；11月完工", "已完成", "建成84个车位", "满意"]  # fmt: skip
+LIGHTS = [2, "环山步道照明", "安全", "樵东村党总支", "12。5万元（镇财政），已用3万元。", "长期", "视天气安排", "正在施工", None, None]  # fmt: skip
 
 
 def take_in(content, name="清单.xlsx", year=YEAR):
@@ -86,8 +52,7 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
     batch = take_in(book([title, HEAD, PARK, LIGHTS, PARK, ["合计", *[None] * 9]], sheet="清单"))
     assert actions(batch) == [Action.NEW, Action.NEW, Action.SAME]
     assert staged_rows(batch)[1].changed["完成时限"] == ["长期", f"{YEAR}年12月31日"], "to be compared"
-    confirm(batch, by=account("lin"), at=now())
-    db.session.commit()
+    confirmed(batch)
     park, lights = projects()
     assert (park.year, park.state, park.theme, park.ended_on) == (YEAR, MatterState.DONE, "交通", date(YEAR, 11, 30))
     then = project_snapshot(park, date(YEAR, 6, 1), today())
@@ -108,25 +73,28 @@ def test_a_list_with_a_title_and_odd_cells_comes_in_as_it_stood():
 
     assert actions(take_in(book([HEAD, PARK]))) == [Action.SAME]
     assert actions(take_in(book([HEAD, PARK, LIGHTS]), year=YEAR + 1)) == [Action.NEW, Action.SAME], "one goes on"
-    roll_back(batch, by=account("lin"), at=now())
-    db.session.commit()
+    rolled_back(batch)
     assert not projects()
     assert not db.session.scalars(select(SearchPassage).where(SearchPassage.sitting_id.is_(None))).all()
 
 
-def test_what_was_finished_before_its_last_day_is_finished_today():
+def test_what_was_finished_before_its_last_day_is_finished_today(person):
     this_year = today().year
     row = [3, "长者饭堂", "养老", "樵东村", 30, f"{this_year}年1月至{this_year}年底", None, "已完成", "已开饭", None]
-    content = book([HEAD, row])
-    confirm(taken_in(content, "清单.xlsx", "projects", date(this_year, 1, 1)), by=account("lin"), at=now())
-    assert (projects()[0].state, projects()[0].ended_on) == (MatterState.DONE, today())
+    begun(title="长者饭堂")  # no project
+    confirmed(take_in(book([HEAD, row]), year=this_year))
+    (project,) = projects()
+    assert (project.state, project.ended_on) == (MatterState.DONE, today())
+    project.year, project.ended_on = YEAR, date(this_year, 1, 1)
+    assert actions(take_in(book([HEAD, row]), year=this_year)) == [Action.SAME], "it ran into this year"
+    assert projects_on(person("lin"), today())[0]
 
 
 def test_money_below_its_heading():
     read = money_below("资金（万元）")
     assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
     assert (read("无"), money_below("资金（元）")("25")) == (None, "25.00\t\t")
-    for cell in ("12,5", "12 5万", "12万5千", "3万-5万"):
+    for cell in ("12,5", "12 5万", "12万5千", "3万-5万", "很多"):
         with pytest.raises(ValueError, match="读不出金额"):
             read(cell)
 
@@ -137,8 +105,7 @@ def figures_of(there):
 
 def test_our_own_list_can_be_read_again():
     batch = take_in(book([HEAD, PARK, LIGHTS]))
-    confirm(batch, by=account("lin"), at=now())
-    db.session.commit()
+    confirmed(batch)
     person, last = with_grants(account("lin"), today()), date(YEAR, 12, 31)
     before = projects_on(person, last)[0]
     rows = list_rows(before)
@@ -148,10 +115,8 @@ def test_our_own_list_can_be_read_again():
     _, lights = ProjectsImporter().current_records(last, person)
     assert (lights["planned"], lights["source"], lights["spent"]) == ("12.5万元", "镇财政", "3万元")
     assert lights["ends_on"] == f"{YEAR}年1月1日至{YEAR}年12月31日"
-    roll_back(batch, by=account("lin"), at=now())
-    db.session.commit()
-    confirm(take_in(content), by=account("lin"), at=now())
-    db.session.commit()
+    rolled_back(batch)
+    confirmed(take_in(content))
     after = projects_on(with_grants(account("lin"), today()), last)[0]
     assert [figures_of(each) for each in after] == told
 
@@ -175,28 +140,25 @@ def test_periods_without_days_and_the_year_of_a_list():
 
 #: A list as a township wrote it; the departments of the town are no units of the Party.
 OF_DEPARTMENTS = [
-    ["西樵镇2026年“我为群众办实事”重点项目清单", *[None] * 7],
     ["序号", "项目名称", "责任单位", "配合单位", "预期目标", "完成时限", "资金（万元）", "进展情况"],
     [1, "渡口路人行道", "镇交通办", None, "新铺 600 米", "11月底", "22", "进行中"],
     [2, "环镇西路路灯二期", "镇城管办", "供电所", "更换路灯 80 盏", "2026年12月", "31", "进行中"],
-    [3, "岭脚排水沟", "镇水利所", "樵西村", "清淤 1.2 公里", "11月底", "18", "已完成"],
     [4, "社区饭堂扩建", "樵泰社区", "镇民政办", "新增 30 个餐位", "2026年12月", "26", "进行中"],
 ]
 
 
 def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written():
     batch = take_in(book(OF_DEPARTMENTS), year=2026)
-    assert [*batch.questions] == ["镇城管办", "镇水利所"]
+    assert [*batch.questions] == ["镇城管办"]
     read_with_answers(batch, {}, dict.fromkeys(batch.questions, "西樵镇"), at=now())
-    confirm(read_now(batch), by=account("lin"), at=now())
-    db.session.commit()
+    confirmed(read_now(batch))
     person = with_grants(account("lin"), today())
 
     def printed():
         lines = [project_cells(each) for each in projects_on(person, date(2026, 12, 31))[0]]
         return [(line["责任单位"], line["配合单位"]) for line in lines]
 
-    there = [("镇交通办", ""), ("镇城管办", "供电所"), ("镇水利所", "樵西村"), ("樵泰社区", "镇民政办")]
+    there = [("镇交通办", ""), ("镇城管办", "供电所"), ("樵泰社区", "镇民政办")]
     assert printed() == there
     lights = next(each for each in projects() if each.title == "环镇西路路灯二期")
     facts = {"starts_on": None, "ends_on": date(2027, 3, 31)}
@@ -210,7 +172,12 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
         ("2025年3月至11月", date(2025, 11, 30)),
         ("2025年3月至年底", date(2025, 12, 31)),
         ("2026年11月至3月", date(2027, 3, 31)),
+        ("11月至3月", date(2026, 3, 31)),
+        ("2026-3-1至3 月 1 日", date(2026, 3, 1)),
+        ({"d": "2026-06-01", "dayless": True}, date(2026, 6, 30)),
+        (46188, date(2026, 6, 15)),
+        ("20260615", date(2026, 6, 15)),
     ],
 )
 def test_the_end_of_a_period_takes_its_year_from_the_start(text, last):
-    assert parse_period(text, year=2026, today=date(2026, 5, 1))[1] == last
+    assert parse_period(read_period(text), year=2026, today=date(2026, 5, 1))[1] == last

@@ -2,50 +2,61 @@
 
 import io
 
-from tests.matters.telling import accepted, answered, done, edit, load, refusal, reported, unit
+from tests.matters.telling import (
+    accepted,
+    answered,
+    begun,
+    done,
+    dropped,
+    edit,
+    enter,
+    load,
+    rated,
+    refusal,
+    reported,
+    unit,
+)
+from tests.matters.test_figures import joined
 from tests.matters.test_public import photograph
-from xiqiao.matters.closing import drop
 from xiqiao.matters.hooks import MatterTargets
-from xiqiao.matters.joining import join, similar_reports
-from xiqiao.matters.models import Satisfaction
-
-
-def joined(matter, into, by="wen"):
-    join(matter, into, edit(matter, by))
-    return load(matter.id)
+from xiqiao.matters.joining import join, separate, similar_reports
 
 
 def test_a_lamp_that_breaks_again_is_a_new_matter_beside_the_last_one(context, person):
-    last = done(answered(), satisfaction=Satisfaction.SATISFIED)
+    last = rated(answered())
     again = reported()
     assert similar_reports(again, person("wen")) == []
     assert "当新的一件办" in refusal(join, again, last, edit(again))
-    given_up = reported()
-    drop(given_up, "归物业管", edit(given_up))
-    assert "不再办理" in refusal(join, again, given_up, edit(again))
+    for other, why in ((dropped(reported()), "不再办理"), (again, "不能和这件事"), (begun(), "不能和这件事")):
+        assert why in refusal(joined, again, other)
+    assert "没有和别的合并" in refusal(separate, again, edit(again))
+    assert "先分开办理" in refusal(dropped, joined(again, reported()))
 
 
 def test_what_went_straight_to_the_town_is_joined_to_its_like_alone(context, person):
     village, direct, other = reported(), reported(is_direct=True), reported(is_direct=True)
-    for matter, into in ((direct, village), (village, direct)):
-        assert "直接交镇" in refusal(join, matter, into, edit(matter, "lin"))
+    at_village = accepted(reported(at="西一", is_direct=True), unit("樵东村"))
+    for matter, into in ((direct, village), (village, direct), (direct, at_village)):
+        assert "直接交镇" in refusal(joined, matter, into)
     assert similar_reports(direct, person("lin")) == [other]
     reported(at="西一")
     assert similar_reports(village, person("lin")) == [], "of another village"
     assert [target.id for target in MatterTargets().targets_for(unit("东一"), person("lin"))] == [village.id]
     assert similar_reports(village, person("wen")) == []
     assert MatterTargets().url(direct.reference, person("wen")) == ""
+    assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
 
 
 def test_another_village_that_handles_a_direct_report_reads_no_other_direct_reporter(visitor, in_db):
     def hand_over():
         own = reported(is_direct=True)
-        joined(reported(name="李伯", is_direct=True), own, by="lin")
+        joined(reported(name="李伯", is_direct=True), own)
         accepted(load(own.id), unit("樵西村"), "lin")
 
     in_db(hand_over)
     page = visitor("jie").post("/matters/1/reporter")
     assert ("陈大妈" in page, "李伯" in page) == (True, False)
+    assert "李伯" in visitor("lin").post("/matters/1/reporter")
 
 
 def test_what_is_alike_is_told_by_words_that_the_person_may_read(context, person):
@@ -78,8 +89,7 @@ def test_a_receipt_keeps_its_own_answer_once_it_is_joined_and_shows_what_its_own
 def test_who_handles_it_reads_what_to_say_and_cannot_rate_as_the_villager(visitor, in_db):
     def tell():
         own = answered(name="钟秀兰")
-        other = reported(name="李伯")
-        join(other, own, edit(other))
+        other = joined(reported(name="李伯"), own)
         return [load(matter.id).report.receipt for matter in (own, other)]
 
     codes, wen = in_db(tell), visitor("wen")
@@ -96,12 +106,16 @@ def test_photographs_are_shown_to_others_once_somebody_has_ticked_it(visitor, in
     file = f"/matters/1/files/{in_db(lambda: load(1).files[0].code)}"
     assert [person.client.get(file).status_code for person in (wen, ji)] == [200, 404]
     assert "<img" not in ji.open("/matters/1").html.partition("<main")[2]
-    in_db(lambda: accepted(load(1), shows_files=True).id)
+    enter(wen, 1, shows_files="y")
     assert ji.client.get(file).status_code == 200
+    wen.fill_in("/matters/1/wording", shows_files=None)
+    assert ji.client.get(file).status_code == 404
 
 
 def test_the_accepted_report_goes_on_and_leads_to_the_other(visitor, in_db, matter):
-    own, wen = in_db(lambda: accepted(reported(text="祠堂边的水沟堵了")).id), visitor("wen")
+    own, wen = in_db(lambda: accepted(reported(), unit("东一")).id), visitor("wen")
+    visitor("feng").fill_in(f"/matters/{own}/joining", into=matter, status=403)  # the village holds the other
+    assert "之后改过" in wen.fill_in(f"/matters/{own}/joining", into=matter, version=1, status=422)
     wen.fill_in(f"/matters/{own}/joining", into=matter)
     assert in_db(lambda: load(matter).joined_to_id) == own
     assert f'href="/matters/{matter}"' in wen.open(f"/matters/{own}")

@@ -3,15 +3,11 @@
 import re
 from datetime import timedelta
 
-from tests.matters.telling import load, step_url, unit
-from tests.matters.test_votes import all_there
-from tests.meetings.conftest import loaded as record_loaded
-from xiqiao.core.clock import now, today
+from tests.matters.telling import enter, load, step_url, unit
+from tests.matters.test_votes import all_there, settled
+from xiqiao.core.clock import today
 from xiqiao.core.text import day
 from xiqiao.matters.figures import complete_decisions
-from xiqiao.meetings.minutes import write_item
-from xiqiao.meetings.models import Confirmation
-from xiqiao.meetings.transitions import confirm
 
 FIGURES = {"method": "hands", "entitled": "9", "present": "8", "in_favour": "8", "text": "同意发包方案。"}
 
@@ -20,28 +16,14 @@ def ago(days):
     return (today() - timedelta(days=days)).isoformat()
 
 
-def settled(record):
-    """Fill in and finalise a record."""
-    key = int(record.rsplit("/", 1)[1])
-    meeting = record_loaded(key)
-    meeting.sitting.place = "村委会二楼会议室"
-    for item in meeting.sitting.items:
-        write_item(meeting, item, {"text": "逐条讨论。"}, drawn_from=item.version, by=None, at=now())
-    confirm(record_loaded(key), Confirmation.CHAIR, by=None, at=now())
-
-
 def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and_one_step_again(visitor, in_db):
     wen, village = visitor("wen"), in_db(lambda: unit("樵东村").id)
     assert "鱼塘" not in wen.open("/matters?track=village")
     begun = {"unit_id": str(village), "listed_as": "村4", "title": "鱼塘发包方案", "text": "三十亩鱼塘重新发包。"}
     page = wen.fill_in("/matters/new/village", **begun).location
     key = int(page.rsplit("/", 1)[1])
-
-    def enter(**fields):
-        return wen.fill_in(page, step_url(in_db, key), **fields)
-
-    enter(on=ago(40), **FIGURES)
-    enter(on=ago(38), **FIGURES)
+    enter(wen, key, on=ago(40), **FIGURES)
+    enter(wen, key, on=ago(38), **FIGURES)
     record = wen.fill_in(page, f"{step_url(in_db, key)}/record", on=ago(35)).location
     there = in_db(lambda: all_there(record))
     first = re.search(r'href="([^"]*votes/new\?decision=[^"]*)"', wen.open(f"{record}/minutes").html)[1]
@@ -49,14 +31,14 @@ def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and
     wen.fill_in(first.replace("&amp;", "&"), vote, method="hands", in_favour=str(there))
     in_db(lambda: settled(record))
     assert f'href="{page}">回去办' in wen.open(record).html
-    enter()  # the vote is chosen already
-    enter(on=ago(33), **{**FIGURES, "entitled": "40", "present": "33", "in_favour": "33"})
-    enter(on=ago(32), where="村务公开栏")
-    result = wen.fill_in(page, step_url(in_db, key), status=422, on=ago(15))
+    enter(wen, key)  # the vote is chosen already
+    enter(wen, key, on=ago(33), **{**FIGURES, "entitled": "40", "present": "33", "in_favour": "33"})
+    enter(wen, key, on=ago(32), where="村务公开栏")
+    result = enter(wen, key, status=422, on=ago(15))
     assert "请写明公开的内容。" in result, "what was decided is not what came of it"
     assert result.form(step_url(in_db, key))["fields"]["where"] == "村务公开栏", "it hangs where the last one hung"
-    enter(on=ago(15), text="三十亩都包出去了。", remark="有人问租金，已经答复")
-    assert "已办结" in wen.open(page)
+    enter(wen, key, on=ago(15), text="三十亩都包出去了。", remark="有人问租金，已经答复")
+    assert "有人问租金，已经答复" in wen.open(page)
 
     address = f"{page}/taking-back"
     form = wen.open(address)
@@ -68,9 +50,9 @@ def test_a_decision_of_last_month_is_entered_from_the_list_to_the_last_paper_and
         "on": ago(38),
         "in_favour": "",
     }, "what was written stands there, and votes are counted anew"
-    late = wen.fill_in(page, step_url(in_db, key), status=422, on=ago(34), **FIGURES)
+    late = enter(wen, key, status=422, on=ago(34), **FIGURES)
     assert "日期晚于下一步“党员大会审议”" in late
-    enter(on=ago(37), **FIGURES)
+    enter(wen, key, on=ago(37), **FIGURES)
     sheets = wen.open(f"{page}/form").html
     days = [today() - timedelta(days=days) for days in (40, 37, 35, 33, 32, 15)]
     shown = [sheets.find(f"{day.year}年{day.month}月{day.day}日") for day in days]
@@ -96,7 +78,7 @@ def test_what_was_proposed_last_month_begins_on_its_day_and_is_not_late_at_once(
     assert "逾期" not in wen.open(page)
     key, address = int(page.rsplit("/", 1)[1]), f"{page}/taking-back"
     due = in_db(lambda: load(key).due_on)
-    early = wen.fill_in(page, step_url(in_db, key), status=422, on=ago(43), **FIGURES)
+    early = enter(wen, key, status=422, on=ago(43), **FIGURES)
     assert "日期早于提出日期" in early
     wen.submit(early, step_url(in_db, key), status=303, on=ago(40), **FIGURES)
     wen.fill_in(address, text="日期抄错了")

@@ -1,7 +1,14 @@
 """Who reports, reads and handles matters: each cell by hand."""
 
 from tests import policy
-from tests.matters.telling import planned, reported, unit
+from tests.matters.telling import accepted, done, dropped, planned, reported, unit
+from tests.organisation.conftest import BASIS
+from xiqiao.core.authority import verdict
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.matters.queries import of_units, visible_matters
+from xiqiao.organisation.mergers import end_unit
+from xiqiao.organisation.models import Unit
 
 TABLE = """
                            chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -35,3 +42,16 @@ def test_each_cell_of_the_table(context, person):
         "to-town": lambda: (to_town,),
     }
     policy.check(TABLE, things, person)
+
+
+def test_a_successor_and_those_above_a_responsible_unit_read_in_lists_as_by_the_rule(context, person):
+    matters = {
+        dropped(reported(at="东二")),
+        dropped(accepted(reported(at="樵东村"), unit("东二"))),
+        done(done(planned(to="东一"))),
+    }
+    end_unit(unit("东二"), unit("东一"), on=today(), basis=BASIS, by=person("lin"))
+    for login, expected in (("feng", matters), ("wen", matters), ("jie", set())):
+        allowed = {matter for matter in matters if verdict("read_matter", person(login), matter)}
+        assert set(db.session.scalars(visible_matters(person(login)))) == allowed == expected, login
+    assert not db.session.query(Unit).filter(of_units(Unit.id, "东二")).all()

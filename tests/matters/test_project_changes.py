@@ -5,17 +5,17 @@ from decimal import Decimal
 
 import pytest
 
-from tests.matters.telling import chosen, done, edit, load, planned, refusal, unit
+from tests.matters.telling import ago, begun, chosen, done, dropped, edit, load, planned, refusal, unit
 from xiqiao.core.clock import today
 from xiqiao.matters.actions import finish_step
 from xiqiao.matters.closing import reopen
-from xiqiao.matters.models import MatterState, Satisfaction
+from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.project_changes import plan_project, report_progress
-from xiqiao.matters.project_papers import bulletin
-from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot
+from xiqiao.matters.project_papers import bulletin, project_cells
+from xiqiao.matters.projects import ProjectSnapshot, ProjectState, project_snapshot, projects_on
 from xiqiao.matters.steps import next_step, steps_to_do
 from xiqiao.matters.taking_back import take_back
-from xiqiao.meetings.duties import period_of
+from xiqiao.meetings.duties import Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -48,10 +48,13 @@ def test_the_responsible_unit_holds_it_until_the_office_evaluates_it():
 def test_milestones_are_reached_in_any_order_and_none_is_passed_over():
     project = planned()
     first, second = steps_to_do(project.steps)[:2]
-    finish_step(project, second, on=today() - timedelta(days=2), edit=edit(project))
+    finish_step(project, second, on=ago(2), edit=edit(project))
     assert (load(project.id).stage, first.done_on, first.is_skipped) == ("完成设计", None, False)
     snapshots = [project_snapshot(project, today(), today())]
     assert "没有登记" in str(bulletin(period_of(Rhythm.MONTH, today()).after, today(), snapshots, "")), "not that month"
+    assert "完成完工验收" in str(bulletin(Period(second.done_on, 1), today(), snapshots, "")), "on its first day"
+    plan(project, [])
+    assert (project.stage, second.is_skipped) == ("评价", False), "what was reached stays, and nothing is added"
 
 
 def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper():
@@ -61,20 +64,22 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
     take_back(load(project.id), "点错了", edit=edit(project))
     project = load(project.id)
     there = project_snapshot(project, today(), today())
-    assert [(step.name, step.until) for step in there.open_milestones] == [
-        ("完成设计", soon(30)),
-        ("完工验收", soon(90)),
-    ]
+    assert [step.until for step in there.open_milestones] == [soon(30), soon(90)]
     assert there.open_milestones == there.milestones
     assert (project.stage, project.holder.short_name) == ("完成设计", "樵东村")
+    take_back(project, "定错了", edit=edit(project, "lin"))
+    assert (project.stage, project.responsible, [step for step in project.steps if step.until]) == ("定责", None, [])
 
 
-def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day():
+def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(person):
     project = planned()
     for on in (today(), soon(-3)):
-        report_progress(project, text="", spent=Decimal(200_000), problem="", on=on, edit=edit(project))
+        report_progress(project, text="", spent=Decimal(260_000), problem="", on=on, edit=edit(project))
     sums = [ProjectSnapshot(project, on=on, late_before=on).sheet.spent for on in (soon(-4), soon(-3), today())]
-    assert sums == [None, 200_000, 200_000]
+    assert sums == [None, 260_000, 260_000]
+    dropped(begun(Track.PROJECT, listed_as=""))
+    (snapshot,), candidates = projects_on(person("lin"), today())
+    assert (project_cells(snapshot)["存在问题"], candidates) == ("已用资金超过计划", [])
 
 
 def test_a_plan_that_cannot_be_is_refused():

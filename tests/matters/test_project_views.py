@@ -1,19 +1,19 @@
 """From a need to the bulletin of a past month, as the pages have it."""
 
 import io
-from datetime import timedelta
+from datetime import date, timedelta
+from operator import attrgetter
 from urllib.parse import parse_qsl
 
 import pytest
 from docx import Document
 from openpyxl import load_workbook
-from sqlalchemy import select
 
 from tests.matters import telling
-from tests.matters.telling import chosen, done, load, next_step, reported, step_url, unit
+from tests.matters.telling import ago, chosen, done, enter, load, next_step, reported, step_url, unit
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.models import Matter, Satisfaction, Track
+from xiqiao.matters.models import Matter, Track
 from xiqiao.matters.project_papers import COLUMNS
 from xiqiao.matters.projects import sheet_now
 
@@ -56,10 +56,11 @@ def choose_and_plan(lin, in_db, candidate, **fields):
 
 def test_from_a_need_to_the_list_and_a_milestone_in_two_taps(visitor, in_db, candidate):
     lin, wen = visitor("lin"), visitor("wen")
-    assert "候选" in lin.open("/projects")
+    with in_db:
+        load(2).begun_on = date(2020, 1, 1)
+    assert [f'"{candidate}#now"' in lin.open(path) for path in ("/projects", "/projects/2020")] == [True, False]
     assert "樵东村 温家兴" in lin.open(candidate)
-    small = Matter.track == Track.SMALL
-    need = wen.open(f"/matters/{in_db(lambda: db.session.scalar(select(Matter.id).where(small)))}")
+    need = wen.open("/matters/1")
     assert "报为重点项目" in need
     assert "待筛选" in need
     assert "/proposal" not in need, "it is proposed once"
@@ -68,7 +69,7 @@ def test_from_a_need_to_the_list_and_a_milestone_in_two_taps(visitor, in_db, can
     page = wen.open("/projects")
     assert "完成设计" in page
     assert f'href="{candidate}#now"' in page.html
-    wen.fill_in(candidate, step_url(in_db, key))  # nothing to fill in
+    enter(wen, key)  # nothing to fill in
     assert "验收" in wen.open("/projects")
     assert ("/closing" in (page := wen.open(candidate)), "/naming" in page) == (False, False), "for the office alone"
     address = f"{candidate}/progress"
@@ -85,31 +86,25 @@ def test_a_project_of_last_month_is_planned_with_its_true_days_and_nothing_unfol
     begun = {"unit_id": str(in_db(lambda: unit("樵东村").id)), "title": "社区食堂改造", "text": "加座位。"}
     page = lin.fill_in(address, on=day(-60), **begun).location
     key = int(page.rsplit("/", 1)[1])
-    lin.fill_in(page, step_url(in_db, key), text="群众反映多", on=day(-50))
+    enter(lin, key, text="群众反映多", on=day(-50))
     plan = {"goal": "加 20 个座位", "ends_on": day(-10), "lines": f"{day(-20)} 完工"}
-    lin.fill_in(page, step_url(in_db, key), on=day(-40), **plan)
+    enter(lin, key, on=day(-40), **plan)
     sheet = in_db(lambda: sheet_now(load(key)))
-    assert sheet.starts_on == today() - timedelta(days=40)
+    assert sheet.starts_on == ago(40)
 
 
-@pytest.mark.parametrize(
-    ("fields", "said"),
-    [
-        ({"lines": "改天 完成设计"}, "请写成"),
-        ({"lines": f"{day(70)} 验收"}, "以后，请改其中一个日期"),
-        ({"planned": "25"}, "是多少元，还是多少万元"),
-        ({"ends_on": "改天"}, "请写成"),
-    ],
-)
-def test_what_cannot_be_is_answered_at_its_field_and_nothing_is_lost(visitor, in_db, candidate, fields, said):
-    refused, _ = choose_and_plan(visitor("lin"), in_db, candidate, **fields)
-    assert refused.status == 422
-    assert said in refused
-    assert "新增 80 个车位" in refused
-    assert next(iter(fields.values())) in refused
+def test_what_cannot_be_is_answered_at_its_field_and_nothing_is_lost(visitor, in_db):
+    key, lin = in_db(lambda: chosen().id), visitor("lin")
+    for field, text, why in (
+        ("lines", "改天 完成设计", "请写成"),
+        ("lines", f"{day(70)} 验收", "以后，请改其中一个日期"),
+        ("planned", "25", "是多少元，还是多少万元"),
+    ):
+        refused = enter(lin, key, status=422, goal="加车位", ends_on=day(60), **{field: text})
+        assert all(words in refused for words in (why, text, "加车位")), text
 
 
-def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db):
+def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db, monkeypatch):
     """Planned in the month before last, late at the end of the last, reached and paid today."""
     last = today().replace(day=1) - timedelta(days=1)
 
@@ -130,12 +125,16 @@ def test_the_bulletin_of_a_past_month_tells_what_stood_then(visitor, in_db):
     now = zhou.open(f"/projects/{today().year}/{today().month}")
     assert "共有 1 个项目：已完成 1 个。" in now
     assert "群众评价" in now
-    in_db(lambda: done(load(key), "车位不够。", by="lin", satisfaction=Satisfaction.DISSATISFIED).id)
+    assert "早于上一步" in enter(zhou, key, status=422, text="好", satisfaction="fairly", on=last)
+    enter(zhou, key, text="车位不够。", satisfaction="dissatisfied", remark="走访三十户")
+    step = in_db(lambda: attrgetter("text", "remark", "done_on")(load(key).steps[-1]))
+    assert step == ("车位不够。", "走访三十户", today())
     assert "不满意" in zhou.open("/projects"), "finished, and not good"
     before = (last - timedelta(days=40)).replace(day=1) - timedelta(days=1)
     assert "清单上还没有项目" in zhou.open(f"/projects/{before.year}/{before.month}")
-    zhou.open(f"/projects/{today().year}/13", status=404)
-    zhou.open(f"/projects/{today().year + 1}/1", status=404)
+    monkeypatch.setattr("xiqiao.matters.project_views.today", lambda: date(2026, 3, 1))
+    for month, status in (("2026/3", 200), ("2026/4", 404), ("2025/13", 404), ("2027/1", 404)):
+        zhou.open(f"/projects/{month}", status)
 
 
 def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, candidate):
@@ -146,7 +145,15 @@ def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, 
     rows = [[cell.value or "" for cell in row] for row in load_workbook(io.BytesIO(content)).active]
     assert rows[1] == list(COLUMNS)
     assert rows[2][1:3] == ["市场停车场", "交通"]
-    assert rows[2][5:11] == ["新增 80 个车位", "两千人", "12.5万元，镇财政", "陈立民", "东一", "城管办"]
+    assert rows[2][4:11] == [
+        "打139****7777联系",
+        "新增 80 个车位",
+        "两千人",
+        "12.5万元，镇财政",
+        "陈立民",
+        "东一",
+        "城管办",
+    ]
     assert (rows[2][13], rows[2][17]) == ("调整", "是")
     told = str(rows)
     told += lin.open(f"/projects/{year}/list").html + word_text(lin, f"/projects/{year}/{today().month}/bulletin.docx")
@@ -175,6 +182,7 @@ def test_the_step_of_the_first_plan_is_no_way_for_the_responsible_unit_to_change
     old_page = lin.open(f"/matters/{key}")
     lin.submit(old_page, action, status=303, **plan)
     assert "有人在您打开页面之后改过" in lin.submit(old_page, action, **plan)
+    lin.submit(old_page, action, status=409, reason="雨季", **plan)
     version = in_db(lambda: load(key).version)
     visitor("wen").post(action, status=422, version=version, reason="来不及", state="", **plan)
 

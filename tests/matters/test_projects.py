@@ -63,7 +63,7 @@ def test_money_is_that_of_the_day_whenever_it_was_entered():
     spent = [entry("event.progress", JULY, spent="200000"), entry("event.progress", MARCH, spent="60000")]
     assert project_snapshot(project(*spent), JUNE, TODAY).sheet.spent == 60_000
     assert project_snapshot(project(*spent), JULY, TODAY).sheet.spent == 200_000
-    assert [ProjectSheet(planned=2, spent=spent).is_overspent for spent in (2, 3)] == [False, True]
+    assert [ProjectSheet(planned=planned, spent=3).is_overspent for planned in (None, 3, 2)] == [False, False, True]
 
 
 def test_late_projects_come_first_and_then_those_with_the_nearest_deadline():

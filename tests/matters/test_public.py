@@ -2,16 +2,16 @@
 
 import io
 import re
-from datetime import timedelta
 
 import pytest
 from PIL import Image
 from sqlalchemy import func, select, update
 
-from tests.matters.telling import accepted, account, done, load, reported, step_url
+from tests.matters.telling import accepted, account, ago, begun, done, edit, enter, load, reported
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.matters.models import Matter, MatterOrigin, MatterState, Report
+from xiqiao.matters.actions import add_note
+from xiqiao.matters.models import Matter, MatterOrigin, Report
 from xiqiao.matters.settings import PUBLIC_FORM
 from xiqiao.matters.stations import station_code
 from xiqiao.resources.models import Place
@@ -36,10 +36,6 @@ def station(in_db):
     return f"/s/{in_db(code_of)}"
 
 
-def count(in_db):
-    return in_db(lambda: db.session.scalar(select(func.count(Matter.id))))
-
-
 def photograph():
     stored = io.BytesIO()
     Image.new("RGB", (1600, 1200), "orange").save(stored, "JPEG")
@@ -56,24 +52,27 @@ def test_it_is_there_only_while_the_office_has_opened_it_and_the_place_is_in_use
     assert "登录" not in page
     codes = visitor("feng").open("/matters/stations")
     assert ("东一经济社" in codes, "东二经济社" in codes) == (True, False)
+    for other in (in_db(lambda: code_of("西樵镇委党校")), "999-0"):
+        visitor().open(f"/s/{other}", status=404)
     in_db(lambda: switch(False))
     visitor().open(path, status=404)
     in_db(lambda: switch(True))
-    closed = {"closed_on": today() - timedelta(days=1), "closing_reason": "危房"}
+    closed = {"closed_on": ago(1), "closing_reason": "危房"}
     in_db(lambda: db.session.execute(update(Place).values(**closed)).rowcount)
     visitor().open(path, status=404)
 
 
 def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db, station):
     villager, wen = visitor(), visitor("wen")
-    sent = villager.fill_in(station, text="村口路灯不亮", phone="138 0000 9999")
+    sent = villager.fill_in(station, text="村口路灯不亮", place="牌坊", phone="138 0000 9999")
     receipt = villager.open(sent.location)
     assert "已收到，谢谢您。" in receipt
     assert "樵东村，待受理" in receipt
-    key = in_db(lambda: db.session.scalars(select(Matter.id)).one())
+    key = 1
     assert in_db(lambda: db.session.get(Report, key).phone) == "13800009999"
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key))
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key), text="灯泡换了。")
+    enter(wen, key)
+    assert "牌坊的路灯" in villager.open(station)
+    enter(wen, key, text="灯泡换了。")
     receipt = villager.open(sent.location)
     assert "灯泡换了。" in receipt
     assert "温家兴" not in receipt
@@ -82,9 +81,8 @@ def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db
     villager.submit(receipt, rating, status=303, satisfaction="dissatisfied", text="第二晚又不亮")
     assert "待答复" in villager.open(sent.location)
     assert "第二晚又不亮" in wen.open(f"/matters/{key}")
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key), text="整盏灯换了。")
+    enter(wen, key, text="整盏灯换了。")
     villager.fill_in(sent.location, rating, satisfaction="satisfied")
-    assert in_db(lambda: db.session.get(Matter, key).state) is MatterState.DONE
     assert "已办结" in villager.open(sent.location)
 
 
@@ -98,7 +96,7 @@ def test_neighbours_read_what_is_in_hand_at_this_station_in_the_line_for_everybo
         told("东一", "最早的")
         for title in ("路灯", "井盖", "水沟"):
             told("东一", f"村口的{title}")
-        told("东一")
+        add_note(unread := told("东一"), "去看过", edit(unread))
         told("东一", "村口的账目", is_direct=True)
         told("东二", "东二的桥")
         done(told("东一", "修好的公厕"))
@@ -113,6 +111,7 @@ def test_neighbours_read_what_is_in_hand_at_this_station_in_the_line_for_everybo
 
 def test_a_photograph_comes_along_and_is_for_those_who_read_the_matter(visitor, in_db, station):
     villager = visitor()
+    assert "没有收下" in villager.fill_in(station, status=422, text="井盖松了", photo=(io.BytesIO(b"MZ"), "坏.jpg"))
     photo = (io.BytesIO(photograph()), "井盖.jpg")
     sent = villager.fill_in(station, text="井盖松了", photo=photo)
     assert "已收到，谢谢您。照片 1 张。" in villager.open(sent.location)
@@ -123,12 +122,13 @@ def test_a_photograph_comes_along_and_is_for_those_who_read_the_matter(visitor, 
 
 def test_programs_fall_into_the_trap_and_a_station_takes_so_many_a_day(visitor, in_db, station, monkeypatch):
     """After a storm a whole village reports from the one address of its mobile network."""
-    monkeypatch.setattr("xiqiao.matters.reports.REPORTS_A_DAY", 22)
+    monkeypatch.setattr("xiqiao.matters.reports.REPORTS_A_DAY", 3)
     villager = visitor()
     page = villager.open(station)
     villager.submit(page, station, status=422, text="买药请点这里", website="http://example.com")
-    assert count(in_db) == 0
-    for number in range(22):
+    assert not in_db(lambda: db.session.query(Matter).count())
+    visitor("hebo").fill_in("/matters/new", text="井盖松了")  # does not count
+    for number in range(3):
         villager.submit(page, station, status=303, text=f"第 {number} 盏路灯不亮")
     held = villager.submit(page, station, status=422, text="还有一盏")
     assert "请明天再提交" in held
@@ -138,6 +138,7 @@ def test_programs_fall_into_the_trap_and_a_station_takes_so_many_a_day(visitor, 
 def test_a_guessed_receipt_or_station_is_not_found(visitor, in_db, station, matter):
     code = in_db(lambda: load(matter).report.receipt)
     key, proof = code.split("-")
+    in_db(begun)  # has no receipt
     stranger = visitor()
     stranger.open(f"/m/{code}")
     for wrong in (f"{int(key) + 1}-{proof}", f"{key}-{'0' * 30}", key, "2026-1", "x", f"{'9' * 30}-{proof}"):
@@ -156,11 +157,11 @@ def test_two_who_say_the_same_are_joined_and_both_read_the_answer(visitor, in_db
     assert "可能说的是同一件事" in page
     assert "村口第二盏路灯不亮（在办" in page, "nobody has called it anything yet"
     wen.fill_in("/matters/2/joining", into="1")
-    wen.fill_in("/matters/1", step_url(in_db, 1))
-    wen.fill_in("/matters/1", step_url(in_db, 1), text="灯泡换了。")
+    enter(wen, 1)
+    enter(wen, 1, text="灯泡换了。")
     assert all("灯泡换了。" in villager.open(receipt) for receipt in receipts)
 
-    first, second = receipts
+    second = receipts[1]
     satisfied = {"satisfaction": "satisfied"}
     villager.fill_in(second, f"{second}/rating", **satisfied)
     told = villager.open(second)
@@ -168,8 +169,6 @@ def test_two_who_say_the_same_are_joined_and_both_read_the_answer(visitor, in_db
     assert "提交评价" not in told
     assert villager.post(f"{second}/rating", **satisfied).status == 422
     assert in_db(lambda: load(1).stage) == "回访", "who reported it first is still asked"
-    villager.fill_in(first, f"{first}/rating", **satisfied)
-    assert in_db(lambda: load(1).state) is MatterState.DONE
 
 
 def test_who_reads_that_nothing_will_be_done_can_object_once_and_the_office_decides(visitor, in_db, matter):

@@ -185,8 +185,6 @@ def test_what_goes_straight_to_the_town_is_not_there_for_the_village(visitor, in
     for login in ("wen", "liang", "feng", "jie"):
         visitor(login).open(f"/matters/{key}", status=404)
         assert "账目" not in visitor(login).open("/matters?state=all")
-    hebo = visitor("hebo")
-    hebo.fill_in("/matters/new", text="账目没有公开")  # nothing is told of it
     zhou = visitor("zhou")
     page = zhou.open(f"/matters/{key}")
     assert "直接交镇" in page

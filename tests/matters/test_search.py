@@ -3,11 +3,10 @@
 import pytest
 from sqlalchemy import insert, select
 
-from tests.matters.telling import LAMP, accepted, account, answered, edit, load, reported, unit
+from tests.matters.telling import LAMP, accepted, account, answered, done, dropped, load, reported, unit
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.matters.closing import drop
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.queries import of_units, visible_matters
 from xiqiao.matters.reports import report_matter
@@ -29,7 +28,10 @@ def test_one_finds_what_one_reported_oneself(app, person):
         report_matter(unit("东一"), LAMP, "祠堂", MatterOrigin.ACCOUNT, hebo.name, account=hebo, by=hebo, at=now())
         db.session.commit()
         assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
-        assert found(person("mai"), "第二盏路灯") == []
+        assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []
+        assert found(person("chen"), "东一")[0].startswith("东一，"), "a leader reads the provisional title"
+        reported("井盖松了", account=account("wen"))
+        assert found(person("wen"), "井盖") == ["井盖松了"], "once"
 
 
 def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(app, person):
@@ -67,7 +69,7 @@ def test_the_words_of_a_report_find_it_for_exactly_those_who_may_read_them(app, 
 
 def ended(matter, old, new):
     """Past records stay with the unit that has ended."""
-    drop(matter, "修好了", edit(matter, "lin"))
+    dropped(matter)
     end_unit(unit(old), unit(new), on=today(), basis="镇党委会议", by=account("lin"))
     return matter
 
@@ -75,14 +77,15 @@ def ended(matter, old, new):
 def test_titles_come_first_then_open_matters_then_the_newest(app, person):
     with app.test_request_context():
         _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
-        drop(over, "修好了", edit(over))
+        dropped(over)
         assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]
+        assert found(person("jie"), "路灯") == []
 
 
-def test_punctuation_alone_matches_no_matter(context, person):
-    reported()
-    office = person("lin")
-    assert db.session.scalars(with_words(visible_matters(office), office, "？？")).all() == []
+def test_the_list_finds_by_holder_and_answer_but_not_by_punctuation(context, person):
+    matter, office = done(accepted(reported()), "换了灯泡"), person("lin")
+    for words, expected in (("樵东村", [matter]), ("灯泡", [matter]), ("？？", [])):
+        assert db.session.scalars(with_words(visible_matters(office), office, words)).all() == expected, words
 
 
 def test_the_filter_by_unit_covers_more_units_than_a_search_lists(context):

@@ -3,34 +3,24 @@
 import pytest
 from sqlalchemy import delete, update
 
-from tests.matters.telling import LINE, accepted, answered, begun, edit, load, reported
-from tests.matters.test_decisions import voted
+from tests.matters.telling import LINE, accepted, answered, edit, load, reported
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.actions import add_note, extend
-from xiqiao.matters.closing import drop, rate, reopen
+from xiqiao.matters.actions import add_note
+from xiqiao.matters.closing import rate
 from xiqiao.matters.models import Matter, Satisfaction
 from xiqiao.matters.search_index import index_rows, matter_differences
 from xiqiao.matters.taking_back import take_back
 from xiqiao.meetings.search_index import SearchRow
-from xiqiao.meetings.votes.voting import Figures
 
 pytestmark = pytest.mark.both_engines
 
 
-def test_each_act_leaves_the_index_as_the_matter_is(context):
-    matter = accepted(reported())
-    extend(matter, 1, "等配件", edit(matter))
-    add_note(matter, "报给供电所 13800008888", edit(matter, None))
+def test_a_note_is_indexed_without_its_phone(context):
+    matter = reported()
+    add_note(matter, "报给供电所 13800008888", edit(matter))
     assert "13800008888" not in "".join(index_rows(matter)).replace(" ", "")
-    drop(matter, "归物业管", edit(matter))
-    reopen(matter, "物业没有了", edit(matter))
-    rated = answered(text="井盖松了")
-    rate(rated, Satisfaction.DISSATISFIED, "又松了", edit=edit(rated))
-    assert not voted(begun(), Figures(5, 5, against=5), 1)[0]
-    db.session.commit()
-    db.session.expire_all()
-    assert list(matter_differences()) == []
+    assert not list(matter_differences())
 
 
 def test_what_somebody_says_of_an_answer_is_found_by_nobody_also_when_it_is_taken_back(context):

@@ -1,10 +1,8 @@
 """True days: what was done before it is entered has its own day, between those of the steps around it."""
 
-from datetime import timedelta
-
 import pytest
 
-from tests.matters.telling import accepted, account, begun, done, edit, load, refusal, reported, unit
+from tests.matters.telling import accepted, account, ago, begun, done, edit, load, refusal, reported, unit
 from tests.matters.test_decisions import ALL_FOR, consulted, voted
 from tests.matters.test_taking_back import taken_back
 from xiqiao.calendar.holidays import known_days
@@ -18,10 +16,6 @@ from xiqiao.matters.votes import begin_record
 from xiqiao.meetings.votes.voting import Figures
 
 pytestmark = pytest.mark.usefixtures("context")
-
-
-def ago(days):
-    return today() - timedelta(days=days)
 
 
 def test_what_was_said_of_a_notice_is_written_down_when_it_is_over_and_no_late_entry_makes_it_late():
@@ -66,6 +60,4 @@ def test_what_may_be_left_out_takes_no_time_from_the_answer_either():
 def test_work_that_was_done_before_the_report_was_taken_up_has_its_own_day():
     matter = accepted(reported())
     finish_step(matter, steps_now(matter.steps)[1], "换了灯泡。", on=ago(3), edit=edit(matter))
-    matter = load(matter.id)
-    assert next(step for step in matter.steps if step.name == "办理").done_on == ago(3)
-    assert matter.since == today()
+    assert (matter.steps[2].done_on, matter.since) == (ago(3), today())

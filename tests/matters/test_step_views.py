@@ -1,17 +1,19 @@
 """The page of one matter, as those who work with it use it: its steps, and what else is done there."""
 
 import io
-from datetime import timedelta
 
 from sqlalchemy import select
 
 from tests.matters.telling import (
     LAMP,
     accepted,
+    ago,
     begun,
     chosen,
     done,
+    dropped,
     edit,
+    enter,
     load,
     next_step,
     reported,
@@ -20,13 +22,14 @@ from tests.matters.telling import (
     unit,
 )
 from tests.matters.test_decisions import consulted
-from tests.matters.test_figures import dropped, objected
+from tests.matters.test_figures import objected
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.closing import drop
+from xiqiao.core.text import day
 from xiqiao.matters.models import Matter, MatterState, Track, provisional_title
 from xiqiao.matters.notices import post_notice
+from xiqiao.matters.steps import steps_now
 
 
 def read(in_db, key):
@@ -43,18 +46,13 @@ def test_a_village_clerk_takes_a_streetlight_up_and_answers_in_two_forms(visitor
     assert ">村口第二盏路灯不亮，晚…</a>" in page.html, "whoever takes it up tells one from the other"
     assert f">{in_db(lambda: provisional_title(unit('东一'), today()))}</a>" in visitor("ji").open("/matters").html
     assert "樵东村，待受理" in page
-    page = wen.open(f"/matters/{matter}")
-    wen.submit(page, step_url(in_db, matter), status=303)  # what others read of it is proposed
-    page = wen.open(f"/matters/{matter}")
-    assert "待答复" in page
-    wen.submit(page, step_url(in_db, matter), status=303, text="灯泡换了，已经亮了。")
-    assert read(in_db, matter)[:2] == (MatterState.OPEN, "回访")
-    assert in_db(lambda: load(matter).theme) == ""  # nobody said any
+    enter(wen, matter)  # what others read of it is proposed
+    enter(wen, matter, text="灯泡换了，已经亮了。")
     page = wen.open(f"/matters/{matter}")
     assert "灯泡换了，已经亮了。" in unfolded(page), "what one asks about on the phone"
     assert "跳过" not in page.html.partition("<ol")[2].partition("</ol>")[0]
-    wen.submit(page, step_url(in_db, matter), status=303, satisfaction="satisfied")
-    assert read(in_db, matter)[0] is MatterState.DONE
+    assert "早于上一步" in enter(wen, matter, status=422, satisfaction="satisfied", on=ago(1))
+    enter(wen, matter, satisfaction="satisfied")
     assert f'href="/matters/{matter}/reopening"' in unfolded(wen.open(f"/matters/{matter}"))
     assert "已办结" in wen.open("/matters?state=done")
 
@@ -62,19 +60,20 @@ def test_a_village_clerk_takes_a_streetlight_up_and_answers_in_two_forms(visitor
 def test_what_one_body_decided_is_proposed_to_the_next_and_need_not_be_typed_again(visitor, in_db):
     key, wen = in_db(lambda: begun().id), visitor("wen")
     said = {"method": "hands", "entitled": "5", "present": "5", "in_favour": "3", "against": "1", "abstained": "1"}
-    too_many = wen.fill_in(f"/matters/{key}", step_url(in_db, key), status=422, **said | {"against": "2"})
+    wen.fill_in(f"/matters/{key}/naming", text="改成科创园")
+    assert in_db(lambda: load(key).text) == "改成科创园"
+    too_many = enter(wen, key, status=422, **said | {"against": "2"})
     assert "赞成 3 + 反对 2 + 弃权 1" in too_many
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said, text="公开招标")
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key), **said | {"against": ""}, issued=5, returned=5, invalid=1)
+    enter(wen, key, **said, text="公开招标")
+    enter(wen, key, **said | {"against": ""}, issued=5, returned=5, invalid=1)
     steps = in_db(lambda: [step.text for step in load(key).steps if step.done_on])
-    assert steps == ["公开招标"] * 2
+    assert steps == ["旧厂房改造成科创园。", "公开招标", "公开招标"]
     assert 'name="text"' not in wen.open(f"/matters/{key}/naming"), "what was voted on stays"
 
 
 def test_nothing_lies_with_a_unit_for_which_nobody_can_sign_in(visitor, in_db, matter):
     wen = visitor("wen")
-    page = wen.open(f"/matters/{matter}")
-    wen.submit(page, step_url(in_db, matter), status=422, to=str(in_db(lambda: unit("东二").id)))
+    enter(wen, matter, status=422, to=in_db(lambda: unit("东二").id))
     in_db(lambda: accepted(load(matter), to=unit("东二")))  # where somebody was until now
     for path in ("/", "/matters?mine=y"):
         assert f'href="/matters/{matter}"' in wen.open(path).html, path
@@ -117,17 +116,17 @@ def test_what_was_given_up_at_any_step_can_be_read_and_says_what_an_old_page_sen
     for told, said in sent.items():
         key = in_db(lambda told=told: told().id)
         action = step_url(in_db, key)
-        in_db(lambda key=key: drop(load(key), "不办了", edit(load(key), "lin")))
+        in_db(lambda key=key: dropped(load(key)))
         page = lin.open(f"/matters/{key}")
         assert "重新办理" in page, told.__name__
-        assert "不办了" in unfolded(page), told.__name__
+        assert "归物业管" in unfolded(page), told.__name__
         assert f'"{action}"' not in page.html, told.__name__
         late = lin.post(action, **said)
         assert late.status < 500, told.__name__
         assert list(said.values())[-1] in late, told.__name__
     key = in_db(lambda: consulted().id)
     action = step_url(in_db, key)
-    in_db(lambda: drop(load(key), "不办了", edit(load(key))))
+    in_db(lambda: dropped(load(key)))
     assert "这件事不再办理" in visitor("wen").post(f"{action}/record", on=today().isoformat())
 
 
@@ -135,8 +134,7 @@ def test_a_wrong_answer_is_taken_back_by_who_gave_it(visitor, in_db):
     key = in_db(lambda: accepted(reported(), unit("东一")).id)
     receipt = in_db(lambda: load(key).report.receipt)
     feng, wen, address = visitor("feng"), visitor("wen"), f"/matters/{key}/taking-back"
-    assert "撤回一步" not in feng.open(f"/matters/{key}")
-    feng.fill_in(f"/matters/{key}", step_url(in_db, key), text="下水道通了。")
+    enter(feng, key, text="下水道通了。")
     villager = visitor()
     answered = villager.open(f"/m/{receipt}")
     assert "下水道通了。" in answered
@@ -159,22 +157,29 @@ def test_a_report_that_belongs_to_another_village_is_given_to_it_with_its_report
     there = in_db(lambda: unit("樵西村").id)
     offered = [int(value) for value, _ in page.form(step_url(in_db, matter))["choices"]["to"]]
     assert in_db(lambda: unit("西一").id) not in offered, "its branches are its own affair"
-    wen.submit(page, step_url(in_db, matter), status=303, to=str(there))
+    wen.submit(page, f"{address}/steps/1", status=303, to=there, theme="交通")
+    assert "您写的没有登记" in wen.submit(page, f"{address}/steps/1")
+    assert jie.fill_in(f"{address}/return", text="不在本村").location == "/matters"
+    hand = in_db(lambda: steps_now(load(matter).steps)[0].id)
+    wen.fill_in(f"{address}?step={hand}", f"{address}/steps/{hand}", to=there, text="在交介处")
+    visitor("lin").fill_in(f"{address}/rewriting", step=hand, text="在交界处")
+    assert [text in wen.open(address) for text in ("交介", "交界", "不在本村", "，交通")] == [False, True, True, True]
     assert read(in_db, matter) == (MatterState.OPEN, "答复", "樵西村")
     assert "陈大妈" in jie.submit(jie.open(address), f"{address}/reporter")
+    jie.post(f"{address}/steps/4/record", on=today(), status=403)  # the unit is not theirs
     assert wen.post(f"{address}/reporter").status == 403
     assert LAMP not in wen.open(address), "who handed it on reads the line for everybody, and how it stands"
     assert feng.open(address).response.status_code == 200
-    jie.fill_in(address, step_url(in_db, matter), text="灯泡换了。")
+    enter(jie, matter, text="灯泡换了。")
     assert read(in_db, matter)[1:] == ("回访", "樵西村"), "they call the reporter too"
     assert f"{address}/return" not in jie.open(address).html
-    jie.fill_in(address, step_url(in_db, matter), satisfaction="dissatisfied", text="又灭了")
+    enter(jie, matter, satisfaction="dissatisfied", text="又灭了")
     assert read(in_db, matter)[1:] == ("答复", "樵西村")
 
 
 def test_of_two_who_answer_the_second_sees_what_the_first_wrote_and_keeps_the_own_words(visitor, in_db, matter):
     wen, liang = visitor("wen"), visitor("liang")
-    wen.fill_in(f"/matters/{matter}", step_url(in_db, matter))
+    enter(wen, matter)
     action = step_url(in_db, matter)
     theirs = liang.open(f"/matters/{matter}")
     wen.fill_in(f"/matters/{matter}", action, text="灯泡换了。")
@@ -191,7 +196,7 @@ def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alon
     key = in_db(lambda: db.session.scalars(select(Matter.id)).one())
     in_db(lambda: done(accepted(load(key), unit("东一")), "通了。", by="feng").id)
     rating = f"{sent.location}/rating"
-    hebo.fill_in(sent.location, rating, satisfaction="dissatisfied", text="又堵了")
+    visitor().fill_in(sent.location, rating, satisfaction="dissatisfied", text="又堵了")
     for login, is_told in (("feng", False), ("chen", False), ("wen", True), ("lin", True)):
         page = visitor(login).open(f"/matters/{key}")
         assert ("何炳坤" in page) is is_told, login
@@ -200,7 +205,7 @@ def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alon
 
 #: By the word of an act: what happened that it is not offered any more, and what a page from before it is told.
 TOO_LATE = {
-    "extension": (lambda matter: setattr(matter, "due_on", today() - timedelta(days=1)), "现在不能延期"),
+    "extension": (lambda matter: setattr(matter, "due_on", ago(1)), "现在不能延期"),
     "return": (lambda matter: done(matter, "换好了。", by="feng"), "现在不能退回"),
 }
 
@@ -229,6 +234,8 @@ def test_a_stale_form_does_not_show_the_words_of_the_reporter(visitor, in_db, ma
     old_page = wen.open(address)
     in_db(lambda: objected(dropped(load(matter))).id)
     assert "还是要办" not in wen.submit(old_page, address, status=409, text="等配件", days="1")
+    in_db(lambda: dropped(load(matter)))
+    assert "/return" not in wen.open(f"/matters/{matter}")
 
 
 def test_opinions_on_a_notice_wait_for_its_last_day(visitor, in_db):
@@ -237,3 +244,8 @@ def test_opinions_on_a_notice_wait_for_its_last_day(visitor, in_db):
     assert "还在公开" in wen.fill_in(page, action, status=422, where="公开栏", remark="无")
     wen.fill_in(page, action, where="公开栏")
     assert "提前结束的请写明原因" in wen.fill_in(page, action, status=422, remark="无")
+    enter(wen, key, remark="有人问价钱", reason="急着开工")
+    assert in_db(lambda: load(key).steps[3].remark.split()) == ["有人问价钱", f"{day(today())}提前结束：急着开工"]
+    key = in_db(lambda: hanging().id)
+    in_db(lambda: setattr(load(key).steps[3], "until", today()))
+    enter(wen, key, remark="无")  # on its last day without a reason

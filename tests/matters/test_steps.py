@@ -7,7 +7,7 @@ import pytest
 from xiqiao.calendar.working_days import Days
 from xiqiao.matters.deadlines import Clock, deadline_of
 from xiqiao.matters.models import NO_LIMIT, Level, Matter, MatterState, Skipping, Step, Track
-from xiqiao.matters.steps import MEETINGS, next_step, omissions, steps_now
+from xiqiao.matters.steps import MEETINGS, omissions, steps_now
 
 FRIDAY, MONDAY = date(2026, 3, 6), date(2026, 3, 9)
 NO_NOTICES = Days({}, frozenset())
@@ -50,7 +50,6 @@ SMALL = [("受理", NO, 1), ("交办", FREELY, 0), ("办理", FREELY, 5), ("答�
 def test_what_can_be_done_now_and_until_when(count, now, due):
     steps = way(*((*step, number < count) for number, step in enumerate(SMALL)))
     assert [step.name for step in steps_now(steps)] == now
-    assert next_step(steps) is (steps[steps.index(steps_now(steps)[-1])] if now else None)
     found = deadline_of(steps, FRIDAY, NO_NOTICES)
     assert (found.day if found else None) == due
 
@@ -103,11 +102,7 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
         (Track.VILLAGE, decided(*FOUR[:2], "notice", "notice"), ["党员大会审议", "村民（代表）会议决议"]),
         (Track.VILLAGE, decided("text", "text", "text", "text", "notice"), [*MEETINGS[Track.VILLAGE], "实施结果公开"]),
         (Track.VILLAGE, decided(*FOUR, "notice", "notice", days=1), ["第5步提前结束", "第6步提前结束"]),
-        (
-            Track.COOPERATIVE,
-            decided("text", "voting.committee", "voting.cooperative_households", "notice", "notice"),
-            [],
-        ),
+        (Track.COOPERATIVE, decided("voting.committee", "voting.cooperative_households", "notice", "notice"), []),
         (Track.COOPERATIVE, decided("text", "notice", "notice"), ["村党组织审议", "户代表会议决议"]),
     ],
 )
@@ -119,3 +114,5 @@ def test_a_skipped_step_is_left_out():
     steps = decided("text", *FOUR, "notice", "notice")
     steps[0].is_skipped = True
     assert omissions(Track.VILLAGE, steps) == ["第1步"]
+    steps[0].skipping = FREELY
+    assert omissions(Track.VILLAGE, steps) == []

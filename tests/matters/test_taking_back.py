@@ -1,10 +1,22 @@
 """撤回: what can be taken back by whom, how the matter waits then, and that nothing of what was written is lost."""
 
-from datetime import timedelta
-
 import pytest
+from flask import current_app
 
-from tests.matters.telling import accepted, account, answered, begun, done, edit, load, refusal, reported, unit
+from tests.matters.telling import (
+    accepted,
+    account,
+    ago,
+    answered,
+    begun,
+    done,
+    edit,
+    load,
+    rated,
+    refusal,
+    reported,
+    unit,
+)
 from tests.matters.test_decisions import ALL_FOR, reviewed, voted
 from tests.meetings.conftest import loaded as record_loaded
 from tests.once import told_once
@@ -12,13 +24,14 @@ from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
 from xiqiao.matters.actions import Edit, add_note, finish_step, skip_step
 from xiqiao.matters.closing import rate, reopen
+from xiqiao.matters.joining import join
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.step_days import first_day, proposed_day
+from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.taking_back import rewritable_steps, rewrite, steps_to_take_back, take_back
-from xiqiao.matters.votes import recorded_votes, take_over_vote
 from xiqiao.meetings.votes.voting import Figures
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -63,10 +76,7 @@ def test_one_vote_of_a_finished_decision_is_taken_back_and_entered_between_its_n
     assert "晚于下一步“党员大会审议”" in refusal(voted, matter, ALL_FOR, 0)
     passed, matter = voted(matter, ALL_FOR, 1)
     assert (passed, matter.state, matter.ended_on) == (True, MatterState.DONE, today())
-    assert [step.text for step in matter.steps if step.name in ("两委商议（已撤回）", "撤回")] == [
-        "同意。",
-        "日期写错了",
-    ]
+    assert [step.text for step in matter.steps if "撤回" in step.name] == ["同意。", "日期写错了"]
 
 
 def test_what_is_entered_again_begins_with_its_former_day_or_the_nearest_between_its_neighbours():
@@ -77,20 +87,11 @@ def test_what_is_entered_again_begins_with_its_former_day_or_the_nearest_between
         step = next(each for each in matter.steps if each.name == name)
         assert proposed_day(matter, step, today()) == days[name], name
     matter = begun()
-    for ago in (3, 2):
-        matter = voted(matter, ALL_FOR, ago)[1]
+    for past in (3, 2):
+        matter = voted(matter, ALL_FOR, past)[1]
     step = next(step for step in matter.steps if step.name == "党组织提议")
     step.done_on, step.entered_at = None, None
-    assert proposed_day(matter, step, today()) == today() - timedelta(days=2), "today would be refused"
-
-
-def test_a_vote_that_was_taken_over_goes_back_and_its_record_stays():
-    matter, meeting = finished()
-    matter = taken_back(matter, "党员大会审议", by="lin")
-    (vote,) = recorded_votes(matter, next_step(matter.steps))
-    assert (next_step(matter.steps).meeting_id, vote.meeting_id) == (meeting.id, meeting.id)
-    take_over_vote(matter, next_step(matter.steps), vote, edit(matter))
-    assert read_whole(matter).state is MatterState.DONE
+    assert proposed_day(matter, step, today()) == ago(2), "today would be refused"
 
 
 def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
@@ -105,13 +106,13 @@ def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
 
 
 def test_the_office_and_colleagues_take_back_too_and_others_do_not():
-    matter = done(accepted(reported(), to=unit("东一")), by="feng")
-    assert {login: offered(matter, login) for login in ("feng", "lin", "wen", "jie")} == {
-        "feng": ["答复"],
-        "lin": ["答复"],
-        "wen": [],
-        "jie": [],
-    }
+    matter = accepted(reported(), to=unit("东一"))
+    due = matter.due_on
+    add_note(done(matter, by="feng"), "打过电话。", edit(matter))
+    assert [offered(matter, login) for login in ("feng", "lin", "wen", "jie")] == [["答复"], ["答复"], [], []]
+    assert "只能撤回自己刚办的一步" in refusal(take_back, matter, "错了", edit=edit(matter))
+    matter = taken_back(matter, by="feng")
+    assert (matter.stage, matter.holder, matter.due_on, offered(matter, "feng")) == ("答复", unit("东一"), due, [])
     decision = voted(begun(), Figures(5, 5, in_favour=5))[1]
     assert offered(decision, "liang") == ["党组织提议"]
 
@@ -130,22 +131,22 @@ def test_all_steps_of_a_streetlight_go_back_one_by_one():
 
 @pytest.mark.parametrize("said", [Satisfaction.SATISFIED, Satisfaction.DISSATISFIED])
 def test_an_opinion_goes_back_to_whoever_wrote_it_down_and_what_followed_with_it(said):
-    matter = answered()
-    rate(matter, said, "还是黑", edit=edit(matter))
-    matter = read_whole(matter)
+    matter = rated(answered(), said)
     assert offered(matter, "lin") == []
     matter = taken_back(matter)
     assert matter.stage == "回访"
-    rate(matter, Satisfaction.SATISFIED, "", edit=edit(matter))
-    matter = read_whole(matter)
-    assert matter.state is MatterState.DONE
+    with current_app.test_request_context():
+        assert not form_for(matter, next_step(matter.steps)).text.data, "the words of the reporter"
+    assert rated(matter).state is MatterState.DONE
     assert [step.name for step in matter.steps if step.position > 0] == ["受理", "交办", "办理", "答复", "回访", "办结"]
 
 
 def test_what_a_villager_said_on_the_receipt_is_nobodys_to_take_back():
-    matter = answered()
-    rate(matter, Satisfaction.DISSATISFIED, "又不亮了", edit=edit(matter, None))
-    assert {login: offered(read_whole(matter), login) for login in ("wen", "lin")} == {"wen": [], "lin": []}
+    matter, other = answered(), reported()
+    join(other, matter, edit(other))
+    rate(matter, Satisfaction.SATISFIED, "", own_matter=other, edit=edit(matter, None))
+    assert offered(matter) == [], "nor the answer that it is about"
+    assert offered(rated(matter, Satisfaction.DISSATISFIED, None)) == offered(matter, "lin") == []
 
 
 @pytest.mark.parametrize("over", [lambda: finished()[0], lambda: rated(answered())], ids=["decision", "streetlight"])
@@ -156,11 +157,8 @@ def test_what_was_taken_up_again_by_mistake_is_over_as_it_was(over):
     matter = taken_back(read_whole(matter), "重新办理")
     assert (matter.state, matter.ended_on, matter.stage) == (MatterState.DONE, ended_on, "")
     assert [step.name for step in matter.steps if step.id not in there] == ["重新办理（已撤回）", "撤回"]
-
-
-def rated(matter):
-    rate(matter, Satisfaction.SATISFIED, "", edit=edit(matter))
-    return read_whole(matter)
+    reopen(matter, "再办", edit(matter))
+    assert len(offered(done(matter))) == 1, "nothing of the former round"
 
 
 def test_a_step_that_was_left_out_by_mistake_is_done_after_all():
@@ -180,7 +178,8 @@ def test_a_name_that_slipped_into_a_note_is_written_over_and_kept_nowhere():
 
 
 def test_what_was_decided_or_answered_is_not_written_over():
-    assert rewritable_steps(voted(begun(), Figures(5, 5, in_favour=5))[1], account("wen")) == []
+    for figures in (ALL_FOR, Figures(5, 5, against=5)):
+        assert rewritable_steps(voted(begun(), figures)[1], account("wen")) == []
     assert rewritable_steps(answered(), account("wen")) == []
     proposed = done(begun(Track.COOPERATIVE, at="东一", listed_as="社1"), "五户提出。")
     assert rewritable_steps(proposed, account("wen")) == []

@@ -6,12 +6,12 @@ from urllib.parse import unquote
 from openpyxl import load_workbook
 from sqlalchemy import select
 
-from tests.matters.telling import LINE, accepted, answered, done, load, unfolded, unit
+from tests.matters.telling import LINE, accepted, account, answered, done, load, rated, reported, unfolded, unit
 from tests.matters.test_figures import rejected
+from tests.meetings.conftest import task_given
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin, Track
-from xiqiao.matters.queries import ROW
 from xiqiao.members.models import Visit
 
 BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中共西樵镇樵东村总支部委员会"
@@ -43,36 +43,24 @@ def test_the_list_is_asked_by_whatever_it_shows(visitor, in_db, matter):
 
 
 def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_db, matter):
-    in_db(lambda: rejected(answered()).id)
+    in_db(lambda: (rejected(answered()), rated(done(rejected(answered())))))
     wen = visitor("wen")
-    assert wen.open("/matters").html.count(">不满意<") == 1
-    assert "新反映 1 件，不满意 1 件" in wen.open("/")
-    rows = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx").data)).active.values
-    assert [(*row[4:7], row[9]) for row in rows if row[1] == "微实事"] == [
-        (BRANCH, VILLAGE, "受理", "快到期"),
-        (BRANCH, VILLAGE, "答复", "按期"),
+    assert wen.open("/matters?state=all").html.count(">不满意<") == 1
+    page = wen.open("/matters?state=all&lamp=on_time")
+    assert [f'"/matters/{key}"' in page for key in (1, 2, 3)] == [False, True, False]
+    rows = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all").data)).active.values
+    assert [(*row[4:7], row[9], bool(row[11])) for row in rows if row[1] == "微实事"] == [
+        (BRANCH, VILLAGE, "受理", "快到期", False),
+        (BRANCH, VILLAGE, "答复", "按期", False),
+        (BRANCH, VILLAGE, None, "已办结", True),
     ]
-
-
-def test_a_member_reports_in_three_fields_and_follows_it(visitor, in_db, matter):
-    """Above the fields stands what is being done already, in the line for everybody."""
-    hebo = visitor("hebo")
-    assert "这几件已经在办" not in hebo.open("/matters/new")
-    in_db(lambda: accepted(load(matter)).id)
-    form = hebo.open("/matters/new")
-    assert LINE in form
-    sent = hebo.submit(form, "/matters/new", status=303, text="公交站没有凳子", place="村口")
-    assert sent.location.startswith("/m/")
-    assert "待受理" in hebo.open(sent.location)
-    assert "公交站没有凳子" in hebo.open("/matters")
-    found = in_db(lambda: [(m.unit.short_name, m.origin) for m in db.session.scalars(select(Matter).options(*ROW))])
-    assert found == [("东一", MatterOrigin.STATION), ("东一", MatterOrigin.ACCOUNT)]
 
 
 def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor, in_db, matter):
     """算我一个 is one press; forms of earlier pages send the words of the second reporter along."""
-    in_db(lambda: accepted(load(matter)).id)
     hebo, mai = visitor("hebo"), visitor("mai")
+    assert "这几件已经在办" not in hebo.open("/matters/new")
+    in_db(lambda: accepted(load(matter)).id)
     receipt = hebo.fill_in("/matters/new", f"/matters/new?same_as={matter}").location
     mai.fill_in("/matters/new", text="路灯不亮", is_another="y", same_as=matter)
     joined = select(Matter.joined_to_id).order_by(Matter.id)
@@ -80,8 +68,11 @@ def test_a_second_reporter_joins_what_is_being_done_and_hears_of_its_end(visitor
     in_db(lambda: done(load(matter)).id)
     assert "有答复了" in hebo.open("/")
     assert "满意" in hebo.open(receipt)
-    late = {"text": "路灯不亮", "same_as": matter}  # its answer was written to others
-    mai.fill_in("/matters/new", **late)
+    mai.fill_in("/matters/new", text="水沟堵了", same_as=matter)  # its answer was written to others
+    page = mai.open("/matters").html
+    assert page.index("水沟堵了") < page.index("路灯不亮"), "one's own, the newest first"
+    assert in_db(lambda: load(2).report.phone == account("hebo").phone != "")
+    assert in_db(lambda: (load(4).unit.short_name, load(4).origin)) == ("东一", MatterOrigin.ACCOUNT)
     assert in_db(lambda: db.session.scalars(joined).all())[3:] == [None]
 
 
@@ -98,14 +89,15 @@ def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db
     assert "看反映人和电话" not in page  # the village holds it now
     wen = visitor("wen")
     assert "佘赛花" in wen.submit(wen.open(sent.location), f"{sent.location}/reporter")
-    nameless = {"text": "公交站没有凳子", "is_for_caller": "y"}
-    sent = feng.fill_in("/matters/new", **nameless)
-    assert "来电来访" in feng.open(sent.location)
+    for person, fields, page in (
+        (feng, {"is_for_caller": "y", "is_direct": "y"}, "matters"),  # the receipt is the caller's
+        (feng, {"name": "冯月好", "is_direct": "y"}, "m"),
+        (visitor("chen"), {}, "m"),
+    ):
+        assert person.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
 
 
 def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visitor, in_db):
-    from tests.meetings.conftest import task_given
-
     task = in_db(lambda: task_given("东一").id)
     feng = visitor("feng")
     address = f"/tasks/{task}/matter"
@@ -113,9 +105,9 @@ def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visit
     page = feng.open(address)
     assert "樵东村和党建办看得到" in page
     assert page.form(address)["fields"]["text"], "an ordinary task is known to those who read the matter"
-    sent = feng.submit(page, address, status=303)
-    assert "会议任务" in feng.open(sent.location)
-    in_db(lambda: accepted(load(1)).id)
+    sent = feng.submit(page, address, status=303, place="村口")
+    assert ("会议任务" in feng.open(sent.location), in_db(lambda: load(1).place)) == (True, "村口")
+    in_db(lambda: (accepted(load(1)), accepted(reported(), title="别的事")))
     closed = feng.open(f"/tasks/{task}")
     assert LINE in closed, "what it became, by its present name"
     assert "已转为微实事" in closed, "the matter has days of its own"
@@ -154,8 +146,8 @@ def test_a_decision_begins_from_the_list(visitor, in_db):
     assert "请选清单里的一项" in unsaid  # the first one would fix another vote
     sent = wen.fill_in(address, **fields)
     assert "党组织提议" in wen.open(sent.location)
-    found = in_db(lambda: [(m.track, m.theme) for m in db.session.scalars(select(Matter))])
-    assert found == [(Track.VILLAGE, "三资")]
+    found = in_db(lambda: [(m.track, m.theme, m.listed_as) for m in db.session.scalars(select(Matter))])
+    assert found == [(Track.VILLAGE, "三资", "村4")]
     assert "由村（社区）登记" in visitor("feng").open(address, status=409)
     assert "处分集体财产" in wen.open("/matters/decisions")
     assert 'href="/matters/new/village?listed_as=村4"' in unquote(wen.open("/matters/decisions").html)

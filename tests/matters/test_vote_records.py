@@ -1,10 +1,8 @@
 """A vote that a matter took over counts as long as its record does."""
 
-from datetime import timedelta
-
 import pytest
 
-from tests.matters.telling import load, refusal, step_url
+from tests.matters.telling import enter, load, refusal
 from tests.matters.test_decisions import ALL_FOR, reviewed, voted
 from tests.matters.test_taking_back import taken_back
 from tests.meetings.conftest import loaded as record_loaded
@@ -33,26 +31,35 @@ def withdrawn(key):
     withdraw_vote(meeting, meeting.votes[0], drawn_from=meeting.votes[0].version, by=None)
 
 
-def failed(key):
+def corrected(key, against, subject=None):
     meeting = opened(key)
     vote = meeting.votes[0]
-    said = Vote(
-        decision_key=vote.decision_key, subject=vote.subject, method=vote.method, in_favour=0, against=vote.in_favour
-    )
+    figures = {"in_favour": vote.in_favour - against, "against": against}
+    said = Vote(decision_key=vote.decision_key, subject=subject or vote.subject, method=vote.method, **figures)
     correct_vote(meeting, vote, said, recounts=False, drawn_from=vote.version, by=None)
     confirm(record_loaded(key), Confirmation.CHAIR, by=None, at=now())
+    return record_loaded(key)
+
+
+def failed(key):
+    corrected(key, 9)
+
+
+def renamed(key):
+    corrected(key, 0, "别的事")
 
 
 @pytest.mark.usefixtures("context")
-@pytest.mark.parametrize("happens", [voided, withdrawn, failed, opened])
+@pytest.mark.parametrize("happens", [voided, withdrawn, failed, renamed, opened])
 def test_nothing_goes_on_from_a_vote_whose_record_says_otherwise_by_now(happens):
     matter, meeting = reviewed()
     happens(meeting.id)
     matter = read_whole(matter)
     assert "“党员大会审议”的表决现在不作数" in refusal(voted, matter, ALL_FOR)
-    matter = taken_back(read_whole(matter), "党员大会审议")
-    assert matter.stage == "党员大会审议"
-    assert bool(recorded_votes(matter, next_step(matter.steps))) is (happens in (failed, opened))
+    matter = voted(taken_back(matter, "两委商议"), ALL_FOR, 2)[1]  # an earlier step does not rest on it
+    matter = taken_back(matter, "党员大会审议")
+    assert (matter.stage, next_step(matter.steps).meeting_id) == ("党员大会审议", meeting.id)
+    assert bool(recorded_votes(matter, next_step(matter.steps))) is (happens not in (voided, withdrawn))
 
 
 def test_the_matter_says_so_and_its_form_leaves_the_vote_blank(visitor, in_db):
@@ -66,27 +73,10 @@ def test_the_matter_says_so_and_its_form_leaves_the_vote_blank(visitor, in_db):
     assert "达到三分之二" not in visitor("wen").open(f"/matters/{key}/form")
 
 
-def corrected(key, days=0, **figures):
-    """Another day, or other figures, by which it still passes."""
-    meeting = opened(key)
-    vote = meeting.votes[0]
-    if figures:
-        said = Vote(decision_key=vote.decision_key, subject=vote.subject, method=vote.method, **figures)
-        correct_vote(meeting, vote, said, recounts=False, drawn_from=vote.version, by=None)
-        meeting = record_loaded(key)
-    meeting.day += timedelta(days=days)
-    for name in ("starts_at", "ends_at"):
-        if at := getattr(meeting.sitting, name):
-            setattr(meeting.sitting, name, min(at + timedelta(days=days), now()))  # today's was held already
-    confirm(meeting, Confirmation.CHAIR, by=None, at=now())
-    return record_loaded(key)
-
-
 def test_a_corrected_vote_is_taken_back_and_taken_over_anew(visitor, in_db):
     def told():
         matter, record = reviewed()
-        there = record.votes[0].in_favour
-        meeting = corrected(record.id, in_favour=there - 1, against=1)
+        meeting = corrected(record.id, 1)
         return matter.id, meeting.votes[0].sentence, matter.steps[2].sentence
 
     key, now_said, before = in_db(told)
@@ -96,6 +86,6 @@ def test_a_corrected_vote_is_taken_back_and_taken_over_anew(visitor, in_db):
     step = in_db(lambda: next(step.id for step in load(key).steps if step.name == "党员大会审议"))
     assert "撤回一步" in wen.open(f"/matters/{key}/record"), "a former address"
     wen.fill_in(address, step=str(step), text="记录更正了")
-    wen.fill_in(f"/matters/{key}", step_url(in_db, key))
+    enter(wen, key)
     assert "现在不作数" not in wen.open(f"/matters/{key}")
     assert without_spaces(now_said) in wen.open(f"/matters/{key}/form")

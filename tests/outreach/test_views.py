@@ -55,6 +55,14 @@ def test_a_note_of_one_field_becomes_a_matter_that_leads_back_to_it(app, visitor
     assert f'href="/outreach/visits/{visit}"' not in visitor("ji").open(f"/matters/{matter.id}")
 
 
+def test_a_team_member_who_may_not_read_the_matter_returns_to_the_village(app, visitor, in_db):
+    village, hebo = in_db(lambda: telling.arranged(names=["何炳坤"]).unit_id), visitor("hebo")
+    noted(hebo, village)
+    address = f"/visits/{visit_id(app)}/matter"
+    assert not hebo.open(f"{address}?track=project").form(address)["fields"]["text"], "projects have more readers"
+    assert hebo.fill_in(address).location == f"/outreach/{village}"
+
+
 def test_what_was_heard_is_read_by_the_team_the_village_and_the_office_alone(app, visitor, team):
     noted(visitor("chen"), team)
     visit = visit_id(app)

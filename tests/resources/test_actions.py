@@ -101,6 +101,11 @@ def test_a_thing_is_offered_from_its_first_day_to_its_last_and_again_when_reopen
     for on, sentence in ((days(4), "才启用"), (days(367), "一年以内")):
         with pytest.raises(RuleBroken, match=sentence):
             shut(new_place, on)
+    for on in (days(5), days(366)):
+        shut(new_place, on)
+        edit_resource(new_place, {"opened_on": days(5)}, drawn_from=new_place.version, by=None)
+        reopen(new_place, drawn_from=new_place.version, by=None)
+    edit_resource(new_place, {"opened_on": days(5)}, drawn_from=5, by=None)
     shut(new_place, days(9))
     for on, is_open in ((days(4), False), (days(5), True), (days(9), True), (days(10), False)):
         assert (new_place in db.session.scalars(places(on)).all()) == new_place.is_in_use(on) == is_open, on
@@ -156,5 +161,6 @@ def test_what_is_in_use_hinders_the_end_of_its_unit_and_goes_to_a_successor(unit
     assert new_entries() == ["resource.handed_on", "resource.handed_on", "unit.ended"]
     with pytest.raises(RuleBroken, match="换一个所属单位"):
         reopen(closed, drawn_from=closed.version, by=None)
+    assert (room.version, speaker.version) == (3, 2)
     with pytest.raises(RuleBroken, match="请选别的单位"):
         add_resource(Place(name="新站", **station), by=None)

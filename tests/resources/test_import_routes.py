@@ -14,13 +14,24 @@ from xiqiao.resources.actions import edit_resource
 from xiqiao.resources.import_routes import stop_name
 from xiqiao.resources.models import Lesson, Route, Stop
 from xiqiao.resources.queries import all_routes, all_stops
-from xiqiao.resources.stops import remove_stop
+from xiqiao.resources.stops import add_stop, remove_stop
 
 __all__ = ["office", "read_again", "take_in"]
 
-HEAD = ["线路名称", "主题", "站点", "停留（分钟）", "路程（公里）", "路上（分钟）", "故事"]
+HEAD = [
+    "线路名称",
+    "主题",
+    "站点",
+    "停留（分钟）",
+    "路程（公里）",
+    "路上（分钟）",
+    "故事",
+    "教学内容",
+    "备注",
+    "线路介绍",
+]
 ROWS = [
-    ["东村半日线", "乡村振兴", "东一经济社党群服务站", 40, 2.5, "10分钟", "榕树下的第一次会"],
+    ["东村半日线", "乡村振兴", "东一经济社党群服务站", 40, 200, "10分钟", "榕树下的第一次会", "教", "注", "半日"],
     ["东村半日线", None, "听音湖码头", "约30", 201],
 ]
 
@@ -35,10 +46,12 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office
     import_all(batch, office)
     stops = route("东村半日线").stops
     assert [(stop.title, stop.place is not None, stop.stay_minutes, stop.next_metres) for stop in stops] == [
-        ("东一经济社党群服务站", True, 40, 2500),
+        ("东一经济社党群服务站", True, 40, 200_000),
         ("听音湖码头", False, 30, None),
     ]
     assert (stops[0].story, stops[0].next_minutes, route("东村半日线").theme) == ("榕树下的第一次会", 10, "乡村振兴")
+    assert (stops[0].notes, route("东村半日线").description) == ("注", "半日")
+    assert route("东村半日线").teaching == "东一经济社党群服务站：教"
     repeated_batch = take_in(book([HEAD, *ROWS], sheet="线路"), "routes")
     assert set(actions(repeated_batch)) == {Action.SAME}
     rolled_back(batch)
@@ -48,6 +61,11 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office
 def test_a_route_that_was_worked_on_since_is_not_taken_back(take_in, office):
     batch = take_in(book([HEAD, *ROWS], sheet="线路"), "routes")
     import_all(batch, office)
+    added = add_stop(route("东村半日线"), Stop(name="后加的", place=None), by=office())
+    db.session.commit()
+    with pytest.raises(RuleBroken, match="1 处"):
+        rolled_back(batch)
+    remove_stop(added, drawn_from=1, by=office())
     stop_id = route("东村半日线").stops[1].id
     remove_stop(db.session.scalars(all_stops().where(Stop.id == stop_id)).unique().one(), drawn_from=1, by=office())
     edit_resource(route("东村半日线"), {"description": "后来写的"}, drawn_from=1, by=office())
@@ -69,7 +87,7 @@ def test_the_name_of_a_stop_is_neither_cut_nor_made_up(cell, name):
 
 
 def test_a_theme_that_the_office_does_not_have_is_a_question(take_in, read_again):
-    batch = take_in(book([HEAD, ["东村线", "红色旅游", "→".join(["码头"] * 31)]], sheet="线路"), "routes")
+    batch = take_in(book([HEAD, ["东村线", "红色旅游", "码头→" * 31]], sheet="线路"), "routes")
     assert "红色岁月" in batch.questions["“红色旅游”是哪个主题？"]
     assert actions(read_again(batch, units={"“红色旅游”是哪个主题？": "红色岁月"})) == [
         *[Action.NEW] * 30,

@@ -12,9 +12,11 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action, importers
+from xiqiao.organisation.unit_names import UnitFinder
 from xiqiao.resources.actions import add_resource, edit_resource
 from xiqiao.resources.import_lecturers import audiences_in, topics
 from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind, Route, Stop
+from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.stops import add_stop
 
 HEAD = ["阵地名称", "类型", "所属村", "地址", "容纳人数", "是否预约", "联系电话", "启用日期"]
@@ -45,6 +47,9 @@ def test_new_places_come_in_and_known_ones_are_corrected(take_in, place):
     assert (known_place.capacity, known_place.address) == (45, "东一大榕树旁"), "an empty cell erases nothing"
     downloaded = list(importers()["places"].current_records(today(), None))
     assert (new_place in downloaded, place("樵东村旧粮仓活动室") in downloaded) == (True, False), "which is closed"
+    rolled_back(batch)
+    assert db.session.scalar(select(Place.id).where(Place.name == "东三服务站")) is None
+    assert place("东一经济社党群服务站").capacity == 40
 
 
 def test_a_list_without_kinds_leaves_those_of_known_places(take_in, place):
@@ -108,32 +113,14 @@ def test_a_place_that_stands_twice_in_a_workbook_is_read_once(take_in):
     assert actions(take_in(NEW, NEW)) == [Action.NEW, Action.CONFLICT]
 
 
-def test_a_batch_is_taken_back_whole(take_in, place, person):
-    batch = take_in(NEW, KNOWN)
-    confirmed(batch)
-    rolled_back(batch)
-    assert db.session.scalar(select(Place.id).where(Place.name == "东三服务站")) is None
-    assert place("东一经济社党群服务站").capacity == 40
-
-
-def test_a_place_that_a_route_passes_by_now_is_not_taken_back(take_in, place, person):
-    batch = take_in(NEW)
-    confirmed(batch)
-    route = add_resource(Route(name="新线", theme="乡村振兴", stops=[]), by=person("lin"))
-    add_stop(route, Stop(place=place("东三服务站")), by=person("lin"))
+def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back(take_in, place):
+    passed, changed = (confirmed(take_in([name, *NEW[1:]])) for name in ("甲站", "乙站"))
+    add_stop(add_resource(Route(name="新线", theme="乡村振兴", stops=[]), by=None), Stop(place=place("甲站")), by=None)
+    edit_resource(place("乙站"), {"name": "丙站"}, drawn_from=1, by=None)
     db.session.commit()
-    with pytest.raises(RuleBroken, match="别的记录用到了"):
-        rolled_back(batch)
-
-
-def test_a_place_that_was_changed_since_is_not_taken_back(take_in, place, person):
-    batch = take_in(NEW)
-    confirmed(batch)
-    new_place = place("东三服务站")
-    edit_resource(new_place, {"name": "东三站", "unit": new_place.unit}, drawn_from=1, by=person("zhou"))
-    db.session.commit()
-    with pytest.raises(RuleBroken, match="1 处"):
-        rolled_back(batch)
+    for batch, why in ((changed, "1 处"), (passed, "别的记录用到了")):
+        with pytest.raises(RuleBroken, match=why):
+            rolled_back(batch)
 
 
 @pytest.mark.parametrize(
@@ -146,6 +133,17 @@ def test_a_place_that_was_changed_since_is_not_taken_back(take_in, place, person
 )
 def test_a_topic_loses_only_the_number_of_its_line(cell, titles):
     assert topics(cell) == titles
+
+
+def test_a_topic_that_is_too_long_is_refused():
+    with pytest.raises(ValueError, match="最多 60 个字"):
+        topics("长" * 61)
+
+
+def test_a_short_name_finds_a_place_within_the_unit_alone(place, unit):
+    station = place("东一经济社党群服务站")
+    finder = PlaceFinder([station], UnitFinder([station.unit]))
+    assert [finder.find_similar("东一经济社", unit(name)) for name in ("樵东村", "樵西村")] == [[station], []]
 
 
 def test_a_lone_preposition_names_no_audience(context):
@@ -164,16 +162,18 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
         ["关大年", "区委党校", "长" * 300],
         ["关小年", "区委党校"],
         ["郑小荷", "东一党支部书记"],
+        ["关中年", "樵冬村"],  # a typing error, and no outsider
     ]
     workbook = book([["西樵镇讲师团名单", *[None] * 5], LECTURERS, *rows], sheet="讲师团")
     batch = taken_in(workbook, "讲师团.xlsx", "lecturers")
-    assert actions(batch) == [Action.NEW, Action.UPDATE, Action.CONFLICT, Action.CONFLICT, Action.NEW, Action.NEW]
+    assert " ".join(action.name for action in actions(batch)) == "NEW UPDATE CONFLICT CONFLICT NEW NEW CONFLICT"
     assert "学校、农村、公园" in staged_rows(batch)[0].changed["请核对"][1]
     confirmed(batch)
     new_lecturer = lecturer("陆静怡")
     assert (new_lecturer.topics, new_lecturer.audiences) == (("读懂党章", "新时代的乡村"), ("企业",))
     downloaded = {row["name"]: row for row in importers()["lecturers"].current_records(today(), person("lin"))}
     assert downloaded["陆静怡"]["phone"] == "13800001999"
+    assert not any(row["phone"] for row in importers()["lecturers"].current_records(today(), person("mai")))
     assert [downloaded[name]["unit"].short_name for name in ("关小年", "郑小荷")] == ["西樵镇", "东一"]
     assert downloaded["郑小荷"]["introduction"] == "东一党支部书记"
     known_lecturer = lecturer("何炳坤")

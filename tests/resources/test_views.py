@@ -7,8 +7,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.calendar.conftest import published
+from tests.cast import account, unit
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.organisation.mergers import end_unit
 from xiqiao.resources.models import Lecturer, Place, Route, Stop
 from xiqiao.resources.search import places_found
 
@@ -290,6 +292,8 @@ def test_a_school_reads_a_route_by_its_address_without_notes_and_phones(visitor,
 
     in_db(close)
     assert visitor().client.get(address).status_code == 404
+    visitor("zhou").fill_in("/routes/1", "/routes/1/reopen")
+    visitor().open(address)
 
 
 def test_the_former_page_of_all_lists_leads_to_the_places_or_searches_them_all(visitor):
@@ -304,11 +308,13 @@ def test_the_search_finds_places_in_use_and_the_shortest_name_first(app):
         assert not list(places_found(None, ["旧粮仓"]))
 
 
-def test_a_closed_place_and_a_former_theme_stay_when_a_route_is_edited(visitor, in_db, read_row):
+def test_a_closed_place_a_former_theme_and_an_ended_unit_stay_when_editing(visitor, in_db, read_row):
     place = read_row(Place, id=read_row(Stop, id=1).place_id)
     in_db(lambda: close_on(place.name, today() - timedelta(days=1)))
     in_db(lambda: setattr(db.session.get(Route, 1), "theme", "旧主题"))
+    in_db(lambda: end_unit(unit("东一"), unit("东二"), on=today(), basis="批复", by=account("lin")))
+    in_db(lambda: setattr(db.session.get(Lecturer, 1), "unit_id", 4))
     lin = visitor("lin")
-    for path in ("/stops/1/edit", "/routes/1/edit"):
+    for path in ("/stops/1/edit", "/routes/1/edit", "/lecturers/1/edit"):
         lin.submit(lin.open(path), path, status=303)
     assert (read_row(Stop, id=1).place_id, read_row(Route, id=1).theme) == (place.id, "旧主题")
