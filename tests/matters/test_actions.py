@@ -72,7 +72,7 @@ def test_a_matter_is_sent_back_once():
     assert "已经退回过一次" in refusal(send_back, matter, "还是不归我们管", edit(matter, "feng"))
 
 
-def test_what_has_to_be_cannot_be_skipped_and_the_rest_only_with_a_reason():
+def test_steps_are_done_in_turn_and_skipped_only_where_the_track_allows():
     matter = reported()
     assert "必经的步骤" in refusal(skip_step, matter, "不想办", edit(matter))
     for is_skipped in (False, True):
@@ -92,7 +92,7 @@ def test_a_matter_keeps_the_steps_of_its_first_day():
     rows = [row for row in rule.first[0].value if row[0] != "回访"]
     change_rule(rule, rows, today(), source="镇办会议", reason="先不回访", drawn_from=0, by=account("lin"), at=at)
     assert [step.name for step in matter.steps] == ["受理", "交办", "办理", "答复", "回访", "办结"]
-    assert [step.name for step in reported(text="井盖松了").steps] == ["受理", "交办", "办理", "答复", "办结"]
+    assert [step.name for step in reported().steps] == ["受理", "交办", "办理", "答复", "办结"]
 
 
 @pytest.mark.parametrize(
@@ -136,3 +136,4 @@ def test_each_act_refuses_a_stale_version_and_counts_as_a_change_that_the_search
         act(matter, *arguments, edit=fresh)
         assert load(matter.id).version > fresh.drawn_from, act
         assert not list(matter_differences()), act
+    assert {"延期", "退回", "分开办理"} < {step.name for step in lamp.steps}

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.matters.telling import ago, answered, dropped, edit, load, rated, refusal, reported
+from tests.matters.telling import ago, answered, dropped, edit, load, rated, refusal, reported, unit
 from tests.matters.test_figures import objected
 from xiqiao.core.clock import now, today
 from xiqiao.matters.actions import finish_step, update_open_matters
@@ -31,10 +31,11 @@ def test_what_is_given_up_can_go_on_and_what_is_done_begins_at_handing_over():
 
 
 def test_who_does_not_answer_holds_up_nothing_and_may_still_say_so_later():
-    matter = answered()
-    matter.due_on = today()
+    matter, direct = answered(), reported(is_direct=True)
+    matter.due_on, direct.holder = today(), unit("樵东村")
     update_open_matters(now())
     assert matter.is_open, "the last day is not over"
+    assert (matter.due_on > today(), direct.holder) == (True, unit("西樵镇")), "the night sets both right"
     matter.due_on = ago(1)
     update_open_matters(now())
     matter = load(matter.id)

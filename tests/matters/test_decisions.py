@@ -1,5 +1,6 @@
 """四议两公开: six steps, each vote counted by its rule, the members' meeting taken over from its record; and the papers."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -81,14 +82,16 @@ def reviewed():
     return read_whole(matter), meeting
 
 
-def test_a_notice_ends_early_with_a_reason_alone_and_the_decision_is_not_complete_then():
+def test_a_notice_ends_early_with_a_reason_alone_and_the_decision_is_not_complete_then(person):
     _, matter = voted(reviewed()[0], ALL_FOR)
     for stage in ("决议公开", "实施结果公开"):
         assert matter.stage == stage
         assert "还没有登记贴出日期" in refusal(end_notice, matter, next_step(matter.steps), "无", "", edit=edit(matter))
-        post_notice(matter, next_step(matter.steps), "同意改造。", "公开栏", today(), edit(matter))
+        post_notice(
+            matter, next_step(matter.steps), "同意改造。", "公开栏", today(), replace(edit(matter), by=person("wen"))
+        )
         step = next_step(matter.steps)
-        assert (step.by_name, step.unit_id) == ("温家兴", matter.unit_id)
+        assert (step.author, step.unit_id) == ("樵东村 温家兴", matter.unit_id)
         assert "提前结束的请写明原因" in refusal(end_notice, matter, step, "无", "", edit=edit(matter))
         end_notice(matter, step, "无", "示范", edit=edit(matter))
         assert (step.posted_until, step.notice_place) == (today(), "公开栏")

@@ -28,7 +28,7 @@ def test_the_holder_has_the_only_one_by_name_and_several_by_number(visitor, in_d
     assert f"待受理：{title}" in desk
     assert f'href="/matters/{matter}"' in desk
     assert title not in visitor("feng").open("/")
-    in_db(lambda: reported(text="井盖松了"))
+    in_db(lambda: reported())
     desk = visitor("wen").open("/")
     assert "办事：2 件在您手上" in desk
     assert "新反映 2 件" in desk
@@ -43,7 +43,7 @@ def test_the_holder_has_the_only_one_by_name_and_several_by_number(visitor, in_d
 def test_whoever_left_a_phone_alone_is_to_be_called_until_somebody_has(visitor, in_db):
     wen = visitor("wen")
     of_branch = in_db(lambda: done(accepted(reported(), unit("东一")), by="feng").id)
-    in_db(lambda: answered(text="没有留电话", phone="").id)
+    in_db(lambda: answered(phone="").id)
     assert f"请打电话：{LINE}" in wen.open("/")
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone

@@ -12,7 +12,7 @@ from xiqiao.matters.actions import update_deadline
 from xiqiao.matters.closing import object_to_dropping, reopen
 from xiqiao.matters.figures import answered_in_time
 from xiqiao.matters.joining import join, separate
-from xiqiao.matters.models import Satisfaction
+from xiqiao.matters.models import NO_LIMIT, Satisfaction
 from xiqiao.matters.queries import read_whole
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -20,13 +20,13 @@ MONTH = timedelta(days=30)
 
 
 def test_answers_are_counted_by_their_last_day_and_never_told_in_words():
-    answered(text="井盖松了")
+    answered()
     for text, days, is_answered in (("路灯不亮", 1, True), ("水沟堵了", 2, False)):
         matter = accepted(reported(text=text))
         matter.due_on = ago(days)
         if is_answered:
             done(matter)
-    accepted(reported(text="公交站没有凳子")).due_on = today()  # there is time left
+    accepted(reported()).due_on = today()  # there is time left
     answered(is_direct=True)
     dropped(reported())
 
@@ -113,10 +113,10 @@ WAYS = {
         lambda: done(days_later(objected(dropped(accepted(reported()))), 20)), (0, 1),
     ),
     "joined to a newer one late": (
-        lambda: joined(days_later(accepted(reported()), 20), accepted(reported(text="路灯坏了"))), (0, 1),
+        lambda: joined(days_later(accepted(reported()), 20), accepted(reported())), (0, 1),
     ),
     "joined soon, the other not answered yet": (
-        lambda: joined(reported(), accepted(reported(text="路灯坏了"))), (0, 0),
+        lambda: joined(reported(), accepted(reported())), (0, 0),
     ),
 }  # fmt: skip
 
@@ -131,7 +131,7 @@ def test_no_end_makes_a_late_answer_good(way):
 def test_what_goes_on_has_the_time_that_was_left():
     matter = days_later(accepted(reported()), 1)
     left = matter.due_on
-    assert taken_up_again(dropped(matter)).due_on == left
-    matter = joined(read_whole(matter), accepted(reported(text="路灯坏了")))
+    assert (dropped(matter).due_on, taken_up_again(matter).due_on) == (NO_LIMIT, left)
+    matter = joined(read_whole(matter), accepted(reported()))
     separate(matter, edit(matter))
     assert read_whole(matter).due_on == left

@@ -8,6 +8,7 @@ from tests.matters.telling import (
     ago,
     done,
     dropped,
+    edit,
     load,
     planned,
     rated,
@@ -18,6 +19,7 @@ from tests.matters.telling import (
 from tests.organisation.conftest import BASIS, branch
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.matters.closing import reopen
 from xiqiao.matters.hooks import MattersOnUnits
 from xiqiao.matters.models import MatterState
 from xiqiao.organisation.mergers import end_unit
@@ -28,25 +30,27 @@ pytestmark = [pytest.mark.both_engines, pytest.mark.usefixtures("context")]
 
 def test_a_merged_unit_hands_on_what_is_open_and_keeps_what_is_done():
     old, new = branch("西二"), unit("西一")
-    own = reported(text="水沟堵了", at="西二").id
-    held = accepted(reported(text="路灯不亮", at="西一"), to=old, by="lin").id
+    own = reported(at="西二").id
+    held = accepted(reported(at="西一"), to=old, by="lin").id
     closed = rated(done(accepted(reported(at="西二"))))
-    project = planned(to="西二").id
+    project, paused = planned(to="西二").id, dropped(planned(to="西二", at="西二"))
     end_unit(old, new, on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
     assert load(project).responsible == new
     assert (load(own).unit, load(own).holder) == (new, unit("樵西村"))
     assert (load(held).unit, load(held).holder) == (new, new)
     assert (load(closed.id).state, load(closed.id).unit) == (MatterState.DONE, old)
+    reopen(paused, "再办", edit(paused))
+    assert paused.unit == paused.holder == paused.responsible == new
 
 
 def test_what_went_past_a_village_to_the_town_does_not_come_to_it_by_a_merger():
     """The neighbours had it to do, and are one with the village now: open or done, it is the town's again."""
     village, neighbours = unit("樵泰社区"), unit("山根社区")
     past = {"at": "樵泰社区", "is_direct": True}
-    held = accepted(reported(text="账目没有公开", **past), to=neighbours, by="lin").id
+    held = accepted(reported(**past), to=neighbours, by="lin").id
     over = dropped(accepted(reported(**past), to=neighbours, by="lin"))
-    elsewhere = accepted(reported(text="账目没有公开", is_direct=True, at="樵乐社区"), to=neighbours, by="lin").id
+    elsewhere = accepted(reported(is_direct=True, at="樵乐社区"), to=neighbours, by="lin").id
     end_unit(village, neighbours, on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
     assert [load(key).holder for key in (held, over.id, elsewhere)] == [town(), town(), neighbours]

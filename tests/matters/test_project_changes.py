@@ -64,7 +64,7 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
     take_back(load(project.id), "点错了", edit=edit(project))
     project = load(project.id)
     there = project_snapshot(project, today(), today())
-    assert [step.until for step in there.open_milestones] == [soon(30), soon(90)]
+    assert [(step.since, step.until) for step in there.open_milestones] == [(today(), soon(30)), (today(), soon(90))]
     assert there.open_milestones == there.milestones
     assert (project.stage, project.holder.short_name) == ("完成设计", "樵东村")
     take_back(project, "定错了", edit=edit(project, "lin"))

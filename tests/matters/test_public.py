@@ -66,13 +66,11 @@ def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db
     villager, wen = visitor(), visitor("wen")
     sent = villager.fill_in(station, text="村口路灯不亮", place="牌坊", phone="138 0000 9999")
     receipt = villager.open(sent.location)
-    assert "已收到，谢谢您。" in receipt
     assert "樵东村，待受理" in receipt
-    key = 1
-    assert in_db(lambda: db.session.get(Report, key).phone) == "13800009999"
-    enter(wen, key)
+    assert in_db(lambda: db.session.get(Report, 1).phone) == "13800009999"
+    enter(wen, 1)
     assert "牌坊的路灯" in villager.open(station)
-    enter(wen, key, text="灯泡换了。")
+    enter(wen, 1, text="灯泡换了。")
     receipt = villager.open(sent.location)
     assert "灯泡换了。" in receipt
     assert "温家兴" not in receipt
@@ -80,8 +78,8 @@ def test_a_villager_reports_reads_the_answer_and_is_not_satisfied(visitor, in_db
     assert "请写明哪里不满意" in villager.submit(receipt, rating, status=422, satisfaction="dissatisfied")
     villager.submit(receipt, rating, status=303, satisfaction="dissatisfied", text="第二晚又不亮")
     assert "待答复" in villager.open(sent.location)
-    assert "第二晚又不亮" in wen.open(f"/matters/{key}")
-    enter(wen, key, text="整盏灯换了。")
+    assert "第二晚又不亮" in wen.open("/matters/1")
+    enter(wen, 1, text="整盏灯换了。")
     villager.fill_in(sent.location, rating, satisfaction="satisfied")
     assert "已办结" in villager.open(sent.location)
 

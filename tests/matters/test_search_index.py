@@ -26,10 +26,9 @@ def test_a_note_is_indexed_without_its_phone(context):
 def test_what_somebody_says_of_an_answer_is_found_by_nobody_also_when_it_is_taken_back(context):
     matter = answered()
     rate(matter, Satisfaction.DISSATISFIED, "电工打人", edit=edit(matter))
-    assert not [row for row in index_rows(load(matter.id)) if "打人" in row]
-    matter = load(matter.id)
+    rows = index_rows(load(matter.id))
     take_back(matter, "记错了", edit=edit(matter))
-    assert not [row for row in index_rows(load(matter.id)) if "打人" in row]
+    assert "打人" not in "".join(rows + index_rows(matter))
 
 
 def test_verify_names_what_the_index_lacks_or_has_otherwise(app, in_db):

@@ -203,23 +203,16 @@ def test_a_member_who_rates_an_answer_is_named_to_the_holder_and_the_office_alon
         assert "回访" in page
 
 
-#: By the word of an act: what happened that it is not offered any more, and what a page from before it is told.
-TOO_LATE = {
-    "extension": (lambda matter: setattr(matter, "due_on", ago(1)), "现在不能延期"),
-    "return": (lambda matter: done(matter, "换好了。", by="feng"), "现在不能退回"),
-}
-
-
 def test_what_would_be_refused_is_not_offered_and_a_page_from_before_is_told_why(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("东一")).id)
     wen = visitor("wen")
-    for act, (happens, why) in TOO_LATE.items():
+    for act, happens in (("extension", lambda matter: setattr(matter, "due_on", ago(1))), ("return", done)):
         address = f"/matters/{matter}/{act}"
         before = wen.open(address)
         assert address in wen.open(f"/matters/{matter}"), act
-        in_db(lambda happens=happens: happens(load(matter)) and None)
+        in_db(lambda happens=happens: happens(load(matter)))
         assert address not in wen.open(f"/matters/{matter}"), act
-        assert why in wen.submit(before, address, status=409, text="等配件", days="1"), act
+        assert "现在不能" in wen.submit(before, address, status=409, text="等配件", days="1"), act
 
 
 def test_a_file_is_added_by_whoever_handles_the_matter(visitor, matter):

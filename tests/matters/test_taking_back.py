@@ -138,7 +138,14 @@ def test_an_opinion_goes_back_to_whoever_wrote_it_down_and_what_followed_with_it
     with current_app.test_request_context():
         assert not form_for(matter, next_step(matter.steps)).text.data, "the words of the reporter"
     assert rated(matter).state is MatterState.DONE
-    assert [step.name for step in matter.steps if step.position > 0] == ["受理", "交办", "办理", "答复", "回访", "办结"]
+    assert [step.name for step in matter.steps if 0 < step.position < 7] == [
+        "受理",
+        "交办",
+        "办理",
+        "答复",
+        "回访",
+        "办结",
+    ]
 
 
 def test_what_a_villager_said_on_the_receipt_is_nobodys_to_take_back():

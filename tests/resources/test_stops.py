@@ -40,6 +40,7 @@ def test_stops_are_put_moved_and_removed_in_order(route, new_entries):
     for position, up, expected in [(2, True, "己戊甲乙丙丁"), (2, False, "己甲戊乙丙丁"), (1, False, "甲己戊乙丙丁")]:
         move_stop(route.stops[position - 1], up=up, by=None)
         assert order(route) == expected
+    assert " ".join(expected) in route.search_key
     for position, up, sentence in [(0, True, "第一站"), (-1, False, "最后一站")]:
         with pytest.raises(RuleBroken, match=sentence):
             move_stop(route.stops[position], up=up, by=None)
@@ -63,10 +64,11 @@ def test_a_removed_stop_is_in_the_log_and_its_number_is_never_another_stops(rout
 
 def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_by_it(route, place):
     school, stop = place("西樵镇委党校"), route.stops[1]
+    assert "甲 乙 丙" in route.search_key
     edit_stop(stop, {"name": "", "place": school}, drawn_from=1, by=None)
     assert "甲 西樵镇委党校 丙" in route.search_key
     edit_resource(school, {"name": "听音湖党校", "unit": school.unit}, drawn_from=school.version, by=None)
-    assert "甲 听音湖党校 丙" in route.search_key
+    assert ("甲 听音湖党校 丙" in route.search_key, "听音湖党校" in school.search_key) == (True, True)
     edit_stop(stop, {"name": "党校书架", "place": school}, drawn_from=2, by=None)
     assert stop.title == "党校书架"
     for action in (
