@@ -107,7 +107,7 @@ WAYS = {
     ),
     "given up soon, objected to, not answered yet": (lambda: objected(dropped(accepted(reported()))), (0, 0)),
     "given up soon, objected to weeks later, answered the same day": (
-        lambda: done(objected(days_later(dropped(days_later(accepted(reported()), 8)), 20))), (1, 1),
+        lambda: done(objected(days_later(dropped(days_later(accepted(reported()), 4)), 20))), (1, 1),
     ),
     "given up soon, objected to, answered late": (
         lambda: done(days_later(objected(dropped(accepted(reported()))), 20)), (0, 1),
