@@ -31,3 +31,9 @@ def test_a_paper_is_added_read_by_those_who_come_and_taken_away_again(visitor):
     keeper = visitor("feng")
     keeper.fill_in(PAGE, f"{path}/removal")
     assert visitor("hebo").client.get(path).status_code == 404
+
+
+def test_a_paper_of_another_event_is_not_found_here(visitor):
+    attach(visitor("feng"))
+    path = next(link["href"] for link in visitor("hebo").open(PAGE).document.all("a") if "/files/" in link["href"])
+    assert visitor("hebo").client.get(path.replace("/events/1/", "/events/2/")).status_code == 404

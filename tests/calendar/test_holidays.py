@@ -80,3 +80,12 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     assert "2027-02-12 周五 休 春节" in lin.open(PATH)
     page = visitor("hebo").open("/calendar/days/2027")
     assert ("国办发明电〔2026〕1号" in page, "没有录全" in page) == (True, True)
+
+
+def test_the_preview_warns_of_what_does_not_add_up(visitor):
+    lin = visitor("lin")
+    typed = {"value": NOTICE_2027.replace("共3天", "共4天"), "source": "国办通知", "reason": "收到通知"}
+    preview = lin.fill_in(f"{PATH}/change", f"{PATH}/preview", status=200, **typed)
+    assert "元旦写的是共4天，数下来是3天。" in preview
+    back = lin.post(f"{PATH}/preview", **typed, back="1")
+    assert back.form(f"{PATH}/preview")["fields"]["value"] == typed["value"]

@@ -357,3 +357,11 @@ def test_at_an_open_activity_those_with_a_place_are_ticked_and_nobody_else(visit
     assert feng.post(path_of(key, "arrivals"), chosen=unlisted, act="arrive").status == 422
     assert feng.post(path_of(key, "arrivals"), chosen=listed, act="arrive").status == 303
     assert in_db(lambda: came(loaded(key))) == {"何炳坤"}
+
+
+def test_the_lists_are_for_those_who_plan_the_event(visitor, hold):
+    key = hold(wants_reply=True)
+    for login in ("jie", "hebo", "gu", "axi"):
+        person = visitor(login)
+        for more in ("replies", "arrivals", "sign-in-sheet"):
+            assert person.client.get(path_of(key, more)).status_code == 403, (login, more)

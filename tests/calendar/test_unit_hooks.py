@@ -14,12 +14,13 @@ from xiqiao.calendar.feeds import FeedKind
 from xiqiao.calendar.models import Event, EventChange, EventState, Part
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.unit_hooks import EventsOnUnits
+from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.units import create_unit
+from xiqiao.organisation.units import create_unit, move_unit
 from xiqiao.resources.actions import close
 from xiqiao.resources.models import Lecturer, Place
 from xiqiao.resources.uses import uses_of
@@ -200,3 +201,14 @@ def test_a_lecturer_who_is_asked_for_counts_too(app, publish):
     publish("东一", SOON, lecturer=lecturer, title="党课")
     assert any("党课" in use.sentence for use in new_uses(app, lecturer, today()))
     assert not any("党课" in use.sentence for use in new_uses(app, db.session.scalars(select(Place)).first(), today()))
+
+
+def test_a_unit_that_moves_takes_its_calendar_along(eastern, publish, person):
+    event = publish("东九", SOON)
+    move_unit(eastern, unit_named("樵西村"), since=today(), basis="批复", by=person("lin"))
+    db.session.commit()
+    keeps = {
+        login: db.session.scalar(select(Event.id).where(viewer_of(person(login)).keeps(), Event.id == event.id))
+        for login in ("wen", "jie")
+    }
+    assert keeps == {"wen": None, "jie": event.id}

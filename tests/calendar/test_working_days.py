@@ -161,3 +161,29 @@ def test_an_answer_is_final_only_when_every_notice_is_in(start, count):
     years = {start.year, found.day.year, (found.day + timedelta(days=7)).year}
     assert found.is_provisional is not (years <= DAYS.official)
     assert bool(found.reason) is found.is_provisional
+
+
+@given(any_day, counts.filter(bool), any_days)
+def test_a_deadline_is_a_working_day(start, count, days):
+    assert is_working_day(add_working_days(start, count, days).day, days)
+
+
+@given(any_day, counts, counts, any_days)
+def test_more_working_days_end_later_and_adding_twice_is_adding_the_sum(start, one, two, days):
+    first, both = add_working_days(start, one, days).day, add_working_days(start, one + two, days).day
+    assert first <= both
+    assert add_working_days(first, two, days).day == both
+
+
+@given(any_day, st.integers(0, 60), counts, any_days)
+def test_who_begins_later_is_not_due_earlier(start, later, count, days):
+    other = start + timedelta(days=later)
+    assert add_working_days(start, count, days).day <= add_working_days(other, count, days).day or count == 0
+
+
+@given(any_day, st.integers(0, 200), st.integers(0, 200), any_days)
+def test_counts_of_neighbouring_spans_add_up(one, more, still_more, days):
+    two = one + timedelta(days=more)
+    three = two + timedelta(days=still_more)
+    whole = working_days_between(one, three, days)
+    assert working_days_between(one, two, days) + working_days_between(two, three, days) == whole

@@ -32,6 +32,7 @@ from xiqiao.matters.step_days import first_day, proposed_day
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.taking_back import rewritable_steps, rewrite, steps_to_take_back, take_back
+from xiqiao.matters.votes import recorded_votes, take_over_vote
 from xiqiao.meetings.votes.voting import Figures
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -197,3 +198,12 @@ def test_a_namesake_in_another_unit_cannot_take_back_a_step():
     finish_step(matter, next_step(matter.steps), edit=Edit(person("wen"), now(), matter.version))
     account("feng").name = account("wen").name
     assert (offered(matter, "wen"), offered(matter, "feng")) == (["受理"], [])
+
+
+def test_a_vote_that_was_taken_over_goes_back_and_its_record_stays():
+    matter, meeting = finished()
+    matter = taken_back(matter, "党员大会审议", by="lin")
+    (vote,) = recorded_votes(matter, next_step(matter.steps))
+    assert (next_step(matter.steps).meeting_id, vote.meeting_id) == (meeting.id, meeting.id)
+    take_over_vote(matter, next_step(matter.steps), vote, edit(matter))
+    assert read_whole(matter).state is MatterState.DONE

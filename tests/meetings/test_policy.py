@@ -160,3 +160,15 @@ def test_the_secretary_of_the_branch_itself_confirms_criticism(context):
 def test_criticism_is_known_by_the_words_of_an_item(text, is_meant):
     item = AgendaItem(title="", text=text, points="", decision="")
     assert mentions_criticism(item) is is_meant
+
+
+def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):
+    (draft,), (final,), (task,) = (things[name]() for name in ("draft", "final", "hebos"))
+    for character in CAST:
+        somebody = person(character.login)
+        listed = {meeting.id for meeting in db.session.scalars(visible_meetings(somebody))}
+        for meeting in (draft, final):
+            allowed = bool(verdict("read_meeting", somebody, meeting))
+            assert (meeting.id in listed) is allowed, (character.login, meeting.state)
+        tasks = {each.id for each in db.session.scalars(visible_tasks(somebody))}
+        assert (task.id in tasks) is bool(verdict("read_task", somebody, task)), character.login

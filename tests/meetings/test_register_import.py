@@ -220,3 +220,10 @@ def test_a_tick_that_somebody_gave_anew_by_hand_stays(take_in):
     rolled_back(batch)
     assert ticks() == [("自己记的", True, account("lin").name)]
     assert (kept.present, kept.version) == (None, 1), "nothing else is taken from the platform"
+
+
+def test_a_batch_goes_back_as_it_came(take_in):
+    batch = confirmed(take_in(ASSEMBLY, COMMITTEE))
+    rolled_back(batch)
+    assert records() == []
+    assert db.session.scalar(select(func.count(Sitting.id))) == 0

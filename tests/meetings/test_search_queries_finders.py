@@ -99,3 +99,12 @@ def test_a_sitting_of_two_branches_is_one_hit_and_each_reads_it_in_their_own_rec
     assert [hit.meeting.id for hit in found(person("lin"), "青石板", unit="东二").rows] == [second.id]
     assert found(person("feng"), "量路").rows == [], "tasks and votes are of one record"
     assert [hit.meeting.id for hit in found(person("wen"), "量路").rows] == [second.id] * 2
+
+
+def test_a_vote_of_one_branch_is_not_found_in_the_record_of_another_that_sat_with_it(context, person):
+    first, second = start_record(outlined("东一", "东二"))
+    db.session.add(a_vote(subject="青石板", meeting_id=second.id))
+    db.session.commit()
+    assert found(person("feng"), "青石板").rows == []
+    assert [hit.meeting.id for hit in found(person("wen"), "青石板").rows] == [second.id]
+    assert first.sitting_id == second.sitting_id

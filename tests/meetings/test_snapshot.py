@@ -1,6 +1,7 @@
 """What was finalised can be proved: one spelling, its digest, a table that refuses changes, and readable differences."""
 
 import json
+from copy import deepcopy
 from pathlib import Path
 
 import pytest
@@ -9,7 +10,7 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
-from tests.actions import reopen
+from tests.actions import confirm, reopen
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import finalised, newest, ready
 from tests.meetings.test_papers import words_of
@@ -18,8 +19,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
-from xiqiao.meetings.records import Record
-from xiqiao.meetings.snapshot import is_unchanged
+from xiqiao.meetings.records import WITHHELD, Record, without_criticism
+from xiqiao.meetings.snapshot import content_in, is_unchanged
 from xiqiao.meetings.version_differences import differences
 from xiqiao.operations.doctor import examine
 
@@ -141,3 +142,18 @@ def test_a_record_that_was_frozen_at_schema_0035_opens_and_prints_as_it_was(visi
     word = words_of(feng.client.get(f"/meetings/{key}/versions/1/record.docx").data)
     assert [each for each in told if each not in word.replace("\n", "")] == []
     assert "校验码相符" in feng.open(f"/meetings/{key}/versions")
+
+
+def test_nothing_of_a_criticism_is_left_for_those_outside_the_branch(context):
+    meeting = ready("东一", kinds=("life_meeting",))
+    item = meeting.sitting.items[-1]
+    item.is_criticism, item.points, item.text, item.decision = True, "张三：太急。", "批评意见", "虚心接受"
+    confirm(meeting)
+    content = content_in(newest(meeting))
+    shown = canonical(without_criticism(content))
+    assert "太急" in canonical(content)
+    assert not [words for words in ("太急", "批评意见", "虚心接受") if words in shown]
+    assert WITHHELD in shown
+    changed = deepcopy(content)
+    changed["agenda"][-1]["points"] = "张三：太慢。"
+    assert differences(without_criticism(content), without_criticism(changed)) == []

@@ -135,3 +135,15 @@ def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(contex
     for entry in entries:
         for words in ("站务账目", "公开站务", "账目", WENT_WELL, "站务公开不及时"):
             assert words not in f"{entry.ref_title} {entry.details}", entry.act
+
+
+def test_the_page_of_a_task_tells_what_was_found_in_criticism_only_to_who_may_read_it(visitor, in_db):
+    with in_db:
+        meeting = found_wanting(is_criticism=True)
+        close_task(meeting.tasks[0], WENT_WELL)
+        key = meeting.tasks[0].id
+    for login, reads in (("feng", True), ("lin", True), ("liang", False), ("ji", False)):
+        page = visitor(login).open(f"/tasks/{key}")
+        assert "每月公开站务" in page
+        assert ("=站务公开不及时" in page) is reads, login
+        assert (WENT_WELL in page) is reads, login

@@ -59,3 +59,17 @@ def test_what_was_finalised_or_is_there_already_stays_where_it_is(context):
     ):
         with pytest.raises(RuleBroken, match=why):
             move_to_unit(loaded(meeting.id), unit_named(unit), by=None, at=now())
+
+
+def test_what_was_ticked_and_typed_is_there_again_when_a_mistaken_change_is_taken_back(context):
+    meeting = started("东一")
+    for line in meeting.attendance:
+        line.presence, line.note = Presence.ABSENT, f"{line.name}去广州"
+    before = {line.name: line.note for line in meeting.attendance}
+    move_to_unit(meeting, unit_named("东二"), by=None, at=now())
+    there = committed(meeting)
+    assert [line.note for line in there.attendance if line.name not in before] == [""] * len(there.attendance)
+    move_to_unit(there, unit_named("东一"), by=None, at=now())
+    back = committed(there)
+    assert {line.name: line.note for line in back.attendance} == before
+    assert (back.chair_name, back.chair_id) == ("温家兴", on_roll(back, "温家兴"))

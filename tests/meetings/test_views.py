@@ -200,3 +200,30 @@ def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_
     with in_db:
         records = sat_together(int(begun.location.split("/")[2]))
         assert [each.unit_id for each in records if loaded(each.id).attendance[0].presence] == [units[1]]
+
+
+def test_a_member_sees_a_record_only_when_it_is_final_and_he_was_expected(visitor, in_db, app):
+    key = in_db(lambda: started("东一").id)
+    hebo = visitor("hebo")
+    hebo.open(f"/meetings/{key}", status=404)
+    with in_db:
+        meeting = loaded(key)
+        meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
+    assert "十一月党员大会" in hebo.open(f"/meetings/{key}")
+    visitor("jie").open(f"/meetings/{key}", status=404)
+
+
+def test_the_warning_tells_nobody_of_records_of_units_that_are_not_theirs(visitor, in_db):
+    units, kind, _ = in_db(
+        lambda: (
+            [unit_named(name).id for name in ("东一", "东二")],
+            kinds_of("party_lecture")[0].id,
+            started("东二", kinds=("party_lecture",), day=YESTERDAY, title="别人的党课").id,
+        )
+    )
+    feng, action = visitor("feng"), f"/meetings/new?unit={units[0]}"
+    page = feng.open(action)
+    answer = feng.submit(page, action, status=422, **new_fields(page, action, kind, units=units[1]))
+    assert "东二" in answer
+    assert "已经有同类的记录。确实是另一次会议的" in answer
+    assert "别人的党课" not in answer

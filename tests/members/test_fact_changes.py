@@ -298,3 +298,10 @@ def test_an_edit_names_what_changed_and_masks_the_phone():
     edit(member, birth=partial("2010-07-01"))
     refused("早于出生", edit, member, birth=partial("2012-01"))
     refused("名册里已有", edit, member, name="何炳坤", birth=None)
+
+
+def test_who_left_the_town_by_mistake_is_not_taken_off_the_register():
+    member = enrol("莫转出")
+    transfer(member, None, 5, "顺德")
+    take_back(member, K.AFFILIATION)
+    assert is_expected("西一", member)

@@ -26,6 +26,8 @@ MILESTONE = re.compile(
     rf"(?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)(?:[以之]?前(?!期))?+"
     r"(?:[\s,，、:：]++|(?<=[月份末日底前]))(?![-—~～至到]\s*\d)(?P<name>.+)"
 )
+#: Whole date with spaces, as text from Word has it: 6 月 15 日.
+SPACED_DATE = re.compile(r"^(?:\d{4}\s*年\s*)?\d\d?\s*月\s*\d\d?\s*日")
 #: Year and month without a day, such as 2026.6.
 YEAR_AND_MONTH = re.compile(rf"^(\d{{4}})[{DATE_SIGNS}](\d\d?)(?=\s)")
 
@@ -46,8 +48,9 @@ def amount_of(text: str, bare_unit: int | None = None) -> Decimal:
 
 def parse_milestone(line: str, today: date, default_year: int | None = None) -> tuple[date, str]:
     """Parse a line such as “6月30日 完成设计” into its day and name. A month alone means its last day."""
-    match = MILESTONE.fullmatch(YEAR_AND_MONTH.sub(r"\1年\2月", line))
-    advice = f"“{line[:20]}”请写成：2026-6-30 完成设计（日期写一天，中间不空格；名称最多 {LONGEST_NAME} 个字）。"
+    text = SPACED_DATE.sub(lambda spaced: "".join(spaced[0].split()), line)
+    match = MILESTONE.fullmatch(YEAR_AND_MONTH.sub(r"\1年\2月", text))
+    advice = f"“{line[:20]}”请写成：2026-6-30 完成设计（日期写一天；名称最多 {LONGEST_NAME} 个字）。"
     if match is None or len(match["name"]) > LONGEST_NAME:
         raise ValueError(advice)
     if not match["day"] and match["name"][0].isdigit():  # in “6月 1号楼封顶” the number may be a day

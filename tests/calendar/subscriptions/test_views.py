@@ -23,3 +23,10 @@ def test_who_has_it_already_is_told_so_in_few_bytes_without_rendering(client, ad
         assert again.headers["ETag"] == tag, form
         assert again.headers["Cache-Control"] == "private, max-age=3600", form
         assert not {"Set-Cookie", "Last-Modified", "Content-Type"} & set(again.headers.keys()), form
+
+
+def test_head_says_the_same_without_the_body(client, address):
+    got, head = read(client, address), client.head(address)
+    assert (head.status_code, head.get_data()) == (200, b"")
+    same = ("ETag", "Content-Type", "Content-Length", "Cache-Control", "Content-Disposition")
+    assert [head.headers[name] for name in same] == [got.headers[name] for name in same]
