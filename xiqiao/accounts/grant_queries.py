@@ -73,6 +73,14 @@ def open_grants(*conditions: ColumnElement[bool]) -> list[Grant]:
     return list(db.session.scalars(open_grants_on(today(), *conditions)))
 
 
+def grants_of(account_id: int) -> list[Grant]:
+    return open_grants(Grant.account_id == account_id)
+
+
+def future_grants(account_id: int) -> list[Grant]:
+    return open_grants(Grant.account_id == account_id, Grant.since > today())
+
+
 def grants_lent_by(account_id: int) -> list[Grant]:
     """Return the grants that this account has lent and not taken back."""
     own_ids = select(Grant.id).where(Grant.account_id == account_id)

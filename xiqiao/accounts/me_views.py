@@ -5,12 +5,11 @@ from flask_login import current_user
 from wtforms import PasswordField
 
 from xiqiao.accounts import authentication
-from xiqiao.accounts.grant_queries import grants_lent_by, open_grants
-from xiqiao.accounts.models import Grant
+from xiqiao.accounts.grant_queries import future_grants, grants_lent_by
 from xiqiao.accounts.sessions import current_session, open_sessions, sessions_of, sign_out_session, sign_out_sessions
 from xiqiao.accounts.sign_in_views import PASSWORD_VALIDATORS, NewPasswordForm, enrol_second_factor
 from xiqiao.core.authority import require
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.forms import ask
 from xiqiao.core.lookups import one_or_404
@@ -34,7 +33,7 @@ def show() -> Response:
     return page(
         "accounts/me.html",
         unit=db.session.get(Unit, current_user.unit_id) if current_user.unit_id else None,
-        future_grants=open_grants(Grant.account_id == current_user.id, Grant.since > today()),
+        future_grants=future_grants(current_user.id),
         lent_grants=grants_lent_by(current_user.id),
         sessions=open_sessions(current_user.id, now()),
         current_session=current_session(),

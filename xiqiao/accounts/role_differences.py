@@ -223,6 +223,11 @@ def heads_without_account() -> list[Post]:
     return list(db.session.scalars(posts))
 
 
+def heads_needing_account() -> list[Post]:
+    """Return the posts of `heads_without_account`, except those that were accepted as they are."""
+    return [post for post in heads_without_account() if not post.accepted]
+
+
 class ReviewQuestion(NamedTuple):
     """Choice in the form that accepts differences: a `RoleDifference`, or a 书记 without an account."""
 
@@ -240,8 +245,7 @@ def open_questions() -> dict[str, ReviewQuestion]:
         questions[difference.key] = ReviewQuestion(
             label, difference.subject, cause=difference.cause, why=difference.why
         )
-    for post in heads_without_account():
-        if not post.accepted:
-            label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
-            questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="no-account", why="不能登录")
+    for post in heads_needing_account():
+        label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
+        questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="no-account", why="不能登录")
     return questions

@@ -13,7 +13,7 @@ from xiqiao.accounts.queries import (
     visible_accounts,
     waiting_accounts,
 )
-from xiqiao.accounts.role_differences import heads_without_account
+from xiqiao.accounts.role_differences import heads_needing_account
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -81,7 +81,7 @@ def new_for(member_id: int | None = None) -> Response:
     """Open an account and print its slip, for one member or for each 书记 without an account."""
     require("open_account")
     if member_id is None:
-        members = {post.member_id: post.member for post in heads_without_account() if not post.accepted}
+        members = {post.member_id: post.member for post in heads_needing_account()}
     elif account := account_of_member(member_id):
         return go("account.show", account_id=account.id)
     else:

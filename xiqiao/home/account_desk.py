@@ -11,7 +11,7 @@ from xiqiao.accounts.essential_roles import vacancies
 from xiqiao.accounts.grant_queries import expiring_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES, awaits_role
-from xiqiao.accounts.role_differences import heads_without_account
+from xiqiao.accounts.role_differences import heads_needing_account
 from xiqiao.accounts.roles import ADMINISTRATORS, OFFICE, Role
 from xiqiao.audit.queries import head
 from xiqiao.core.authority import Person
@@ -98,7 +98,7 @@ def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
 
 def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
     may_open = account.holds("system_admin")
-    if secretary_posts := [post for post in heads_without_account() if not post.accepted]:
+    if secretary_posts := heads_needing_account():
         title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
         detail = first_names(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
         url = url_for("account.new_for" if may_open else "grants.review")

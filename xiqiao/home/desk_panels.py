@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
-from xiqiao.accounts.roles import OFFICE, READERS
+from xiqiao.accounts.roles import OFFICE, READERS, Role
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.reminders import Notice, last_of_each_event
@@ -22,6 +22,8 @@ from xiqiao.meetings.kind_table import Rhythm
 
 #: Most lines of coming events.
 MOST_EVENTS = 5
+#: Most moved or cancelled events. The others are among the reminders.
+MOST_CHANGED = 3
 #: Days ahead for which events are listed. The town has some every day, a single person few.
 TOWN_DAYS = timedelta(days=7)
 OWN_DAYS = timedelta(days=60)
@@ -29,6 +31,16 @@ OWN_DAYS = timedelta(days=60)
 
 def is_town_staff(account: Account) -> bool:
     return holds_any(account, (*OFFICE, *READERS))
+
+
+def begins_with_town(account: Account) -> bool:
+    """Return whether the desk is 全镇一页, as for the leaders of the town."""
+    return account.holds("approver") and not holds_any(account, OFFICE)
+
+
+def takes_part(account: Account) -> bool:
+    """Return whether this is a member without other work."""
+    return account.member_id is not None and account.roles <= {Role.MEMBER}
 
 
 def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaLine]:
@@ -40,25 +52,35 @@ def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaL
     return [line for line in planned if line.event is None or line.event.ends_at > at][:MOST_EVENTS]
 
 
-class NextEvent(NamedTuple):
-    """Next event of a member, with their reply and its notice if it was moved. `changed` is about other events."""
+class EventPanels(NamedTuple):
+    """Events on a desk. `reply` and `moved` belong to a member's next event, `changed` to other events."""
 
-    line: AgendaLine | None = None
+    coming: Sequence[AgendaLine]
+    other_news: Sequence[Notice]
+    next_line: AgendaLine | None = None
     reply: OwnReply | None = None
     moved: Notice | None = None
     changed: Sequence[Notice] = ()
 
 
-def next_event_of(account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime) -> NextEvent:
-    """Return the next certain event of a member."""
+def event_panels(account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime) -> EventPanels:
+    """Give a member's next certain event and the changed ones panels of their own, and repeat them nowhere else."""
+    if not takes_part(account):
+        return EventPanels(coming=agenda, other_news=news)
+    next_line = next((line for line in agenda if line.event and not (line.is_cancelled or line.has_open_day)), None)
+    event = next_line.event if next_line else None
     changes = last_of_each_event(notice for notice in news if notice.is_pressing)
-    certain_lines = (line for line in agenda if line.event and not (line.is_cancelled or line.has_open_day))
-    line = next(certain_lines, None)
-    if line is None or line.event is None:
-        return NextEvent(changed=changes)
-    reply = own_replies([line.event], account.member_id or 0, at).get(line.event.id)
-    moved = next((notice for notice in changes if notice.event.id == line.event_id), None)
-    return NextEvent(line, reply, moved=moved, changed=[notice for notice in changes if notice is not moved])
+    moved = next((notice for notice in changes if event and notice.event.id == event.id), None)
+    changed = [notice for notice in changes if notice is not moved]
+    shown_ids = {notice.event.id for notice in changed[:MOST_CHANGED]} | ({event.id} if event else set())
+    return EventPanels(
+        coming=[line for line in agenda if line.event_id not in shown_ids],
+        other_news=[notice for notice in news if notice.event.id not in shown_ids and not notice.is_pressing],
+        next_line=next_line,
+        reply=own_replies([event], account.member_id or 0, at).get(event.id) if event else None,
+        moved=moved,
+        changed=changed,
+    )
 
 
 def duty_values(account: Account, day: date) -> dict[str, Any]:

@@ -7,7 +7,7 @@ from flask_login import current_user
 from sqlalchemy import or_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.accounts.grant_queries import is_open_grant, open_grants
+from xiqiao.accounts.grant_queries import grants_of, is_open_grant, open_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import is_still_here, name_order
 from xiqiao.accounts.role_differences import differences
@@ -72,7 +72,7 @@ def colleagues_of(leaver: Leaver, successor_id: int) -> list[Account]:
     People of units that the signed-in person does not serve are left out.
     """
     own_id = leaver.account.id if leaver.account else 0
-    units = [leaver.unit, *(grant.unit for grant in open_grants(Grant.account_id == own_id))]
+    units = [leaver.unit, *(grant.unit for grant in grants_of(own_id))]
     unit_ids = ids_inside([unit.path for unit in units if serves(current_user, unit)])
     works_there = select(Grant.account_id).where(
         is_open_grant(today()), Grant.role != Role.MEMBER, Grant.unit_id.in_(unit_ids)

@@ -3,13 +3,10 @@
 from flask import Blueprint, Response, make_response, render_template
 from flask_login import current_user
 
-from xiqiao.core.authority import by_roles, require
+from xiqiao.core.authority import require
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.pages import page, wants_part
 from xiqiao.core.search import search
-
-by_roles("search", "搜索人、单位、地点、活动、会议和事情：所有登录人员（各看各的范围）。")
-
 
 bp = Blueprint("search", __name__)
 

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from wtforms import HiddenField
 
-from xiqiao.core.authority import by_roles, person_here, require
+from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import text_field
 from xiqiao.core.filters import PageNumber
@@ -13,8 +13,6 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, local_path, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.home.suggestions import make_suggestion, visible_suggestions
-
-by_roles("make_suggestion", "向党建办提意见建议：所有登录人员。")
 
 
 class SuggestionForm(Form):

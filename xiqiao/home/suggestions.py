@@ -1,4 +1,4 @@
-"""意见建议: the model, who may read and answer it, and its actions."""
+"""意见建议: notes to the office, and their answers."""
 
 from datetime import datetime
 
@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.audit.record import record
-from xiqiao.core.authority import No, Person, Verdict, holds_any, rule
+from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import Model, Reference, Versioned, db
 from xiqiao.core.pages import local_path
 
@@ -43,22 +43,6 @@ class Suggestion(Model, Versioned):
         self.answered_at = at
         self.bump()
         record("suggestion.answered", by=by, about=self.reference)
-
-
-@rule
-def may_read_suggestion(person: Person, suggestion: Suggestion) -> Verdict:
-    """查看意见建议：提出人本人、党建办。"""
-    if suggestion.author_id == person.id or holds_any(person, OFFICE):
-        return True
-    return No("只有提出人和党建办可以查看。")
-
-
-@rule
-def may_answer_suggestion(person: Person, suggestion: Suggestion) -> Verdict:
-    """答复意见建议：党建办主任、干事，不能答复自己提的。"""
-    if suggestion.author_id == person.id:
-        return No("不能答复自己提的意见建议。")
-    return holds_any(person, OFFICE) or No("意见建议由党建办答复。")
 
 
 def visible_suggestions(person: Person) -> Select[Suggestion]:

@@ -167,6 +167,9 @@ class Unit(Model, Placed, Versioned):
         """Return whether `unit` is this unit or below it."""
         return unit.path.startswith(self.path)
 
+    def may_be_below(self, parent: "Unit") -> bool:
+        return not self.contains(parent) and why_not_below(self.kind, parent.kind, parent.form) is None
+
 
 def ids_above(unit: Unit) -> list[int]:
     """Return the ids of the unit's ancestors, from the town down to its parent."""

@@ -2,6 +2,7 @@
 
 from xiqiao.accounts.roles import BRANCH, OFFICE, by_unit
 from xiqiao.core.authority import Person, by_roles, holds_any
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitKind, why_not_below
 
 by_roles("read_network", "查看三级党建网络（单位、职务）：所有登录人员。")
@@ -28,6 +29,12 @@ by_roles("import_units", "批量导入单位：党建办。", roles=OFFICE, refu
 
 
 def kinds_to_found(person: Person, parent: Unit) -> list[UnitKind]:
-    """Return the kinds of units that this person may found below the parent: a branch founds only groups."""
+    """Return the kinds of units that this person may found below the parent: a branch founds only groups.
+
+    Raises RuleBroken if there is none.
+    """
     kinds = UnitKind if holds_any(person, OFFICE) else [UnitKind.PARTY_GROUP]
-    return [kind for kind in kinds if why_not_below(kind, parent.kind, parent.form) is None]
+    possible_kinds = [kind for kind in kinds if why_not_below(kind, parent.kind, parent.form) is None]
+    if not possible_kinds:
+        raise RuleBroken(f"{parent.short_name}下面不能再设单位。")
+    return possible_kinds

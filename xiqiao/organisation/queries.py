@@ -21,6 +21,26 @@ def all_units() -> Select[Unit]:
     return select(Unit).where(Unit.ended_on.is_(None)).order_by(Unit.path)
 
 
+def present_and_former_units() -> Select[Unit]:
+    return select(Unit)
+
+
+def unit_labels(fits: Callable[[Unit], bool]) -> list[tuple[int, str]]:
+    """Return id and label of the present units that fit, in tree order: 樵东村 / 东一."""
+    units = db.session.scalars(all_units()).all()
+    names: dict[int | None, str] = {unit.id: unit.short_name for unit in units}
+    return [
+        (unit.id, f"{names.get(unit.parent_id, '')} / {unit.short_name}" if unit.depth > 1 else unit.short_name)
+        for unit in units
+        if fits(unit)
+    ]
+
+
+def full_names() -> list[tuple[int, str]]:
+    """Return id and full name of the present units, in tree order."""
+    return [(unit.id, unit.name) for unit in db.session.scalars(all_units())]
+
+
 def is_inside(paths: Iterable[str]) -> ColumnElement[bool]:
     """Return the condition that a unit is at or below one of these paths."""
     return or_(false(), *(Unit.path.startswith(path) for path in paths))

@@ -32,9 +32,14 @@ from xiqiao.organisation.unit_hooks import HOOKS
 #: Deepest level at which a unit may be placed. Four are usual; a path must fit into its column.
 DEEPEST = 8
 
+_other = aliased(Unit)
+_with_parent = select(Unit.id).join(_other, Unit.parent_id == _other.id)
+_namesakes = select(Unit.id).join(_other, Unit.name == _other.name).where(Unit.id != _other.id)
 # Refuse to undo a move if a unit was founded below the moved one since. That unit would keep a wrong path.
-_parent = aliased(Unit)
-guard_undo(Unit, select(Unit.id).join(_parent, Unit.parent_id == _parent.id).where(~Unit.path.startswith(_parent.path)))
+guard_undo(Unit, _with_parent.where(~Unit.path.startswith(_other.path)))
+# Refuse to bring a unit back if its parent has ended since, or another unit has taken its name.
+guard_undo(Unit, _with_parent.where(Unit.ended_on.is_(None), _other.ended_on.is_not(None)))
+guard_undo(Unit, _namesakes.where(Unit.ended_on.is_(None), _other.ended_on.is_(None)))
 
 
 class UnitChanges(TypedDict, total=False):
@@ -140,6 +145,7 @@ def edit_unit(
     unit: Unit, *, since: date | None, basis: str, drawn_from: int | None, by: Person, **values: Unpack[UnitChanges]
 ) -> None:
     """Change a unit from the day `since` on; without a day, correct its present state. Raises Outdated, RuleBroken."""
+    refuse_ended(unit)
     if since and not basis:
         raise RuleBroken("请写明变更的依据。", "basis")
     _refuse_future(since)
@@ -213,6 +219,7 @@ def _refuse_future(since: date | None) -> None:
 
 def move_unit(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> None:
     """Move a unit with everything below it to another parent, from the day `since` on. Raises RuleBroken."""
+    refuse_ended(unit)
     if unit.kind is UnitKind.PARTY_GROUP:
         raise RuleBroken(
             "党小组不能移到别的支部：组员的组织关系在本支部。请办理转接，再编入那里的党小组。", "parent_id"

@@ -4,15 +4,12 @@ from collections.abc import Callable, Iterable
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from sqlalchemy import select
 from wtforms import BooleanField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import (
     ChosenField,
     DayField,
@@ -30,9 +27,9 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, say
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
-from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind, why_not_below
+from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
 from xiqiao.organisation.policy import kinds_to_found
-from xiqiao.organisation.queries import all_units
+from xiqiao.organisation.queries import present_and_former_units, unit_labels
 from xiqiao.organisation.units import create_unit, edit_unit, move_unit, refuse_ended
 
 BASIS_HINT = "批复或会议，例如：西樵委〔2026〕12号"
@@ -87,14 +84,8 @@ class UnitSearch(QueryForm):
 
 def offer_units(field: SelectField, fits: Callable[[Unit], bool], empty_label: str = "") -> None:
     """Fill the field with the present units that fit, in tree order. An `empty_label` adds a choice of none."""
-    short_names: dict[int | None, str] = {}
-    options = [(0, empty_label)] if empty_label else []  # no unit has the id 0
-    for unit in db.session.scalars(all_units()):
-        short_names[unit.id] = unit.short_name
-        if fits(unit):
-            parent_name = short_names.get(unit.parent_id, "")
-            options.append((unit.id, f"{parent_name} / {unit.short_name}" if unit.depth > 1 else unit.short_name))
-    field.choices = choices(options)
+    no_unit = [(0, empty_label)] if empty_label else []  # no unit has the id 0
+    field.choices = choices([*no_unit, *unit_labels(fits)])
 
 
 bp = Blueprint("unit", __name__, url_prefix="/units")
@@ -102,7 +93,7 @@ bp = Blueprint("unit", __name__, url_prefix="/units")
 
 def unit_or_404(unit_id: int) -> Unit:
     """Return any unit, ended ones too: everybody who is signed in may know its name."""
-    return one_or_404(select(Unit), unit_id)
+    return one_or_404(present_and_former_units(), unit_id)
 
 
 def editable_unit(unit_id: int) -> Unit:
@@ -124,8 +115,6 @@ def create(unit_id: int) -> Response:
     require("found_below", parent)
     form = NewUnitForm(data={"enabled_on": today()})
     kinds = kinds_to_found(current_user, parent)
-    if not kinds:
-        raise RuleBroken(f"{parent.short_name}下面不能再设单位。")
     form.kind.choices = of_enum(kinds)
     form.offer_forms(kinds)
     return ask(
@@ -184,7 +173,7 @@ def edit(unit_id: int) -> Response:
 def move(unit_id: int) -> Response:
     unit = editable_unit(unit_id)
     form = UnitMoveForm()
-    offer_units(form.parent_id, lambda to: not unit.contains(to) and not why_not_below(unit.kind, to.kind, to.form))
+    offer_units(form.parent_id, unit.may_be_below)
 
     def move_to_parent() -> None:
         parent = unit_or_404(form.parent_id.data)
@@ -211,7 +200,7 @@ def end(unit_id: int) -> Response:
         form,
         lambda: end_unit_with_undo(
             unit,
-            db.session.get(Unit, form.successor_id.data),
+            unit_or_404(form.successor_id.data) if form.successor_id.data else None,
             on=form.on.data,
             basis=form.basis.data,
             by=current_user,

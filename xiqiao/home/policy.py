@@ -1,14 +1,37 @@
-"""Rules of authority for 交接."""
+"""Rules of authority for the desk, the search, 意见建议 and 交接."""
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, by_unit, serves
-from xiqiao.core.authority import No, Person, Verdict, rule
+from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
 from xiqiao.home.handover_models import Handover
+from xiqiao.home.suggestions import Suggestion
 
+by_roles("open_desk", "打开我的工作台：所有登录人员。")
+by_roles(
+    "read_town", "查看全镇一页：镇领导、党建办。", roles=(*OFFICE, "approver"), refusal="全镇一页由镇领导和党建办查看。"
+)
+by_roles("search", "搜索人、单位、地点、活动、会议和事情：所有登录人员（各看各的范围）。")
+by_roles("make_suggestion", "向党建办提意见建议：所有登录人员。")
 by_unit(
     "hand_over",
     "办理交接：党建办；本单位或上级的书记、文书、审核人。涉及授权的，由安全管理员确认。",
     "交接由本单位、上级或党建办办理。",
 )
+
+
+@rule
+def may_read_suggestion(person: Person, suggestion: Suggestion) -> Verdict:
+    """查看意见建议：提出人本人、党建办。"""
+    if suggestion.author_id == person.id or holds_any(person, OFFICE):
+        return True
+    return No("只有提出人和党建办可以查看。")
+
+
+@rule
+def may_answer_suggestion(person: Person, suggestion: Suggestion) -> Verdict:
+    """答复意见建议：党建办主任、干事，不能答复自己提的。"""
+    if suggestion.author_id == person.id:
+        return No("不能答复自己提的意见建议。")
+    return holds_any(person, OFFICE) or No("意见建议由党建办答复。")
 
 
 @rule
