@@ -5,17 +5,20 @@ from datetime import timedelta
 
 import pyotp
 import pytest
-from sqlalchemy import select
+from sqlalchemy import update
 
 from tests.accounts.test_sign_in_views import sign_in
 from tests.cast import account, member, one
-from xiqiao.accounts.actions import issue_slip
+from xiqiao.accounts.actions import disable_account, issue_slip
 from xiqiao.accounts.models import Account, ActivationSlip
+from xiqiao.accounts.queries import ids_with_valid_slip
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.township import PASSWORD
 
 FRESH = "osmanthus on the terrace"
+NEVER_ACTIVATED = {"password_hash": None, "password_changed_at": None}
+CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
 
 
 @pytest.fixture
@@ -35,11 +38,10 @@ def activate(person, code, password=FRESH):
 def test_the_recorder_prints_a_slip_and_the_member_sets_a_password_and_is_in(visitor):
     recorder = visitor("feng")
     page = recorder.fill_in("/accounts", "/accounts/slips", status=200, chosen="15")
-    code = re.search(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}", page.html).group(0)
+    code = CODE.search(page.html)[0]
     member = visitor()
     assert activate(member, code.lower()).location == "/"
     assert "密码已设好。" in member.open("/")
-    assert sign_in(visitor(), "mai", FRESH).location == "/"
 
 
 def test_an_account_for_a_member_is_opened_with_its_slip_by_one_press(visitor, in_db):
@@ -56,14 +58,17 @@ def test_a_slip_is_good_for_one_password(in_db, visitor, slip):
     elsewhere, person, second_visitor = visitor("mai"), visitor(), visitor()
     assert sign_in(visitor(), "mai", PASSWORD).location == "/", "the old password works until then"
     second_visitor.fill_in("/activate", code=slip)
+    in_db(lambda: setattr(account("mai"), "locked_until", now() + timedelta(minutes=9)))
     assert activate(person, slip, "xiqiao2026").status == 422
     page = person.open("/activate/password")
     assert person.submit(page, "/activate/password", password=FRESH, repeated="other").status == 422
     assert person.submit(page, "/activate/password", password=FRESH, repeated=FRESH).location == "/"
     second_visitor.open("/activate/password", status=404)
     elsewhere.open("/", status=303)
-    assert sign_in(visitor(), "mai", PASSWORD).status == 422
-    assert "已使用" in activate(visitor(), slip)
+    assert [sign_in(visitor(), "mai", password).status for password in (PASSWORD, FRESH)] == [422, 303]
+    for code in (slip, "AAAA"):
+        assert "已使用" in activate(visitor(), code)
+    assert in_db(lambda: one(ActivationSlip).used_at and ids_with_valid_slip()) == set()
 
 
 def replace():
@@ -74,7 +79,11 @@ def expire():
     one(ActivationSlip).expires_at = now()
 
 
-@pytest.mark.parametrize("happens", [replace, expire])
+def turn_clock_back():
+    one(ActivationSlip).issued_at = now() + timedelta(hours=8)
+
+
+@pytest.mark.parametrize("happens", [replace, expire, turn_clock_back])
 def test_a_void_slip_sets_no_password(in_db, visitor, slip, happens):
     opened = visitor()
     opened.fill_in("/activate", code=slip)
@@ -86,8 +95,7 @@ def test_a_void_slip_sets_no_password(in_db, visitor, slip, happens):
 
 def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
     with in_db:
-        disabled = account("mai")
-        disabled.disabled_at, disabled.disabled_reason = now(), "转出"
+        disable_account(account("mai"), "转出", drawn_from=1, by=None, at=now())
     assert activate(visitor(), slip).status == 422
 
 
@@ -102,39 +110,34 @@ def test_a_slip_replaces_the_password_and_never_the_second_factor(in_db, visitor
     thief = visitor()
     assert activate(thief, slip).location == "/sign-in/second-factor"
     thief.open("/", status=303)
-    owner = thief.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())
-    assert owner.location == "/"
+    assert thief.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now()).location == "/"
 
 
 def test_slips_of_a_unit_are_printed_in_portions_and_none_is_voided(in_db, visitor, monkeypatch):
     with in_db:
-        unit_id = account("feng").unit_id
-        for clerk in db.session.scalars(select(Account).where(Account.unit_id == unit_id)):
-            clerk.password_hash = clerk.password_changed_at = None
-        count = db.session.query(Account).filter_by(unit_id=unit_id).count()
-    monkeypatch.setattr("xiqiao.accounts.slip_views.MOST_SLIPS", count - 1)
+        db.session.execute(update(Account).where(Account.login != "axi").values(NEVER_ACTIVATED))
+    monkeypatch.setattr("xiqiao.accounts.slip_views.MOST_SLIPS", 2)
     axi = visitor("axi")
-    first = axi.post("/accounts/slips", unit=unit_id)
-    assert (first.html.count('class="slip"'), "请再按一次" in first) == (count - 1, True)
-    rest = axi.post("/accounts/slips", unit=unit_id, valid_slips="keep")
+    first = axi.post("/accounts/slips", unit=4)
+    assert (first.html.count('class="slip"'), "请再按一次" in first) == (2, True)
+    rest = axi.post("/accounts/slips", unit=4, valid_slips="keep")
     assert (rest.html.count('class="slip"'), "请再按一次" in rest) == (1, False)
-    assert in_db(lambda: db.session.query(ActivationSlip).filter_by(is_void=True).count()) == 0
+    assert len(in_db(ids_with_valid_slip)) == 3
 
 
 def test_valid_slips_are_replaced_only_after_a_question(visitor, in_db, slip):
     """After an import of accounts, those whose slips were handed out before must not lose them."""
     with in_db:
-        people = account("mai"), account("hebo")
-        for holder in people:
-            holder.password_hash = holder.password_changed_at = None
-        with_slip, without = (holder.id for holder in people)
+        db.session.execute(update(Account).where(Account.unit_id == 4).values(NEVER_ACTIVATED))
     axi = visitor("axi")
     page = axi.open("/accounts?state=without_slip")
     assert ("何炳坤" in page, "麦小苗" in page) == (True, False)
-    question = axi.post("/accounts/slips", chosen=[with_slip, without])
+    question = axi.post("/accounts/slips", chosen=[14, 15])
     assert ("麦小苗已有激活条" in question, "slip-code" in question) == (True, False)
     keep, replace = (form["fields"] for form in question.document.forms if "valid_slips" in form["fields"])
-    assert axi.post("/accounts/slips", **keep | {"chosen": [with_slip, without]}).html.count("slip-code") == 1
+    assert axi.post("/accounts/slips", **keep | {"chosen": [14, 15]}).html.count("slip-code") == 1
     assert in_db(lambda: db.session.query(ActivationSlip).filter_by(is_void=True).count()) == 0
-    assert axi.post("/accounts/slips", **replace | {"chosen": [with_slip, without]}).html.count("slip-code") == 2
+    printed = axi.post("/accounts/slips", **replace | {"chosen": [14, 15]})
+    activate(visitor(), CODE.search(printed.html)[0])
+    assert (printed.html.count("slip-code"), len(in_db(ids_with_valid_slip))) == (2, 1)
     assert activate(visitor(), slip).status == 422

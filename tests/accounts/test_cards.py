@@ -5,8 +5,8 @@ import re
 import pytest
 from sqlalchemy import select
 
-from tests.cast import account, member, unit
-from xiqiao.accounts.cards import card_of, issue_card, revoke_card, valid_cards
+from tests.cast import account, member, one, unit
+from xiqiao.accounts.cards import Card, card_of, issue_card, revoke_card, valid_cards
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -40,9 +40,6 @@ def test_the_card_of_whoever_left_or_died_opens_nothing_and_gets_no_successor(co
         issue("罗耀祥")
 
 
-# -- on pages
-
-
 def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
     key = in_db(lambda: member("罗耀祥").id)
     feng, path = visitor("feng"), f"/members/{key}/card"
@@ -56,6 +53,7 @@ def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
     feng.submit(page, f"{path}/revocation", status=303, reason="遗失")
     assert "现在没有有效的个人卡" in feng.open(path)
     assert feng.post(f"{path}/revocation", reason="遗失").status == 409
+    assert in_db(lambda: one(Card, member_id=key).revoked_reason) == "遗失"
     assert visitor().client.get(f"/c/{code}").status_code == 404
 
 
@@ -70,9 +68,6 @@ def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_d
     with in_db:
         assert card_of(old_code)
         assert (acts().count("card.issued"), acts()[-1]) == (10, "card.printed")
-
-
-# -- not found, whichever it is
 
 
 def seen(client, path):
@@ -97,8 +92,7 @@ def test_a_void_an_altered_and_an_invented_code_answer_with_the_same_bytes(visit
     good = in_db(lambda: issue("黄国权").code)
     altered = good[:-1] + ("0" if good[-1] != "0" else "1")
     codes = [in_db(void), in_db(dead), altered, "999-" + "0" * 30, "x"]
-    client = visitor().client
-    assert client.get(f"/c/{good}").status_code == 200
+    visitor().open(f"/c/{good}")
     client = visitor().client
     assert {seen(client, f"/c/{code}") for code in codes} == {seen(client, "/c/another")}
     assert seen(client, "/c/another")[0] == 404

@@ -8,7 +8,7 @@ from sqlalchemy import update
 
 from tests.accounts.test_sign_in_views import sign_in
 from tests.cast import account
-from xiqiao.accounts.authentication import WRONG
+from xiqiao.accounts.authentication import WRONG, next_step
 from xiqiao.accounts.models import FailedAttempt
 from xiqiao.accounts.passwords import why_not_password
 from xiqiao.accounts.settings import DENGBAO_MODE
@@ -37,6 +37,7 @@ def test_the_fifth_failure_locks_even_the_known_device(dengbao, in_db, visitor):
     owner = visitor()
     assert sign_in(owner).location == "/sign-in/second-factor"
     for n in range(5):
+        assert in_db(lambda: account("feng").locked_until) is None
         sign_in(visitor(address=f"10.0.0.{n}"), password="wrong")
     with in_db:
         assert account("feng").locked_until > now() + timedelta(minutes=29)
@@ -45,7 +46,6 @@ def test_the_fifth_failure_locks_even_the_known_device(dengbao, in_db, visitor):
     assert WRONG in sign_in(visitor())
     with in_db:
         assert account("feng").locked_until == until, "the owner's own attempt does not lengthen the lock"
-    with in_db:
         account("feng").locked_until = now()
     assert sign_in(visitor()).location == "/sign-in/second-factor"
 
@@ -66,14 +66,15 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, 
     secret = pyotp.random_base32()
     with in_db:
         account("feng").totp_secret = secret
-        account("feng").password_changed_at = now() - timedelta(days=91)
+        account("feng").password_changed_at = now() - timedelta(days=90, seconds=1)
+        assert next_step(account("feng"), has_second_factor=True, at=now() - timedelta(hours=1)) is None
     person = visitor()
-    sign_in(person)
+    sign_in(person, next="/rules")
     answer = person.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())
     assert answer.location == "/sign-in/new-password"
     page = person.open(answer.location)
     for password, sentence in (("Short1!", "至少 10 位，"), (PASSWORD, "不能和现在的一样")):
         assert sentence in person.submit(page, "/sign-in/new-password", password=password, repeated=password)
     fresh = "Osmanthus-terrace-9"
-    assert person.submit(page, "/sign-in/new-password", password=fresh, repeated=fresh).location == "/"
+    assert person.submit(page, "/sign-in/new-password", password=fresh, repeated=fresh).location == "/rules"
     assert sign_in(visitor(), password=PASSWORD).status == 422

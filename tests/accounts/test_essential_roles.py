@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.accounts.test_account_admin import activate
+from tests.accounts.test_account_admin import CODE, activate
 from tests.accounts.test_role_grants import give, grant_of
 from tests.accounts.test_sign_in_views import sign_in
 from tests.cast import account, unit
@@ -47,6 +47,8 @@ def test_the_last_who_can_do_what_must_always_be_done_stays_until_somebody_else_
                 act(login, by=by)
     give("ji", Role.VERIFIER, "党建办")
     end("wu")
+    enter(member("chen"), FactKind.DIED, today().isoformat())
+    end("chen")
     account("aan").member = leaver = enrol("苏雪芳")
     enter(leaver, FactKind.LEFT_PARTY, today().isoformat())
     assert not is_shut_out(account("aan"), today())
@@ -113,9 +115,7 @@ def test_an_empty_role_is_told_on_desks_and_by_the_doctor_and_given_back_on_the_
     assert "--role security_admin" in run(args=["doctor"]).output
     given_back = ["--role", "security_admin", "--reason", "唯一的安全管理员去世"]
     assert "不能兼任" in run(args=["admin-slip", "zhou", *given_back]).output
-    code = re.search(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}", run(args=["admin-slip", "anquan2", *given_back]).output).group(
-        0
-    )
+    code = CODE.search(run(args=["admin-slip", "anquan2", *given_back]).output)[0]
     heir = visitor()
     assert activate(heir, code).location == "/"
     heir.open("/grants/review")

@@ -1,12 +1,14 @@
 """The first week: the security administrator gives the same role to many at once, and every 书记 theirs."""
 
-from tests.cast import account, unit
+from tests.cast import account, one, unit
 from xiqiao.accounts.actions import open_account
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.role_differences import differences
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now
+
+DAYS = {"since": "2026-01-05", "until": "2099-01-05"}
 
 
 def opened(login, short):
@@ -30,8 +32,10 @@ def test_a_role_is_given_to_all_who_are_ticked_or_to_none(in_db, visitor):
     assert "不能兼任" in admin.fill_in(f"{action}&accounts=5", role="recorder", reason="上报", status=422)
     for role in ("recorder", "judge"):
         admin.fill_in(action, role=role, reason="上报")
-    admin.fill_in(f"/accounts/{keys[1]}/grants/new", role="recorder", unit_id="4", reason="代管")
+    admin.fill_in(f"/accounts/{keys[1]}/grants/new", role="recorder", unit_id="4", reason="代管", **DAYS)
     with in_db:
+        grant = one(Grant, reason="代管", given_by_name="岑安然")
+        assert {"since": str(grant.since), "until": str(grant.until)} == DAYS
         assert given("yi") == ["评委（西樵镇）", "支部文书（东一）"]
         assert given("er")[1:] == ["支部文书（东一）", "支部文书（东二）"]
 
@@ -48,3 +52,4 @@ def test_every_secretary_of_the_register_gets_the_authority_in_one_press(in_db, 
     admin.submit(page, action, status=303)
     assert in_db(lacking) == set()
     assert action not in admin.open("/grants/review")
+    assert "授权和任职已经一致" in admin.open("/grants/review/accepted")

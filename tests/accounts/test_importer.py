@@ -1,11 +1,13 @@
 """The preview of a list of accounts. Whole lists are tested in tests/imports."""
 
+from tests.accounts.test_essential_roles import disable
 from tests.cast import account
 from tests.members.people import enrol
 from tests.members.test_importer import previewed
 from xiqiao.accounts.importer import AccountsImporter
 from xiqiao.core.clock import now
 from xiqiao.imports.batches import confirm, traces_of
+from xiqiao.imports.next_steps import next_steps
 
 ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 东一,郭美玲,,, | 有 2 个叫这个名字的党员
@@ -14,11 +16,15 @@ ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 东一,黄国权,,,feng | 和冯月好的账号 feng 一样"""
 
 
-def test_imported_accounts_are_not_taken_back_once_activated(context):
+def test_imported_accounts_are_not_taken_back_once_activated(app, context):
     enrol("郭美玲", short="东一", birth="1931-01")
     batch = previewed(ACCOUNTS, "accounts")
     confirm(batch, by=account("axi"), at=now())
-    assert {"login": "mei", "birth": "1931-01"}.items() <= [*AccountsImporter().current_records(None, None)][-2].items()
+    with app.test_request_context():
+        assert "打印 2 张激活条" in str(next_steps(batch))
+    disable("feng")
+    births = {row["login"]: row["birth"] for row in AccountsImporter().current_records(None, None)}
+    assert (births["mei"], "feng" in births) == ("1931-01", False)
     opened = account("mei")
     opened.password_hash, opened.password_changed_at = "hash", now()
     assert AccountsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经激活。"]

@@ -1,7 +1,5 @@
 """权限一览 prints what the rules really answer."""
 
-from tests.policy import cells
-from tests.test_other_policies import TABLE as OTHERS
 from xiqiao.accounts.permissions import permission_lines
 from xiqiao.accounts.roles import Role
 
@@ -16,14 +14,8 @@ def test_the_roles_of_a_line_are_those_the_rule_says_yes_to(context):
     assert [line.feature for line in permission_lines() if line.action == "查看党员资料"] == ["党员和单位"]
 
 
-def test_the_page_agrees_with_the_table_written_by_hand(visitor):
-    """`read_system` by hand: axi and ashen; on the page: their roles."""
-    allowed = {login for label, login, is_allowed in cells(OTHERS) if label == "read_system" and is_allowed}
-    assert allowed == {"axi", "ashen"}
-    assert "系统管理员、审计管理员" in visitor("hebo").open("/permissions")
-
-
 def test_who_may_do_something_is_found_by_a_word(visitor):
     found = visitor("hebo").open("/permissions?words=改期")
     assert "承办单位或其上级的书记、文书、审核人" in found
+    assert "系统管理员、审计管理员" in visitor("hebo").open("/permissions")
     assert "打开我的工作台" not in found

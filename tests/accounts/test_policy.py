@@ -3,16 +3,13 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
 
+from tests.accounts.test_role_grants import give, grant_of
 from tests.cast import member, unit
 from tests.policy import check
-from xiqiao.accounts.grants import give_grant
-from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
 
 TABLE = """
                                chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -42,11 +39,6 @@ print_cards@town               .    .   .    .  .   .   .     .  .     .   .   .
 
 
 def test_each_cell_of_the_table(person):
-    def grant_of(login):
-        return db.session.scalars(
-            select(Grant).join(Account, Grant.account_id == Account.id).where(Account.login == login)
-        ).first()
-
     def disabled():
         account = person("mai")
         account.disabled_at, account.disabled_reason = now(), "试验"
@@ -72,9 +64,6 @@ def test_each_cell_of_the_table(person):
     ids=["from tomorrow", "for some days to come", "already", "no more"],
 )
 def test_a_recorder_makes_no_slip_for_whoever_has_authority_now_or_later(person, first, last, may):
-    account = person("hebo")
     days = [today() + timedelta(days=number) if number is not None else None for number in (first, last)]
-    give_grant(
-        account, Role.JUDGE, account.unit, since=days[0], until=days[1], reason="试验", by=person("aan"), at=now()
-    )
+    give("hebo", Role.JUDGE, "东一", *days)
     assert bool(verdict("issue_slip", person("feng"), person("hebo"))) is may

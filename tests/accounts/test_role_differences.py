@@ -3,37 +3,36 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
 
 from tests.accounts.test_essential_roles import disable, end
 from tests.accounts.test_role_grants import give, grant_of
 from tests.cast import account, one, unit
 from tests.home.test_desk_registers import member
 from tests.members.people import enter
-from xiqiao.accounts.role_differences import accept_difference, differences
+from xiqiao.accounts.role_differences import accept_difference, differences, heads_without_account
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Member, Post, PostKind
+from xiqiao.members.models import Member, Post, PostKind, Standing
 from xiqiao.members.posts import take_post
 
 
 def found_differences():
-    return {
-        (difference.account.login, difference.role, difference.unit.short_name): difference.why
-        for difference in differences()
-    }
+    return {key_of(difference): difference.why for difference in differences()}
 
 
-def elect(name, short, since=None):
+def key_of(difference):
+    return difference.account.login, difference.role, difference.unit.short_name
+
+
+def elect(name, short, since=None, kind=PostKind.SECRETARY):
     """换届: this member is 书记 from a day on."""
-    member_ = one(Member, name=name)
-    take_post(member_, unit(short), PostKind.SECRETARY, since=since or today(), basis="批复", by=None)
+    return take_post(one(Member, name=name), unit(short), kind, since=since or today(), basis="批复", by=None)
 
 
+DEPUTY = PostKind.DEPUTY_SECRETARY
 OF_WEN, OF_JIE = ("wen", Role.SECRETARY, "樵东村"), ("jie", Role.SECRETARY, "樵西村")
 #: What happens, and what is told of whom.
 STORIES = {
@@ -56,7 +55,23 @@ STORIES = {
         lambda: move("feng", "东二"), {("feng", Role.RECORDER, "东一"): "组织关系已转到东二"}
     ),
     "a 书记 goes to another branch of the village": (lambda: move("wen", "东二"), {}),
+    "the 文书 of a 功能型 branch moves": (lambda: (give("mai", Role.RECORDER, "樵园花园"), move("mai", "东二")), {}),
+    "a deputy needs no role": (lambda: elect("何炳坤", "东一", kind=DEPUTY), {}),
+    "a deputy beside the 书记": (
+        lambda: (elect("何炳坤", "东一", kind=DEPUTY), give("hebo", Role.SECRETARY, "东一")),
+        {("hebo", Role.SECRETARY, "东一"): "现任书记是温家兴"},
+    ),
+    "a 书记 is dismissed": (lambda: served(-1, -1), {OF_WEN: "已不担任书记"}),
+    "on the last day": (lambda: served(-1, 0), {}),
+    "before the role was given": (lambda: served(-1, -2), {}),
+    "another post ends": (lambda: served(-1, -1, PostKind.PUBLICITY_OFFICER), {}),
 }  # fmt: skip
+
+
+def served(role_since, post_until, kind=PostKind.SECRETARY):
+    """温家兴 has the role from one day on, and had a post until another, counted from today."""
+    grant_of("wen").since = today() + timedelta(days=role_since)
+    elect("温家兴", "樵东村", today() - timedelta(days=9), kind).until = today() + timedelta(days=post_until)
 
 
 def move(login, short):
@@ -72,15 +87,10 @@ def test_authority_that_the_register_does_not_bear_out_is_told_with_the_reason(c
 
 
 def test_a_move_that_is_entered_after_the_role_was_given_is_told_whenever_it_was(context):
-    """In the first weeks roles are given on the day on which transfers of last week are entered."""
     end("feng")
     give("feng", Role.RECORDER, "东一")
-    for since in (today(), today() - timedelta(days=7)):
-        with db.session.begin_nested() as attempt:
-            transfer_member(member("feng"), unit("东二"), since=since, basis="介绍信", by=None, at=now())
-            assert found_differences().get(("feng", Role.RECORDER, "东一")) == "组织关系已转到东二", since
-            attempt.rollback()
-        db.session.expire_all()
+    transfer_member(member("feng"), unit("东二"), since=today() - timedelta(days=7), basis="信", by=None, at=now())
+    assert found_differences()["feng", Role.RECORDER, "东一"] == "组织关系已转到东二"
 
 
 def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
@@ -89,10 +99,7 @@ def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
     give("hebo", Role.SECRETARY, "东一")
     key = ("hebo", Role.SECRETARY, "东一")
     assert key not in found_differences()
-    for post in db.session.scalars(
-        select(Post).where(Post.unit_id == unit("东一").id, Post.kind == PostKind.SECRETARY)
-    ):
-        post.until = today() - timedelta(days=1)
+    one(Post, unit_id=unit("东一").id, kind=PostKind.SECRETARY).until = today() - timedelta(days=1)
     elect("罗耀祥", "东一")
     assert found_differences()[key] == "现任书记是罗耀祥"
     with pytest.raises(RuleBroken, match="不能核对自己"):
@@ -118,11 +125,7 @@ def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_d
 
 def accepted(key):
     """Somebody looked at it, and it is right."""
-    (difference,) = [
-        difference
-        for difference in differences()
-        if (difference.account.login, difference.role, difference.unit.short_name) == key
-    ]
+    (difference,) = [difference for difference in differences() if key_of(difference) == key]
     accept_difference(difference.subject, difference.cause, difference.why, "到任前继续代办", by=account("aan"))
 
 
@@ -132,8 +135,7 @@ def elected_lately():
 
 def replaced(by):
     """The 书记 of 樵东村 is followed today."""
-    (post,) = db.session.scalars(select(Post).where(Post.unit_id == unit("樵东村").id))
-    post.until = today() - timedelta(days=1)
+    one(Post, unit_id=unit("樵东村").id).until = today() - timedelta(days=1)
     elect(by, "樵东村")
 
 
@@ -152,7 +154,7 @@ OF_HEBO = ("hebo", Role.SECRETARY, "樵东村")
 LATER = {
     "nothing": (OF_WEN, lambda: None, False),
     "another is elected": (OF_WEN, lambda: replaced("罗耀祥"), True),
-    "another whose name begins alike": (OF_WEN, lambda: replaced_by_namesake(), True),
+    "another whose name begins alike": (OF_WEN, replaced_by_namesake, True),
     "that of the new one": (OF_HEBO, lambda: replaced("何炳坤"), True),
     "the role is given anew": (OF_WEN, lambda: given_anew("wen"), True),
     "he is punished": (OF_WEN, lambda: punished("wen"), True),
@@ -176,20 +178,22 @@ def test_what_is_right_as_it_is_is_asked_again_only_when_role_or_post_change(con
 ACCEPTED = "/grants/review/accepted"
 
 
+def link_to_accept(review):
+    (link,) = [a["href"] for a in review.document.all("a") if "key=grant-" in a.get("href", "")]
+    return link
+
+
 def test_the_security_administrator_says_once_that_it_is_right_and_the_office_is_asked_no_more(visitor, in_db):
     in_db(elected_lately)
     security, lin = visitor("aan"), visitor("lin")
     assert "温家兴的工作还没有交接" in lin.open("/")
     review = security.open("/grants/review")
-    (link,) = [a["href"] for a in review.document.all("a") if "key=grant-" in a.get("href", "")]
-    page = security.open(link)
+    page = security.open(link_to_accept(review))
     assert "温家兴，书记（樵东村）：现任书记是何炳坤" in page
     assert "请写明原因" in security.submit(page, ACCEPTED, status=422)
     in_db(lambda: replaced("罗耀祥"))
     assert "重新选择" in security.submit(page, ACCEPTED, status=422, reason="x"), "nobody saw who it is now"
-    (link,) = [
-        a["href"] for a in security.open("/grants/review").document.all("a") if "key=grant-" in a.get("href", "")
-    ]
+    link = link_to_accept(security.open("/grants/review"))
     assert security.fill_in(link, ACCEPTED, reason="下月到任").location == "/grants/review"
     review = security.open("/grants/review")
     assert "不用改：下月到任" in review
@@ -209,3 +213,13 @@ def test_a_secretary_who_needs_no_account_is_asked_of_once(visitor, in_db):
     assert line not in security.open("/")
     assert line not in visitor("axi").open("/")
     assert "书记都有账号了" in visitor("axi").open("/accounts/new/secretaries")
+    assert "罗耀祥，书记" not in security.open(ACCEPTED)
+
+
+def test_only_a_secretary_who_is_in_office_and_here_needs_an_account(context):
+    post = elect("罗耀祥", "樵东村", today() - timedelta(days=9))
+    for days, expected in ((-1, []), (0, [post])):
+        post.until = today() + timedelta(days=days)
+        assert heads_without_account() == expected
+    post.member.standing = Standing.DIED
+    assert heads_without_account() == []

@@ -5,9 +5,17 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.cast import account, one, unit
+from tests.cast import account, member, one, unit
+from tests.members.people import enter
 from xiqiao.accounts.actions import disable_account
-from xiqiao.accounts.grant_queries import effective_grants, open_grants, with_grants
+from xiqiao.accounts.grant_queries import (
+    effective_grants,
+    expiring_grants,
+    future_grants,
+    open_grants,
+    units_looked_after,
+    with_grants,
+)
 from xiqiao.accounts.grants import delegate, end_grant, give_grant
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.moves import AccountsOnUnits
@@ -16,6 +24,8 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.members.facts import FactKind
+from xiqiao.organisation.models import Unit
 
 
 def grant_of(login):
@@ -29,11 +39,8 @@ def give(login, role, short, since=None, until=None, by="aan"):
 
 
 def test_a_grant_reaches_the_unit_and_all_below_it_and_nothing_else(person):
-    secretary = person("wen")  # of 樵东村
-    assert secretary.holds("secretary", at=unit("樵东村"))
-    assert secretary.holds("secretary", at=unit("东一"))
-    assert not secretary.holds("secretary", at=unit("西一"))
-    assert not secretary.holds("secretary", at=unit("西樵镇"))
+    names = "樵东村", "东一", "西一", "西樵镇"
+    assert [person("wen").holds("secretary", at=unit(name)) for name in names] == [True, True, False, False]
 
 
 @pytest.mark.parametrize(
@@ -79,26 +86,22 @@ def test_a_grant_works_at_the_next_request_and_is_gone_at_the_one_after_its_end(
     person.open("/accounts", status=403)
     with in_db:
         key = give("ji", Role.RECORDER, "东二").id
+        delegate(
+            *open_grants(Grant.id == key), account("gu"), since=today(), until=today(), reason="x", by=None, at=now()
+        )
     person.open("/accounts")
     security = visitor("aan")
     security.fill_in(f"/grants/{key}/end", reason="借调结束")
+    assert "连同 1 项委托" in security.open("/me")
     person.open("/accounts", status=403)
     assert "已经终止" in security.fill_in(f"/grants/{key}/end", reason="借调结束", status=422)
 
 
-@pytest.mark.parametrize(
-    ("since", "until", "on", "effective"),
-    [
-        (date(2026, 3, 1), None, date(2026, 2, 28), False),
-        (date(2026, 3, 1), None, date(2026, 3, 1), True),
-        (date(2026, 3, 1), date(2026, 3, 31), date(2026, 3, 31), True),
-        (date(2026, 3, 1), date(2026, 3, 31), date(2026, 4, 1), False),
-    ],
-)
-def test_a_grant_holds_from_its_first_day_to_its_last(context, since, until, on, effective):
-    grant = give("ji", Role.RECORDER, "东二", since=since, until=until)
-    assert grant.is_effective(on) is effective
-    assert (grant in effective_grants(account("ji").id, on)) is effective
+def test_a_grant_holds_from_its_first_day_to_its_last(context):
+    grant = give("ji", Role.RECORDER, "东二", since=date(2026, 3, 2), until=date(2026, 3, 3))
+    for day, expected in ((1, False), (2, True), (3, True), (4, False)):
+        on = date(2026, 3, day)
+        assert grant.is_effective(on) is (grant in effective_grants(grant.account.id, on)) is expected
 
 
 def lend(since=0, until=7, to="jie", by="wen"):
@@ -116,20 +119,24 @@ def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
     with pytest.raises(RuleBroken, match="转委托"):
         delegate(lent, account("ji"), since=today(), until=today(), reason="x", by=account("jie"), at=now())
     assert end_grant(grant_of("wen"), "换届", by=account("aan"), at=now()) == 2
+    assert (lent.ended_reason, lent.is_effective(today())) == ("委托人的授权终止：换届", False)
     assert not with_grants(account("jie"), today()).holds("secretary", at=unit("东一"))
 
 
-@pytest.mark.parametrize(
-    ("call", "sentence"),
-    [
-        (lambda: lend(since=-9999, until=-9999), "还没有这项权限"),
-        (lambda: lend(until=93), "三个月"),
-        (lambda: lend(to="ashen"), "不能兼任"),
-    ],
-)
-def test_what_cannot_be_lent_is_refused_with_a_sentence(context, call, sentence):
-    with pytest.raises(RuleBroken, match=sentence):
-        call()
+def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
+    lend(since=7)
+    for values, sentence in [
+        ({"since": -9999, "until": -9999}, "还没有这项权限"),
+        ({"until": 93}, "三个月"),
+        ({"to": "ashen"}, "不能兼任"),
+        ({}, "已经有这项授权"),
+    ]:
+        with pytest.raises(RuleBroken, match=sentence):
+            lend(**values)
+    give("jie", Role.SECRETARY, "樵东村")
+    assert [grant.since for grant in future_grants(account("jie").id)] == [today() + timedelta(days=7)]
+    disable_account(account("wen"), "调离", drawn_from=1, by=None, at=now())
+    assert future_grants(account("jie").id) == [], "a loan ends when its lender is disabled"
 
 
 def test_the_secretary_lends_and_takes_back_on_the_pages(visitor, in_db):
@@ -141,12 +148,13 @@ def test_the_secretary_lends_and_takes_back_on_the_pages(visitor, in_db):
     secretary.submit(page, "/me/grants/10/delegation", login="jie", until=soon, reason="住院", status=303)
     assert "区文杰" in secretary.open("/me")
     with in_db:
-        lent = one(Grant, delegated_from_id=10).id
+        lent = one(Grant, delegated_from_id=10, since=today(), until=date.fromisoformat(soon), reason="住院").id
     visitor("jie").open(f"/me/delegations/{lent}/end", status=404)
     secretary.fill_in(f"/me/delegations/{lent}/end", reason="出院")
     with in_db:
         acts = db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(2)).all()
         assert acts == ["grant.ended", "grant.delegated"]
+    visitor("axi").open("/me/grants/5/delegation", status=403)
 
 
 def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
@@ -169,21 +177,31 @@ def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
     AccountsOnUnits().hand_on(old, new, today(), "党委会议纪要", account("lin"))
     assert lent.ended_at
     assert [grant.unit for grant in effective_grants(account("hebo").id, today())] == [new]
-    assert account("hebo").unit_id == new.id
+    assert (account("hebo").unit_id, account("hebo").version) == (new.id, 2)
+    give("ji", Role.RECORDER, "东一", until=today() + timedelta(days=1))
+    assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
+    assert AccountsOnUnits().why_not_end(old, today() + timedelta(days=1)) is None
 
 
-def test_the_administrator_is_asked_to_renew_what_ends_and_nothing_else(visitor, in_db):
-    """A loan of some days ends on its last day, and a renewed role goes on."""
-    aan, soon = visitor("aan"), today() + timedelta(days=5)
-    in_db(lambda: lend() and None)
-    assert "两周内到期" not in aan.open("/")
-    in_db(lambda: give("gu", Role.INSPECTOR, "西樵镇", until=soon) and None)
-    assert "1 项授权两周内到期" in aan.open("/")
-    in_db(lambda: give("gu", Role.INSPECTOR, "西樵镇", since=soon + timedelta(days=1)) and None)
-    assert "两周内到期" not in aan.open("/")
+def test_a_role_expires_unless_it_is_lent_or_renewed(context):
+    soon, after = today() + timedelta(days=5), today() + timedelta(days=6)
+    ending = give("jie", Role.SECRETARY, "樵东村", until=soon)
+    lend(since=6)
+    give("jie", Role.RECORDER, "樵东村")
+    give("jie", Role.SECRETARY, "樵东村", since=after).end("x", by=None, at=now())
+    assert expiring_grants(today(), after + timedelta(days=1)) == [ending]
+    give("jie", Role.SECRETARY, "樵东村", since=after, until=after)
+    assert expiring_grants(today(), soon) == []
 
 
-def test_a_loan_ends_when_its_lender_is_disabled(context):
-    lent = lend()
-    disable_account(account("wen"), "调离", drawn_from=1, by=account("axi"), at=now())
-    assert lent.ended_at
+def test_the_village_looks_after_a_branch_whose_staff_cannot_work(person):
+    looked_after = select(Unit.short_name).where(Unit.id.in_(units_looked_after(person("wen"), today())))
+    assert set(db.session.scalars(looked_after)) == {"樵东村", "东二"}
+    for happens in (
+        lambda: disable_account(account("feng"), "调离", drawn_from=1, by=None, at=now()),
+        lambda: enter(member("冯月好"), FactKind.DIED, str(today())),
+        lambda: setattr(grant_of("feng"), "since", today() + timedelta(days=1)),
+    ):
+        happens()
+        assert "东一" in db.session.scalars(looked_after).all()
+        db.session.rollback()

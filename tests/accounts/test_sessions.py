@@ -1,11 +1,8 @@
-"""Rows that were written while the server's clock ran ahead lock nobody out, and keep no session open."""
+"""How long guesses, locks and sessions count, also if the clock once ran ahead."""
 
 from datetime import datetime, timedelta
 
-from flask import current_app
-
 from xiqiao.accounts.models import FailedAttempt, Session
-from xiqiao.accounts.settings import GUESSES_PER_ADDRESS
 from xiqiao.accounts.throttling import is_locked, is_throttled, login_digest
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -17,16 +14,22 @@ def session_seen(at: datetime) -> Session:
     return Session(began_at=at, seen_at=at, expires_at=at + timedelta(hours=12), idle_seconds=1800)
 
 
-def test_guesses_do_not_keep_anybody_out(person):
+def test_guesses_count_for_a_quarter_of_an_hour_and_those_of_an_address_for_an_hour(app, person):
     feng, at = person("feng"), now()
-    for moment, expected in ((at + AHEAD, False), (at, True)):
-        db.session.add_all(
-            FailedAttempt(at=moment, login_digest=login_digest("feng", feng), address="10.0.0.1")
-            for _ in range(GUESSES_PER_ADDRESS)
-        )
-        db.session.flush()
-        with current_app.test_request_context(environ_base={"REMOTE_ADDR": "10.0.0.1"}):
-            assert is_throttled("feng", feng, at) is expected
+    for minutes, count, login, address, expected in [
+        (-480, 100, "feng", "10.0.0.1", False),
+        (14, 5, "feng", "10.0.0.2", True),
+        (16, 5, "feng", "10.0.0.2", False),
+        (59, 100, "jie", "10.0.0.1", True),
+        (59, 99, "jie", "10.0.0.1", False),
+        (61, 100, "jie", "10.0.0.1", False),
+        (0, 100, "jie", "10.0.0.2", False),
+    ]:
+        values = {"at": at - timedelta(minutes=minutes), "login_digest": login_digest("", person(login))}
+        db.session.add_all(FailedAttempt(**values, address=address) for _ in range(count))
+        with app.test_request_context(environ_base={"REMOTE_ADDR": "10.0.0.1"}):
+            assert is_throttled("feng", feng, at) is expected, (minutes, count)
+        db.session.rollback()
 
 
 def test_a_lock_lasts_as_long_as_locks_do(person):
@@ -34,7 +37,7 @@ def test_a_lock_lasts_as_long_as_locks_do(person):
     feng.locked_until = at + AHEAD
     assert not is_locked(feng, at)
     feng.locked_until = at + timedelta(minutes=30)
-    assert is_locked(feng, at)
+    assert (is_locked(feng, at), is_locked(feng, feng.locked_until)) == (True, False)
 
 
 def test_a_session_ends():

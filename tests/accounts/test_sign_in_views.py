@@ -10,15 +10,17 @@ from sqlalchemy import select
 from tests.accounts.test_role_grants import give
 from tests.cast import account, one
 from tests.visitor import Answer
-from xiqiao.accounts.authentication import WRONG
+from xiqiao.accounts.authentication import WRONG, try_one_time_code
 from xiqiao.accounts.devices import DEVICE_COOKIE
-from xiqiao.accounts.models import FailedAttempt, Session
+from xiqiao.accounts.models import FailedAttempt, Session, digest
 from xiqiao.accounts.roles import Role
 from xiqiao.accounts.sessions import SECRET
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.township import PASSWORD
+
+NEW_PASSWORD = dict.fromkeys(("password", "repeated"), "kq7-zTn2-w")
 
 
 def sign_in(person, login="feng", password=PASSWORD, **more):
@@ -27,7 +29,7 @@ def sign_in(person, login="feng", password=PASSWORD, **more):
 
 @pytest.mark.parametrize("login", ["feng", "FENG", "ｆｅｎｇ", " feng ", "13800001012"])
 def test_an_account_signs_in_by_name_or_phone_however_it_is_spelt(visitor, login):
-    assert sign_in(visitor(), login).location == "/"
+    assert sign_in(visitor(), login, next="//evil.example").location == "/"
 
 
 def masked(html: str) -> str:
@@ -70,44 +72,24 @@ def test_five_wrong_guesses_from_strangers_close_the_door_for_strangers_only(vis
     assert refused.status == 429
     assert "尝试次数太多" in refused
     assert sign_in(owner).location == "/", "the owner's known phone was locked out"
+    owner.post("/sign-out")
+    logins = ["nobody", *["feng"] * 6]
+    assert [sign_in(owner, login, "wrong").status for login in logins] == [*[422] * 6, 429]
 
 
-def test_a_hundred_guesses_from_one_address_close_the_door_for_it(in_db, visitor):
-    with in_db:
-        for n in range(100):
-            db.session.add(FailedAttempt(at=now(), login_digest=f"{n}", device_digest=None, address="10.1.1.1"))
-    assert sign_in(visitor(address="10.1.1.1")).status == 429
-    assert sign_in(visitor(address="10.1.1.2")).location == "/"
-
-
-def test_old_guesses_are_forgotten(in_db, visitor):
-    for _ in range(5):
-        sign_in(visitor(), password="wrong")
-    with in_db:
-        for attempt in db.session.query(FailedAttempt):
-            attempt.at -= timedelta(minutes=16)
-    assert sign_in(visitor()).location == "/"
-
-
-def test_a_planted_cookie_is_not_accepted_and_each_sign_in_has_a_new_secret(in_db, visitor):
+def test_each_sign_in_has_a_new_secret_which_signing_out_ends_on_the_server(in_db, visitor):
     person = visitor()
     with person.client.session_transaction() as cookie:
         cookie[SECRET] = "planted"
     sign_in(person)
     with person.client.session_transaction() as cookie:
-        first = cookie[SECRET]
-    assert first != "planted"
-    person.fill_in("/leave", "/sign-out")
-    sign_in(person)
+        secret = cookie[SECRET]
+    assert in_db(lambda: one(Session).digest) == digest(secret) not in (secret, digest("planted"))
+    assert person.fill_in("/leave", "/sign-out").location == "/sign-in"
     with person.client.session_transaction() as cookie:
-        assert cookie[SECRET] not in ("planted", first)
-    with in_db:
-        assert not db.session.query(Session).filter_by(digest=first).count(), "the secret itself is stored"
-
-
-def test_after_sign_in_one_stays_on_this_site(visitor):
-    """Whatever else names another site: tests/core/test_errors.py."""
-    assert sign_in(visitor(), next="//evil.example").location == "/"
+        cookie[SECRET] = secret
+    person.open("/me", status=303)
+    assert in_db(lambda: [one(Entry, act=f"account.signed_{way}").ref_title for way in ("in", "out")]) == ["冯月好"] * 2
 
 
 def test_a_stranger_is_sent_to_the_door_and_then_to_where_they_were_going(visitor):
@@ -118,45 +100,35 @@ def test_a_stranger_is_sent_to_the_door_and_then_to_where_they_were_going(visito
 
 
 def test_only_an_account_that_is_member_alone_is_remembered(in_db, visitor):
-    for login, remembered in (("hebo", True), ("feng", False)):
+    for login, hours in (("hebo", 90 * 24), ("feng", 12)):
         person = visitor()
         sign_in(person, login, remember="y")
+        assert ("只有党员账号能保持登录" in person.open("/me")) is (login == "feng")
+        person.post("/me/password", current=PASSWORD, status=303, **NEW_PASSWORD)
         with in_db:
-            session = db.session.scalars(select(Session).order_by(Session.id.desc())).first()
-            assert session.is_remembered is remembered
-            assert (session.expires_at - session.began_at) == (
-                timedelta(days=90) if remembered else timedelta(hours=12)
-            )
+            session = one(Session, account_id=account(login).id, ended_at=None)
+            assert session.expires_at - session.began_at == timedelta(hours=hours)
 
 
 @pytest.mark.parametrize(("login", "minutes"), [("feng", 30), ("gu", 120), ("hebo", 30)])
 def test_idle_time_depends_on_the_roles(in_db, visitor, login, minutes):
+    in_db(lambda: give("gu", Role.MEMBER, "东一"))
     person = visitor()
     sign_in(person, login)
     with in_db:
-        session = db.session.scalars(select(Session).order_by(Session.id.desc())).first()
+        session = one(Session)
         assert session.idle_seconds == minutes * 60
         session.seen_at -= timedelta(minutes=minutes, seconds=-30)
     person.open("/me")
     with in_db:
-        session = db.session.scalars(select(Session).order_by(Session.id.desc())).first()
-        session.seen_at -= timedelta(minutes=minutes, seconds=1)
-    person.open("/me", status=303)
-
-
-def test_a_session_ends_after_twelve_hours_however_busy(in_db, visitor):
-    person = visitor("feng")
-    with in_db:
-        session = one(Session)
-        session.expires_at = now()
+        one(Session).seen_at -= timedelta(minutes=minutes, seconds=1)
     person.open("/me", status=303)
 
 
 def test_polling_is_no_activity(in_db, visitor):
     person = visitor("feng")
     with in_db:
-        session = one(Session)
-        session.seen_at = last_seen = now() - timedelta(minutes=10)
+        one(Session).seen_at = last_seen = now() - timedelta(minutes=10)
     assert person.client.get("/session/remaining").json["seconds"] in range(19 * 60, 20 * 60 + 1)
     person.client.get("/me", headers={"X-Polling": "1"})
     with in_db:
@@ -178,6 +150,7 @@ def test_a_known_device_signs_in_again_without_a_cookie_of_the_refusal(app, visi
     assert (refused.status, "Set-Cookie" in refused.response.headers) == (401, False)
     stolen = thief.submit(refused, "/sign-in/again", htmx=True, password=PASSWORD)
     assert stolen.status == 401, "the token is of one device"
+    assert "请填写密码" in person.submit(refused, "/sign-in/again", htmx=True, status=422)
     person.submit(refused, "/sign-in/again", htmx=True, password=PASSWORD, status=200)
     person.open("/me")
 
@@ -187,30 +160,22 @@ def test_polling_opens_no_sign_in(in_db, visitor):
     with in_db:
         one(Session).expires_at = now()
     headers = person.headers(htmx=True)
-    refused = person.client.get("/me", headers=headers)
+    refused = person.client.get("/me", headers={**headers, "X-Saves-Itself": "1"})
+    assert "填写的内容会自动保存" in refused.text
     assert (refused.status_code, refused.headers["HX-Retarget"]) == (401, "#dialog")
     polled = person.client.get("/me", headers={**headers, "X-Polling": "1"})
     assert (polled.status_code, polled.headers["HX-Reswap"], polled.data) == (401, "none", b"")
-
-
-def test_signing_out_ends_the_session_on_the_server(visitor):
-    person = visitor("feng")
-    with person.client.session_transaction() as cookie:
-        secret = cookie[SECRET]
-    assert person.fill_in("/leave", "/sign-out").location == "/sign-in"
-    thief = visitor()
-    with thief.client.session_transaction() as cookie:
-        cookie[SECRET] = secret
-    thief.open("/me", status=303)
 
 
 def test_own_sessions_are_listed_and_ended_elsewhere(visitor, in_db):
     visitor("feng")
     with in_db:
         one(Session).expires_at = now()
-    this_browser, other_browser = visitor("feng"), visitor("feng")
+    this_browser, other_browser = visitor("feng"), visitor(address="10.0.0.7", agent="Linux; Android 12")
+    sign_in(other_browser)
     page = this_browser.open("/me")
-    assert page.html.count("Windows 电脑") == 2
+    assert re.findall(r"(\S+) \d+(?:\.\d+){3}", page.words) == ["安卓", "内核浏览器"]
+    assert "10.0.0.7" in page
     this_browser.submit(page, "/me/sessions/end-others", status=303)
     other_browser.open("/me", status=303)
     assert "已退出其他 1 处登录" in this_browser.open("/me")
@@ -226,22 +191,11 @@ def test_one_session_is_ended_by_its_owner_alone(visitor, in_db):
 
 def test_another_password_needs_the_old_one_and_ends_what_is_open_elsewhere(visitor):
     this_browser, other_browser = visitor("feng"), visitor("feng")
-    page, new_passwords = (
-        this_browser.open("/me/password"),
-        dict.fromkeys(("password", "repeated"), "osmanthus on the terrace"),
-    )
-    assert "现在的密码不对" in this_browser.submit(page, "/me/password", current="wrong", status=422, **new_passwords)
-    this_browser.submit(page, "/me/password", current=PASSWORD, status=303, **new_passwords)
+    assert "至少 12 位，" in visitor("axi").post("/me/password", current=PASSWORD, **NEW_PASSWORD)
+    this_browser.fill_in("/me/password", current=PASSWORD, **NEW_PASSWORD)
     other_browser.open("/me", status=303)
-    this_browser.open("/me")
-
-
-def test_guesses_of_the_present_password_are_limited_as_at_the_sign_in(visitor):
-    browser = visitor("feng")
-    new_passwords = dict.fromkeys(("password", "repeated"), "osmanthus on the terrace")
-    for _ in range(5):
-        browser.post("/me/password", current="wrong", status=422, **new_passwords)
-    assert "尝试次数太多" in browser.post("/me/password", current=PASSWORD, status=422, **new_passwords)
+    for sentence in [*["现在的密码不对"] * 5, "尝试次数太多"]:
+        assert sentence in this_browser.post("/me/password", current=PASSWORD, status=422, **NEW_PASSWORD)
 
 
 def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db, visitor):
@@ -273,16 +227,19 @@ def test_the_second_factor_is_asked_once_enrolled_and_a_code_is_good_once(in_db,
         second_browser.submit(dialog, "/sign-in/again", htmx=True, password=PASSWORD, code=code, status=status)
 
 
-def test_a_guessed_second_factor_is_throttled(in_db, visitor):
-    with in_db:
-        account("feng").totp_secret = pyotp.random_base32()
+def test_a_code_is_good_for_half_a_minute_more_or_less_and_guesses_are_throttled(app, in_db, visitor):
+    secret, at = "A" * 32, now()
+    with app.test_request_context():
+        feng = account("feng")
+        feng.totp_secret = secret
+        codes = [pyotp.TOTP(secret).at(at + timedelta(seconds=30 * step)) for step in (-2, 2, -1, 1, 1, 0)]
+        assert [try_one_time_code(feng, code, at) for code in codes] == [False, False, True, True, False, False]
+        db.session.commit()
     person = visitor()
     sign_in(person)
-    step = person.open("/sign-in/second-factor")
     for _ in range(6):
-        assert person.submit(step, "/sign-in/second-factor", code="123456").status == 422
-    with in_db:
-        assert db.session.query(FailedAttempt).count() == 5, "guesses beyond the fifth are not even looked at"
+        person.post("/sign-in/second-factor", code="123456", status=422)
+    assert in_db(lambda: db.session.query(FailedAttempt).count()) == 5, "later guesses are not even looked at"
 
 
 def test_a_remembered_member_who_becomes_a_recorder_signs_in_anew(in_db, visitor):

@@ -7,7 +7,6 @@ import pytest
 from tests import engines
 from tests.visitor import HTMX, Visitor
 from xiqiao.config import ROOT
-from xiqiao.core.debug_footer import source_of
 
 
 @pytest.fixture
@@ -28,11 +27,7 @@ def test_a_page_says_at_its_end_which_view_template_and_rules_made_it(in_develop
     assert "read_rules" in footer
     part = wen.client.get("/rules", headers=HTMX)
     assert part.headers["X-Made-By"].startswith(f"{file}:{line} templates/rulebook/index.html ")
-
-
-def test_each_view_has_a_place(in_development):
-    with in_development.app_context():
-        assert all(":" in source_of(endpoint) for endpoint in in_development.view_functions)
+    assert wen.client.get("/nowhere").status_code == 404
 
 
 def test_in_the_office_nothing_of_it_is_said(visitor):

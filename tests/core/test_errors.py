@@ -1,10 +1,12 @@
 """Errors are designed: the right status, a Chinese sentence, as page and as notice; nothing typed is lost."""
 
+import errno
 import json
 
 import pytest
 from sqlalchemy.exc import OperationalError
 
+from xiqiao.core.authority import public
 from xiqiao.core.db import db
 from xiqiao.core.errors import ERROR_TEXTS, error_response
 from xiqiao.core.exceptions import Busy, RuleBroken
@@ -26,11 +28,8 @@ def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice
         notice = person.open(f"/fail/{status}", status=status, htmx=True)
         assert "<html" not in notice, status
         assert words.heading in notice, status
-
-
-def public(view):
-    view.is_public = True
-    return view
+    for header in ("HX-Boosted", "HX-History-Restore-Request"):
+        assert "<html" in person.client.get("/fail/404", headers={"HX-Request": "true", header: "true"}).text
 
 
 @pytest.mark.own_app
@@ -39,7 +38,9 @@ def test_what_a_verb_or_the_database_raises_has_its_status(app, visitor):
         (RuleBroken("事项已办结。"), 409),
         (Busy(), 503),
         (OperationalError("", {}, Exception("database is locked")), 503),
+        (OperationalError("", {}, Exception("server closed the connection")), 503),
         (OperationalError("", {}, Exception("database or disk is full")), 507),
+        (OSError(errno.ENOSPC, "full"), 507),
     ]
 
     def fails(place):
@@ -98,20 +99,27 @@ def test_passwords_are_never_shown_back(visitor):
     assert "p" * 60 not in answer.get_data(as_text=True)
 
 
-def test_the_dialog_says_what_happens_after_it(visitor):
-    person = visitor("feng")
-    page = person.open("/suggestions/new")
-    person.post("/sign-out")
-    dialog = person.submit(page, "/suggestions/new", text=LONG, htmx=True, status=401)
-    refusal = person.submit(dialog, "/sign-in/again", htmx=True, password="wrong", status=422)
-    assert all("请再按一次刚才的按钮。" in answer for answer in (dialog, refusal))
-
-
 def test_a_page_goes_on_when_another_window_signed_in(visitor):
     person = visitor("feng")
     refusal = person.client.post("/suggestions/new", data={}, headers=person.headers(htmx=True))
     assert (refusal.status_code, "请再按一次刚才的按钮" in refusal.get_data(as_text=True)) == (400, True)
     assert "token-renewed" in refusal.headers["HX-Trigger"]
+    foreign = person.client.post("/suggestions/new", headers=visitor("hebo").headers(htmx=True))
+    assert ("页面已过期" in foreign.text, "HX-Trigger" in foreign.headers) == (True, False)
+
+
+def test_no_page_is_shown_while_the_schema_is_another(app, visitor, monkeypatch):
+    monkeypatch.setattr(app, "_is_known_schema", False)
+    monkeypatch.setattr(app, "why_not_served", lambda: "请先升级。")
+    assert "请先升级。" in visitor().open("/sign-in", status=503)
+
+
+def test_a_failure_that_cannot_be_logged_is_not_answered(visitor, monkeypatch):
+    def busy(*_, **__):
+        raise Busy
+
+    monkeypatch.setattr("xiqiao.core.app.own_transaction", busy)
+    visitor().post("/sign-in", login="feng", password="wrong", status=503)
 
 
 def test_the_dialog_renews_the_token_and_the_text_arrives_once(app, visitor):
@@ -122,7 +130,7 @@ def test_the_dialog_renews_the_token_and_the_text_arrives_once(app, visitor):
     assert dialog.response.headers["HX-Retarget"] == "#dialog"
     assert "冯月好" in dialog, "for the same account"
     refusal = person.submit(dialog, "/sign-in/again", htmx=True, password="wrong")
-    assert refusal.status == 422
+    assert (refusal.status, "请再按一次刚才的按钮。" in refusal) == (422, True)
     done = person.submit(dialog, "/sign-in/again", htmx=True, password=PASSWORD, status=200)
     renewed = json.loads(done.response.headers["HX-Trigger"])["token-renewed"]
     assert renewed["drawnFor"] == person.public_id

@@ -6,20 +6,20 @@ from datetime import timedelta
 from types import SimpleNamespace
 
 import pytest
-from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.accounts.models import Account
+from tests.cast import account
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken, refusals, refuse, refuse_all, required_text
+from xiqiao.core.exceptions import refusals, refuse, refuse_all, required_text
 from xiqiao.core.fields import (
     ChosenField,
     ClockField,
     DayField,
+    LinesField,
     choices,
     field_of,
     not_blank,
@@ -103,22 +103,9 @@ def test_no_browser_cuts_what_is_pasted_and_the_form_says_that_it_is_too_long(ap
         assert "maxlength" not in form.title()
 
 
-@pytest.mark.parametrize(
-    ("text", "read"),
-    [
-        ("12", 12),
-        ("１２，５００", 12_500),
-        ("−3", -3),
-        ("－3", -3),
-        ("—3", -3),
-        ("30人", 30),
-        ("2026年", 2026),
-        (" 1 2 ", 12),
-        ("+5", 5),
-    ],
-)
-def test_a_whole_number_is_read_however_it_is_typed(text, read):
-    assert whole_number(text) == read
+def test_a_whole_number_is_read_however_it_is_typed():
+    texts = "12", "１２，５００", "−3", "－3", "—3", "30人", "2026年", " 1 2 ", "+5"
+    assert [*map(whole_number, texts)] == [12, 12_500, -3, -3, -3, 30, 2026, 12, 5]
 
 
 @pytest.mark.parametrize(
@@ -138,6 +125,13 @@ def test_what_is_no_whole_number_stays_in_its_field_with_what_is_wrong(app, text
 class Minutes(Form):
     text = TextAreaField()
     title = StringField()
+    lines = LinesField("名单", longest=2, most_lines=2)
+
+
+def test_lines_are_limited_in_number_and_length(app):
+    with app.test_request_context("/", method="POST"):
+        forms = [Minutes(formdata=MultiDict({"lines": text})) for text in ("甲\n\n乙丙\n甲", "甲\n乙\n丙", "甲乙丙")]
+        assert ([form.validate() for form in forms], forms[0].lines.data) == ([True, False, False], ("甲", "乙丙"))
 
 
 @pytest.mark.parametrize("end", ["\r\n", "\r", "\x0b", "\x0c", "\x85", "\u2028", "\u2029"])
@@ -231,22 +225,16 @@ def test_a_list_of_several_begins_without_a_choice(app):
         assert ["请选择" in field() for field in Asking()] == [False, True]
 
 
-def test_each_refusal_of_an_action_stands_beside_its_field(app):
-    checks = [lambda: required_text(" ", "请写名称。", "title"), lambda: refuse(""), lambda: refuse("现在不行。")]
+def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_beside_its_field(app):
+    def act():
+        account("feng").name = "别人"
+        db.session.flush()
+        refuse_all(
+            refusals(lambda: required_text(" ", "请写。", "title"), lambda: refuse(""), lambda: refuse("不行。"))
+        )
+
     with app.test_request_context("/", method="POST", data={"title": "新"}):
         form = Edited()
-        assert not form.accepts(lambda: refuse_all(refusals(*checks)))
-        assert (form.title.errors, form.form_errors, form.status) == (["请写名称。"], ["现在不行。"], 422)
-
-
-def test_a_refused_action_leaves_nothing_half_done(app):
-    def act():
-        account.name = "别人"
-        db.session.flush()
-        raise RuleBroken("现在不行。", "title")
-
-    with app.test_request_context("/", method="POST", data={"title": "新"}):
-        account = db.session.scalars(select(Account).order_by(Account.id)).first()
-        former_name, form = account.name, Edited()
         assert not form.accepts(act)
-        assert (form.title.errors, account.name) == (["现在不行。"], former_name)
+        assert (form.title.errors, form.form_errors, form.status) == (["请写。"], ["不行。"], 422)
+        assert account("feng").name == "冯月好"

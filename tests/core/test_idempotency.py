@@ -58,7 +58,7 @@ def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visit
     assert "这份已经保存过" in answer
     assert 'href="/suggestions"' in answer
     assert (longer_text in answer) is not htmx, "without scripts the page is gone, and shows what was typed"
-    assert ("form-saved-before" in answer.response.headers.get("HX-Trigger", "")) is True
+    assert "form-saved-before" in answer.response.headers["HX-Trigger"]
     assert count_rows(Suggestion) == former_count + 1
 
 

@@ -1,27 +1,12 @@
 """What a browser sends as the id of a row may be anything."""
 
-import pytest
-
 from xiqiao.core.ids import code_for, id_in, id_of, is_proved, ticked_ids
 
 
-@pytest.mark.parametrize(
-    ("text", "key"),
-    [
-        ("7", 7),
-        ("2147483647", 2147483647),
-        ("2147483648", None),  # beyond what a column of either engine holds
-        ("0", None),
-        ("-7", None),
-        ("", None),
-        (" 7", None),
-        ("７", None),
-        ("seven", None),
-        ("9" * 5000, None),  # Python itself refuses to read more than 4300 digits
-    ],
-)
-def test_only_a_number_that_a_row_can_have_is_an_id(text, key):
-    assert id_of(text) == key
+def test_only_a_number_that_a_row_can_have_is_an_id():
+    assert (id_of("7"), id_of("2147483647")) == (7, 2147483647)
+    for text in ("2147483648", "0", "-7", "", " 7", "７", "seven", "9" * 5000):
+        assert id_of(text) is None, text
 
 
 def test_a_code_proves_its_own_row_alone(app):

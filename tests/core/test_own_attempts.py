@@ -39,7 +39,7 @@ def writer(visitor, record):
 def test_text_that_went_on_is_saved_over_ones_own_attempt_alone(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}-text"
     feng, wen = writer("feng"), writer("wen")
-    for number, text in enumerate(("学习", "学习", "学习文件"), 1):
+    for number, text in ((1, "学习"), (2, "学习"), (3, "学习文"), (3, "学习文件")):
         answer = feng(part, number, **{name: text})
         assert answer.status == 200, (text, answer.html)
         assert "已保存" in answer

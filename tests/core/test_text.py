@@ -1,12 +1,10 @@
 """Moments and numbers as text."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from urllib.parse import unquote
 
-import pytest
-
 from xiqiao.core.clock import at_hour, minute_of, next_at_hour
-from xiqiao.core.text import day, leads_back, moment, numeral, qr, shortened
+from xiqiao.core.text import brief_day, day, first_names, leads_back, moment, numeral, qr, shortened
 
 
 def test_moments_are_shown_on_the_townships_clock():
@@ -18,22 +16,16 @@ def test_moments_are_shown_on_the_townships_clock():
     assert moment(next_at_hour(at_hour(date(2026, 7, 1), 2), 2)) == "2026年7月2日 02:00"
 
 
-@pytest.mark.parametrize(
-    ("number", "word"),
-    [
-        (1, "一"),
-        (10, "十"),
-        (11, "十一"),
-        (20, "二十"),
-        (35, "三十五"),
-        (100, "一百"),
-        (103, "一百零三"),
-        (110, "一百一十"),
-        (212, "二百一十二"),
-    ],
-)
-def test_items_are_counted_in_chinese(number, word):
-    assert numeral(number) == word
+def test_items_are_counted_in_chinese():
+    words = " ".join(map(numeral, (1, 10, 11, 20, 35, 100, 103, 110, 212)))
+    assert words == "一 十 十一 二十 三十五 一百 一百零三 一百一十 二百一十二"
+
+
+def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
+    monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 12, 1, tzinfo=UTC))
+    days = [brief_day(date(2026, 12, 1) + timedelta(days=days)) for days in (-335, -334, 99, 100)]
+    assert days == ["2025年12月31日", "1月1日", "3月10日", "2027年3月11日"]
+    assert [first_names(names) for names in ("12345", "123456")] == ["1、2、3、4、5", "1、2、3、4、5等"]
 
 
 def test_what_is_cut_off_a_title_is_seen_to_be():

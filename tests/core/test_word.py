@@ -4,7 +4,7 @@ import io
 
 from docx import Document
 
-from xiqiao.core.paper import Paper, Signatures, Table, paragraph
+from xiqiao.core.paper import Cell, Grid, Paper, Run, Signatures, Table, paragraph
 from xiqiao.core.word import word_of
 
 
@@ -29,3 +29,10 @@ def test_a_wide_draft_lies_across_and_has_its_mark_and_head_on_each_page():
     assert section.page_width > section.page_height
     assert [header.paragraphs[0].text for header in (section.header, section.even_page_header)] == ["草稿", "草稿"]
     assert ["tblHeader" in row._tr.xml for row in document.tables[0].rows] == [True, False]
+
+
+def test_a_pasted_table_keeps_its_joined_cells_and_long_texts_get_wide_columns():
+    joined, short, long = (Cell(((Run(text),),), across) for text, across in (("头", 2), ("一", 1), ("二" * 9, 1)))
+    (table,) = drawn(Paper("表", [Grid(((joined, None), (short, long)))])).tables
+    assert [[cell.text for cell in row.cells] for row in table.rows] == [["头", "头"], ["一", "二" * 9]]
+    assert [round(column.width.mm) for column in table.columns] == [39, 117]

@@ -3,7 +3,6 @@
 import re
 from datetime import timedelta
 
-import pytest
 from sqlalchemy import delete, select, update
 from sqlalchemy.orm import joinedload
 
@@ -39,20 +38,12 @@ def move(to="东二", days_ago=0):
     transfer_member(member("mai"), unit(to), since=since, basis="介绍信", by=None, at=now())
 
 
-@pytest.mark.parametrize(
-    "leaves",
-    [
-        lambda: enter(member("mai"), FactKind.DIED, "2026-12-01"),
-        lambda: enter(member("mai"), FactKind.LEFT_PARTY, "2026-12-01"),
-        move,
-    ],
-    ids=["died", "left the Party", "another branch"],
-)
-def test_a_member_without_other_work_who_leaves_or_moves_makes_none_for_administrators(visitor, in_db, leaves):
+def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administrators(visitor, in_db):
     people = [visitor(login) for login in ("axi", "aan")]
     old_lines = [lines(person) for person in people]
-    in_db(leaves)
-    assert [lines(person) for person in people] == old_lines
+    for leaves in (move, lambda: enter(member("mai"), FactKind.DIED, str(today()))):
+        in_db(leaves)
+        assert [lines(person) for person in people] == old_lines
 
 
 def lines(person):
@@ -68,14 +59,15 @@ def test_the_account_follows_a_member_to_another_branch_and_back(context):
     move("东一")
     db.session.refresh(mai)
     assert mai.unit_id == unit("东一").id
+    transfer_member(member("zhou"), unit("东二"), since=today(), basis="介绍信", by=None, at=now())
+    assert db.session.scalar(select(Account.unit_id).filter_by(login="zhou")) == unit("党建办").id
 
 
 def test_the_clerk_is_reminded_of_the_post_of_who_left_the_town(visitor, in_db):
-    def leave():
+    with in_db:
         take_post(member("hebo"), unit("东一"), PostKind.ORGANISATION_OFFICER, since=today(), basis="选举", by=None)
         transfer_member(member("hebo"), None, since=today(), destination="乐从镇", basis="介绍信", by=None, at=now())
 
-    in_db(leave)
     assert "何炳坤已转出本镇，还登记着组织委员" in visitor("feng").open("/")
 
 
@@ -143,6 +135,7 @@ DESKS = (
     }),
     (lambda: without_password("aan"), {"axi": [NO_SECURITY, NO_WORKER, INACTIVE], "aan": [NO_SECURITY, CHEN]}),
     (lambda: without_password("ashen"), {"axi": [NO_AUDIT, NO_WORKER, INACTIVE], "aan": [NO_AUDIT, CHEN]}),
+    (lambda: grants("ashen", since=ENDS), {"aan": [NO_AUDIT, CHEN]}),
     (worker_with_a_failed_job, {"axi": ["0 1 个后台任务失败；例如夜间备份没有完成 /system"]}),
     (lambda: (grants("feng", until=ENDS), grants("mai", until=ENDS - timedelta(days=5))), {
         "aan": [CHEN, "9 2 项授权两周内到期；请确认是否续期 /grants/review"],

@@ -1,19 +1,19 @@
 """交接: one page for all work of a person; it is sent, confirmed, done on its day, and taken back as one act."""
 
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import select, update
-from sqlalchemy.orm import joinedload
 
+from tests.accounts.test_essential_roles import disable
 from tests.accounts.test_role_grants import give, lend
 from tests.appraisal.rounds import planned
 from tests.calendar.conftest import published
-from tests.cast import account, member
-from tests.meetings.conftest import task_given, unit_named
-from tests.meetings.ready import member_named
+from tests.cast import account, member, unit
+from tests.home.test_desk_registers import without_password
+from tests.meetings.conftest import task_given
 from tests.members.people import enter
-from xiqiao.accounts.account_views import disable_account
 from xiqiao.accounts.cards import issue_card
 from xiqiao.accounts.grant_queries import effective_grants, open_grants, with_grants
 from xiqiao.accounts.models import Account, Grant
@@ -28,9 +28,11 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lookups import one_or_404
 from xiqiao.home.handover_models import Handover
-from xiqiao.home.handover_parts import Leaver, parts_of
-from xiqiao.home.handover_queries import WITH_PEOPLE, undoable_handovers
+from xiqiao.home.handover_parts import parts_of
+from xiqiao.home.handover_proposals import keys_proposed_to_stay, post_of_successor
+from xiqiao.home.handover_queries import all_handovers, leaver_or_404, undoable_handovers
 from xiqiao.home.handovers import carry_out_due, confirm_handover, send_handover, withdraw_handover
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 from xiqiao.meetings.models import Task
@@ -43,6 +45,7 @@ from xiqiao.resources.models import Place
 from xiqiao.resources.queries import all_places
 
 EAST, BRANCH = 3, 4
+IS_OF_BRANCH = Place.unit_id == BRANCH
 
 
 def roles_of(login, on=None):
@@ -54,10 +57,10 @@ def roles(in_db):
     return lambda login: in_db(lambda: roles_of(login))
 
 
-def secretary_of(name, unit):
+def secretary_of(name, short):
     """Make a member 书记 since a year ago."""
     since = today() - timedelta(days=400)
-    take_post(member_named(name), unit_named(unit), PostKind.SECRETARY, since=since, basis="批复", by=None)
+    return take_post(member(name), unit(short), PostKind.SECRETARY, since=since, basis="批复", by=None)
 
 
 def handover_sent():
@@ -65,11 +68,9 @@ def handover_sent():
     return sent_for("feng", "mai")
 
 
-def elect(office, unit=EAST, **names):
-    """登记换届, with who is called so in each post."""
-    path = f"/units/{unit}/term"
-    values = {"began_on": today().isoformat(), "basis": "西樵委〔2026〕9号", **names}
-    return office.fill_in(path, **values)
+def elect(office, **values):
+    """登记换届 of the village."""
+    return office.fill_in(f"/units/{EAST}/term", **{"began_on": str(today()), "basis": "西樵委〔2026〕9号", **values})
 
 
 def test_from_the_paper_of_an_election_to_the_first_record_of_the_new_secretary(visitor, in_db, roles):
@@ -132,14 +133,11 @@ def test_who_died_or_moved_away_is_followed_and_a_mistake_gives_the_work_back(vi
 
 
 def test_who_was_ill_for_some_days_gets_the_work_back_and_nothing_of_the_stand_in(visitor, in_db, roles, monkeypatch):
-    in_db(
-        lambda: (
-            task_given("东一", owner="冯月好"),
-            task_given("东一", owner="麦小苗"),
-            give("mai", Role.JUDGE, "西樵镇"),
-        )
-    )
-    feng, mai = in_db(lambda: (account("feng").id, account("mai").id))
+    with in_db:
+        task_given("东一", owner="冯月好")
+        task_given("东一", owner="麦小苗")
+        give("mai", Role.JUDGE, "西樵镇")
+        feng, mai = account("feng").id, account("mai").id
     own_roles = roles("mai")
     hand_over(visitor, in_db, feng, mai)
     assert (roles("feng"), roles("mai")) == (set(), {"支部文书（东一）"} | own_roles)
@@ -153,6 +151,48 @@ def test_who_was_ill_for_some_days_gets_the_work_back_and_nothing_of_the_stand_i
     assert "您接手了" not in visitor("mai").open("/"), "only the latest of two is told"
     assert (roles("feng"), roles("mai")) == ({"支部文书（东一）"}, own_roles)
     assert in_db(lambda: db.session.scalars(select(Task.owner_name)).all()) == ["冯月好", "麦小苗"]
+
+
+def test_work_without_authority_is_handed_on_at_once_and_taken_back_by_the_unit(visitor, in_db):
+    with in_db:
+        for owner in ("潘秀珍", "罗耀祥"):
+            task_given("东一", owner=owner).text = f"{owner}的事"
+        published("东一", contact="潘秀珍")
+        paths = [f"/members/{member(name).id}/handover" for name in ("罗耀祥", "潘秀珍")]
+    feng = visitor("feng")
+    *_, sent = (feng.fill_in(path, heir_id="12", basis="住院").location for path in paths)
+    assert "已办好" in feng.open(sent)
+    paper = feng.open(f"{sent}/list")
+    assert [words in paper for words in ("潘秀珍的事", "罗耀祥的事", "授权确认")] == [True, False, False]
+    assert "您接手了 2 件事" in feng.open("/")
+    feng.fill_in(sent, f"{sent}/withdrawal")
+    waiting = feng.fill_in(paths[1], heir_id="12", basis="住院", since="明天").location
+    assert feng.open(paths[1], status=303).location == waiting
+
+
+def test_a_secretary_keeps_by_default_the_work_of_other_units(context):
+    secretary_of("温家兴", "樵东村").until = today() - timedelta(days=9)
+    other_role, leaver = give("wen", Role.RECORDER, "东二"), leaver_of("wen")
+    since = {"since": today() - timedelta(days=8), "basis": "批复", "by": None}
+    take_post(member("罗耀祥"), unit("樵东村"), PostKind.DEPUTY_SECRETARY, **since)
+    post = take_post(member("何炳坤"), unit("樵东村"), PostKind.SECRETARY, **since)
+    for days, expected in ((-1, None), (0, post)):
+        post.until = today() + timedelta(days=days)
+        assert post_of_successor(leaver) is expected
+    assert keys_proposed_to_stay(leaver, parts_of(leaver), post) == {f"grant-{other_role.id}"}
+    die("wen")
+    assert keys_proposed_to_stay(leaver, parts_of(leaver), post) == set()
+
+
+def test_only_work_that_was_really_taken_over_is_proposed_to_go_back(context):
+    def staying(post=None):
+        return keys_proposed_to_stay(leaver_of("gu"), parts_of(leaver_of("gu")), post)
+
+    handover = handed_over("feng", "gu")
+    assert staying() == {f"grant-{held(Role.JUDGE, 'gu').id}"}
+    assert staying(SimpleNamespace(member_id=0, unit=unit("西樵镇"))) == {f"grant-{held(Role.RECORDER, 'gu').id}"}
+    handover.withdrawn_at = now()
+    assert staying() == set()
 
 
 def test_who_reads_confirms_and_withdraws_a_handover(context, person):
@@ -177,27 +217,32 @@ def test_neither_side_confirms_a_handover(visitor, in_db):
     second = update(Grant).where(Grant.account_id == in_db(lambda: account("hebo").id))
     in_db(lambda: db.session.execute(second.values(role=Role.SECURITY_ADMIN)))
     path = f"/handovers/{in_db(lambda: sent_for('aan', 'hebo').id)}"
+    assert visitor("lin").open("/accounts/6/handover", status=303).location == path
     for login in ("aan", "hebo"):
         assert "不能确认自己的交接" in visitor(login).post(f"{path}/confirmation"), login
 
 
 def test_it_can_be_taken_back_to_the_end_of_its_seventh_day(context):
     handover = handed_over("feng", "mai")
+    assert db.session.scalar(undoable_handovers(account("hebo"), today())) is None
     for days, last in ((WITHDRAWN_WITHIN, today()), (WITHDRAWN_WITHIN + timedelta(days=1), None)):
-        handover.done_at = now() - days
+        handover.done_at = clock.start_of_day(today() - days)
         assert handover.until == last
         assert bool(db.session.scalar(undoable_handovers(account("mai"), today()))) is bool(last)
     last_evening = clock.start_of_day(today() + WITHDRAWN_WITHIN + timedelta(days=1)) - timedelta(microseconds=1)
     withdraw_handover(handover, by=account("aan"), at=last_evening)
-    assert handover.withdrawn_at == last_evening
+    handover.done_at = now()
+    assert (handover.withdrawn_at, handover.until) == (last_evening, None)
 
 
 @pytest.mark.parametrize("is_own", [True, False])
 def test_a_place_names_the_successor_to_be_asked_and_keeps_a_phone_of_the_house(context, is_own):
-    hall = db.session.scalars(all_places().where(Place.unit_id == BRANCH)).first()
-    hall.contact, hall.phone = "冯月好", account("feng").phone if is_own else "075786800000"
+    hall, elsewhere = (db.session.scalar(all_places().where(is_it)) for is_it in (IS_OF_BRANCH, ~IS_OF_BRANCH))
+    hall.contact = elsewhere.contact = "冯月好"
+    hall.phone = account("feng").phone if is_own else "075786800000"
     handed_over("feng", "mai")
-    assert (hall.contact, hall.phone) == ("麦小苗", account("mai").phone if is_own else "075786800000")
+    assert (hall.contact, hall.version, elsewhere.contact) == ("麦小苗", 2, "冯月好")
+    assert hall.phone == (account("mai").phone if is_own else "075786800000")
 
 
 #: Days until the clerk's role of 东一 ends, what the successor is clerk of until when, and afterwards.
@@ -216,11 +261,11 @@ def test_the_successor_has_a_role_once_and_for_the_longer_time(context, ends, be
         return None if day_count is None else today() + timedelta(days=day_count)
 
     held(Role.RECORDER, "feng").until = last(ends)
-    for unit, days in before:
-        give("mai", Role.RECORDER, unit, until=last(days))
+    for short, days in before:
+        give("mai", Role.RECORDER, short, until=last(days))
     handed_over("feng", "mai", since=today() - timedelta(days=9))
     grants = open_grants(Grant.account_id == account("mai").id, Grant.role == Role.RECORDER)
-    assert [(grant.unit.short_name, grant.until) for grant in grants] == [(unit, last(days)) for unit, days in after]
+    assert [(grant.unit.short_name, grant.until) for grant in grants] == [(short, last(days)) for short, days in after]
     assert {grant.since for grant in grants} == {today()}
 
 
@@ -237,10 +282,10 @@ def work_of_every_kind():
     done.closing_note, done.closed_on = "办好了", today()
     db.session.execute(update(Event).values(contact=""))
     published("东一", contact="冯月好")
-    db.session.scalars(all_places().where(Place.unit_id == BRANCH)).first().contact = "冯月好"
+    db.session.scalars(all_places().where(IS_OF_BRANCH)).first().contact = "冯月好"
     make_feed(FeedKind.TOWN, unit=None, theme=None, by=account("feng"), at=now())
     issue_card(member("冯月好"), **lin)
-    close("mai")
+    disable("mai")
 
 
 def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_db):
@@ -263,14 +308,8 @@ def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_
     assert lin.open(f"/members/{key}/handover").words == first_page.words
     sent = lin.submit(first_page, path, status=303, heir_id=heir, basis="调令", feeds="end", card="end").location
     aan.fill_in(sent, f"{sent}/confirmation")
-    parts_taken = [
-        "评委（西樵镇）",
-        "支部文书（东一）",
-        "2 项会议任务",
-        "1 项接手的会议任务",
-        "1 项活动、1 处阵地的联系人",
-        "2026年星级评定的评委",
-    ]
+    parts_taken = ["评委（西樵镇）", "支部文书（东一）", "2 项会议任务", "1 项接手的会议任务"]
+    parts_taken += ["1 项活动、1 处阵地的联系人", "2026年星级评定的评委"]
     parts_ended = ["何炳坤代办的支部文书（东一）", "1 个日历订阅", "个人卡"]
     lines = [*(f"{words}：交给接手的人" for words in parts_taken), *(f"{words}：终止" for words in parts_ended)]
     page_text = lin.open(sent).words
@@ -292,35 +331,35 @@ def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
     planned = db.session.scalars(of_series.where(Event.unit_id == BRANCH)).first()
     series = db.session.get(Series, planned.series_id)
     planned.contact = series.contact = "冯月好"
+    events[""].day = events[""].last_day = today()
     handed_over("feng", "mai")
     assert (past.contact, namesake.contact, series.contact) == ("冯月好", "冯月好", "麦小苗")
     assert {phone: event.contact_phone for phone, event in events.items()} == phones
-    assert {event.contact for event in events.values()} == {"麦小苗"}
+    assert {(event.contact, event.version - past.version) for event in events.values()} == {("麦小苗", 1)}
     told = db.session.scalars(select(Entry).where(Entry.act == "event.contact_handed_on")).first().facts
     assert (told["old"], told["new"]) == ("冯月好", "麦小苗")
 
 
-def hand_over(visitor, in_db, leaver, heir, **more):
-    """Hand over an account with the proposed parts, confirm it, and return its address."""
-    lin = visitor("lin")
-    path = f"/accounts/{leaver}/handover"
-    sent = lin.fill_in(path, heir_id=str(heir), basis="调令", **more)
+def hand_over(visitor, in_db, leaver, heir):
+    sent = visitor("lin").fill_in(f"/accounts/{leaver}/handover", heir_id=str(heir), basis="调令")
     in_db(lambda: confirmed(sent.location))
-    return sent.location
 
 
 def test_who_did_the_work_for_a_while_takes_it_over(visitor, in_db, roles):
     """吴建国 was away and lent it to 周小敏; then she follows him."""
+    in_db(lambda: give("zhou", Role.VERIFIER, "西樵镇", since=today() + timedelta(days=30)))
     in_db(lambda: lend(to="zhou", by="wu"))
     hand_over(visitor, in_db, *in_db(lambda: (account("wu").id, account("zhou").id)))
     assert (roles("wu"), roles("zhou")) == (set(), {"党建办干事（西樵镇）", "复核人（西樵镇）"})
 
 
+def leaver_of(login):
+    return leaver_or_404(member_id=0, account_id=account(login).id)
+
+
 def sent_for(login, heir, since=None):
     """Send a handover by the office, with its proposals."""
-    statement = select(Account).filter_by(login=login).options(joinedload(Account.unit), joinedload(Account.member))
-    leaver = db.session.scalars(statement).one()
-    leaver = Leaver(leaver.member, leaver)
+    leaver = leaver_of(login)
     ways = {part.key: part.proposal for part in parts_of(leaver)}
     values = {"since": since or today(), "basis": "调令", "by": account("lin"), "at": clock.now()}
     return send_handover(leaver, account(heir), ways, **values)
@@ -335,19 +374,15 @@ def handed_over(login, heir, since=None):
 
 def confirmed(address):
     """Confirm a handover that was sent on its page."""
-    statement = select(Handover).where(Handover.id == int(address.rpartition("/")[2])).options(*WITH_PEOPLE)
-    confirm_handover(db.session.scalars(statement).one(), by=account("aan"), at=clock.now())
+    confirm_handover(one_or_404(all_handovers(), int(address.rpartition("/")[2])), by=account("aan"), at=clock.now())
 
 
-def test_an_administrator_is_refused_as_the_successor_of_a_secretary_when_it_is_sent(context):
-    with pytest.raises(RuleBroken, match="系统管理员不能兼任其他角色") as refused:
-        sent_for("wen", "axi")
-    assert refused.value.field == "heir_id"
-
-
-def test_nobody_is_followed_by_a_closed_account(context):
+def test_nobody_is_followed_by_an_administrator_by_two_or_by_a_closed_account(context):
     sent = handover_sent()
-    close("mai")
+    for login, heir, sentence in (("wen", "axi", "系统管理员不能兼任"), ("feng", "hebo", "还在等确认")):
+        with pytest.raises(RuleBroken, match=sentence):
+            sent_for(login, heir)
+    disable("mai")
     with pytest.raises(RuleBroken, match="请另选接手的人"):
         confirm_handover(sent, by=account("aan"), at=now())
 
@@ -364,25 +399,17 @@ def die(login):
     enter(db.session.get(Member, account(login).member_id), FactKind.DIED, today().isoformat())
 
 
-def close(login):
-    disable_account(account(login), "调离", drawn_from=account(login).version, by=account("axi"), at=now())
-
-
-def never_activate(login):
-    """Remove the password of an account, as if it had never been set."""
-    never = {"password_hash": None, "password_changed_at": None}
-    db.session.execute(update(Account).where(Account.login == login).values(**never))
-
-
 #: Who was followed by whom, what happened since, and why it is not taken back.
 NOT_BACK = {
-    "the approver's account is disabled": ("chen", "gu", close, "陈立民现在不能再有"),
-    "the clerk's account is disabled": ("feng", "mai", close, "冯月好现在不能再有"),
+    "the approver's account is disabled": ("chen", "gu", disable, "陈立民现在不能再有"),
+    "the clerk's account is disabled": ("feng", "mai", disable, "冯月好现在不能再有"),
     "the village's secretary died": ("wen", "hebo", die, "温家兴现在不能再有"),
-    "the approver cannot sign in": ("chen", "gu", never_activate, "“审定人（镇领导）”不能没有人"),
+    "the approver cannot sign in": ("chen", "gu", without_password, "“审定人（镇领导）”不能没有人"),
     "the clerk became an administrator": (
         "zhou", "ji", lambda login: give(login, Role.AUDIT_ADMIN, "西樵镇"), "周小敏现在不能再有"
     ),
+    "the role was given anew": ("feng", "mai", lambda login: give(login, Role.RECORDER, "东一"), "不能再有"),
+    "the work went on again": ("feng", "mai", lambda _: handed_over("mai", "hebo"), "已经接着办了"),
 }  # fmt: skip
 
 
@@ -418,7 +445,7 @@ def test_without_a_successor_by_the_register_nobody_is_proposed(visitor, in_db):
 def test_who_left_takes_nothing_over(visitor, in_db, roles):
     """Neither offered as a successor, nor given anything if they die before it is confirmed, or before its day."""
     sent, day_after_next = in_db(lambda: handover_sent().id), today() + timedelta(days=2)
-    in_db(lambda: enter(member_named("麦小苗"), FactKind.DIED, today().isoformat()))
+    in_db(lambda: enter(member("麦小苗"), FactKind.DIED, today().isoformat()))
     lin, aan = visitor("lin"), visitor("aan")
     path = f"/handovers/{sent}"
     assert "请另选接手的人" in aan.fill_in(path, f"{path}/confirmation", status=409).html
@@ -439,7 +466,7 @@ def test_one_that_waited_while_the_role_went_elsewhere_is_not_done_in_part(visit
 
     def merge():
         sent, lin = handover_sent().id, account("lin")
-        end_unit_with_undo(unit_named("东一"), unit_named("东二"), on=today(), basis="批复", by=lin, at=now())
+        end_unit_with_undo(unit("东一"), unit("东二"), on=today(), basis="批复", by=lin, at=now())
         return f"/handovers/{sent}"
 
     path, aan = in_db(merge), visitor("aan")

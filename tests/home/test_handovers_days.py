@@ -4,19 +4,13 @@ from datetime import timedelta
 
 import pytest
 
-from tests.home.test_handovers import (
-    EAST,
-    account,
-    confirmed,
-    roles_of,
-    secretary_of,
-)
+from tests.home.test_handovers import EAST, account, confirmed, roles_of, secretary_of, sent_for
 from tests.meetings.conftest import task_given
 from xiqiao.accounts.role_differences import differences
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day
-from xiqiao.home.handovers import carry_out_due
+from xiqiao.home.handovers import carry_out_due, withdraw_with_post
 from xiqiao.members.models import PostKind
 from xiqiao.members.post_queries import posts_held
 
@@ -98,15 +92,26 @@ def test_a_withdrawn_election_leads_back_from_a_handover_that_is_done(visitor, i
     assert "请在这里交还" in page
 
 
+def test_a_withdrawn_post_leaves_the_handovers_that_did_not_come_from_it(context):
+    post = secretary_of("何炳坤", "樵东村")
+    of_clerk, of_secretary = sent_for("feng", "hebo"), sent_for("wen", "hebo", post.since - timedelta(days=1))
+    withdraw_with_post(post, account("lin"))
+    post.kind, of_secretary.since = PostKind.DEPUTY_SECRETARY, post.since
+    withdraw_with_post(post, account("lin"))
+    assert (of_clerk.is_waiting, of_secretary.is_waiting) == (True, True)
+    post.kind = PostKind.SECRETARY
+    withdraw_with_post(post, account("lin"))
+    assert (of_clerk.is_waiting, of_secretary.is_waiting) == (True, False)
+
+
 def test_the_list_to_sign_says_what_went_to_whom_and_the_words_of_tasks_to_those_concerned(visitor, in_db):
-    def give():
+    with in_db:
         secretary_of("温家兴", "樵东村")
         task_given("东一", owner="温家兴", due=MONDAY)
         task_given("东一", owner="麦小苗").text = "打扫"
         criticism = task_given("东一", owner="温家兴")
         criticism.text, criticism.item.is_criticism = "少喝酒", True
 
-    in_db(give)
     lin, aan = visitor("lin"), visitor("aan")
     answer = elect(lin, today(), secretary="何炳坤")
     sent = lin.fill_in(answer.location).location
@@ -124,12 +129,10 @@ def test_the_list_to_sign_says_what_went_to_whom_and_the_words_of_tasks_to_those
     aan.fill_in(sent, f"{sent}/confirmation")
     for login, tasks in (("lin", with_tasks), ("hebo", with_tasks), ("wen", ""), ("aan", "")):
         told(login, tasks, f"授权确认 岑安然，{day(today())} ")
-    assert (
-        f"已办好 接手的人 何炳坤 从哪天起 {day(today())} 依据 西樵委〔2026〕9号 送出 林素芬，{day(today())}"
-        in lin.open(sent).words
-    )
+    words = lin.open(sent).words
+    assert f"已办好 接手的人 何炳坤 从哪天起 {day(today())} 依据 西樵委〔2026〕9号 送出 林素芬，{day(today())}" in words
     assert (
         f"交接的事 书记（樵东村）：交给接手的人 2 项会议任务：交给接手的人 办错了的，{day(today() + timedelta(days=7))}以前可以撤回，请找安全管理员。"
-        in lin.open(sent).words
+        in words
     )
     assert lin.open(f"{sent}/list.docx").response.mimetype.endswith("document")

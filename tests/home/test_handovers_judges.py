@@ -1,15 +1,18 @@
 """A judge is followed by another until judges score; then the seat ends, and what was handed in counts."""
 
 from tests.appraisal.rounds import JUDGES, judge_of, loaded, planned, scoring, submitted
-from tests.home.test_handovers import handed_over, withdraw
+from tests.home.test_handovers import handed_over, leaver_of, withdraw
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.db import db
 from xiqiao.home.handover_parts import parts_of
 
 
 def test_the_chair_is_followed_as_chair(context):
     round_ = planned()
+    judge_of(round_, JUDGES[0]).background = "党代表"
     handed_over(JUDGES[0], "gu")
-    assert [judge.name for judge in loaded(round_.id).judges if judge.is_chair and judge.is_active] == ["顾明德"]
+    heir = judge_of(loaded(round_.id), "gu")
+    assert (heir.is_chair, heir.background) == (True, "党代表")
 
 
 def test_once_judges_score_nobody_takes_the_seat_over(context):
@@ -23,3 +26,11 @@ def test_once_judges_score_nobody_takes_the_seat_over(context):
     assert "mai" not in [judge.account.login for judge in loaded(round_.id).judges]
     withdraw(handover)
     assert judge_of(loaded(round_.id), JUDGES[1]).is_active
+
+
+def test_a_judge_of_the_round_gets_no_second_seat_and_a_closed_round_is_no_work(context):
+    round_ = planned()
+    handed_over(JUDGES[1], JUDGES[2])
+    assert sum(judge.is_active for judge in loaded(round_.id).judges) == len(JUDGES) - 1
+    round_.stage = Stage.DELIBERATING
+    assert [part.label for part in parts_of(leaver_of(JUDGES[2]))] == ["评委（西樵镇）"]

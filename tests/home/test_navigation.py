@@ -46,10 +46,7 @@ def test_one_entry_is_current_on_every_page(visitor):
     }.items():
         marked = [label for label, (_, marks) in entries(person.open(path)).items() if "aria-current" in marks]
         assert marked == [current], path
-
-
-def test_a_phone_marks_more_for_what_it_has_no_room_for(visitor):
-    assert 'class="here"' in entries(visitor("lin").open("/members"))["更多"][1]
+    assert 'class="here"' in entries(person.open("/members"))["更多"][1], "a phone has no room for 组织"
 
 
 #: What stands in 更多 for whom, beside what a member finds there.

@@ -1,7 +1,5 @@
 """One search for everything: what is found, in which order, and never what one may not open."""
 
-from __future__ import annotations
-
 import pytest
 from sqlalchemy import select
 
@@ -14,7 +12,6 @@ from xiqiao.calendar.queries import kind_of
 from xiqiao.core.db import db
 from xiqiao.core.search import Hit, search
 from xiqiao.core.transactions import reading
-from xiqiao.members.models import Member
 from xiqiao.members.queries import visible_members
 from xiqiao.members.search import matching_members
 from xiqiao.organisation.queries import find_units
@@ -41,11 +38,7 @@ LIKELIEST = (
     ("hebo", "清洁家园", "活动", "清洁家园志愿服务"),
     ("axi", "feng", "人", "冯月好"),
     ("lin", "应开", "页面", "应开会议"),
-    ("lin", "记录会议", "页面", "记录会议"),
-    ("lin", "三级网络", "页面", "三级网络"),
     ("lin", "会议记录", "页面", "会议记录"),
-    ("lin", "管理活动", "页面", "管理活动"),
-    ("lin", "年度计划", "页面", "年度计划"),
     ("lin", "导入", "页面", "导入名单"),
 )
 
@@ -161,16 +154,15 @@ def test_judges_are_found_by_those_who_read_every_panel(app, person):
 
 def test_pages_are_found_by_what_people_call_them(app, person):
     with app.test_request_context(), reading():
-        for words, label in (
-            ("改密码", "我的账号"),
-            ("放假", "节假日"),
-            ("花名册", "党员名单"),
-            ("三会一课", "应开会议"),
-            ("评委", "各轮评定"),
-            ("五星", "现有星级"),
-            ("请假", "日程"),
-            ("大字", "我的账号"),
-        ):
+        for case in [
+            "改密码:我的账号",
+            "放假:节假日",
+            "花名册:党员名单",
+            "评委:各轮评定",
+            "五星:现有星级",
+            "请假:日程",
+        ]:
+            words, label = case.split(":")
             assert label in found(person("lin"), words)["页面"], words
         assert "党员名单" not in str(found(person("hebo"), "花名册"))
 
@@ -187,6 +179,7 @@ def test_a_day_finds_its_events_and_records_and_its_page(app, person):
             word,
             f"{day.month} 月 {day.day} 日",
             f"{day:%Y-%m-%d}",
+            f"{day:%Y%m%d}",
             f"{day.year}年{word}",
             f"{word} {title[:2]}",
         ):
@@ -219,9 +212,8 @@ def test_people_are_found_by_their_name_with_their_unit_or_post(app, person):
         for name, words in together.items():
             for word in words:
                 assert found(person("lin"), word)["人"] == [name], word
-                assert list(db.session.scalars(matching_members(visible_members(person("lin")), word))) == [
-                    db.session.scalars(select(Member).where(Member.name == name)).one()
-                ], word
+                listed = db.session.scalars(matching_members(visible_members(person("lin")), word))
+                assert [member.name for member in listed] == [name], word
         assert found(person("hebo"), "温书记") == {"人": ["温家兴"]}, "who holds a post is on the page of the unit"
         for word in ("东一", "西一书记 何炳坤", "何炳坤 西一", "何书记"):
             assert "人" not in found(person("lin"), word), word

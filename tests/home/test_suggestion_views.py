@@ -4,9 +4,6 @@ import re
 
 import pytest
 
-from xiqiao.core.db import db
-from xiqiao.home.suggestions import Suggestion
-
 
 def test_every_page_leads_to_a_note_that_knows_the_page(visitor):
     person = visitor("hebo")
@@ -38,23 +35,23 @@ def test_the_office_answers_and_the_author_reads_it(visitor):
     assert ("2 条意见建议等待答复" in desk, 'href="/suggestions"' in desk.html) == (True, True)
     page = office.open("/suggestions/2")
     office.submit(page, "/suggestions/2/answer", answer="页面底部有“大字”按钮。", status=303)
+    assert "1 条意见建议等待答复" in office.open("/")
     assert re.findall(r"(\w答复) ", office.open("/suggestions").words) == ["待答复", "已答复"]
-    assert "大字" in visitor("hebo").open("/suggestions/2")
+    assert "周小敏" in visitor("hebo").open("/suggestions/2")
     assert "已答复" in visitor("hebo").open("/suggestions")
     office.fill_in("/suggestions/new", text="加一张地图")
     assert "加一张地图" in office.open("/suggestions/3")
     assert office.post("/suggestions/3/answer", answer="好").status == 403, "nobody answers themselves"
 
 
-def test_two_people_answer_and_the_second_sees_both(app, visitor):
+def test_two_people_answer_and_the_second_sees_both(visitor):
     first, second = visitor("zhou"), visitor("lin")
     mine, theirs = second.open("/suggestions/2"), first.open("/suggestions/2")
     first.submit(theirs, "/suggestions/2/answer", answer="先答的", status=303)
     answer = second.submit(mine, "/suggestions/2/answer", answer="后答的", status=409)
     assert "先答的" in answer
     assert answer.form("/suggestions/2/answer")["fields"]["answer"] == "后答的"
-    with app.app_context():
-        assert db.session.get(Suggestion, 2).answer == "先答的"
+    assert "先答的" in visitor("hebo").open("/suggestions/2")
 
 
 def test_the_look_is_kept_in_the_browser(visitor):
@@ -67,7 +64,6 @@ def test_the_look_is_kept_in_the_browser(visitor):
     assert ('class="large dark"' in page, 'value="zhou"' in page.html) == (True, True)
     assert person.post("/appearance", large="x", theme="<script>", next="//evil").location == "/"
     assert 'class=" "' in person.open("/sign-in")
-    assert page.status == 200
     assert person.post("/appearance", htmx=True, large="1").response.headers["HX-Refresh"] == "true"
     reader = visitor()
     reader.post("/appearance", theme="dark", next="/c/card")

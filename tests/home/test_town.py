@@ -38,14 +38,8 @@ def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
     def make():
         round_, _ = closed(days={Stage.DELIBERATING: 2})
         round_.stage_since = now() - timedelta(days=30)
-        for unit, text, days in (
-            ("东一", "修灯", -1),
-            ("东二", "修路", -2),
-            ("东一", "扫地", 7),
-            ("东二", "种树", 8),
-            ("东二", "开会", 0),
-        ):
-            task_given(unit, due=today() + timedelta(days=days)).text = text
+        for text, days in (("修灯", -1), ("修路", -2), ("扫地", 7), ("种树", 8), ("开会", 0)):
+            task_given("东一", due=today() + timedelta(days=days)).text = text
         task_given("东一", due=today() - timedelta(days=1), problem="台账不全")
         return planned_end(round_)
 
@@ -60,27 +54,23 @@ def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
 
 def passed(unit, subject, day, key="voting.resolution", outcome=Outcome.PASSED, **record):
     meeting = final(unit, day, **record)
+    values = {
+        "position": 1,
+        "rule": "{}",
+        "roll": "[]",
+        "entitled": 9,
+        "present": 9,
+        "in_favour": 9,
+        "sentence": "通过",
+    }
     db.session.add(
-        Vote(
-            meeting_id=meeting.id,
-            position=1,
-            subject=subject,
-            decision_key=key,
-            rule="{}",
-            roll="[]",
-            entitled=9,
-            present=9,
-            method=Method.HANDS,
-            in_favour=9,
-            outcome=outcome,
-            sentence="通过",
-        )
+        Vote(meeting_id=meeting.id, subject=subject, decision_key=key, method=Method.HANDS, outcome=outcome, **values)
     )
     db.session.commit()
 
 
 def test_says_once_what_several_branches_passed_and_nothing_of_persons(in_db, visitor):
-    def make():
+    with in_db:
         for unit in ("东一", "东二"):
             passed(unit, "集体分红方案", today())
         for _ in range(2):
@@ -88,8 +78,6 @@ def test_says_once_what_several_branches_passed_and_nothing_of_persons(in_db, vi
         passed("西一", "陈大文转正", today(), "voting.confirmation")
         passed("西一", "卖掉祠堂", today(), outcome=Outcome.FAILED)
         passed("西一", "还在写的", today(), state=MeetingState.DRAFT)
-
-    in_db(make)
     page, link_text = visitor("lin").open("/town"), f"表决通过 {brief_day(today())} 看表决"
     assert f"本月定下的 2 会 西一通过修水渠 {link_text} 会 2 个单位通过集体分红方案 {link_text} 会议记录" in page.words
     assert "search?words=集体分红方案" in unquote(page.html)
@@ -98,7 +86,7 @@ def test_says_once_what_several_branches_passed_and_nothing_of_persons(in_db, vi
 def test_counts_matters_of_the_town_that_are_late_due_or_closed(in_db, visitor):
     """Those that went straight to the town without their words, and none that waits for a villager's word alone."""
 
-    def make():
+    with in_db:
         for text, days in (("路灯不亮", -3), ("井盖松了", -1), ("水沟堵了", 7), ("公交站没有凳子", 8)):
             telling.accepted(telling.reported(), title=text).due_on = today() + timedelta(days=days)
         telling.reported(text="账目没有公开", is_direct=True).due_on = today() - timedelta(days=2)
@@ -107,8 +95,6 @@ def test_counts_matters_of_the_town_that_are_late_due_or_closed(in_db, visitor):
         telling.done(done, satisfaction=Satisfaction.SATISFIED)
         for step in db.session.scalars(select(Step).where(Step.entered_at.is_not(None))):
             step.entered_at -= timedelta(days=10)
-
-    in_db(make)
     first, last = (brief_day(today() + timedelta(days=days)) for days in (-3, 7))
     assert (
         f"卡住了 1 办 3 件事逾期没有办 路灯不亮、直接交镇的事项、井盖松了 逾期 {first} 看事项"
@@ -142,12 +128,10 @@ def test_tells_published_stars_by_their_number_and_objections_to_them(in_db, vis
     first_day = month_of(today()).since
     due = today() + timedelta(days=7)
 
-    def make():
+    with in_db:
         round_, (first, *_) = announced()
         db.session.execute(update(Publication).values(at=start_of_day(first_day)))
         receive_objection(round_, ObjectionFacts(first, "何秀芳", "分数偏低", today()), **office()).due_on = due
-
-    in_db(make)
     assert (
         f"7 天内到期 1 评 1 件异议待答复 2026年星级评定 {brief_day(due)} 看异议"
         f" 本月定下的 1 评 3 个经济社站公示星级 五星 1 个，四星 1 个，三星 1 个 {brief_day(first_day)} 看结果 星级评定 2026年星级评定 公示"
@@ -158,7 +142,7 @@ def test_tells_published_stars_by_their_number_and_objections_to_them(in_db, vis
     assert "定了星级" not in visitor("chen").open(f"/town/{past_month.year}/{past_month.month}")
 
 
-def test_of_a_past_month_shows_what_it_left_and_no_present_work(in_db, visitor):
+def test_of_a_past_month_shows_what_it_left_and_no_present_work(in_db, visitor, monkeypatch):
     past_month = month_of(today()).before
     in_db(lambda: (passed("东一", "修路方案", past_month.since), passed("东二", "修桥方案", past_month.until)))
     reader = visitor("chen")
@@ -167,21 +151,16 @@ def test_of_a_past_month_shows_what_it_left_and_no_present_work(in_db, visitor):
     assert decided.index("东二通过修桥方案") < decided.index("东一通过修路方案"), "the latest first"
     assert "修路方案" not in reader.open("/town")
     assert "卡住了" not in page
-    for path in (
-        f"/town/{today().year + 1}/1",
-        month_of(today()).after.since.strftime("/town/%Y/%m"),
-        "/town/2026/13",
-        "/town/1/1",
-    ):
-        reader.open(path, status=404)
+    june = start_of_day(today().replace(month=6, day=15))
+    monkeypatch.setattr("xiqiao.core.clock.now", lambda: june)
+    for month in (f"{june.year + 1}/1", f"{june.year}/7", "2026/13", "1999/12"):
+        reader.open(f"/town/{month}", status=404)
 
 
 def test_is_the_same_whatever_judges_enter(in_db, visitor):
-    def make():
+    with in_db:
         round_, stations = scoring()
-        return round_.id, stations[0].id
-
-    round_id, station_id = in_db(make)
+        round_id, station_id = round_.id, stations[0].id
     leader = visitor("chen")
 
     def about_rounds():
@@ -189,11 +168,9 @@ def test_is_the_same_whatever_judges_enter(in_db, visitor):
 
     old_sections = about_rounds()
 
-    def score():
+    with in_db:
         round_, stations = at_hand(round_id, [station_id])
         submitted(round_, stations[0], "judge-a")
-
-    in_db(score)
     assert about_rounds() == old_sections
 
 

@@ -1,13 +1,10 @@
 """Helpers that found, change and move units with one line each."""
 
-from datetime import date
-
 import pytest
 
 from tests.cast import unit
-from xiqiao.core.clock import now, today
-from xiqiao.members.affiliations import enrol_member
-from xiqiao.members.models import Sex
+from tests.members.people import enrol
+from xiqiao.core.clock import today
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit, edit_unit, move_unit
 
@@ -32,15 +29,4 @@ def move(party_unit, new_parent, office, since=None):
 
 
 def member_of(branch_, name="陆阿金"):
-    return enrol_member(
-        name,
-        Sex.FEMALE,
-        branch_,
-        birth=None,
-        joined=None,
-        confirmed=None,
-        since=date(2026, 1, 1),
-        basis="登记",
-        by=None,
-        at=now(),
-    )
+    return enrol(name, short=branch_.short_name, since="2026-01-01")

@@ -10,6 +10,7 @@ from tests.cast import unit
 from tests.imports.books import book
 from tests.imports.conftest import YEAR, import_all, office, take_in
 from tests.imports.staged import reasons, staged_rows
+from tests.members.test_importer import previewed
 from tests.organisation.conftest import branch
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -51,9 +52,32 @@ def test_units_come_in_below_each_other_and_go_again(take_in, office):
     assert unit("东一").enabled_on == date(today().year, 1, 1)
 
 
+DERIVED = """全称,上级,组织形式,成立日期
+新涌村党总支,新涌村,,{today} | '上级': ['', '西樵镇']
+新湖中学党支部,机关,, | '上级': ['', '西樵镇']
+新湖陶瓷党支部,新湖商会党委,联合党支部, | '上级': ['', '新湖商会']
+第一党支部,樵东村,, | '樵东村第一党支部'
+第一党支部,樵西村,, | '樵西村第一党支部'
+第一小组,西一,, | '上级': ['', '西一']
+新五经济社党支部,,, | 没有写上级
+新六党支部,东村,, | 没有找到上级
+中共西樵镇樵西村西一经济社党支部委员会,,, | '全称': ['中共西樵镇樵西村西一经济社支部委员会'
+中共西樵镇第九支部委员会,樵园社区,党小组, | 组织形式应是
+东二党支部,,, | {{}}"""
+
+
+def test_a_list_of_full_names_tells_parents_forms_and_new_names(office):
+    import_all(previewed(DERIVED, "units"), office)
+    assert (unit("新湖陶瓷").form.label, unit("新涌村").founded_on) == ("联合党支部", today())
+    assert unit("西一").name == "中共西樵镇樵西村西一经济社党支部委员会"
+
+
 def test_units_that_were_changed_since_are_not_taken_back(take_in, office):
     batch = take_in(book([["党组织全称"], ["新涌村党总支"]], sheet="单位"), "units")
     import_all(batch, office)
+    begin_term(unit("新涌村"), began_on=YEAR, due_on=None, basis="批复", by=office())
+    with pytest.raises(RuleBroken, match="别的记录用到了"), db.session.begin_nested():
+        roll_back(batch, by=office(), at=now())
     enable_units([unit("新涌村")], enabled_on=YEAR, by=office())
     assert importers()["units"].why_not_undo(traces_of(batch)) == ["新涌村党总支：导入后又改过。"]
 
@@ -89,29 +113,17 @@ def test_the_day_of_the_last_election_in_a_list_of_units_begins_their_terms(take
     assert (first.began_on, second.began_on, second.due_on) == (date(2024, 3, 1), date(2024, 3, 15), date(2029, 3, 15))
     assert {term.began_on for term in terms_of(unit("东一").id)} == began
     assert actions(take_in(book(rows), "units")) == [Action.SAME] * 3
-    downloaded = {
-        row["short_name"]: row["elected_on"] for row in importers()["units"].current_records(today(), office())
-    }
-    assert downloaded["东二"] == date(2024, 3, 15)
+    rows_out = importers()["units"].current_records(today(), office())
+    assert [row["elected_on"] for row in rows_out if row["short_name"] == "东二"] == [date(2024, 3, 15)]
     rolled_back(batch)
     assert terms_of(unit("东二").id) == []
     assert db.session.scalar(select(Unit.id).where(Unit.short_name == "新一")) is None
 
 
-def test_a_unit_whose_election_was_entered_since_is_not_taken_back(take_in, office):
-    batch = take_in(book([["党组织全称"], ["新涌村党总支"]], sheet="单位"), "units")
-    import_all(batch, office)
-    begin_term(unit("新涌村"), began_on=YEAR, due_on=None, basis="批复", by=office())
-    with pytest.raises(RuleBroken, match="别的记录用到了"):
-        roll_back(batch, by=office(), at=now())
-
-
 def test_a_row_that_contradicts_its_unit_is_a_conflict_and_a_vaguer_one_changes_nothing(take_in):
     branch("西二", founded_on=date(2012, 7, 15))
-    head, tomorrow = (
-        ["简称", "全称", "类别", "上级", "成立日期", "当选日期", "功能型"],
-        str(today() + timedelta(days=1)),
-    )
+    head = ["简称", "全称", "类别", "上级", "成立日期", "当选日期", "功能型"]
+    tomorrow = str(today() + timedelta(days=1))
     for row, sentence in [
         (["西二", None, "机关"], "类别不能改"),
         (["西二", None, None, None, tomorrow], "成立日期在今天以后"),
@@ -119,6 +131,7 @@ def test_a_row_that_contradicts_its_unit_is_a_conflict_and_a_vaguer_one_changes_
         (["西二", None, None, None, None, None, "是"], "只有小区党支部"),
         (["西二", unit("西一").name], "两个不同的单位"),
         ([None, "新河党支部", None, "东一"], "下面只能设党小组"),
+        (["东一", None, "经济社", "西樵镇"], "上级应是"),
     ]:
         assert sentence in reasons(take_in(book([head, row]), "units")), row
     assert actions(take_in(book([head, ["西二", "西二党支部", None, None, "2012-7"]]), "units")) == [Action.SAME]

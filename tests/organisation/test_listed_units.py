@@ -1,16 +1,11 @@
 """The unit that a list means: by its title, sheet and file, and the words of its rows."""
 
-from sqlalchemy import select
-
+from tests.cast import unit
+from tests.organisation.test_unit_names import is_branch
 from xiqiao.core.db import db
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.listed_units import ListedUnits
-from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
-
-
-def is_branch(unit):
-    return unit.is_branch
 
 
 def row(*about, **more):
@@ -41,19 +36,29 @@ def test_a_word_is_looked_for_in_the_village_of_the_title(context):
         (("樵东村党员名册",), "东二", "东二"),
         (("樵西村党员名册",), "东二", None),  # asked, with what is called so elsewhere
         (("樵西村党员名册",), "樵东村东二", "东二"),
+        (("樵西村党员名册",), "樵园花园小区党支部", "樵园花园"),
         (("党员名册",), "东二", "东二"),
         (("党员名册",), "镇组织办公室", "西樵镇"),
         (("党员名册",), "各党支部", "西樵镇"),
     ]:
         match = units.find_for_row(row(*about), word)
         assert (match.unit and match.unit.short_name) == short_name, (about, word)
+    assert units.find_for_row(row("樵西村党员名册"), "樵东村东一一").similar == ()
 
 
 def test_what_was_said_of_a_word_holds_where_nothing_else_is_called_so(context):
     units = ListedUnits(db.session.scalars(all_units()))
-    name = db.session.scalars(select(Unit.name).where(Unit.short_name == "东二")).one()
+    name = unit("东二").name
     answers = {"榕树头": name, "东一": name}
-    assert units.find_for_row(row("党员名册", earlier_units=answers), "榕树头").unit.short_name == "东二"
-    assert units.find_for_row(row("党员名册", earlier_units=answers), "东一").unit.short_name == "东一"
-    assert units.find_for_row(row("樵西村党员名册", earlier_units=answers), "榕树头").unit is None
-    assert units.find_for_row(row("党员名册", answers={"东一": name}), "东一").unit.short_name == "东二"
+    for title, kind, word, expected in [
+        ("党员名册", "earlier_units", "榕树头", "东二"),
+        ("党员名册", "earlier_units", "东一", "东一"),
+        ("樵西村党员名册", "earlier_units", "榕树头", None),
+        ("樵东村党员名册", "earlier_units", "榕树头", "东二"),
+        ("党员名册", "answers", "东一", "东二"),
+    ]:
+        assert units.find_for_row(row(title, **{kind: answers}), word).unit is (expected and unit(expected))
+    question = units.find_owner(row("名册", "名单", "表1"), is_branch).question
+    assert question == "“名单”是哪个单位的名单？"
+    for kind in ("answers", "earlier_units"):
+        assert units.find_owner(row("名册", "名单", "表1", **{kind: {question: name}}), is_branch).unit.name == name

@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.calendar.conftest import loaded
 from tests.cast import account, unit
@@ -13,7 +13,6 @@ from tests.members.people import enter
 from tests.organisation.conftest import BASIS, branch, change, member_of, move
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.grants import give_grant
-from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.event_actions import cancel_event, restore_event
@@ -25,7 +24,7 @@ from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending
 from xiqiao.organisation.models import Ending, UnitForm, UnitKind
-from xiqiao.organisation.queries import former_children, state_on
+from xiqiao.organisation.queries import children, former_children, state_on, states_of
 from xiqiao.organisation.terms import begin_term, terms_of
 from xiqiao.organisation.units import create_unit
 
@@ -72,20 +71,39 @@ def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office, end):
     assert former_children(unit("樵西村")) == [new_branch]
     with pytest.raises(RuleBroken, match="已经撤销的单位"):
         end(unit("西一"), new_branch)
-    assert (new_branch.ending, new_branch.ended_on) == (Ending.DISSOLVED, ago(1))
-    with pytest.raises(RuleBroken, match="已经撤销"):
-        end(new_branch)
-    assert branch("西二").id != new_branch.id, "its name is free again"
+    assert (new_branch.ending, new_branch.ending_basis, new_branch.version) == (Ending.DISSOLVED, BASIS, 2)
+    for act in (
+        lambda: end(new_branch),
+        lambda: group_of(new_branch),
+        lambda: change(new_branch, office, phone="86880001"),
+        lambda: move(new_branch, unit("樵东村"), office),
+    ):
+        with pytest.raises(RuleBroken, match="已经撤销"):
+            act()
+    assert (unit("樵西村"), 1) in children(unit("西樵镇"))
+
+
+def test_a_unit_does_not_come_back_below_an_ended_one_or_beside_a_namesake(office, end):
+    old_branch, other_branch = branch("西二", founded_on=today()), branch("西三")
+    group = group_of(other_branch)
+    end(group)
+    move(other_branch, unit("樵东村"), office)
+    assert (other_branch.contains(group), len(states_of(group))) == (True, 1)
+    end(other_branch)
+    begin_term(old_branch, began_on=today(), due_on=None, basis=BASIS, by=office)
+    end(old_branch)
+    assert terms_of(old_branch.id)[0].ended_on == today()
+    branch("西二")
+    for ended_unit in (group, old_branch):
+        with pytest.raises(RuleBroken, match="又有变动"):
+            undo_ending(ended_unit, by=office, at=now())
 
 
 def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, end, person):
-    old_branch, joint, guest = (
-        branch("西二", founded_on=date(2020, 1, 1)),
-        branch("联合一", form=UnitForm.JOINT_BRANCH),
-        person("gu"),
-    )
+    old_branch, joint, guest = branch("西二"), branch("联合一", form=UnitForm.JOINT_BRANCH), person("gu")
     group, member = group_of(old_branch), member_of(old_branch)
-    begin_term(old_branch, began_on=date(2026, 3, 2), due_on=None, basis=BASIS, by=office)
+    for began_on in (date(2021, 3, 2), date(2026, 3, 2), ago(-9)):
+        begin_term(old_branch, began_on=began_on, due_on=None, basis=BASIS, by=office)
     past_days = {"since": date(2025, 1, 1), "until": date(2025, 12, 31), "reason": "x", "by": None, "at": now()}
     grants = [give_grant(guest, role, old_branch, **past_days) for role in (Role.MEMBER, Role.SECRETARY)]
     namesake = group_of(joint)
@@ -95,11 +113,9 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, end
     end(old_branch, joint, ago(1))
     assert (member.branch_id, group.parent_id) == (joint.id, joint.id)
     assert (old_branch.ended_on, old_branch.successor_id, old_branch.ending) == (ago(1), joint.id, Ending.MERGED)
-    assert terms_of(old_branch.id)[0].ended_on == ago(1)
+    assert [term.ended_on for term in terms_of(old_branch.id)] == [ago(1), date(2026, 3, 1)]
     assert state_on(group, ago(1)).parent_id == old_branch.id
-    assert [grant.ended_at for grant in grants] == [None, None], "their time was over"
-    grant_count = select(func.count(Grant.id)).where(Grant.unit_id == joint.id, Grant.account_id == guest.id)
-    assert db.session.scalar(grant_count) == 0
+    assert {(grant.ended_at, grant.unit) for grant in grants} == {(None, old_branch)}, "their time was over"
 
 
 def test_a_unit_merges_only_into_another_of_its_form_and_a_group_within_its_branch(office, end):
@@ -129,10 +145,7 @@ def test_a_merger_by_mistake_is_taken_back_whole_on_the_same_day_and_once(office
     assert undoable_ending(old_branch, now() + timedelta(days=31)) is None
     undo_ending(old_branch, by=office, at=now())
     db.session.commit()
-    new_rows = stored_rows()
-    assert {
-        name: (set(old_rows[name]) ^ set(new_rows[name])) for name in new_rows if new_rows[name] != old_rows[name]
-    } == {}
+    assert stored_rows() == old_rows
     assert db.session.scalar(select(Entry.act).order_by(Entry.seq.desc()).limit(1)) == "unit.merger_undone"
     with pytest.raises(RuleBroken, match="三十天以内"):
         undo_ending(old_branch, by=office, at=now())
@@ -178,8 +191,7 @@ def test_nobody_reads_more_after_a_merger(visitor, in_db):
     lin, path = visitor("lin"), f"/units/{in_db(lambda: unit('东一').id)}/end"
     page = lin.open(path)
     assert "接着工作的请安全管理员重新授权" in page
-    successor_id = str(in_db(lambda: unit("东二").id))
-    lin.submit(page, path, successor_id=successor_id, on=str(today()), basis=BASIS, status=303)
+    lin.submit(page, path, successor_id="5", on=str(today()), basis=BASIS, status=303)
     assert in_db(lambda: held("东二")) == both[1:]
     in_db(lambda: undo_ending(unit("东一"), by=account("lin"), at=now()))
     assert in_db(lambda: (held("东一"), held("东二"))) == (both, [])

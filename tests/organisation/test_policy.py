@@ -1,9 +1,7 @@
 """Who keeps the tree. Each cell by hand; wen is secretary of 樵东村, feng recorder of 东一 in it, jie of 樵西村."""
 
-from sqlalchemy import select
-
 from tests import policy
-from xiqiao.core.db import db
+from tests.cast import unit
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 
 TABLE = """
@@ -22,9 +20,6 @@ read_first_week           .    o   o    .  o   .   .     .  .     .   .   .    .
 
 
 def test_each_cell_of_the_table(person):
-    def unit(short):
-        return db.session.scalars(select(Unit).where(Unit.short_name == short)).one()
-
     things = {
         "village": lambda: (unit("樵东村"),),
         "branch": lambda: (unit("东一"),),

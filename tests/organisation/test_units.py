@@ -29,17 +29,12 @@ def test_a_unit_stands_only_where_its_kind_may_stand_and_names_are_taken_once():
         (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"is_functional": True}, "只有小区党支部"),
         (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"name": unit("东一").name}, "全称"),
         (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"short_name": "东一"}, "简称"),
-        (
-            UnitKind.COOPERATIVE_BRANCH,
-            "樵东村",
-            {"founded_on": today() + timedelta(days=1)},
-            "成立日期",
-        ),
+        (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"founded_on": today() + timedelta(days=1)}, "成立日期"),
     ]:
         names = {"name": "某某", "short_name": "某", **more}
         with pytest.raises(RuleBroken, match=sentence):
             create_unit(kind, parent=unit(parent) if parent else None, **names)
-    assert create_unit(UnitKind.COOPERATIVE_BRANCH, "另一个全称", "东一", unit("樵西村")).is_branch
+    assert create_unit(UnitKind.COOPERATIVE_BRANCH, "另一个全称", "东一", unit("樵西村"), founded_on=today()).is_branch
     assert not branch("樵园雅居", "樵园社区", UnitKind.RESIDENTIAL_BRANCH, is_functional=True).is_branch
 
 
@@ -79,7 +74,9 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     newest, oldest = states_of(new_branch)
     assert (newest.name, newest.since, newest.until) == ("中共西樵镇西二新支部委员会", date(2026, 3, 1), None)
     assert (oldest.name, oldest.until) == ("中共西樵镇西二支部委员会", date(2026, 2, 28))
+    change(new_branch, office, name="改错了", since=date(2026, 3, 1), basis=BASIS)
     change(new_branch, office, name="中共西樵镇西贰支部")
+    assert new_branch.version == 4
     assert [state.name for state in states_of(new_branch)] == ["中共西樵镇西贰支部", "中共西樵镇西二支部委员会"]
     assert find_units("西贰") == [new_branch]
     for year in (2010, 2015):

@@ -2,39 +2,22 @@
 
 from datetime import timedelta
 
-import pytest
-from sqlalchemy import select
-
+from tests.cast import member, unit
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
-from xiqiao.members.models import Member
-from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.core.taking_back import to_json_value
+from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.queries import states_of
 
-TOWN, EAST, BRANCH, SECOND, WEST_BRANCH = 1, 3, 4, 5, 7
+EAST, BRANCH, SECOND, WEST_BRANCH = 3, 4, 5, 7
 NEW = {"kind": "cooperative_branch", "form": "joint_branch", "name": "中共西樵镇樵东村东九经济社支部委员会",
-       "short_name": "东九", "founded_on": "2020-1-1", "enabled_on": "2026-1-1", "phone": "86880009"}  # fmt: skip
+       "short_name": "东九", "founded_on": "2020-01-01", "enabled_on": "2026-01-01", "phone": "86880009"}  # fmt: skip
 
 
-@pytest.fixture
-def stored(app):
-    """`stored(statement)`: what the database says now."""
-
-    def ask(statement):
-        with app.app_context():
-            return list(db.session.scalars(statement))
-
-    return ask
+def stored(short_name):
+    return {key: str(to_json_value(getattr(unit(short_name), key))) for key in NEW}
 
 
-def unit(stored, key):
-    return stored(select(Unit).where(Unit.id == key))[0]
-
-
-def send(person, path, status=None, **values):
-    return person.submit(person.open(path), path, status=status, **values)
-
-
-def test_a_unit_is_founded_and_found(visitor, stored):
+def test_a_unit_is_founded_and_found(visitor, in_db):
     person, path = visitor("lin"), f"/units/{EAST}/units/new"
     for values, sentence in [
         ({"name": ""}, "请填写全称。"),
@@ -42,12 +25,10 @@ def test_a_unit_is_founded_and_found(visitor, stored):
         ({"is_functional": "y"}, "只有小区党支部可以是功能型的。"),
         ({"kind": "village"}, "不是有效的选择"),
     ]:
-        assert sentence in send(person, path, status=422, **NEW | values), values
-    assert send(person, path, **NEW).location == f"/units/{EAST}"
+        assert sentence in person.fill_in(path, status=422, **NEW | values), values
+    assert person.fill_in(path, **NEW).location == f"/units/{EAST}"
     assert "东九" in person.open("/network?words=dj")
-    (founded,) = stored(select(Unit).where(Unit.short_name == "东九"))
-    assert (founded.founded_on.year, founded.enabled_on.year, founded.form.value) == (2020, 2026, "joint_branch")
-    assert founded.phone == "86880009"
+    assert in_db(lambda: stored("东九")) == NEW
 
 
 def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in_db):
@@ -58,32 +39,33 @@ def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in
     assert "经济社党支部" not in page
     group = {"name": "东一经济社党支部第三小组", "short_name": "第三小组", "form": "group", "kind": "party_group"}
     assert person.submit(page, path, **group).status == 303
-    in_db(lambda: setattr(db.session.get(Unit, BRANCH), "kind", UnitKind.ORGAN_BRANCH))  # may have others below it
+    in_db(lambda: setattr(unit("东一"), "kind", UnitKind.ORGAN_BRANCH))  # may have others below it
     assert "机关党支部" not in person.open(path)
+    assert "不能再设单位" in visitor("lin").open("/units/2/units/new", status=409)
     person.open(f"/units/{EAST}/units/new", status=403)
     person.open(f"/units/{WEST_BRANCH}/units/new", status=403)
 
 
-def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(visitor, stored):
+def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
-    send(
-        person, path, short_name="东壹", phone="0757-86880001", founded_on="2001-1-1", enabled_on="2002-1-1", status=303
-    )
+    person.fill_in(path, **NEW)
+    assert in_db(lambda: stored("东九")) == NEW
     page = person.open(f"/units/{BRANCH}")
-    assert "075786880001" in visitor("hebo").open(f"/units/{BRANCH}"), "for everybody"
+    assert "86880009" in visitor("hebo").open(f"/units/{BRANCH}"), "for everybody"
     assert "沿革" not in page
     assert f'data-draft-key="unit:{BRANCH}"' in page, "the browser need not keep it any more"
-    assert "请写明变更的依据。" in send(person, path, short_name="东头", since=today().isoformat(), status=422)
-    send(person, path, short_name="东头", since=today().isoformat(), basis="批复", status=303)
-    assert "沿革" in person.open(f"/units/{BRANCH}")
-    edited = unit(stored, BRANCH)
-    assert (edited.short_name, edited.founded_on.year, edited.enabled_on.year) == ("东头", 2001, 2002)
+    assert "请写明变更的依据。" in person.fill_in(path, short_name="东头", since=today().isoformat(), status=422)
+    person.fill_in(path, short_name="东头", since=today().isoformat(), basis="批复")
+    assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
-def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, stored):
+def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/move"
-    send(person, path, parent_id="6", since=today().isoformat(), basis="区划调整", status=303)
-    assert unit(stored, BRANCH).parent_id == 6
+    assert (
+        "请选择 樵乐社区 山根社区 东碧社区 西樵社区 樵东村 樵西村 樵园社区 樵泰社区 从哪天起" in person.open(path).words
+    )
+    person.fill_in(path, parent_id="6", since=today().isoformat(), basis="区划调整")
+    assert in_db(lambda: (states_of(unit("东一"))[0].basis, unit("东一").version)) == ("区划调整", 2)
     assert "现有党员 13 名" in person.open("/units/6")
     yesterday = (today() - timedelta(days=1)).isoformat()
     assert "何炳坤" in person.open(f"/units/{EAST}/roll?on={yesterday}")
@@ -91,10 +73,12 @@ def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, stored):
     assert "何炳坤" in person.open("/units/6/roll")
 
 
-def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, stored):
+def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_db):
     person, path = visitor("lin"), f"/units/{SECOND}/end"
-    send(person, path, successor_id=str(BRANCH), on=today().isoformat(), basis="撤并", status=303)
-    assert set(stored(select(Member.branch_id).where(Member.name.in_(["谭永福", "苏雪梅"])))) == {BRANCH}
+    assert "直接撤销 机关一支部 樵东村 / 东一 樵西村 / 西一 最后" in person.open(path).words
+    assert "2 名党员" in person.fill_in(path, successor_id="0", on=str(today()), basis="撤并", status=422)
+    person.fill_in(path, successor_id=str(BRANCH), on=today().isoformat(), basis="撤并")
+    assert in_db(lambda: member("谭永福").branch_id) == BRANCH
     page = person.open(f"/units/{SECOND}")
     assert "以前的记录都在" in page
     assert "变更" not in page.document.texts["a"]
@@ -103,5 +87,5 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, sto
     assert "撤回这次办理" not in visitor("feng").open(f"/units/{SECOND}")
     person.submit(person.open(f"/units/{SECOND}"), f"{path}/withdrawal", status=303)
     assert "已撤回：" in person.open(f"/units/{SECOND}")
-    assert set(stored(select(Member.branch_id).where(Member.name.in_(["谭永福", "苏雪梅"])))) == {SECOND}
+    assert in_db(lambda: member("谭永福").branch_id) == SECOND
     assert person.post(f"{path}/withdrawal").status == 409

@@ -1,0 +1,32 @@
+"""Pages of lists, and ticked rows."""
+
+import pytest
+from flask import g
+from sqlalchemy import select
+
+from xiqiao.accounts.models import Account
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.paging import count_all, first_rows, slice_of, ticked_rows
+
+FOUR = select(Account.id).where(Account.id <= 4).order_by(Account.id)
+
+
+def test_a_full_last_page_has_none_after_it(context):
+    for number, size, rows, has_more, total in [
+        (1, 2, [1, 2], True, 4),
+        (2, 2, [3, 4], False, 4),
+        (1, 4, [1, 2, 3, 4], False, None),
+    ]:
+        page = first_rows(FOUR, number, size)
+        assert page == slice_of([1, 2, 3, 4], number, size)
+        assert (page.rows, page.has_more, count_all(FOUR, page, number)) == (rows, has_more, total)
+
+
+def test_a_whole_list_is_ticked_only_if_it_is_short_and_its_filter_was_read(app):
+    with app.test_request_context(method="POST", data={"everything": "y"}):
+        assert ticked_rows(FOUR, Account.id, 4) == [1, 2, 3, 4]
+        with pytest.raises(RuleBroken, match="最多办理 3 项"):
+            ticked_rows(FOUR, Account.id, 3)
+        g.unread_condition = "年度：不对。"
+        with pytest.raises(RuleBroken, match="更正后再勾选"):
+            ticked_rows(FOUR, Account.id, 4)
