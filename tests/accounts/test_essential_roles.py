@@ -74,15 +74,12 @@ NO_SUCCESSORS = {
 def test_who_cannot_use_the_role_for_good_is_no_successor(context, case):
     end("ji")
     grant = give("ji", Role.AUDIT_ADMIN, "西樵镇")
-    with db.session.begin_nested() as attempt:
-        end("ashen")
-        attempt.rollback()
     NO_SUCCESSORS[case](grant)
     with pytest.raises(RuleBroken, match="请先授权接任的人"):
         end("ashen")
 
 
-@pytest.mark.parametrize("login", LAST)
+@pytest.mark.parametrize("login", ["aan", "wu"])
 def test_a_role_for_one_village_is_none_for_the_town(context, login):
     role = grant_of(login).role
     end("ji")

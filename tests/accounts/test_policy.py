@@ -7,6 +7,7 @@ import pytest
 from tests.accounts.test_role_grants import give, grant_of
 from tests.cast import member, unit
 from tests.policy import check
+from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
@@ -26,6 +27,7 @@ disable_account@axi            .    .   .    .  .   .   .     .  .     .   .   .
 issue_slip@hebo                .    .   .    .  o   .   .     .  .     .   .   o    .  .    .
 issue_slip@feng                .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
 issue_slip@jie                 .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
+issue_slip@no-unit             .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
 issue_slip@axi                 .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 issue_slip@disabled            .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 delegate_grant@grant-of-wen    .    .   .    .  .   .   .     .  .     o   .   .    .  .    .
@@ -47,6 +49,7 @@ def test_each_cell_of_the_table(person):
     things = {
         **{login: (lambda login=login: (person(login),)) for login in ("hebo", "jie", "axi", "feng")},
         "disabled": disabled,
+        "no-unit": lambda: (Account(id=0),),
         "grant-of-wen": lambda: (grant_of("wen"),),
         "grant-of-axi": lambda: (grant_of("axi"),),
         "of-hebo": lambda: (member("何炳坤"),),

@@ -16,7 +16,7 @@ from xiqiao.accounts.grant_queries import (
     units_looked_after,
     with_grants,
 )
-from xiqiao.accounts.grants import delegate, end_grant, give_grant
+from xiqiao.accounts.grants import delegate, end_grant, give_grant, may_hold
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.moves import AccountsOnUnits
 from xiqiao.accounts.roles import Role, why_not_together
@@ -25,7 +25,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.facts import FactKind
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import Ending, Unit
 
 
 def grant_of(login):
@@ -181,6 +181,10 @@ def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
     give("ji", Role.RECORDER, "东一", until=today() + timedelta(days=1))
     assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
     assert AccountsOnUnits().why_not_end(old, today() + timedelta(days=1)) is None
+    grant = give("ji", Role.RECORDER, "东二")
+    assert may_hold(grant)
+    new.ended_on, new.ending = today(), Ending.DISSOLVED
+    assert not may_hold(grant)
 
 
 def test_a_role_expires_unless_it_is_lent_or_renewed(context):

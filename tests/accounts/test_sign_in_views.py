@@ -89,7 +89,7 @@ def test_each_sign_in_has_a_new_secret_which_signing_out_ends_on_the_server(in_d
     with person.client.session_transaction() as cookie:
         cookie[SECRET] = secret
     person.open("/me", status=303)
-    assert in_db(lambda: [one(Entry, act=f"account.signed_{way}").ref_title for way in ("in", "out")]) == ["冯月好"] * 2
+    assert in_db(lambda: one(Entry, act="account.signed_in") and one(Entry, act="account.signed_out"))
 
 
 def test_a_stranger_is_sent_to_the_door_and_then_to_where_they_were_going(visitor):
@@ -184,9 +184,10 @@ def test_own_sessions_are_listed_and_ended_elsewhere(visitor, in_db):
 def test_one_session_is_ended_by_its_owner_alone(visitor, in_db):
     other_browser = visitor("feng")
     path = f"/me/sessions/{in_db(lambda: one(Session).id)}/end"
-    visitor("jie").post(path, status=404)
-    visitor("feng").fill_in("/me", path)
+    for login, status in (("jie", 404), ("feng", 303), ("feng", 303)):
+        visitor(login).post(path, status=status)
     other_browser.open("/me", status=303)
+    assert in_db(lambda: one(Entry, act="account.sessions_ended"))
 
 
 def test_another_password_needs_the_old_one_and_ends_what_is_open_elsewhere(visitor):

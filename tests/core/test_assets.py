@@ -20,6 +20,8 @@ def test_everybody_gets_the_style_the_scripts_and_the_vendored_files(app):
             assert "immutable" in answer.headers["Cache-Control"]
             assert answer.headers.get("Content-Encoding") == "gzip" or answer.content_length < 500, address
             assert "Cookie" not in answer.headers["Vary"], "the next sign-in would fetch it again"
+    with app.test_client().get("/static/vendor/htmx-2.0.4/htmx.min.js") as answer:
+        assert "immutable" in answer.headers["Cache-Control"]
 
 
 def test_the_first_page_of_a_member_is_light(visitor):

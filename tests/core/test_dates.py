@@ -58,14 +58,9 @@ def test_so_many_months_on_is_the_same_day_or_the_last_of_the_month():
 
 
 def test_of_what_has_been_a_day_that_comes_soon_is_not_set_back():
-    for text, day in (
-        ("12月30日", "2026-12-22"),
-        ("1230", "2026-12-22"),
-        ("3月20日", "2026-12-20"),
-        ("25日", "2026-12-22"),
-    ):
+    for text in ("12月30日", "1230", "3月20日", "25日"):
         with pytest.raises(ValueError, match="日还没有到；如果是以前的，请写全年月日。"):
-            parse_day(text, date.fromisoformat(day), is_past=True)
+            parse_day(text, SUNDAY, is_past=True)
 
 
 @pytest.mark.parametrize(

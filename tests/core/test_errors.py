@@ -80,7 +80,7 @@ def test_a_body_that_is_too_large_is_refused_with_413(app, visitor):
     person = visitor("feng")
     answer = person.client.post("/suggestions/new", data={"text": "长" * 2000})
     assert answer.status_code == 413
-    assert "太大" in answer.get_data(as_text=True)
+    assert "太大" in answer.text
 
 
 def test_without_scripts_an_expired_session_shows_the_long_text_back(app, visitor):
@@ -96,13 +96,13 @@ def test_without_scripts_an_expired_session_shows_the_long_text_back(app, visito
 def test_passwords_are_never_shown_back(visitor):
     answer = visitor().client.post("/sign-in", data=dict.fromkeys(("password", "current", "repeated"), "p" * 60))
     assert answer.status_code == 401
-    assert "p" * 60 not in answer.get_data(as_text=True)
+    assert "p" * 60 not in answer.text
 
 
 def test_a_page_goes_on_when_another_window_signed_in(visitor):
     person = visitor("feng")
     refusal = person.client.post("/suggestions/new", data={}, headers=person.headers(htmx=True))
-    assert (refusal.status_code, "请再按一次刚才的按钮" in refusal.get_data(as_text=True)) == (400, True)
+    assert (refusal.status_code, "请再按一次刚才的按钮" in refusal.text) == (400, True)
     assert "token-renewed" in refusal.headers["HX-Trigger"]
     foreign = person.client.post("/suggestions/new", headers=visitor("hebo").headers(htmx=True))
     assert ("页面已过期" in foreign.text, "HX-Trigger" in foreign.headers) == (True, False)
@@ -141,15 +141,10 @@ def test_the_dialog_renews_the_token_and_the_text_arrives_once(app, visitor):
         assert db.session.query(Suggestion).filter_by(text=LONG).count() == 1
 
 
-def test_a_page_drawn_for_one_account_saves_nothing_as_another(app, visitor):
+def test_a_page_drawn_for_one_account_saves_nothing_as_another(visitor):
     own_visitor, other_visitor = visitor("feng"), visitor("hebo")
-    page = own_visitor.open("/suggestions/new")
-    fields = {**page.form("/suggestions/new")["fields"], "text": LONG}
-    fields["csrf_token"] = other_visitor.open("/suggestions/new").form("/suggestions/new")["fields"]["csrf_token"]
-    answer = other_visitor.client.post("/suggestions/new", data=fields)
-    assert answer.status_code == 409
-    with app.app_context():
-        assert db.session.query(Suggestion).count() == 2
+    page, token = own_visitor.open("/suggestions/new"), other_visitor.token()
+    assert "另一个账号" in other_visitor.submit(page, "/suggestions/new", text=LONG, csrf_token=token, status=409)
 
 
 @pytest.mark.parametrize(

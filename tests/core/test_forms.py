@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 from werkzeug.datastructures import MultiDict
 from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.validators import Length, NumberRange, Optional
+from wtforms.validators import NumberRange, Optional
 
 from tests.cast import account
 from xiqiao.accounts.settings import IDLE_MINUTES
@@ -63,10 +63,13 @@ def kinds_of(form):
     return {each for kind in form.__subclasses__() for each in (kind, *kinds_of(kind))}
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
+def named_kinds_of(form):
+    return [kind for kind in kinds_of(form) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
+
+
 def test_a_text_that_is_missing_in_what_was_posted_is_the_same_as_an_empty_one(app):
     """In every form of every feature; so no column ever hears None where people leave a text empty."""
-    forms = [kind for kind in kinds_of(Form) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
+    forms = named_kinds_of(Form)
     with app.test_request_context("/", method="POST"):
         for kind in forms:
             needs = (IDLE_MINUTES,) if kind is RuleForm else ()
@@ -83,7 +86,6 @@ class SlipForm(Form):
     day = DayField("日期", [not_blank("请填写日期。")])
     at = ClockField("时间", [not_blank("请填写时间。")])
     count = IntegerField("人数", [not_blank("请填写人数。"), NumberRange(0, 50, "人数应在 0 到 50 之间。")])
-    title = StringField("名称", [not_blank("请填写名称。"), Length(max=3, message="名称最多 3 个字。")])
 
 
 @pytest.mark.parametrize("text", ["", " ", "不知道", "😀"])
@@ -92,15 +94,6 @@ def test_one_fault_has_one_message(app, text):
         form = SlipForm(formdata=MultiDict(dict.fromkeys(("day", "at", "count"), text)))
         form.validate()
         assert [len(form[name].errors) for name in ("day", "at", "count")] == [1, 1, 1]
-
-
-def test_no_browser_cuts_what_is_pasted_and_the_form_says_that_it_is_too_long(app):
-    with app.test_request_context("/", method="POST"):
-        form = SlipForm(formdata=MultiDict({"title": "太长的名称"}))
-        form.validate()
-        assert form.title.errors == ["超出 2 个字，名称最多 3 个字。"]
-        assert 'value="太长的名称"' in form.title()
-        assert "maxlength" not in form.title()
 
 
 def test_a_whole_number_is_read_however_it_is_typed():
@@ -164,12 +157,12 @@ def test_the_field_of_a_column_has_its_words_and_its_limit(app):
         form = PlaceFields(formdata=MultiDict({"address": "长" * 201, "access": "open"}))
         assert not form.validate()
         assert form.address.errors == ["超出 1 个字，地址最多 200 个字。"]
+        assert ("长" * 201 in form.address(), "maxlength" in form.address()) == (True, False), "no browser cuts it"
         assert (form.access.data, form.access.label.text, form.opened_on.data) == (PlaceAccess.OPEN, "使用方式", None)
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_what_comes_back_without_its_version_was_not_drawn_from_what_is_stored_by_now(app):
-    forms = [kind for kind in kinds_of(EditForm) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
+    forms = named_kinds_of(EditForm)
     with app.test_request_context("/", method="POST"):
         for kind in forms:
             for source in ({"obj": SimpleNamespace(version=7)}, {"data": {"version": 7}}):
@@ -178,7 +171,6 @@ def test_what_comes_back_without_its_version_was_not_drawn_from_what_is_stored_b
     assert len(forms) > 30
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_enter_after_a_reason_presses_no_button_of_danger(app):
     """Browsers press the first button of a form, and none where that is disabled."""
     form = app.jinja_env.from_string("{% call form_to('/', danger=danger) %}{% endcall %}")
@@ -190,17 +182,12 @@ def test_enter_after_a_reason_presses_no_button_of_danger(app):
     assert ["disabled" in first for first, *_ in buttons] == [False, True]
 
 
-class RegisterForm(QueryForm):
-    moved = DayField("日期", is_past=True)
+def test_a_field_of_what_has_been_says_that_a_day_is_not_yet():
+    class Past(QueryForm):
+        moved = DayField("日期", is_past=True)
 
-
-def test_a_field_of_what_has_been_says_that_a_day_is_not_yet(app):
-    soon = today() + timedelta(days=40)
-    text = f"{soon.month}月{soon.day}日"
-    with app.test_request_context("/"):
-        form = RegisterForm(MultiDict({"moved": text}))
-        form.validate()
-        assert [error.split("；")[0] for error in form.moved.errors] == [f"{text}还没有到"]
+    form = Past(MultiDict({"moved": f"{today() + timedelta(days=40):%m月%d日}"}))
+    assert "还没有到" in form.moved.process_errors[0]
 
 
 class ChoosingForm(Form):

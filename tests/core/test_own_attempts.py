@@ -6,6 +6,7 @@ from tests.meetings.conftest import loaded, started
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 
 KEY = "of-one-page.1"
+pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 
 
 @pytest.fixture
@@ -35,7 +36,6 @@ def writer(visitor, record):
     return make
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_text_that_went_on_is_saved_over_ones_own_attempt_alone(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}-text"
     feng, wen = writer("feng"), writer("wen")
@@ -54,7 +54,6 @@ def test_text_that_went_on_is_saved_over_ones_own_attempt_alone(writer, item):
     assert item()["text"] == "文书记所写"
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_mark_that_was_changed_after_a_lost_answer_is_no_dispute_with_oneself(writer, in_db, record):
     feng, wen = writer("feng"), writer("wen")
     first, second = in_db(lambda: [line.member_id for line in loaded(record).attendance if line.is_expected][:2])
@@ -66,7 +65,6 @@ def test_a_mark_that_was_changed_after_a_lost_answer_is_no_dispute_with_oneself(
     assert lines[second][0] is Presence.ABSENT
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_page_that_lost_its_version_overwrites_nobody(writer, item):
     part, name, version = (f"items/{item()['id']}", *(f"item{item()['id']}-{field}" for field in ("text", "version")))
     feng, wen = writer("feng"), writer("wen")
@@ -78,7 +76,6 @@ def test_a_page_that_lost_its_version_overwrites_nobody(writer, item):
     assert item()["text"] == "文书记所写"
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_a_page_that_arrived_in_part_unticks_nothing(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}"
     feng = writer("feng")

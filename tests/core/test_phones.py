@@ -5,12 +5,13 @@ import pytest
 from xiqiao.core.phones import masked_phone, phone_digits, without_phones
 
 
-@pytest.mark.parametrize(
-    ("phone", "expected"),
-    [("13812341234", "138****1234"), ("075712345", "075****2345"), ("110", "****"), (None, ""), ("", "")],
-)
-def test_phones_are_masked(phone, expected):
-    assert masked_phone(phone) == expected
+def test_phones_are_masked():
+    assert [*map(masked_phone, ("13812341234", "075712345", "86881234", None))] == [
+        "138****1234",
+        "075****2345",
+        "****",
+        "",
+    ]
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,8 @@ CELLS = (
     'cell("单位", head=True)',
     'cell("单位", "tight", head=True)',
     "cell(label)",
+    "cell(label, kind)",
+    "cell(label, head=label)",
     "cell(label, 'long-text')",
     'cell("单位" if label else "", "state")',
 )
@@ -33,15 +35,10 @@ def test_a_cell_is_what_the_macro_makes(app):
         source = f"{{% call {call} %}}{{% set word = '<b>' %}}{{{{ word }}}}{{% endcall %}}"
         in_place = app.jinja_env.from_string(source)
         by_macro = app.jinja_env.from_string("{% set other = cell %}" + source.replace("cell(", "other("))
-        values = {"label": '"支部" & 小组'}
+        values = {"label": '"支部" & 小组', "kind": "tight"}
         assert in_place.render(values) == by_macro.render(values) != "", call
 
 
 def test_what_a_cell_sets_stays_in_it(app):
     row = '{% set word = "外" %}{% call cell("单位") %}{% set word = "内" %}{{ word }}{% endcall %}{{ word }}'
     assert app.jinja_env.from_string(row).render().endswith("<span>内</span></td>外")
-
-
-def test_a_kind_that_is_known_late_is_left_to_the_macro(app):
-    row = '{% call cell("单位", kind) %}东一{% endcall %}'
-    assert 'class="tight"' in app.jinja_env.from_string(row).render(kind="tight")

@@ -23,6 +23,11 @@ def test_signatures_stay_with_the_last_text():
     assert kept == ["二", "", "主持人（签字）：\t（盖章）"]
 
 
+def test_the_text_before_signatures_is_printed_with_them_unless_it_is_long():
+    papers = (Paper("记录", [paragraph("字" * length), Signatures(["主持人"])]) for length in (300, 301))
+    assert [len(paper.parts[1]) for paper in papers] == [2, 1]
+
+
 def test_a_wide_draft_lies_across_and_has_its_mark_and_head_on_each_page():
     document = drawn(Paper("名单", [Table(["姓名"], [["何某"]], [30])], mark="草稿", is_wide=True))
     section = document.sections[0]

@@ -19,7 +19,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import WorkArea
 from xiqiao.home.desk import waiting_for
-from xiqiao.home.desk_panels import coming_lines
+from xiqiao.home.desk_panels import coming_lines, event_panels
 from xiqiao.jobs.models import Job, JobState, Worker
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
@@ -109,6 +109,7 @@ def worker_with_a_failed_job():
 
 
 ENDS = today() + timedelta(days=14)
+ENDED = {"ended_at": now(), "ended_reason": "换届"}
 NO_WORKER = "0 后台任务没有运行；导入、通知和夜间备份都在等，请在服务器上重新启动本系统 /system"
 CHEN = "0 陈立民的授权和任职不一致；任机关一支部书记，还没有授权 /grants/review"
 WITHOUT_ROLE = "1 个账号等待授权；请安全管理员授权，只看只回复的给“党员” /accounts?state=bare"
@@ -129,7 +130,7 @@ DESKS = (
             "还没有给党建办授权；账号由系统管理员开通，再按任命文件授权 /accounts",
         ],
     }),
-    (lambda: grants("mai", ended_at=now(), ended_reason="交接"), {"axi": [NO_WORKER], "aan": [CHEN]}),
+    (lambda: grants("mai", **ENDED), {"axi": [NO_WORKER], "aan": [CHEN]}),
     (lambda: db.session.execute(delete(Grant).where(Grant.account_id == account("mai").id)), {
         "axi": [NO_WORKER, WITHOUT_ROLE], "aan": [CHEN, WITHOUT_ROLE],
     }),
@@ -149,12 +150,12 @@ DESKS = (
         ],
         "lin": ["0 温家兴的工作还没有交接；现任书记是潘秀珍 /accounts/10/handover"],
     }),
-    (lambda: (head_of_village("何炳坤"), grants("hebo", ended_at=now(), ended_reason="换届")), {
+    (lambda: (head_of_village("何炳坤"), grants("hebo", **ENDED)), {
         "hebo": ["您任樵东村书记，还没有授权；安全管理员授权以后，这里会列出要办的事 /me"],
     }),
-    (lambda: (head_of_village("何炳坤"), grants("hebo", ended_at=now(), ended_reason="换届"), accept_posts()), {"hebo": []}),
+    (lambda: (head_of_village("何炳坤"), grants("hebo", **ENDED), accept_posts()), {"hebo": []}),
     (lambda: (head_of_village("潘秀珍"), accept_posts()), {"axi": [NO_WORKER]}),
-    (lambda: (head_of_village("何炳坤", PostKind.DEPUTY_SECRETARY), grants("hebo", ended_at=now(), ended_reason="换届")), {
+    (lambda: (head_of_village("何炳坤", PostKind.DEPUTY_SECRETARY), grants("hebo", **ENDED)), {
         "hebo": [],
     }),
 )  # fmt: skip
@@ -180,6 +181,10 @@ def test_an_activity_stays_among_the_next_days_until_it_is_over(context):
     for at, is_told in ((event.starts_at + timedelta(minutes=1), True), (event.ends_at, False)):
         told = [line.event_id for line in coming_lines(mai, viewer_of(mai), at)]
         assert (event.id in told) is is_told, at
+    for is_open in (False, True):
+        event.is_provisional = is_open
+        agenda = [line for line in coming_lines(mai, viewer_of(mai), event.starts_at) if line.event is event]
+        assert (event_panels(mai, agenda, [], now()).next_line is None) is is_open, "the next one has a day"
     early = event.starts_at - timedelta(days=9)
     told = [[line.event_id for line in coming_lines(who, viewer_of(who), early)] for who in (mai, account("lin"))]
     assert [event.id in each for each in told] == [True, False], "the office looks a week ahead"

@@ -1,7 +1,6 @@
 """交接: one page for all work of a person; it is sent, confirmed, done on its day, and taken back as one act."""
 
 from datetime import timedelta
-from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import select, update
@@ -10,7 +9,7 @@ from tests.accounts.test_essential_roles import disable
 from tests.accounts.test_role_grants import give, lend
 from tests.appraisal.rounds import planned
 from tests.calendar.conftest import published
-from tests.cast import account, member, unit
+from tests.cast import account, member, one, unit
 from tests.home.test_desk_registers import without_password
 from tests.meetings.conftest import task_given
 from tests.members.people import enter
@@ -37,7 +36,7 @@ from xiqiao.home.handovers import carry_out_due, confirm_handover, send_handover
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 from xiqiao.meetings.models import Task
 from xiqiao.members.facts import FactKind
-from xiqiao.members.models import Fact, Member, PostKind
+from xiqiao.members.models import Fact, Member, Post, PostKind
 from xiqiao.members.post_queries import posts_held
 from xiqiao.members.posts import take_post
 from xiqiao.organisation.mergers import end_unit_with_undo
@@ -139,7 +138,7 @@ def test_who_was_ill_for_some_days_gets_the_work_back_and_nothing_of_the_stand_i
         give("mai", Role.JUDGE, "西樵镇")
         feng, mai = account("feng").id, account("mai").id
     own_roles = roles("mai")
-    hand_over(visitor, in_db, feng, mai)
+    in_db(lambda: handed_over("feng", "mai"))
     assert (roles("feng"), roles("mai")) == (set(), {"支部文书（东一）"} | own_roles)
     real = clock.now
     monkeypatch.setattr(clock, "now", lambda: real() + timedelta(days=3))
@@ -189,8 +188,9 @@ def test_only_work_that_was_really_taken_over_is_proposed_to_go_back(context):
         return keys_proposed_to_stay(leaver_of("gu"), parts_of(leaver_of("gu")), post)
 
     handover = handed_over("feng", "gu")
-    assert staying() == {f"grant-{held(Role.JUDGE, 'gu').id}"}
-    assert staying(SimpleNamespace(member_id=0, unit=unit("西樵镇"))) == {f"grant-{held(Role.RECORDER, 'gu').id}"}
+    own, taken = (f"grant-{held(role, 'gu').id}" for role in (Role.JUDGE, Role.RECORDER))
+    posts = (Post(member_id=key, unit=unit("西樵镇")) for key in (0, handover.member_id))
+    assert [staying(post) for post in (None, *posts)] == [{own}, {taken}, {own, taken}]
     handover.withdrawn_at = now()
     assert staying() == set()
 
@@ -230,6 +230,8 @@ def test_it_can_be_taken_back_to_the_end_of_its_seventh_day(context):
         assert handover.until == last
         assert bool(db.session.scalar(undoable_handovers(account("mai"), today()))) is bool(last)
     last_evening = clock.start_of_day(today() + WITHDRAWN_WITHIN + timedelta(days=1)) - timedelta(microseconds=1)
+    with pytest.raises(RuleBroken, match="超过一周"):
+        withdraw_handover(handover, by=account("aan"), at=last_evening + timedelta(seconds=1))
     withdraw_handover(handover, by=account("aan"), at=last_evening)
     handover.done_at = now()
     assert (handover.withdrawn_at, handover.until) == (last_evening, None)
@@ -329,28 +331,22 @@ def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
     past.day = past.last_day = today() - timedelta(days=1)
     of_series = select(Event).where(Event.series_id.is_not(None), Event.day > today())
     planned = db.session.scalars(of_series.where(Event.unit_id == BRANCH)).first()
-    series = db.session.get(Series, planned.series_id)
-    planned.contact = series.contact = "冯月好"
+    planned.contact = "冯月好"
+    db.session.execute(update(Series).values(contact="冯月好"))
     events[""].day = events[""].last_day = today()
     handed_over("feng", "mai")
-    assert (past.contact, namesake.contact, series.contact) == ("冯月好", "冯月好", "麦小苗")
+    assert (past.contact, namesake.contact, one(Series, contact="麦小苗").id) == ("冯月好", "冯月好", planned.series_id)
     assert {phone: event.contact_phone for phone, event in events.items()} == phones
     assert {(event.contact, event.version - past.version) for event in events.values()} == {("麦小苗", 1)}
     told = db.session.scalars(select(Entry).where(Entry.act == "event.contact_handed_on")).first().facts
     assert (told["old"], told["new"]) == ("冯月好", "麦小苗")
 
 
-def hand_over(visitor, in_db, leaver, heir):
-    sent = visitor("lin").fill_in(f"/accounts/{leaver}/handover", heir_id=str(heir), basis="调令")
-    in_db(lambda: confirmed(sent.location))
-
-
-def test_who_did_the_work_for_a_while_takes_it_over(visitor, in_db, roles):
-    """吴建国 was away and lent it to 周小敏; then she follows him."""
-    in_db(lambda: give("zhou", Role.VERIFIER, "西樵镇", since=today() + timedelta(days=30)))
-    in_db(lambda: lend(to="zhou", by="wu"))
-    hand_over(visitor, in_db, *in_db(lambda: (account("wu").id, account("zhou").id)))
-    assert (roles("wu"), roles("zhou")) == (set(), {"党建办干事（西樵镇）", "复核人（西樵镇）"})
+def test_who_did_the_work_for_a_while_or_would_later_takes_it_over(context):
+    give("zhou", Role.VERIFIER, "西樵镇", since=today() + timedelta(days=30))
+    lend(to="zhou", by="wu")
+    handed_over("wu", "zhou")
+    assert (roles_of("wu"), roles_of("zhou")) == (set(), {"党建办干事（西樵镇）", "复核人（西樵镇）"})
 
 
 def leaver_of(login):

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from tests.home.test_handovers import EAST, account, confirmed, roles_of, secretary_of, sent_for
+from tests.home.test_handovers import EAST, account, confirmed, handed_over, roles_of, secretary_of, sent_for
 from tests.meetings.conftest import task_given
 from xiqiao.accounts.role_differences import differences
 from xiqiao.core import clock
@@ -21,10 +21,9 @@ TERM = f"/units/{EAST}/term"
 @pytest.fixture
 def on_monday(monkeypatch):
     """The day comes: what the calendar says, and what the night before does."""
-    real = now
 
     def come(in_db):
-        monkeypatch.setattr(clock, "now", lambda: real() + timedelta(days=6))
+        monkeypatch.setattr(clock, "now", lambda: now() + timedelta(days=6))
         in_db(lambda: carry_out_due(clock.now()))
 
     return come
@@ -90,6 +89,10 @@ def test_a_withdrawn_election_leads_back_from_a_handover_that_is_done(visitor, i
     page = lin.open(withdraw_election(lin))
     assert "何炳坤的交接" in page
     assert "请在这里交还" in page
+    with in_db:
+        post = secretary_of("何炳坤", "樵东村")
+        handed_over("hebo", "wen")
+        assert withdraw_with_post(post, account("lin")) == "", "it is back already"
 
 
 def test_a_withdrawn_post_leaves_the_handovers_that_did_not_come_from_it(context):

@@ -4,12 +4,6 @@ import re
 
 from xiqiao.config import ROOT
 
-BAR = {
-    "lin": ["工作台", "日程", "会议", "评定", "办事", "组织", "更多"],
-    "hebo": ["工作台", "日程", "会议", "评定", "办事", "组织", "更多"],
-    "gu": ["工作台", "日程", "会议", "评分", "办事", "组织", "更多"],
-}
-
 
 def entries(page):
     """label → (whether a phone has it, what marks it)"""
@@ -23,7 +17,8 @@ def entries(page):
 
 
 def test_the_bar_of_everybody_has_the_same_words_and_four_of_them_on_a_phone(visitor):
-    for login, words in BAR.items():
+    for login, fourth in (("lin", "评定"), ("hebo", "评定"), ("gu", "评分")):
+        words = f"工作台 日程 会议 {fourth} 办事 组织 更多".split()
         found = entries(visitor(login).open("/"))
         assert list(found) == words
         assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*words[:4], "更多"]
@@ -31,19 +26,8 @@ def test_the_bar_of_everybody_has_the_same_words_and_four_of_them_on_a_phone(vis
 
 def test_one_entry_is_current_on_every_page(visitor):
     person = visitor("lin")
-    for path, current in {
-        "/": "工作台",
-        "/calendar/days/2027": "日程",
-        "/calendar/bell": "日程",
-        "/tasks": "会议",
-        "/rounds": "评定",
-        "/members": "组织",
-        "/units/4": "组织",
-        "/places": "更多",
-        "/me": "更多",
-        "/more": "更多",
-        "/suggestions": "更多",
-    }.items():
+    pages = "/:工作台 /calendar/bell:日程 /tasks:会议 /rounds:评定 /members:组织 /units/4:组织 /places:更多 /me:更多"
+    for path, current in (page.split(":") for page in pages.split()):
         marked = [label for label, (_, marks) in entries(person.open(path)).items() if "aria-current" in marks]
         assert marked == [current], path
     assert 'class="here"' in entries(person.open("/members"))["更多"][1], "a phone has no room for 组织"

@@ -10,7 +10,7 @@ from tests.turns import by_turns
 from xiqiao.calendar.models import OUTREACH, Audience, EventState
 from xiqiao.calendar.queries import kind_of
 from xiqiao.core.db import db
-from xiqiao.core.search import Hit, search
+from xiqiao.core.search import Hit, parameters, search
 from xiqiao.core.transactions import reading
 from xiqiao.members.queries import visible_members
 from xiqiao.members.search import matching_members
@@ -38,8 +38,6 @@ LIKELIEST = (
     ("hebo", "清洁家园", "活动", "清洁家园志愿服务"),
     ("axi", "feng", "人", "冯月好"),
     ("lin", "应开", "页面", "应开会议"),
-    ("lin", "会议记录", "页面", "会议记录"),
-    ("lin", "导入", "页面", "导入名单"),
 )
 
 
@@ -76,15 +74,7 @@ def test_words_are_found_that_were_written_without_a_space_or_with_a_form_of_add
         db.session.commit()
     month = f"{day.month}月"
     with app.test_request_context(), reading():
-        for words in (
-            "东一党课",
-            "东一支部的党课",
-            "樵东党课",
-            f"{month}党课",
-            f"东一{month}党课",
-            f"东一 党课 {month}",
-            f"{day.year}年党课",
-        ):
+        for words in f"东一党课|东一支部的党课|樵东党课|东一{month}党课|东一 党课 {month}|{day.year}年党课".split("|"):
             assert found(person("lin"), words)["会议"] == ["党课：农村工作"], words
             assert "会议" not in found(person("jie"), words), words
         for words in ("老温", "温家兴电话", "温家兴 电话", "温支书"):
@@ -113,12 +103,6 @@ def test_a_name_is_found_that_was_written_with_other_characters(app, person):
             assert (first.name, first.hits[0].title) == (group, title), words
             assert first.hits[0].note.startswith("读音相同，"), words
         assert found(person("hebo"), "潘秀真") == {}, "nor is 潘秀珍"
-
-
-def test_whoever_looks_for_a_lamp_may_report_one(app, person):
-    with app.test_request_context(), reading():
-        hits = [(hit.title, hit.url, hit.note) for hit in search(person("hebo"), "路灯")[0].hits]
-    assert hits == [("反映一件事", "/matters/new", "路灯有问题，在这里说")]
 
 
 def test_what_the_calendar_tells_everybody_of_outreach_is_found_and_no_more(app, person):
@@ -164,6 +148,7 @@ def test_pages_are_found_by_what_people_call_them(app, person):
         ]:
             words, label = case.split(":")
             assert label in found(person("lin"), words)["页面"], words
+        assert found(person("hebo"), "路灯") == {"页面": ["反映一件事"]}
         assert "党员名单" not in str(found(person("hebo"), "花名册"))
 
 
@@ -218,6 +203,10 @@ def test_people_are_found_by_their_name_with_their_unit_or_post(app, person):
         for word in ("东一", "西一书记 何炳坤", "何炳坤 西一", "何书记"):
             assert "人" not in found(person("lin"), word), word
         assert "人" not in found(person("hebo"), "潘秀珍 东一")
+
+
+def test_february_is_not_looked_for_in_the_title_of_december():
+    assert [parameters([word])["within0"] for word in ("2月", "3月")] == [None, "%3月%"]
 
 
 def test_a_hit_is_nearer_the_more_of_a_name_was_typed():

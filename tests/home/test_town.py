@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 from urllib.parse import unquote
 
-import pytest
 from sqlalchemy import select, update
 
 from tests.accounts.test_role_grants import give
@@ -16,11 +15,12 @@ from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.results.models import Publication
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.rounds.lifecycle import planned_end
+from xiqiao.appraisal.rounds.queries import running_rounds
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.text import brief_day
-from xiqiao.home.town import duties_due, month_of, records_by_month, weeks_of
+from xiqiao.home.town import duties_due, month_of, open_rounds, records_by_month, weeks_of
 from xiqiao.matters.closing import rate
 from xiqiao.matters.models import Satisfaction, Step
 from xiqiao.matters.queries import read_whole
@@ -35,15 +35,14 @@ def section(page, heading):
 
 
 def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
-    def make():
+    with in_db:
         round_, _ = closed(days={Stage.DELIBERATING: 2})
         round_.stage_since = now() - timedelta(days=30)
         for text, days in (("修灯", -1), ("修路", -2), ("扫地", 7), ("种树", 8), ("开会", 0)):
             task_given("东一", due=today() + timedelta(days=days)).text = text
         task_given("东一", due=today() - timedelta(days=1), problem="台账不全")
-        return planned_end(round_)
-
-    ended = in_db(make)
+        ended = planned_end(round_)
+        assert not [*open_rounds(running_rounds(), ended)], "its last day is not late"
     two_ago, yesterday = (brief_day(today() - timedelta(days=days)) for days in (2, 1))
     assert (
         f"卡住了 3 评 签字还没有结束 2026年星级评定 逾期 {brief_day(ended)} 看进度"
@@ -181,7 +180,6 @@ def test_is_the_desk_of_a_leader_with_what_waits_for_their_signature(in_db, visi
     visitor("feng").open("/town", status=403)
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 def test_counts_final_records_by_month_and_cuts_the_month_into_weeks(context):
     bare()
     enable("东一")

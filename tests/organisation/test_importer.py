@@ -9,7 +9,7 @@ from tests.batches import actions, rolled_back
 from tests.cast import unit
 from tests.imports.books import book
 from tests.imports.conftest import YEAR, import_all, office, take_in
-from tests.imports.staged import reasons, staged_rows
+from tests.imports.staged import read_now, reasons
 from tests.members.test_importer import previewed
 from tests.organisation.conftest import branch
 from xiqiao.core.clock import now, today
@@ -17,6 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches import roll_back, traces_of
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.staging import read_with_answers
 from xiqiao.organisation.models import Term, Unit
 from xiqiao.organisation.terms import begin_term, terms_of
 from xiqiao.organisation.units import enable_units
@@ -26,10 +27,10 @@ __all__ = ["office", "take_in"]
 UNITS_HEAD = ["简称", "全称", "类别", "上级", "启用日期"]
 
 
-def test_the_phone_of_a_unit_comes_in_and_nobodys_own_does(take_in):
-    rows = [["简称", "对外电话", "联系电话"], ["东一", "0757-86880001", "13800001014"]]
-    (row,) = staged_rows(take_in(book(rows, sheet="单位"), "units"))
-    assert (row.changed, row.row_findings) == ({"对外电话": ["无", "075786880001"]}, [])
+def test_the_phone_of_a_unit_comes_in_and_nobodys_own_does(context):
+    previewed(
+        "简称,对外电话,联系电话\n东一,0757-86880001,13800001014 | {{'对外电话': ['无', '075786880001']}}", "units"
+    )
 
 
 def test_units_come_in_below_each_other_and_go_again(take_in, office):
@@ -53,13 +54,15 @@ def test_units_come_in_below_each_other_and_go_again(take_in, office):
 
 
 DERIVED = """全称,上级,组织形式,成立日期
+新五经济社党支部,,, | 没有写上级
+第二小组,,, | 没有写上级
+广东省佛山市南海区西樵镇樵东村东一经济社党支部,,, | {{}}
 新涌村党总支,新涌村,,{today} | '上级': ['', '西樵镇']
 新湖中学党支部,机关,, | '上级': ['', '西樵镇']
 新湖陶瓷党支部,新湖商会党委,联合党支部, | '上级': ['', '新湖商会']
 第一党支部,樵东村,, | '樵东村第一党支部'
 第一党支部,樵西村,, | '樵西村第一党支部'
 第一小组,西一,, | '上级': ['', '西一']
-新五经济社党支部,,, | 没有写上级
 新六党支部,东村,, | 没有找到上级
 中共西樵镇樵西村西一经济社党支部委员会,,, | '全称': ['中共西樵镇樵西村西一经济社支部委员会'
 中共西樵镇第九支部委员会,樵园社区,党小组, | 组织形式应是
@@ -67,7 +70,10 @@ DERIVED = """全称,上级,组织形式,成立日期
 
 
 def test_a_list_of_full_names_tells_parents_forms_and_new_names(office):
-    import_all(previewed(DERIVED, "units"), office)
+    batch = previewed(DERIVED, "units")
+    read_with_answers(batch, {}, {"“新五经济社党支部”的上级是哪个单位？": "樵东村"}, at=now())
+    import_all(read_now(batch), office)
+    assert unit("樵东村").contains(unit("新五"))
     assert (unit("新湖陶瓷").form.label, unit("新涌村").founded_on) == ("联合党支部", today())
     assert unit("西一").name == "中共西樵镇樵西村西一经济社党支部委员会"
 
@@ -113,8 +119,9 @@ def test_the_day_of_the_last_election_in_a_list_of_units_begins_their_terms(take
     assert (first.began_on, second.began_on, second.due_on) == (date(2024, 3, 1), date(2024, 3, 15), date(2029, 3, 15))
     assert {term.began_on for term in terms_of(unit("东一").id)} == began
     assert actions(take_in(book(rows), "units")) == [Action.SAME] * 3
+    begin_term(unit("西一"), began_on=today(), due_on=None, basis="批复", by=None).ended_on = today()
     rows_out = importers()["units"].current_records(today(), office())
-    assert [row["elected_on"] for row in rows_out if row["short_name"] == "东二"] == [date(2024, 3, 15)]
+    assert [row["elected_on"] for row in rows_out if row["short_name"] in ("东二", "西一")] == [date(2024, 3, 15), None]
     rolled_back(batch)
     assert terms_of(unit("东二").id) == []
     assert db.session.scalar(select(Unit.id).where(Unit.short_name == "新一")) is None

@@ -16,31 +16,32 @@ from xiqiao.organisation.queries import children, find_units, states_of, unit_id
 from xiqiao.organisation.units import DEEPEST, create_unit
 
 pytestmark = pytest.mark.usefixtures("office")
+CO_OP = UnitKind.COOPERATIVE_BRANCH
 
 
 def test_a_unit_stands_only_where_its_kind_may_stand_and_names_are_taken_once():
     for kind, parent, more, sentence in [
-        (UnitKind.COOPERATIVE_BRANCH, "西樵镇", {}, "上级应是"),
+        (CO_OP, "西樵镇", {}, "上级应是"),
         (UnitKind.TOWN, "西樵镇", {}, "没有上级"),
         (UnitKind.PARTY_GROUP, "樵东村", {}, "只能设在党支部"),
         (UnitKind.VILLAGE, None, {}, "要有上级"),
-        (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"form": UnitForm.COMMITTEE}, "组织形式应是"),
+        (CO_OP, "樵东村", {"form": UnitForm.COMMITTEE}, "组织形式应是"),
         (UnitKind.PARTY_GROUP, "东一", {"form": UnitForm.BRANCH}, "组织形式应是"),
-        (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"is_functional": True}, "只有小区党支部"),
-        (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"name": unit("东一").name}, "全称"),
-        (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"short_name": "东一"}, "简称"),
-        (UnitKind.COOPERATIVE_BRANCH, "樵东村", {"founded_on": today() + timedelta(days=1)}, "成立日期"),
+        (CO_OP, "樵东村", {"is_functional": True}, "只有小区党支部"),
+        (CO_OP, "樵东村", {"name": unit("东一").name}, "全称"),
+        (CO_OP, "樵东村", {"short_name": "东一"}, "简称"),
+        (CO_OP, "樵东村", {"founded_on": today() + timedelta(days=1)}, "成立日期"),
     ]:
         names = {"name": "某某", "short_name": "某", **more}
         with pytest.raises(RuleBroken, match=sentence):
             create_unit(kind, parent=unit(parent) if parent else None, **names)
-    assert create_unit(UnitKind.COOPERATIVE_BRANCH, "另一个全称", "东一", unit("樵西村"), founded_on=today()).is_branch
+    assert create_unit(CO_OP, "另一个全称", "东一", unit("樵西村"), founded_on=today()).is_branch
     assert not branch("樵园雅居", "樵园社区", UnitKind.RESIDENTIAL_BRANCH, is_functional=True).is_branch
 
 
 def test_a_change_that_cannot_be_is_refused(office):
     new_branch = branch("西二", founded_on=date(2026, 1, 10))
-    namesake = create_unit(UnitKind.COOPERATIVE_BRANCH, "另一个东二", "东二", unit("樵西村"))
+    namesake = create_unit(CO_OP, "另一个东二", "东二", unit("樵西村"))
     for changes, sentence in [
         ({"since": date(2100, 1, 1)}, "今天以后"),
         ({"since": date(1900, 1, 1)}, "早于"),
