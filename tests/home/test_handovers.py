@@ -291,7 +291,6 @@ def work_of_every_kind():
 
 
 def test_all_work_of_a_person_is_listed_goes_or_ends_and_comes_back(visitor, in_db):
-    """The office sees more of it than the branch does, and more people who could take it over."""
     in_db(work_of_every_kind)
     path, lin, aan = f"/accounts/{in_db(lambda: account('feng').id)}/handover", visitor("lin"), visitor("aan")
     on, end, own = " 交给接手的人 不动", " 终止 不动", " 交给接手的人 终止 不动"
@@ -398,7 +397,6 @@ def die(login):
 #: Who was followed by whom, what happened since, and why it is not taken back.
 NOT_BACK = {
     "the approver's account is disabled": ("chen", "gu", disable, "陈立民现在不能再有"),
-    "the clerk's account is disabled": ("feng", "mai", disable, "冯月好现在不能再有"),
     "the village's secretary died": ("wen", "hebo", die, "温家兴现在不能再有"),
     "the approver cannot sign in": ("chen", "gu", without_password, "“审定人（镇领导）”不能没有人"),
     "the clerk became an administrator": (

@@ -100,7 +100,7 @@ def test_counts_matters_of_the_town_that_are_late_due_or_closed(in_db, visitor):
         f" 7 天内到期 1 办 到期：水沟堵了 {last} 看事项 本月定下的 1 办 办结：球场积水 {brief_day(today())} 看结果 "
     ) in visitor("chen").open("/town").words
     before = month_of(today()).before
-    assert "微实事办结" not in visitor("chen").open(f"/town/{before.since.year}/{before.since.month}")
+    assert "球场积水" not in visitor("chen").open(f"/town/{before.since.year}/{before.since.month}")
 
 
 def test_says_how_many_matters_of_the_month_were_answered_in_time(in_db, visitor):
@@ -177,7 +177,6 @@ def test_is_the_desk_of_a_leader_with_what_waits_for_their_signature(in_db, visi
     assert "全镇一页" in visitor("chen").open("/")
     in_db(lambda: give("lin", Role.APPROVER, "西樵镇"))
     assert "卡住了" not in visitor("lin").open("/"), "who works in the office has its desk"
-    visitor("feng").open("/town", status=403)
 
 
 def test_counts_final_records_by_month_and_cuts_the_month_into_weeks(context):

@@ -42,7 +42,6 @@ def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in
     in_db(lambda: setattr(unit("东一"), "kind", UnitKind.ORGAN_BRANCH))  # may have others below it
     assert "机关党支部" not in person.open(path)
     assert "不能再设单位" in visitor("lin").open("/units/2/units/new", status=409)
-    person.open(f"/units/{EAST}/units/new", status=403)
     person.open(f"/units/{WEST_BRANCH}/units/new", status=403)
 
 

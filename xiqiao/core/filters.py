@@ -8,12 +8,8 @@ from wtforms import IntegerField, StringField
 from wtforms.validators import Length, NumberRange, Optional
 
 from xiqiao.core.characters import folded
-from xiqiao.core.fields import (
-    clean_text,
-)
-from xiqiao.core.forms import (
-    FormMeta,
-)
+from xiqiao.core.fields import clean_text
+from xiqiao.core.forms import FormMeta
 
 
 def page_number() -> IntegerField:

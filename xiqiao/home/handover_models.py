@@ -8,11 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local, today
 from xiqiao.core.db import JsonText, Model, Reference
-from xiqiao.home.handover_parts import (
-    GRANT_PREFIX,
-    HandoverWay,
-    Leaver,
-)
+from xiqiao.home.handover_parts import GRANT_PREFIX, HandoverWay, Leaver
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from sqlalchemy import ColumnElement, and_, select
+from sqlalchemy import ColumnElement, select
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import person_here
@@ -27,7 +27,7 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
         is_handed_on = Task.id.in_(task.id for task in tasks if handover.way_of(part_key(task)) is HandoverWay.ON)
     else:
         successor_id = handover.successor.member_id if handover.successor else None
-        is_handed_on = and_(Task.owners_before.is_not(None), Task.owners.any(TaskOwner.member_id == successor_id))
+        is_handed_on = Task.owners.any(TaskOwner.member_id == successor_id)
     since = handover.since.isoformat()
     visible = visible_tasks(person_here()).where(is_handed_on).options(*GIVEN_AT)
     for task in db.session.scalars(visible).unique():

@@ -11,9 +11,7 @@ from xiqiao.core.clock import start_of_day
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.home.handover_models import Handover
-from xiqiao.home.handover_parts import (
-    Leaver,
-)
+from xiqiao.home.handover_parts import Leaver
 from xiqiao.home.settings import WITHDRAWN_WITHIN
 from xiqiao.members.models import Member
 

@@ -158,8 +158,7 @@ def sibling_links() -> list[PageLink]:
 
 def grouped_links() -> dict[str, list[PageLink]]:
     """Return the groups of 更多."""
-    groups = {name: open_links(links) for name, links in GROUPS.items()}
-    return {name: links for name, links in groups.items() if links}
+    return {name: open_links(links) for name, links in GROUPS.items()}
 
 
 #: Links that the search finds. If a page has several names here, the last one counts.

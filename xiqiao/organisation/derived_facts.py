@@ -78,7 +78,7 @@ def form_by_names(kind: UnitKind, *names: str) -> UnitForm:
     if any(JOINT.search(name) for name in names) and UnitForm.JOINT_BRANCH in FORMS[kind]:
         return UnitForm.JOINT_BRANCH
     forms = [form for name in names for form in form_meant(name) or ()]
-    if UnitForm.COMMITTEE in forms[:1] and UnitForm.GENERAL_BRANCH in FORMS[kind]:
+    if UnitForm.COMMITTEE in forms[:1]:
         forms.append(UnitForm.GENERAL_BRANCH)  # 两新组织委员会 has branches below it
     return next((form for form in forms if form in FORMS[kind]), FORMS[kind][0])
 
