@@ -99,8 +99,9 @@ def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
     assert activate(visitor(), slip).status == 422
 
 
-def test_one_refusal_among_many_prints_nothing(visitor):
+def test_one_refusal_among_many_prints_nothing_and_slips_are_sorted_by_unit(visitor):
     visitor("axi").post("/accounts/slips", chosen=["15", "5"], status=403)
+    assert re.search("麦小苗.*区文杰", visitor("axi").post("/accounts/slips", chosen=[11, 15]).words)
 
 
 def test_a_slip_replaces_the_password_and_never_the_second_factor(in_db, visitor, slip):
@@ -126,7 +127,6 @@ def test_slips_of_a_unit_are_printed_in_portions_and_none_is_voided(in_db, visit
 
 
 def test_valid_slips_are_replaced_only_after_a_question(visitor, in_db, slip):
-    """After an import of accounts, those whose slips were handed out before must not lose them."""
     with in_db:
         db.session.execute(update(Account).where(Account.unit_id == 4).values(NEVER_ACTIVATED))
     axi = visitor("axi")

@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy import update
 
 from tests.accounts.test_sign_in_views import sign_in
-from tests.cast import account
+from tests.cast import account, one
 from xiqiao.accounts.authentication import WRONG, next_step
-from xiqiao.accounts.models import FailedAttempt
+from xiqiao.accounts.models import FailedAttempt, Session
 from xiqiao.accounts.passwords import why_not_password
 from xiqiao.accounts.settings import DENGBAO_MODE
 from xiqiao.core.clock import now, today
@@ -59,7 +59,7 @@ def test_who_has_no_second_factor_enrols_before_the_desk(dengbao, in_db, visitor
     page = person.open("/sign-in/enrol")
     code = pyotp.TOTP(page.document.text("code")).now()
     assert person.submit(page, "/sign-in/enrol", code=code).location == "/"
-    person.open("/")
+    assert in_db(lambda: one(Session, ended_at=None).pending) is None
 
 
 def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, in_db, visitor):

@@ -28,7 +28,6 @@ def key_of(difference):
 
 
 def elect(name, short, since=None, kind=PostKind.SECRETARY):
-    """换届: this member is 书记 from a day on."""
     return take_post(one(Member, name=name), unit(short), kind, since=since or today(), basis="批复", by=None)
 
 
@@ -124,7 +123,6 @@ def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_d
 
 
 def accepted(key):
-    """Somebody looked at it, and it is right."""
     (difference,) = [difference for difference in differences() if key_of(difference) == key]
     accept_difference(difference.subject, difference.cause, difference.why, "到任前继续代办", by=account("aan"))
 

@@ -167,7 +167,6 @@ def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
 
 
 def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
-    """It ends with the lender's, who is a member of the successor then."""
     old, new = unit("东一"), unit("东二")
     assert "还有 3 个账号属于这里" in AccountsOnUnits().why_not_end(old, today())
     for grant in open_grants(Grant.unit_id == old.id, Grant.role != Role.MEMBER):

@@ -102,7 +102,8 @@ def test_a_stranger_is_sent_to_the_door_and_then_to_where_they_were_going(visito
 def test_only_an_account_that_is_member_alone_is_remembered(in_db, visitor):
     for login, hours in (("hebo", 90 * 24), ("feng", 12)):
         person = visitor()
-        sign_in(person, login, remember="y")
+        cookie = sign_in(person, login, remember="y").response.headers.getlist("Set-Cookie")[-1]
+        assert ("Expires" in cookie) is (login == "hebo")
         assert ("只有党员账号能保持登录" in person.open("/me")) is (login == "feng")
         person.post("/me/password", current=PASSWORD, status=303, **NEW_PASSWORD)
         with in_db:

@@ -47,7 +47,6 @@ def test_a_member_without_other_work_who_moves_or_dies_makes_none_for_administra
 
 
 def lines(person):
-    """What the desk says is to be done."""
     return re.search(r"有 \d+ 件事等您办|都办好了", person.open("/").html).group(0)
 
 
@@ -59,8 +58,10 @@ def test_the_account_follows_a_member_to_another_branch_and_back(context):
     move("东一")
     db.session.refresh(mai)
     assert mai.unit_id == unit("东一").id
+    grants("zhou", role="member")
     transfer_member(member("zhou"), unit("东二"), since=today(), basis="介绍信", by=None, at=now())
-    assert db.session.scalar(select(Account.unit_id).filter_by(login="zhou")) == unit("党建办").id
+    db.session.commit()
+    assert (account("zhou").unit_id, cast.one(Grant, account_id=3).unit_id) == (2, 1), "neither is at a branch"
 
 
 def test_the_clerk_is_reminded_of_the_post_of_who_left_the_town(visitor, in_db):

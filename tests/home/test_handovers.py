@@ -79,7 +79,7 @@ def test_from_the_paper_of_an_election_to_the_first_record_of_the_new_secretary(
     lin, aan, hebo = visitor("lin"), visitor("aan"), visitor("hebo")
     answer = elect(lin, secretary="何炳坤")
     page = lin.open(answer.location)
-    assert "温家兴的交接" in page
+    assert "只终止） 何炳坤" in page.words
     sent = lin.submit(page, answer.location, status=303)
     assert lin.open(answer.location, status=303).location == sent.location, "it waits there"
     assert roles("hebo") == set(), "nobody but the security administrator gives authority"
@@ -159,7 +159,7 @@ def test_work_without_authority_is_handed_on_at_once_and_taken_back_by_the_unit(
         published("东一", contact="潘秀珍")
         paths = [f"/members/{member(name).id}/handover" for name in ("罗耀祥", "潘秀珍")]
     feng = visitor("feng")
-    *_, sent = (feng.fill_in(path, heir_id="12", basis="住院").location for path in paths)
+    *_, sent = (feng.fill_in(path, heir_id="12", basis="住院", since="2020-1-1").location for path in paths)
     assert "已办好" in feng.open(sent)
     paper = feng.open(f"{sent}/list")
     assert [words in paper for words in ("潘秀珍的事", "罗耀祥的事", "授权确认")] == [True, False, False]
@@ -207,8 +207,9 @@ def test_who_reads_confirms_and_withdraws_a_handover(context, person):
     assert allowed(handover) == [readers, ["aan"], ["aan", "liang", "lin", "zhou"]]
     handover.sent_by_id = handover.account_id
     assert "wen" in allowed(handover)[2]
+    handover.trouble = "没有办成"
     confirm_handover(handover, by=account("aan"), at=now())
-    assert allowed(handover) == [readers, ["aan"], ["aan"]]
+    assert (allowed(handover), handover.trouble) == ([readers, ["aan"], ["aan"]], "")
     with pytest.raises(RuleBroken, match="已经确认"):
         confirm_handover(handover, by=account("aan"), at=now())
 
@@ -361,7 +362,6 @@ def sent_for(login, heir, since=None):
 
 
 def handed_over(login, heir, since=None):
-    """Confirmed by the security administrator."""
     sent = sent_for(login, heir, since)
     confirm_handover(sent, by=account("aan"), at=clock.now())
     return sent
@@ -420,7 +420,6 @@ def test_authority_does_not_go_back_to_who_can_no_longer_have_it(context, case):
 
 
 def test_without_a_successor_by_the_register_nobody_is_proposed(visitor, in_db):
-    """冯月好 stands first in the list, and is the clerk: the authority of the village is not hers by one press."""
     in_db(lambda: secretary_of("温家兴", "樵东村"))
     lin, post = visitor("lin"), in_db(lambda: posts_held(EAST, today())[0].id)
     dismissal, (last_day, first_day) = f"/posts/{post}/end", (str(today() - timedelta(days=days)) for days in (2, 1))

@@ -177,8 +177,6 @@ def test_a_merger_with_which_somebody_went_on_is_not_taken_back(office, end):
 
 
 def test_nobody_reads_more_after_a_merger(visitor, in_db):
-    """Roles end with the merged branch; members stay members."""
-
     def held(short):
         accounts = [with_grants(account(login), today()) for login in ("feng", "hebo")]
         roles = Role.RECORDER, Role.MEMBER

@@ -8,7 +8,7 @@ from xiqiao.core.taking_back import to_json_value
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import states_of
 
-EAST, BRANCH, SECOND, WEST_BRANCH = 3, 4, 5, 7
+EAST, BRANCH, SECOND = 3, 4, 5
 NEW = {"kind": "cooperative_branch", "form": "joint_branch", "name": "中共西樵镇樵东村东九经济社支部委员会",
        "short_name": "东九", "founded_on": "2020-01-01", "enabled_on": "2026-01-01", "phone": "86880009"}  # fmt: skip
 
@@ -42,11 +42,12 @@ def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in
     in_db(lambda: setattr(unit("东一"), "kind", UnitKind.ORGAN_BRANCH))  # may have others below it
     assert "机关党支部" not in person.open(path)
     assert "不能再设单位" in visitor("lin").open("/units/2/units/new", status=409)
-    person.open(f"/units/{WEST_BRANCH}/units/new", status=403)
+    person.open("/units/7/units/new", status=403)
 
 
 def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
+    assert "只有小区" in person.fill_in(path, is_functional="y", status=422)
     person.fill_in(path, **NEW)
     assert in_db(lambda: stored("东九")) == NEW
     page = person.open(f"/units/{BRANCH}")
