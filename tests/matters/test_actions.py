@@ -31,8 +31,8 @@ from xiqiao.matters.notices import post_notice
 from xiqiao.matters.project_changes import propose, report_progress
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.search_index import matter_differences
-from xiqiao.matters.settings import TRACK_STEPS
-from xiqiao.matters.steps import next_step, steps_now
+from xiqiao.matters.settings import DECISION_LINES, STEP_TABLE, TRACK_STEPS
+from xiqiao.matters.steps import is_vote, next_step, steps_now
 from xiqiao.matters.taking_back import rewrite, take_back
 from xiqiao.matters.votes import enter_votes
 from xiqiao.meetings.votes.models import Method
@@ -93,6 +93,27 @@ def test_a_matter_keeps_the_steps_of_its_first_day():
     change_rule(rule, rows, today(), source="镇办会议", reason="先不回访", drawn_from=0, by=account("lin"), at=at)
     assert [step.name for step in matter.steps] == ["受理", "交办", "办理", "答复", "回访", "办结"]
     assert [step.name for step in reported().steps] == ["受理", "交办", "办理", "答复", "办结"]
+
+
+@pytest.mark.parametrize(
+    ("key", "label"),
+    [
+        ("voting.officers", "选举书记、副书记"),
+        ("voting.extension", "延长预备期"),
+        ("voting.dismissal", "取消预备党员资格"),
+    ],
+)
+def test_a_vote_on_people_is_not_offered_but_a_stored_one_still_opens(key, label):
+    step_line = f"表决 本单位 5 {label} 不可跳过"
+    for table, line in ((STEP_TABLE, step_line), (DECISION_LINES, f"1 人事 某事 经济社 无 {label} 5 否 章程")):
+        with pytest.raises(ValueError, match=f"“{label}”不对"):
+            table.parse(line)
+    rule = TRACK_STEPS[Track.SMALL]
+    rows = [*rule.first[0].value, *STEP_TABLE.parse("表决 本单位 5 党员大会决议 不可跳过")]
+    rows[-1][3] = key
+    change_rule(rule, rows, today(), source="镇办会议", reason="加表决", drawn_from=0, by=account("lin"), at=now())
+    assert label in STEP_TABLE.show(rows)
+    assert is_vote(reported().steps[-1])
 
 
 @pytest.mark.parametrize(

@@ -121,32 +121,39 @@ NOTICE_DAYS = declare(
     explanation="决议和结果张贴公开几个工作日。重要事项清单里另有规定的，按清单。",
 )
 
-#: Labels of the voting rules for matters, by key. Admissions and elections are not matters.
-VOTES = {
-    definition.key: definition.label
-    for definition in DECISIONS
-    if definition.key.removeprefix("voting.") not in ("admission", "confirmation", "election")
-}
-#: Labels of the kinds of forms for steps (`Step.entry`).
-ENTRIES = {
-    ACCEPT: "受理", HAND: "交办", TEXT: "办理情况", ANSWER: "答复", RATING: "群众评价", NOTICE: "公开",
-    SELECTION: "列入清单或不列入", MILESTONES: "责任和里程碑", EVALUATION: "完成情况和群众评价", NOTHING: "不用填",
-    LISTED: "清单规定的表决", **VOTES,
-}  # fmt: skip
-#: Name of the meeting (会议形式) that takes each kind of vote.
+#: Labels of all voting rules, by key. Stored tables and steps may name a rule that is no longer offered.
+VOTES = {definition.key: definition.label for definition in DECISIONS}
+#: Name of the meeting (会议形式) for each vote of a matter. Votes on membership and elections are not matters.
 MEETING_FORMS = {
     "voting.village_proposal": "党组织委员会会议", "voting.village_consultation": "村“两委”会议",
     "voting.village_members": "党员大会", "voting.resolution": "党员大会", "voting.committee": "支部委员会会议",
     "voting.villagers": "村民会议", "voting.households": "村民会议（户代表）", "voting.representatives": "村民代表会议",
     "voting.collective": "集体经济组织成员（代表）大会", "voting.cooperative_households": "户代表会议",
 }  # fmt: skip
+#: Labels of the voting rules that the office can choose for a matter.
+OFFERED_VOTES = {key: label for key, label in VOTES.items() if key in MEETING_FORMS}
+#: Labels of the kinds of forms for steps (`Step.entry`).
+ENTRIES = {
+    ACCEPT: "受理", HAND: "交办", TEXT: "办理情况", ANSWER: "答复", RATING: "群众评价", NOTICE: "公开",
+    SELECTION: "列入清单或不列入", MILESTONES: "责任和里程碑", EVALUATION: "完成情况和群众评价", NOTHING: "不用填",
+    LISTED: "清单规定的表决", **OFFERED_VOTES,
+}  # fmt: skip
+
+
+class ChoiceWithVotes(Choice[str]):
+    """Choice that still shows the label of a stored vote that is no longer offered."""
+
+    def show(self, value: str) -> str:
+        return VOTES.get(value) or super().show(value)
+
+
 #: Columns of the table in which the office edits a track. 工作日 is 0 for a step without its own deadline.
 STEP_TABLE = RuleTable(
     (
         ("步骤", Wording(12)),
         ("谁办", Choice({level.value: level.label for level in Level})),
         ("工作日", Number("", 0, 365)),
-        ("填什么", Choice(ENTRIES)),
+        ("填什么", ChoiceWithVotes(ENTRIES)),
         ("能否跳过", Choice({skipping.value: skipping.label for skipping in Skipping})),
     ),
     most=20, is_sorted=False,
@@ -162,7 +169,7 @@ DECISION_LINES = RuleTable(
         ("事项", Wording(40)),
         ("决策主体", Choice(DECIDED_BY)),
         ("前置程序", Wording(30)),
-        ("表决规则", Choice(VOTES)),
+        ("表决规则", ChoiceWithVotes(OFFERED_VOTES)),
         ("公开工作日", Number("", 1, 60)),
         ("三资", YES_NO),
         ("依据", Wording(100)),
