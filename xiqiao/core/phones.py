@@ -3,14 +3,15 @@
 import re
 from collections.abc import Callable
 
-from xiqiao.core.characters import plain_signs
+from xiqiao.core.characters import BETWEEN_FIGURES, DASHES, plain_signs
 
-#: Full-width characters → plain ones. The length stays, so that positions of matches hold for the typed text too.
-HALF_WIDTH = str.maketrans("０１２３４５６７８９Ｘ．－　）", "0123456789X.- )")
-#: Mobile, or landline with its area code.
+#: Full-width characters, and the no-break space of pasted text → plain ones.
+HALF_WIDTH = str.maketrans("０１２３４５６７８９Ｘｘ．－／）　\xa0", "0123456789Xx.-/)  ")
+#: Mobile, or landline with its area code. Either may follow 86 or 0086.
 PHONE = re.compile(
-    r"(?:(?<!\d)|(?<=\+86))"
-    r"(?:1[3-9](?:(?:[ -]?\d){9}|\d\.\d{4}\.\d{4})|0\d{2,3}[ .)-]{0,2}\d{4}[ -]?\d{3,4})(?!\d)"
+    r"(?:(?<!\d)|(?<=(?<!\d)86)|(?<=(?<!\d)0086))"
+    r"(?:1[3-9](?:(?:[ -]?\d){9}|\d(?:[ ./-]{0,3}\d{4}){2})"
+    r"|0\d{2,3}[ ./)-]{0,3}\d{4}[ .-]{0,3}\d{3,4})(?!\d)"
 )
 #: 18 digits with a date of birth; the last may be an X. There may be spaces around the date, or after each four.
 ID_NUMBER = re.compile(
@@ -28,7 +29,10 @@ def masked_phone(value: str | None) -> str:
 
 
 def without_phones(text: str) -> str:
-    """Mask the phone numbers in a text, and ID numbers as a whole."""
+    """Mask the phone numbers in a text, and ID numbers as a whole.
+
+    A landline without its area code stays, since it looks like an amount or a date.
+    """
     text = _masked(ID_NUMBER, lambda _number: "****", text)
     return _masked(PHONE, lambda number: masked_phone(re.sub(r"\D", "", number)), text)
 
@@ -36,14 +40,19 @@ def without_phones(text: str) -> str:
 def _masked(pattern: re.Pattern[str], mask: Callable[[str], str], text: str) -> str:
     parts = list[str]()
     end = 0
-    for match in pattern.finditer(text.translate(HALF_WIDTH)):
+    for match in pattern.finditer(_plain_in_place(text)):
         parts += [text[end : match.start()], mask(match[0])]
         end = match.end()
     return "".join([*parts, text[end:]])
 
 
+def _plain_in_place(text: str) -> str:
+    """Write figures and signs in ASCII. Unlike `plain_signs` it keeps the length, and so the positions of matches."""
+    return DASHES.sub(lambda dashes: "-" * len(dashes[0]), text.translate(HALF_WIDTH | BETWEEN_FIGURES))
+
+
 def has_id_number(text: str) -> bool:
-    return ID_NUMBER.search(text.translate(HALF_WIDTH)) is not None
+    return ID_NUMBER.search(_plain_in_place(text)) is not None
 
 
 def phone_digits(text: str) -> str:
