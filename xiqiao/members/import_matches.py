@@ -19,7 +19,7 @@ from xiqiao.imports.sentences import LEFT_OUT_SENTENCES, FindingKind
 from xiqiao.members.import_changes import DATES, NO_CONFIRMATION, SEX_LABEL, RowComparison
 from xiqiao.members.import_people import (
     KnownMember,
-    PeopleRegister,
+    NameRegister,
     date_of,
     is_group,
     known_members,
@@ -48,11 +48,11 @@ IS_OTHER = "是另一个人"
 UNKNOWN_DATE = "不知何时"
 
 
-class Roster(PeopleRegister):
+class Roster(NameRegister[KnownMember]):
     """Matcher of roster rows. It holds the register, and remembers which members the earlier rows matched."""
 
     def __init__(self, rows: Sequence[Row], day: date, today: date) -> None:
-        super().__init__(today)
+        super().__init__(db.session.execute(known_members()).all(), today)
         self.day = day
         #: Sheets with a column for the branch. The name of such a sheet is not taken as a branch.
         self.sheets_with_branches = {row.sheet for row in rows if row.values.get("branch") is not None}
@@ -72,9 +72,6 @@ class Roster(PeopleRegister):
         self.all_names = {_name_and_birth(row) for row in rows}
         #: Names that occur in a branch with a month of birth. Another row with that name must have one too.
         self.names_with_birth = {_place_and_name(row) for row in rows if row.values.get("birth")}
-
-    def load_members(self) -> Sequence[KnownMember]:
-        return db.session.execute(known_members()).all()
 
     def outcome(self, row: Row) -> RowOutcome:
         """Return the outcome of a row. It depends on the rows before, so call it in the order of the workbook."""

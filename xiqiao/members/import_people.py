@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 from functools import lru_cache
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 import sqlalchemy
 from sqlalchemy import Select, select
@@ -20,6 +20,7 @@ from xiqiao.organisation.models import Unit, UnitKind
 
 #: Row of `known_members`.
 KnownMember = sqlalchemy.Row[Any]
+M = TypeVar("M", Member, KnownMember)
 
 
 def known_members() -> Select[Any]:
@@ -37,24 +38,28 @@ def known_facts() -> Select[Any]:
     return select(*columns).where(Fact.superseded_at.is_(None)).order_by(Fact.id)
 
 
-class PeopleRegister(Register):
+class NameRegister(Register, Generic[M]):
     """Index of members by name, for the imports whose rows name members."""
 
-    def __init__(self, today: date) -> None:
+    def __init__(self, members: Sequence[M], today: date) -> None:
         super().__init__(today)
-        self.members = self.load_members()
-        self.by_name = grouped_rows((name_alone(member.name), member) for member in self.members)
+        self.members: Sequence[M] = members
+        self.by_name: dict[str, list[M]] = grouped_rows((name_alone(member.name), member) for member in members)
 
-    def load_members(self) -> Sequence[Any]:
-        members = select(Member).where(Member.standing.in_(PRESENT)).options(joinedload(Member.branch))
-        return db.session.scalars(members.order_by(Member.id)).all()
-
-    def namesakes(self, row: Row) -> list[Any]:
+    def namesakes(self, row: Row) -> list[M]:
         """Return the members with the name of the row whose month of birth may be the same."""
         name = str(row.values.get("name") or "")
         birth = date_of(row, "birth")
         members = [member for member in self.by_name[name_alone(name)] if is_called(member.name, name)]
         return [member for member in members if may_be_same_month(member.birth, birth)]
+
+
+class PeopleRegister(NameRegister[Member]):
+    """Index of the present members with their branches, for the imports of posts and of accounts."""
+
+    def __init__(self, today: date) -> None:
+        members = select(Member).where(Member.standing.in_(PRESENT)).options(joinedload(Member.branch))
+        super().__init__(db.session.scalars(members.order_by(Member.id)).all(), today)
 
     def people_of(self, row: Row, unit: Unit) -> list[Member]:
         """Return the members whom a row may mean. The unit and then the phone decide between namesakes."""
