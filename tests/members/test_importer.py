@@ -82,7 +82,10 @@ def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context
     assert question.endswith("出生，不知何时入党）是同一个人吗？")
 
 
-@pytest.mark.parametrize("title", ["监委会委员", "社委委员", "团委委员", "纪委委员", "政协委员"])
+@pytest.mark.parametrize(
+    "title",
+    ["监委会委员", "社委委员", "团委委员", "纪委委员", "政协委员", "团支部委员", "共青团委员", "工会委员", "妇联委员"],
+)
 def test_members_of_other_bodies_do_not_join_the_committee(title):
     with pytest.raises(ValueError):  # noqa: PT011  # the sentence is that of any unknown choice
         read_post(title)

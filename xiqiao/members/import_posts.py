@@ -39,8 +39,8 @@ UNIT_PREFIX = re.compile(r"^(中共)?(党总支|总支|党支部|支部|党委|�
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
 #: Posts of the 村（居）委会, which lists of 村“两委” contain too.
 VILLAGE_POST = re.compile(r"((村民|居民|村|居)委员?会?|村|社区)(副?主任|委员|成员)|副?主任")
-#: Titles that are read as plain 委员, such as 青年委员 and 统战委员. 村委委员 and 监委委员 are not Party posts.
-ON_COMMITTEE = re.compile(r"(支委(会?委员)?|(?![监社团纪]委|政协)[^村居业]{0,4}委员)")
+#: Titles that are read as plain 委员, such as 青年委员 and 统战委员. 村委委员 and 工会委员 are not Party posts.
+ON_COMMITTEE = re.compile(r"(支委(会?委员)?|(?![监社纪]委|团[委支总]|共青团|政协|工会|妇联)[^村居业]{0,4}委员)")
 SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间 当选日期 选举时间 任期 任职期限 任职起止时间")
 
 
