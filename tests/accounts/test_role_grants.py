@@ -180,8 +180,9 @@ def test_what_was_lent_of_a_member_does_not_stop_a_merger(context):
     give("ji", Role.RECORDER, "东一", until=today() + timedelta(days=1))
     assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
     assert AccountsOnUnits().why_not_end(old, today() + timedelta(days=1)) is None
-    grant = give("ji", Role.RECORDER, "东二")
-    assert may_hold(grant)
+    grant = give("ji", Role.RECORDER, "东二", until=today())
+    give("ji", Role.RECORDER, "东二", since=today() + timedelta(days=1))
+    assert may_hold(grant), "a renewal is no duplicate"
     new.ended_on, new.ending = today(), Ending.DISSOLVED
     assert not may_hold(grant)
 

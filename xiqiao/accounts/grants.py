@@ -116,7 +116,8 @@ def end_grant(grant: Grant, reason: str, *, by: Person, at: datetime) -> int:
 def may_hold(grant: Grant) -> bool:
     """Return whether the holder of a grant could be given it now."""
     other_grants = open_grants(Grant.account_id == grant.account_id, Grant.id != grant.id)
-    is_duplicate = any(other.role is grant.role and other.unit_id == grant.unit_id for other in other_grants)
+    same_grants = [other for other in other_grants if other.role is grant.role and other.unit_id == grant.unit_id]
+    is_duplicate = bool(within((grant.since, grant.until), [(other.since, other.until) for other in same_grants]))
     clash = why_not_together({other.role for other in other_grants}, grant.role, in_force(ADMIN_SPLIT))
     is_usable = grant.account.is_active and not is_shut_out(grant.account, today())
     return is_usable and not (grant.unit.ended_on or is_duplicate or clash)
