@@ -12,12 +12,14 @@ from xiqiao.imports.next_steps import next_steps
 ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 东一,郭美玲,,, | 有 2 个叫这个名字的党员
 东一,郭美玲,1931-01,,MEI | '账号名': ['', 'mei'], '党员': ['', '郭美玲（1931-01生）
+西一,郭美玲,,,mei | 和郭美玲的账号 mei 一样
 东二,罗耀祥,,, | 按非党员开通
 东一,黄国权,,,feng | 和冯月好的账号 feng 一样"""
 
 
 def test_imported_accounts_are_not_taken_back_once_activated(app, context):
     enrol("郭美玲", short="东一", birth="1931-01")
+    enrol("郭美玲", short="西一")
     batch = previewed(ACCOUNTS, "accounts")
     confirm(batch, by=account("axi"), at=now())
     with app.test_request_context():

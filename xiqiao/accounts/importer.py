@@ -61,7 +61,8 @@ class AccountRegister(PeopleRegister):
         member = members[0] if len(members) == 1 else None
         account = self.accounts_by_member_id.get(member.id) if member else None
         account = account or self.accounts_by_identifier.get(phone) or self.accounts_by_identifier.get(login)
-        if account is not None and is_called(account.name, name):
+        is_of_other_member = account and member and account.member_id not in (None, member.id)
+        if account is not None and is_called(account.name, name) and not is_of_other_member:
             return RowOutcome(Action.SAME, name, row, target_id=account.id)
         if account is not None:
             return conflict(row, f"手机号或账号名和{account.name}的账号 {account.login} 一样，请核对。")
