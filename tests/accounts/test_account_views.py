@@ -7,7 +7,7 @@ from sqlalchemy import delete, select
 from tests import cast
 from tests.accounts.test_essential_roles import disable
 from tests.cast import account, one, unit
-from tests.members.people import enrol
+from tests.members.people import enrol, enter
 from xiqiao.accounts.actions import issue_slip, open_account, open_account_for
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import can_sign_in, member_of_account
@@ -19,6 +19,8 @@ from xiqiao.members.fact_changes import withdraw_fact
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Member, Standing
+from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.units import create_unit
 
 NEW = {"login": "huang.ying", "name": "黄莺", "phone": "１３８ 0000-2001", "unit_id": "4"}
 
@@ -98,6 +100,14 @@ def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_tak
     assert [db.session.scalar(select(can_sign_in(key))) for key in keys] == [False, False, True]
 
 
+def test_an_account_at_a_group_belongs_to_the_member_of_that_group(context):
+    group = create_unit(UnitKind.PARTY_GROUP, "西一党小组", "西一小组", unit("西一"))
+    member = enrol("莫一")
+    assert member_of_account("莫一", group, None) is None
+    enter(member, FactKind.GROUP, "2021-01-01", place=group)
+    assert member_of_account("莫一", group, None) is member
+
+
 def test_a_corrected_name_offers_the_member_and_a_withdrawn_one_did_not_leave(app, visitor, in_db):
     admin = visitor("axi")
     path = admin.fill_in("/accounts/new", **MEI | {"name": "郭美令"}).location
@@ -151,11 +161,13 @@ def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
         issue_slip(account("new"), by=None, at=now())
         issue_slip(account("expired"), by=None, at=now() - timedelta(days=7))
         cast.member("麦小苗").standing = Standing.DIED
+        departed = account("mai")
+        departed.password_hash = departed.password_changed_at = None
         db.session.execute(delete(Grant).where(Grant.account_id == account("mai").id))
         disable("feng")
         disable("off")
     admin = visitor("axi")
-    counts = "words=冯:1 words=HEBO:1 words=%25:0 state=active:14 state=bare:2 state=waiting:2 state=without_slip:1"
+    counts = "words=冯:1 words=HEBO:1 words=%25:0 state=active:13 state=bare:2 state=waiting:2 state=without_slip:1"
     for case in f"{counts} state=guest:1 state=disabled:2 state=left:1".split():
         query, count = case.split(":")
         assert admin.open(f"/accounts?{query}").html.count('name="chosen"') == int(count), query

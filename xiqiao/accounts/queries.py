@@ -11,6 +11,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.phones import phone_digits
+from xiqiao.members.import_people import is_member_of
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.name_conditions import has_name, matches_name
 from xiqiao.members.queries import listed_members
@@ -86,7 +87,7 @@ def namesakes(name: str) -> list[Member]:
 
 def member_of_account(name: str, unit: Unit | None, birth_month: str | None) -> Member | None:
     """Find the member for a new account by name, unit and birth. Raises RuleBroken if several fit."""
-    members = [member for member in namesakes(name) if unit and member.branch and unit.contains(member.branch)]
+    members = [member for member in namesakes(name) if unit and is_member_of(member, unit)]
     if birth_month:
         members = [member for member in members if not member.birth or member.birth.iso.startswith(birth_month)]
     if len(members) > 1:
@@ -113,7 +114,7 @@ class AccountState(NamedTuple):
 
 
 _IS_IN_USE = Account.disabled_at.is_(None)
-_IS_WAITING = and_(_IS_IN_USE, Account.password_hash.is_(None), ~Account.is_guest)
+_IS_WAITING = and_(_IS_IN_USE, Account.password_hash.is_(None), ~Account.is_guest, is_still_here())
 STATES = {
     "active": AccountState("在用", and_(_IS_IN_USE, Account.password_hash.is_not(None))),
     "bare": AccountState("等待授权", awaits_role()),
