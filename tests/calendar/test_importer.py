@@ -86,6 +86,7 @@ def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content
 def test_the_same_plan_again_changes_nothing_and_a_mended_one_updates_its_drafts(take_in):
     confirmed(take_in([HEAD, TALK]))
     assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
+    assert actions(take_in([HEAD, [*TALK[:8], "组织办", TALK[9]]])) == [Action.UPDATE], "another contact"
     later = [*TALK[:2], "14:30", "16:00", "听音湖广场", *TALK[5:8], "长" * 21]
     batch = take_in([HEAD, later])
     (row,) = staged_rows(batch)
@@ -164,6 +165,12 @@ def test_a_revised_plan_moves_what_it_puts_off_and_names_what_it_leaves_out(take
     assert actions(take_in([HEAD, *revised])) == [Action.SAME] * 3, "nobody misses what is cancelled"
     rolled_back(batch)
     assert event_called("专题学习会").day == date(2026, 12, 8)
+
+
+def test_the_nearest_row_of_a_revised_plan_takes_the_event(take_in):
+    confirmed(take_in([HEAD, TALK, ["学习", "2027-5-20"]]))
+    batch = take_in([HEAD, TALK, ["学习", "2027-4-1"], ["学习", "2027-5-22"]])
+    assert actions(batch) == [Action.SAME, Action.NEW, Action.UPDATE]
 
 
 def test_another_plan_neither_takes_over_an_event_called_alike_nor_misses_the_others(take_in):

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
@@ -20,7 +20,20 @@ from xiqiao.core.text import shortened
 from xiqiao.imports.importers import Action, RowOutcome, conflict, split_keys
 
 #: Values that are compared besides the time, with their labels in the preview.
-COMPARED_VALUES = {"title": "名称", "place": "地点", "content": "内容"}
+COMPARED_VALUES = {"title": "名称", "place": "地点", "contact": "联系人", "content": "内容"}
+
+
+class Candidate(NamedTuple):
+    """Pair of an existing event and a row of the plan that may mean it."""
+
+    event: Event
+    plan_uid: str
+    planned_start: datetime
+    has_other_kind: bool
+
+    @property
+    def distance(self) -> timedelta:
+        return abs(self.event.starts_at - self.planned_start)
 
 
 def events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) -> dict[Any, Event]:
@@ -33,44 +46,46 @@ def events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) -> dict
 def find_events(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:
     """Match plans with existing events of the same title and unit. Return the events by the uid of the plan.
 
-    Three rounds allow a growing difference in time: none for any event, one day for an imported event, and
-    `LONGEST_DELAY` for an event from an earlier version of this plan. A plan with several candidates is not matched.
-    The events in `matched` belong to other rows and are skipped.
+    The pair that is nearest in time is matched first. The events in `matched` belong to other rows and are skipped.
     """
-    titles = {plan["title"] for plan in plans}
-    unit_ids = {plan["unit_id"] for plan in plans}
-    is_unmatched = Event.id.not_in([event.id for event in matched])
-    similar = (
-        select(Event).where(Event.title.in_(titles), Event.unit_id.in_(unit_ids), is_unmatched).options(*WHOLE_EVENTS)
-    )
-    by_title_and_unit = grouped_rows(
-        ((event.title, event.unit_id), event) for event in db.session.scalars(similar).unique()
-    )
-    candidates = {plan["uid"]: by_title_and_unit[plan["title"], plan["unit_id"]] for plan in plans}
-    starts = {plan["uid"]: datetime.fromisoformat(plan["starts_at"]) for plan in plans}
-    overlapping = {
-        event
-        for uid, events in candidates.items()
-        for event in events
-        if event.starts_at <= starts[uid] < event.ends_at
-    }
-    earlier_batch_ids = earlier_versions([*matched, *overlapping])
-
-    def is_near(event: Event, uid: str, distance: timedelta) -> bool:
-        if abs(event.starts_at - starts[uid]) > distance:
-            return False
-        if distance == LONGEST_DELAY and event.batch_id not in earlier_batch_ids:
-            return False
-        return not distance or event.uid.startswith(PREFIX)
-
+    candidates = _candidates(plans, matched)
+    unmoved = [pair.event for pair in candidates if pair.event.starts_at <= pair.planned_start < pair.event.ends_at]
+    earlier_batch_ids = earlier_versions([*matched, *set(unmoved)])
     matches: dict[str, Event] = {}
-    for distance in (timedelta(0), ONE_DAY, LONGEST_DELAY):
-        for uid in [uid for uid in candidates if uid not in matches]:
-            near = [event for event in candidates[uid] if is_near(event, uid, distance)]
-            if len(near) == 1:
-                matches[uid] = near[0]
-                candidates[uid].remove(near[0])
+    for pair in sorted(candidates, key=lambda pair: (pair.distance, pair.has_other_kind)):
+        is_near = pair.distance <= _longest_move(pair.event, earlier_batch_ids)
+        if is_near and pair.plan_uid not in matches and pair.event not in matches.values():
+            matches[pair.plan_uid] = pair.event
     return matches
+
+
+def _candidates(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> list[Candidate]:
+    """Pair each plan with every event of its title and unit that is not in `matched`."""
+    similar = select(Event).where(
+        Event.title.in_({plan["title"] for plan in plans}),
+        Event.unit_id.in_({plan["unit_id"] for plan in plans}),
+        Event.id.not_in([event.id for event in matched]),
+    )
+    events = db.session.scalars(similar.options(*WHOLE_EVENTS).order_by(Event.id)).unique()
+    by_title_and_unit = grouped_rows(((event.title, event.unit_id), event) for event in events)
+    return [
+        Candidate(
+            event,
+            plan_uid=plan["uid"],
+            planned_start=datetime.fromisoformat(plan["starts_at"]),
+            has_other_kind=all(kind.id != plan["kind_id"] for kind in event.kinds),
+        )
+        for plan in plans
+        for event in by_title_and_unit[plan["title"], plan["unit_id"]]
+    ]
+
+
+def _longest_move(event: Event, earlier_batch_ids: set[int]) -> timedelta:
+    """Return how far the start in a row may be from that of the event, for both to mean the same event."""
+    if event.batch_id in earlier_batch_ids:
+        return LONGEST_DELAY
+    is_imported = event.uid.startswith(PREFIX)
+    return ONE_DAY if is_imported else timedelta(0)
 
 
 def earlier_versions(matched: Sequence[Event]) -> set[int]:
