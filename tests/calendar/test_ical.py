@@ -69,7 +69,17 @@ def test_a_title_cannot_smuggle_in_a_property():
     assert "LOCATION:甲 END:VEVENT" in block(content)
 
 
-@pytest.mark.parametrize("typed", ["13800001234", "138 0000 1234", "电话138-0000-1234，"])
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "13800001234",
+        "138 0000 1234",
+        "电话138-0000-1234，",
+        "+8613800001234",
+        "138.0000.1234",
+        "１３８００００１２３４",
+    ],
+)
 def test_no_mobile_number_leaves_in_a_feed(typed):
     content = feed(event(title=typed, place=typed, description=typed, contact=typed, categories=(typed,)))
     assert content.decode().count("138****1234") == 5
