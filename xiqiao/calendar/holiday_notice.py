@@ -30,7 +30,7 @@ SPAN = rf"{DATE}(?:[至到~—-]+{DATE})?"
 SPANS = rf"({SPAN}(?:[、和及]{SPAN})*)"
 ONE_DATE = re.compile(r"(?:(\d{4})年)?(?:(\d{1,2})月)?(\d{1,2})[日号](?:\(([^()]*)\))?")
 OFF_PART = re.compile(rf"(?:其中)?{SPANS}(?:放假调休|调休放假|放假|调休)(?:(?:共)?(\d{{1,2}})天)?")
-WORK_PART = re.compile(rf"(?:其中)?{SPANS}(?:调休|正常)?上班")
+WORK_PART = re.compile(rf"(?:其中)?{SPANS}(?:调休|正常)?[上补]班")
 COUNT_PART = re.compile(r"(?:共|连休|放假)(?:放假)?(\d{1,2})天")
 IGNORED_PART = re.compile(r"不调休|调休|放假|与周末连休")
 
@@ -100,7 +100,7 @@ class NoticeReading:
         results = [self._try_read_part(part) for part in parts if part not in ("", "其中")]
         if all(results):
             return
-        if re.search(r"\d[日号]", sentence) and re.search(r"放假|调休|上班|休息|公休", sentence):
+        if re.search(r"\d[日号]", sentence) and re.search(r"放假|调休|上班|补班|休息|公休", sentence):
             self.doubts.append(f"这句没有全读懂，请自己核对：“{shortened(sentence, 60)}”")
         else:
             self.passed_over.append(shortened(sentence, 20))
