@@ -38,7 +38,7 @@ from xiqiao.appraisal.results.published import latest_publication, published_not
 from xiqiao.appraisal.results.result_papers import certificates_document
 from xiqiao.appraisal.results.review import decide_star, decided_stars
 from xiqiao.appraisal.results.station_star import explained_star
-from xiqiao.appraisal.results.summary import summary_workbook
+from xiqiao.appraisal.results.summary import summary_document, summary_workbook
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
@@ -204,6 +204,13 @@ class TestTheWorkbook:
         path = "/rounds/1/results"
         book = load_workbook(io.BytesIO(visitor("zhou").client.get(f"{path}/summary.xlsx").data))
         assert [cell.value for cell in book["汇总"][2]][:10:9] == ["东一服务站", "四星"]
+
+    def test_has_no_star_that_was_decided_before_a_veto(self, context):
+        round_, (first, *_) = decided()
+        make_adjustment(first, AdjustmentKind.VETO, None, "安全事故", "纪要5号", **office())
+        recompute(round_, "一票否决", **office())
+        _, *rows = load_workbook(io.BytesIO(summary_document(round_, valid_set(round_))))["汇总"].values
+        assert {row[0][:2]: row[9] for row in rows} == {"东一": "还没有确定", "东二": "四星", "西一": "三星"}
 
     def test_takes_no_name_for_a_formula(self, context):
         round_, (first, *_) = closed()

@@ -14,7 +14,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.explanation import computed_star_text
 from xiqiao.appraisal.results.ledger import ASIDE, lines_of_ledger
 from xiqiao.appraisal.results.models import ResultSet
-from xiqiao.appraisal.results.review import decisions_of
+from xiqiao.appraisal.results.review import lines_of
 from xiqiao.appraisal.rounds.rules import STARS, RoundRules, rules_from
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import grouped_rows
@@ -32,9 +32,9 @@ LABEL_COLUMNS = 2
 
 
 def summary_document(round_: Round, results: ResultSet) -> bytes:
-    """Build the workbook with the names of the indicators and the decided stars."""
+    """Build the workbook with the names of the indicators and the decided stars that still apply."""
     titles = {indicator.number: indicator.name for indicator in judged_indicators(round_)}
-    decided = {str(key): STARS[decision.decided_star] for key, decision in decisions_of(round_.id).items()}
+    decided = {str(line.result.station_id): STARS[line.star] for line in lines_of(results) if line.decision}
     return summary_workbook(results.ledger, titles=titles, decided=decided)
 
 
