@@ -22,7 +22,7 @@ def lines_by_station(results: ResultSet) -> list[ResultLine]:
 
 
 def signed_list(round_: Round, results: ResultSet) -> Paper:
-    """Return the list of stars with a line for the signature of each judge who scored."""
+    """Return the list of stars with a line for the signature of each judge who is active or whose marks count."""
     lines = lines_by_station(results)
     rows = [
         (

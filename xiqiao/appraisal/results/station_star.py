@@ -91,7 +91,10 @@ def readable_results(round_: Round, station: Station) -> ResultSet | None:
 
 
 def public_stars(round_: Round) -> dict[int, int]:
-    """Return the published star of each station id."""
+    """Return the last decided star of each station id; during the 公示, the published one.
+
+    Before the 公示 the stars are not public, so the caller has to check who may read them.
+    """
     stars = {station_id: decision.decided_star for station_id, decision in decisions_of(round_.id).items()}
     return stars | {unpublished.station.id: unpublished.published_star for unpublished in unpublished_stars(round_)}
 
