@@ -75,6 +75,8 @@ def test_says_once_what_several_branches_passed_and_nothing_of_persons(in_db, vi
         for _ in range(2):
             passed("西一", "修水渠", today())
         passed("西一", "陈大文转正", today(), "voting.confirmation")
+        passed("西一", "延长陈小文的预备期", today(), "voting.extension")
+        passed("西一", "取消陈阿文的预备党员资格", today(), "voting.dismissal")
         passed("西一", "卖掉祠堂", today(), outcome=Outcome.FAILED)
         passed("西一", "还在写的", today(), state=MeetingState.DRAFT)
     page, link_text = visitor("lin").open("/town"), f"表决通过 {brief_day(today())} 看表决"

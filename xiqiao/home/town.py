@@ -32,11 +32,12 @@ from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import SETTLED, Meeting, Task
 from xiqiao.meetings.tasks import open_tasks
 from xiqiao.meetings.votes.models import Outcome, Vote
+from xiqiao.meetings.votes.rules import ELECTION, OFFICERS, ON_PERSONS
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 
 #: Votes on persons, which only their branch may read. 全镇一页 can hang on a wall.
-ON_PERSONS = ("voting.admission", "voting.confirmation", "voting.election", "voting.officers")
+PRIVATE_DECISIONS = (*ON_PERSONS, ELECTION, OFFICERS)
 
 
 def overdue_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoItem], list[TodoItem]]:
@@ -114,7 +115,7 @@ def matters_passed(month: Period) -> Iterator[TodoItem]:
         .join(Meeting, Meeting.id == Vote.meeting_id)
         .join(Unit, Unit.id == Meeting.unit_id)
         .where(Meeting.day.between(month.since, month.until), Meeting.state.in_(SETTLED))
-        .where(Vote.outcome == Outcome.PASSED, Vote.decision_key.not_in(ON_PERSONS))
+        .where(Vote.outcome == Outcome.PASSED, Vote.decision_key.not_in(PRIVATE_DECISIONS))
         .order_by(Vote.subject, Meeting.day.desc())
     )
     for subject, votes_passed in grouped_rows((vote.subject, vote) for vote in votes).items():
