@@ -7,12 +7,13 @@ from sqlalchemy import delete, select, update
 from sqlalchemy.orm import joinedload
 
 from tests import cast
+from tests.accounts.test_role_grants import give
 from tests.calendar.conftest import published
 from tests.cast import account, unit
 from tests.members.people import enter
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.accounts.roles import ADMINISTRATORS
+from xiqiao.accounts.roles import ADMINISTRATORS, Role
 from xiqiao.audit.queries import head
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today
@@ -144,6 +145,9 @@ DESKS = (
         "feng": ["14 您的“支部文书”权限即将到期；需要继续的，请联系安全管理员 /me"],
     }),
     (lambda: grants("feng", until=ENDS + timedelta(days=1)), {"aan": [CHEN], "feng": []}),
+    (lambda: (grants("feng", until=ENDS), give("feng", Role.RECORDER, "东一", since=ENDS + timedelta(days=1))), {
+        "aan": [CHEN], "feng": [],
+    }),
     (lambda: head_of_village("潘秀珍"), {
         "axi": [NO_WORKER, "书记潘秀珍还不能登录；樵东村潘秀珍 /accounts/new/secretaries"],
         "aan": [

@@ -1,14 +1,14 @@
 """Desk lines about administration: accounts, roles, jobs and the log."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 
 from flask import url_for
 from sqlalchemy import Select, and_, exists, false, func, select, true
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.essential_roles import vacancies
-from xiqiao.accounts.grant_queries import expiring_grants
+from xiqiao.accounts.grant_queries import expiring_grants, grants_of
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES, awaits_role
 from xiqiao.accounts.role_differences import heads_needing_account
@@ -87,9 +87,18 @@ def _log_lines(_account: Account) -> Iterator[TodoItem]:
     )
 
 
+def _is_continued(grant: Grant, last_day: date) -> bool:
+    """Return whether the holder has the same role at the same unit on the day after the grant's last."""
+    next_day = last_day + timedelta(days=1)
+    return any(
+        other.role is grant.role and other.unit_id == grant.unit_id and other.is_effective(next_day)
+        for other in grants_of(grant.account_id)
+    )
+
+
 def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
     for grant in account.effective:
-        if grant.until is not None and grant.until <= today() + ROLE_ENDS_WITHIN:
+        if grant.until and grant.until <= today() + ROLE_ENDS_WITHIN and not _is_continued(grant, grant.until):
             title = f"您的“{grant.role.label}”权限即将到期"
             yield administration_todo(
                 title, detail="需要继续的，请联系安全管理员", action="我的权限", url=url_for("me.show"), due=grant.until
