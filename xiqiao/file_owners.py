@@ -5,6 +5,9 @@ import shlex
 from contextlib import suppress
 from pathlib import Path
 
+#: Entries that this program makes in a backup folder: backups, unfinished ones, and the mark of the installation.
+BACKUP_ENTRIES = ("20??-??-??-??????", "20??-??-??-??????-[0-9]", ".part-*", "owner")
+
 
 def owner_to_keep(instance: Path) -> os.stat_result | None:
     """Return the owner of the instance, if this process runs as root and the instance belongs to somebody else."""
@@ -14,10 +17,19 @@ def owner_to_keep(instance: Path) -> os.stat_result | None:
 
 
 def return_to_owner(folder: Path, owner: os.stat_result) -> None:
-    """Give the files that root made in the folder to its owner."""
-    for path in (folder, *folder.rglob("*")) if folder.exists() else ():
-        if not path.lstat().st_uid:
-            os.lchown(path, owner.st_uid, owner.st_gid)
+    """Give root's files in the instance or the backup folder to the owner, as `owner_to_keep` returned it.
+
+    A backup folder may be shared. If it holds other things, they and the folder itself are left alone.
+    """
+    if not folder.exists():
+        return
+    entries = {entry for pattern in BACKUP_ENTRIES for entry in folder.glob(pattern) if not entry.is_symlink()}
+    if os.path.samestat(folder.stat(), owner) or entries == set(folder.glob("*")):
+        entries = {folder}
+    for entry in entries:
+        for path in (entry, *entry.rglob("*")):
+            if not path.lstat().st_uid:
+                os.lchown(path, owner.st_uid, owner.st_gid)
 
 
 def user_name(number: int) -> str:

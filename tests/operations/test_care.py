@@ -65,6 +65,17 @@ def test_what_root_types_leaves_nothing_that_the_service_cannot_open(house):
     assert f"runuser -u nobody -- env XIQIAO_INSTANCE={house}" in said("run")
 
 
+@pytest.mark.skipif(os.name == "nt" or os.geteuid() != 0, reason="only root can work for others")
+def test_root_keeps_its_other_files_in_a_shared_backup_folder(house, tmp_path):
+    shared = tmp_path / "shared"
+    shared.mkdir()
+    (shared / "payroll.xlsx").touch()
+    (house / "config.toml").write_text(f'backup_folder = "{shared}"')
+    os.chown(house, NOBODY, NOBODY)
+    assert "已备份" in said("backup", "create")
+    assert {path.name for path in (shared, *shared.rglob("*")) if not path.lstat().st_uid} == {"shared", "payroll.xlsx"}
+
+
 @pytest.mark.skipif(os.name == "nt", reason="folders have no such owner there")
 def test_after_an_installation_root_is_not_sent_through_the_command_that_only_root_may_use(monkeypatch, tmp_path):
     monkeypatch.setattr(command_lines, "COMMAND", tmp_path)
