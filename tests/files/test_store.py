@@ -168,6 +168,7 @@ def test_no_file_beyond_the_limit_is_dropped_without_a_word(context):
     ("name", "text", "warned"),
     [("机密★会议.docx", "", True), ("纪要.docx", "密级：秘密", True), ("纪要.docx", "绝 密 ★ 长期", True), ("纪要.docx", "秘密级文件", True),
      ("内部秘密.docx", "", True), ("纪要.docx", "无记名投票，注意保密", False), ("纪要.docx", "书记讲了保密纪律", False), ("通知.docx", "联系密切", False),
+     ("纪要（秘密）.docx", "", True), ("【秘密】纪要.docx", "", True), ("纪要-秘密.docx", "", True), ("保守党的秘密的规定.docx", "", False),
      ("通知.docx", "不要告诉别人手机密码", False)],
 )  # fmt: skip
 def test_secrecy_words_in_the_name_or_on_the_first_page_are_warned_about(name, text, warned):

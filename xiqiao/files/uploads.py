@@ -31,7 +31,7 @@ MEMBERS_MOST = 5_000
 RATIO_ALLOWANCE = 1_000_000
 
 #: Markings of classified documents (保密法), which must not be on this network. 手机密码 is not one.
-SECRECY = re.compile(r"[绝机]\s*密(?!码)|秘\s*密\s*(?:[★☆*级件（(\d]|文件|$)|内部秘密|密级[:：]")
+SECRECY = re.compile(r"[绝机]\s*密(?!码)|秘\s*密\s*(?:[★☆*级件（(）)】\]\d]|\.[A-Za-z]|文件|$)|内部秘密|密级[:：]")
 #: Warning about a file with such a marking in its name or on its first page.
 MARKED = "文件名或首页出现密级字样。本系统严禁存储、处理、传输涉密信息；如确属涉密，请立即删除并报告保密员。"
 #: Characters of a document that are searched for such a marking.
