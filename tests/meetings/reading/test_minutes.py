@@ -32,6 +32,7 @@ def test_what_is_read_is_quoted_as_it_was_written():
         ("潘丽萍外出看病请假。", "因病", "外出看病"),
         ("潘丽萍因外出务工请假。", "外出务工", ""),
         ("潘丽萍生病请假。", "因病", ""),
+        ("潘丽萍外出务工，其余同志都到会。", "外出务工", ""),
         ("除潘丽萍住院以外全体到会。", "因病", "住院"),
         ("缺席：潘丽萍（住院，何伟强陪护）。", "因病", "住院，何伟强陪护"),
         ("出席：刘\ue863、李少芬。潘丽萍住院请假。", "因病", "住院"),
@@ -58,6 +59,33 @@ def test_a_secretary_who_chairs_an_election_is_not_its_subject(text, decision):
 @pytest.mark.parametrize("times", ["19:10-20:30", "19:30-21:00"])
 def test_a_span_of_time_is_not_the_day_of_the_meeting(times):
     assert day_in(f"时间：{times}，12月18日", HELD) == HELD
+
+
+@pytest.mark.parametrize("written", ["2025/12/2", "二〇二五年十二月二日"])
+def test_the_day_of_the_meeting_keeps_its_year(written):
+    assert str(day_in(f"时间：{written}", HELD)) == "2025-12-02"
+
+
+@pytest.mark.parametrize(
+    ("written", "due_on"),
+    [("明年年底", "2027-12-31"), ("2027年12月底", "2027-12-31"), ("下下周五", "2027-01-01"), ("大后天", "2026-12-21")],
+)
+def test_a_deadline_is_read_whole(written, due_on):
+    assert [str(task.due_on) for task in read(f"由李少芬负责修路，{written}前完成。").tasks] == [due_on]
+
+
+@pytest.mark.parametrize(
+    ("text", "wanted"),
+    [
+        ("除陈明外，全体党员到会。", ["缺 陈明=- 到会李少芬、潘丽萍"]),
+        ("陈明主持。", ["会 主持陈明"]),
+        ("主持人：陈明记录人：李少芬", ["会 主持陈明 记录李少芬"]),
+        ("潘丽萍请假，陈明也请假，其余都到会。", ["缺 潘丽萍=- 陈明=- 到会李少芬"]),
+        ("潘丽萍请假，陈明腰痛请假，其余都到会。", []),
+    ],
+)
+def test_a_short_name_is_read_and_never_taken_as_present_by_mistake(text, wanted):
+    assert in_lines(read(text, (RollName(1, "陈明"), RollName(2, "李少芬"), RollName(3, "潘丽萍")))) == wanted
 
 
 def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_longer_one():
