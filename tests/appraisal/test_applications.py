@@ -1,10 +1,13 @@
 """申报: self-scores a screen at a time, the village's word, the town's, and what does not apply."""
 
+from dataclasses import replace
+
 import pytest
 from sqlalchemy import select
 
 from tests.appraisal.applications import applying, fill
 from tests.appraisal.rounds import (
+    LINES,
     account,
     all_submitted,
     indicator,
@@ -12,6 +15,7 @@ from tests.appraisal.rounds import (
     moved_to,
     office,
     refused,
+    rubric_made,
     scoring,
     submitted,
 )
@@ -62,6 +66,16 @@ class TestSelfScores:
         assert (station.version, station.inapplicable[indicator(round_, "2").id].by_name) == (3, "林素芬")
         with refused("没有登记为不适用"):
             apply_indicator_again(other, indicator(round_, "2"), **office())
+        with refused("没有写明"):
+            declare_inapplicable(other, indicator(round_, "1"), "没有标识", **office())
+
+    def test_keep_one_indicator_that_applies(self, context):
+        rubric = rubric_made(*(replace(line, is_optional=True) for line in LINES), name="都可不适用")
+        round_, (station,) = applying("东一", rubric=rubric)
+        for number in "1234":
+            declare_inapplicable(station, indicator(round_, number), "正在装修", **office())
+        with refused("至少要留一项"):
+            declare_inapplicable(station, indicator(round_, "5"), "正在装修", **office())
 
 
 def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):

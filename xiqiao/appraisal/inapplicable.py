@@ -37,6 +37,11 @@ def declare_inapplicable(
     in the next computation.
     """
     refuse(why_not_change_inapplicable(station.round))
+    if not indicator.is_optional:
+        raise RuleBroken(f"指标表没有写明“{indicator.title}”可不适用。")
+    declared_ids = {indicator.id, *station.inapplicable}
+    if not any(other.weight for other in judged_indicators(station.round) if other.id not in declared_ids):
+        raise RuleBroken("至少要留一项计分的指标。")
     station.recount_since = at
     station.inapplicable[indicator.id] = Inapplicable(
         indicator_id=indicator.id, reason=reason, minute=minute, by_name=by.name, at=at
