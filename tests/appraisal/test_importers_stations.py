@@ -51,7 +51,7 @@ def test_round_and_place_are_named_where_there_are_several(take_in):
 class TestImporting:
     def test_applications_come_in_wait_for_the_village_and_are_rolled_back(self, take_in):
         applying("东二")
-        batch = take_in(["东一服务站", "东一", "92.5分"], ["东二服务站", "东二", ""], ["东一服务站"], ["西一服务站"])
+        batch = take_in(["东一服务站", "东一", "92.5 分"], ["东二服务站", "东二", ""], ["东一服务站"], ["西一服务站"])
         assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.CONFLICT, Action.NEW]
         confirm(batch, **office())
         db.session.commit()

@@ -34,7 +34,7 @@ STAR_HEADING = f"^[0-5{''.join(NUMERALS)}]颗?星级?{STATIONS_SUFFIX}$"
 
 def read_total(cell: Any) -> cells.Value:
     """Read a total self-score, written as 92, 92.5 or 92.5分."""
-    text = folded(cells.text_of(cell)).removesuffix("分")
+    text = folded(cells.text_of(cell)).removesuffix("分").strip()
     if not text:
         return None
     points = decimal_of(text)
