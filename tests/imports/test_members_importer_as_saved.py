@@ -159,7 +159,7 @@ class TestCellsAndColumns:
 
     def test_an_id_number_in_a_remark_is_never_read_and_the_other_remarks_are(self, take_in, read_again, office):
         rows = [
-            [*HE, "村民代表，身份证44068219800501123X"],
+            [*HE, "村民代表，身份证44068219800501123X 4406 8219 8005 0112 3X 440682-1980-05-01-123X"],
             [*LU, "身份证丢失，440682 19900102 1234，住址未变"],
             ["梁阿好", "女", "1991-02", "2015-7-1", "2016-7-1", None, "2018 2019 2020 2021年优秀党员"],
         ]

@@ -4,6 +4,7 @@ import re
 from dataclasses import replace
 from typing import Any
 
+from xiqiao.core import phones
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import HEADER_WITHIN, Header, Headers, plain_header
 from xiqiao.imports.header_rows import find_header
@@ -13,8 +14,10 @@ from xiqiao.imports.workbook import RawSheet
 
 #: Least number of digits of an ID number.
 ID_DIGITS = 15
-#: ID number in one piece, or with spaces: 440682 19800501 1234.
-ID_NUMBER = re.compile(r"\d{15,}[XxＸｘ]?|(?<!\d)\d{6}[\s-]*\d{4}[\s-]*\d{4}[\s-]*\d{3}[\dXxＸｘ]")
+#: ID number in one piece, with spaces (440682 19800501 1234), or in another grouping that `phones` knows.
+ID_NUMBER = re.compile(
+    r"\d{15,}[XxＸｘ]?|(?<!\d)\d{6}[\s-]*\d{4}[\s-]*\d{4}[\s-]*\d{3}[\dXxＸｘ]|" + phones.ID_NUMBER.pattern
+)
 #: Stored instead of a numeric cell that may be an ID number. `cells.text_of` refuses it with a sentence.
 LONG_NUMBER = {"long": True}
 TWO_PHONES = re.compile(r"(?<!\d)(1[3-9]\d{9})(1[3-9]\d{9})(?!\d)")
