@@ -22,6 +22,8 @@ def name_alone(name: Any) -> str:
 def split_people(text: str) -> list[str]:
     """Split a cell with several names: 陈二、陈三, or 陈小二 陈小三. Remarks in brackets stay with their name."""
     parts = [part.strip() for part in re.split(r"[、，,;；/](?![^(（]*[)）])", text) if part.strip()]
+    if len(parts) > 1 and all(1 < len(name_alone(part)) <= LONGEST_NAME for part in parts):
+        return parts
     spaced_names = text.split()
     if (
         len(spaced_names) > 1
@@ -29,7 +31,7 @@ def split_people(text: str) -> list[str]:
         and all(1 < len(word) < LONGEST_NAME for word in spaced_names)
     ):
         return spaced_names  # but 陈 二 is one name
-    return parts if len(parts) > 1 and all(1 < len(name_alone(part)) <= LONGEST_NAME for part in parts) else [text]
+    return [text]
 
 
 def is_called(name: str, other_name: str) -> bool:
