@@ -26,12 +26,12 @@ ENDED = re.compile(rf"是否.*({_ENDS}|{_IS_VOID})|({_ENDS}|{_LEAVES}|停用|注
 CANDIDATES = re.compile(r"积极分子|发展对象|申请(入党)?人|入党申请|群众|团员")
 #: Values below a `STATE` header that leave the row valid.
 VALID_STATE = re.compile(
-    r"(党籍)?(状态)?(正常|有效|在用|(正常)?(开放|运行|运营|使用)中?|正在使用|使用中|已?启用|在[册籍世]|健在|已定稿|已归档"
+    r"(党籍)?(状态)?(正常|有效|在用|(正常)?(开放|运行|运营|使用)中?|正在使用|使用中|已?启用|在[册籍世任]|现任|健在|已定稿|已归档"
     r"|已完成|已召开|已开展|已举行|已?结束|已发布|是|√|正式(党员)?|预备(党员)?"
     r"|已?(审核|审批|审定)?(已|合格|予以)?通过(审核|审批)?|已(审核|审批|审定|上报|录入|归档))"
 )
 #: Values below an `ENDED` header that leave the row valid.
-VALID_END = re.compile(rf"否|无|没有|暂无|×|[-—/]+|在[册籍世任]|健在|正常|至今|现任|未({_ENDS}|{_IS_VOID})")
+VALID_END = re.compile(rf"否|无|没有|暂无|×|[-—/]+|在[册籍世任]|健在|正常|至今|现任|未({_ENDS}|{_LEAVES}|{_IS_VOID})")
 
 #: Remarks that a member's papers were sent away: 档案已转桂城, 关系不在本支部.
 _PAPERS_LEFT = (
