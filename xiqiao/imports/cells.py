@@ -328,7 +328,11 @@ def whole_date(cell: Any) -> Value:
 
 
 def phone(cell: Any) -> Value:
-    """Read a phone number. Of several numbers, take the first mobile, or else the first number."""
+    """Read a phone number.
+
+    Of numbers on several lines or between slashes, take the first mobile, or else the first number. With another
+    separator, only a mobile followed by one more number is read.
+    """
     cell_text = text_of(cell)
     numbers = [number for part in re.split(r"[\n/]", str(cell)) if (number := phone_digits(part))]
     if len(numbers) > 1:
