@@ -142,7 +142,7 @@ def prepare_in_fork(prepare: Callable[[], None], finish: Callable[[], None], sen
 def work_in_process(preparing: Connection) -> None:
     """Run the worker once `preparing` is closed."""
     end_with_launcher()
-    on_stop_signal(sys.exit)
+    on_stop_signal(lambda: os._exit(0))  # `sys.exit` would end only the thread that calls it
     with suppress(EOFError):
         preparing.recv()
     work(shared_app())

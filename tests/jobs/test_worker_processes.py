@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -31,6 +32,23 @@ def test_the_worker_stops_at_sigterm_and_gives_up_its_lock(app, context, tmp_pat
         process.kill()
     assert (process.exitcode, output_file.read_text("utf-8")) == (0, "")
     assert hold_lock_row() is None
+
+
+def test_the_worker_stops_at_sigterm_while_it_waits_for_the_preparation(context, tmp_path: Path):
+    sign = tmp_path / "waiting"
+
+    def wait() -> None:
+        sign.touch()
+        time.sleep(600)
+
+    process = forked(lambda: processes.work_in_process(SimpleNamespace(recv=wait)))
+    try:
+        until(sign.exists)
+        process.terminate()
+        process.join(20)
+    finally:
+        process.kill()
+    assert process.exitcode == 0
 
 
 def killed_while(act: Callable[[], object], sign: Path) -> None:
