@@ -112,6 +112,7 @@ def test_a_faulty_change_comes_back_whole(visitor):
         ({"source": " "}, "依据"),
         ({"reason": ""}, "原因"),
         ({"valid_from": "哪天"}, "日期"),
+        ({"valid_from": "1999-12-31"}, "不能早于 2000 年"),
     ]:
         answer = admin.submit(page, f"{PATH}/preview", **{**VALUES, **change}, status=422)
         assert sentence in answer, change

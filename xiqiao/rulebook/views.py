@@ -17,7 +17,7 @@ from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Conflict, Form
 from xiqiao.core.pages import draft_saved, go, page, say
 from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.definitions import SYSTEM, Definition, definition_of, definitions
+from xiqiao.rulebook.definitions import EVER, SYSTEM, Definition, definition_of, definitions
 from xiqiao.rulebook.queries import history, in_force, last_row_id, setting_in_force
 
 #: The list begins with the groups that branches look up most.
@@ -74,6 +74,10 @@ class RuleForm(Form):
             self.parsed = self.definition.kind.parse(field.data or "")
         except ValueError as error:
             raise ValidationError(str(error)) from error
+
+    def validate_valid_from(self, field: DayField) -> None:
+        if field.data and field.data < EVER:  # no rule has a value on such a day
+            raise ValidationError(f"生效日期不能早于 {EVER.year} 年。")
 
     def show_conflict(self, error: Outdated, record: Any) -> None:
         """Show the stored value beside the typed one, and let the next submit overwrite it."""
