@@ -16,6 +16,7 @@ def stop(*figures):
     [
         ([(50, 5, 400), (40, 99, 9999)], "约 1 小时 40 分，路程 400 米"),  # nothing leads on from the last stop
         ([(50, 5, 400), (None, None, None)], "至少 55 分钟，路程 400 米"),
+        ([(70, 8, 400), (None, None, None)], "至少 1 小时 10 分，路程 400 米"),
         ([(0, 0, 0), (40, None, None)], "约 40 分钟"),
         ([(None, None, None), (None, None, None)], ""),
         ([], ""),

@@ -15,8 +15,9 @@ class Journey:
 
     @property
     def duration(self) -> str:
-        """Return the time as text, from one hour on rounded to ten minutes: 约 3 小时 40 分."""
-        rounded = minutes_text(self.minutes if self.minutes < 60 else round(self.minutes, -1))
+        """Return the time as text, from one hour on rounded to ten minutes: 约 3 小时 40 分. 至少 rounds down."""
+        tens = round(self.minutes, -1) if self.is_complete else self.minutes // 10 * 10
+        rounded = minutes_text(self.minutes if self.minutes < 60 else tens)
         return f"{'约' if self.is_complete else '至少'} {rounded}" if self.minutes else ""
 
     @property
