@@ -187,6 +187,11 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
     assert lecturer("何炳坤").topics == old_topics
 
 
+def test_a_post_in_the_cell_of_the_unit_leaves_a_known_introduction(context):
+    batch = taken_in(book([LECTURERS, ["何炳坤", "东一党支部书记"]]), "讲师团.xlsx", "lecturers")
+    assert actions(batch) == [Action.SAME]
+
+
 def test_two_lecturers_in_one_cell_are_two_people(context, person):
     """One phone beside both is nobody's for sure; names that a narrow column may have broken stay a question."""
     head, east = ["姓名", "单位", "职务", "手机"], "东一"

@@ -68,6 +68,7 @@ class _Lecturers(Register):
         """Return the outcome of a row, after finding the lecturer's unit. Outside lecturers belong to the town.
 
         If the unit cell holds more than a unit's name, such as 东一党支部书记, its text is added to the introduction.
+        It never replaces a stored introduction on its own.
         """
         unit_text = str(row.values["unit"])
         match = self.units.find_for_row(row, unit_text)
@@ -79,6 +80,9 @@ class _Lecturers(Register):
             unit = self.units.town_unit
         if unit is None:
             return super().outcome(row)
+        lecturer = self.lecturers.get((unit.id, str(row.values["name"])))
+        if lecturer and lecturer.introduction and not row.values.get("introduction"):
+            return self.outcome_at(unit, row)
         introduction = "；".join(filter(None, (unit_text, str(row.values.get("introduction") or ""))))
         if error := too_long(introduction, LONGEST_INTRODUCTION):
             return conflict(row, f"单位和介绍合起来{error}")
