@@ -161,6 +161,18 @@ def test_the_list_has_its_columns_and_nobody_who_brought_a_need(visitor, in_db, 
     assert PHONE not in told
 
 
+def test_phones_in_the_place_and_in_steps_are_masked_for_other_readers(visitor, in_db):
+    def with_phones():
+        project = telling.begun(Track.PROJECT, listed_as="")
+        project.place = f"村口，找{PHONE}"
+        return done(project, by="lin", sentence=f"联系{PHONE}", remark=f"回电{PHONE}").id
+
+    address = f"/matters/{in_db(with_phones)}"
+    assert visitor("lin").open(address).html.count(PHONE) >= 3
+    html = visitor("chen").open(address).html
+    assert (html.count(PHONE), html.count("139****7777")) == (0, 3)
+
+
 @pytest.mark.both_engines
 def test_projects_are_for_the_office_the_responsible_unit_and_those_below(visitor, in_db):
     key = in_db(lambda: telling.planned().id)
