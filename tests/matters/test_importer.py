@@ -94,6 +94,7 @@ def test_money_below_its_heading():
     read = money_below("资金（万元）")
     assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
     assert (read("无"), money_below("资金（元）")("25")) == (None, "25.00\t\t")
+    assert money_below("投资（亿元）")("1.2") == "120000000.00\t\t"
     for cell in ("12,5", "12 5万", "12万5千", "3万-5万", "很多"):
         with pytest.raises(ValueError, match="读不出金额"):
             read(cell)
@@ -133,6 +134,7 @@ def test_periods_without_days_and_the_year_of_a_list():
     quarter, unread, long = staged_rows(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], *rows])))
     assert quarter.changed["完成时限"][1] == f"{YEAR}年9月30日"
     assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
+    assert parse_period("2025年第三季度", 2026, today()) == (date(2025, 7, 1), date(2025, 9, 30))
     assert "请核对" in unread.changed
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]
@@ -170,6 +172,8 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
     ("text", "last"),
     [
         ("2025年3月至11月", date(2025, 11, 30)),
+        ("2025年3月－11月", date(2025, 11, 30)),
+        ("2025年3月〜11月", date(2025, 11, 30)),
         ("2025年3月至年底", date(2025, 12, 31)),
         ("2026年11月至3月", date(2027, 3, 31)),
         ("11月至3月", date(2026, 3, 31)),

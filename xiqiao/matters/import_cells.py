@@ -10,8 +10,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.imports import cells
 from xiqiao.imports.cells import Reader, lenient
 from xiqiao.matters.project_changes import COMPLETION
-from xiqiao.matters.projects import TEN_THOUSAND
-from xiqiao.matters.typed_plans import FIRST_AMOUNT, amount_of, parse_milestone
+from xiqiao.matters.typed_plans import FIRST_AMOUNT, MULTIPLIERS, amount_of, parse_milestone
 
 #: Matches a whole progress cell that means “finished”. Excel stores 100% as 1.
 FINISHED = re.compile(
@@ -19,9 +18,11 @@ FINISHED = re.compile(
     r"|(已经?|进度|完成率?)*100%(完成)?|已(投入使用|通过验收)|1|√|是"
 )
 #: Separator between the start and the end of a period.
-RANGE = re.compile(r"至|到|—+|–|~|～|(?<=\d)-(?=\d{4})|(?<=[月日])-")
+RANGE = re.compile(r"至|到|—+|–|[~～〜]|(?<=\d)[-－](?=\d{4})|(?<=[月日])[-－]")
 WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
 YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
+#: Unit of the amounts in a header such as 资金（万元）.
+HEADER_UNIT = re.compile(r"[百千]?万|亿|[百千](?=元)|元")
 #: Start of the spent amount in a cell that also has the planned one.
 SPENT = re.compile(r"[,;(]?\s*已(?:用|支出|投入)")
 
@@ -41,11 +42,8 @@ def money_below(header: str) -> Reader:
     The header gives the unit of bare numbers. A cell value must be a string, so the reader joins the planned amount,
     its source and the spent amount with tabs.
     """
-    bare_unit = None
-    if "万" in header:
-        bare_unit = TEN_THOUSAND
-    elif "元" in header:
-        bare_unit = 1
+    unit_match = HEADER_UNIT.search(header)
+    bare_unit = MULTIPLIERS.get(unit_match[0], 1) if unit_match else None
 
     def read(cell: Any) -> cells.Value:
         text = plain_signs(cells.text_of(cell))
@@ -81,7 +79,7 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
             until = _last_day(parts[-1], since.year + 1, today)
     except ValueError:
         season = part_of_year(year_prefix + text)  # such as 第三季度 or 春节前
-        return (date(year, 1, 1), season[1]) if season else None
+        return (min(date(year, 1, 1), season[0]), season[1]) if season else None
     return min(since, until), until
 
 
