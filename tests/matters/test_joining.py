@@ -39,6 +39,9 @@ def test_what_went_straight_to_the_town_is_joined_to_its_like_alone(context, per
     for matter, into in ((direct, village), (village, direct), (direct, at_village)):
         assert "直接交镇" in refusal(joined, matter, into)
     assert similar_reports(direct, person("lin")) == [other]
+    neighbours = reported(at="西一", is_direct=True)
+    joined(other, neighbours)
+    assert "直接交镇" in refusal(joined, load(neighbours.id), load(at_village.id)), "it brings the other one along"
     reported(at="西一")
     assert similar_reports(village, person("lin")) == [], "of another village"
     assert [target.id for target in MatterTargets().targets_for(unit("东一"), person("lin"))] == [village.id]

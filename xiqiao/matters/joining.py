@@ -16,7 +16,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.actions import Edit, add_event, refuse_stale_edit, update_state
 from xiqiao.matters.closing import start_after_pause
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
-from xiqiao.matters.queries import ROW, read_whole, visible_matter, visible_matters
+from xiqiao.matters.queries import ROW, joined_into, read_whole, visible_matter, visible_matters
 from xiqiao.matters.reports import find_open_report_near
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.search_index import tokens
@@ -78,7 +78,8 @@ def join(matter: Matter, into: Matter, edit: Edit) -> None:
         raise RuleBroken("不能和这件事合并办理。", "other")
     if not into.is_open:
         raise RuleBroken(f"{into.code} {into.state.label}，不能再合并进去。又出了问题的，当新的一件办。", "other")
-    if into.is_direct is not matter.is_direct or matter.is_hidden_from(into.holder):
+    is_hidden = any(reported.is_hidden_from(into.holder) for reported in (matter, *joined_into(matter)))
+    if into.is_direct is not matter.is_direct or is_hidden:
         raise RuleBroken("直接交镇的事，村（社区）看不到，不能和别的合并办理。", "other")
     add_event(matter, MatterEvent.JOINED, sentence=f"和 {into.code} 一起办", edit=edit)
     add_event(into, MatterEvent.JOINED, sentence=f"{matter.code} 反映的是同一件事", edit=edit)
