@@ -40,7 +40,7 @@ MOST_TITLES = 4
 def _own_unit_items(account: Account) -> Iterator[TodoItem]:
     """Yield one item for the open matters of the person's units, and one for reporters who must be phoned.
 
-    The second item disappears once a rating or a note is entered.
+    An answered matter leaves the second item once it is rated, and a dropped one once a note is entered.
     """
     matters = db.session.execute(_matters_held_by(account, today())).all()
     to_do = [matter for matter in matters if matter.is_to_do]
