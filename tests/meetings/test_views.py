@@ -188,6 +188,10 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
     for words in (f"{held.month}月{held.day}日", "20:00–21:30，东一祠堂", "主持何炳坤", "记录罗耀祥", "陈志强"):
         assert words in shown, words
     assert "到会 9 人，应到 10 人" in feng.open(begun.location.replace("/minutes", ""))
+    year = today().year - 2
+    yearly = f"/meetings/new?unit={unit}&since={year}-01-01"
+    begun = feng.submit(feng.open(yearly), yearly, status=303, text="组织生活会记录\n时间：12月20日晚上8点")
+    assert f"{year}年12月20日" in feng.open(begun.location)
 
 
 def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_db):

@@ -82,6 +82,8 @@ class StartForm(Form):
         reference_day = since or today()
         facts = read_facts(Minutes(text, (), reference_day), meeting_start=None) or MeetingFacts("")
         day = today() if since is None and not text else day_in(text, reference_day)
+        if since and day and day.year < since.year:  # seen from 1 January, the nearest 12月20日 is a year too early
+            day = day_in(text, date(since.year, 12, 31))
         for field, value in (
             (self.day, day),
             (self.starts, facts.starts),
