@@ -13,9 +13,12 @@ from xiqiao.meetings.documents.topic_blocks import UNFINISHED, result_sentence
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.records import Record, RecordedAbsence, Topic
 
+#: Lines below 会议决定：. These are a list 一、二、, or the next line with the list items that follow it.
+LINES_BELOW = r"\s*\n一、.*(?:\n+[二三四五六七八九十]+、.*)*|\s*\n.+(?:\n+[ 　]*(?:\d+[.．、）)]|[（(•①-⑳]|.是).*)*"
 #: A sentence of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
 DECIDED = re.compile(
     r"(?:(?<=[。\n])|^)[ 　]*(?:经[^。，\n]*，)?(?:决议|(?:会议|大会|支部)(?:一致)?(?:决定|同意|议定|明确))[^。\n]*。?"
+    rf"(?:(?<=[：:])(?:{LINES_BELOW}))?"
 )
 
 
@@ -55,7 +58,7 @@ def _decision_blocks(record: Record, topic: Topic) -> Iterator[Block]:
         if topic.is_minutes:
             # A decision that was entered as a task is printed with the tasks below.
             tasks_text = "".join(task["text"] for task in topic.tasks)
-            sentences = DECIDED.findall(without_marks(item["text"]))
+            sentences = "\n".join(DECIDED.findall(without_marks(item["text"]))).splitlines()
             yield from (paragraph(sentence) for sentence in sentences if sentence.strip("。") not in tasks_text)
         else:
             yield from record.blocks(item["text"])
