@@ -28,6 +28,7 @@ def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, planned)
     for words in ("选举支部委员会委员，应选 2 名", ">李丽华<", ">罗耀祥<", "另选他人"):
         assert words in page.html, words
     assert feng.client.get(f"{address}.docx", query_string=NAMES).status_code == 200
+    assert ">一<" not in feng.open(f"{address}?names=一、罗耀祥").html
     for count in (30, 31):
         assert ("最多 30 人" in feng.open(f"{address}?names={'李某、' * count}")) is (count == 31)
     feng.open(f"/meetings/planned/{key}/record", status=404)

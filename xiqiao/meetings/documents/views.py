@@ -77,7 +77,8 @@ class BallotQuery(QueryForm):
 
     @property
     def candidates(self) -> list[str]:
-        return list(filter(None, map(bare_name, re.split(r"[\n、，,;；]", self.names.data or ""))))
+        lines = map(bare_name, (self.names.data or "").splitlines())  # or the 一 of 一、罗耀祥 would be a name
+        return list(filter(None, map(bare_name, re.split("[、，,;；]", "、".join(lines)))))
 
     def validate_names(self, _field: TextAreaField) -> None:
         if len(self.candidates) > MOST_CANDIDATES:
