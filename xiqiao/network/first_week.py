@@ -10,6 +10,7 @@ from flask import url_for
 from sqlalchemy import ColumnElement, and_, exists, func, select
 
 from xiqiao.accounts.models import Account
+from xiqiao.accounts.queries import STATES
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -92,11 +93,11 @@ def _grouping_step() -> FirstWeekStep:
 
 
 def _activation_step() -> FirstWeekStep:
-    is_in_use = Account.disabled_at.is_(None)
+    active_count = _count(Account, STATES["active"].condition)
     return FirstWeekStep(
         "账号已激活",
-        done=_count(Account, is_in_use, Account.password_hash.is_not(None)),
-        total=_count(Account, is_in_use),
+        done=active_count,
+        total=active_count + _count(Account, STATES["waiting"].condition),
         action="打印激活条",
         url=url_for("network.first_week", _anchor="slips"),
     )
@@ -105,7 +106,7 @@ def _activation_step() -> FirstWeekStep:
 def inactive_accounts() -> Sequence[Any]:
     """Return each unit with its number of accounts that wait for activation."""
     counts = select(Unit, func.count(Account.id)).join(Account, Account.unit_id == Unit.id)
-    waiting = counts.where(Account.password_hash.is_(None), Account.disabled_at.is_(None))
+    waiting = counts.where(STATES["waiting"].condition)
     return db.session.execute(waiting.group_by(Unit.id).order_by(Unit.path)).all()
 
 
