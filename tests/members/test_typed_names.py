@@ -55,5 +55,8 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
     namesake.birth = None
     assert members_named(names_of(people), "names") == people
     namesake.name = f"{FENG}（大）"
+    assert members_named(f"{FENG}(大)", "names") == [namesake], "brackets of either width"
+    namesake.name = f"{FENG}(大)"
+    assert members_named(names_of([namesake]), "names") == [namesake]
     assert members_named(MAI, "names") == people[1:]
     assert members_named(f"1. {FENG}（大）\n2. {MAI}、麦 小 苗", "names") == [namesake, people[1]]

@@ -20,6 +20,7 @@ BETWEEN_NAMES = re.compile(rf"[、，,；;@\n]|(?<={HAN})[。.](?=\s|$)|(?<={HAN
 HEADING = re.compile(r"^\s*#?\s*接龙.*?(?=(?<!\d)1\s*[.．、])", re.DOTALL)
 NUMBERED = re.compile(r"(?:^|(?<=[\s、，,；;]))[(（]?\d{1,3}\s*[.．。、)）:：](?!\d)")
 REMARK = re.compile(r"[(（][^()（）\d]*[)）]|同志")
+WIDE_BRACKETS = str.maketrans("()", "（）")
 #: A name with its month of birth: 黄国权 1980-05, or 黄国权（1980-05生） as `Member.display_name` has it.
 NAME_WITH_BIRTH = re.compile(r"(\S+?)[\s(（]+(\d{4}\s*[-./。年]\s*\d{1,2})\s*月?生?[)）]?")
 
@@ -34,10 +35,12 @@ def members_named(
     """
     is_candidate = _is_candidate(former_members, condition)
     # The register tells some namesakes apart by a note in brackets, which must not be dropped as a remark.
-    noted_members = db.session.scalars(select(Member).where(is_candidate, Member.name.contains("（")))
-    members = [member for member in noted_members if member.name in text]
+    has_note = or_(Member.name.contains("（"), Member.name.contains("("))
+    noted_members = db.session.scalars(select(Member).where(is_candidate, has_note))
+    text = text.translate(WIDE_BRACKETS)
+    members = [member for member in noted_members if member.name.translate(WIDE_BRACKETS) in text]
     for member in members:
-        text = text.replace(member.name, "\n")
+        text = text.replace(member.name.translate(WIDE_BRACKETS), "\n")
     errors = list[str]()
     text = NUMBERED.sub("\n", REMARK.sub(" ", HEADING.sub("", text)))
     for line in dict.fromkeys(filter(None, map(str.strip, BETWEEN_NAMES.split(text)))):
