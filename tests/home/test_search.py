@@ -77,6 +77,8 @@ def test_words_are_found_that_were_written_without_a_space_or_with_a_form_of_add
         for words in f"东一党课|东一支部的党课|樵东党课|东一{month}党课|东一 党课 {month}|{day.year}年党课".split("|"):
             assert found(person("lin"), words)["会议"] == ["党课：农村工作"], words
             assert "会议" not in found(person("jie"), words), words
+        for words in ("东一经济合作社党课", "东一联合党支部的党课"):
+            assert found(person("lin"), words)["会议"] == ["党课：农村工作"], words
         for words in ("老温", "温家兴电话", "温家兴 电话", "温支书"):
             assert found(person("lin"), words)["人"][0] == "温家兴", words
         assert found(person("lin"), "东一书记的电话")["人"] == ["温家兴"]

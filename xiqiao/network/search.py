@@ -20,7 +20,7 @@ from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit
 
 #: Filler after the name of a unit, such as 支部的 in 东一支部的党课.
-UNIT_SUFFIX = re.compile("^(经济社|股份社)?(党?总支部?|党?支部|党委|村?委会|居委会)?的?")
+UNIT_SUFFIX = re.compile("^((股份|经济|合作)+社)?(党?总支部?|(联合)?党?支部|党委|村?委会|居委会)?的?")
 POST_LABELS = tuple(kind.label for kind in PostKind)
 
 
