@@ -193,6 +193,7 @@ def test_a_backup_of_a_wrong_clock_is_never_the_newest(run, app, backup):
 def test_a_manifest_without_a_moment_is_damaged(context, backup, moment):
     backup.manifest["made_at"] = moment
     reseal(backup)
+    (backup.folder.parent / "lost+found").mkdir()  # as on a disk of its own
     assert list_backups() == []
     assert backups.damaged_backups() == [backup.name]
 

@@ -84,7 +84,8 @@ def backup_folders() -> list[Path]:
     if other_owner_fault():
         return []
     folders = (path for path in settings().backups.glob("*") if path.is_dir() and not path.name.startswith("."))
-    return sorted(folders, reverse=True)
+    # The root folder of a disk has a `lost+found`, which belongs to the file system.
+    return sorted((folder for folder in folders if folder.name != "lost+found"), reverse=True)
 
 
 def load_backup(folder: Path) -> Backup | None:
