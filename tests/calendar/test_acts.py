@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from tests.actions import cancel_event, edit_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, member, states
-from tests.calendar.conftest import events_of, loaded, unit_named
+from tests.calendar.conftest import at, events_of, loaded, unit_named
 from tests.cast import one
 from xiqiao.calendar import acts
 from xiqiao.calendar.act_models import ActEventState, ActKind, ActState
@@ -210,6 +210,15 @@ def test_a_hall_that_is_taken_then_is_open_until_the_branch_finds_another(publis
     assert loaded(event.id).place == hall
 
 
+def test_an_event_is_not_moved_to_a_day_on_which_its_hall_is_closed(publish):
+    hall = hall_of(unit_named("东一"))
+    event = publish("东一", DAY, place=hall)
+    hall.closed_on = DAY
+    hall.closing_reason = "装修"
+    [(_, why)] = all_of(act_on([event]), ActEventState.LEFT)
+    assert ("只用到" in why, loaded(event.id).day) == (True, DAY)
+
+
 def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named(publish, draw_up):
     event = publish("东一", DAY)
     event.place = hall = hall_of(event.unit)
@@ -245,6 +254,7 @@ def test_a_hall_is_kept_beside_bookings_that_only_touch_its_hours(publish):
     hall, lecturer = hall_of(unit_named("东一")), one(Lecturer, name="何炳坤")
     for starts, ends in (("13:00", "14:30"), ("16:00", "17:00")):
         publish("东二", DAY + timedelta(days=1), place=hall, starts=starts, ends=ends)
+    publish("东二", DAY, title="三周展览", place=hall, ends_at=at(DAY + timedelta(days=21)))
     act_on([publish("西一", DAY, lecturer=lecturer)])
     act_on([event := publish("东一", DAY, place=hall, lecturer=lecturer)])
     assert (event.place, event.lecturer) == (hall, None)

@@ -26,10 +26,11 @@ from xiqiao.calendar.event_actions import (
     take_back_event,
     tell_change,
 )
-from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times
+from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times, unavailable_resources
 from xiqiao.calendar.models import Audience, Change, Event, EventState
 from xiqiao.calendar.queries import events_with, hall_of
 from xiqiao.calendar.replies import promote
+from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all
@@ -95,6 +96,8 @@ def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
     is_moved_along = exists().where(ActEvent.act_id == act.id, ActEvent.event_id == Event.id)
     meanwhile = (Event.starts_at < ends_at, Event.ends_at > starts_at, ~is_moved_along)
     for booking in db.session.scalars(events_with(event.place_id, event.lecturer_id, *meanwhile)).all():
+        if max(booking.last_day - booking.day, event.last_day - event.day) >= CAMPAIGN_LENGTH:
+            continue  # campaigns do not clash
         is_public = booking.state is not EventState.DRAFT and booking.audience is not Audience.INVITED
         booking_text = f"“{booking.title}”" if is_public else "别的安排"
         if event.place is not None and booking.place_id == event.place.id:
@@ -106,6 +109,8 @@ def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
             event.lecturer = None
     note = "".join(f"{word}，另行通知。" for word in losses)
     move_event(event, starts_at, ends_at, reason=act.reason, by=by, at=at, note=note)
+    if event.state is not EventState.DRAFT:
+        refuse_all(unavailable_resources(event))
     if to_json_value(event.day) == act.asked.get("day_off"):
         event.day_off = event.day  # confirmed, so that nobody is asked again after the notice
     return "；".join(f"{word}：{reason}" for word, reason in losses.items())
