@@ -11,6 +11,7 @@ from tests.calendar.conftest import at, loaded
 from tests.cast import one
 from xiqiao.calendar.announcements import change_text, event_text, notice_paper
 from xiqiao.calendar.date_format import short_day
+from xiqiao.calendar.models import Audience
 from xiqiao.calendar.queries import changes_of
 from xiqiao.core.db import db
 from xiqiao.core.word import word_of
@@ -39,7 +40,7 @@ def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publis
         "关于举行“党课”的通知",
         "东一党员：",
         f"一、{when}",
-        "二、地点：东一党群服务站",
+        "二、地点：东一党群服务站，线上：腾讯会议",
         "请按时参加",
         contact,
     ):
@@ -50,6 +51,11 @@ def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publis
     for text in ("关于取消“党课”的通知", "原定于2026年12月5日（周六）14:30–16:00举行的主题党日取消", "原因：台风"):
         assert text in paper
     assert "请按时参加" not in paper
+
+
+def test_the_notice_of_a_voluntary_event_asks_to_sign_up_and_says_until_when(publish):
+    event = publish(day=DAY, audience_kind=Audience.OPEN, reply_until=at(DAY))
+    assert f"有关要求：请报名，到{short_day(DAY)}为止" in words_of(notice_paper(event))
 
 
 def test_the_poster_of_a_cancelled_event_says_so_above_its_name(hold, in_db, visitor):

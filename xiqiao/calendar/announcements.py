@@ -16,15 +16,7 @@ from xiqiao.core.text import day, numeral
 
 def event_text(event: Event) -> str:
     """Return the notice of an event as text. Facts that are not set are left out."""
-    place_name = event.place.name if event.place else ""
-    online = f"线上：{event.online}" if event.online else ""
-    place = "，".join(filter(None, (place_name, event.place_words, online)))
-    reply = ""
-    if (event.wants_reply or event.reply_until) and event.state in PUBLISHED_STATES:
-        reply = "请报名" if event.audience is Audience.OPEN else "请回复参加或请假"
-        if event.reply_until:
-            reply += f"，到{short_day(last_day_until(event.reply_until))}为止"
-    facts = _facts(event, place=place, reply=reply)
+    facts = _facts(event, reply=_reply_text(event))
     head = {EventState.CANCELLED: "【活动取消】", EventState.MOVED: "【活动改期】"}.get(event.state, "【活动通知】")
     lines = [f"{head}{event.title}", *(f"{label}：{text}" for label, text in facts)]
     if event.state in (EventState.CANCELLED, EventState.MOVED):
@@ -33,8 +25,19 @@ def event_text(event: Event) -> str:
     return "\n".join(lines)
 
 
-def _facts(event: Event, *, place: str, reply: str) -> list[tuple[str, str]]:
+def _reply_text(event: Event) -> str:
+    """Return the request to sign up or reply, with its deadline; "" if nobody is asked."""
+    if not (event.wants_reply or event.reply_until) or event.state not in PUBLISHED_STATES:
+        return ""
+    deadline = f"，到{short_day(last_day_until(event.reply_until))}为止" if event.reply_until else ""
+    return ("请报名" if event.audience is Audience.OPEN else "请回复参加或请假") + deadline
+
+
+def _facts(event: Event, *, reply: str) -> list[tuple[str, str]]:
     """Return label and text of each fact that is set."""
+    place_name = event.place.name if event.place else ""
+    online = f"线上：{event.online}" if event.online else ""
+    place = "，".join(filter(None, (place_name, event.place_words, online)))
     until = event.artworks_until if event.state in PUBLISHED_STATES else None
     facts = (
         ("时间", event_time_text(event)),
@@ -81,7 +84,7 @@ def notice_paper(event: Event) -> Paper:
     else:
         opening = f"定于{event_time_text(event)}举行{kinds}，现将有关事项通知如下："
         reply = "请按时参加；不能参加的，请提前请假。" if event.wants_reply else ""
-        facts = _facts(event, place=event.place_label, reply=reply)
+        facts = _facts(event, reply=_reply_text(event) if event.audience is Audience.OPEN else reply)
     blocks: list[Block] = [Text((Run(f"{addressee}："),), is_flush=True), paragraph(opening)]
     for number, (label, text) in enumerate([(label, text) for label, text in facts if text], 1):
         first_line, *more_lines = text.split("\n")
