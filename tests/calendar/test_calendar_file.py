@@ -33,6 +33,11 @@ def test_faults_of_form_do_not_keep_a_plan_from_being_read():
             assert rows[3].values["title"] == "每月固定党日", path.stem
 
 
+def test_several_contacts_are_read_as_one_text():
+    (row,), _ = read_calendar(calendar([*LESSON, "CONTACT:冯月好", "CONTACT:何炳坤"]))
+    assert row.values["contact"] == "冯月好、何炳坤"
+
+
 def test_what_our_own_feed_tells_comes_back():
     rows, findings = read_calendar(feed())
     assert [row.values["title"] for row in rows] == [each.title for each in EVENTS], "without the mark of cancelling"
