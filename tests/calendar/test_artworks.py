@@ -7,10 +7,11 @@ from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import loaded
 from tests.cast import member
 from tests.meetings.ready import photograph
-from xiqiao.calendar.artworks import collecting_events, why_closed
+from xiqiao.calendar.artworks import collecting_events, send_artwork, why_closed
+from xiqiao.calendar.event_actions import revocable_ids
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
 #: 第四季度党员大会和党课 of 东一: it stands for any event of a branch.
@@ -104,6 +105,13 @@ def test_only_what_is_published_and_may_be_seen_collects_works(publish, draw_up,
         "这项活动现在不收作品。",
         "活动发布以后开始收作品。",
     ]
+
+
+def test_an_event_with_a_work_cannot_become_a_draft_which_could_be_deleted_with_it(publish, person):
+    event = publish(artworks_until=today())
+    assert revocable_ids([event], now())
+    send_artwork(event, None, **POEM, by=person("hebo"), at=now(), today=today())
+    assert not revocable_ids([event], now())
 
 
 def test_after_the_last_day_the_desk_says_that_one_can_choose(visitor, in_db):

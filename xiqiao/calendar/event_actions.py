@@ -10,6 +10,7 @@ from sqlalchemy import delete, select, union_all
 from sqlalchemy.orm import lazyload
 
 from xiqiao.audit.record import actor_name, record
+from xiqiao.calendar.artworks import Artwork
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.digest import queue_urgent_message
 from xiqiao.calendar.event_plan import (
@@ -28,6 +29,7 @@ from xiqiao.calendar.event_plan import (
 )
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
+    Arrival,
     Audience,
     Change,
     Event,
@@ -311,7 +313,7 @@ def discard_draft(event: Event, *, by: Person | None) -> None:
 
 
 def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
-    """Return the ids of the events that were published recently and have no replies or sign-ups."""
+    """Return the ids of the events that were published recently and have no replies, sign-ups, arrivals or works."""
     event_ids = {
         event.id
         for event in events
@@ -319,9 +321,9 @@ def revocable_ids(events: Sequence[Event], at: datetime) -> set[int]:
     }
     if not event_ids:
         return event_ids
-    replied = select(Reply.event_id).where(Reply.event_id.in_(event_ids))
-    signed_up = select(SignUp.event_id).where(SignUp.event_id.in_(event_ids))
-    return event_ids - set(db.session.scalars(union_all(replied, signed_up)))
+    columns = (Reply.event_id, SignUp.event_id, Arrival.event_id, Artwork.event_id)
+    answered = union_all(*(select(column).where(column.in_(event_ids)) for column in columns))
+    return event_ids - set(db.session.scalars(answered))
 
 
 def take_back_event(event: Event, *, by: Person | None, at: datetime) -> None:
