@@ -70,7 +70,7 @@ class MonthDayField(PickedDayField):
 
 
 def refuse_unlikely_year(day: date, *, is_meant: bool) -> None:
-    """Refuse a day in the past or more than a year ahead, unless the person confirmed it (`is_meant`)."""
+    """Refuse a day in the past or after next year, unless the person confirmed it (`is_meant`)."""
     years_ahead = day.year - today().year
     if is_meant or (day >= today() and years_ahead <= 1):  # plans are made for this year and the next
         return
