@@ -61,14 +61,14 @@ def _reader(parse: Callable[[str], T], format_value: Callable[[T], str]) -> cell
 
     def read(cell: Any) -> cells.Value:
         entry = cells.text_of(cell)
-        return format_value(parse(entry)) if entry and entry not in ("-", "—", "/", "无") else None
+        return format_value(parse(entry)) if entry and plain_signs(entry) not in cells.NOTHING else None
 
     return read
 
 
 def _read_people(cell: Any) -> cells.Value:
-    number = cells.text_of(cell).strip("人 ")
-    if not number:
+    number = plain_signs(cells.text_of(cell)).strip("人 ")
+    if not number or number in cells.NOTHING:
         return None
     if not (number.isascii() and number.isdecimal() and 0 < int(number) <= MOST_PEOPLE):
         raise ValueError(f"请填 1 到 {MOST_PEOPLE} 之间的整数。")
