@@ -8,9 +8,11 @@ from flask import request
 
 from tests.appraisal.rounds import LINES, rubric_made
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form, with_points
+from xiqiao.appraisal.rubrics.comparison import difference
 from xiqiao.appraisal.rubrics.drafts import (
     RubricDraft,
     category_of,
+    indicator_of,
     lines_of,
     table_faults,
     table_warnings,
@@ -71,7 +73,7 @@ def test_the_category_is_guessed_from_the_title(name, category):
 
 def checked(app, line, **typed):
     """How the only line of a table is marked, or its faults, once these fields were typed on the page that checks it."""
-    lines = read_text(f"一级指标,二级指标,评分标准,分值\n{line}\n").lines
+    lines = read_text(f"一级指标,二级指标,评分标准,分值,类型\n{line}\n").lines
     with app.test_request_context(method="POST", data={f"{name}_2": text for name, text in typed.items()}):
         lines = with_points(lines, request.form)
         (line,) = changed_lines(table_form(Form, lines), lines)
@@ -89,6 +91,7 @@ def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
         ("甲,门牌,每处扣1分,", {"most": "6"}, "每处扣 1"),
         ("甲,门牌,看现场,6", {"answer": "1", "most": "8"}, "做到 8，没做到 0"),
         ("甲,门牌,看现场,6", {"answer": "1", "kind": "tier"}, "A、B、C、D"),
+        ("甲,门牌,看现场,6,扣分", {"answer": "1", "cap": "4"}, "每处扣 1，最多 4"),
         ("减分项,通报,看文件,6", {"answer": "1", "figure": "3"}, "每次 3，最多 6。评委不打，签字前登记"),
     ):
         assert checked(app, line, **typed) == marking, (line, typed)
@@ -102,6 +105,16 @@ def test_more_than_thirty_points_of_system_data_are_warned_of():
 def test_a_version_gives_its_lines_back(context):
     lines = [replace(LINES[1], weight=Decimal(80), subheading="外观", way="看现场", row=1), replace(LINES[0], row=2)]
     assert lines_of(rubric_made(*lines)) == RubricDraft(lines=lines).lines == lines
+
+
+def test_lines_with_the_same_title_are_compared_each_with_its_own():
+    def table(*numbers):
+        return [indicator_of(1, replace(LINES[0], number=number)) for number in numbers]
+
+    old = table("1", "2")
+    assert difference(old, table("1", "2")) == ([], [], {})
+    assert difference(old, table("2")) == ([], old[:1], {})
+    assert list(difference(old, table("3", "4")).changed.values()) == [[("序号", "1", "3")], [("序号", "2", "4")]]
 
 
 def test_a_line_without_weight_gets_none_when_the_table_is_scaled():

@@ -106,7 +106,10 @@ def _changed_line(form: Form, line: DraftLine) -> DraftLine:
     proposals = {str(number): proposal for number, proposal in enumerate(line.reading.proposals)} if answer else {}
     if answer in proposals and kind is line.kind and not values["figure"]:
         proposal = proposals[answer]
-        return replace(changed_line, kind=proposal.kind, scale=replace(proposal.scale, most=most))
+        scale = replace(proposal.scale, most=most)
+        if proposal.kind is IndicatorKind.DEDUCT and values["cap"]:
+            scale = _with_cap(scale, values["cap"])
+        return replace(changed_line, kind=proposal.kind, scale=scale)
     if not values["kind"]:
         return changed_line
     scale = _changed_scale(changed_line, kind, figure=values["figure"], cap=values["cap"])
@@ -122,10 +125,13 @@ def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, 
         scale = replace(scale, step=points_from(figure) if figure else PROPOSED_STEP)
     elif kind in PER_OCCURRENCE:
         scale = replace(scale, per=points_from(figure) if figure else None)
-    if kind is IndicatorKind.DEDUCT:
-        most_off = points_from(cap) if cap else None
-        scale = replace(scale, cap=most_off if most_off and most_off < scale.most else None)
-    return scale
+    return _with_cap(scale, cap) if kind is IndicatorKind.DEDUCT else scale
+
+
+def _with_cap(scale: Scale, cap: str) -> Scale:
+    """Return the scale with the typed limit of deductions, which counts only if it is below the full points."""
+    most_off = points_from(cap) if cap else None
+    return replace(scale, cap=most_off if most_off and most_off < scale.most else None)
 
 
 def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[DraftLine]:

@@ -8,6 +8,7 @@ from xiqiao.appraisal.rubrics.columns import COLUMN_LABELS
 from xiqiao.appraisal.rubrics.data_sources import source_label
 from xiqiao.appraisal.rubrics.indicators import Scale, points_text, scale_texts
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.core.db import grouped_rows
 
 
 class FieldChange(NamedTuple):
@@ -25,14 +26,21 @@ class RubricDifference(NamedTuple):
 def difference(old: Sequence[Indicator], new: Sequence[Indicator]) -> RubricDifference:
     """Return added, removed and changed indicators.
 
-    Indicators are matched by their headings and title. The remaining ones are matched by heading and number.
+    Indicators are matched by their headings and title; if several share these, by number and then in order. The
+    remaining ones are matched by heading and number.
     """
     old_by_new: dict[Indicator, Indicator] = {}
-    for identity in (attrgetter("heading", "subheading", "title"), attrgetter("heading", "number")):
-        unmatched = {identity(indicator): indicator for indicator in old if indicator not in old_by_new.values()}
+    for identity in (
+        attrgetter("heading", "subheading", "title", "number"),
+        attrgetter("heading", "subheading", "title"),
+        attrgetter("heading", "number"),
+    ):
+        unmatched = grouped_rows(
+            (identity(indicator), indicator) for indicator in old if indicator not in old_by_new.values()
+        )
         for indicator in new:
-            if indicator not in old_by_new and identity(indicator) in unmatched:
-                old_by_new[indicator] = unmatched.pop(identity(indicator))
+            if indicator not in old_by_new and (candidates := unmatched.get(identity(indicator))):
+                old_by_new[indicator] = candidates.pop(0)
     added = [indicator for indicator in new if indicator not in old_by_new]
     removed = [indicator for indicator in old if indicator not in old_by_new.values()]
     changes = {
