@@ -25,6 +25,7 @@ from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import Assignment, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.queries import judged_stations, teams_of
+from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.seats import Seats, seats_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.teams import add_to_team, assign_teams, dissolve_teams, is_connected, make_teams
@@ -131,6 +132,13 @@ class TestInARound:
         case = next(station for station in case_of(round_).stations if station.key == str(stations[0].id))
         assert len(case.sheets) == 3
         assert list(case.aside.values()) == ["elsewhere", "elsewhere"]
+
+    def test_new_teams_leave_out_a_judge_who_is_absent(self, context):
+        round_, stations = divided(Stage.SCORING)
+        judge = next(judge for judge in round_.judges if judge.id in teams_of(round_)[stations[0].id])
+        note_absence(judge, stations[0], "出差", **office())
+        assign_teams(round_, stations, 3, **office())
+        assert seats_of(round_, stations)[stations[0].id] == Seats(3)
 
     def test_one_more_is_sent_to_a_station_for_a_reason(self, context):
         round_, stations = divided(Stage.SCORING)

@@ -9,7 +9,7 @@ from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.models import Assignment, Recusal, RecusalState
 from xiqiao.appraisal.rounds.panel import BEFORE_SCORING, invite_panel_anew, refuse_after_scoring
-from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
+from xiqiao.appraisal.rounds.queries import absences_of, exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.audit.record import record
@@ -97,7 +97,8 @@ def assign_teams(round_: Round, stations: Sequence[Station], judges_each: int, *
         Recusal.judge_id.in_([judge.id for judge in judges]), Recusal.state != RecusalState.DISMISSED
     )
     recused = {(judge_id, station_id) for judge_id, station_id in db.session.execute(recusals)}
-    teams = make_teams(judges, stations, recused=recused, judges_each=judges_each)
+    absent = {(judge.id, station.id) for _, judge, station in absences_of(round_)}
+    teams = make_teams(judges, stations, recused=recused | absent, judges_each=judges_each)
     _delete_assignments(round_)
     for station_id, team in teams.items():
         db.session.add_all(Assignment(judge_id=judge_id, station_id=station_id) for judge_id in team)
