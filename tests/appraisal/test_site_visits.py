@@ -106,7 +106,7 @@ class TestThePages:
             "ends": "9点",
             "order_1": "2",
             "order_2": "1",
-            "order_3": "",
+            "order_3": None,  # as if the station had joined after the page was opened
         }
         zhou.submit(page, path, status=422, **values | {"day": str(today() - timedelta(days=1))})
         assert zhou.submit(page, path, **{**values, "order_1": "x"}).status == 422

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from flask import Blueprint, Response, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from wtforms import BooleanField, IntegerField
 from wtforms.validators import NumberRange, Optional
@@ -48,11 +48,12 @@ class VisitDayForm(Form):
 
 
 def visit_day_form(stations: Sequence[Station]) -> VisitDayForm:
-    """Return the form for a day, with the first stations of the list already numbered."""
+    """Return the form for a day. When it is opened, the first stations of the list are already numbered."""
     bounds = NumberRange(1, 99, "次序应在 1 到 99 之间。")
     fields = {f"order_{station.id}": IntegerField(station.name, [Optional(), bounds]) for station in stations}
     order = {f"order_{station.id}": number for number, station in enumerate(stations[:STATIONS_PER_DAY], 1)}
-    form: VisitDayForm = type("OneVisitDayForm", (VisitDayForm,), fields)(data=order)
+    defaults = None if request.method == "POST" else order
+    form: VisitDayForm = type("OneVisitDayForm", (VisitDayForm,), fields)(data=defaults)
     return form
 
 
