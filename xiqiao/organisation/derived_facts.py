@@ -25,12 +25,12 @@ from xiqiao.organisation.unit_names import (
 #: Patterns in a name, and the kind of unit that each indicates. The first kind that fits below the parent wins.
 KINDS_BY_NAME: tuple[tuple[str, UnitKind], ...] = (
     (r"党建(工作)?办", UnitKind.PARTY_OFFICE),
+    (r"村$", UnitKind.VILLAGE),
+    (r"社区$", UnitKind.COMMUNITY),
     (r"经济(合作|联合)?社|村民小组|股份(合作)?社|[^会]社$", UnitKind.COOPERATIVE_BRANCH),
     (r"小区|花园|花苑|家园|公寓|楼盘", UnitKind.RESIDENTIAL_BRANCH),
     (r"公司|企业|集团|厂$|[实铝钢商物]业|酒店|医药|纺织|陶瓷", UnitKind.ENTERPRISE_BRANCH),
-    (r"商会|协会|市场|工业园|产业园|工业区|两新|非公|行业|个体", UnitKind.ENTERPRISE_BRANCH),
-    (r"村$", UnitKind.VILLAGE),
-    (r"社区$", UnitKind.COMMUNITY),
+    (r"商会|协会|市场(?!监)|工业园|产业园|工业区|两新|非公|行业|个体", UnitKind.ENTERPRISE_BRANCH),
     (r"机关|办公室|[局所站院办]$|中心$|政府|人大|法庭", UnitKind.ORGAN_BRANCH),
     (r"学校|[小中]学|[一二三四五六七八九十][小中]$|幼儿园", UnitKind.ORGAN_BRANCH),
 )
@@ -125,7 +125,7 @@ def short_name_of(name: str, kind: UnitKind, parent: Unit, units: UnitFinder) ->
     if kind is UnitKind.COOPERATIVE_BRANCH:
         short_name = re.sub(r"(?<=.)(股份)?(经济)?(股份)?(合作|联合)?(经济)?社$", "", short_name)
     if kind is UnitKind.ENTERPRISE_BRANCH:
-        short_name = re.sub(r"^\w{2,3}市(?=..)|(?<=..)(股份|集团)?(有限)?(责任)?公司$", "", short_name)
+        short_name = re.sub(r"^\w{2,3}(?<!超)市(?!场)(?=..)|(?<=..)(股份|集团)?(有限)?(责任)?公司$", "", short_name)
     if len(normalised_name(short_name)) < 2:
         short_name = full_name
     elif parent.kind in VILLAGES and GENERIC.fullmatch(short_name):
