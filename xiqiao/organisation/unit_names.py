@@ -27,7 +27,7 @@ COMPARED_MOST = 40
 BRANCH_NUMBER = re.compile(r"(?<!\d)[1-9]\d?(?!\d)")
 SIGNS = re.compile(r"[\s\"'“”‘’·.,、，。\-—_/()\[\]（）【】]")
 PARTY = re.compile(r"^(中国共产党|中共)")
-COOPERATIVE = re.compile(r"(股份)?(经济)?(股份)?合作(经济)?社|经济社|村民小组|社$")
+COOPERATIVE = re.compile(r"(股份)?(经济)?(股份)?合作(经济)?社|(股份)?经济社|股份社|村民小组|社$")
 COUNCIL = re.compile(r"(村民委员会|村委会|村委|居民委员会|居委会|居委)(?=$|党)")
 GROUP = re.compile(r"(党小组|小组|组)$")
 #: Endings of names, each with the forms of organisation that it indicates. None means any form.
