@@ -29,10 +29,12 @@ AROUND_HEADING = re.compile(
     r"(\([^()]*[\d:][^()]*\)|[-:,;—]*(现?有|合计|总计|小计|[共计])?(党员)?(共|总数|人数)?:?\d+[人名个项条户处场次].*"
     r"|[-:,;—(]*(现任)?(副?书记|负责人|联系人|组长|(联系)?电话|手机|(党员)?(人数|总数)):.*)?[:,;]?$"
 )
-#: Words in headings above people who are no members, or not any more: 三、已转出党员.
-NO_MEMBERS = re.compile(
-    r"积极分子|发展对象|申请(入党)?人|群众|团员|转[出走]|去世|死亡|已故|除名|开除|出党|停止党籍|已[转走迁]|走了|不在[了的世册]|离[开世]|迁出"
+#: Words for members who have left. Those who are 已转正 or 已转入 have not.
+HAS_LEFT = (
+    r"转[出走]|去世|死亡|已故|除名|开除|出党|停止党籍|已[转走迁](?![正入来]|为正式)|走了|不在[了的世册]|离[开世]|迁出"
 )
+#: Words in headings above people who are no members, or not any more: 三、已转出党员.
+NO_MEMBERS = re.compile(rf"积极分子|发展对象|申请(入党)?人|群众|团员|{HAS_LEFT}")
 #: Words for a time of the year, or for the end of a list.
 TIME = re.compile(r"季度|半年|以下|空白|以上|[\d年月]")
 #: Headings within a unit: people below them still belong to the unit above.
