@@ -148,6 +148,7 @@ ADDRESSES = {
     "dingtalk://aB12/?secret=SECx&to=13800000000": Robot(DINGTALK, "aB12", "SECx", ("13800000000",)),
     "https://oapi.dingtalk.com/robot/send?access_token=aB12": Robot(DINGTALK, "aB12"),
     "mailto://office:secret@mail.invalid": None,
+    "mailto://office:se[cret@mail.invalid": None,
     "feishu://token": None,
 }
 

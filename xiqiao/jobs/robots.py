@@ -113,7 +113,10 @@ class Robot:
 
 def robot_of(channel: str) -> Robot | None:
     """Return the robot with this address; None for another kind of channel."""
-    parts = urlsplit(channel)
+    try:
+        parts = urlsplit(channel)
+    except ValueError:  # such as a bracket in the password of a mailbox
+        return None
     query = {name: values[-1] for name, values in parse_qs(parts.query).items()}
     user, _, host = parts.netloc.rpartition("@")  # not `hostname`, which is in lower case
     if channel.startswith(WECOM.address):
