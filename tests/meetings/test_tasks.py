@@ -149,7 +149,9 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     assert address in feng.open(f"/meetings/{record}/minutes")
     assert "没有对上“罗耀样”" in feng.open(feng.fill_in(address).location)
     page = feng.open(address)
-    feng.submit(page, address, status=303, owner_name="罗耀祥、何炳坤", due_on="2031-2-3", text="量路宽", problem="窄")
+    feng.submit(
+        page, address, status=303, owner_name="罗 耀 祥、何炳坤", due_on="2031-2-3", text="量路宽", problem="窄"
+    )
     with in_db:
         stored = db.session.get(Task, task)
         assert (len(stored.owners), stored.text, stored.problem, stored.due_on.year) == (2, "量路宽", "窄", 2031)
@@ -179,7 +181,7 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     assert "把路量好" not in hebo.open("/tasks")
     handing_on = partial(feng.fill_in, f"/tasks/{key}/owner", owner_name="何炳坤", reason="换届")
     assert "会议以后" in handing_on(status=422, since=str(HELD - timedelta(days=1)))
-    assert "没有对上“甲”" in feng.open(handing_on(owner_name="甲", since=str(HELD)).location)
+    assert "没有对上“甲”" in feng.open(handing_on(owner_name="冯月好、甲", since=str(HELD)).location)
     handing_on(owner_name="温家兴", since=str(HELD))
     assert "本来就由" in handing_on(status=422, owner_name="温家兴")
     handing_on(owner_name="何炳坤同志")

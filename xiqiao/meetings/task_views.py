@@ -215,8 +215,8 @@ def hand_on(task_id: int) -> Response:
 
     def action() -> str:
         name = form.owner_name.data
-        hand_on_task(task, name, form.reason.data, since=form.since.data, by=current_user, at=now())
-        warning = "" if task.owners else f"名册上没有对上“{name}”，不会出现在本人的工作台。"
+        unmatched = hand_on_task(task, name, form.reason.data, since=form.since.data, by=current_user, at=now())
+        warning = f"名册上没有对上“{'、'.join(unmatched)}”，不会出现在本人的工作台。" if unmatched else ""
         return f"已改由{name}办理。会议记录上的名字不变。{warning}"
 
     return ask(

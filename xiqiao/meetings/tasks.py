@@ -200,8 +200,11 @@ def _logged_values(task: Task) -> dict[str, object]:
 
 def hand_on_task(
     task: Task, owner_name: str, reason: str, *, since: date | None = None, by: Person | None, at: datetime
-) -> None:
-    """Give a task to other people (改由别人办理). Papers of earlier days keep the old name. Raises RuleBroken."""
+) -> list[str]:
+    """Give a task to other people (改由别人办理), and return the names that match no member, or several.
+
+    Papers of earlier days keep the old name. Raises RuleBroken.
+    """
     _refuse_closed(task)
     since = since or local(at).date()
     old_name = task.owner_name
@@ -215,7 +218,9 @@ def hand_on_task(
         raise RuleBroken(f"上一次改由别人办理是{last_change}，日期不能更早。", "since")
     task.owners_before = [*former_owners, (since.isoformat(), old_name)]
     task.owner_name = owner_name
-    task.owners = _owner_rows(among_members(task.unit, names_in(owner_name)), task.owners)
+    names = names_in(owner_name)
+    member_ids = among_members(task.unit, names)
+    task.owners = _owner_rows(member_ids, task.owners)
     _add_note(task, f"{day(since)}起由{owner_name}办理，原来是{old_name}。原因：{reason}", by=by, at=at)
     task.bump()
     record(
@@ -227,6 +232,7 @@ def hand_on_task(
         since=day(since),
         reason=_logged_text(task, reason),
     )
+    return [name for name, member_id in zip(names, member_ids, strict=True) if member_id is None]
 
 
 def withdraw_task(task: Task, *, by: Person) -> None:
@@ -239,8 +245,13 @@ def withdraw_task(task: Task, *, by: Person) -> None:
 
 
 def names_in(owner_name: str) -> list[str]:
-    """Split a list of names, such as 罗耀祥、冯月好."""
-    return [name for name in re.split(r"[、，,;；/\s]+", owner_name) if name]
+    """Split a list of names, such as 罗耀祥、冯月好. Spaces divide names too, but 李　明 is one person."""
+    names = []
+    for part in re.split(r"[、，,;；/]", owner_name):
+        words = part.split()
+        is_spaced_name = {len(word) for word in words} == {1}
+        names += ["".join(words)] if is_spaced_name else words
+    return names
 
 
 def unknown_names(task: Task) -> list[str]:
