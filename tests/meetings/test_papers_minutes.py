@@ -94,7 +94,19 @@ def test_without_a_seal_the_date_begins_two_characters_right_of_the_author():
         assert [in_characters(each.paragraph_format.left_indent) for each in (unit, day)] == indents, author
 
 
-@pytest.mark.parametrize("head", ["", "党员大会会议记录\n时间：19:30\n温家兴主持，冯月好记录\n"])
-@pytest.mark.parametrize("line", ["一、检查三会一课记录", "会议先传阅了上次会议记录"])
+@pytest.mark.parametrize("head", ["", "党员大会会议记录\n时间：19:30\n应到10人，实到8人。\n温家兴主持，冯月好记录\n"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "一、检查三会一课记录",
+        "会议先传阅了上次会议记录",
+        "应到10人，实到8人，会议学习了党章并决定修路。",
+        "由张三主持学习党章并做好记录",
+        "由温家兴主持学习党章并做好记录",
+        "主持人：温家兴，今天讨论修路。",
+        "张三主持，冯月好记录",
+        "缺席：李四（住院）",
+    ],
+)
 def test_pasted_minutes_lose_their_head_and_no_line_of_their_text(head, line):
-    assert [block.text for block in without_head(blocks_of(head + line), "温家兴\n冯月好")][-1:] == [line]
+    assert [block.text for block in without_head(blocks_of(head + line), "温家兴\n冯月好")] == [line]

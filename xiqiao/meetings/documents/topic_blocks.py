@@ -13,16 +13,18 @@ from xiqiao.meetings.snapshot import OUTCOMES, Content
 from xiqiao.meetings.votes.models import Outcome
 from xiqiao.meetings.votes.voting import written_opinions_text
 
-#: Lines that repeat the table at the top of the paper: 时间：…; 主持：…　记录：…; 应到10人，实到8人.
+#: Lines that may repeat the table at the top of the paper: 时间：…; 主持：…　记录：…; 应到10人，实到8人.
 HEAD_LINE = re.compile(
     "(?:本?支部)?应到[^。]*实到[^。]*。?|[^。]{2,12}主持[^。]{2,12}记录|"
     "(?:会议)?(?:时间|地点|主持人?|记录人?|(?:参加|参会|到会|出席|缺席|请假|列席|应到|实到)(?:人员|情况|人数|党员)?)"
     "[ 　]*[：:][^。]*。?"
 )
-#: Title in the first line of pasted minutes: 党员大会会议记录. A numbered line or a sentence does not match.
-TITLE_LINE = re.compile(r"(?![（(]?[一二三四五六七八九十\d]{1,2}[、.．）)])[^，。了\n]*记录")
-#: Captures the place or the people that such a line names.
-NAMED_IN_HEAD = re.compile("(?:地点|主持人?|记录人?|列席(?:人员)?)[：:] *([^ 　，。]+)")
+#: Words that tell nothing new in a title or a head line: labels, kinds of meetings, times, figures and punctuation.
+HEAD_WORDS = re.compile(
+    "会议|时间|地点|主持|记录|参加|参会|到会|出席|缺席|请假|列席|应到|实到|人员|情况|人数|全体|同志|"
+    "本?党?支部|党员|大会|支委会|委员会|党小组会?|党课|主题党日|活动|组织生活会|"
+    r"[上中下]午|星期|季度|[\d一二三四五六七八九十年月日号周今昨早晚上时点分半至第次人名由无]|\W"
+)
 #: End of the sentence of an election. Sentences are stored, so `voting.elect` must not reword it.
 OUTCOME_AT_THE_END = re.compile(f"，(?:{'|'.join(OUTCOMES)})。$")
 UNFINISHED = "（未完，下次会议继续。）"
@@ -48,7 +50,8 @@ def topic_blocks(record: Record, topic: Topic) -> Iterator[Block]:
         yield from (paragraph(record.followed_text(task)) for task in item["followed"])
         text = record.blocks(item["text"])
         if topic.is_minutes:
-            text = without_head(text, "\n".join((record.place_text, record.chair, record.recorder, *record.observers)))
+            people = (record.chair, record.recorder, *record.observers)
+            text = without_head(text, "\n".join((record.unit, record.title, record.place_text, *people)))
         yield from text
         yield from record.blocks(item["points"])
         yield from with_lead("决议：", record.blocks(item["decision"]))
@@ -67,25 +70,20 @@ def written_blocks(item: AgendaItem, meeting: Meeting) -> list[Block]:
     text = blocks_of(item.text)
     if item.is_minutes:
         sitting = meeting.sitting
-        head_facts = "\n".join((sitting.place, meeting.chair_name, meeting.recorder_name, sitting.observers))
-        text = without_head(text, head_facts)
+        people = (meeting.chair_name, meeting.recorder_name, sitting.observers)
+        text = without_head(text, "\n".join((meeting.unit.name, sitting.title, sitting.place, *people)))
     return [*text, *blocks_of(item.points), *with_lead("决议：", blocks_of(item.decision))]
 
 
 def without_head(blocks: Sequence[Block], head_facts: str) -> list[Block]:
     """Drop the title and the head lines of pasted minutes, which the paper already prints at its top.
 
-    A head line is kept if it names a place or a person that `head_facts` lacks.
+    A line stays if it has any word that is neither in `HEAD_WORDS` nor in `head_facts`.
     """
-    if blocks and TITLE_LINE.fullmatch(blocks[0].text):
-        blocks = blocks[1:]
-    head_lines = [*takewhile(lambda block: HEAD_LINE.fullmatch(block.text), blocks)]
-    kept_lines = []
-    for block in head_lines:
-        names = "、".join(NAMED_IN_HEAD.findall(block.text)).split("、")
-        if any(name not in head_facts for name in names):
-            kept_lines.append(block)
-    return [*kept_lines, *blocks[len(head_lines) :]]
+    title_count = 1 if blocks and blocks[0].text.endswith("记录") else 0
+    head = [*blocks[:title_count], *takewhile(lambda block: HEAD_LINE.fullmatch(block.text), blocks[title_count:])]
+    kept_lines = [block for block in head if any(word not in head_facts for word in HEAD_WORDS.split(block.text))]
+    return [*kept_lines, *blocks[len(head) :]]
 
 
 def with_lead(lead: str, blocks: Sequence[Block]) -> list[Block]:
