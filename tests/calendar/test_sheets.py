@@ -107,6 +107,16 @@ def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
         assert rows_of([single("值守", date(2027, 3, day)) for day in days])[0][2][2] == (1, text)
 
 
+def test_single_monthly_and_cancelled_dates_are_not_called_weekly():
+    march = [single("值守", date(2027, 3, day)) for day in (1, 8, 15, 22)]
+    assert rows_of([*march, single("值守", date(2027, 9, 4))])[0][2][8] == (1, "4")
+    monthly = [single("值守", day) for day in (date(2027, 4, 19), date(2027, 5, 17))]
+    assert rows_of([*march, *monthly])[0][2][2] == (3, "6 次")
+    cancelled = [replace(line, cancelled_count=1) for line in march]
+    assert rows_of([*march[:2], *cancelled[2:]])[0][2][2] == (1, "2 次")
+    assert rows_of(cancelled)[0][2][2] == (1, "已取消")
+
+
 def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
     lines = [replace(series(date(2027, 1, day), 2, THEME.name, str(day)), series_id=None) for day in (4, 5, 6)]
     assert [(facts, fields[0]) for _, facts, fields in rows_of(lines)] == [

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
 
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.date_format import weekday
@@ -148,7 +147,7 @@ def _fields(agenda: Sequence[AgendaLine], year: int) -> list[PlanField]:
     month = 1
     for run in runs:
         fields += [PlanField()] * (run.first - month)
-        rhythm = _rhythm_text([line.day for line in run.lines]) if is_frequent else ""
+        rhythm = _rhythm_text(run.lines) if is_frequent and len(run.lines) > 1 else ""
         days = [(_days_text(line, year), line) for line in run.lines]
         fields.append(PlanField(months=run.last - run.first + 1, days=days, rhythm=rhythm))
         month = run.last + 1
@@ -165,7 +164,15 @@ def _days_text(line: AgendaLine, year: int) -> str:
     return "–".join(str(day.day) if is_in_year else "" for day, is_in_year in ends)
 
 
-def _rhythm_text(days: Sequence[date]) -> str:
-    """Return the weekday (每周四) if at least 80% of the dates share it, else the number of dates."""
+def _rhythm_text(lines: Sequence[AgendaLine]) -> str:
+    """Return the weekday (每周四) if at least 80% of the dates and of the weeks have it, else the number of dates.
+
+    The lines are sorted by day. Cancelled dates do not count.
+    """
+    days = [line.day for line in lines if not line.is_cancelled]
+    if not days:
+        return "已取消"
+    weeks = (lines[-1].day - lines[0].day).days // 7 + 1
     name, count = Counter(map(weekday, days)).most_common(1)[0]
-    return f"每{name}" if count * 5 >= len(days) * 4 else f"{len(days)} 次"
+    is_weekly = count * 5 >= max(len(days), weeks) * 4
+    return f"每{name}" if is_weekly else f"{len(days)} 次"
