@@ -75,6 +75,8 @@ def test_what_ends_with_it_or_was_cancelled_does_not(eastern, publish, repeat):
         assert "还有 1 个系列活动" in obstacle(eastern)
         series.until = today()
     assert obstacle(eastern) is None
+    series.since, series.until = SOON, SOON - timedelta(days=1)  # ended before it began
+    assert obstacle(eastern) is None
 
 
 def test_in_a_merger_the_successor_has_what_is_still_to_come(eastern, publish, merge):

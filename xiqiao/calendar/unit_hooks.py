@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 
-from sqlalchemy import ColumnElement, func, or_, select, update
+from sqlalchemy import ColumnElement, and_, func, or_, select, update
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.event_actions import drop_events, tell_change
@@ -25,9 +25,9 @@ class EventsOnUnits(UnitHooks):
         event_count = select(func.count(Event.id)).where(
             _event_involves(unit), Event.last_day > on, Event.state.in_(OPEN_STATES)
         )
-        series_count = select(func.count(Series.id)).where(
-            _series_involves(unit), or_(Series.until.is_(None), Series.until > on)
-        )
+        # A series that was ended before it began has `until` before `since`.
+        is_running = or_(Series.until.is_(None), and_(Series.until > on, Series.until >= Series.since))
+        series_count = select(func.count(Series.id)).where(_series_involves(unit), is_running)
         counts = [(db.session.scalar(event_count), "项活动"), (db.session.scalar(series_count), "个系列活动")]
         uses = "、".join(f"{count} {noun}" for count, noun in counts if count)
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
