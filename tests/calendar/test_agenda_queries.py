@@ -14,11 +14,12 @@ from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, events_of_line
 from xiqiao.calendar.models import Audience, Event, Theme
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.viewers import viewer_of, viewer_of_member
+from xiqiao.calendar.viewers import _viewer_in, viewer_of, viewer_of_member
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Fact, Member, Post
+from xiqiao.organisation.models import UnitKind
 
 #: A day on which nothing of the demonstration takes place: beyond what its series have planned.
 DAY = date(2030, 3, 12)
@@ -131,6 +132,8 @@ def test_what_repeats_and_is_open_to_all_is_ones_own_once_one_has_signed_up(repe
 def test_the_scopes_are_those_to_which_one_belongs_the_usual_one_first(person):
     assert scopes_for(viewer_of(person("hebo")), Scope.MINE) == [Scope.MINE, Scope.BRANCH, Scope.VILLAGE, Scope.TOWN]
     assert scopes_for(viewer_of(person("liang")), Scope.MINE) == [Scope.MINE, Scope.VILLAGE, Scope.TOWN]
+    in_group_of_village = _viewer_in([("/1/2/", UnitKind.VILLAGE), ("/1/2/9/", UnitKind.PARTY_GROUP)], kept_paths=())
+    assert Scope.VILLAGE in scopes_for(in_group_of_village, Scope.MINE)
     # of an organ branch
     assert scopes_for(viewer_of(person("zhou")), Scope.TOWN) == [Scope.TOWN, Scope.BRANCH, Scope.MINE]
 

@@ -225,6 +225,8 @@ def _viewer_in(
         if kind not in (UnitKind.VILLAGE, UnitKind.COMMUNITY)
     }
     villages = {first_level_of(path) for path, _ in below_town} - branches
+    # A village that is a single branch is also the branch of its party groups.
+    villages |= {path for path, kind in below_town if kind in (UnitKind.VILLAGE, UnitKind.COMMUNITY)}
     return Viewer(
         member_id=member_id,
         unit_ids=frozenset(unit_ids),
