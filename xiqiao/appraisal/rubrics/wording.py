@@ -38,13 +38,14 @@ CHINESE_NUMERALS = {"半": "0.5", "两": "2", **dict(zip("一二三四五六七�
 NUM = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE_NUMERALS)}](?=分))"
 TO = r"[-~—–至到]"
 END = r"(?=[\0,;、]|$)"
-#: Limit of all deductions of a line: 最多扣4分, but not 每项最多扣4分.
+#: Limit of all deductions of a line: 最多扣4分 or 本项最多扣4分, but not 每项最多扣4分 or 每次扣分不超过4分.
 CAP = re.compile(
-    rf"(?<![每项类处])(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{NUM}分|扣分?(?:不超过|上限为?|满){NUM}分"
+    r"(?:(?<![每项类处次人户])|(?<=[本该此]项))"
+    rf"(?:(?:最多|最高|至多|累计|合计)[^,;、]{{0,4}}?[扣减](?:除|分|至|不超过)*{NUM}分|扣分?(?:不超过|上限为?|满){NUM}分)"
 )
 #: A deduction: 扣1-2分, 每缺一项扣1分, 扣该项分值的50%, 每处-1分.
 DEDUCTION = re.compile(
-    rf"(?:每[^,;、\0]{{0,14}}?)?(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:)*{NUM}(?:分?{TO}{NUM})?(%?)分?|(?<!\d)-{NUM}分)"
+    rf"(?:每[^,;、\0]{{0,14}}?)?(?:[扣减](?:除|掉|去|减|分|该项|本项|分值|的|:|不超过|上限为?|满)*{NUM}(?:分?{TO}{NUM})?(%?)分?|(?<!\d)-{NUM}分)"
 )
 #: Loss of all points: 不得分, 扣光.
 TOTAL_LOSS = re.compile(
@@ -57,7 +58,7 @@ PER_OCCURRENCE = re.compile(
 BONUS = re.compile(rf"[加奖](?:分|励)?{NUM}分")
 AWARD_LIMIT = re.compile(rf"(?:最多|最高|至多|封顶|上限)(?:可?得|加|计|记|为|不超过)*{NUM}分?")
 ANSWER = re.compile(rf"([\u4e00-\u9fff]{{0,4}}满意|不?了解|知道|知晓)(?:的|得|:)*{NUM}分?/人")
-SURVEY_SIZE = re.compile(r"(?:访|问|查)(\d{1,3})[名人户位]")
+SURVEY_SIZE = re.compile(r"(?:访谈?|问|查)(\d{1,3})[名人户位]")
 #: Points at the judge's discretion: 视情况给分, 酌情打分, 综合评定.
 DISCRETION = re.compile(
     r"(?:视|按|根据|依据|结合)[^,;、\0]{0,12}?(?:(?<!不)[给打评计赋得记]分|评定)|酌情[^,;、\0]{0,4}分|综合(?:[评打]分|评定|考评|评价)"
