@@ -165,6 +165,7 @@ class TestATableAsOfficesWriteIt:
         last = (
             ["总分", None, None, None, 100],
             ["组织建设小计", None, None, None, 100],
+            [None, "甲", "小 计", None, 100],
             ["考评人员签名："],
             ["考核人：张三", None, None, "被考核单位负责人：李四"],
             [None, None, None, "2026年  月  日"],

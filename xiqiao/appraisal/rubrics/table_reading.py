@@ -72,7 +72,8 @@ class TableReading:
         first_cell = spaceless(next((str(value) for value in row.values.values() if value), ""))
         if not first_cell or (not row.values.get("most") and SIGNATURE.search(first_cell)):
             return True
-        return not self._title(row) and bool(TOTAL.search(first_cell))
+        title = spaceless(self._title(row))
+        return bool(TOTAL.fullmatch(title) if title else TOTAL.search(first_cell))
 
     def _is_continuation(self, row: Row) -> bool:
         """Return whether the row continues the indicator above: it shares its points, or has only more criteria."""
