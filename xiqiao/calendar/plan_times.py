@@ -99,9 +99,11 @@ def _parse_days(text: str, first_day: str) -> str:
     year = "" if re.match(r"\d{4}", text) else f"{first_day[:4]}年"
     month = "" if not year or is_yearless(text) else f"{int(first_day[5:7])}月"
     try:
-        return str(planned_days(f"{year}{month}{text}"))
+        days = str(planned_days(f"{year}{month}{text.removeprefix('月')}"))  # 月底 becomes 5月底
     except ValueError:
         return ""
+    is_only_added_month = month and ends_of(days) == ends_of(str(planned_days(f"{year}{month}")))  # as for 待定
+    return "" if is_only_added_month else days
 
 
 def _hours(*, in_day_column: str, start: str, end: str) -> tuple[time | None, time | None]:
