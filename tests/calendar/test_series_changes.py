@@ -1,5 +1,6 @@
 """这次和以后: a series is another from one of its dates on, or is no more; what people know keeps its identity."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -122,12 +123,14 @@ def test_what_was_changed_by_hand_stays_and_the_rest_follows(repeat, change, dra
     november, december = [event for event in events_of(series) if event.nominal >= NOVEMBER]
     move_event(november, at(date(2026, 11, 9)), at(date(2026, 11, 9), "16:00"), "台风")
     plan = draw_up("东一", december.day, title="每月主题党日", place_words="村委会二楼", audience=["东一", "东二"])
+    plan = replace(plan, reply_until=at(date(2026, 12, 6)))
     edit_event(december, plan, reason="", drawn_from=december.version)
     db.session.commit()
     november, december = events_of(change(series, place_words="樵山文化中心", rhythm=TWELFTH))
     assert (november.day, november.place_label) == (date(2026, 11, 9), "樵山文化中心")
     assert (december.day, december.place_label) == (date(2026, 12, 14), "村委会二楼")
     assert texts_of(december)["audience"] == "东一、东二党员"
+    assert december.reply_until == at(date(2026, 12, 13))
 
 
 def test_surplus_is_cancelled_where_it_was_known_and_deleted_where_it_was_not(repeat, change):
@@ -216,6 +219,13 @@ def test_an_end_leaves_what_has_been_held_before_its_date_by_the_rhythm(repeat, 
     end_series(series, date(2026, 12, 5), "停办", by=person("zhou"), at=at(on), today=on)
     db.session.commit()
     assert [event.state for event in events_of(series)] == [EventState.PUBLISHED] * 4 + [EventState.CANCELLED]
+
+
+def test_an_end_cancels_what_a_weekend_put_off_to_its_day(repeat, person):
+    series = repeat(until=YEAR_END)
+    monday = date(2026, 12, 7)  # that of Saturday the fifth
+    end_series(series, monday, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
+    assert [event.day for event in events_of(series) if event.state is EventState.CANCELLED] == [monday]
 
 
 def test_an_end_leaves_what_was_moved_by_hand_before_its_day_and_may_fall_on_the_last_day(repeat, person):

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import Select, select
+from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
@@ -92,9 +92,9 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
     Drafts are deleted, and published events cancelled.
     """
     _refuse_change(series, since, reason=reason, today=today)
-    events = [
-        event for event in db.session.scalars(events_from(series, since)) if is_dropped(event, since=since, today=today)
-    ]
+    # Select by the day that people see: holidays or a move may have put it on the other side of `since`.
+    from_then = select(Event).where(Event.series_id == series.id, Event.day >= since).order_by(Event.nominal)
+    events = [event for event in db.session.scalars(from_then) if is_to_come(event, today)]
     old_values = {"until": to_json_value(series.until), "planned_until": to_json_value(series.planned_until)}
     _close(series, since)
     record("series.ended", by=by, about=series, since=day(since), events=len(events), reason=reason)
@@ -132,18 +132,13 @@ def _close(series: Series, since: date) -> None:
     series.bump()
 
 
-def events_from(series: Series, since: date) -> Select[Event]:
-    """Select the events of a series whose regular date is `since` or later."""
-    return select(Event).where(Event.series_id == series.id, Event.nominal >= since).order_by(Event.nominal)
-
-
 def is_to_come(event: Event, today: date) -> bool:
     """Return whether the event is neither cancelled nor held, and after today."""
     return event.state in OPEN_STATES and event.day > today
 
 
 def is_dropped(event: Event, since: date, today: date) -> bool:
-    """Return whether ending the series at `since` drops the event. One moved by hand to an earlier day is kept."""
+    """Return whether a change from `since` on drops a surplus event. One moved by hand before it is kept."""
     return is_to_come(event, today) and not (event.is_own_way and event.day < since)
 
 
@@ -195,8 +190,10 @@ class _Rewriting:
         if old is None:
             return {}
         by_date: dict[int, dict[date, Event]] = {unit.id: {} for unit in old.units if unit.id in unit_ids}
-        events = events_from(old, self.since).where(Event.unit_id.in_(unit_ids)).options(*WHOLE_EVENTS)
-        for event in db.session.scalars(events).unique():
+        events = select(Event).where(
+            Event.series_id == old.id, Event.nominal >= self.since, Event.unit_id.in_(unit_ids)
+        )
+        for event in db.session.scalars(events.options(*WHOLE_EVENTS)).unique():
             by_date.setdefault(event.unit_id, {})[event.nominal or event.day] = event
         dates = {occurrence.nominal for occurrence in occurrences(old, self.since, self.planned_until)}
         return {

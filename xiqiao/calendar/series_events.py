@@ -76,12 +76,15 @@ def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
     old_values = vars(old_plan)
     changes = {name: value for name, value in vars(own_plan).items() if not _is_same(value, old_values[name])}
     times = own_plan if event.is_own_way else plan
+    reply_until = own_plan.reply_until
+    if reply_until is not None:  # a series has no deadline, so the event's own moves with it
+        reply_until += times.starts_at - own_plan.starts_at
     return replace(
         replace(plan, **changes),
         starts_at=times.starts_at,
         ends_at=times.ends_at,
         is_whole_day=times.is_whole_day,
-        reply_until=times.reply_until,
+        reply_until=reply_until,
     )
 
 
