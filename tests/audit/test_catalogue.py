@@ -16,6 +16,7 @@ from xiqiao.audit.catalogue import describe
             "停用了账号 {reason.__class__}：{0} {title} %s",
         ),
         ("account.disabled", "何某", {}, "停用了账号 何某：—"),
+        ("task.corrected", "修路", {"changes": {"期限": ["无", "5月1日"]}}, "更正了任务 修路"),
         ("act.of.a.later.version", "何某", {"x": 1}, "act.of.a.later.version"),
     ],
 )

@@ -113,7 +113,7 @@ def _transaction(session: Session) -> SessionTransaction | None:
 
 
 def _masked(facts: Mapping[str, Any]) -> dict[str, Any]:
-    """Mask the phone numbers, which the log never holds whole."""
+    """Mask the phone numbers in the facts `phone` and `changes`. Other facts, such as a reason, stay as typed."""
     masked: dict[str, Any] = {key: masked_phone(value) if key == "phone" else value for key, value in facts.items()}
     if "changes" in masked:
         masked["changes"] = {label: [_masked_text(text) for text in pair] for label, pair in masked["changes"].items()}
