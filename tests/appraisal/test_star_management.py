@@ -47,6 +47,7 @@ class TestAStar:
             (ChangeKind.RECHECK, {"since": DECIDED + timedelta(days=1)}, "今天以后"),
             (ChangeKind.RECHECK, {"since": DECIDED - timedelta(days=1)}, "早于定级"),
             (ChangeKind.RECTIFY, {"deadline": DECIDED}, "整改期限"),
+            (ChangeKind.DOWNGRADE, {}, "新的星级"),
             (ChangeKind.WITHDRAWAL, {}, "现在不能登记"),
             (ChangeKind.RECTIFIED, {}, "现在不能登记"),
         ):
@@ -180,6 +181,7 @@ class TestAPlaceOfTwoRounds:
         def tell():
             _, (old, given_none, _) = concluded()
             _, (new, *_) = concluded({"东一": ["20"] * 5, "东二": ["0"] * 5}, title="2027年星级评定", year=2027)
+            old.round.stage_since = new.round.stage_since + timedelta(seconds=1)  # registered late
             return old.id, new.id, given_none.id
 
         old, new, given_none = in_db(tell)

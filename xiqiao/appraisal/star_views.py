@@ -14,6 +14,7 @@ from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.star_list import past_stars_in, past_years, present_stars, town_table
 from xiqiao.appraisal.star_record import StarRecord
 from xiqiao.appraisal.stars import (
+    CHOSEN_LEVEL_CHANGES,
     LEVEL_CHANGES,
     change_star,
     confirm_change,
@@ -57,7 +58,7 @@ class StarChangeForm(EditForm):
     def for_kind(cls, kind: ChangeKind, star_record: StarRecord) -> Self:
         form = cls(data={"kind": kind.value, "since": today(), "version": star_record.version})
         form.star.choices = choices((level, STARS[level]) for level in star_record.possible_levels(kind))
-        if kind not in (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION):
+        if kind not in CHOSEN_LEVEL_CHANGES:
             form.drop("star")
         if kind is not ChangeKind.RECTIFY:
             form.drop("deadline")

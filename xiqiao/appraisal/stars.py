@@ -27,16 +27,21 @@ from xiqiao.rulebook.queries import in_force
 
 #: Changes of the star level. They need the minutes of a meeting and the confirmation of a second person.
 LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.REMOVAL, ChangeKind.CORRECTION)
+#: Changes for which a person chooses the new level.
+CHOSEN_LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION)
 
 
 def star_records(place_id: int | None = None) -> list[StarRecord]:
-    """Return the stars of decided and of signed rounds, latest first, for one place or for all."""
+    """Return the stars of decided and of signed rounds, latest first, for one place or for all.
+
+    The year of a round counts first, since its 定级 may be registered after the next year's list was signed.
+    """
     has_stars = or_(Round.stage == Stage.DECIDED, and_(Round.signed_on.is_not(None), Round.stage != Stage.STOPPED))
     query = select(Station).join(Station.round).where(has_stars)
     if place_id is not None:
         query = query.where(Station.place_id == place_id)
     query = query.options(joinedload(Station.round), joinedload(Station.unit), joinedload(Station.place))
-    stations = db.session.scalars(query.order_by(Round.stage_since.desc(), Round.id.desc())).all()
+    stations = db.session.scalars(query.order_by(Round.year.desc(), Round.stage_since.desc(), Round.id.desc())).all()
     station_ids = [station.id for station in stations]
     decisions = _last_decisions(station_ids)
     rows = db.session.scalars(select(StarChange).where(StarChange.station_id.in_(station_ids)).order_by(StarChange.id))
@@ -211,7 +216,11 @@ def _star_after(star_record: StarRecord, kind: ChangeKind, chosen_star: int | No
         return replace(star_record, changes=star_record.remaining_changes[:-1]).star
     if kind is ChangeKind.REMOVAL:
         return 0
-    return star_record.star if chosen_star is None else chosen_star
+    if kind not in CHOSEN_LEVEL_CHANGES:
+        return star_record.star
+    if chosen_star is None:
+        raise RuleBroken("请选择新的星级。", "star")
+    return chosen_star
 
 
 def past_stars_of(place_id: int) -> Sequence[PastStar]:
