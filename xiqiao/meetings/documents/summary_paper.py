@@ -13,12 +13,20 @@ from xiqiao.meetings.documents.topic_blocks import UNFINISHED, result_sentence
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.records import Record, RecordedAbsence, Topic
 
-#: Lines below 会议决定：. These are a list 一、二、, or the next line with the list items that follow it.
-LINES_BELOW = r"\s*\n一、.*(?:\n+[二三四五六七八九十]+、.*)*|\s*\n.+(?:\n+[ 　]*(?:\d+[.．、）)]|[（(•①-⑳]|.是).*)*"
-#: A sentence of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
+#: List that is numbered 一、二、.
+CHINESE_LIST = r"\s*\n一、.*(?:\n+[二三四五六七八九十]+、.*)*"
+#: The next line, with the list items that follow it: 2. or （二） or 二是.
+OTHER_LIST = r"\s*\n.+(?:\n+[ 　]*(?:\d+[.．、）)]|[（(•①-⑳]|.是).*)*"
+#: Passage of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
 DECIDED = re.compile(
-    r"(?:(?<=[。\n])|^)[ 　]*(?:经[^。，\n]*，)?(?:决议|(?:会议|大会|支部)(?:一致)?(?:决定|同意|议定|明确))[^。\n]*。?"
-    rf"(?:(?<=[：:])(?:{LINES_BELOW}))?"
+    rf"""
+    (?:(?<=[。\n])|^)[ 　]*(?:\d+[.．、][ ]?)?         # beginning of a sentence or list item
+    (?:经[^。，\n]*，)?
+    (?:决议(?!草案)|(?:会议|大会|支部)(?:一致|研究|讨论)?(?:决定|同意|议定|明确))
+    [^。\n]*。?(?:[二三四五六七八九十]是[^。\n]*。?)*    # the rest, with 二是…。三是…。
+    (?:(?<=[：:])(?:{CHINESE_LIST}|{OTHER_LIST}))?     # the list below a colon
+    """,
+    re.VERBOSE,
 )
 
 
