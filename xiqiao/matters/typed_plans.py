@@ -22,9 +22,16 @@ DATE_SIGNS = "-—–−./。"
 #: Date and name of a milestone. All characters after the month that could belong to a date are read as its day, so
 #: 6月初 and 6月1日至30日 are refused as a whole. The name needs a space before it, except after 月, 日, 底 or 前.
 MILESTONE = re.compile(
-    rf"(?:(?P<year>\d{{4}})[{DATE_SIGNS}年])?(?P<month>\d\d?)(?:月[份末]?|[{DATE_SIGNS}](?=\d))"
-    rf"(?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)(?:[以之]?前(?!期))?+"
-    r"(?:[\s,，、:：]++|(?<=[月份末日底前]))(?![-—~～至到]\s*\d)(?P<name>.+)"
+    rf"""
+    (?:(?P<year>\d{{4}})[{DATE_SIGNS}年])?
+    (?P<month>\d\d?)(?:月[份末]?|[{DATE_SIGNS}](?=\d))
+    (?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)
+    (?:[以之]?前(?![期往]))?+                      # “by”, unless 前 begins the name
+    (?:[\s,，、:：]++|(?<=[月份末日底前]))
+    (?![-—~～至到]\s*\d|[上中下]旬|\s)             # the date does not go on
+    (?P<name>.+)
+    """,
+    re.VERBOSE,
 )
 #: Whole date with spaces, as text from Word has it: 6 月 15 日.
 SPACED_DATE = re.compile(r"^(?:\d{4}\s*年\s*)?\d\d?\s*月\s*\d\d?\s*日")
