@@ -54,7 +54,15 @@ def test_somebody_is_found_among_people_however_they_are_written():
         assert is_among("罗耀祥", people), people
         assert is_among("1. 罗 耀 祥", people), people
     assert is_among("李强（一组）", "李强")
-    for name, people in (("李丽", "李丽华"), ("李丽", "李 丽 华"), ("李强（一组）", "李强（二组）"), ("罗耀祥", "")):
+    assert is_among("陈永和", "陈永和和李明")
+    for name, people in (
+        ("陈志", "陈志和"),
+        ("李明（东一）", "李明 （东二）"),
+        ("李丽", "李丽华"),
+        ("李丽", "李 丽 华"),
+        ("李强（一组）", "李强（二组）"),
+        ("罗耀祥", ""),
+    ):
         assert not is_among(name, people), people
 
 

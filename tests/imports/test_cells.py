@@ -75,6 +75,7 @@ READ = [
     (column_of(Place, "capacity").read, "约1人", 1),
     (column_of(Place, "capacity").read, 100000, 100000),
     (split_people, "陈小二 陈小三", ["陈小二", "陈小三"]),
+    (split_people, "陈小二（书记） 陈小三", ["陈小二（书记）", "陈小三"]),
     (split_people, "陈小二, 陈小三", ["陈小二", "陈小三"]),
     (split_people, "欧阳 小丽华", ["欧阳 小丽华"]),
     (split_people, "陈 小二 陈小三", ["陈 小二 陈小三"]),

@@ -70,8 +70,8 @@ def is_among(name: str, people: str) -> bool:
 
 def _names_in(line: str) -> Iterator[str]:
     """Yield whatever may be a name in a line: 和 may join two people, or belong to a name."""
-    for part in re.split(r"[、，,;；/:：]|\s{2,}", line):
-        for fragment in (part, *re.split("[和与及]", part)):
+    for part in re.split(r"[、，,;；/:：]|\s{2,}", re.sub(r"\s+(?=[(（])", "", line)):
+        for fragment in (part, *re.split("[和与及](?=[^和与及(（])", part)):
             yield fragment
             yield from _spaced(fragment)
 

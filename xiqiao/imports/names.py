@@ -20,17 +20,17 @@ def name_alone(name: Any) -> str:
 
 
 def split_people(text: str) -> list[str]:
-    """Split a cell with several names: 陈二、陈三, or 陈小二 陈小三. Remarks in brackets stay with their name."""
+    """Split a cell with several names: 陈二、陈三, or 陈小二 陈小三. Remarks in brackets stay with their name.
+
+    Spaces split only a text that is too long for one name, since 陈 二 and 欧阳 小丽华 are one person.
+    """
     parts = [part.strip() for part in re.split(r"[、，,;；/](?![^(（]*[)）])", text) if part.strip()]
     if len(parts) > 1 and all(1 < len(name_alone(part)) <= LONGEST_NAME for part in parts):
         return parts
     spaced_names = text.split()
-    if (
-        len(spaced_names) > 1
-        and len("".join(spaced_names)) > LONGEST_NAME
-        and all(1 < len(word) < LONGEST_NAME for word in spaced_names)
-    ):
-        return spaced_names  # but 陈 二 is one name
+    lengths = [len(name_alone(word)) for word in spaced_names]
+    if len(lengths) > 1 and sum(lengths) > LONGEST_NAME and all(1 < length < LONGEST_NAME for length in lengths):
+        return spaced_names
     return [text]
 
 
