@@ -57,7 +57,7 @@ def facts(person):
     def read(on, *units, who="feng", **search):
         wanted = DaySearch([unit_named(name) for name in units], **search)
         (choice,) = days_to_choose(wanted, viewer_of(person(who)), on, on)
-        return {fact.sign: f"{'!' * fact.is_clash}{fact.text}" for fact in choice.facts}
+        return {fact.subject: f"{'!' * fact.is_clash}{fact.text}" for fact in choice.facts}
 
     return read
 

@@ -55,9 +55,9 @@ class DaySearch:
 
 @dataclass(frozen=True)
 class DayFact:
-    """Reason for or against a day. `sign` is 休, PEOPLE, PLACE or LECTURER."""
+    """Reason for or against a day. `subject` is 休, PEOPLE, PLACE or LECTURER."""
 
-    sign: str
+    subject: str
     text: str
     is_clash: bool = True
 
@@ -102,7 +102,7 @@ class Clash(NamedTuple):
 
     first: date
     last: date
-    sign: str
+    subject: str
     text: str
     mark: str
     palette: str = ""
@@ -118,25 +118,25 @@ def days_to_choose(search: DaySearch, viewer: Viewer, since: date, until: date) 
         for clash in find_clashes(search, viewer, since=since, until=until):
             if clash.last - clash.first < CAMPAIGN_LENGTH:
                 for day in days_between(max(clash.first, since), min(clash.last, until)):
-                    clashes[day, clash.sign].append(clash.text)
+                    clashes[day, clash.subject].append(clash.text)
                     last_clashes[day] = clash
     subjects = {PEOPLE: search.audience_units, PLACE: search.place_id, LECTURER: search.lecturer_id}
     choices = []
     for day, sign in signs_of(since, until).items():
         facts = [DayFact("休", f"{sign.notice_name}放假")] if sign.is_holiday else []
-        facts += [_fact(kind, clashes[day, kind]) for kind, subject in subjects.items() if subject]
+        facts += [_fact(subject, clashes[day, subject]) for subject, is_asked in subjects.items() if is_asked]
         choice = DayChoice(day, sign, is_worked=is_working_day(day, notices), facts=facts)
         if last := last_clashes.get(day):
-            choice = replace(choice, is_full=last.sign != PEOPLE, mark=last.mark, palette=last.palette)
+            choice = replace(choice, is_full=last.subject != PEOPLE, mark=last.mark, palette=last.palette)
         choices.append(choice)
     return choices
 
 
-def _fact(sign: str, clashes: Sequence[str]) -> DayFact:
+def _fact(subject: str, clashes: Sequence[str]) -> DayFact:
     if not clashes:
-        return DayFact(sign, FREE_TEXTS[sign], is_clash=False)
+        return DayFact(subject, FREE_TEXTS[subject], is_clash=False)
     rest_text = f"，另有 {len(clashes) - MOST_DESCRIBED} 项" if len(clashes) > MOST_DESCRIBED else ""
-    return DayFact(sign, "；".join(clashes[:MOST_DESCRIBED]) + rest_text)
+    return DayFact(subject, "；".join(clashes[:MOST_DESCRIBED]) + rest_text)
 
 
 def _clashes_of_units(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
@@ -153,7 +153,7 @@ def _clashes_of_units(search: DaySearch, viewer: Viewer, since: date, until: dat
             yield Clash(
                 line.day,
                 line.last_day,
-                sign=PEOPLE,
+                subject=PEOPLE,
                 text=text,
                 mark=line.theme.sign,
                 palette=line.theme.palette.value,
@@ -171,10 +171,10 @@ def _clashes_of_invitees(search: DaySearch, viewer: Viewer, since: date, until: 
         if may_know:
             text = f"{time_on(event, event.day)} {event.title}，{count} 人去"
             yield Clash(
-                event.day, last, sign=PEOPLE, text=text, mark=event.theme.sign, palette=event.theme.palette.value
+                event.day, last, subject=PEOPLE, text=text, mark=event.theme.sign, palette=event.theme.palette.value
             )
         else:
-            yield Clash(event.day, last, sign=PEOPLE, text=f"有 {count} 人没空", mark="约")
+            yield Clash(event.day, last, subject=PEOPLE, text=f"有 {count} 人没空", mark="约")
 
 
 @built_once
@@ -203,9 +203,9 @@ def _clashes_of_bookings(search: DaySearch, viewer: Viewer, since: date, until: 
             continue
         text = f"{time_on(event, event.day)} {event.title if may_read else '已有安排'}"
         if event.place_id and event.place_id == search.place_id:
-            yield Clash(event.day, event.last_day, sign=PLACE, text=text, mark="满")
+            yield Clash(event.day, event.last_day, subject=PLACE, text=text, mark="满")
         if event.lecturer_id and event.lecturer_id == search.lecturer_id:
-            yield Clash(event.day, event.last_day, sign=LECTURER, text=text, mark="满")
+            yield Clash(event.day, event.last_day, subject=LECTURER, text=text, mark="满")
 
 
 def _is_overlapping(event: Event, minutes: tuple[int, int]) -> bool:

@@ -30,8 +30,9 @@ LEAD_TIME = timedelta(hours=1)
 class Outline:
     """Facts of a sitting, to begin its record or to correct it.
 
-    Several `units` share the agenda; each has its own roll. `expected`, `present` and `kept_at` are only for records
-    that are kept elsewhere.
+    Several `units` share the agenda; each has its own roll. `start_record` ignores `chair_name` and `recorder_name`,
+    since each unit begins with its usual people. `expected`, `present` and `kept_at` are only for records that are
+    kept elsewhere.
     """
 
     title: str

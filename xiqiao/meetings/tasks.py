@@ -246,7 +246,7 @@ def withdraw_task(task: Task, *, by: Person) -> None:
 
 def names_in(owner_name: str) -> list[str]:
     """Split a list of names, such as 罗耀祥、冯月好. Spaces divide names too, but 李　明 is one person."""
-    names = []
+    names: list[str] = []
     for part in re.split(r"[、，,;；/]", owner_name):
         words = part.split()
         is_spaced_name = {len(word) for word in words} == {1}

@@ -52,7 +52,7 @@ class BeginPage:
         )
 
     def apply_button(self, act: str) -> Response:
-        """Apply a button that only changes the form, and show the page again."""
+        """Apply a button that does not begin the round, and show the page again. Only `place` stores something."""
         if act == "all_judges":
             self.form.judges.data = [*self.accounts]
         elif act == "all":
