@@ -109,6 +109,12 @@ def test_only_an_account_that_is_member_alone_is_remembered(in_db, visitor):
         with in_db:
             session = one(Session, account_id=account(login).id, ended_at=None)
             assert session.expires_at - session.began_at == timedelta(hours=hours)
+    with in_db:
+        account("hebo").totp_secret = secret = "A" * 32
+    person = visitor()
+    sign_in(person, "hebo", NEW_PASSWORD["password"], remember="y")
+    answer = person.post("/sign-in/second-factor", code=pyotp.TOTP(secret).now(), status=303)
+    assert "Expires" in answer.response.headers.getlist("Set-Cookie")[-1], "also after a second step"
 
 
 @pytest.mark.parametrize(("login", "minutes"), [("feng", 30), ("gu", 120), ("hebo", 30)])

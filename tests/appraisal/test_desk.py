@@ -187,6 +187,9 @@ class TestTheUnitOfAStation:
         assert "限期整改" not in visitor("jie").open("/"), "that station has closed"
         assert "摘牌：东二服务站" in visitor("wen").open("/")
         assert "正在整改，期限是" in visitor("feng").open("/stations/1/star")
+        monkeypatch.setattr(desk, "today", lambda: DECIDED + timedelta(days=31))
+        assert "限期整改：东一服务站" in visitor("feng").open("/"), "it stays when it is overdue"
+        monkeypatch.setattr(desk, "today", lambda: DECIDED)
         in_db(lambda: settled(loaded_station(1), ChangeKind.DOWNGRADE, star=4, reason="没有改好"))
         page = visitor("feng").open("/")
         assert "降级：东一服务站</b> <small>现在是四星。没有改好" in page

@@ -79,6 +79,8 @@ class TestTheSheet:
         again = judge.open(path)
         assert ">4</span> / 4" in again
         assert "门牌缺失" in again
+        judge.submit(again, path, **fields({}, {"1": "门牌破损"}), status=303)
+        assert "门牌破损" in judge.open(path), "the reason alone was changed"
 
     def test_keeps_nothing_of_a_form_that_is_refused_and_all_of_what_was_typed(self, app, sheet_page):
         judge, path, page = sheet_page

@@ -10,7 +10,7 @@ from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event
 from tests.calendar.conftest import coming_day_off, published, unit_named
-from xiqiao.calendar import day_fields
+from xiqiao.calendar import date_views, day_fields
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_fields import PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
@@ -45,6 +45,13 @@ DAY = date(2030, 3, 15)
 def test_a_typed_day_is_said_in_words(visitor, which, typed, words):
     page = visitor("hebo").open(f"/calendar/days/words/{which}?on_whatever={typed}")
     assert " ".join(re.sub("<[^>]+>", "", page.html).split()) == words
+
+
+def test_the_words_guess_a_missing_year_as_the_field_does(visitor, monkeypatch):
+    monkeypatch.setattr(date_views, "today", lambda: date(2026, 12, 23))
+    hebo = visitor("hebo")
+    for which, year in (("planned", 2027), ("coming", 2026)):
+        assert f"{year}年8月2日" in hebo.open(f"/calendar/days/words/{which}?day=8-2"), which
 
 
 # -- a month to pick from

@@ -243,6 +243,7 @@ def test_an_open_activity_for_which_people_signed_up_stays_open(visitor, publish
     assert "已有 1 人报名，不能改成“单位内的党员”" in refusal
     feng.fill_in(path, reply_until=today() + timedelta(days=3))
     assert f"请报名，到{short_day(today() + timedelta(days=3))}为止" in feng.open(f"/calendar/events/{event.id}/text")
+    assert feng.open(path).form(path)["fields"]["reply_until"] == str(today() + timedelta(days=3))
 
 
 def test_a_stale_form_shows_both_versions_in_words(visitor, stored):
