@@ -145,6 +145,8 @@ def test_a_page_drawn_for_one_account_saves_nothing_as_another(visitor):
     own_visitor, other_visitor = visitor("feng"), visitor("hebo")
     page, token = own_visitor.open("/suggestions/new"), other_visitor.token()
     assert "另一个账号" in other_visitor.submit(page, "/suggestions/new", text=LONG, csrf_token=token, status=409)
+    other_visitor.headers = own_visitor.headers  # a script names the account in a header alone
+    assert "另一个账号" in other_visitor.post("/suggestions/new", htmx=True, text=LONG, drawn_for="")
 
 
 @pytest.mark.parametrize(

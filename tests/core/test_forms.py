@@ -28,7 +28,8 @@ from xiqiao.core.fields import (
     whole_number,
 )
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.forms import EditForm, Form
+from xiqiao.core.forms import EditForm, Form, display_text
+from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place, PlaceAccess
 from xiqiao.rulebook.views import RuleForm
 
@@ -94,6 +95,11 @@ def test_one_fault_has_one_message(app, text):
         form = SlipForm(formdata=MultiDict(dict.fromkeys(("day", "at", "count"), text)))
         form.validate()
         assert [len(form[name].errors) for name in ("day", "at", "count")] == [1, 1, 1]
+
+
+def test_two_versions_of_a_time_are_compared_as_on_a_clock(app):
+    with app.test_request_context("/"):
+        assert display_text(870, SlipForm().at) == "14:30"
 
 
 def test_a_whole_number_is_read_however_it_is_typed():
@@ -185,9 +191,12 @@ def test_enter_after_a_reason_presses_no_button_of_danger(app):
 def test_a_field_of_what_has_been_says_that_a_day_is_not_yet():
     class Past(QueryForm):
         moved = DayField("日期", is_past=True)
+        founded = field_of(Unit.founded_on)
 
     form = Past(MultiDict({"moved": f"{today() + timedelta(days=40):%m月%d日}"}))
     assert "还没有到" in form.moved.process_errors[0]
+    day = (today() - timedelta(days=220)).replace(day=1)
+    assert Past(MultiDict({"founded": f"{day.month}月1日"})).founded.data == day, "though the next such day is nearer"
 
 
 class ChoosingForm(Form):

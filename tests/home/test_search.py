@@ -151,6 +151,7 @@ def test_pages_are_found_by_what_people_call_them(app, person):
             words, label = case.split(":")
             assert label in found(person("lin"), words)["页面"], words
         assert found(person("hebo"), "路灯") == {"页面": ["反映一件事"]}
+        assert found(person("lin"), "通讯录 联系人")["页面"] == ["三级网络"], "every word must fit"
         assert "党员名单" not in str(found(person("hebo"), "花名册"))
 
 

@@ -52,6 +52,7 @@ def test_a_column_for_each_post_or_year_is_read(take_in):
         ("谭永福", "东二书记"),
         ("苏雪梅", "东二组织委员"),
     ]
+    assert [row.cells["phone"] for row in staged_rows(batch)] == ["13900000011", "13900000012"]
 
 
 def test_posts_may_stand_below_a_header_of_several(take_in):

@@ -214,6 +214,8 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     assert "导入 2 人" in person.open(path)
     other = upload(content=book([[*HEAD, "支部"], [*LU, "机一"]]))
     assert person.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "中共西樵镇机关第一支部委员会"
+    other = upload(content=book([[*HEAD, "支部"], [*LU, "东经济社"]]))
+    assert person.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "", "it fits several units"
     path = upload(content=book([[*HEAD, "支部"], [*LU, "樵西村东一"]]))
     page = person.open(path)
     assert ("导入 1 人" in page, "处已经说明" in page) == (True, True)

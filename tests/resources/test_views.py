@@ -104,6 +104,7 @@ def test_the_second_of_two_editors_sees_both_versions_in_words(visitor, read_row
     second_page, first_page = second.open("/places/7/edit"), first.open("/places/7/edit")
     first.submit(first_page, "/places/7/edit", kind="meeting_room", address="榕树南", status=303)
     answer = second.submit(second_page, "/places/7/edit", address="榕树北", status=409)
+    assert answer.document.text("title").startswith("错误：")
     assert all(text in answer for text in ("榕树南", "榕树北", "会议室", "党群服务站"))
     assert ">所属单位</a>" not in answer, "what does not differ is not compared"
     second.submit(second_page, "/places/7/edit", version=None, name="改名", status=409)
