@@ -163,6 +163,13 @@ def test_days_of_an_xls_in_a_chinese_format_without_a_pattern_are_read():
     assert [cells[5] for _, _, cells in sheet.rows[1:]] == [{"d": "2005-07-01"}, {"d": "1985-06-15"}]
 
 
+def test_struck_cells_of_an_xls_keep_the_numbers_of_their_rows(tmp_path):
+    plain_font, struck_font = bytes.fromhex("31001500c80000"), bytes.fromhex("31001500c80008")
+    content = (LISTS / "chinese-dates.xls").read_bytes().replace(plain_font, struck_font)
+    (sheet,) = unpack(on_disk(content, tmp_path), "名册.xls")
+    assert [number for number, index in sheet.struck if index == 0] == [1, 2, 3]
+
+
 def test_a_formula_that_nobody_reckoned_is_told(tmp_path):
     content = book([[*HEAD, "人数"], [*HE[:5], '=A1&""', "=1+1"]])
     (sheet,) = unpack(on_disk(content, tmp_path), "名册.xlsx")

@@ -166,3 +166,7 @@ def test_the_notice_says_what_was_decided_and_with_what_plan_and_is_signed_by_th
     assert (vote.lead, until.lead, whom.lead) == ("表决结果：", "公开时间：", "有意见的：")
     assert ("打樵东村86800000" in whom.text, signed.author) == (True, "樵东村村民委员会")
     assert [publisher(unit(name)) for name in ("樵乐社区", "东一")] == ["樵乐社区居民委员会", "东一经济社"]
+    last_vote = next(step for step in matter.steps if step.entry == "voting.representatives")
+    for entry, name in (("voting.villagers", "村民会议"), ("voting.households", "村民会议（户代表）")):
+        last_vote.entry = entry
+        assert f"{name}，应到" in notice_text(matter), entry

@@ -15,7 +15,10 @@ from xiqiao.core.db import db
 from xiqiao.home import views
 from xiqiao.meetings import desk
 from xiqiao.meetings import duty_views as board_pages
+from xiqiao.meetings.duties import Period, Rhythm
+from xiqiao.meetings.duty_actions import urgent_duties
 from xiqiao.meetings.duty_models import Waiver
+from xiqiao.meetings.duty_queries import board_of
 from xiqiao.meetings.models import Source
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.rulebook.actions import change_rule
@@ -50,6 +53,15 @@ def test_a_duty_stands_on_the_desk_in_the_last_days_of_its_month(on, visitor):
     for days, is_there in ((0, True), (10, True), (11, False)):
         on(LAST - timedelta(days=days))
         assert ("6月 待开" in wen.open("/").words) is is_there, days
+
+
+def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days(context):
+    bare()
+    enable("东一", on=date(LAST.year, 4, 1))
+    board = board_of([unit_named("东一").path], Period(date(LAST.year, 4, 1), 3))
+    for days, is_urgent in ((20, True), (21, False)):
+        rhythms = {duty.rule.rhythm for duty in urgent_duties(board, LAST - timedelta(days=days))}
+        assert (Rhythm.QUARTER in rhythms) is is_urgent, days
 
 
 def test_a_village_has_a_row_for_each_branch_and_others_have_none(on, visitor):

@@ -21,6 +21,7 @@ keep_meeting@chaired        .    o   o    .  .   .   .     .  o     o   .   o   
 confirm_meeting@draft       .    .   .    .  .   .   .     .  .     o   .   .    .  .    .
 confirm_meeting@chaired     .    .   .    .  .   .   .     .  .     o   .   .    .  o    .
 confirm_meeting@secret      .    .   .    .  .   .   .     .  .     .   .   .    .  o    .
+confirm_meeting@one_item    .    .   .    .  .   .   .     .  .     .   .   .    .  o    .
 read_criticism@draft        .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
 read_criticism@chaired      .    o   o    .  .   .   .     .  .     .   .   o    .  o    .
 read_meeting_files@draft    o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
@@ -38,9 +39,11 @@ def things(context):
         "secret": ready("东一", chair="何炳坤", kinds=("life_meeting",)),
         "final": finalised("东一"),
         "marked": ready("东一"),
+        "one_item": ready("东一", chair="何炳坤"),
         "life": ready("东一", kinds=("life_meeting",)),
     }
     made["marked"].sitting.items[-1].is_criticism = True
+    made["one_item"].sitting.items[-1].is_criticism = True
     db.session.commit()
     keys = {name: meeting.id for name, meeting in made.items()}
     return {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}

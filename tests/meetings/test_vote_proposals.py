@@ -32,6 +32,7 @@ def test_what_is_unclear_is_left_to_the_form(start):
     vote, _ = proposed(meeting, f"{text}监票人郭月娥，计票人罗锦添。")
     assert (vote.issued, vote.returned, vote.invalid, vote.abstained, vote.written) == (9, 8, 1, 3, 1)
     assert (vote.introducers, vote.scrutineer, vote.teller) == ("李少芬", "郭月娥", "罗锦添")
+    assert proposed(meeting, "讨论装灯，发出10张，收回10张，赞成8票，反对1票，废票1张。")[0].invalid == 1
     group = start("第一小组", kinds=("group_meeting",))
     vote, _ = proposed(group, text)
     assert (vote.decision_key, vote.person_name, vote.written) == ("voting.resolution", "", 0)

@@ -142,6 +142,9 @@ def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
     assert acts == [f"member.{act}" for act in ("enrolled", "fact_added", "fact_corrected", "moved", "fact_corrected")]
     papers = [copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (ago(4), ago(3))]
     assert papers == ["介绍信", ""]
+    left_out = enter(enrol("莫卧床"), K.LEFT_OUT, "2025-01-01", **LEFT_OUT, consent_on=ago(9), approval_on=ago(8))
+    ended = copy_of(left_out, until=ago(1), by=None, at=now())
+    assert (ended.consent_on, ended.approval_on) == (ago(9), ago(8))
 
 
 def test_contradictions_from_before_are_mended_piece_by_piece():

@@ -91,6 +91,9 @@ def test_an_election_is_typed_a_candidate_a_line(visitor, key, votes, in_db):
     assert "李丽华：只写了赞成票，合计没有核对" in feng.open(f"/meetings/{key}")
     firsts = in_db(lambda: [vote["candidates"][0] for vote in content_of(loaded(key))["votes"]])
     assert [(each["against"], each["abstained"]) for each in firsts] == [(0, 1), ("—", "—")]
+    take(feng, key, "election", candidates=f"何丙 {electors - 1}", invalid=1, **ballot)
+    (alone,) = in_db(lambda: content_of(loaded(key))["votes"][-1]["candidates"])
+    assert (alone["against"], alone["abstained"]) == (0, 0), "all valid ballots"
 
 
 def test_people_on_no_roll_are_typed(visitor, key):
