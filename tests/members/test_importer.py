@@ -49,6 +49,7 @@ POSTS = """单位,党小组,姓名,职务,任职日期,依据
 东一,第九小组,何炳坤,组长,2026-12-1 | 不清楚是哪个党小组
 东一,,郭美玲,组长,2026-12-1 | 不清楚是哪个党小组
 东二,,谭永福,组长,2026-12-1 | 东二新组组长
+西一,,潘秀珍,委员,2026-12-1 | 西一委员
 东一,,潘秀珍,委员,2026-12-1 | 有 2 个叫这个名字
 东二,,谭永福,书记,2026-5-31 | 苏雪梅在这段时间任书记
 东二,,苏雪梅,书记,2026-6-1 | 东二书记
@@ -107,6 +108,7 @@ def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context
 
 def test_imported_posts_are_handed_out_and_not_taken_back_once_left(context):
     enrol("潘秀珍", short="东一")
+    enrol("潘秀珍", short="西一", birth="1975-02")
     create_unit(UnitKind.PARTY_GROUP, "东二新组", "新组", unit("东二"))
     for kind in ("secretary", "committee_member"):
         span = {"since": date(2026, 1, 1), "until": date(2026, 5, 31)}

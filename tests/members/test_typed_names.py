@@ -39,6 +39,8 @@ def test_whoever_is_not_known_is_named_without_the_number(context):
     assert names_of([member(MAI), *members_named(FENG, "names")]) == f"{MAI}\n{FENG}", "who left is no namesake"
     former_member.name = "何炳坤"
     assert members_named("何炳坤", "names", former_members=[former_member]) == [former_member]
+    former_member.standing = Standing.GUEST
+    assert members_named("何炳坤", "names") == [former_member], "a guest is known too"
 
 
 def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name(context):

@@ -82,3 +82,4 @@ def test_a_branch_is_joint_only_if_its_form_is_called_so():
     ]
     forms = [form_by_names(UnitKind.ENTERPRISE_BRANCH, name) for name in names]
     assert forms == [UnitForm.BRANCH] * 2 + [UnitForm.JOINT_BRANCH] * 3
+    assert form_by_names(UnitKind.ENTERPRISE_BRANCH, "两新", "轻纺城联合党支部") is UnitForm.JOINT_BRANCH

@@ -143,4 +143,5 @@ def test_a_row_that_contradicts_its_unit_is_a_conflict_and_a_vaguer_one_changes_
         (["东一", None, "经济社", "西樵镇"], "上级应是"),
     ]:
         assert sentence in reasons(take_in(book([head, row]), "units")), row
+    assert "同一张表里已有这个单位" in reasons(take_in(book([head, ["西二"], ["西二", "西二党支部"]]), "units"))
     assert actions(take_in(book([head, ["西二", "西二党支部", None, None, "2012-7"]]), "units")) == [Action.SAME]

@@ -22,6 +22,7 @@ def test_a_title_says_whose_list_it_is_before_the_sheet_and_the_file(context):
         (("东二", "东二"), "东二", ()),
         (("名册", "新村", "机关支部"), None, (unit("机关一支部"),)),
         (("樵西村第九支部党员名册", "东二"), None, None),  # not that of another village
+        (("樵西村党员名册",), None, (unit("西一"),)),
         (("东二党员 党支部名称：东二", "Sheet1", "名单"), "东二", ()),  # headings that come down to the same
         (("东二 党支部名称：东一", "Sheet1", "名单"), None, None),
         (("各党支部党员名册", "Sheet1", "2026年党员名册"), None, ()),

@@ -67,6 +67,8 @@ def test_a_change_that_cannot_be_is_refused(office):
         move(namesake, unit("樵东村"), office)
     with pytest.raises(RuleBroken, match="今天以后"):
         move(new_branch, unit("樵东村"), office, today() + timedelta(days=1))
+    organ = unit("机关一支部")
+    assert (organ.may_be_below(unit("西樵镇")), organ.may_be_below(organ)) == (True, False)
 
 
 def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_does_not(office):

@@ -86,6 +86,7 @@ def test_a_lecturer_has_topics_in_order_and_may_be_a_member_of_that_name(speaker
     edit_resource(new_lecturer, speaker(topics=("三", "一"), phone="13900000001"), drawn_from=1, by=None)
     rows = db.session.scalars(select(LecturerTopic.words).where(LecturerTopic.lecturer_id == new_lecturer.id))
     assert [*rows] == ["三", "一"]
+    assert new_lecturer.search_key.endswith("三 一"), "the search knows every topic"
     changes = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first().facts["changes"]
     assert changes["课题"] == ["一、二、三", "三、一"]
     assert changes["手机"][1] == "139****0001", "the log never holds a whole phone"

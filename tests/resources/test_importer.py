@@ -111,6 +111,7 @@ def test_a_name_that_several_places_below_a_village_have_is_a_question(take_in):
 
 def test_a_place_that_stands_twice_in_a_workbook_is_read_once(take_in):
     assert actions(take_in(NEW, NEW)) == [Action.NEW, Action.CONFLICT]
+    assert actions(take_in(KNOWN, [*KNOWN[:2], "樵东村", *KNOWN[3:]])) == [Action.UPDATE, Action.CONFLICT]
 
 
 def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back(take_in, place):
