@@ -110,7 +110,7 @@ def test_a_withdrawn_post_leaves_the_handovers_that_did_not_come_from_it(context
 def test_the_list_to_sign_says_what_went_to_whom_and_the_words_of_tasks_to_those_concerned(visitor, in_db):
     with in_db:
         secretary_of("温家兴", "樵东村")
-        task_given("东一", owner="温家兴", due=MONDAY)
+        task_given("东一", owner="温家兴同志", due=MONDAY)
         task_given("东一", owner="麦小苗").text = "打扫"
         criticism = task_given("东一", owner="温家兴")
         criticism.text, criticism.item.is_criticism = "少喝酒", True

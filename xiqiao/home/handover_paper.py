@@ -8,6 +8,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.authority import person_here
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
+from xiqiao.core.names import is_among
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signatures, Table
 from xiqiao.core.text import day
 from xiqiao.home.handover_models import Handover
@@ -34,7 +35,7 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
         former_owners = {
             name for until, names in task.owners_before or () if until >= since for name in names_in(names)
         }
-        if handover.done_at is None or handover.name in former_owners:
+        if handover.done_at is None or is_among(handover.name, "、".join(former_owners)):
             text = "批评意见的整改，内容见任务页" if is_from_criticism(task) else task.text
             yield text, day(task.due_on) if task.due_on else "—"
 
