@@ -23,7 +23,7 @@ from xiqiao.imports.importers import Action, RowOutcome, conflict, split_keys
 COMPARED_VALUES = {"title": "名称", "place": "地点", "contact": "联系人", "content": "内容"}
 
 
-class Candidate(NamedTuple):
+class PossibleMatch(NamedTuple):
     """Pair of an existing event and a row of the plan that may mean it."""
 
     event: Event
@@ -59,7 +59,7 @@ def find_events(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> di
     return matches
 
 
-def _candidates(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> list[Candidate]:
+def _candidates(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> list[PossibleMatch]:
     """Pair each plan with every event of its title and unit that is not in `matched`."""
     similar = select(Event).where(
         Event.title.in_({plan["title"] for plan in plans}),
@@ -69,7 +69,7 @@ def _candidates(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> li
     events = db.session.scalars(similar.options(*WHOLE_EVENTS).order_by(Event.id)).unique()
     by_title_and_unit = grouped_rows(((event.title, event.unit_id), event) for event in events)
     return [
-        Candidate(
+        PossibleMatch(
             event,
             plan_uid=plan["uid"],
             planned_start=datetime.fromisoformat(plan["starts_at"]),
