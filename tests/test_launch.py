@@ -56,7 +56,7 @@ def test_the_address_that_is_printed_is_one_for_colleagues(monkeypatch):
     monkeypatch.setattr(launch, "HOST", "0.0.0.0")
     for said, address in (("10.0.0.8 fd00::2", "10.0.0.8"), ("", "这台机器的地址")):
         monkeypatch.setattr(systemd.subprocess, "run", lambda *_, said=said, **__: SimpleNamespace(stdout=said))
-        assert f"http://{address}:" in launch.where_to_open()
+        assert f"http://{address}:" in launch.address_text()
 
 
 def test_the_secret_key_is_made_once_and_is_its_owners_alone(tmp_path):
@@ -335,7 +335,7 @@ def test_outward_the_server_alone_is_started_and_answers_nothing_else(new_instan
     until(lambda: len(psutil.Process(started.pid).children(recursive=True)) >= 2)
     paths = ("/healthz", "/", "/sign-in", "/accounts", "/c/1-x")
     assert [got(port, path) for path in paths] == [200, 404, 404, 404, 404]
-    assert len(psutil.Process(started.pid).children(recursive=True)) == 2, "no worker of its own"
+    until(lambda: len(psutil.Process(started.pid).children(recursive=True)) == 2)  # no worker; the preparation ends
     started.terminate()
     started.join(30)
     assert started.exitcode == 0
