@@ -1,4 +1,4 @@
-"""How long guesses, locks and sessions count, also if the clock once ran ahead."""
+"""Expiry of guesses, locks and sessions, also if the clock once ran ahead."""
 
 from datetime import datetime, timedelta
 

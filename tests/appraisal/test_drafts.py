@@ -72,7 +72,7 @@ def test_the_category_is_guessed_from_the_title(name, category):
 
 
 def checked(app, line, **typed):
-    """How the only line of a table is marked, or its faults, once these fields were typed on the page that checks it."""
+    """Return the scale or the faults of a table's only line, after typing these fields on the page that checks it."""
     lines = read_text(f"一级指标,二级指标,评分标准,分值,类型\n{line}\n").lines
     with app.test_request_context(method="POST", data={f"{name}_2": text for name, text in typed.items()}):
         lines = with_points(lines, request.form)

@@ -33,7 +33,7 @@ from xiqiao.core.db import db
 from xiqiao.rulebook.queries import in_force
 
 #: Key under which the cookie holds the secret.
-SECRET = "sid"  # noqa: S105
+SECRET = "sid"  # noqa: S105  # the name of a key in the cookie
 #: Least time between two updates of `seen_at`.
 TOUCH_SECONDS = 60
 #: A judge who holds only these roles works on site with a phone, and has a longer idle time.
