@@ -90,6 +90,11 @@ def test_what_was_finished_before_its_last_day_is_finished_today(person):
     assert projects_on(person("lin"), today())[0]
 
 
+def test_a_ticked_milestone_is_reached():
+    confirmed(take_in(book([HEAD, [*LIGHTS[:6], "4.30 设计✓\n11.30 完工", *LIGHTS[7:]]])))
+    assert projects()[0].stage == "完工"
+
+
 def test_money_below_its_heading():
     read = money_below("资金（万元）")
     assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
@@ -135,6 +140,8 @@ def test_periods_without_days_and_the_year_of_a_list():
     assert quarter.changed["完成时限"][1] == f"{YEAR}年9月30日"
     assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
     assert parse_period("2025年第三季度", 2026, today()) == (date(2025, 7, 1), date(2025, 9, 30))
+    assert parse_period("3-11月", 2026, today()) == (date(2026, 3, 1), date(2026, 11, 30))
+    assert [parse_period(text, 2026, today()) for text in ("明年年底", "2026年3月起")] == [None, None]
     assert "请核对" in unread.changed
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]

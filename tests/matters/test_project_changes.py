@@ -73,13 +73,18 @@ def test_a_milestone_that_was_pressed_by_mistake_is_open_again_and_in_no_paper()
 
 def test_a_report_for_an_earlier_day_is_compared_with_the_facts_of_that_day(person):
     project = planned()
-    for on in (today(), soon(-3)):
-        report_progress(project, text="", spent=Decimal(260_000), problem="", on=on, edit=edit(project))
+    for days, spent in ((-1, 260_000), (-3, 260_000), (0, 260_000), (-1, 180_000)):
+        report_progress(project, text="", spent=Decimal(spent), problem="", on=soon(days), edit=edit(project))
     sums = [ProjectSnapshot(project, on=on, late_before=on).sheet.spent for on in (soon(-4), soon(-3), today())]
     assert sums == [None, 260_000, 260_000]
     dropped(begun(Track.PROJECT, listed_as=""))
     (snapshot,), candidates = projects_on(person("lin"), today())
     assert (project_cells(snapshot)["存在问题"], candidates) == ("已用资金超过计划", [])
+
+
+def test_the_bulletin_does_not_count_a_dropped_project_as_running():
+    snapshot = project_snapshot(dropped(planned()), today(), today())
+    assert "：调整 1 个。" in str(bulletin(period_of(Rhythm.MONTH, today()), today(), [snapshot], ""))
 
 
 def test_a_plan_that_cannot_be_is_refused():

@@ -6,7 +6,7 @@ from urllib.parse import unquote
 from openpyxl import load_workbook
 from sqlalchemy import select
 
-from tests.matters.telling import LINE, accepted, account, answered, done, load, rated, reported, unfolded, unit
+from tests.matters.telling import LINE, accepted, account, answered, begun, done, load, rated, reported, unfolded, unit
 from tests.matters.test_figures import rejected
 from tests.meetings.conftest import task_given
 from xiqiao.core.clock import today
@@ -43,11 +43,11 @@ def test_the_list_is_asked_by_whatever_it_shows(visitor, in_db, matter):
 
 
 def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_db, matter):
-    in_db(lambda: (rejected(answered()), rated(done(rejected(answered())))))
+    in_db(lambda: (rejected(answered()), rated(done(rejected(answered()))), begun(Track.FUNDED, listed_as="")))
     wen = visitor("wen")
     assert wen.open("/matters?state=all").html.count(">不满意<") == 1
     page = wen.open("/matters?state=all&lamp=on_time")
-    assert [f'"/matters/{key}"' in page for key in (1, 2, 3)] == [False, True, False]
+    assert [f'"/matters/{key}"' in page for key in (1, 2, 3, 4)] == [False, True, False, False]
     rows = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all").data)).active.values
     assert [(*row[4:7], row[9], bool(row[11])) for row in rows if row[1] == "微实事"] == [
         (BRANCH, VILLAGE, "受理", "快到期", False),
@@ -95,6 +95,12 @@ def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db
         (visitor("chen"), {}, "m"),
     ):
         assert person.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
+
+
+def test_the_clerk_of_a_branch_without_groups_reports_for_a_caller(visitor, in_db, monkeypatch):
+    monkeypatch.setattr("xiqiao.matters.begin_views.units_to_record_for", lambda _: [unit("东一")])
+    visitor("feng").fill_in("/matters/new", text="井盖松了", name="佘赛花")
+    assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")
 
 
 def test_a_task_and_a_visit_become_a_matter_in_words_for_those_who_read_it(visitor, in_db):

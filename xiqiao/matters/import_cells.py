@@ -18,7 +18,7 @@ FINISHED = re.compile(
     r"|(已经?|进度|完成率?)*100%(完成)?|已(投入使用|通过验收)|1|√|是"
 )
 #: Separator between the start and the end of a period.
-RANGE = re.compile(r"至|到|—+|–|[~～〜]|(?<=\d)[-－](?=\d{4})|(?<=[月日])[-－]")
+RANGE = re.compile(r"至|到|—+|–|[~～〜]|(?<=\d)[-－](?=\d{4}|\d\d?月)|(?<=[月日])[-－]")
 WHOLE_YEAR = re.compile(r"全年|当年|年内|本年度?|长期.*")
 YEAR_END = re.compile(r"(\d{4})?\s*年?年底")
 #: Unit of the amounts in a header such as 资金（万元）.
@@ -31,8 +31,7 @@ def read_period(cell: Any) -> cells.Value:
     """Read a day, a month or a period as text. A number is an Excel serial date or a date such as 20260630."""
     if isinstance(cell, dict) and cell.get("dayless"):
         return str(cell["d"])[: len("YYYY-MM")]  # a date cell that is formatted as a month
-    is_number = isinstance(cell, int | float) and not isinstance(cell, bool)
-    is_number = is_number or (isinstance(cell, str) and re.fullmatch(r"\d{5}|\d{8}", cell) is not None)
+    is_number = type(cell) in (int, float) or re.fullmatch(r"\d{5}|\d{8}", str(cell))
     return cells.partial_date(cell) if is_number else cells.text_of(cell) or None
 
 
@@ -70,6 +69,8 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
     parts = [part.strip() for part in RANGE.split(text) if part.strip()]
     if not parts or WHOLE_YEAR.fullmatch(text.strip()):
         return since, date(year, 12, 31)
+    if re.search("起|开[始工]|启动|动工", parts[-1]):  # 3月起 names the first day, and no deadline
+        return None
     year_prefix = "" if re.match(r"\s*\d{4}", text) else f"{year}年"
     try:
         if len(parts) > 1:
@@ -84,7 +85,7 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
 
 
 def _last_day(text: str, default_year: int, today: date) -> date:
-    if year_end := YEAR_END.search(text):
+    if year_end := YEAR_END.match(text):
         return date(int(year_end[1] or default_year), 12, 31)
     line = f"{''.join(text.split())} {COMPLETION}"  # the parser requires a name, and a date without spaces
     last_day, _ = parse_milestone(line, today, default_year)
@@ -92,7 +93,7 @@ def _last_day(text: str, default_year: int, today: date) -> date:
 
 
 def parse_milestones(text: str, until: date, year: int, today: date) -> tuple[list[tuple[str, str]], str]:
-    """Return the milestones as JSON, and the unparsed text.
+    """Return the ISO day and the name of each milestone, and the unparsed text.
 
     If any line is invalid or ends after `until`, there are no milestones, and the whole text is returned as a note.
     """

@@ -111,7 +111,10 @@ class ProjectsImporter(ModelImporter):
         return [_outcome(row, units, listed_names, year=day.year, today=today) for row in rows if row.is_sound]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Matter:
-        """Create the project, and do its steps up to 定责, or all of them if the list says that it is finished."""
+        """Create the project, and do its steps up to 定责, or all of them if the list says that it is finished.
+
+        Milestones with a ✓, as in our own download, are reached too, up to the first one without.
+        """
         facts = facts_in(plan)
         today = local(confirmed.at).date()
         project = begin_matter(
@@ -125,10 +128,11 @@ class ProjectsImporter(ModelImporter):
             by=confirmed.by,
             at=confirmed.at,
         )
-        while (step := next_step(project.steps)) and (plan["is_done"] or project.responsible is None):
+        while (step := next_step(project.steps)) and (
+            plan["is_done"] or project.responsible is None or f" {step.name}✓" in plan.get("milestone_text", "")
+        ):
             _enter_step(project, step, plan=plan, confirmed=confirmed)
-        progress_text = plan.get("told")
-        if progress_text:
+        if progress_text := plan.get("told"):
             sheet = sheet_now(project)
             edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
             report_progress(project, text=progress_text, spent=sheet.spent, problem=sheet.problem, on=today, edit=edit)
@@ -147,9 +151,14 @@ def _enter_step(project: Matter, step: Step, plan: Mapping[str, Any], confirmed:
     edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
     if step.entry == MILESTONES:
         milestones = [(date.fromisoformat(on), name) for on, name in plan["milestones"]]
-        on = project.begun_on
         plan_project(
-            project, project.unit, facts=facts, milestones=milestones, reason=confirmed.basis, on=on, edit=edit
+            project,
+            project.unit,
+            facts=facts,
+            milestones=milestones,
+            reason=confirmed.basis,
+            on=project.begun_on,
+            edit=edit,
         )
     elif step.entry == EVALUATION:
         finish_step(
@@ -234,6 +243,7 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
         "unit": re.sub(r"\s*\n\s*", "、", texts["unit"]),  # kept as written: it may name a town department
         "is_done": is_done,
         "milestones": milestones,
+        "milestone_text": texts["milestones"],
         "planned": planned,
         "source": texts["source"] or source,
         "spent": texts["spent"].partition("\t")[0] or spent,

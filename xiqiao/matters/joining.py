@@ -17,11 +17,9 @@ from xiqiao.matters.actions import Edit, add_event, refuse_stale_edit, update_st
 from xiqiao.matters.closing import start_after_pause
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
 from xiqiao.matters.queries import ROW, joined_into, read_whole, visible_matter, visible_matters
-from xiqiao.matters.reports import find_open_report_near
+from xiqiao.matters.reports import find_open_report_near, in_village_of
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.search_index import tokens
-from xiqiao.organisation.models import first_level_of
-from xiqiao.organisation.queries import ids_inside
 
 MOST_COMPARED = 200
 MOST_SHOWN_ON_PAGE = 3
@@ -47,14 +45,12 @@ def _readable_text(matter: Matter, person: Person) -> str:
 
 def joinable_to(matter: Matter, person: Person) -> list[Matter]:
     """Return open reports of the same village or holder that this person may read, the most similar first."""
-    village = ids_inside([first_level_of(matter.unit.path) or matter.unit.path])
-    is_near = or_(Matter.unit_id.in_(village), Matter.holder_id == matter.holder_id)
     reports = visible_matters(person).where(
         Matter.id != matter.id,
         Matter.track == Track.SMALL,
         Matter.state == MatterState.OPEN,
         Matter.is_direct.is_(matter.is_direct),
-        is_near,
+        or_(in_village_of(matter.unit), Matter.holder_id == matter.holder_id),
     )
     newest = db.session.scalars(reports.options(*ROW).order_by(Matter.id.desc()).limit(MOST_COMPARED))
     own_text = _readable_text(matter, person)

@@ -33,7 +33,7 @@ NOTHING = "nothing"
 #: Placeholder in a track for the vote that 重要事项清单 prescribes.
 LISTED = "listed"
 #: Form of the titles from `provisional_title`. No column marks them, so `accepting.retitle` refuses typed titles of
-#: this form.
+#: this form. A project that is begun or imported with such a title counts as untitled until it is renamed.
 PROVISIONAL_TITLE = re.compile(r".+，\d\d?月\d\d?日")
 IS_JOINED = text("joined_to_id IS NOT NULL")
 HAS_RECORD = text("meeting_id IS NOT NULL")
@@ -265,8 +265,10 @@ class Step(Model):
     expected: Mapped[int | None]
     present: Mapped[int | None]
     meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"))
-    #: First and last day of a notice. For a milestone, the day on which it was planned and its deadline.
-    #: A 受理 or 答复 that was taken back keeps its original day and deadline here.
+    #: The meaning of `since` and `until` depends on the kind of step:
+    #: - notice: its first and last day;
+    #: - milestone: the day on which it was planned, and its deadline;
+    #: - 受理 or 答复 that was taken back: its original day and deadline.
     since: Mapped[date | None]
     until: Mapped[date | None]
 

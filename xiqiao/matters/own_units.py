@@ -12,7 +12,7 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, town
 
-#: Tracks that only staff can begin. Everybody can report a 微实事.
+#: Tracks that pages offer staff to begin; 民生微实事 is not offered. Everybody can report a 微实事.
 STAFF_TRACKS = (Track.VILLAGE, Track.COOPERATIVE, Track.PROJECT)
 #: Kinds of units that may use a track. The other tracks are for any unit.
 DECIDING_KINDS = {

@@ -87,8 +87,8 @@ def plan_project(
 ) -> None:
     """Store the plan of a project (定责). A later change needs a `reason`, and replaces the open milestones.
 
-    `facts` maps fields of `ProjectSheet` to their values. A plan without milestones gets a single one, 完成, on
-    its last day. Raises Outdated, RuleBroken.
+    `facts` maps fields of `ProjectSheet` to their values, and must have `starts_on` and `ends_on`. A plan without
+    milestones gets a single one, 完成, on its last day. Raises Outdated, RuleBroken.
     """
     ends_on = facts["ends_on"]
     _refuse_wrong_days(milestones, starts_on=facts["starts_on"], ends_on=ends_on)
@@ -115,8 +115,9 @@ def plan_project(
         add_event(project, MatterEvent.PLANNED, text=reason, edit=edit, sentence=changes, facts=new_facts)
         update_state(project, on, edit.at)
         store_change(project)
-    reason = reason or "定责"
-    record("matter.planned", by=edit.by, about=project, unit=unit.short_name, until=day(ends_on), reason=reason)
+    record(
+        "matter.planned", by=edit.by, about=project, unit=unit.short_name, until=day(ends_on), reason=reason or "定责"
+    )
 
 
 def _refuse_wrong_days(milestones: Milestones, starts_on: date | None, ends_on: date) -> None:
@@ -178,7 +179,9 @@ def report_progress(
     refuse_stale_edit(project, edit)
     if on > local(edit.at).date():
         raise RuleBroken("日期不能在今天以后。", "on")
-    new_facts, changes = _changed_facts(sheet_on(project, on), {"spent": spent, "problem": problem})
-    add_event(project, MatterEvent.PROGRESS, text=text, edit=edit, on=on, sentence=changes, facts=new_facts)
+    # Unchanged facts are stored too, so that a report entered later for an earlier day does not replace them.
+    facts = {"spent": spent, "problem": problem}
+    _, changes = _changed_facts(sheet_on(project, on), facts)
+    add_event(project, MatterEvent.PROGRESS, text=text, edit=edit, on=on, sentence=changes, facts=facts)
     store_change(project)
     record("matter.noted", by=edit.by, about=project)

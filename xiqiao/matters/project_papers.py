@@ -84,11 +84,13 @@ def sheet_facts(snapshot: ProjectSnapshot) -> list[tuple[str, str]]:
     return [(label, text) for label, text in project_cells(snapshot).items() if text and label not in shown_elsewhere]
 
 
-#: Sections of the bulletin, each with its states, and its columns besides name and unit.
+PROGRESS_COLUMNS = ("里程碑", "本月进展", "存在问题")
+#: Sections of the bulletin, each with its states, and its columns besides name and unit. 调整 has dropped projects too.
 BULLETIN_SECTIONS = {
     "已完成": ((ProjectState.DONE,), ("完成情况", "群众评价")),
-    "推进中": ((ProjectState.RUNNING, ProjectState.CHANGED, ProjectState.IDLE), ("里程碑", "本月进展", "存在问题")),
-    "滞后": ((ProjectState.LATE,), ("里程碑", "本月进展", "存在问题")),
+    "推进中": ((ProjectState.RUNNING, ProjectState.IDLE), PROGRESS_COLUMNS),
+    "滞后": ((ProjectState.LATE,), PROGRESS_COLUMNS),
+    "调整": ((ProjectState.CHANGED,), PROGRESS_COLUMNS),
 }
 
 

@@ -189,7 +189,7 @@ def projects_on(person: Person, on: date) -> tuple[list[ProjectSnapshot], list[M
 
 def public_projects(branch: Unit | None) -> list[ProjectSnapshot]:
     """Return this year's projects of the village of this branch, if their plan is public."""
-    may_be_public = Matter.steps.any(Step.facts.contains('"is_public": true'))
+    may_be_public = Matter.steps.any(Step.facts.contains('"is_public": true'))  # a first, rough filter on the JSON text
     village = ids_in_village(branch)
     is_of_village = or_(Matter.unit_id.in_(village), Matter.responsible_id.in_(village))
     projects, _ = _projects_of(select(Matter).where(may_be_public, is_of_village), today())

@@ -17,7 +17,18 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import built_once
 from xiqiao.matters.deadlines import Clock, Lamp
-from xiqiao.matters.models import ACCEPT, ANSWER, RATING, Matter, MatterState, Report, Satisfaction, Step, Track
+from xiqiao.matters.models import (
+    ACCEPT,
+    ANSWER,
+    NO_LIMIT,
+    RATING,
+    Matter,
+    MatterState,
+    Report,
+    Satisfaction,
+    Step,
+    Track,
+)
 from xiqiao.matters.settings import SOON_DAYS
 from xiqiao.meetings.models import Meeting
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
@@ -149,7 +160,7 @@ def has_lamp(lamp: Lamp, deadline_clock: Clock) -> ColumnElement[bool]:
         Lamp.SOON: Matter.due_on.between(deadline_clock.today, deadline_clock.soon),
         Lamp.ON_TIME: Matter.due_on > deadline_clock.soon,
     }
-    return and_(Matter.state == MatterState.OPEN, due[lamp])
+    return and_(Matter.state == MatterState.OPEN, Matter.due_on != NO_LIMIT, due[lamp])
 
 
 def was_accepted() -> ColumnElement[bool]:

@@ -7,6 +7,7 @@ from flask_login import current_user
 from wtforms import BooleanField, StringField, ValidationError
 
 from xiqiao.accounts.models import Account
+from xiqiao.core.authority import may
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, contact_field, text_field
@@ -55,6 +56,31 @@ class PublicReportForm(ReportForm):
             raise ValidationError("这一栏请留空，再提交一次。")
 
 
+class SignedInReportForm(ReportForm):
+    """Report form for signed-in people. Staff can also choose a unit, and report on behalf of a caller."""
+
+    unit_id = ChosenField("哪个单位", coerce=int)
+    is_for_caller = BooleanField("替来电来访的群众登记")
+
+    def offer(self, units: Collection[Unit]) -> None:
+        """Set the choices of units. That field is dropped for a single unit, and the box for callers for non-staff."""
+        self.unit_id.choices = choices((unit.id, unit.short_name) for unit in units)
+        if len(units) < 2:
+            del self.unit_id
+        if not may("handle_matters"):
+            del self.is_for_caller
+
+    def is_for_somebody_else(self) -> bool:
+        """Return whether a clerk reports for a caller, by ticking the box or by entering another person's name."""
+        is_named = self.name.data not in ("", current_user.name)
+        return "is_for_caller" in self and (is_named or bool(self.is_for_caller.data))
+
+    def create_report(self, unit: Unit) -> Matter:
+        if self.is_for_somebody_else():
+            return self.save(unit, MatterOrigin.CALL, by=current_user)
+        return self.save(unit, MatterOrigin.ACCOUNT, by=current_user, account=current_user)
+
+
 class MatterObjectionForm(Form):
     objection = text_field("为什么还是要办", 2000, "请写明为什么还是要办。", rows=2)
 
@@ -86,27 +112,3 @@ def add_photographs(matter: Matter, received: Sequence[Received]) -> Matter:
             )
         matter.files.append(store_unlogged(photograph.inspected, photograph.name, by=by, at=now()))
     return matter
-
-
-class SignedInReportForm(ReportForm):
-    """Report form for signed-in people. Staff can also choose a unit, and report on behalf of a caller."""
-
-    unit_id = ChosenField("哪个单位", coerce=int)
-    is_for_caller = BooleanField("替来电来访的群众登记")
-
-    def offer(self, units: Collection[Unit]) -> None:
-        """Set the choices of units. A person with a single unit gets neither that field nor the box for callers."""
-        self.unit_id.choices = choices((unit.id, unit.short_name) for unit in units)
-        if len(units) < 2:
-            del self.unit_id
-            del self.is_for_caller
-
-    def is_for_somebody_else(self) -> bool:
-        """Return whether a clerk reports for a caller, by ticking the box or by entering another person's name."""
-        is_named = self.name.data not in ("", current_user.name)
-        return "is_for_caller" in self and (is_named or bool(self.is_for_caller.data))
-
-    def create_report(self, unit: Unit) -> Matter:
-        if self.is_for_somebody_else():
-            return self.save(unit, MatterOrigin.CALL, by=current_user)
-        return self.save(unit, MatterOrigin.ACCOUNT, by=current_user, account=current_user)

@@ -56,6 +56,7 @@ LONGEST_TITLE = 24
 PHONE_LINE_LENGTH = 12
 #: Leading number of a list item, such as “1、” or “一.”.
 NUMERAL = re.compile(r"\A\s*(?:\d{1,2}|[一二三四五六七八九十]{1,3})\s*[、.．)）]\s*(?!\d)")
+FIRST_SENTENCE = re.compile(r"[^。！？!?；;，,、\s][^。！？!?；;\n]*")
 
 
 def reports_with_news(person: Person) -> list[Matter]:
@@ -83,9 +84,8 @@ def reports_to_check(person: Person, since: date) -> Select[Matter]:
 
 def title_of(text: str) -> str:
     """Return the first sentence of a report, without phones, short enough for a list."""
-    sentences = re.split(r"[。！？!?；;\n]", NUMERAL.sub("", without_phones(text)).strip())
-    title = sentences[0].strip(" ，,、")
-    return title if len(title) <= LONGEST_TITLE else f"{title[: LONGEST_TITLE - 1]}…"
+    sentence = FIRST_SENTENCE.search(NUMERAL.sub("", without_phones(text)))
+    return shortened(sentence[0].rstrip(" ，,、") if sentence else text, LONGEST_TITLE)
 
 
 def display_title(matter: Matter) -> str:
@@ -150,9 +150,9 @@ def refuse_flood(unit: Unit, today: date) -> None:
 def find_by_receipt(code: str) -> Matter | None:
     """Return the report whose receipt has this code."""
     matter = db.session.scalars(select(Matter).where(Matter.id == (id_in(code) or 0)).options(*WHOLE)).unique().first()
-    if matter is None or matter.report is None:
-        return None
-    return matter if is_proved(code, RECEIPT, key=matter.id, nonce=matter.report.nonce) else None
+    if matter and matter.report and is_proved(code, RECEIPT, key=matter.id, nonce=matter.report.nonce):
+        return matter
+    return None
 
 
 def reporter_account(matter: Matter) -> Account | None:
@@ -167,14 +167,15 @@ def open_reports_at(station: Place) -> Sequence[Matter]:
 
 def open_reports_near(unit: Unit) -> Sequence[Matter]:
     """Return the newest open reports of the unit's village."""
-    return _newest_open_reports(_is_near(unit))
+    return _newest_open_reports(in_village_of(unit))
 
 
 def find_open_report_near(unit: Unit, matter_id: int) -> Matter | None:
-    return next(iter(_newest_open_reports(_is_near(unit), Matter.id == matter_id)), None)
+    return next(iter(_newest_open_reports(in_village_of(unit), Matter.id == matter_id)), None)
 
 
-def _is_near(unit: Unit) -> ColumnElement[bool]:
+def in_village_of(unit: Unit) -> ColumnElement[bool]:
+    """Return the condition that a matter is about the village of this unit."""
     return Matter.unit_id.in_(ids_inside([first_level_of(unit.path) or unit.path]))
 
 

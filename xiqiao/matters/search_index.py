@@ -39,7 +39,8 @@ def index_matter(matter: Matter) -> None:
 
 def index_rows(matter: Matter) -> list[str]:
     """Return the index rows of a matter in a fixed order, without any text that reporters wrote."""
-    is_restricted = matter.is_reported or matter.responsible_id is not None  # a planned project has more readers
+    # Not all readers of a report, or of a project with a responsible unit, may see its original text.
+    is_restricted = matter.is_reported or matter.responsible_id is not None
     own_texts = () if is_restricted else (matter.place, matter.text)
     step_texts = sorted(step.text for step in matter.steps if not step.is_of_reporter)
     return rows_of(without_phones("\n".join([matter.title, matter.code, *own_texts, *step_texts])))
