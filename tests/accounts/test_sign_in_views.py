@@ -10,7 +10,7 @@ from sqlalchemy import select
 from tests.accounts.test_role_grants import give
 from tests.cast import account, one
 from tests.visitor import Answer
-from xiqiao.accounts.authentication import WRONG, try_one_time_code
+from xiqiao.accounts.authentication import WRONG, use_one_time_code
 from xiqiao.accounts.devices import DEVICE_COOKIE
 from xiqiao.accounts.models import FailedAttempt, Session, digest
 from xiqiao.accounts.roles import Role
@@ -18,6 +18,7 @@ from xiqiao.accounts.sessions import SECRET
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import refusal_of
 from xiqiao.demo.township import PASSWORD
 
 NEW_PASSWORD = dict.fromkeys(("password", "repeated"), "kq7-zTn2-w")
@@ -241,12 +242,20 @@ def test_a_code_is_good_for_half_a_minute_more_or_less_and_guesses_are_throttled
         feng = account("feng")
         feng.totp_secret = secret
         codes = [pyotp.TOTP(secret).at(at + timedelta(seconds=30 * step)) for step in (-2, 2, -1, 1, 1, 0)]
-        assert [try_one_time_code(feng, code, at) for code in codes] == [False, False, True, True, False, False]
+        assert [not refusal_of(use_one_time_code, feng, code, at) for code in codes] == [
+            False,
+            False,
+            True,
+            True,
+            False,
+            False,
+        ]
         db.session.commit()
     person = visitor()
     sign_in(person)
     for _ in range(6):
-        person.post("/sign-in/second-factor", code="123456", status=422)
+        answer = person.post("/sign-in/second-factor", code="123456", status=422)
+    assert "分钟后再试" in answer
     assert in_db(lambda: db.session.query(FailedAttempt).count()) == 5, "later guesses are not even looked at"
 
 

@@ -100,21 +100,21 @@ def next_step(account: Account, *, has_second_factor: bool, at: datetime) -> str
     return None
 
 
-def try_one_time_code(account: Account, code: str, at: datetime) -> bool:
-    """Use up a code of the second factor, and return whether it was valid. A failure is counted and logged.
+def use_one_time_code(account: Account, code: str, at: datetime) -> None:
+    """Use up a code of the second factor. A failure is counted and logged. Raises RuleBroken, Throttled.
 
     The codes before and after the present one are valid too, since the clock of a phone may be off.
     """
     if is_throttled(account.login, account, at):
-        return False
+        raise Throttled
     step = int(at.timestamp()) // TOTP_SECONDS
     totp = pyotp.TOTP(account.totp_secret or "")
     for candidate in (step, step - 1, step + 1):
         if candidate > account.totp_last_step and pyotp.utils.strings_equal(code, totp.at(candidate * TOTP_SECONDS)):
             account.totp_last_step = candidate
-            return True
+            return
     record_failure(account.login, account, reason="动态口令不对", at=at)
-    return False
+    raise RuleBroken("动态口令不对或已用过，请用手机上最新的一组。", "code")
 
 
 def add_second_factor(account: Account, secret: str, code: str, at: datetime) -> None:

@@ -55,8 +55,8 @@ def sign_in_again() -> Response:
         if not form.validate_on_submit():
             raise RuleBroken("请填写密码。")
         authentication.check_password(account.login, form.password.data, at)
-        if account.totp_secret and not authentication.try_one_time_code(account, form.code.data or "", at):
-            raise RuleBroken("动态口令不对，请用手机上最新的一组。")
+        if account.totp_secret:
+            authentication.use_one_time_code(account, form.code.data or "", at)
     except RuleBroken as error:
         return sign_in_dialog(account, 422, error=error.sentence)
     if authentication.next_step(account, has_second_factor=True, at=at):

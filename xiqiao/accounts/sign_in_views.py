@@ -138,10 +138,8 @@ def complete_step(session: Session, *, has_second_factor: bool) -> Response:
 def second_factor() -> Response:
     session = pending_session(SECOND_FACTOR)
     form = CodeForm()
-    if form.validate_on_submit():
-        if authentication.try_one_time_code(session.account, form.code.data, now()):
-            return complete_step(session, has_second_factor=True)
-        form.refuse(RuleBroken("动态口令不对或已用过，请用手机上最新的一组。", "code"))
+    if form.accepts(lambda: authentication.use_one_time_code(session.account, form.code.data, now())):
+        return complete_step(session, has_second_factor=True)
     return page(
         "accounts/step.html",
         form.status,
