@@ -40,6 +40,9 @@ STORIES = {
         lambda: elect("何炳坤", "樵东村"),
         {OF_WEN: "现任书记是何炳坤", ("hebo", Role.SECRETARY, "樵东村"): "任樵东村书记，还没有授权"},
     ),
+    "换届, the new one's account is disabled": (
+        lambda: (elect("何炳坤", "樵东村"), disable("hebo")), {OF_WEN: "现任书记是何炳坤"}
+    ),
     "留党察看": (
         lambda: enter(member("jie"), FactKind.DISCIPLINARY_PROBATION, today().isoformat()), {OF_JIE: "受留党察看处分"}
     ),

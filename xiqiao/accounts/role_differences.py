@@ -70,7 +70,10 @@ class RoleDifference:
 
     @property
     def accepted(self) -> str:
-        """Return the reason for which the difference was accepted, or "". For a grant, a new cause voids it."""
+        """Return why the difference was accepted, or "".
+
+        For a grant, a new cause voids it. A post stays accepted, even if its holder gets an account later.
+        """
         if self.grant and self.grant.accepted_state != self.cause:
             return ""
         return self.subject.accepted
@@ -162,14 +165,14 @@ def _why_no_secretary(member: Member, heads: list[Post], *, is_former: bool) -> 
 
 
 def _posts_without_role(grants: Sequence[Grant], heads: dict[int, list[Post]]) -> Iterator[RoleDifference]:
-    """Yield the 书记 with an account and without the role. The role for a village covers its branches."""
+    """Yield the 书记 with an active account and without the role. The role for a village covers its branches."""
     posts = [post for posts_of_unit in heads.values() for post in posts_of_unit if post.kind is PostKind.SECRETARY]
     statement = select(Account).where(Account.member_id.in_([post.member_id for post in posts]))
     accounts = {account.member_id: account for account in db.session.scalars(statement)}
     units_led = grouped_rows((grant.account_id, grant.unit) for grant in grants if grant.role is Role.SECRETARY)
     for post in posts:
         account = accounts.get(post.member_id)
-        if account and not any(unit.contains(post.unit) for unit in units_led[account.id]):
+        if account and account.is_active and not any(unit.contains(post.unit) for unit in units_led[account.id]):
             why = f"任{post.unit.short_name}书记，还没有授权"
             yield RoleDifference(account, Role.SECRETARY, post, cause="no-role", why=why)
 
