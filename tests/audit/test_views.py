@@ -18,6 +18,7 @@ def test_each_condition_of_the_filter_holds(visitor, in_db):
         ("actor=冯月好", True),
         ("actor=%2312", True),
         ("actor=%2313", False),
+        ("actor=%239999999999&thing=member+9999999999&before=9999999999", False),
         ("actor=何炳坤", False),
         ("act=suggestion.made", True),
         ("act=grant.given", False),

@@ -14,9 +14,9 @@ from xiqiao.core.clock import start_of_day
 from xiqiao.core.db import db
 
 #: Filter for an actor by the id of the account: `#12`.
-ACTOR_ID = re.compile(r"#(\d{1,15})", re.ASCII)
+ACTOR_ID = re.compile(r"#(\d{1,9})", re.ASCII)
 #: Filter for a subject by its kind and id: `member 9`.
-REFERENCE = re.compile(r"([a-z_-]+)\s+(\d{1,15})")
+REFERENCE = re.compile(r"([a-z_-]+)\s+(\d{1,9})")
 #: The two functions that `register_redaction` stores.
 _redaction: dict[str, Callable[[], Any]] = {}
 

@@ -102,7 +102,7 @@ def _end_of_chain(session: Session) -> tuple[int, str]:
     transaction, seq, prev = session.info.get("end_of_chain", (None, 0, ""))
     if transaction is not None and transaction is _transaction(session):
         return seq, prev
-    session.flush()  # callers rely on this to get the ids of their new rows
+    session.flush()  # only before the first entry, so do not rely on it for the ids of new rows
     last = session.connection().execute(LAST).first()
     return (last.seq + 1, last.hash) if last else (1, GENESIS)
 

@@ -9,6 +9,7 @@ from xiqiao.audit.catalogue import CATALOGUE
 from xiqiao.audit.queries import filter_conditions, head, newest_entries, why_withheld
 from xiqiao.audit.record import LONGEST_TEXT, record_access
 from xiqiao.core.authority import Refused, by_roles, require
+from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.errors import error_response
 from xiqiao.core.fields import DayField, choices
 from xiqiao.core.filters import QueryForm
@@ -27,7 +28,7 @@ class LogFilter(QueryForm):
     since = DayField("从", [Optional()])
     until = DayField("到", [Optional()])
     #: Number of the last entry on the previous page.
-    before = IntegerField("", [Optional(), NumberRange(min=1, max=2**62)])
+    before = IntegerField("", [Optional(), NumberRange(min=1, max=LARGEST_ID)])
 
 
 bp = Blueprint("audit", __name__, url_prefix="/log")
