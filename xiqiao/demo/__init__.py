@@ -11,8 +11,9 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.demo.appraisal import make_rounds
 from xiqiao.demo.calendar import add_pictures, make_learning, make_year
-from xiqiao.demo.matters import make_matters, make_outreach
+from xiqiao.demo.matters import make_matters
 from xiqiao.demo.meetings import make_meetings
+from xiqiao.demo.outreach import make_outreach
 from xiqiao.demo.resources import make_resources
 from xiqiao.demo.township import CAST, PASSWORD, build, make_neighbours, make_township, progress
 from xiqiao.meetings.models import Meeting

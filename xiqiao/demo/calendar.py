@@ -20,7 +20,7 @@ from xiqiao.calendar.replies import reply, sign_up
 from xiqiao.calendar.series import new_series
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.working_days import Shift, day_of_lunar
-from xiqiao.core.clock import local, minute_of, start_of_day
+from xiqiao.core.clock import at_minute, local, minute_of
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.demo.material import picture, rows_of
@@ -37,6 +37,7 @@ class CalendarMaker:
 
     def __init__(self, people: dict[str, Account], at: datetime) -> None:
         self.people = people
+        self.office = people["zhou"]
         self.at = at
         self.today = local(at).date()
         self.themes = {theme.name: theme for theme in db.session.scalars(select(Theme))}
@@ -63,7 +64,7 @@ class CalendarMaker:
     ) -> Plan:
         """Return a plan with usual values. `kinds` holds keys separated by spaces, and `starts` a time such as 9:30."""
         hour, minute = map(int, starts.split(":"))
-        starts_at = start_of_day(day) + timedelta(hours=hour, minutes=minute)
+        starts_at = at_minute(day, 60 * hour + minute)
         defaults: dict[str, Any] = {
             "title": title,
             "theme": self.themes[theme],
@@ -83,12 +84,16 @@ class CalendarMaker:
     def plan_from_table(self, title: str, day: date, **overrides: Any) -> Plan:
         """Return the plan for an activity of the table `events`, on that day."""
         row: dict[str, Any] = self.rows_by_title[title] | overrides
-        row |= {"unit": self.unit(row["unit"]), "hours": float(row["hours"]), "wants_reply": "wants_reply" in row}
+        row |= {
+            "unit": self.unit(row["unit"]),
+            "hours": float(row["hours"]),
+            "wants_reply": bool(row.get("wants_reply")),
+        }
         return self.plan(day=day, audience=Audience(row.pop("audience", "units")), **row)
 
     def publish(self, title: str, day: date, **overrides: Any) -> Event:
-        event = plan_event(self.plan_from_table(title, day, **overrides), by=self.people["zhou"], at=self.at)
-        publish_event(event, by=self.people["zhou"], at=self.at)
+        event = plan_event(self.plan_from_table(title, day, **overrides), by=self.office, at=self.at)
+        publish_event(event, by=self.office, at=self.at)
         return event
 
     def repeat(
@@ -115,7 +120,7 @@ class CalendarMaker:
             units=units,
             **overrides,
         )
-        plan_series(series, by=self.people["zhou"], at=self.at, today=self.today, at_once=True)
+        plan_series(series, by=self.office, at=self.at, today=self.today, at_once=True)
 
 
 def make_year(people: dict[str, Account], at: datetime) -> None:
@@ -204,8 +209,8 @@ def publish_guides(maker: CalendarMaker) -> None:
             "headings": "传达学习\n民主议事\n本月实事进展",
             "source": "镇党建办月度安排",
         }
-        guide = save_guide(first_day.year, first_day.month, values, drawn_from=None, by=maker.people["zhou"])
-        publish_guide(guide, by=maker.people["zhou"], at=maker.at)
+        guide = save_guide(first_day.year, first_day.month, values, drawn_from=None, by=maker.office)
+        publish_guide(guide, by=maker.office, at=maker.at)
 
 
 def add_pictures(people: dict[str, Account], at: datetime) -> None:
@@ -250,8 +255,7 @@ def make_learning(people: dict[str, Account], at: datetime) -> None:
     plan = maker.plan_from_table("村里的变化我看见", maker.today + timedelta(days=16), lecturer=lecturer)
     ask_lecturer(plan, drawn_from=None, by=people["jie"], at=at)
     until = maker.today + timedelta(days=17)
-    evening = maker.today + timedelta(days=24)
-    event = maker.publish("樵山诗联征集和朗诵会", evening, artworks_until=until)
+    event = maker.publish("樵山诗联征集和朗诵会", until + timedelta(days=7), artworks_until=until)
     artwork = send_artwork(
         event,
         artwork=None,

@@ -1,4 +1,4 @@
-"""Matters (办事) and visits (直联) of the demonstration: a bus stop, a science park, a car park, and open matters."""
+"""Matters (办事) of the demonstration: a bus stop, a science park, a car park, and open matters."""
 
 from datetime import date, datetime, timedelta
 from decimal import Decimal
@@ -8,13 +8,11 @@ from sqlalchemy import select
 
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
-from xiqiao.core.clock import local, start_of_day
+from xiqiao.core.clock import at_hour, local
 from xiqiao.core.db import db
-from xiqiao.demo.material import picture, rows_of
+from xiqiao.demo.material import rows_of
 from xiqiao.demo.meetings import AFTERNOON, EVENING, LAST_ITEM, RecordMaker
 from xiqiao.demo.township import enrol, progress
-from xiqiao.files.store import store_file
-from xiqiao.files.uploads import inspect
 from xiqiao.matters.accepting import accept
 from xiqiao.matters.actions import Edit, add_note, begin_matter, finish_step
 from xiqiao.matters.closing import rate
@@ -28,11 +26,8 @@ from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks import close_task, give_task, set_task_target
 from xiqiao.meetings.votes.models import Method
 from xiqiao.meetings.votes.voting import Figures
-from xiqiao.members.models import Member
-from xiqiao.network.actions import save_brand, save_pledge
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.units import create_unit
-from xiqiao.outreach.actions import USUAL_ARRANGEMENT, arrange, begin_theme, write_visit
 
 BUS_STOP = "民乐桥头公交站没有雨棚和凳子，老人家下雨天站着等车，站牌也看不清。"
 PARK = "把五八工业区的旧厂房改造成科创园：统一收回、统一招商，租金按股分红，总投资由园区公司承担。"
@@ -41,7 +36,7 @@ PARK = "把五八工业区的旧厂房改造成科创园：统一收回、统一
 def make_matters(people: dict[str, Account], at: datetime) -> None:
     progress.info("办事")
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
-    found_branches(units, at)
+    create_branches(units, at)
     make_bus_stop(MatterMaker(people["zhou"], at, days_ago=60), units["樵乐社区"])
     make_park(MatterMaker(people["zhou"], at, days_ago=120), units["山根社区"])
     make_car_park(MatterMaker(people["zhou"], at, days_ago=300), units)
@@ -50,8 +45,7 @@ def make_matters(people: dict[str, Account], at: datetime) -> None:
     make_open_matters(people, units["东一"], at)
 
 
-def found_branches(units: dict[str, Unit], at: datetime) -> None:
-    """Found a branch in each of two communities."""
+def create_branches(units: dict[str, Unit], at: datetime) -> None:
     for community in ("樵乐社区", "山根社区"):
         short_name = f"{community.removesuffix('社区')}一支部"
         name = f"中共西樵镇{community}第一支部委员会"
@@ -75,7 +69,7 @@ class MatterMaker:
 
     def at(self, day_number: int) -> datetime:
         """Return ten in the morning of that day, but no moment in the future."""
-        return min(self.now, start_of_day(self.day(day_number)) + timedelta(hours=10))
+        return min(self.now, at_hour(self.day(day_number), 10))
 
     def edit_on(self, matter: Matter, day_number: int) -> Edit:
         return Edit(by=self.by, at=self.at(day_number), drawn_from=matter.version)
@@ -237,12 +231,11 @@ def enter_progress(maker: MatterMaker, project: Matter, row: dict[str, str]) -> 
     day = int(row["day"])
     text = row.get("text", "")
     if "spent" in row:
-        problem = row.get("problem", "")
         report_progress(
             project,
             text=text,
             spent=Decimal(row["spent"]),
-            problem=problem,
+            problem=row.get("problem", ""),
             on=maker.day(day),
             edit=maker.edit_on(project, day),
         )
@@ -312,49 +305,3 @@ def make_answered_matter(people: dict[str, Account], unit: Unit, at: datetime) -
     accept(matter, matter.steps[0], to=None, theme="养老", title="东一服务站门口的台阶太高", edit=acceptance)
     answer = Edit(by=people["wen"], at=at - timedelta(days=1), drawn_from=matter.version)
     finish_step(matter, current_step(matter), text="加了一级矮台阶和扶手，轮椅走侧门的坡道。", edit=answer)
-
-
-PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen", "村里的账，谁来问都说得清。"))
-
-
-def make_outreach(people: dict[str, Account], at: datetime) -> None:
-    today = local(at).date()
-    office = people["zhou"]
-    units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
-    villages = rows_of("served_villages")
-    in_teams = select(Member).where(Member.name.in_([name for row in villages for name in row["team"].split()]))
-    # In descending order the member of the cast, who was stored first, wins over later namesakes.
-    members = {member.name: member for member in db.session.scalars(in_teams.order_by(Member.id.desc()))}
-    for row in villages:
-        unit = units[row["village"]]
-        names = row["team"].split()
-        facts = USUAL_ARRANGEMENT | {
-            "content": f"{names[0]}为主体责任人",
-            "contact": row["contact"],
-            "contact_phone": "",
-        }
-        arrange(unit, [members[name] for name in names], **facts, by=office, at=at, today=today)
-        name = f"{row['brand']}.jpg"
-        photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is villages[-1] else None
-        save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)
-    until = today + timedelta(days=20)
-    begin_theme(
-        units["西樵镇"],
-        title="反诈宣传",
-        since=today,
-        until=until,
-        content="上门讲三句话：不信、不点、不转账。",
-        by=office,
-        at=at,
-    )
-    for row in rows_of("visits"):
-        unit = units[row["village"]]
-        by = people[row["login"]]
-        made_on = today - timedelta(days=int(row["days"]))
-        visit = write_visit(unit, visit=None, note=row["note"], made_on=made_on, drawn_from=None, by=by)
-        if need := row.get("need"):
-            report_matter(
-                unit, text=need, place="村口", origin=MatterOrigin.VISIT, account=by, origin_id=visit.id, by=by, at=at
-            )
-    for login, pledge in PLEDGES:
-        save_pledge(db.session.get_one(Member, people[login].member_id), pledge, by=people[login])

@@ -1,0 +1,63 @@
+"""直联 of the demonstration: teams and their visits, the 一村一品 of their villages, and two 三亮卡."""
+
+from datetime import datetime, timedelta
+
+from sqlalchemy import select
+
+from xiqiao.accounts.models import Account
+from xiqiao.core.clock import local
+from xiqiao.core.db import db
+from xiqiao.demo.material import picture, rows_of
+from xiqiao.files.store import store_file
+from xiqiao.files.uploads import inspect
+from xiqiao.matters.models import MatterOrigin
+from xiqiao.matters.reports import report_matter
+from xiqiao.members.models import Member
+from xiqiao.network.actions import save_brand, save_pledge
+from xiqiao.organisation.models import Unit
+from xiqiao.outreach.actions import USUAL_ARRANGEMENT, arrange, begin_theme, write_visit
+
+PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen", "村里的账，谁来问都说得清。"))
+
+
+def make_outreach(people: dict[str, Account], at: datetime) -> None:
+    today = local(at).date()
+    office = people["zhou"]
+    units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
+    villages = rows_of("served_villages")
+    in_teams = select(Member).where(Member.name.in_([name for row in villages for name in row["team"].split()]))
+    # In descending order the member of the cast, who was stored first, wins over later namesakes.
+    members = {member.name: member for member in db.session.scalars(in_teams.order_by(Member.id.desc()))}
+    for row in villages:
+        unit = units[row["village"]]
+        names = row["team"].split()
+        facts = USUAL_ARRANGEMENT | {
+            "content": f"{names[0]}为主体责任人",
+            "contact": row["contact"],
+            "contact_phone": "",
+        }
+        arrange(unit, [members[name] for name in names], **facts, by=office, at=at, today=today)
+        name = f"{row['brand']}.jpg"
+        photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is villages[-1] else None
+        save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)
+    until = today + timedelta(days=20)
+    begin_theme(
+        units["西樵镇"],
+        title="反诈宣传",
+        since=today,
+        until=until,
+        content="上门讲三句话：不信、不点、不转账。",
+        by=office,
+        at=at,
+    )
+    for row in rows_of("visits"):
+        unit = units[row["village"]]
+        by = people[row["login"]]
+        made_on = today - timedelta(days=int(row["days"]))
+        visit = write_visit(unit, visit=None, note=row["note"], made_on=made_on, drawn_from=None, by=by)
+        if need := row.get("need"):
+            report_matter(
+                unit, text=need, place="村口", origin=MatterOrigin.VISIT, account=by, origin_id=visit.id, by=by, at=at
+            )
+    for login, pledge in PLEDGES:
+        save_pledge(db.session.get_one(Member, people[login].member_id), pledge, by=people[login])
