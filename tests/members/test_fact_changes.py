@@ -124,7 +124,8 @@ def test_a_fact_that_cannot_be_is_refused():
         (K.HOSTED, "2026-01-01", {"place": unit("西一")}, "组织关系以外"),
     ]:
         refused(sentence, enter, member, kind, since, **more)
-    enter(member, K.DIED, "2026-05-01")
+    enter(member, K.DIED, "2026-05-01", is_rough=True)
+    enter(member, K.OUT_OF_TOUCH, "2026-05-10", "2026-05-20")
     refused("去世，之后不能有", enter, member, K.OUT_OF_TOUCH, "2026-06-01")
     assert member.standing is Standing.DIED
 
@@ -143,8 +144,9 @@ def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
     papers = [copy_of(affiliation, until=until, by=None, at=now()).left_basis for until in (ago(4), ago(3))]
     assert papers == ["介绍信", ""]
     left_out = enter(enrol("莫卧床"), K.LEFT_OUT, "2025-01-01", **LEFT_OUT, consent_on=ago(9), approval_on=ago(8))
-    ended = copy_of(left_out, until=ago(1), by=None, at=now())
-    assert (ended.consent_on, ended.approval_on) == (ago(9), ago(8))
+    left_out.is_rough = True
+    ended = copy_of(left_out, since=ago(2), until=ago(1), by=None, at=now())
+    assert (ended.consent_on, ended.approval_on, ended.is_rough) == (ago(9), ago(8), False)
 
 
 def test_contradictions_from_before_are_mended_piece_by_piece():

@@ -11,12 +11,13 @@ from tests.members.people import enrol, enter
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm, roll_back, traces_of
+from xiqiao.imports.columns import also
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.facts import FactKind
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS
 from xiqiao.members.import_posts import PostsImporter, read_post
 from xiqiao.members.importer import departures_to_enter
-from xiqiao.members.models import Member, Post
+from xiqiao.members.models import Fact, Member, Post
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.units import create_unit
 
@@ -34,6 +35,7 @@ ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,�
 东一,莫兄弟（小）,女,,,,,, | {{}}
 东一,莫兄弟（大）,女,,,,13900000008,, | '手机': ['无'
 东一,莫同名,女,1980-01,,,,, | 有几个同名的人
+东一,莫当年,女,1980-01,2005-7-1,2005,,, | 转正日期怎么算
 东一,莫颠倒,女,1980-01,2005-7-1,2004-7-1,,, | 早于入党日期"""
 GROUPS = """所在支部,姓名,党小组,出生年月,人员类别
 东一,何炳坤,第一小组,1948-03, | '党小组': ['第二小组', '第一小组']
@@ -55,6 +57,7 @@ POSTS = """单位,党小组,姓名,职务,任职日期,依据
 东二,,苏雪梅,书记,2026-6-1 | 东二书记
 东二,,苏雪梅,委员,2026-5-31 | 苏雪梅在这段时间任委员
 东二,,谭永福,副书记,2100-1-1 | 在今天以后
+东一,,区文杰,副书记,2026-12-1 | 组织关系不在这个支部
 东一,,麦小苗,副书记,{today} | 预备党员没有
 第一小组,,温家兴,书记,2026-12-1 | 没有“书记”这个职务"""
 
@@ -85,7 +88,7 @@ def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context
 
 @pytest.mark.parametrize(
     "title",
-    ["监委会委员", "社委委员", "团委委员", "纪委委员", "政协委员", "团支部委员", "共青团委员", "工会委员", "妇联委员"],
+    also("监委会委员 社委委员 团委委员 纪委委员 政协委员 团支部委员 共青团委员 工会委员 妇联委员 原委员 候补委员"),
 )
 def test_members_of_other_bodies_do_not_join_the_committee(title):
     with pytest.raises(ValueError):  # noqa: PT011  # the sentence is that of any unknown choice
@@ -99,6 +102,8 @@ def test_a_roster_moves_a_member_to_another_group_until_it_is_taken_back(context
     confirm(batch := read_now(batch), by=account("lin"), at=now())
     enter(member("潘秀珍"), FactKind.DIED, str(today()))
     assert one(Member, name="何炳坤", group_id=unit("第一小组").id)
+    former_stay = one(Fact, batch_id=batch.id, unit_id=unit("第二小组").id)
+    assert former_stay.basis == one(Fact, id=former_stay.replaces_id).basis
     with current_app.test_request_context():
         assert [step.title for step in departures_to_enter(batch)] == ["登记罗耀祥的变动"]
     roll_back(batch, by=account("lin"), at=now())

@@ -66,6 +66,7 @@ def test_an_empty_list_says_so_and_nonsense_falls_back_to_the_whole_list(visitor
     assert "没有新满五十年党龄的党员" in jie.open("/lists/fifty-years")
     assert "没有党员过政治生日" in jie.open("/lists/party-birthdays?month=2")
     assert "没有这样的党员" in jie.open("/lists/to-visit?which=high")
+    lin.open("/lists/probation?unit=-99999999999999999999")
     lin.open("/lists/party-birthdays?unit=99999999999999999999&month=13")
 
 

@@ -33,6 +33,7 @@ def _visits_due(account: Person, until: date) -> Select[Visit]:
 
 def _visit_items(account: Person) -> Iterator[TodoItem]:
     visits = db.session.scalars(_visits_due(account, _notice_until(today()))).all()
+    # The desk calls this only if `_visits_due` finds a row.
     names = first_names(visit.member.name for visit in visits if visit.member)
     url = url_for("visit.index", open_only="y")
     yield organisation_todo(

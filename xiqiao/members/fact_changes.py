@@ -11,12 +11,12 @@ from typing import Any
 from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.clock import local
-from xiqiao.core.dates import PartialDate, eve, later
+from xiqiao.core.dates import eve, later
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day, shortened
 from xiqiao.members.derived_columns import update_derived_columns
-from xiqiao.members.fact_queries import end_of_probation, facts_of, parents_of
+from xiqiao.members.fact_queries import end_of_probation, facts_of, is_recently_confirmed, parents_of
 from xiqiao.members.facts import (
     FactKind,
     contradictions,
@@ -27,8 +27,7 @@ from xiqiao.members.facts import (
     why_worse,
 )
 from xiqiao.members.models import Fact, Member
-from xiqiao.members.party_age import party_age_start, probation_ends
-from xiqiao.members.settings import NEWLY_CONFIRMED
+from xiqiao.members.party_age import probation_ends
 from xiqiao.organisation.models import Unit, UnitKind
 
 #: For each kind of fact that has a unit: the test of that unit, and the sentence if the test fails.
@@ -90,7 +89,7 @@ def copy_of(fact: Fact, *, until: date | None, since: date | None = None, by: Pe
         unit_id=fact.unit_id,
         since=since or fact.since,
         until=until,
-        is_rough=fact.is_rough,
+        is_rough=fact.is_rough and since in (None, fact.since),
         left_out_class=fact.left_out_class,
         left_out_scope=fact.left_out_scope,
         consent=fact.consent,
@@ -187,26 +186,6 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
     return fact
 
 
-def is_recently_confirmed(confirmed_on: date, today: date) -> bool:
-    """Return whether a 转正 with this date is recent enough to have been approved today."""
-    return confirmed_on > today - NEWLY_CONFIRMED
-
-
-def usual_confirmation(member: Member, today: date) -> date | None:
-    """Return the default date of a 转正: the end of 预备期 if it passed recently, else None."""
-    probation_end = end_of_probation(member)
-    if probation_end is None or probation_end > today or not is_recently_confirmed(probation_end, today):
-        return None
-    return probation_end
-
-
-def needs_confirmation_date(*, joined: PartialDate | None, confirmed: PartialDate | None, today: date) -> bool:
-    """Return whether a 转正 is missing. If 预备期 still runs or ended recently, the member may well have none."""
-    probation_end = probation_ends(joined, extended_until=None)
-    is_recent = probation_end is not None and is_recently_confirmed(probation_end, today)
-    return not is_recent and party_age_start(joined, confirmed) is None
-
-
 def refuse_odd_probation(member: Member, fact: Fact, corrected: Fact | None = None) -> None:
     """Refuse an early 转正, and 延长预备期 by less than half a year, more than a year, or a second time.
 
@@ -289,7 +268,7 @@ def _replace(member: Member, fact: Fact, correction: Fact | None, reason: str, *
     """Supersede a fact. Withdrawing the fact, or the end of a 组织关系, reopens the facts that ended with it."""
     is_affiliation = fact.kind is FactKind.AFFILIATION
     with checked_change(member, by=by, at=at, reason_to_move_groups=reason if is_affiliation else ""):
-        supersede(fact, reason, *([correction] if correction else []), at=at)
+        supersede(fact, reason, *filter(None, [correction]), at=at)
         if correction is None or (is_affiliation and fact.until and correction.until is None):
             ended_at = _first_entered_at(fact, is_end=correction is not None)
             kinds = ENDED_WITH_AFFILIATION if is_affiliation else (fact.kind,)

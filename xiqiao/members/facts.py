@@ -212,8 +212,9 @@ def _wrong_dates(facts: list[FactLike], birth: PartialDate | None) -> Iterator[C
         if joined and kind in AFTER_JOINING and not _may_follow(fact, joined.first):
             sentence = f"{AFTER_JOINING[kind]}（{day(fact.since)}）早于入党日期（{day(joined.first)}）。"
             yield Contradiction(("before_joining", kind), sentence)
-        if died and fact.since > died.first and kind not in PLACING:  # a merger moves the dead too
-            sentence = f"已登记{day(died.first)}去世，之后不能有“{kind.label}”（{day(fact.since)}）。"
+        # A death without a known day may lie at the end of its month. A merger moves the dead too.
+        if died and str(fact.since)[: len(died.iso)] > died.iso and kind not in PLACING:
+            sentence = f"已登记{died}去世，之后不能有“{kind.label}”（{day(fact.since)}）。"
             yield Contradiction(("after_death", kind), sentence)
 
 

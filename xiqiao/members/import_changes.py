@@ -67,7 +67,7 @@ class RowComparison:
             }
         if self.estimate:
             year = year_alone(values.get("joined"))
-            plan["how_counted"] = f"，{year}年入党，转正按入党满一年算" if year else "，转正按入党满一年算"
+            plan["how_counted"] = f"，{year}年入党，转正日期是推算的" if year else "，转正日期是推算的"
         return plan
 
     def why_refused(self) -> str:
@@ -146,9 +146,8 @@ def _estimated_confirmation(row: Row, joined: PartialDate | None, on: date) -> P
     if row.values.get("standing") == "probationary" or (joined and not period_of(joined).has_probation):
         return None
     if (year := year_alone(row.values.get("confirmed"))) and year <= on.year:
-        return PartialDate(year, joined.month if joined and joined.year + 1 == year else 1)
-    earliest_joined = joined
-    latest_joined = joined
+        return PartialDate(year, joined.month if joined and year <= joined.year + 1 else 1)
+    earliest_joined = latest_joined = joined
     if joined is None and (year := year_alone(row.values.get("joined"))):
         earliest_joined = PartialDate(year, 1)
         latest_joined = PartialDate(year, 12)

@@ -89,7 +89,7 @@ class Roster(NameRegister[KnownMember]):
             if value is not None and value.first > self.today:
                 return conflict(row, f"{label}在今天以后，请核对。")
         if _name_and_birth(row) in self.earlier_names:
-            return conflict(row, "名册里这个人出现了两次，只看前面的一行。")
+            return conflict(row, "名册里这个人出现了两次，只看前面的一行。是两个人的，请补上出生年月。")
         self.earlier_names.add(_name_and_birth(row))
         group, asks = self._group(row, branch)
         outcome = self._match(row, branch, group)
@@ -110,11 +110,16 @@ class Roster(NameRegister[KnownMember]):
     def _to_be_founded(self, name: str, branch: Unit) -> Unit:
         """Return a new group with a negative id, which `RosterWriting` replaces when it writes the roster."""
         temporary_id = min(0, *self.units.by_id) - 1
-        group = Unit(id=temporary_id, parent_id=branch.id, path=f"{branch.path}{temporary_id}/", is_functional=False)
-        group.kind = UnitKind.PARTY_GROUP
-        group.form = UnitForm.GROUP
-        group.name = f"{branch.name.removesuffix('委员会')}{name}"
-        group.short_name = name
+        group = Unit(
+            id=temporary_id,
+            parent_id=branch.id,
+            path=f"{branch.path}{temporary_id}/",
+            is_functional=False,
+            kind=UnitKind.PARTY_GROUP,
+            form=UnitForm.GROUP,
+            name=f"{branch.name.removesuffix('委员会')}{name}",
+            short_name=name,
+        )
         self.units.add(group)
         return group
 

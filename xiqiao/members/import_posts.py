@@ -13,11 +13,11 @@ from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.text import day
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, Column, also
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records, split_keys
+from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict, load_records, split_keys
 from xiqiao.imports.names import split_people
 from xiqiao.imports.rows import Row
 from xiqiao.imports.sentences import question_for_all
-from xiqiao.members.import_people import PeopleRegister, is_group, known_facts, known_members
+from xiqiao.members.import_people import PeopleRegister, is_group, is_member_of, known_facts, known_members
 from xiqiao.members.importer import PHONE_WORDS
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.post_queries import WHOLE_POSTS
@@ -39,8 +39,11 @@ UNIT_PREFIX = re.compile(r"^(中共)?(党总支|总支|党支部|支部|党委|�
 NO_POST = re.compile(r"无(党内)?职务?(党员)?|((普通|一般|正式|预备|中共)?党员)")
 #: Posts of the 村（居）委会, which lists of 村“两委” contain too.
 VILLAGE_POST = re.compile(r"((村民|居民|村|居)委员?会?|村|社区)(副?主任|委员|成员)|副?主任")
-#: Titles that are read as plain 委员, such as 青年委员 and 统战委员. 村委委员 and 工会委员 are not Party posts.
-ON_COMMITTEE = re.compile(r"(支委(会?委员)?|(?![监社纪]委|团[委支总]|共青团|政协|工会|妇联)[^村居业]{0,4}委员)")
+#: Titles that are read as plain 委员, such as 青年委员 and 统战委员. 村委委员 and 工会委员 are not Party posts;
+#: 原委员 and 候补委员 hold none.
+ON_COMMITTEE = re.compile(
+    r"(支委(会?委员)?|(?![原非]|前任|曾任|候补|[监社纪]委|团[委支总]|共青团|政协|工会|妇联)[^村居业]{0,4}委员)"
+)
 SINCE_WORDS = also("任职时间 任职起始时间 任现职时间 当选时间 当选日期 选举时间 任期 任职期限 任职起止时间")
 
 
@@ -119,6 +122,8 @@ class PostRegister(PeopleRegister):
             branch = self.units.by_id[unit.parent_id or 0]
             title = f"{branch.short_name}{unit.short_name}{kind.label.removeprefix('党小组')}"
         changes = {"职务": ("", title), "任职日期": ("", day(since))}
+        if unit.is_branch and not is_member_of(member, unit):
+            changes[DOUBT] = ("", "组织关系不在这个支部，请核对。")
         if predecessor:
             posts.remove(predecessor)
             changes["接替"] = ("", f"{predecessor.member.name}，任职到{day(eve(since))}")
@@ -180,8 +185,7 @@ class PostsImporter(ListImporter):
 
     def sources(self) -> Sequence[Select[Any]]:
         posts = select(Post).order_by(Post.id)
-        terms = select(Term).order_by(Term.id)
-        return [select(Unit).order_by(Unit.id), known_members(), known_facts(), posts, terms]
+        return [select(Unit).order_by(Unit.id), known_members(), known_facts(), posts, select(Term).order_by(Term.id)]
 
     def list_warnings(self, outcomes: Sequence[RowOutcome]) -> Iterator[tuple[str, str]]:
         new_rows = [outcome.row for outcome in outcomes if outcome.row and outcome.action is Action.NEW]
@@ -192,10 +196,14 @@ class PostsImporter(ListImporter):
     def write(self, outcomes: Sequence[RowOutcome], confirmed: Confirmed) -> list[dict[str, Any]]:
         posts = list[Post]()
         for plan in (outcome.plan for outcome in outcomes):
-            post = Post(unit_id=plan["unit_id"], member_id=plan["member_id"], kind=PostKind(plan["post"]))
-            post.since = date.fromisoformat(plan["since"])
-            post.basis = plan.get("basis") or confirmed.basis
-            post.batch_id = confirmed.batch_id
+            post = Post(
+                unit_id=plan["unit_id"],
+                member_id=plan["member_id"],
+                kind=PostKind(plan["post"]),
+                since=date.fromisoformat(plan["since"]),
+                basis=plan.get("basis") or confirmed.basis,
+                batch_id=confirmed.batch_id,
+            )
             posts.append(post)
             if plan["replaces"]:
                 predecessor = db.session.get_one(Post, plan["replaces"])

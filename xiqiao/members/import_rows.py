@@ -12,8 +12,8 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, split_keys
 from xiqiao.members.derived_columns import update_derived_columns
-from xiqiao.members.fact_changes import copy_of, is_recently_confirmed
-from xiqiao.members.fact_queries import facts_by_member
+from xiqiao.members.fact_changes import copy_of
+from xiqiao.members.fact_queries import facts_by_member, is_recently_confirmed
 from xiqiao.members.facts import FactKind, contradictions, why_worse
 from xiqiao.members.import_people import parse_date
 from xiqiao.members.models import Fact, Member, Sex
@@ -54,7 +54,7 @@ def _dated_facts(plan: dict[str, Any]) -> list[Fact]:
 
 
 def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tuple[list[Fact], list[Fact]]:
-    """Return the new facts of a known member, and the facts that they supersede.
+    """Return two lists: first the new facts of a known member, then the facts that they supersede.
 
     A corrected date keeps its days of approval. A recent 转正 counts as approved today, as in `add_fact`, so that it
     changes no earlier meeting.
@@ -67,8 +67,8 @@ def corrections(facts: Sequence[Fact], plan: dict[str, Any], today: date) -> tup
     for fact in new_facts:
         old_fact = _current(facts, fact.kind)
         if old_fact is None:
-            is_recent = fact.kind is FactKind.CONFIRMED and is_recently_confirmed(fact.since, today)
-            fact.consent_on = today if is_recent else None
+            if fact.kind is FactKind.CONFIRMED and is_recently_confirmed(fact.since, today):
+                fact.consent_on = today
         elif old_fact not in superseded:
             superseded.append(old_fact)
             fact.replaces_id = old_fact.id
@@ -86,6 +86,7 @@ def _regrouped(facts: Sequence[Fact], group_id: int, since: date) -> list[Fact]:
     if group and group.since < since:
         former_stay = Fact(kind=FactKind.GROUP, since=group.since, unit_id=group.unit_id, is_rough=group.is_rough)
         former_stay.until = eve(since)
+        former_stay.basis = group.basis
         new_facts.insert(0, former_stay)
     return new_facts
 
@@ -98,13 +99,12 @@ def people_with_facts(outcomes: Sequence[RowOutcome]) -> dict[int, tuple[Member,
     """Load the members to update with all their facts, by id. They are detached, so that no flush saves changes."""
     member_ids = [outcome.target_id or 0 for outcome in outcomes if outcome.action is Action.UPDATE]
     facts = facts_by_member(member_ids)
-    members = list[Member]()
+    people = {}
     for id_chunk in split_keys(member_ids):
-        members += db.session.scalars(select(Member).where(Member.id.in_(id_chunk)))
-    people = {member.id: (member, facts[member.id]) for member in members}
-    for member, facts_of_member in people.values():
-        for record in (member, *facts_of_member):
-            db.session.expunge(record)
+        for member in db.session.scalars(select(Member).where(Member.id.in_(id_chunk))).all():
+            people[member.id] = (member, facts[member.id])
+            for record in (member, *facts[member.id]):
+                db.session.expunge(record)
     return people
 
 
@@ -161,7 +161,8 @@ class RosterWriting:
         """Apply a plan to a member in memory, and queue the member and the new facts for `write`."""
         _set_identity(member, plan["new"])
         for fact in new_facts:
-            fact.basis = f"{self.confirmed.basis}{fact.basis or ''}"
+            if not fact.until:  # the stay in a former group keeps its own basis
+                fact.basis = f"{self.confirmed.basis}{fact.basis or ''}"
             fact.batch_id = self.confirmed.batch_id
             fact.entered_at = self.confirmed.at
             fact.entered_by_name = self.confirmed.by.name
@@ -208,12 +209,11 @@ class RosterWriting:
 def restore_facts(member: Member, facts: Sequence[Fact], trace: dict[str, Any], confirmed: Confirmed) -> list[Fact]:
     """Undo the update of a member: supersede the facts of the batch, and return copies of those it replaced."""
     replacements = {fact.replaces_id: fact.id for fact in facts if fact.batch_id == confirmed.batch_id}
+    copies = []
     for fact in facts:
         if fact.batch_id == confirmed.batch_id and fact.superseded_at is None:
             fact.superseded_at = confirmed.at
             fact.superseded_reason = confirmed.basis
-    copies = []
-    for fact in facts:
         if fact.id in trace["superseded"]:
             copy = copy_of(fact, until=fact.until, by=confirmed.by, at=confirmed.at)
             copy.batch_id = fact.batch_id

@@ -171,13 +171,11 @@ class MembersImporter(ListImporter):
             copies += restore_facts(members[trace["id"]], facts[trace["id"]], trace=trace, confirmed=confirmed)
         db.session.flush()  # save the superseded facts first: the database allows one open group for each member
         db.session.add_all(copies)
-        today = local(confirmed.at).date()
-        founded_ids = [group_id for trace in traces for group_id in trace.get("founded", ())]
-        for group_id in founded_ids:
+        for group_id in [group_id for trace in traces for group_id in trace.get("founded", ())]:
             group = db.session.get_one(Unit, group_id)
             # Superseded facts of older members may still refer to the group. Then it is ended, not deleted.
             if db.session.scalar(select(Fact.id).where(Fact.unit_id == group_id).limit(1)):
-                end_unit(group, successor=None, on=today, basis=confirmed.basis, by=confirmed.by)
+                end_unit(group, successor=None, on=local(confirmed.at).date(), basis=confirmed.basis, by=confirmed.by)
             else:
                 unmake_unit(group)
 

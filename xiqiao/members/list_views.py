@@ -104,8 +104,7 @@ def probation() -> Response:
 def fifty() -> Response:
     require("list_members")
     form = FiftyFilter.read()
-    year = form.year.data or today().year
-    form.year.data = year
+    year = form.year.data = form.year.data or today().year
     candidates = fifty_years(members_for(form), year, with_earlier=bool(form.with_earlier.data))
     members = first_rows(candidates, form.number.data, LONG_PAGE)
     return page(
@@ -124,8 +123,7 @@ def fifty() -> Response:
 def birthdays() -> Response:
     require("list_members")
     form = BirthdayFilter.read()
-    month = form.month.data or today().month
-    form.month.data = month
+    month = form.month.data = form.month.data or today().month
     members = first_rows(party_birthdays(members_for(form), month), form.number.data, LONG_PAGE)
     return page("members/party_birthdays.html", form=form, month=month, year=today().year, listing=members)
 

@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, String, and_, case, func, or_, select, true, type_coerce
+from sqlalchemy import ColumnElement, Select, String, func, or_, select, true, type_coerce
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.core.authority import Person, holds_any
@@ -40,7 +40,7 @@ def filtered_members(person: Person, unit: Unit | None, *, query: str = "", stan
 
 def units_to_choose(person: Person, chosen_id: int) -> dict[int, Unit]:
     """Return the units for the filter of a list, by id: the chosen one, its children, and those of the person's own."""
-    unit_id = chosen_id if chosen_id <= LARGEST_ID else 0
+    unit_id = chosen_id if 0 < chosen_id <= LARGEST_ID else 0
     if holds_any(person, OFFICE):
         is_top = Unit.parent_id.is_(None)
         is_visible: ColumnElement[bool] = true()
@@ -81,16 +81,17 @@ def fifty_years(members: Select[Member], year: int, *, with_earlier: bool) -> Se
     them before that.
     """
     on = date(year, 7, 1)
-    has_fifty_years = is_years_ago(Member.party_age_from, MEDAL_YEARS, on)
+    candidates = members.where(
+        is_years_ago(Member.party_age_from, MEDAL_YEARS, on), has_fact(on, FactKind.AFFILIATION), is_in_party(on)
+    )
     if not with_earlier:
-        has_fifty_years = and_(has_fifty_years, ~is_years_ago(Member.party_age_from, MEDAL_YEARS, date(year - 1, 7, 1)))
-    candidates = members.where(has_fifty_years, has_fact(on, FactKind.AFFILIATION), is_in_party(on))
+        candidates = candidates.where(~is_years_ago(Member.party_age_from, MEDAL_YEARS + 1, on))
     return candidates.order_by(None).order_by(Member.party_age_from, *name_order())
 
 
 def party_birthdays(members: Select[Member], month: int) -> Select[Member]:
     """Select the members who joined in that month, ordered by day. Members whose day is unknown come last."""
     joined_text = type_coerce(Member.joined, String)  # 1986-07-15 or 1986-07
-    is_rough = case((func.length(joined_text) == len("1986-07"), 1), else_=0)
+    is_rough = func.length(joined_text) == len("1986-07")
     joiners = members.where(Member.standing.in_(PRESENT), func.substr(joined_text, 6, 2) == f"{month:02}")
     return joiners.order_by(None).order_by(is_rough, func.substr(joined_text, 9, 2), *name_order())

@@ -127,8 +127,8 @@ def is_fifty_years_candidate(start: PartialDate | None, year: int) -> bool:
 
 def fifty_years_in(start: PartialDate) -> int:
     """Return the first year on whose 1 July fifty years are full."""
-    is_after_july = start.first > date(start.year, 7, 1)
-    return start.year + MEDAL_YEARS + is_after_july
+    is_after_1_july = start.first > date(start.year, 7, 1)
+    return start.year + MEDAL_YEARS + is_after_1_july
 
 
 def how_counted(joined: PartialDate | None, confirmed: PartialDate | None) -> str:

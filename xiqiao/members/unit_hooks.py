@@ -75,7 +75,6 @@ def _hand_on_facts(
             end_at(fact, eve(on), reason, by=by, at=at)
             copy = copy_of(fact, since=on, until=fact.until, by=by, at=at)
             copy.unit_id = successor.id
-            copy.is_rough = False
             copy.basis = shortened(reason, 200)
             db.session.add(copy)
         if any(fact.kind is FactKind.AFFILIATION for fact in stays):

@@ -24,8 +24,7 @@ from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.phones import has_id_number
 from xiqiao.members.affiliations import edit_member, enrol_member
-from xiqiao.members.fact_changes import needs_confirmation_date
-from xiqiao.members.fact_queries import date_warnings, facts_of, standing_text
+from xiqiao.members.fact_queries import date_warnings, facts_of, needs_confirmation_date, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.lists import filtered_members
 from xiqiao.members.models import Member, Standing
