@@ -12,7 +12,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.affiliations import assign_group, edit_member, transfer_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
-from xiqiao.members.fact_queries import facts_of
+from xiqiao.members.fact_queries import date_warnings, facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope
 from xiqiao.members.models import PostKind, Standing
@@ -127,14 +127,16 @@ def test_a_fact_that_cannot_be_is_refused():
     enter(member, K.DIED, "2026-05-01", is_rough=True)
     enter(member, K.OUT_OF_TOUCH, "2026-05-10", "2026-05-20")
     refused("去世，之后不能有", enter, member, K.OUT_OF_TOUCH, "2026-06-01")
-    assert member.standing is Standing.DIED
+    member.joined = partial("1977-08")  # a living member would be asked for the day
+    assert (member.standing, date_warnings(member)) == (Standing.DIED, [])
 
 
 def test_a_correction_keeps_the_old_row_and_the_paper_of_the_end():
     member = enrol("莫更正")
-    away = enter(member, K.AWAY, "2025-01-01")
+    away = enter(member, K.AWAY, "2025-01-01", approval="大会通过")
     refused("早于开始日期", correct, member, K.AWAY, until=ago(9999))
-    correction = correct(member, K.AWAY, until=ago(9))
+    correction = new_fact(member, K.AWAY, away.since, until=ago(9), basis="", by=None, at=now())
+    assert correct_fact(member, away, correction, "登记错了", by=None, at=now()).approval == "大会通过"
     assert (away.superseded_reason, correction.replaces_id, spans(member, K.AWAY)[0][2]) == ("登记错了", away.id, 9)
     transfer(member, None, 5, "顺德")
     affiliation = correct(member, K.AFFILIATION, until=ago(4))
