@@ -122,3 +122,6 @@ def test_after_the_last_day_the_desk_says_that_one_can_choose(visitor, in_db):
     assert [EVENT + "#artworks" in links(person.open("/")) for person in (feng, hebo)] == [True, False]
     feng.fill_in(EVENT, EVENT + "/artworks/1/choice")
     assert EVENT + "#artworks" not in links(feng.open("/"))
+    feng.post(EVENT + "/artworks/1/choice")
+    in_db(lambda: cancel_event(loaded(1), "台风"))
+    assert EVENT + "#artworks" not in links(feng.open("/"))

@@ -52,6 +52,8 @@ def test_what_our_own_feed_tells_comes_back():
     [
         (["UID:a", "DTSTART:20261125"], "标题和日期都要填"),
         (["UID:a", "SUMMARY:x"], "读不懂"),
+        (["DTSTART;TZID=Asia:20261125T150000"], "读不懂"),
+        (["DTSTART;VALUE=DATE,X:20261125"], "读不懂"),
         (["UID:a", "SUMMARY:x", "DTSTART:20261325T150000"], "读不懂"),
         (["UID:a", "SUMMARY:x", "DTSTART:20261125T150000", "DTEND:20261125T140000"], "。"),
         ([*LESSON, "RRULE:FREQ=WEEKLY;COUNT=4"], "排成系列活动"),

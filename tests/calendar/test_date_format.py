@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 from tests.calendar.conftest import at
-from xiqiao.calendar.date_format import event_time_text, near_day_text, short_day, time_on, time_words
+from xiqiao.calendar.date_format import event_time_text, near_day_text, short_day, time_text, time_text_on
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
@@ -20,8 +20,8 @@ def test_the_last_day_of_an_event_leaves_the_year_to_the_first(publish):
     past = later(today(), years=-1)
     event = publish("东一", past, ends="40:00")
     assert near_day_text(event).count("年") == 1
-    assert "年" not in time_words(event)
-    assert time_on(event, event.last_day).startswith(f"{short_day(past)}开始，到")
+    assert "年" not in time_text(event)
+    assert time_text_on(event, event.last_day).startswith(f"{short_day(past)}开始，到")
 
 
 def test_an_open_day_is_told_by_the_time_in_which_it_can_be():

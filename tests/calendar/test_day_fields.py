@@ -100,6 +100,7 @@ def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visit
         (f"starts=12:30&{hall}&turn-to=2030-13", []),
         (f"{own}&{hall}", ["人", "地"]),
         (itself, []),
+        (f"audience_units={10**20}", []),
         (other, []),  # not hers to plan for
     ):
         page = feng.open(f"/calendar/days/pick?day={DAY}&{asked}")

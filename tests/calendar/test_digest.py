@@ -13,6 +13,7 @@ from tests.calendar.test_reminders import hush, soon
 from tests.jobs.channels import stand_in
 from xiqiao.calendar import digest
 from xiqiao.calendar.digest import AT_ONCE, DIGEST, MOST_LINES, digest_text, ensure_digest
+from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.models import Audience, NoticeKind
 from xiqiao.calendar.settings import CHANNEL_RULES
 from xiqiao.core.clock import SHANGHAI, at_hour, now, today
@@ -205,6 +206,11 @@ def test_a_move_goes_out_at_once_if_it_touches_the_very_day(group, town, clock, 
     put_off(event, at(soon(moved_to), "19:00"), clock.set(10))
     work()
     assert len(group.sent) == is_told
+    take_back_event(event := loaded(event.id), by=None, at=now())
+    publish_event(event)
+    call_off(event, clock())
+    work()
+    assert "取消：" in bodies(group)[-1], "although the change has the id of a deleted one"
 
 
 @pytest.mark.parametrize(("unit", "more"), [

@@ -179,6 +179,15 @@ def test_another_guest_in_place_of_one_is_a_change_and_is_told(publish):
         invite_anew(event, [], by=None, at=now())
 
 
+def test_deadlines_move_by_whole_days_and_stay_within_the_event(publish):
+    event, eve = publish(day=DAY, reply_until=at(DAY, "0:00"), artworks_until=DAY), DAY - timedelta(days=1)
+    move_event(event, at(eve, "15:00"), at(eve, "16:00"), "场地")
+    assert (event.reply_until, event.artworks_until) == (at(eve, "0:00"), eve)
+    event.reply_until = event.starts_at
+    move_event(event, at(DAY, "19:00"), at(DAY, "20:00"), "场地")
+    assert event.reply_until == event.starts_at
+
+
 def test_hours_given_to_a_whole_day_are_told_and_a_whole_day_stays_one(publish):
     event, later = publish(day=DAY, starts="0:00", ends="24:00", is_whole_day=True), DAY + timedelta(days=1)
     move_event(event, at(later, "0:00"), at(later, "24:00"), "台风")

@@ -19,6 +19,7 @@ def test_our_own_feeds_have_no_fault():
         (lambda feed: feed.removesuffix(b"\r\n"), "CRLF"),
         (lambda feed: feed.replace(b"\r\n ", b""), "75 个字节"),
         (lambda feed: feed.decode().encode("gb18030", "ignore"), "读不懂"),
+        (lambda feed: feed.replace(b"=Asia/Shanghai", b"=Asia"), "读不懂"),
         (lambda feed: feed.replace(b"\r\nDTSTAMP", b"\r\nX-STAMP"), "缺少 DTSTAMP"),
         (lambda feed: feed.replace(b"20261225T", b"20261325T"), "读不懂"),
         (lambda feed: feed.replace(b"pd-2@", b"pd-1@"), "UID 相同"),

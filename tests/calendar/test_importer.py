@@ -18,7 +18,7 @@ from tests.imports.staged import reasons, staged_rows, taken_in
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import begin, take_back
-from xiqiao.calendar.date_format import time_words
+from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import as_feed_event
 from xiqiao.calendar.ical import render_feed
@@ -278,7 +278,7 @@ def test_a_plan_without_places_can_be_published(take_in):
         publish_event(loaded(key), by=account("lin"))
     found = [loaded(key) for key in keys]
     assert [event.day for event in found] == [date(2027, month, 20) for month in range(1, 13)]
-    assert {time_words(event) for event in found} == {"15:00–16:30"}
+    assert {time_text(event) for event in found} == {"15:00–16:30"}
     for each in found:
         each.place_words = "党员活动室"
     db.session.commit()

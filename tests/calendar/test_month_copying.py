@@ -8,7 +8,7 @@ from sqlalchemy import select
 from tests.actions import cancel_event, plan_event
 from tests.calendar.conftest import AUGUST, at, loaded, unit_named
 from xiqiao.audit.models import Entry
-from xiqiao.calendar.date_format import time_words
+from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.models import EventState, Part
 from xiqiao.calendar.month_copying import copy_month
 from xiqiao.core.clock import now
@@ -41,7 +41,7 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
     )
     (new,) = copy()
     assert (new.state, new.day, new.uid != old.uid, new.sequence) == (EventState.DRAFT, date(2026, 10, 15), True, 0)
-    assert (new.title, new.content, new.wants_reply, time_words(new)) == (old.title, "学习", True, "14:30–16:00")
+    assert (new.title, new.content, new.wants_reply, time_text(new)) == (old.title, "学习", True, "14:30–16:00")
     assert (new.reply_until, new.artworks_until) == (None, None)
     assert [{unit.short_name for unit in new.units_as(part)} for part in Part] == [{"西一", "东一"}] * 2
     entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()

@@ -35,7 +35,7 @@ from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.stars import reminder_counts, star_records, unconfirmed_changes
 from xiqiao.appraisal.stations import places_to_enter
-from xiqiao.calendar.date_format import short_day, time_words
+from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db, grouped_rows
@@ -60,7 +60,7 @@ def _visit_items(account: Account) -> Iterator[TodoItem]:
         meeting_point = f" {event.place_words}集合" if event.place_words else ""
         yield appraisal_todo(
             title=f"{short_day(event.day)}实地评分",
-            detail=f"{time_words(event)}{meeting_point}",
+            detail=f"{time_text(event)}{meeting_point}",
             action="看日程",
             url=url_for("day.show"),
             due=event.day if event.day == today() else None,

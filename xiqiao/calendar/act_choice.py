@@ -17,6 +17,7 @@ from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.agenda_queries import events_of_line
 from xiqiao.calendar.calendar_query import CalendarQuery, EventFilter, id_argument
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
+from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import person_here
 from xiqiao.core.clock import now, today
@@ -144,3 +145,11 @@ def allowed_events(events: Select[Event], kind: ActKind) -> Select[Event]:
 
 def ids_of(events: Select[Event]) -> list[int]:
     return list(db.session.scalars(events.with_only_columns(Event.id)))
+
+
+def first_day_of(events: Select[Event]) -> date | None:
+    return db.session.scalar(events.with_only_columns(Event.day))
+
+
+def events_to_print(events: Select[Event]) -> Sequence[Event]:
+    return db.session.scalars(events.options(*WHOLE_EVENTS)).unique().all()

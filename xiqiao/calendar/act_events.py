@@ -46,6 +46,7 @@ RESTORED_COLUMNS = (
     "reason",
     "is_whole_day",
     "reply_until",
+    "artworks_until",
     "told_starts_at",
     "told_ends_at",
     "is_own_way",

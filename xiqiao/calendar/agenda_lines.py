@@ -11,8 +11,8 @@ from xiqiao.calendar.date_format import (
     date_badge_label,
     last_evening,
     mark_provisional,
-    start_on,
-    time_on,
+    start_text_on,
+    time_text_on,
     weekday,
 )
 from xiqiao.calendar.models import Event, Theme
@@ -77,7 +77,7 @@ class AgendaLine:
     def time_text(self, on: date | None = None) -> str:
         """Return the start of the line as shown on one of its days; for several events, the earliest start."""
         if self.event is not None:
-            return start_on(self.event, on or self.day)
+            return start_text_on(self.event, on or self.day)
         if self.has_open_day:
             return self.hours_text()
         return mark_provisional(clock_text(self.starts_at), self.is_provisional)
@@ -92,7 +92,7 @@ class AgendaLine:
     def hours_text(self) -> str:
         """Return start and end for print and text: 14:30–16:30, or 14:30起 if several events differ."""
         if self.event is not None:
-            return time_on(self.event, self.day)
+            return time_text_on(self.event, self.day)
         if self.has_open_day:
             return "日子待定"
         until = f"–{clock_text(self.ends_at)}" if self.ends_at else "起"

@@ -85,7 +85,7 @@ def send_artwork(
     """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken if late, or if it was chosen."""
     if why_not := why_closed(event, today):
         raise RuleBroken(f"{why_not}您写的都还在下面，可以复制下来，问一问{event.unit.short_name}。")
-    saved_artwork = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at, is_chosen=False)
+    saved_artwork = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at)
     _refuse_chosen(saved_artwork)
     saved_artwork.title = title
     saved_artwork.text = text

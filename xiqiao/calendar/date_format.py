@@ -25,7 +25,7 @@ def weekday(day: date) -> str:
     return f"周{WEEKDAYS[day.weekday()]}"
 
 
-def day_words(day: date) -> str:
+def long_day_text(day: date) -> str:
     """Write a day as 2026年12月5日（周六）."""
     return f"{day.year}年{day.month}月{day.day}日（{weekday(day)}）"
 
@@ -50,9 +50,9 @@ def clock_text(moment: datetime) -> str:
     return f"{local(moment):%H:%M}"
 
 
-def mark_provisional(time_text: str, is_provisional: bool) -> str:
+def mark_provisional(text: str, is_provisional: bool) -> str:
     """Add （暂定） to a time that may still change."""
-    return f"{time_text}{'（暂定）' if is_provisional else ''}"
+    return f"{text}{'（暂定）' if is_provisional else ''}"
 
 
 def period_text(first: date, last: date) -> str:
@@ -63,7 +63,7 @@ def period_text(first: date, last: date) -> str:
     return f"{first.month}月{first.day}日至{'' if is_one_month else f'{last.month}月'}{last.day}日"
 
 
-def time_words(event: Event) -> str:
+def time_text(event: Event) -> str:
     """Write the time of an event: 14:30–16:00; 全天; 至12月7日 周一，全天; 3月，日子待定.
 
     （暂定） is added if it may still change.
@@ -79,18 +79,18 @@ def time_words(event: Event) -> str:
     return mark_provisional(text, event.is_provisional)
 
 
-def time_on(event: Event, day: date) -> str:
+def time_text_on(event: Event, day: date) -> str:
     """Write the time of an event as shown on one of its days. On later days the text names the first day."""
     if day == event.day or event.has_open_day:
-        return time_words(event)
+        return time_text(event)
     until = "" if event.is_whole_day else f" {clock_text(event.ends_at)}"
     return mark_provisional(f"{short_day(event.day)}开始，到{_last_day_text(event)}{until}", event.is_provisional)
 
 
-def start_on(event: Event, day: date) -> str:
+def start_text_on(event: Event, day: date) -> str:
     """Write only the start of an event, for lists; for a whole-day or multi-day event, its full time."""
     if event.has_open_day or day != event.day or event.is_whole_day or last_evening(event) != day:
-        return time_on(event, day)
+        return time_text_on(event, day)
     return mark_provisional(clock_text(event.starts_at), event.is_provisional)
 
 
@@ -109,24 +109,16 @@ def event_time_text(event: Event) -> str:
     """Write day and time of an event: 2026年12月5日（周六）14:30–16:00, or 2026年12月（日子待定）."""
     if event.has_open_day:
         return f"{event.day.year}年{period_text(event.day, event.last_day)}（日子待定）"
-    return f"{day_words(event.day)}{time_words(event)}"
+    return f"{long_day_text(event.day)}{time_text(event)}"
 
 
 def near_day_text(event: Event) -> str:
     """Write day and time of an event without the year: 12月5日 周六 14:30–16:00."""
-    return time_words(event) if event.has_open_day else f"{short_day(event.day)} {time_words(event)}"
+    return time_text(event) if event.has_open_day else f"{short_day(event.day)} {time_text(event)}"
 
 
-def init_wording(app: Flask) -> None:
-    app.jinja_env.filters.update(whole_day=day_words, provisionally=mark_provisional)
-    for function in (
-        short_day,
-        date_badge_label,
-        weekday,
-        clock_text,
-        time_words,
-        time_on,
-        event_time_text,
-        near_day_text,
-    ):
+def add_date_filters(app: Flask) -> None:
+    day_filters = (long_day_text, short_day, date_badge_label, weekday)
+    for function in (*day_filters, clock_text, time_text, time_text_on, event_time_text, near_day_text):
         app.jinja_env.filters[function.__name__] = function
+    app.jinja_env.filters["provisionally"] = mark_provisional

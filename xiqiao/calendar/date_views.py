@@ -5,17 +5,17 @@ from wtforms import SelectMultipleField, StringField
 from wtforms.validators import Optional
 
 from xiqiao.calendar.calendar_query import id_argument
-from xiqiao.calendar.day_fields import PickedDayField, picker_of
+from xiqiao.calendar.day_fields import PickedDayField
+from xiqiao.calendar.day_picker import picker_of
 from xiqiao.calendar.day_signs import sign_of
 from xiqiao.calendar.queries import editable_event
+from xiqiao.calendar.unit_choice import unit_from_query
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import parse_day
-from xiqiao.core.db import db
 from xiqiao.core.fields import ClockField
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.ids import id_of
-from xiqiao.organisation.models import Unit
 
 bp = Blueprint("date", __name__, url_prefix="/calendar/days")
 bp.add_app_template_global(sign_of)
@@ -44,7 +44,7 @@ class PickerQuery(QueryForm):
     unit_id = id_argument()
     topic = StringField("", [Optional()])
     audience = StringField("", [Optional()])
-    audience_units = SelectMultipleField("", coerce=int, choices=(), validate_choice=False)
+    audience_units = SelectMultipleField("", coerce=id_of, choices=(), validate_choice=False)
 
 
 @bp.get("/pick")
@@ -52,11 +52,9 @@ def pick() -> Response:
     """Redraw the day picker after month, time, place, lecturer or audience changed."""
     require("plan_events")
     form = PickerQuery.read()
-    unit_id = id_of(request.args.get("unit", ""))
     event_id = id_of(request.args.get("event", ""))
     # Drop the fields that the page does not have, so that their values are taken from the event.
     for name in set(form.data) - {"day", "starts"} - set(request.args):
         del form[name]
-    unit = db.session.get(Unit, unit_id) if unit_id else None
-    picker = picker_of(form, unit, editable_event(event_id) if event_id else None)
+    picker = picker_of(form, unit_from_query(), editable_event(event_id) if event_id else None)
     return make_response(render_template("calendar/_pick_day.html", form=form, picker=picker))

@@ -73,9 +73,9 @@ def _unanswered_requests(_account: Person, on: date) -> Select[Event]:
 def _with_unchosen_artworks(account: Person, on: date) -> Select[Event]:
     """Select events whose 作品征集 ended recently with works, none of which is chosen yet."""
     with_artworks = select(Artwork.event_id)
-    with_choice = with_artworks.where(Artwork.is_chosen)
     is_over = Event.artworks_until.between(on - ARTWORK_REMINDER_LENGTH, eve(on))
-    return _own_events(account, Event.id.in_(with_artworks), Event.id.not_in(with_choice), is_over)
+    is_unchosen = Event.id.in_(with_artworks.except_(with_artworks.where(Artwork.is_chosen)))
+    return _own_events(account, is_unchosen, is_over, Event.state != EventState.CANCELLED)
 
 
 def _missing_guide(_account: Account) -> Iterator[TodoItem]:

@@ -6,11 +6,12 @@ The office sets the hour of the digest and the kinds of notices that are sent.
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
+from zlib import crc32
 
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import contains_eager
 
-from xiqiao.calendar.date_format import short_day, time_words
+from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
@@ -79,12 +80,9 @@ def send_urgent_changes(first: int) -> None:
         and max(change.event.last_day, change.old_day or change.event.day) >= today
     ]
     if lines and has_channel():
-        queue_message(
-            f"{AT_ONCE}:{first}",
-            subject=_subject("活动变更", at),
-            body=_section("", lines),
-            due_at=next_sending_time(at),
-        )
+        body = _section("", lines)
+        key = f"{AT_ONCE}:{first}:{crc32(body.encode())}"  # SQLite reuses the ids of deleted changes
+        queue_message(key, subject=_subject("活动变更", at), body=body, due_at=next_sending_time(at))
 
 
 def _changes(*conditions: ColumnElement[bool]) -> Sequence[tuple[EventChange, int]]:
@@ -148,7 +146,7 @@ def _event_lines(day: date) -> list[str]:
         .order_by(Event.starts_at, Event.id)
     )
     return [
-        "　".join((time_words(event), event.title, event.place_text, audience_text(event)))
+        "　".join((time_text(event), event.title, event.place_text, audience_text(event)))
         for event in db.session.scalars(events).unique()
     ]
 

@@ -18,6 +18,7 @@ from xiqiao.calendar.event_plan import (
     Plan,
     audience_text,
     fill_event,
+    moved_deadline,
     new_event,
     publication_errors,
     reason_for_move,
@@ -80,7 +81,7 @@ def publish_event(event: Event, *, by: Person | None, at: datetime) -> None:
 def edit_event(
     event: Event, plan: Plan, *, reason: str, drawn_from: int | None, by: Person | None, at: datetime
 ) -> None:
-    """Change an event to this plan, and log the changes. Raises Outdated or RuleBroken."""
+    """Change an event to this plan, and log it. A new time fixes an open day. Raises Outdated or RuleBroken."""
     event.check_version(drawn_from)
     refuse_settled(event)
     refuse_outside(event, plan.starts_at)
@@ -148,10 +149,8 @@ def _announce_edit(
 
 def _refuse_for_sign_ups(event: Event, plan: Plan) -> None:
     """Refuse a plan that has no room for the people who signed up."""
-    if plan.capacity is not None:
-        taken_places = count_taken(event.id)
-        if plan.capacity < taken_places:
-            raise RuleBroken(f"已有 {taken_places} 人报名，名额不能少于 {taken_places}。", "capacity")
+    if plan.capacity is not None and plan.capacity < (taken_places := count_taken(event.id)):
+        raise RuleBroken(f"已有 {taken_places} 人报名，名额不能少于 {taken_places}。", "capacity")
     if event.audience is Audience.OPEN and plan.audience is not Audience.OPEN:
         count = count_taken(event.id) + len(waiting_list(event.id))
         if count:
@@ -227,11 +226,11 @@ def move_event(
         raise RuleBroken("时间没有变。", "day")
     old_hours = event.hours
     old_time = event_time_text(event)
-    if event.reply_until is not None:
-        event.reply_until += starts_at - event.starts_at
+    event.reply_until = moved_deadline(event, starts_at)
     has_hours = minute_of(starts_at) or minute_of(ends_at)
     _update_series_flags(event, starts_at, ends_at)
     set_times(event, starts_at, ends_at, is_whole_day=event.is_whole_day and not has_hours)
+    event.artworks_until = event.artworks_until and min(event.artworks_until, event.last_day)
     _touch(event, at)
     if event.state is not EventState.DRAFT:
         change = Change.EDITED if had_open_day else _mark_moved(event, old_hours, reason)

@@ -167,6 +167,13 @@ def set_times(event: Event, starts_at: datetime, ends_at: datetime, *, is_whole_
     event.last_day = max(event.day, last_day_until(ends_at))
 
 
+def moved_deadline(event: Event, starts_at: datetime) -> datetime | None:
+    """Return the deadline for replies after a move. It moves by whole days, unless it is the start."""
+    if event.reply_until == event.starts_at:
+        return starts_at
+    return event.reply_until and min(event.reply_until + (local(starts_at).date() - event.day), starts_at)
+
+
 def whose_of(kinds: Sequence[Kind]) -> Whose:
     """Return the widest audience among the kinds: 支委会 with 党员大会 is for all members."""
     order = (Whose.ANYBODY, Whose.MEMBERS, Whose.GROUP, Whose.COMMITTEE)

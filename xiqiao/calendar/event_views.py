@@ -9,7 +9,8 @@ from flask_login import current_user
 
 from xiqiao.calendar import event_actions as actions
 from xiqiao.calendar.date_format import near_day_text, short_day
-from xiqiao.calendar.day_fields import is_month_turned, picker_of, store_confirmed_day_off
+from xiqiao.calendar.day_fields import store_confirmed_day_off
+from xiqiao.calendar.day_picker import is_month_turned, picker_of
 from xiqiao.calendar.event_forms import (
     EventForm,
     EventMoveForm,
@@ -36,24 +37,22 @@ from xiqiao.calendar.queries import (
     editable_event,
     planner_of,
     read_event,
-    units_to_plan_for,
     visible_event,
 )
 from xiqiao.calendar.replies import excuse_of_lecturer, own_reply
 from xiqiao.calendar.reply_forms import AnswerForm
+from xiqiao.calendar.unit_choice import choice_of_unit, unit_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
-from xiqiao.core.exceptions import RuleBroken, refuse_all
+from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.members.models import Member
-from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import find_units
-from xiqiao.organisation.views import UnitSearch, unit_or_404
+from xiqiao.organisation.views import unit_or_404
 from xiqiao.resources.models import Route
 from xiqiao.resources.uses import Use
 
@@ -108,40 +107,11 @@ def events_using(resource: Reference, since: date) -> list[Use]:
     return uses
 
 
-def unit_from_query() -> Unit | None:
-    """Return the unit that `?unit=` names."""
-    unit_id = id_of(request.args.get("unit", ""))
-    return unit_or_404(unit_id) if unit_id else None
-
-
 def route_values() -> dict[str, Any]:
     """Return form values for the route that `?route=` names."""
     route_id = id_of(request.args.get("route", ""))
     route = db.session.get(Route, route_id) if route_id else None
     return {"route_id": route.id, "title": route.name} if route else {}
-
-
-def unit_to_plan_for() -> Unit | None:
-    """Return the unit that `?unit=` names, else the person's first one; None if the person has to choose."""
-    unit = unit_from_query()
-    if unit is None and request.method == "POST":
-        raise RuleBroken("请先选择为哪个单位安排。")
-    if unit is None and "choose" not in request.args:
-        units = units_to_plan_for(viewer_of(current_user))
-        unit = units[0] if units else None
-    if unit is not None:
-        require("plan_event_at", unit)
-    return unit
-
-
-def choice_of_unit(endpoint: str) -> Response:
-    """Return the page on which the person chooses the unit to plan for."""
-    form = UnitSearch.read()
-    if form.words.data:
-        units = [unit for unit in find_units(form.words.data) if may("plan_event_at", unit)]
-    else:
-        units = units_to_plan_for(viewer_of(current_user))
-    return page("calendar/choose_unit.html", units=units, endpoint=endpoint, form=form)
 
 
 @bp.route("/new", methods=["GET", "POST"])

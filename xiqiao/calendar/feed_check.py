@@ -1,4 +1,4 @@
-"""Check of an iCalendar file against RFC 5545, for `xiqiao check-feed`."""
+"""Check of an iCalendar file's lines and events against RFC 5545, for `xiqiao check-feed`."""
 
 from collections.abc import Iterator
 from io import BytesIO
@@ -21,7 +21,7 @@ def check_feed(content: bytes) -> Iterator[tuple[int, str]]:
             yield number, f"行尾应是回车加换行（CRLF），一行最多 {LONGEST_LINE} 个字节。"
     try:
         events = Calendar.from_ical(content.decode()).walk("VEVENT")
-    except (ValueError, IndexError) as error:
+    except (ValueError, IndexError, AttributeError, OSError) as error:
         yield 0, f"读不懂：{error}"
         return
     for event in events:

@@ -14,7 +14,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.agenda_lines import Circle
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, is_outreach, lines
-from xiqiao.calendar.date_format import last_evening, time_on
+from xiqiao.calendar.date_format import last_evening, time_text_on
 from xiqiao.calendar.day_signs import DaySign, signs_of
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, event_to_invitee
@@ -169,7 +169,7 @@ def _clashes_of_invitees(search: DaySearch, viewer: Viewer, since: date, until: 
     for event, may_know, count in db.session.execute(_events_with_invitees(viewer.template, paths), parameters):
         last = last_evening(event)
         if may_know:
-            text = f"{time_on(event, event.day)} {event.title}，{count} 人去"
+            text = f"{time_text_on(event, event.day)} {event.title}，{count} 人去"
             yield Clash(
                 event.day, last, subject=PEOPLE, text=text, mark=event.theme.sign, palette=event.theme.palette.value
             )
@@ -201,7 +201,7 @@ def _clashes_of_bookings(search: DaySearch, viewer: Viewer, since: date, until: 
     for event, may_read in bookings(viewer, *in_time, place_id=search.place_id, lecturer_id=search.lecturer_id):
         if not _is_overlapping(event, search.minutes):
             continue
-        text = f"{time_on(event, event.day)} {event.title if may_read else '已有安排'}"
+        text = f"{time_text_on(event, event.day)} {event.title if may_read else '已有安排'}"
         if event.place_id and event.place_id == search.place_id:
             yield Clash(event.day, event.last_day, subject=PLACE, text=text, mark="满")
         if event.lecturer_id and event.lecturer_id == search.lecturer_id:

@@ -14,13 +14,8 @@ from wtforms.validators import Optional
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.calendar_query import EventFilter
-from xiqiao.calendar.day_fields import (
-    PickedDayField,
-    is_month_turned,
-    picker_of,
-    refuse_day_off,
-    store_confirmed_day_off,
-)
+from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, store_confirmed_day_off
+from xiqiao.calendar.day_picker import is_month_turned, picker_of
 from xiqiao.calendar.event_forms import form_values
 from xiqiao.calendar.event_plan import Plan, plan_of
 from xiqiao.calendar.event_views import event_page

@@ -6,7 +6,15 @@ from typing import Any
 
 from sqlalchemy import select
 
-from xiqiao.calendar.event_plan import Plan, new_event, plan_of, publication_errors, read_plan, refuse_plan
+from xiqiao.calendar.event_plan import (
+    Plan,
+    moved_deadline,
+    new_event,
+    plan_of,
+    publication_errors,
+    read_plan,
+    refuse_plan,
+)
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.recurrence import Occurrence
 from xiqiao.calendar.series import Series, without_ended
@@ -76,15 +84,12 @@ def with_own_changes(plan: Plan, event: Event, old_plan: Plan) -> Plan:
     old_values = vars(old_plan)
     changes = {name: value for name, value in vars(own_plan).items() if not _is_same(value, old_values[name])}
     times = own_plan if event.is_own_way else plan
-    reply_until = own_plan.reply_until
-    if reply_until is not None:  # a series has no deadline, so the event's own moves with it
-        reply_until += times.starts_at - own_plan.starts_at
     return replace(
         replace(plan, **changes),
         starts_at=times.starts_at,
         ends_at=times.ends_at,
         is_whole_day=times.is_whole_day,
-        reply_until=reply_until,
+        reply_until=moved_deadline(event, times.starts_at),
     )
 
 

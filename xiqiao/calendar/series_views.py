@@ -10,7 +10,6 @@ from flask_login import current_user
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField
 from wtforms.validators import Length, NumberRange, Optional
 
-from xiqiao.calendar.event_views import choice_of_unit, unit_to_plan_for
 from xiqiao.calendar.forms import (
     PlannedForm,
     adjusted_end,
@@ -36,6 +35,7 @@ from xiqiao.calendar.series import (
 )
 from xiqiao.calendar.series_actions import change_following, end_series, plan_series, units_waiting
 from xiqiao.calendar.settings import USUAL_MINUTES
+from xiqiao.calendar.unit_choice import choice_of_unit, unit_to_plan_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import require

@@ -11,11 +11,11 @@ from wtforms import BooleanField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.accounts.roles import LOCAL
-from xiqiao.calendar.date_format import day_words
-from xiqiao.calendar.event_views import unit_from_query
+from xiqiao.calendar.date_format import long_day_text
 from xiqiao.calendar.forms import unit_choices, units_to_join
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import kinds, units_to_plan_for
+from xiqiao.calendar.unit_choice import unit_from_query
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require, verdict
 from xiqiao.core.clock import now, today
@@ -116,7 +116,7 @@ def start(event_id: int) -> Response:
 
 def show_new_record(meeting: Meeting) -> Response:
     """Go to the page where the record is written."""
-    say(f"已开始记录{day_words(meeting.day)}的会议，名册按当天的党员名册填好了。")
+    say(f"已开始记录{long_day_text(meeting.day)}的会议，名册按当天的党员名册填好了。")
     return go("minutes.edit", meeting_id=meeting.id)
 
 

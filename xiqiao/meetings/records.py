@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from flask import abort
 
-from xiqiao.calendar.date_format import day_words
+from xiqiao.calendar.date_format import long_day_text
 from xiqiao.core.authority import may
 from xiqiao.core.characters import EMOJI
 from xiqiao.core.db import grouped_rows
@@ -169,8 +169,8 @@ class Record:
         A record that is kept elsewhere and begins at midnight has only a day.
         """
         if not self.is_kept_here and self.ends is None and f"{self.starts:%H:%M}" == "00:00":
-            return day_words(self.starts.date())
-        begin = f"{day_words(self.starts.date())}{self.starts:%H:%M}"
+            return long_day_text(self.starts.date())
+        begin = f"{long_day_text(self.starts.date())}{self.starts:%H:%M}"
         if self.ends is None:
             return f"{begin}起"
         if self.ends.date() == self.starts.date():

@@ -10,7 +10,7 @@ from tests.calendar.conftest import loaded
 from tests.calendar.pages.conftest import NEW, SOON, kinds_of
 from tests.cast import member, one
 from tests.cast import unit as unit_named
-from xiqiao.calendar.date_format import short_day, time_words
+from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.calendar.models import Audience, Event, EventState, Kind, Theme
 from xiqiao.calendar.queries import changes_of, hall_of
 from xiqiao.core.clock import today
@@ -60,7 +60,7 @@ def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
     assert {name: getattr(event, name) for name in texts} == texts
     assert (event.version, event.wants_reply, event.reply_until) == (1, True, event.starts_at)
     feng.fill_in(f"{url}/edit", starts="16:00")
-    assert time_words(loaded(event.id)) == "16:00–17:30"
+    assert time_text(loaded(event.id)) == "16:00–17:30"
     feng.fill_in(f"{url}/edit", audience="units", starts="18:00", last_day=SOON + timedelta(days=1))
     assert (loaded(event.id).capacity, event.ends_at - event.starts_at) == (None, timedelta(hours=23.5))
 
@@ -215,7 +215,7 @@ def test_who_moves_to_another_hour_need_not_say_the_end(visitor, publish):
         if typed == {"starts": "9:00"}:
             assert "请填写开始时间" in feng.fill_in(path, status=422, reason="场地", ends="11:00")
         feng.fill_in(path, reason="场地", **typed)
-        assert time_words(loaded(event)) == new, (old, typed)
+        assert time_text(loaded(event)) == new, (old, typed)
     refusal = feng.fill_in(path, status=422, reason="场地", starts="14:00", ends="13:00")
     assert ("结束时间应在开始时间之后" in refusal, "最后一天" in refusal) == (True, False)
 
@@ -231,7 +231,7 @@ def test_an_open_day_that_is_set_keeps_nothing_of_the_month(visitor, publish):
         kinds = {"kinds": kinds_of(event)} if page == "edit" else {}
         feng.fill_in(path, day=day.isoformat(), **said, **kinds)
         event = loaded(event.id)
-        assert (event.day, time_words(event)) == (day, "15:00–17:00" if said else "全天"), (page, said)
+        assert (event.day, time_text(event)) == (day, "15:00–17:00" if said else "全天"), (page, said)
         assert event.state is EventState.PUBLISHED
 
 
