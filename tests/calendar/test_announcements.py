@@ -45,16 +45,16 @@ def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publis
         contact,
     ):
         assert text in paper
-    cancel_event(event, "台风")
+    cancel_event(event, "台风", at=at(date(2026, 12, 1)))
     assert event_text(event).split("\n") == ["【活动取消】党课", *facts, contact, "原因：台风", "东一"]
     paper = words_of(notice_paper(event))
     for text in ("关于取消“党课”的通知", "原定于2026年12月5日（周六）14:30–16:00举行的主题党日取消", "原因：台风"):
         assert text in paper
-    assert "请按时参加" not in paper
+    assert ("请按时参加" in paper, "2026年12月1日" in paper) == (False, True)
 
 
 def test_the_notice_of_a_voluntary_event_asks_to_sign_up_and_says_until_when(publish):
-    event = publish(day=DAY, audience_kind=Audience.OPEN, reply_until=at(DAY))
+    event = publish(day=DAY, audience_kind=Audience.OPEN, reply_until=at(DAY, "1:00"))
     assert f"有关要求：请报名，到{short_day(DAY)}为止" in words_of(notice_paper(event))
 
 

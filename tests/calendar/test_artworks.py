@@ -99,7 +99,9 @@ def test_the_holder_enters_what_came_on_paper_under_its_authors_name(visitor, in
 def test_only_what_is_published_and_may_be_seen_collects_works(publish, draw_up, person):
     event, draft = publish(artworks_until=today()), plan_event(draw_up(artworks_until=today()))
     closed = publish("西一", artworks_until=today(), audience_kind=Audience.INVITED, invitees=[member("谭永福")])
-    assert {event, draft, closed} & {*db.session.scalars(collecting_events(viewer_of(person("feng"))))} == {event}
+    later = publish(artworks_until=today() + timedelta(days=1))
+    listed = db.session.scalars(collecting_events(viewer_of(person("feng"))))
+    assert [row for row in listed if row in (event, draft, closed, later)] == [later, event]
     cancel_event(loaded(event.id), "停办")
     assert [why_closed(event, today()), why_closed(draft, today())] == [
         "这项活动现在不收作品。",

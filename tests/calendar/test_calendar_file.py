@@ -34,8 +34,8 @@ def test_faults_of_form_do_not_keep_a_plan_from_being_read():
 
 
 def test_several_contacts_are_read_as_one_text():
-    (row,), _ = read_calendar(calendar([*LESSON, "CONTACT:冯月好", "CONTACT:何炳坤"]))
-    assert row.values["contact"] == "冯月好、何炳坤"
+    (row,), _ = read_calendar(calendar([*LESSON, "CONTACT:冯月好", "CONTACT:何炳坤", "LOCATION:东一祠堂"]))
+    assert (row.values["contact"], row.values["place"]) == ("冯月好、何炳坤", "东一祠堂")
 
 
 def test_what_our_own_feed_tells_comes_back():

@@ -3,7 +3,14 @@
 from datetime import date, timedelta
 
 from tests.calendar.conftest import at
-from xiqiao.calendar.date_format import event_time_text, near_day_text, short_day, time_text, time_text_on
+from xiqiao.calendar.date_format import (
+    date_badge_label,
+    event_time_text,
+    near_day_text,
+    short_day,
+    time_text,
+    time_text_on,
+)
 from xiqiao.calendar.event_plan import set_times
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
@@ -13,6 +20,7 @@ from xiqiao.core.dates import later
 def test_a_day_of_another_year_says_so_unless_it_comes_soon(context):
     soon, past = today() + timedelta(days=20), later(today(), years=-1)
     assert "年" not in short_day(soon)
+    assert (date_badge_label(today())[0], date_badge_label(past)) == ("周", f"{past.month}月")
     assert short_day(past).startswith(f"{past.year}年{past.month}月{past.day}日 周")
 
 
