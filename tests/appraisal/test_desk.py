@@ -147,6 +147,8 @@ class TestTheUnitOfAStation:
         assert "东一服务站" in visitor("wen").open("/")
         in_db(lambda: entered(loaded(round_), "东一", state=StationState.APPLIED))
         assert "可以申报" not in visitor("feng").open("/")
+        in_db(lambda: moved_to(planned(title="下一轮"), Stage.APPLYING))
+        assert "2 个站点可以申报" in visitor("feng").open("/"), "an earlier round does not count"
 
     def test_learns_that_its_star_is_public(self, in_db, visitor, monkeypatch):
         last = in_db(lambda: last_objection_day(announced()[0].id))

@@ -69,6 +69,11 @@ def test_a_title_or_a_file_decides_on_the_year(take_in):
     assert actions(take_in(EAST, year=today().year)) == [Action.NEW]
 
 
+def test_a_subheading_gives_the_star_of_the_rows_below(take_in):
+    confirmed(take_in(["四星级党群服务中心"], EAST[:2], ["未评星"], WEST[:2], above=[HEAD[:2]]))
+    assert [*stars().values()] == [(2025, 4), (2025, 0)]
+
+
 @both_engines
 def test_a_correction_and_then_the_list_are_taken_back(take_in, person):
     first = take_in(EAST, WEST)

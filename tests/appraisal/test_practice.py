@@ -7,7 +7,14 @@ import pytest
 from tests.appraisal.practice import tried, written
 from tests.appraisal.rounds import account, count_of, indicator, judge_of, moved_to, office, planned, refused
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
-from xiqiao.appraisal.practice import copy_sample, edit_sample, own_tries, remove_sample, samples_to_copy, texts_of
+from xiqiao.appraisal.practice import (
+    copy_sample,
+    edit_sample,
+    latest_attempts,
+    remove_sample,
+    samples_to_copy,
+    texts_of,
+)
 from xiqiao.appraisal.practice_comparison import compare_marks, disagreements_of
 from xiqiao.appraisal.rounds.stages import Stage
 
@@ -64,7 +71,7 @@ class TestATry:
         sample = written(round_)
         for entry in ("20", "25"):
             tried(sample, "judge-a", {"3": entry})
-        latest = own_tries(judge_of(round_, "judge-a"))[sample.id]
+        latest = latest_attempts(judge_of(round_, "judge-a"))[sample.id]
         assert [line.deviation_text for line in compare_marks(sample, latest)] == ["多 1 分", "一致", "一致"]
         assert (latest.number, count_of(PracticeSheet)) == (2, 2)
 

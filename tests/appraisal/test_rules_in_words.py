@@ -7,7 +7,8 @@ import pytest
 
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, SurveyAnswer
-from xiqiao.appraisal.rules_in_words import entry_text, rule_sections
+from xiqiao.appraisal.rules_in_words import rule_sections
+from xiqiao.appraisal.texts import entry_text
 
 STARS = (Star(5, Decimal(90), 3), Star(4, Decimal("80.5"), 10), Star(3, Decimal(70)))
 

@@ -12,9 +12,9 @@ from xiqiao.appraisal import star_views as star_management
 from xiqiao.appraisal.models import ChangeKind, Station
 from xiqiao.appraisal.results.signed_lists import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
-from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.star_record import last_day
 from xiqiao.appraisal.stars import change_star, confirm_change, present_record, present_records, reminder_counts
+from xiqiao.appraisal.texts import short_title
 from xiqiao.core.clock import now, today
 from xiqiao.resources.models import Place
 
@@ -27,7 +27,13 @@ MINUTE = "纪要〔2027〕6号"
 def change(station, kind, after=0, **more):
     """`after`: so many days after the 定级."""
     said = {"since": DECIDED + timedelta(days=after), "reason": "年度复核", "minute": MINUTE, **more}
-    return change_star(station, kind, **said, **office(at=now() + timedelta(days=21 + after)))
+    return change_star(
+        station,
+        kind,
+        **said,
+        drawn_from=present_record(station).version,
+        **office(at=now() + timedelta(days=21 + after)),
+    )
 
 
 def settled(station, kind, after=0, **more):
@@ -47,7 +53,7 @@ class TestAStar:
             (ChangeKind.RECHECK, {"since": DECIDED + timedelta(days=1)}, "今天以后"),
             (ChangeKind.RECHECK, {"since": DECIDED - timedelta(days=1)}, "早于定级"),
             (ChangeKind.RECTIFY, {"deadline": DECIDED}, "整改期限"),
-            (ChangeKind.DOWNGRADE, {}, "新的星级"),
+            (ChangeKind.DOWNGRADE, {"star": 5}, "新的星级"),
             (ChangeKind.WITHDRAWAL, {}, "现在不能登记"),
             (ChangeKind.RECTIFIED, {}, "现在不能登记"),
         ):
@@ -167,7 +173,7 @@ class TestAPlaceOfTwoRounds:
 
         def take_away():
             station = loaded_station(stations_of(last_round())[0])
-            made = change_star(station, ChangeKind.REMOVAL, today(), "已撤销", minute=MINUTE, **office())
+            made = change_star(station, ChangeKind.REMOVAL, today(), "已撤销", minute=MINUTE, drawn_from=1, **office())
             confirm_change(station, made.id, **office("wu"))
 
         in_db(take_away)

@@ -31,10 +31,10 @@ from xiqiao.appraisal.rounds.queries import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.site_visits import own_visits
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
-from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.stars import reminder_counts, star_records, unconfirmed_changes
 from xiqiao.appraisal.stations import places_to_enter
+from xiqiao.appraisal.texts import short_title
 from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import start_of_day, today
@@ -84,8 +84,7 @@ def _sheet_items(account: Account) -> Iterator[TodoItem]:
 
 
 def _recusal_items(account: Account) -> Iterator[TodoItem]:
-    judges_by_round = grouped_rows(db.session.execute(undecided_recusals()))
-    for round_, judges in judges_by_round.items():
+    for round_, judges in grouped_rows(db.session.execute(undecided_recusals())).items():
         count = sum(judge.account_id != account.id for judge in judges)  # nobody decides their own recusal
         if count and verdict("lead_panel", account, round_):
             url = url_for("panel.show", round_id=round_.id)
@@ -161,8 +160,7 @@ def _star_items(account: Account) -> Iterator[TodoItem]:
         last_change = record.valid_changes[-1]
         url = url_for("star.show", station_id=station.id)
         if record.deadline and record.is_held(today()):
-            changes = reversed(record.valid_changes)
-            rectification = next(change for change in changes if change.deadline == record.deadline)
+            rectification = next(change for change in reversed(record.valid_changes) if change.deadline)
             yield appraisal_todo(
                 f"限期整改：{station.name}", detail=rectification.reason, action="去查看", url=url, due=record.deadline
             )
@@ -232,7 +230,7 @@ def _signature_item(round_: Round, sign_off: SignOff) -> TodoItem:
     return appraisal_todo(f"{subject}等您确认", detail=detail, action="去确认", url=url, due=planned_end(round_))
 
 
-def _check_items(_account: Account) -> Iterator[TodoItem]:
+def _star_reminder_items(_account: Account) -> Iterator[TodoItem]:
     for reminder, count in reminder_counts(today()).items():
         if count:
             yield appraisal_todo(
@@ -250,6 +248,6 @@ register_todo_sources(
     TodoSource(_star_items, roles=LOCAL, query=places_with_star_news),
     TodoSource(_correction_items, roles=OFFICE, query=lambda *_: upheld_objections()),
     TodoSource(_round_items, roles=OFFICE),
-    TodoSource(_check_items, roles=OFFICE),
+    TodoSource(_star_reminder_items, roles=OFFICE),
     TodoSource(_signature_items, roles=CONFIRMERS),
 )

@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import Select, and_, or_, select
 from sqlalchemy.orm import selectinload
 
-from xiqiao.accounts.roles import LOCAL
+from xiqiao.accounts.roles import HEADS, LOCAL
 from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.models import Recusal
 from xiqiao.appraisal.rounds.queries import MARKING, SCREENING, is_undecided_recusal
@@ -57,7 +57,7 @@ def undecided_recusals() -> Rows:
 def open_applications(account: Person) -> Rows:
     """Select the applications that this person has to complete or to review."""
     own_unit_ids = account.own_units(*LOCAL)
-    is_reviewer = is_inside(account.reach("village_reviewer", "secretary"))
+    is_reviewer = is_inside(account.reach(*HEADS))
     opinion = select(StationStep.opinion).where(StationStep.station_id == Station.id).order_by(StationStep.id.desc())
     return (
         select(
@@ -84,7 +84,8 @@ def rounds_with_news(account: Person, on: date) -> Select[Round]:
     """Select the rounds that are open to this person's places, or that recently published their stars."""
     since = start_of_day(on - STATION_NEWS)
     is_own = is_inside(account.reach(*LOCAL))
-    entered_places = select(Station.place_id).where(Station.round_id == Round.id)
+    # SQLAlchemy does not correlate a subquery by itself if it is nested two levels deep.
+    entered_places = select(Station.place_id).where(Station.round_id == Round.id).correlate(Round)
     places = select(Place.id).join(Place.unit).where(is_own, Place.id.not_in(entered_places))
     stations = entered_places.join(Station.unit).where(is_own, Station.state == StationState.QUALIFIED)
     is_published = or_(

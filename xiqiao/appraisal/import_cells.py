@@ -27,9 +27,9 @@ NO_STAR = (
     STARS[0],
 )
 #: Pattern of the words that may follow a star, as in 五星级党群服务站.
-STATIONS_SUFFIX = "(党群服务|站点|名单|单位|[站点])*"
+STATIONS_SUFFIX = "(党群服务|中心|名单|单位|[站点])*"
 #: Pattern of a subheading that gives the star of all stations below it.
-STAR_HEADING = f"^[0-5{''.join(NUMERALS)}]颗?星级?{STATIONS_SUFFIX}$"
+STAR_HEADING = f"^([0-5{''.join(NUMERALS)}]颗?星级?|{'|'.join(NO_STAR)}){STATIONS_SUFFIX}$"
 
 
 def read_total(cell: Any) -> cells.Value:
@@ -52,7 +52,10 @@ def read_year(cell: Any) -> cells.Value:
 
 
 def read_star(cell: Any) -> cells.Value:
-    """Read a star level, written as 五星, 5星级, 5 or ★★★★★. Texts such as 未评 and 无 give level 0."""
+    """Read a star level, written as 五星, 5星级, 5 or ★★★★★. Texts such as 未评 and 无 give level 0.
+
+    A remark in brackets at the end is ignored.
+    """
     text = re.sub(rf"\s|\(.*\)$|{STATIONS_SUFFIX}$", "", plain_signs(cells.text_of(cell)))
     if not text:
         return None

@@ -58,11 +58,8 @@ class PastStarRegister(PlaceRegister):
         if old is None:
             plan = {"place_id": place.id, "year": year, "star": star, "source": source}
             return RowOutcome(Action.NEW, place.name, row, changes={label: ("", STARS[star])}, plan=plan)
-        old_values = {"star": old.star, "source": old.source}
-        new_values = {"star": star, "source": source or old.source}
-        changes = changed_values(
-            {label: STARS[old.star], "依据": old.source}, {label: STARS[star], "依据": new_values["source"]}
-        )
+        source = source or old.source
+        changes = changed_values({label: STARS[old.star], "依据": old.source}, {label: STARS[star], "依据": source})
         if not changes:
             return RowOutcome(Action.SAME, place.name, row, target_id=old.id)
         return RowOutcome(
@@ -71,7 +68,7 @@ class PastStarRegister(PlaceRegister):
             row,
             target_id=old.id,
             changes=changes,
-            plan={"old": old_values, "new": new_values},
+            plan={"old": {"star": old.star, "source": old.source}, "new": {"star": star, "source": source}},
         )
 
 

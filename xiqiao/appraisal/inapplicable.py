@@ -6,7 +6,6 @@ from sqlalchemy import select
 
 from xiqiao.appraisal.models import Inapplicable, Round, Station
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.rules_in_words import with_minute
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import (
     has_mark_of,
@@ -16,6 +15,7 @@ from xiqiao.appraisal.sheets.queries import (
     judged_indicators,
     shared_marks,
 )
+from xiqiao.appraisal.texts import with_minute
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -69,7 +69,7 @@ def why_not_apply_again(station: Station, indicator: Indicator) -> str | None:
         is_too_late_to_collect = station.round.switches.corrects and indicator.id not in collected_marks
         return f"“{indicator.title}”没有采集过，评分结束以后不能撤销不适用。" if is_too_late_to_collect else None
     sheets = select(ScoreSheet.id).where(ScoreSheet.station_id == station.id, is_counted(), ~has_mark_of(indicator.id))
-    if db.session.scalars(sheets.limit(1)).first() is None:
+    if db.session.scalar(sheets.limit(1)) is None:
         return None
     return f"已经提交的评分表里有没评“{indicator.title}”的，请组长先退回这些表，再撤销不适用。"
 

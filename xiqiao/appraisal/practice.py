@@ -35,8 +35,8 @@ def indicators_for_judges(round_: Round) -> list[Indicator]:
 def whole_samples() -> Select[Sample]:
     """Return the query for samples with their descriptions and photographs."""
     evidence = selectinload(Sample.evidence).joinedload(Evidence.indicator)
-    query = select(Sample).options(joinedload(Sample.round).selectinload(Round.judges))
-    return query.options(evidence, selectinload(Sample.files)).order_by(Sample.id)
+    panel = joinedload(Sample.round).selectinload(Round.judges)
+    return select(Sample).options(panel, evidence, selectinload(Sample.files)).order_by(Sample.id)
 
 
 def ready_samples() -> Select[Sample]:
@@ -59,7 +59,7 @@ def refuse_outside_practice(round_: Round) -> None:
 
 
 def prepare_sample(round_: Round, texts: Mapping[str, str], *, by: Person, at: datetime) -> Sample:
-    """Add a sample, which may be incomplete. The keys of `texts` are field names, as in `texts_of`."""
+    """Add a sample, which may be incomplete. `texts` has all the keys of `texts_of`; values may be empty."""
     refuse_outside_practice(round_)
     if len(samples_in(round_)) >= MOST_SAMPLES:
         raise RuleBroken(f"一轮最多准备 {MOST_SAMPLES} 个样例站点。")
@@ -104,13 +104,13 @@ def _write_texts(sample: Sample, texts: Mapping[str, str], at: datetime) -> None
 
 
 def _evidence(indicator: Indicator, texts: Mapping[str, str]) -> Evidence:
-    entry = texts.get(f"entry_{indicator.id}", "")
+    entry = texts[f"entry_{indicator.id}"]
     return Evidence(
         indicator=indicator,
-        text=texts.get(f"text_{indicator.id}", ""),
+        text=texts[f"text_{indicator.id}"],
         entry=normal_entry(entry, indicator.kind),
         points=points_for(indicator, entry, field=f"entry_{indicator.id}") if normal_entry(entry) else None,
-        reason=texts.get(f"reason_{indicator.id}", ""),
+        reason=texts[f"reason_{indicator.id}"],
     )
 
 
@@ -135,7 +135,7 @@ def samples_in(round_: Round) -> Sequence[Sample]:
     return db.session.scalars(whole_samples().where(Sample.round_id == round_.id)).all()
 
 
-def own_tries(judge: Judge) -> dict[int, PracticeSheet]:
+def latest_attempts(judge: Judge) -> dict[int, PracticeSheet]:
     """Return the judge's latest attempt at each sample, by sample id."""
     query = select(PracticeSheet).where(PracticeSheet.judge_id == judge.id).options(selectinload(PracticeSheet.marks))
     return {sheet.sample_id: sheet for sheet in db.session.scalars(query.order_by(PracticeSheet.number))}
@@ -149,7 +149,7 @@ def hand_in_practice(
     marks, refusals = read_marks(sample, entries)
     if refusals:
         return refusals
-    last_attempt = own_tries(judge).get(sample.id)
+    last_attempt = latest_attempts(judge).get(sample.id)
     number = last_attempt.number + 1 if last_attempt else 1
     db.session.add(
         PracticeSheet(sample_id=sample.id, judge_id=judge.id, number=number, at=at, marks=list(marks.values()))

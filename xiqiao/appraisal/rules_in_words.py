@@ -1,10 +1,6 @@
-"""Chinese texts for a round's title, its rules and its marks, as pages and the log show them."""
+"""Chinese sentences that describe the rules of a round (评定办法)."""
 
-import re
 from collections.abc import Iterator, Sequence
-from decimal import Decimal
-
-from flask import Flask
 
 from xiqiao.appraisal.rounds.rules import (
     DROPPED,
@@ -17,51 +13,8 @@ from xiqiao.appraisal.rounds.rules import (
     Star,
     TieStep,
 )
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, points_text
-from xiqiao.appraisal.sheets.models import SharedMark
+from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.core.text import numeral
-
-
-def init_appraisal(app: Flask) -> None:
-    """Register the template filters of the appraisal."""
-    app.jinja_env.filters["points"] = points_text
-    app.jinja_env.filters["star"] = STARS.__getitem__
-    for text_filter in (entry_text, shared_text, with_minute, short_title):
-        app.jinja_env.filters[text_filter.__name__] = text_filter
-
-
-def short_title(title: str) -> str:
-    """Shorten a title, for example 2026年经济社党群服务站星级评定 to 2026年经济社站."""
-    shortened = re.sub("党群服务|星级评定|党建(?=主题园区)", "", title)
-    return shortened if shortened.strip("0123456789年") else title
-
-
-def entry_text(entry: str, scale: Scale, kind: IndicatorKind | None = None) -> str:
-    """Return an entry as text: a survey's "8,1" becomes 满意 8、基本满意 1.
-
-    Deductions and counts get their unit (扣 0.5, 3 次) only if `kind` is given.
-    """
-    if kind is IndicatorKind.DEDUCT:
-        return f"扣 {points_text(Decimal(entry))}" if Decimal(entry) else "不扣"
-    if kind is IndicatorKind.COUNT:
-        return f"{entry} 次"
-    counts = entry.split(",")
-    if not scale.answers or len(counts) != len(scale.answers):
-        return entry
-    answers_text = "、".join(f"{answer.label} {count}" for answer, count in zip(scale.answers, counts, strict=True))
-    if scale.people is None or scale.people == sum(map(int, counts)):
-        return answers_text
-    return f"{answers_text}，访问 {scale.people} 人"
-
-
-def shared_text(mark: SharedMark, scale: Scale, kind: IndicatorKind | None = None) -> str:
-    """Return the survey answers and the note of a shared mark, or its entry if it has neither."""
-    answers_text = entry_text(mark.entry, scale) if scale.answers else ""
-    return "；".join(filter(None, [answers_text, mark.note])) or entry_text(mark.entry, scale, kind)
-
-
-def with_minute(reason: str, minute: str) -> str:
-    return f"{reason}（纪要 {minute}）" if minute else reason
 
 
 def rule_sections(rules: RoundRules, vetoes: str) -> dict[str, Sequence[str]]:

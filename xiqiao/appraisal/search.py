@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import OFFICE, READERS
 from xiqiao.appraisal.models import Judge, Round
-from xiqiao.appraisal.rules_in_words import short_title
+from xiqiao.appraisal.texts import short_title
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.cache import cached
 from xiqiao.core.characters import folded

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import exists, func, select
 
 from xiqiao.appraisal.models import Inapplicable, SelfMark, Station
 from xiqiao.appraisal.rubrics.models import Indicator
@@ -23,7 +23,7 @@ def self_score(station: Station, indicator: Indicator) -> SelfScore:
 
 def self_totals(stations: Sequence[Station]) -> Mapping[int, Any]:
     """Return the sum (`total`) and number (`filled`) of the self-scores by station id."""
-    inapplicable = select(Inapplicable.station_id).where(
+    is_inapplicable = exists().where(
         Inapplicable.station_id == SelfMark.station_id, Inapplicable.indicator_id == SelfMark.indicator_id
     )
     totals = (
@@ -31,7 +31,7 @@ def self_totals(stations: Sequence[Station]) -> Mapping[int, Any]:
         .where(
             SelfMark.station_id.in_([station.id for station in stations]),
             SelfMark.points.is_not(None),
-            ~inapplicable.exists(),
+            ~is_inapplicable,
         )
         .group_by(SelfMark.station_id)
     )

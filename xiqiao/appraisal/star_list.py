@@ -11,10 +11,10 @@ from sqlalchemy.orm import joinedload
 from xiqiao.appraisal.models import PastStar, Station
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rules_in_words import short_title
 from xiqiao.appraisal.settings import VALID_YEARS
 from xiqiao.appraisal.star_record import StarRecord, StarReminder
 from xiqiao.appraisal.stars import star_records
+from xiqiao.appraisal.texts import short_title
 from xiqiao.core.authority import may
 from xiqiao.core.db import db
 from xiqiao.core.paper import Table
@@ -43,6 +43,7 @@ def present_stars(day: date) -> list[PresentStar]:
     """Return each place's latest star that this person may read, if it is still valid.
 
     If the latest round left a place without a star, the place is omitted for everybody: an older star does not return.
+    Imported stars are history: whatever their year, they only count for places without a star from a round.
     """
     villages = village_names()
     stars: list[PresentStar] = []

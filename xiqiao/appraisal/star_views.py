@@ -130,7 +130,7 @@ def change(station_id: int) -> Response:
             star=form.data.get("star"),
             deadline=form.data.get("deadline"),
             minute=form.data.get("minute", ""),
-            drawn_from=form.version.data or 0,  # a form without a version is stale
+            drawn_from=form.version.data,
             by=current_user,
             at=now(),
         )

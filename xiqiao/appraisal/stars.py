@@ -123,17 +123,17 @@ def change_star(
     star: int | None = None,
     deadline: date | None = None,
     minute: str = "",
-    drawn_from: int | None = None,
+    drawn_from: int | None,
     by: Person,
     at: datetime,
 ) -> StarChange:
     """Store a change of a star. A change of the level only takes effect after `confirm_change`.
 
     `star` is the new level of a downgrade or correction, and `deadline` is the last day of a rectification.
-    `drawn_from` is the version of the star record, if the change comes from a page. Raises Outdated, RuleBroken.
+    `drawn_from` is the version of the star record. Raises Outdated, RuleBroken.
     """
     star_record = present_record(station)
-    if drawn_from not in (None, star_record.version):
+    if drawn_from != star_record.version:
         raise Outdated
     _refuse_wrong_day(star_record, since, today=local(at).date())
     _refuse_impossible_kind(star_record, kind)
@@ -192,7 +192,7 @@ def confirm_change(station: Station, change_id: int, *, by: Person, at: datetime
 
 def present_record(station: Station) -> StarRecord:
     """Return the star record of a station. Raises RuleBroken if there is none, or a later round replaced it."""
-    star_record = next((record for record in star_records(station.place_id) if record.station.id == station.id), None)
+    star_record = next((other for other in star_records(station.place_id) if other.station.id == station.id), None)
     if star_record is None:
         raise RuleBroken("这一轮还没有定级。")
     if star_record.replaced_on:
@@ -218,7 +218,7 @@ def _star_after(star_record: StarRecord, kind: ChangeKind, chosen_star: int | No
         return 0
     if kind not in CHOSEN_LEVEL_CHANGES:
         return star_record.star
-    if chosen_star is None:
+    if chosen_star not in star_record.possible_levels(kind):
         raise RuleBroken("请选择新的星级。", "star")
     return chosen_star
 

@@ -33,20 +33,21 @@ class Move(NamedTuple):
     #: Name of the authorisation rule.
     rule: str
     needs_opinion: bool = False
-    #: Whether the move belongs to the stages without applications (`Round.admits_directly`).
-    while_scoring: bool = False
+    #: Whether the move is made during scoring, or while a short round is prepared (`Round.admits_directly`).
+    is_direct: bool = False
 
     def is_allowed_in(self, round_: Round) -> bool:
         """Return whether the stage of the round allows the move."""
-        if self.act == "admit":
+        if self.act == "admit":  # the only move that is possible both with and without applications
             return round_.takes_stations
-        return round_.admits_directly if self.while_scoring else round_.switches.screens
+        return round_.admits_directly if self.is_direct else round_.switches.screens
 
     def subject(self, station: Station) -> Unit | Station:
         """Return the object that the authorisation rule checks."""
         return station.unit if self.rule == "apply_for_unit" else station
 
 
+#: Each row has act, label, button style, old states, new state and rule.
 #: "return" occurs twice, because the village and the town need different rights for it.
 MOVES = (
     Move("apply", "提交申报", "primary", (DRAFT, RETURNED), APPLIED, "apply_for_unit"),
@@ -58,8 +59,8 @@ MOVES = (
     Move(
         "recall", "撤销决定，重新初审", "plain", (QUALIFIED, REJECTED), REVIEWED, "screen_station", needs_opinion=True
     ),
-    Move("leave", "退出参评", "danger", (QUALIFIED,), LEFT, "screen_station", needs_opinion=True, while_scoring=True),
-    Move("return_to", "恢复参评", "plain", OUT, QUALIFIED, "screen_station", needs_opinion=True, while_scoring=True),
+    Move("leave", "退出参评", "danger", (QUALIFIED,), LEFT, "screen_station", needs_opinion=True, is_direct=True),
+    Move("return_to", "恢复参评", "plain", OUT, QUALIFIED, "screen_station", needs_opinion=True, is_direct=True),
     Move("admit", "直接参评", "plain", (DRAFT,), QUALIFIED, "screen_station"),
     Move("withdraw", "撤回申报", "plain", (DRAFT, APPLIED, RETURNED), WITHDRAWN, "apply_for_unit"),
     Move("again", "重新申报", "plain", (WITHDRAWN,), DRAFT, "apply_for_unit"),

@@ -16,7 +16,7 @@ from xiqiao.appraisal.results.published import stars_in_notice
 from xiqiao.appraisal.rounds.lifecycle import planned_end
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rules_in_words import short_title
+from xiqiao.appraisal.texts import short_title
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.viewers import viewer_of

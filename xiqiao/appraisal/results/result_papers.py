@@ -5,9 +5,10 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.review import ResultLine, decided_stars, lines_of
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rubrics.indicators import points_text
-from xiqiao.appraisal.rules_in_words import entry_text, shared_text, star_text
+from xiqiao.appraisal.rules_in_words import star_text
 from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far, stretch_of
 from xiqiao.appraisal.sheets.models import ScoreSheet
+from xiqiao.appraisal.texts import entry_text, shared_text
 from xiqiao.core.paper import Gap, Note, Paper, Signatures, Table
 from xiqiao.core.text import moment
 from xiqiao.core.word import word_of

@@ -21,10 +21,10 @@ from xiqiao.appraisal.rounds.queries import judged_stations, participating_stati
 from xiqiao.appraisal.rubrics.data_sources import source_label, sources
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, normal_entry, points_of_rate
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.rules_in_words import with_minute
 from xiqiao.appraisal.sheets.marks import points_for, why_closed
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import inapplicable_ids, judged_indicators, shared_marks
+from xiqiao.appraisal.texts import with_minute
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
