@@ -48,12 +48,12 @@ def test_a_list_comes_in_once_and_is_corrected_by_the_next(take_in):
     confirmed(batch)
     east, west = place_of("东一").id, place_of("西一").id
     assert stars() == {east: (2025, 4), west: (2025, 3)}
+    assert [past.source for past in past_stars_of(west)] == ["导入往年星级（第 1 批）"]
     again = take_in([*EAST[:3], None], ["西一服务站", None, "二星", "更正"], EAST)
     assert actions(again) == [Action.SAME, Action.UPDATE, Action.CONFLICT]
     assert staged_rows(again)[1].changed["2025年"] == ["三星", "二星"]
     confirmed(again)
     assert [(each.star, each.source) for each in db.session.scalars(past_stars_in(2025))] == [(4, EAST[3]), (2, "更正")]
-    assert [each.place_id for each in past_stars_of(west)] == [west]
 
 
 def test_a_title_or_a_file_decides_on_the_year(take_in):
@@ -102,7 +102,7 @@ def test_a_correction_and_then_the_list_are_taken_back(take_in, person):
         (["没有这个站", None, "四星", None], "阵地里没有这个站点"),
         (["东一服务站", "西一", "四星", None], "阵地里没有这个站点"),
         (["东一服务站", "别处", "四星", None], "别处"),
-        ([*EAST, 2099], "还没有到"),
+        ([*EAST, "2099年度"], "还没有到"),
         ([*EAST[:2], "六星", None], ""),
         ([*EAST[:2], None, None], ""),
     ],
