@@ -12,7 +12,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.models import Meeting, Task
-from xiqiao.meetings.queries import GIVEN_AT, WHOLE, load_meeting
+from xiqiao.meetings.queries import TASK_ORIGIN, WHOLE, load_meeting
 
 __all__ = ["at", "minutes", "unit_named"]
 
@@ -65,7 +65,7 @@ def task_given(*units: str, owner="村外的人", due: date | None = None, probl
     order = Task(text="把路量好", owner_name=owner, due_on=due, problem=problem)
     task = give_task(meeting, meeting.sitting.items[0], order)
     db.session.commit()
-    return db.session.scalars(select(Task).where(Task.id == task.id).options(*GIVEN_AT)).one()
+    return db.session.scalars(select(Task).where(Task.id == task.id).options(*TASK_ORIGIN)).one()
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ import pytest
 
 from xiqiao.meetings.duties import duty_rules
 from xiqiao.meetings.kind_table import MOST_LINES, DutyTable, kind_names
-from xiqiao.meetings.settings import FREQUENCIES
+from xiqiao.meetings.settings import FREQUENCIES, LEAST_PRESENT
 from xiqiao.rulebook.queries import in_force
 
 NAMES = {"members_meeting": "支部党员大会", "group_meeting": "党小组会", "party_lecture": "党课"}
@@ -21,7 +21,8 @@ TABLE = DutyTable(lambda: NAMES)
         ("党课,每季度,1,所有支部,本地做法", [["party_lecture", "quarter", 1, "branches", "本地做法"]]),
         ("党课\t每年\t2 次\t有支委会的支部\t通知", [["party_lecture", "year", 2, "with_committee", "通知"]]),
         (" 党小组会 ， 每月 ， １ ， 有党小组的支部 ， 条例 ", [["group_meeting", "month", 1, "groups", "条例"]]),
-        ("党小组会，每月，1，有党小组的支部（每个党小组），甲，乙", [["group_meeting", "month", 1, "groups", "甲，乙"]]),
+        ("党小组会，每月，1，有党小组的支部（每个党小组），甲，有党小组的支部，乙",
+         [["group_meeting", "month", 1, "groups", "甲，有党小组的支部，乙"]]),
         ("\n党课，每月，1，所有支部，甲\n\n党小组会，每月，1，所有支部，乙\n",
          [["party_lecture", "month", 1, "branches", "甲"], ["group_meeting", "month", 1, "branches", "乙"]]),
         ("", []),
@@ -53,6 +54,7 @@ def test_what_is_refused_names_its_line(typed, sentence):
 
 def test_the_hint_names_the_columns_and_their_choices():
     assert "类别、频次、最少次数、对象、依据。频次" in TABLE.hint()
+    assert LEAST_PRESENT.kind.hint().endswith("依据。")
 
 
 def test_the_first_values_are_those_of_the_regulations_each_with_its_source(context):

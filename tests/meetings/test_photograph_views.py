@@ -10,7 +10,7 @@ from sqlalchemy import update
 
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import photograph, ready
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.taking_back import RememberedAct
 
@@ -66,10 +66,12 @@ def test_the_sheet_takes_six_and_none_twice(feng, meeting, in_db):
     assert in_db(lambda: [file.words for file in loaded(meeting).files]) == [None, *[""] * 6, None]
 
 
-def test_nobody_sees_one_who_may_not_read_the_record(feng, visitor, meeting):
+def test_nobody_sees_one_who_may_not_read_the_record(feng, visitor, meeting, begin):
+    add(feng, begin(kinds=("life_meeting",), day=today() - timedelta(days=1)), "red")
     add(feng, meeting, "red", "green")
     addresses = re.findall(r"/meetings/photographs/\w+", feng.open(f"/meetings/{meeting}/documents/print").html)
     assert len({feng.client.get(address).data for address in addresses}) == 2
+    assert visitor("liang").client.get(addresses[0]).status_code == 200, "also a file of the 组织生活会"
     visitor("jie").open(addresses[0], status=404)
 
 

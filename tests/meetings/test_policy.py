@@ -21,8 +21,8 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
+from xiqiao.meetings.minutes import mentions_criticism
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task
-from xiqiao.meetings.policy import mentions_criticism
 from xiqiao.meetings.queries import visible_meetings
 from xiqiao.meetings.search import is_criticism_readable
 from xiqiao.meetings.tasks import LISTED_TASK, visible_tasks

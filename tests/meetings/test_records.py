@@ -4,7 +4,7 @@ from datetime import date
 
 from tests.meetings.ready import finalised
 from xiqiao.meetings.models import Confirmation, Task
-from xiqiao.meetings.records import Record
+from xiqiao.meetings.records import Record, headings_in
 from xiqiao.meetings.snapshot import FORMATTED, content_in
 
 
@@ -17,6 +17,10 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
         "东一党群服务站；线上：微信",
     )
     assert record.confirmation.endswith("日），系统登记")
+    record.observers = ["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长"]
+    assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
+    for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章"):
+        assert headings_in(f"一、{heading}，大家同意。") == [heading]
     assert record.blocks("[粗]好[/粗]")[0].text == "好"
     for text, state, given, followed in (
         ("量路", "已办结", "量路（何大，2026年6月1日前）", "量路（何大）：已办结"),

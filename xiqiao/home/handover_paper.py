@@ -16,7 +16,7 @@ from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, part_key
 from xiqiao.home.handovers import parts_handed_over
 from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.policy import is_from_criticism
-from xiqiao.meetings.queries import GIVEN_AT
+from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.meetings.tasks import names_in, visible_tasks
 
 
@@ -30,7 +30,7 @@ def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
         successor_id = handover.successor.member_id if handover.successor else None
         is_handed_on = Task.owners.any(TaskOwner.member_id == successor_id)
     since = handover.since.isoformat()
-    visible = visible_tasks(person_here()).where(is_handed_on).options(*GIVEN_AT)
+    visible = visible_tasks(person_here()).where(is_handed_on).options(*TASK_ORIGIN)
     for task in db.session.scalars(visible).unique():
         former_owners = {
             name for until, names in task.owners_before or () if until >= since for name in names_in(names)

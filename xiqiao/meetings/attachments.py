@@ -157,7 +157,7 @@ def frozen_file(content: Content, file_id: int) -> File | None:
     return db.session.scalar(select(File).where(File.id == file_id, File.digest.in_(digests)))
 
 
-def record_with_file(person: Person, digest: str) -> Meeting | None:
-    """Return a record that has this file and that the person may see."""
+def records_with_file(person: Person, digest: str) -> Sequence[Meeting]:
+    """Return the records that have this file and that the person may see."""
     has_file = Meeting.files.any(RecordFile.file.has(File.digest == digest))
-    return db.session.scalars(with_relations(visible_meetings(person).where(has_file).limit(1))).unique().first()
+    return db.session.scalars(with_relations(visible_meetings(person).where(has_file))).unique().all()

@@ -30,7 +30,7 @@ from xiqiao.meetings.event_records import unrecorded_events
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner
 from xiqiao.meetings.policy import is_kept_in
-from xiqiao.meetings.queries import CONFIRMABLE, LISTED, NO_MEMBER
+from xiqiao.meetings.queries import CRITICISM_MARKS, LISTED, NO_MEMBER
 from xiqiao.meetings.readiness import is_late
 from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DESK, OLDEST_MEETING, TASKS_AHEAD, YEARBOOK_DAY
 from xiqiao.meetings.tasks import is_owner, open_tasks
@@ -91,7 +91,7 @@ def _awaiting_records(account: Person, _on: date) -> Select[Meeting]:
     is_for_secretary = is_kept_in(ids_inside(account.reach("secretary")))
     is_for_delegate = and_(is_for_secretary, ~can_sign_in(func.coalesce(Meeting.chair_id, NO_MEMBER)))
     is_addressed = or_(Meeting.chair_id == (account.member_id or NO_MEMBER), is_for_delegate)
-    return _records(Meeting.state == MeetingState.AWAITING, is_addressed).options(*LISTED, CONFIRMABLE)
+    return _records(Meeting.state == MeetingState.AWAITING, is_addressed).options(*LISTED, CRITICISM_MARKS)
 
 
 def _unit_and_day(meeting: Meeting) -> str:

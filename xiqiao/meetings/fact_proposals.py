@@ -9,6 +9,9 @@ from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.reading.facts import MeetingFacts
 from xiqiao.meetings.roll_names import on_roll_or_beside
 
+#: A separator outside brackets: 王明（镇党委委员、副镇长） is one guest.
+BETWEEN_GUESTS = re.compile("[、，；;,](?![^（(]*[）)])")
+
 
 def stored_outline(meeting: Meeting) -> Outline:
     """Return the facts of a record that is written here."""
@@ -33,7 +36,7 @@ def with_people_in_text(meeting: Meeting, reading: MeetingFacts) -> Outline:
         stored_outline(meeting),
         chair_name=reading.chair if on_roll_or_beside(meeting, reading.chair) else meeting.chair_name,
         recorder_name=reading.recorder if on_roll_or_beside(meeting, reading.recorder) else meeting.recorder_name,
-        observers=meeting.sitting.observers or re.sub("[、，；;,]", "\n", reading.observers),
+        observers=meeting.sitting.observers or BETWEEN_GUESTS.sub("\n", reading.observers),
     )
 
 

@@ -68,8 +68,8 @@ class KindTable(RuleKind[Any]):
         return "\n".join("，".join(cells) for cells in rows)
 
     def hint(self) -> str:
-        choices = "；".join(f"{name}{kind.hint()}" for name, kind in self.columns.items() if isinstance(kind, Choice))
-        return f"每行一项，以逗号隔开：{'、'.join(('类别', *self.columns))}。{choices}。"
+        choices = "".join(f"{name}{kind.hint()}。" for name, kind in self.columns.items() if isinstance(kind, Choice))
+        return f"每行一项，以逗号隔开：{'、'.join(('类别', *self.columns))}。{choices}"
 
 
 def kind_names() -> dict[str, str]:
@@ -91,6 +91,8 @@ class Rhythm(Labelled):
 
 
 class Debtors(Labelled):
+    """Units that have a duty."""
+
     BRANCHES = "branches", "所有支部"
     WITH_COMMITTEE = "with_committee", "有支委会的支部"
     GROUPS = "groups", "有党小组的支部（每个党小组）"
@@ -110,4 +112,4 @@ class DutyTable(KindTable):
 
     def parse(self, text: str) -> list[KindLine]:
         """Read the lines. The older label 有党小组的支部 is accepted too."""
-        return super().parse(re.sub(r"有党小组的支部(?!（)", Debtors.GROUPS.label, text))
+        return super().parse(re.sub(r"([\d次][\s,，]+)有党小组的支部(?=[\s,，])", rf"\1{Debtors.GROUPS.label}", text))

@@ -1,5 +1,6 @@
 """Actions on the items of an agenda, which the records of a joint sitting share."""
 
+import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
@@ -11,7 +12,7 @@ from xiqiao.core.db import db, move_row
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.meetings.agenda import new_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
-from xiqiao.meetings.policy import is_for_criticism, mentions_criticism
+from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.settings import WRITING_SPELL
 from xiqiao.meetings.votes.models import Vote
@@ -21,12 +22,10 @@ MOST_ITEMS = 60
 
 def why_shared_fixed(siblings: Sequence[Meeting]) -> str:
     """Return a refusal if another unit has finalised its record of the same sitting, and "" otherwise."""
-    reasons = (
-        f"{sibling.unit.short_name}的记录{sibling.state.label}，共用的内容不能再改。"
-        for sibling in siblings
-        if sibling.is_settled
-    )
-    return next(reasons, "")
+    for sibling in siblings:
+        if sibling.is_settled:
+            return f"{sibling.unit.short_name}的记录{sibling.state.label}，共用的内容不能再改。"
+    return ""
 
 
 def refuse_fixed(meeting: Meeting) -> None:
@@ -57,6 +56,12 @@ def add_item(meeting: Meeting, title: str, *, by: Person | None, at: datetime) -
     db.session.flush()
     record("meeting.item_added", by=by, about=meeting, item=title)
     return item
+
+
+def mentions_criticism(item: AgendaItem) -> bool:
+    """Return whether the text of an item looks like criticism."""
+    text = "\n".join((item.title, item.text, item.points, item.decision))
+    return item.is_written and re.search("(?<!通报)批评(?!教育)|互评|互提意见", text) is not None
 
 
 def write_item(

@@ -37,10 +37,10 @@ from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
     EDITED_RELATIONS,
-    kept_agenda,
     kept_meeting,
     load_meeting,
     load_relations,
+    meeting_for_autosave,
     sibling_records,
 )
 from xiqiao.meetings.readiness import text_readings
@@ -293,7 +293,7 @@ def save_facts(meeting_id: int) -> Response:
 @bp.get("/changes")
 def changes(meeting_id: int) -> Response:
     """Answer pages of older releases that are still open and poll this address."""
-    kept_agenda(meeting_id)
+    meeting_for_autosave(meeting_id)
     return Response(status=204)
 
 
@@ -341,7 +341,7 @@ def save(meeting_id: int, item_id: int) -> Response:
 
     The hints beside the form are updated if the text has new facts, and at least once a minute.
     """
-    meeting = kept_agenda(meeting_id, *EDITED_RELATIONS)
+    meeting = meeting_for_autosave(meeting_id, *EDITED_RELATIONS)
     if all(item.id != item_id for item in meeting.sitting.items):
         raise RuleBroken("这项议题刚被别人删除，没有保存。请复制您写的内容，另加一项议题。")
     item = readable_item(meeting, item_id)

@@ -1,12 +1,11 @@
 """Pages for the photographs of a record and their captions."""
 
 from collections.abc import Sequence
-from typing import Any
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.core.authority import person_here, require
+from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, part, say, swap_into, wants_part
@@ -18,7 +17,7 @@ from xiqiao.meetings.attachments import (
     add_photographs,
     photographs_of,
     put_file_back,
-    record_with_file,
+    records_with_file,
     remove_file,
     save_captions,
 )
@@ -66,14 +65,21 @@ def photographs_part(
     if not wants_part():
         for fault in faults:
             say(fault, "warning")
-    context: dict[str, Any] = {"meeting": meeting, "faults": faults, "keeps_typed_captions": keeps_typed_captions}
-    response = part("meetings/_photographs_sent.html", _back_to_photographs(meeting), status=status, **context)
+    response = part(
+        "meetings/_photographs_sent.html",
+        _back_to_photographs(meeting),
+        status=status,
+        meeting=meeting,
+        faults=faults,
+        keeps_typed_captions=keeps_typed_captions,
+    )
     return swap_into(response, "#photographs-sent", "innerHTML")
 
 
 @bp.get("/photographs/<digest>")
 def read_photograph(digest: str) -> Response:
     """Send a photograph of a record to people who may read its files."""
-    meeting = record_with_file(person_here(), digest) or abort(404)
+    meetings = records_with_file(person_here(), digest) or abort(404)
+    meeting = next((meeting for meeting in meetings if may("read_meeting_files", meeting)), meetings[0])
     require("read_meeting_files", meeting)
     return send(next(record_file.file for record_file in meeting.files if record_file.file.digest == digest))

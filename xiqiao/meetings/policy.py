@@ -1,6 +1,5 @@
 """Rules for keeping, confirming and reading records."""
 
-import re
 from collections.abc import Iterable
 from datetime import UTC, datetime, time
 from operator import attrgetter
@@ -12,7 +11,7 @@ from xiqiao.calendar.models import Event, Kind, Part
 from xiqiao.calendar.policy import may_keep_event
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule, verdict
 from xiqiao.core.db import db
-from xiqiao.meetings.models import AgendaItem, Meeting, Task
+from xiqiao.meetings.models import Meeting, Task
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import all_units, is_inside, merged_into, successors_of
 
@@ -108,12 +107,6 @@ def _branch_path(unit: Unit) -> str:
 def is_for_criticism(kinds: Iterable[Kind]) -> bool:
     """Return whether items of such a meeting begin as criticism. The recorder may untick them."""
     return any(kind.key in CRITICISM_KINDS for kind in kinds)
-
-
-def mentions_criticism(item: AgendaItem) -> bool:
-    """Return whether the text of an item looks like criticism."""
-    text = "\n".join((item.title, item.text, item.points, item.decision))
-    return item.is_written and re.search("(?<!通报)批评(?!教育)|互评|互提意见", text) is not None
 
 
 def has_criticism(meeting: Meeting) -> bool:

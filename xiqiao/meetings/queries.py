@@ -26,15 +26,15 @@ NO_MEMBER = 0
 #: Relations that a list shows.
 LISTED = joinedload(Meeting.unit), joinedload(Meeting.sitting).selectinload(Sitting.kinds)
 #: Relations that decide on the right to confirm, without the long text of the agenda.
-CONFIRMABLE = joinedload(Meeting.sitting).selectinload(Sitting.items).load_only(AgendaItem.is_criticism)
+CRITICISM_MARKS = joinedload(Meeting.sitting).selectinload(Sitting.items).load_only(AgendaItem.is_criticism)
 #: Relations that the rules on a task read: its unit, and whether it comes from criticism.
-GIVEN_AT = (
+TASK_ORIGIN = (
     joinedload(Task.unit),
     joinedload(Task.item),
     joinedload(Task.meeting).joinedload(Meeting.sitting).selectinload(Sitting.kinds),
 )
 #: Relations in the head of a record.
-HEADED = joinedload(Meeting.unit), joinedload(Meeting.sitting).joinedload(Sitting.event)
+HEAD_RELATIONS = joinedload(Meeting.unit), joinedload(Meeting.sitting).joinedload(Sitting.event)
 #: Lists of a sitting and of a record, each with loader options for its rows.
 SITTING_LISTS: dict[str, tuple[Any, ...]] = {"kinds": (), "items": ()}
 RECORD_LISTS: dict[str, tuple[Any, ...]] = {
@@ -52,7 +52,7 @@ WHOLE = (
     joinedload(Meeting.unit),
     joinedload(Meeting.sitting).options(
         *(selectinload(getattr(Sitting, name)).options(*options) for name, options in SITTING_LISTS.items()),
-        selectinload(Sitting.items).selectinload(AgendaItem.followed).options(*GIVEN_AT),
+        selectinload(Sitting.items).selectinload(AgendaItem.followed).options(*TASK_ORIGIN),
         joinedload(Sitting.event),
     ),
     *(selectinload(getattr(Meeting, name)).options(*options) for name, options in RECORD_LISTS.items()),
@@ -90,7 +90,7 @@ def load_meeting(meeting_id: int) -> Meeting:
 
 @built_once
 def _record_by_id() -> Select[Meeting]:
-    return with_key(select(Meeting).options(*HEADED))
+    return with_key(select(Meeting).options(*HEAD_RELATIONS))
 
 
 def without_void(statement: Select[Meeting]) -> Select[Meeting]:
@@ -149,7 +149,7 @@ def visible_meeting(meeting_id: int) -> Meeting:
 
 @built_once
 def _visible_record(person: Person) -> Select[Meeting]:
-    return with_key(visible_meetings(person).options(*HEADED))
+    return with_key(visible_meetings(person).options(*HEAD_RELATIONS))
 
 
 def load_relations(meeting: Meeting, *names: str) -> None:
@@ -177,7 +177,7 @@ def _list_statements() -> dict[str, Rows]:
     return {
         **{name: _rows_of(Sitting, name, options) for name, options in SITTING_LISTS.items()},
         **{name: _rows_of(Meeting, name, options) for name, options in RECORD_LISTS.items()},
-        "followed": followed.options(*GIVEN_AT).order_by(Task.id),
+        "followed": followed.options(*TASK_ORIGIN).order_by(Task.id),
     }
 
 
@@ -187,8 +187,8 @@ def _rows_of(owner: type[Meeting | Sitting], name: str, options: Sequence[Any]) 
     return statement.options(*options).order_by(*rows.property.order_by)
 
 
-def kept_agenda(meeting_id: int, *relations: str) -> Meeting:
-    """Return a record that the current person may edit, loading only its agenda and the named relations."""
+def meeting_for_autosave(meeting_id: int, *relations: str) -> Meeting:
+    """Like `kept_meeting`, but load only the agenda and the named relations."""
     meeting = bound_or_404(_visible_record(person_here()), meeting_id)
     load_relations(meeting, "items", *relations)
     require("keep_meeting", meeting)
@@ -196,7 +196,7 @@ def kept_agenda(meeting_id: int, *relations: str) -> Meeting:
 
 
 def kept_meeting(meeting_id: int) -> Meeting:
-    """Return a record that the current person may edit, with all its relations."""
+    """Return a record with all its relations. Abort unless the rule `keep_meeting` allows editing."""
     meeting = visible_meeting(meeting_id)
     require("keep_meeting", meeting)
     return meeting

@@ -12,9 +12,10 @@ from xiqiao.core.clock import local
 from xiqiao.core.text import first_names, moment, shortened
 from xiqiao.meetings.attendance import Attendance, Presence
 from xiqiao.meetings.counted_records import shortfalls
+from xiqiao.meetings.minutes import mentions_criticism
 from xiqiao.meetings.minutes_text import mentions_in
 from xiqiao.meetings.models import AgendaItem, Meeting, Source
-from xiqiao.meetings.policy import is_for_criticism, mentions_criticism
+from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.rolls import groups_that_meet, invited_circle
 from xiqiao.meetings.settings import FINAL_WITHIN

@@ -45,6 +45,8 @@ _NUMBER = "[一二三四五六七八九十]{1,3}"
 HEADING = re.compile(
     rf"^[{EMOJI}\ufe0f 　]*(?:{_NUMBER}、|【?议题(?:{_NUMBER}|\d{{1,2}})[】：:、 　])[ 　]*(.+)$", re.MULTILINE
 )
+#: Punctuation outside a title in 《》.
+HEADING_END = re.compile(r"(?<!第一议题)(?:[。；;：:，]|,(?!\d))(?![^《]*》)")
 #: Headings that belong to the layout of minutes and name no 议题.
 FORMAL_HEADING = re.compile(
     "(要办|待办)的事项?|任务(落实|安排|分工)|其他(事项)?|表决(情况|结果)?"
@@ -191,8 +193,9 @@ class Record:
     @property
     def guests(self) -> list[tuple[str, str]]:
         """Return the name of each guest with the rest of the line (单位、职务)."""
-        lines = (re.split(r"[、，,；;（(\s]+", line, maxsplit=1) for line in self.observers)
-        return [(name, "".join(details).rstrip("）)")) for name, *details in lines]
+        lines = (re.sub("^([^、，,；;（(]+)[（(](.*?)[）)]", r"\1 \2 ", line) for line in self.observers)
+        parts = (re.split(r"(?<=..)[、，,；;\s]+", line, maxsplit=1) for line in lines)  # 王 明 is one name
+        return [(name, "".join(details).strip()) for name, *details in parts]
 
     def blocks(self, text: str) -> list[Block]:
         """Return a text as blocks. Old layouts have no formatting signs."""
@@ -271,7 +274,7 @@ def attendance_text(expected: int | None, present: int | None) -> str:
 
 def headings_in(text: str) -> list[str]:
     """Return the numbered headings of pasted minutes, without formal ones such as 会议时间."""
-    headings = (re.split("[。；;：:，,]", line, maxsplit=1)[0].strip() for line in HEADING.findall(without_marks(text)))
+    headings = (HEADING_END.split(line)[0].strip() for line in HEADING.findall(without_marks(text)))
     return [shortened(heading, 100) for heading in headings if heading and not FORMAL_HEADING.fullmatch(heading)]
 
 

@@ -32,7 +32,7 @@ from xiqiao.core.text import brief_day
 from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import SETTLED, Meeting, Sitting, Task
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_kept_in
-from xiqiao.meetings.queries import HEADED, LISTED, is_of_unit, visible_meetings, without_void
+from xiqiao.meetings.queries import HEAD_RELATIONS, LISTED, is_of_unit, visible_meetings, without_void
 from xiqiao.meetings.search_excerpts import Piece, excerpts
 from xiqiao.meetings.search_index import (
     KEYS,
@@ -56,7 +56,7 @@ HITS_PER_PAGE = 20
 _SOURCES = [*map(joinedload, (SearchPassage.item, SearchPassage.vote, SearchPassage.task, SearchPassage.note))]
 #: Statements that load hits by id. They are built once, because a search runs after each typed word.
 PASSAGES = select(SearchPassage).where(SearchPassage.id.in_(KEYS)).options(*_SOURCES)
-RECORDS = select(Meeting).where(Meeting.id.in_(KEYS)).options(*HEADED)
+RECORDS = select(Meeting).where(Meeting.id.in_(KEYS)).options(*HEAD_RELATIONS)
 
 
 @dataclass(frozen=True)

@@ -23,7 +23,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
 from xiqiao.meetings.policy import is_from_criticism
-from xiqiao.meetings.queries import GIVEN_AT
+from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.meetings.roll_names import among_members, on_roll_or_beside
 from xiqiao.meetings.snapshot import DONE
 from xiqiao.organisation.models import Unit
@@ -39,7 +39,7 @@ LISTED_TASK = joinedload(Task.unit), joinedload(Task.meeting).joinedload(Meeting
 WHOLE_TASK = (
     selectinload(Task.notes),
     joinedload(Task.meeting).options(joinedload(Meeting.unit), selectinload(Meeting.attendance)),
-    *GIVEN_AT,
+    *TASK_ORIGIN,
 )
 
 
@@ -101,7 +101,7 @@ class LoggedTask(NamedTuple):
 
 
 def _logged_task(task: Task) -> LoggedTask:
-    db.session.scalars(select(Task).where(Task.id == task.id).options(*GIVEN_AT)).one()  # load missing relations
+    db.session.scalars(select(Task).where(Task.id == task.id).options(*TASK_ORIGIN)).one()  # load missing relations
     reference = task.reference._replace(title=WITHHELD_TITLE) if is_from_criticism(task) else task.reference
     return LoggedTask(reference, task.unit.path)
 
