@@ -19,6 +19,7 @@ TABLE = DutyTable(lambda: NAMES)
         ("支部党员大会，每季度，1，所有支部，《支部工作条例》第十一条",
          [["members_meeting", "quarter", 1, "branches", "《支部工作条例》第十一条"]]),
         ("党课,每季度,1,所有支部,本地做法", [["party_lecture", "quarter", 1, "branches", "本地做法"]]),
+        ("党课 每年 1 所有支部 甲", [["party_lecture", "year", 1, "branches", "甲"]]),
         ("党课\t每年\t2 次\t有支委会的支部\t通知", [["party_lecture", "year", 2, "with_committee", "通知"]]),
         (" 党小组会 ， 每月 ， １ ， 有党小组的支部 ， 条例 ", [["group_meeting", "month", 1, "groups", "条例"]]),
         ("党小组会，每月，1，有党小组的支部（每个党小组），甲，有党小组的支部，乙",

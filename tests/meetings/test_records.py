@@ -22,11 +22,13 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
     for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章"):
         assert headings_in(f"一、{heading}，大家同意。") == [heading]
     assert record.blocks("[粗]好[/粗]")[0].text == "好"
+    assert [row.depth for row in record.blocks("　1. 甲\n　　• 乙")[0].rows] == [0, 1]
     for text, state, given, followed in (
         ("量路", "已办结", "量路（何大，2026年6月1日前）", "量路（何大）：已办结"),
         ("何大6月1日前量路", "", "何大6月1日前量路", "何大6月1日前量路"),
     ):
         task = {"text": text, "owner": "何大", "due_on": "2026-06-01", "problem": "", "state": state}
         assert (record.task_text(task), record.followed_text(task)) == (given, followed)
-    task = Task(owner_name="何二", owners_before=[("2026-06-01", "何大")])
+    task = Task(owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
+    assert task.first_owner == "何大"
     assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1))] == ["何大", "何二"]
