@@ -21,14 +21,14 @@ from tests.appraisal.rounds import (
 )
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, optional_indicators
 from xiqiao.appraisal.models import StationState, StationStep
-from xiqiao.appraisal.results.computation import case_of
+from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
-from xiqiao.appraisal.self_scores import applicable_indicators, headings_of, self_totals
-from xiqiao.appraisal.stations import move_many, move_station, visible_stations, write_note
+from xiqiao.appraisal.self_scores import applicable_indicators, headings_of, self_totals, write_note
+from xiqiao.appraisal.stations import move_many, move_station, visible_stations
 from xiqiao.core.db import db
 
 

@@ -7,8 +7,7 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.test_ledger import found, station
-from xiqiao.appraisal.results.computation import derivation_of
-from xiqiao.appraisal.results.explanation import arithmetic_of, derivation_steps
+from xiqiao.appraisal.results.explanation import arithmetic_of, derivation_of, derivation_steps
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Basis, RoundRules, Star, Tie, TieStep
 
 LINES = (Decimal(90), Decimal(80), Decimal(70))
@@ -67,6 +66,12 @@ def test_equal_stations_are_told_what_was_compared():
 def test_a_score_is_never_below_nothing(malus, line):
     derivation = {"mean": "4.00", "exact": {"A": "4"}, "dropped": [], "bonus": "0.00", "published": "0.00"}
     assert arithmetic_of(derivation | {"malus": f"{malus}.00"})[2].endswith(f"= {line}")
+
+
+def test_the_sum_does_not_give_away_the_order_of_the_judges():
+    derivation = derivation_of(found(station("0", 51, 52, 50), rules=rules())["0"], rules())
+    page = derivation_steps(derivation, rules(), {}, station="东一", decided=None)
+    assert page.arithmetic[0] == "合计：92.00 + 91.00 + 90.00 = 273.00"
 
 
 def test_of_an_older_result_no_cause_is_made_up():

@@ -58,7 +58,8 @@ class TestAnObjection:
 
     def test_has_an_answer_that_is_corrected_and_then_asks_the_judges(self, context):
         made = received("3")
-        answer_objection(made, ObjectionState.DISMISSED, "不属实", drawn_from=1, **office())
+        answer_objection(made, ObjectionState.DISMISSED, "不属实", changes_results=True, drawn_from=1, **office())
+        assert made.recount_since is None, "only an upheld objection changes results"
         correct_answer(made, ObjectionState.DISMISSED, "不属实", "没有改", drawn_from=2, **office())
         assert made.corrected_on is None
         for version, reply in ((3, "属实"), (4, "经查属实")):
@@ -87,6 +88,13 @@ class TestAnObjection:
         for days, sentence in ((1, "今天以后"), (-1, "早于公示")):
             with refused(sentence):
                 receive_objection(round_, _facts(first, day=today() + timedelta(days=days)), **office())
+
+    def test_is_corrected_although_its_period_has_moved(self, context):
+        made = received()
+        made.received_on -= timedelta(days=2)  # as if the list had been signed again since
+        correct_objection(made, _facts(made.station, day=made.received_on), "听错", drawn_from=1, **office())
+        with refused("早于公示"):
+            correct_objection(made, _facts(made.station, day=today() - timedelta(1)), "听错", drawn_from=2, **office())
 
     def test_holds_up_the_decision(self, context):
         objection = received()

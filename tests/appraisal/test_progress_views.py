@@ -20,7 +20,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from tests.appraisal.test_teams import divided
-from xiqiao.appraisal.results.computation import case_of
+from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of

@@ -23,7 +23,7 @@ from tests.appraisal.rounds import (
 from tests.calendar.conftest import unit_named
 from xiqiao.appraisal.desk_queries import undecided_recusals
 from xiqiao.appraisal.models import Judge, Station, StationState
-from xiqiao.appraisal.results.computation import case_of
+from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.judge_relations import Relation, relation_to, relations_of
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState

@@ -15,7 +15,7 @@ from tests.appraisal.scoring_histories import (
     set_apart,
     settle_everything,
 )
-from xiqiao.appraisal.results.computation import case_of
+from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.ledger import outcomes_of
 from xiqiao.core.db import db
 

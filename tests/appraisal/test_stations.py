@@ -133,7 +133,7 @@ class TestTheVillageAndTheTown:
         key, (first, second) = draft("东一", "东二", state=StationState.APPLIED)
         liang, path = visitor("liang"), f"/rounds/{key}"
         moves, both = f"{path}/stations/moves", {"chosen": [str(first), str(second)], "everything": None}
-        assert "有变动" in liang.post(moves, act="pass", everything="1")
+        assert all("有变动" in liang.post(moves, act="pass", everything=count) for count in "01")
         assert "没有勾选" in liang.post(moves, act="pass")
         assert "请写明理由" in liang.submit(liang.open(path), moves, htmx, **both, act="return", status=422)
         assert liang.submit(liang.open(path), moves, htmx, **both, opinion="齐").location.endswith(path)

@@ -20,7 +20,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from xiqiao.appraisal.models import Judge, Station
-from xiqiao.appraisal.results.computation import case_of
+from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import Assignment, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge

@@ -12,14 +12,16 @@ from xiqiao.appraisal.forms import PointsField
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.self_scores import applicable_indicators, headings_of, self_score
-from xiqiao.appraisal.settings import MOST_FILES
-from xiqiao.appraisal.station_views import station_or_404
-from xiqiao.appraisal.stations import (
+from xiqiao.appraisal.self_scores import (
+    applicable_indicators,
+    headings_of,
     refuse_settled_application,
     save_self_marks,
+    self_score,
     write_note,
 )
+from xiqiao.appraisal.settings import MOST_FILES
+from xiqiao.appraisal.station_views import station_or_404
 from xiqiao.core.authority import require
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import EditForm, ask

@@ -1,4 +1,4 @@
-"""自评: read and sum the points that a station gives itself."""
+"""自评: save, read and sum what a station fills into its application."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -10,7 +10,11 @@ from sqlalchemy import exists, func, select
 from xiqiao.appraisal.models import Inapplicable, SelfMark, Station
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import judged_indicators
+from xiqiao.appraisal.station_moves import OPEN
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person, may
 from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.exceptions import RuleBroken, refuse
 
 #: Points and note for an indicator. The points are None until they are filled in.
 SelfScore = tuple[Decimal | None, str]
@@ -73,3 +77,45 @@ def headings_of(station: Station) -> list[ApplicationHeading]:
 
 def applicable_indicators(station: Station) -> list[Indicator]:
     return [indicator for indicator in judged_indicators(station.round) if indicator.id not in station.inapplicable]
+
+
+def save_self_marks(
+    station: Station, scores: Mapping[Indicator, SelfScore], *, drawn_from: int | None, by: Person
+) -> None:
+    """Save the self-scores for these indicators. Raises Outdated, RuleBroken."""
+    station.check_version(drawn_from)
+    refuse_settled_application(station)
+    changed_scores = {
+        indicator: score for indicator, score in scores.items() if score != self_score(station, indicator)
+    }
+    for indicator, (points, note) in changed_scores.items():
+        mark = station.self_marks.setdefault(indicator.id, SelfMark(indicator_id=indicator.id))
+        mark.points = points
+        mark.note = note
+    if changed_scores:
+        station.bump()
+        headings = "、".join(dict.fromkeys(indicator.heading for indicator in changed_scores))
+        record("station.self_marked", by=by, about=station, heading=headings)
+
+
+def write_note(station: Station, note: str, *, drawn_from: int | None, by: Person) -> None:
+    """Save the note of the application. Raises Outdated, RuleBroken."""
+    station.check_version(drawn_from)
+    refuse_settled_application(station)
+    if station.note == note:
+        return
+    station.note = note
+    station.bump()
+    record("station.note_written", by=by, about=station)
+
+
+def may_fill_in(station: Station) -> bool:
+    """Return whether this person may change the application now."""
+    return station.state in OPEN and station.round.switches.screens and bool(may("apply_for_unit", station.unit))
+
+
+def refuse_settled_application(station: Station) -> None:
+    """Refuse changes of an application that was handed in, since somebody may be reviewing it."""
+    if station.state not in OPEN:
+        raise RuleBroken(f"{station.name}现在是“{station.state.label}”，申报材料不能再改。退回补正后可以改。")
+    refuse(station.round.why_not("申报材料不能再改", unless=station.round.switches.screens))

@@ -13,14 +13,13 @@ from xiqiao.appraisal.inapplicable import (
 )
 from xiqiao.appraisal.models import Station, StationState
 from xiqiao.appraisal.rounds.queries import round_for
-from xiqiao.appraisal.self_scores import headings_of
+from xiqiao.appraisal.self_scores import headings_of, may_fill_in
 from xiqiao.appraisal.sheets.marks import indicator_of
 from xiqiao.appraisal.station_moves import moves_from, moves_now
 from xiqiao.appraisal.stations import (
     LONGEST_OPINION,
     admit_places,
     enter_station,
-    may_fill_in,
     move_station,
     places_to_enter,
     whole_stations,

@@ -1,18 +1,17 @@
-"""Actions on the stations of a round, and queries for the stations that a person may see."""
+"""Stations of a round: enter them, change their state, and select those that a person may see."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 
+from flask import request
 from sqlalchemy import Select, false, or_, select
 from sqlalchemy.orm import contains_eager, joinedload, selectinload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
-from xiqiao.appraisal.models import Inapplicable, Judge, Round, SelfMark, Station, StationState, StationStep
+from xiqiao.appraisal.models import Inapplicable, Judge, Round, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.recusals import propose_recusals
-from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.self_scores import SelfScore, self_score
 from xiqiao.appraisal.sheets.shared_marks import draw_figures
-from xiqiao.appraisal.station_moves import MOVES, OPEN, PASSES, is_waiting_for_me, moves_from
+from xiqiao.appraisal.station_moves import MOVES, PASSES, is_waiting_for_me, moves_from
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, holds_any, may, person_here, require, verdict
 from xiqiao.core.db import db
@@ -51,113 +50,13 @@ def enter_station(round_: Round, place: Place, *, by: Person, at: datetime) -> S
     return station
 
 
-def admit_places(round_: Round, places: Sequence[Place], *, by: Person, at: datetime) -> list[Station]:
+def admit_places(round_: Round, chosen_places: Sequence[Place], *, by: Person, at: datetime) -> list[Station]:
     """Let places take part without an application. Raises RuleBroken."""
-    stations = [enter_station(round_, place, by=by, at=at) for place in places]
+    stations = [enter_station(round_, place, by=by, at=at) for place in chosen_places]
     for station in stations:
         _move(station, StationState.QUALIFIED, opinion="党建办列入", by=by, at=at)
     _prepare_admitted(round_, by=by, at=at)
     return stations
-
-
-def places_to_enter(round_: Round) -> Sequence[Place]:
-    """Return places in use of the round's category that are not entered yet."""
-    entered_ids = select(Station.place_id).where(Station.round_id == round_.id)
-    query = places().where(Place.kind == round_.category.place_kind, Place.id.not_in(entered_ids))
-    return db.session.scalars(query).all()
-
-
-def save_self_marks(
-    station: Station, scores: Mapping[Indicator, SelfScore], *, drawn_from: int | None, by: Person
-) -> None:
-    """Save the self-scores for these indicators. Raises Outdated, RuleBroken."""
-    station.check_version(drawn_from)
-    refuse_settled_application(station)
-    changed_scores = {
-        indicator: score for indicator, score in scores.items() if score != self_score(station, indicator)
-    }
-    for indicator, (points, note) in changed_scores.items():
-        mark = station.self_marks.setdefault(indicator.id, SelfMark(indicator_id=indicator.id))
-        mark.points = points
-        mark.note = note
-    if changed_scores:
-        station.bump()
-        headings = "、".join(dict.fromkeys(indicator.heading for indicator in changed_scores))
-        record("station.self_marked", by=by, about=station, heading=headings)
-
-
-def write_note(station: Station, note: str, *, drawn_from: int | None, by: Person) -> None:
-    """Save the note of the application. Raises Outdated, RuleBroken."""
-    station.check_version(drawn_from)
-    refuse_settled_application(station)
-    if station.note == note:
-        return
-    station.note = note
-    station.bump()
-    record("station.note_written", by=by, about=station)
-
-
-def may_fill_in(station: Station) -> bool:
-    """Return whether this person may change the application now."""
-    return station.state in OPEN and station.round.switches.screens and bool(may("apply_for_unit", station.unit))
-
-
-def refuse_settled_application(station: Station) -> None:
-    """Refuse changes of an application that was handed in, since somebody may be reviewing it."""
-    if station.state not in OPEN:
-        raise RuleBroken(f"{station.name}现在是“{station.state.label}”，申报材料不能再改。退回补正后可以改。")
-    refuse(station.round.why_not("申报材料不能再改", unless=station.round.switches.screens))
-
-
-def visible_stations(person: Person) -> Select[Station]:
-    """Select the stations that this person may see.
-
-    The office and supervisors see all stations. Units see their own and those of their subunits. Judges see the
-    stations that take part in their rounds.
-    """
-    query = select(Station).join(Station.unit).order_by(Unit.path, Station.id)
-    query = query.options(contains_eager(Station.unit), joinedload(Station.round))
-    if holds_any(person, (*OFFICE, *READERS)):
-        return query
-    conditions = [Unit.path.startswith(path, autoescape=True) for path in person.reach(*LOCAL)]
-    if person.holds("judge"):
-        rounds = select(Judge.round_id).where(Judge.account_id == person.id, Judge.left_at.is_(None))
-        conditions.append(Station.round_id.in_(rounds) & (Station.state == StationState.QUALIFIED))
-    return query.where(or_(false(), *conditions))
-
-
-def visible_stations_in(round_: Round) -> Select[Station]:
-    return visible_stations(person_here()).where(Station.round_id == round_.id)
-
-
-def ticked_applications(round_: Round, *, expected_count: int | None) -> list[Station]:
-    """Return the ticked applications under review, after checking that this person may review each of them.
-
-    The button 全部通过 ticks nothing and sends `expected_count` instead. Then all applications that await this person
-    are returned, unless their number has changed since the page was shown.
-    """
-    under_review = visible_stations_in(round_).where(Station.state.in_(PASSES))
-    stations = ticked_rows(under_review, Station.id, MOST_TICKED)
-    if expected_count:
-        stations = [station for station in stations if is_waiting_for_me(station)]
-        if len(stations) != expected_count:
-            raise RuleBroken("等您审核的申报有变动，请看过再办。")
-    if not stations:
-        raise RuleBroken("没有勾选站点。")
-    for station in stations:
-        require("screen_station" if station.state is StationState.REVIEWED else "review_station", station)
-    return stations
-
-
-def whole_stations(person: Person) -> Select[Station]:
-    """Select the visible stations, each with everything that its page shows."""
-    return visible_stations(person).options(
-        joinedload(Station.round).selectinload(Round.judges),
-        selectinload(Station.self_marks),
-        selectinload(Station.inapplicable).joinedload(Inapplicable.indicator),
-        selectinload(Station.steps),
-        selectinload(Station.files),
-    )
 
 
 def move_station(
@@ -208,3 +107,69 @@ def move_many(stations: Sequence[Station], *, is_pass: bool, opinion: str, by: P
         _prepare_admitted(stations[0].round, by=by, at=at)
     label = next(move.label for move in MOVES if move.to is stations[0].state)
     return f"{len(stations)} 个站点已{label}。"
+
+
+def ticked_applications(round_: Round) -> list[Station]:
+    """Return the ticked applications under review, after checking that this person may review each of them.
+
+    The button 全部通过 ticks nothing and sends a count in the field `everything`. Then all applications that await
+    this person are returned, unless their number has changed since the page was shown.
+    """
+    under_review = visible_stations_in(round_).where(Station.state.in_(PASSES))
+    stations = ticked_rows(under_review, Station.id, MOST_TICKED)
+    if expected_count := request.form.get("everything"):
+        stations = [station for station in stations if is_waiting_for_me(station)]
+        if str(len(stations)) != expected_count:
+            raise RuleBroken("等您审核的申报有变动，请看过再办。")
+    if not stations:
+        raise RuleBroken("没有勾选站点。")
+    for station in stations:
+        require("screen_station" if station.state is StationState.REVIEWED else "review_station", station)
+    return stations
+
+
+def places_to_enter(round_: Round) -> Sequence[Place]:
+    """Return places in use of the round's category that are not entered yet."""
+    entered_ids = select(Station.place_id).where(Station.round_id == round_.id)
+    query = places().where(Place.kind == round_.category.place_kind, Place.id.not_in(entered_ids))
+    return db.session.scalars(query).all()
+
+
+def visible_stations(person: Person) -> Select[Station]:
+    """Select the stations that this person may see.
+
+    The office and supervisors see all stations. Units see their own and those of their subunits. Judges see the
+    stations that take part in their rounds.
+    """
+    query = select(Station).join(Station.unit).order_by(Unit.path, Station.id)
+    query = query.options(contains_eager(Station.unit), joinedload(Station.round))
+    if holds_any(person, (*OFFICE, *READERS)):
+        return query
+    conditions = [Unit.path.startswith(path, autoescape=True) for path in person.reach(*LOCAL)]
+    if person.holds("judge"):
+        rounds = select(Judge.round_id).where(Judge.account_id == person.id, Judge.left_at.is_(None))
+        conditions.append(Station.round_id.in_(rounds) & (Station.state == StationState.QUALIFIED))
+    return query.where(or_(false(), *conditions))
+
+
+def visible_stations_in(round_: Round) -> Select[Station]:
+    return visible_stations(person_here()).where(Station.round_id == round_.id)
+
+
+def own_stations(round_: Round) -> list[Station]:
+    """Return the stations of this person's units. The list is empty for people who may read all results."""
+    if may("read_results", round_) or not person_here().reach(*LOCAL):
+        return []
+    stations = db.session.scalars(visible_stations_in(round_)).unique()
+    return [station for station in stations if station.is_qualified and may("read_derivation", station)]
+
+
+def whole_stations(person: Person) -> Select[Station]:
+    """Select the visible stations, each with everything that its page shows."""
+    return visible_stations(person).options(
+        joinedload(Station.round).selectinload(Round.judges),
+        selectinload(Station.self_marks),
+        selectinload(Station.inapplicable).joinedload(Inapplicable.indicator),
+        selectinload(Station.steps),
+        selectinload(Station.files),
+    )

@@ -3,11 +3,9 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import select
-
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.models import Objection, ResultSet
-from xiqiao.appraisal.results.objections import objections_to_correct
+from xiqiao.appraisal.results.models import ResultSet
+from xiqiao.appraisal.results.objections import is_to_correct, objections_of
 from xiqiao.appraisal.results.published import last_objection_day, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.review import decisions_of, lines_of
@@ -51,7 +49,7 @@ def decision_blockers(round_: Round, today: date) -> Iterator[Blocker]:
     if names := [star.station.name for star in unpublished_stars(round_)]:
         yield Blocker(f"{first_names(names)}的星级和公布的不同，还没有发布更正公告。", "amendments")
     yield from _notice_period_blockers(round_, today)
-    objections = db.session.scalars(select(Objection).where(Objection.round_id == round_.id)).all()
+    objections = db.session.scalars(objections_of(round_)).all()
     if open_count := sum(objection.is_open for objection in objections):
         yield Blocker(f"还有 {open_count} 件异议没有答复。", "objections")
     results = valid_set(round_)
@@ -60,7 +58,7 @@ def decision_blockers(round_: Round, today: date) -> Iterator[Blocker]:
         for objection in objections
         if results and objection.recount_since and objection.recount_since >= results.made_at
     }
-    uncorrected = {objection.id for objection in objections_to_correct() if objection.round_id == round_.id}
+    uncorrected = {objection.id for objection in objections if is_to_correct(objection)}
     if unfinished := not_recounted | uncorrected:
         yield Blocker(f"有 {len(unfinished)} 件异议成立，还没有改正、重新计算。", "upheld")
 

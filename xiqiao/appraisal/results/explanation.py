@@ -15,12 +15,12 @@ from typing import Any
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.ledger import ASIDE
+from xiqiao.appraisal.results.ledger import ASIDE, StationOutcome, two_places
 from xiqiao.appraisal.results.models import AdjustmentKind, Decision
 from xiqiao.appraisal.results.queries import results_of
 from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.results.scoring import Missed, rounded_text
-from xiqiao.appraisal.rounds.rules import STARS, RoundRules, Star, TieStep
+from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, STARS, RoundRules, Star, TieStep
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
@@ -32,6 +32,53 @@ COUNTED = "计入"
 LOWEST = "最低分，去掉"
 HIGHEST = "最高分，去掉"
 TOO_FEW = "评委不足，没有计入"
+
+
+def derivation_of(outcome: StationOutcome, rules: RoundRules) -> dict[str, Any]:
+    """Return the steps of the computation as plain data for `Result.derivation`."""
+    station = outcome.station
+    score = outcome.score
+    place = outcome.place
+    starred = outcome.starred
+    return {
+        "vetoes": [[extra.reason, extra.minute] for extra in station.vetoes],
+        "inapplicable": sorted(station.inapplicable),
+        "totals": {judge: rounded_text(total) for judge, total in sorted(score.totals.items())},
+        "exact": {judge: str(total) for judge, total in sorted(score.totals.items())},
+        "aside": dict(sorted(station.aside.items())),
+        "dropped": list(score.dropped),
+        "how": averaging_text(len(score.totals), rules),
+        "mean": None if score.mean is None else rounded_text(score.mean),
+        "extras": [
+            [extra.kind, points_text(extra.points), extra.reason, extra.minute]
+            for extra in station.extras
+            if extra.kind != "veto"
+        ],
+        "bonus": rounded_text(score.bonus),
+        "malus": rounded_text(score.malus),
+        "shared": {
+            number: [points_text(mark.points), mark.origin, mark.note]
+            for number, mark in sorted(station.shared.items())
+        },
+        "published": two_places(score.published),
+        "place": None if place is None else place.place,
+        "decided_by": place.decided_by.label if place and place.decided_by else "",
+        "compared": [[step, two_places(figure)] for step, figure in place.compared] if place else [],
+        "star": starred.level,
+        "highest_star": starred.highest,
+        "gap": two_places(starred.gap),
+        "is_undecided": starred.is_undecided,
+        "missed": {str(level): reason.value for level, reason in starred.missed.items()},
+    }
+
+
+def averaging_text(judge_count: int, rules: RoundRules) -> str:
+    """Describe how the judges' totals were averaged."""
+    if judge_count < rules.smallest_panel:
+        return f"评委不足：有 {judge_count} 名评委的评分，至少要 {rules.smallest_panel} 名"
+    if dropped_per_end := rules.dropped(judge_count):
+        return f"{judge_count} 名评委，{DROPPED_WORDS}，其余 {judge_count - 2 * dropped_per_end} 名平均"
+    return f"{judge_count} 名评委平均"
 
 
 def with_new_letters(derivation: Mapping[str, Any]) -> dict[str, Any]:
@@ -66,7 +113,6 @@ def derivation_steps(
     `names` maps letters to the judges' names; without it the judges stay anonymous.
     """
     derivation = derivation if names else with_new_letters(derivation)
-    kinds = {kind.value: kind.label for kind in AdjustmentKind}
     return SimpleNamespace(
         station=station,
         vetoes=derivation["vetoes"],
@@ -74,7 +120,7 @@ def derivation_steps(
         judges=_judge_lines(derivation, names or {}),
         how=derivation["how"],
         arithmetic=arithmetic_of(derivation),
-        extras=[(kinds[kind], points, reason, minute) for kind, points, reason, minute in derivation["extras"]],
+        extras=[(AdjustmentKind(kind).label, *details) for kind, *details in derivation["extras"]],
         caps=f"加分合计最多 {points_text(rules.bonus_cap)} 分，减分合计最多 {points_text(rules.malus_cap)} 分。",
         shared=_shared_marks(derivation, titles, listings or {}),
         published=derivation["published"] or "",
@@ -100,8 +146,8 @@ def arithmetic_of(derivation: Mapping[str, Any]) -> list[str]:
     """Return the arithmetic from the totals to the score, line by line. It is empty if there are too few judges."""
     if derivation["mean"] is None:
         return []
-    totals = {judge: Fraction(total) for judge, total in derivation["exact"].items()}
-    counted_totals = [total for judge, total in totals.items() if judge not in derivation["dropped"]]
+    totals = sorted(derivation["exact"].items())  # the stored order would give away the judges' real letters
+    counted_totals = [Fraction(total) for judge, total in totals if judge not in derivation["dropped"]]
     sum_of_totals = sum(counted_totals, Fraction(0))
     mean = sum_of_totals / len(counted_totals)
     lines = [

@@ -102,7 +102,7 @@ class Result(Base):
     is_joint: Mapped[bool] = mapped_column(default=False)
     computed_star: Mapped[int] = mapped_column(default=0)
     is_undecided: Mapped[bool] = mapped_column(default=False)
-    #: Steps of the computation, as written by `computation.derivation_of`.
+    #: Steps of the computation, as written by `explanation.derivation_of`.
     derivation: Mapped[dict[str, Any]] = mapped_column(JsonText)
 
     station: Mapped[Station] = relationship(lazy="raise_on_sql")

@@ -23,7 +23,7 @@ from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.phones import masked_phone
 from xiqiao.core.text import day
 from xiqiao.rulebook.queries import in_force
@@ -35,11 +35,22 @@ def is_open_to_objections(round_: Round) -> bool:
 
 
 def objection_periods(round_: Round, station: Station) -> Sequence[tuple[date, date]]:
-    """Return the periods for objections to this station, each as first and last day."""
+    """Return the periods for objections to this station, each as first and last day.
+
+    If the list of a short round is signed again, only the period from the new signature counts.
+    """
     if round_.signed_on and round_.is_signed:
         days = in_force(STAGE_DAYS[Stage.NOTICE], round_.signed_on)
         return [(round_.signed_on, add_working_days(round_.signed_on, days, known_days()).day)]
     return list(periods_of(round_.id, station.id))
+
+
+def last_day_to_object(station: Station) -> date | None:
+    """Return the last day for objections; None once it is over."""
+    if not is_open_to_objections(station.round):
+        return None
+    periods = objection_periods(station.round, station)
+    return max((until for first, until in periods if first <= clock.today() <= until), default=None)
 
 
 @dataclass(frozen=True)
@@ -58,16 +69,16 @@ def _store_facts(objection: Objection, facts: ObjectionFacts, *, today: date) ->
     """Check the facts and write them into the objection. Raises RuleBroken."""
     round_ = objection.round
     received_on = facts.received_on
-    if not is_open_to_objections(round_):
-        raise RuleBroken(f"这一轮在“{round_.stage.label}”阶段，不受理异议。")
+    refuse(round_.why_not("不受理异议", unless=is_open_to_objections(round_)))
     if received_on > today:
         raise RuleBroken("收到日期在今天以后。", "received_on")
-    periods = objection_periods(round_, facts.station)
-    if all(received_on < first for first, _ in periods):
-        raise RuleBroken(f"收到日期早于{'签字' if round_.is_signed else '公示开始'}。", "received_on")
-    if not any(first <= received_on <= last for first, last in periods):
-        span = "提异议的期限" if round_.is_signed else "公示期"
-        raise RuleBroken(f"{span}已过。{span}以后的反映按信访办理，不在这里登记。", "received_on")
+    if (facts.station.id, received_on) != (objection.station_id, objection.received_on):  # periods can move later
+        periods = objection_periods(round_, facts.station)
+        if all(received_on < first for first, _ in periods):
+            raise RuleBroken(f"收到日期早于{'签字' if round_.is_signed else '公示开始'}。", "received_on")
+        if not any(first <= received_on <= last for first, last in periods):
+            span = "提异议的期限" if round_.is_signed else "公示期"
+            raise RuleBroken(f"{span}已过。{span}以后的反映按信访办理，不在这里登记。", "received_on")
     objection.station = facts.station
     objection.indicator = facts.indicator
     objection.objector_name = facts.objector_name
@@ -84,6 +95,23 @@ def receive_objection(round_: Round, facts: ObjectionFacts, *, by: Person, at: d
     db.session.add(objection)
     db.session.flush()
     record("objection.received", by=by, about=objection, due=objection.due_on.isoformat())
+    return objection
+
+
+def object_for_station(
+    station: Station, indicator: Indicator | None, text: str, *, by: Person, at: datetime
+) -> Objection:
+    """Add an objection from the station's page. Raises RuleBroken, also if one about the same item is still open."""
+    indicator_id = indicator.id if indicator else None
+    unanswered = objections_about(station.id).where(Objection.state == ObjectionState.OPEN)
+    if db.session.scalars(unanswered.where(Objection.indicator_id == indicator_id)).first():
+        raise RuleBroken("这一项的异议已经提交，还在等答复。", "text")
+    received_on = clock.local(at).date()
+    facts = ObjectionFacts(
+        station=station, objector_name=by.name, text=text, received_on=received_on, indicator=indicator
+    )
+    objection = receive_objection(station.round, facts, by=by, at=at)
+    objection.objector_id = by.id
     return objection
 
 
@@ -109,23 +137,26 @@ def answer_objection(
 ) -> None:
     """Answer an objection, or record its withdrawal. Raises Outdated, RuleBroken.
 
-    With `changes_results`, the stars cannot become final until the results are recomputed.
+    If it is upheld with `changes_results`, the stars cannot become final until the results are recomputed.
     """
     objection.check_version(drawn_from)
     is_withdrawn = state is ObjectionState.WITHDRAWN
     if not objection.is_open:
         raise RuleBroken("这件异议已经办结。" if is_withdrawn else "这件异议已经答复。")
-    objection.reply = reply
-    objection.state = state
     objection.replied_on = clock.local(at).date()
     objection.replied_by_name = by.name
-    objection.recount_since = at if changes_results else None
-    objection.bump()
-    return_sheets(objection, by=by, at=at)
+    _store_answer(objection, state, reply, changes_results, by, at)
     if is_withdrawn:
         record("objection.withdrawn", by=by, about=objection, note=objection.reply)
     else:
         record("objection.answered", by=by, about=objection, outcome=objection.state.label)
+
+
+def withdraw_own_objection(objection: Objection, *, by: Person, at: datetime) -> None:
+    """Withdraw an objection as the person who made it. Raises RuleBroken if it is answered."""
+    if objection.state is not ObjectionState.WITHDRAWN:
+        note = f"本人{clock.local(at):%-m月%-d日}在站点的星级页面撤回。"
+        answer_objection(objection, ObjectionState.WITHDRAWN, reply=note, drawn_from=objection.version, by=by, at=at)
 
 
 def correct_objection(
@@ -175,20 +206,28 @@ def correct_answer(
     objection.check_version(drawn_from)
     if objection.is_open:
         raise RuleBroken("这件异议还没有答复。")
-    if not is_open_to_objections(objection.round):
-        raise RuleBroken(f"这一轮在“{objection.round.stage.label}”阶段，答复不能再改。")
+    refuse(objection.round.why_not("答复不能再改", unless=is_open_to_objections(objection.round)))
     old_answer = _answer_for_log(objection)
-    if objection.recount_since and not changes_results:
-        withdraw_returns(objection, by=by, at=at)
-    objection.state = state
-    objection.reply = reply
-    objection.recount_since = (objection.recount_since or at) if changes_results else None
+    _store_answer(objection, state, reply, changes_results, by, at)
     if changes := changed_values(old_answer, _answer_for_log(objection)):
         objection.corrected_on = clock.local(at).date()
         objection.read_at = None  # the objector has only read the former answer
+    record("objection.answer_corrected", by=by, about=objection, reason=reason, changes=changes)
+
+
+def _store_answer(
+    objection: Objection, state: ObjectionState, reply: str, changes_results: bool, by: Person, at: datetime
+) -> None:
+    """Store the answer, and return the sheets or undo their return. Only an upheld objection changes results."""
+    if changes_results and state is ObjectionState.UPHELD:
+        objection.recount_since = objection.recount_since or at
+    elif objection.recount_since:
+        withdraw_returns(objection, by=by, at=at)
+        objection.recount_since = None
+    objection.state = state
+    objection.reply = reply
     objection.bump()
     return_sheets(objection, by=by, at=at)
-    record("objection.answer_corrected", by=by, about=objection, reason=reason, changes=changes)
 
 
 def _answer_for_log(objection: Objection) -> dict[str, str]:
@@ -203,6 +242,10 @@ def whole_objections() -> Select[Objection]:
     return select(Objection).options(station, joinedload(Objection.indicator), panel).order_by(Objection.id)
 
 
+def objections_of(round_: Round) -> Select[Objection]:
+    return whole_objections().where(Objection.round_id == round_.id)
+
+
 def objections_about(station_id: int, *, with_registered: bool = False) -> Select[Objection]:
     """Select the objections made on the station's page, and optionally those that the office registered."""
     query = whole_objections().where(Objection.station_id == station_id)
@@ -212,30 +255,6 @@ def objections_about(station_id: int, *, with_registered: bool = False) -> Selec
 def own_objections(station_id: int, account_id: int) -> Select[Objection]:
     """Select the objections that this person made on the page of the station."""
     return objections_about(station_id).where(Objection.objector_id == account_id)
-
-
-def object_for_station(
-    station: Station, indicator: Indicator | None, text: str, *, by: Person, at: datetime
-) -> Objection:
-    """Add an objection from the station's page. Raises RuleBroken, also if one about the same item is still open."""
-    indicator_id = indicator.id if indicator else None
-    unanswered = objections_about(station.id).where(Objection.state == ObjectionState.OPEN)
-    if db.session.scalars(unanswered.where(Objection.indicator_id == indicator_id)).first():
-        raise RuleBroken("这一项的异议已经提交，还在等答复。", "text")
-    received_on = clock.local(at).date()
-    facts = ObjectionFacts(
-        station=station, objector_name=by.name, text=text, received_on=received_on, indicator=indicator
-    )
-    objection = receive_objection(station.round, facts, by=by, at=at)
-    objection.objector_id = by.id
-    return objection
-
-
-def withdraw_own_objection(objection: Objection, *, by: Person, at: datetime) -> None:
-    """Withdraw an objection as the person who made it. Raises RuleBroken if it is answered."""
-    if objection.state is not ObjectionState.WITHDRAWN:
-        note = f"本人{clock.local(at):%-m月%-d日}在站点的星级页面撤回。"
-        answer_objection(objection, ObjectionState.WITHDRAWN, reply=note, drawn_from=objection.version, by=by, at=at)
 
 
 def unread_answers(account_id: int) -> Sequence[Objection]:
@@ -263,9 +282,9 @@ def _has_new_results(objection: Objection) -> bool:
     return db.session.scalars(query.limit(1)).first() is not None
 
 
-def address_of(objection: Objection) -> str:
-    """Return the address of an objection, on the page of the station's star."""
-    return url_for("station_star.show", station_id=objection.station_id, _anchor=f"objection-{objection.id}")
+def note_answers_read(session: Session, *, station_id: int, account_id: int, at: datetime) -> None:
+    answered = update(Objection).where(Objection.station_id == station_id, Objection.objector_id == account_id)
+    session.execute(answered.where(Objection.state != ObjectionState.OPEN).values(read_at=at))
 
 
 def upheld_objections() -> Select[Objection]:
@@ -293,18 +312,6 @@ def objections_to_correct() -> Iterator[Objection]:
     return filter(is_to_correct, db.session.scalars(upheld_objections()).all())
 
 
-def objections_of(round_: Round) -> Select[Objection]:
-    return whole_objections().where(Objection.round_id == round_.id)
-
-
-def last_day_to_object(station: Station) -> date | None:
-    """Return the last day for objections; None once it is over."""
-    if not is_open_to_objections(station.round):
-        return None
-    periods = objection_periods(station.round, station)
-    return max((until for first, until in periods if first <= clock.today() <= until), default=None)
-
-
-def note_answers_read(session: Session, *, station_id: int, account_id: int, at: datetime) -> None:
-    answered = update(Objection).where(Objection.station_id == station_id, Objection.objector_id == account_id)
-    session.execute(answered.where(Objection.state != ObjectionState.OPEN).values(read_at=at))
+def address_of(objection: Objection) -> str:
+    """Return the address of an objection, on the page of the station's star."""
+    return url_for("station_star.show", station_id=objection.station_id, _anchor=f"objection-{objection.id}")

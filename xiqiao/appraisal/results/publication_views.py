@@ -5,9 +5,8 @@ from collections.abc import Mapping, Sequence
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
-from xiqiao.accounts.roles import LOCAL
 from xiqiao.appraisal.forms import minute_field
-from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.amendments import (
     amendment_blockers,
@@ -17,7 +16,7 @@ from xiqiao.appraisal.results.amendments import (
     waiting_amendment,
 )
 from xiqiao.appraisal.results.models import Amendment, Publication, PublicationKind
-from xiqiao.appraisal.results.publications import phone_warnings, publications_of, read_stored, visible_stations_of
+from xiqiao.appraisal.results.publications import phone_warnings, publications_of, read_stored
 from xiqiao.appraisal.results.published import (
     UnpublishedStar,
     amendments_of,
@@ -31,8 +30,9 @@ from xiqiao.appraisal.results.sign_off_forms import SignOffForm
 from xiqiao.appraisal.results.sign_offs import signing_blockers, waiting_sign_off
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.stations import own_stations
 from xiqiao.audit.record import record_access
-from xiqiao.core.authority import may, person_here
+from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import text_field
 from xiqiao.core.lookups import find_or_404
@@ -51,13 +51,6 @@ def publication_or_404(round_: Round, kind: PublicationKind) -> Publication:
     if step is None and request.args.get("step"):
         abort(404)
     return latest_publication(round_.id, kind, step=step) or abort(404)
-
-
-def own_stations(round_: Round) -> list[Station]:
-    """Return the stations of this person's units. The list is empty for people who may read all results."""
-    if may("read_results", round_) or not person_here().reach(*LOCAL):
-        return []
-    return [station for station in visible_stations_of(round_, person_here()) if may("read_derivation", station)]
 
 
 @notices.get("")
@@ -151,7 +144,7 @@ def index(round_id: int) -> Response:
         changed_stars=changed_stars,
         amendment=amendment,
         blockers=amendment_blockers(round_) if may_read_results else [],
-        warnings=phone_warnings(Stage.NOTICE) if may_read_results else [],
+        warnings=phone_warnings(Stage.NOTICE),
         paper=amendment_paper(amendment, today()) if amendment else None,
         waiting_signature=waiting_sign_off(round_, Stage.NOTICE) if amendment else None,
         signing_blockers=signing_blockers(round_, Stage.NOTICE) if amendment else [],

@@ -15,7 +15,7 @@ from markupsafe import Markup
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import Publication, PublicationKind, ResultSet
 from xiqiao.appraisal.results.queries import required_set
@@ -25,7 +25,6 @@ from xiqiao.appraisal.results.summary import summary_document
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT, STAGE_DAYS
-from xiqiao.appraisal.stations import visible_stations
 from xiqiao.audit.record import record
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import Deadline, add_working_days
@@ -171,12 +170,6 @@ def publications_of(round_: Round, step: Stage, kinds: Iterable[PublicationKind]
     """Return the documents of one step in their order. Each amendment adds new ones."""
     query = select(Publication).filter_by(round_id=round_.id, step=step).where(Publication.kind.in_(kinds))
     return db.session.scalars(query.options(joinedload(Publication.file)).order_by(Publication.id)).all()
-
-
-def visible_stations_of(round_: Round, reader: Person) -> list[Station]:
-    """Return the stations that take part in the round and that the reader may see."""
-    query = visible_stations(reader).where(Station.round_id == round_.id)
-    return [station for station in db.session.scalars(query).unique() if station.is_qualified]
 
 
 def read_stored(file: File) -> Markup:

@@ -1,6 +1,7 @@
 """Papers of a round: score sheets and the list of stars for signing, 成绩汇总表 (Word) and 星级名单 (Excel)."""
 
 from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.results.ledger import two_places
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.review import ResultLine, decided_stars, lines_of
 from xiqiao.appraisal.rounds.rules import STARS
@@ -29,7 +30,7 @@ def signed_list(round_: Round, results: ResultSet) -> Paper:
         (
             str(number),
             line.name,
-            "" if line.result.published is None else f"{line.result.published:.2f}",
+            two_places(line.result.published) or "",
             STARS[line.star],
             "、".join(remark for remark, _ in line.signs),
         )
@@ -63,7 +64,7 @@ def result_document(round_: Round, results: ResultSet) -> bytes:
             line.name,
             line.village,
             str(line.result.judges),
-            "" if line.result.published is None else f"{line.result.published:.2f}",
+            two_places(line.result.published) or "",
             STARS[line.result.computed_star],
             STARS[line.decision.decided_star] if line.decision else "",
             "、".join(remark for remark, _ in line.signs),

@@ -1,0 +1,106 @@
+"""Read the input of a computation from the database."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from itertools import product
+
+from sqlalchemy import select
+from sqlalchemy.orm import selectinload
+
+from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.appraisal.results.ledger import (
+    Case,
+    CaseStation,
+    Extra,
+    Shared,
+)
+from xiqiao.appraisal.results.queries import adjustments_of, ballots_of
+from xiqiao.appraisal.rounds.queries import exclusion_reasons, participating_stations, teams_of
+from xiqiao.appraisal.rubrics.models import item_of
+from xiqiao.appraisal.sheets.models import HANDED_IN, Mark, ScoreSheet, SharedMark
+from xiqiao.appraisal.sheets.queries import judged_indicators
+from xiqiao.core.db import db
+
+#: Points by letter of the judge and number of the indicator.
+Marks = Mapping[str, Mapping[str, Decimal]]
+
+
+def case_of(round_: Round) -> Case:
+    """Return the present input of a computation: sheets, shared marks, adjustments and ballots."""
+    indicators = judged_indicators(round_)
+    numbers_by_id = {indicator.id: indicator.number for indicator in indicators}
+    stations = db.session.scalars(participating_stations(round_).options(selectinload(Station.inapplicable))).all()
+    sheets = _marks_on_sheets(round_, numbers_by_id)
+    shared_marks = _shared_marks(round_, numbers_by_id)
+    reasons_without_sheet = _reasons_without_sheet(round_, stations, sheets)
+    extras: dict[int, list[Extra]] = defaultdict(list)
+    for adjustment in adjustments_of(round_.id):
+        if adjustment.withdrawn_at is None:
+            extra = Extra(
+                kind=adjustment.kind.value,
+                points=adjustment.points,
+                reason=adjustment.reason,
+                minute=adjustment.minute,
+            )
+            extras[adjustment.station_id].append(extra)
+    case_stations = []
+    for station in stations:
+        reasons = reasons_without_sheet[station.id]
+        case_station = CaseStation(
+            key=str(station.id),
+            name=station.name,
+            unit=station.unit_name,
+            # A sheet does not count if its judge was recused after handing it in.
+            sheets={letter: marks for letter, marks in sheets[station.id].items() if letter not in reasons},
+            shared=shared_marks.get(station.id, {}),
+            inapplicable=frozenset(numbers_by_id[indicator_id] for indicator_id in station.inapplicable),
+            aside=reasons,
+            extras=tuple(extras[station.id]),
+        )
+        case_stations.append(case_station)
+    return Case(
+        rules=round_.rules,
+        items=[item_of(indicator) for indicator in indicators],
+        stations=case_stations,
+        ballots=[{str(station_id): votes for station_id, votes in ballot.items()} for ballot in ballots_of(round_)],
+    )
+
+
+def _marks_on_sheets(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Marks]:
+    """Return the marks of all handed-in sheets by station id."""
+    sheets: dict[int, dict[str, dict[str, Decimal]]] = defaultdict(lambda: defaultdict(dict))
+    query = select(ScoreSheet.station_id, Judge.letter, Mark.indicator_id, Mark.points).select_from(Mark)
+    query = query.join(ScoreSheet).join(Judge).where(Judge.round_id == round_.id, HANDED_IN, Mark.is_current)
+    for station_id, letter, indicator_id, points in db.session.execute(query):
+        sheets[station_id][letter or ""][numbers_by_id[indicator_id]] = points
+    return sheets
+
+
+def _shared_marks(round_: Round, numbers_by_id: Mapping[int, str]) -> Mapping[int, Mapping[str, Shared]]:
+    marks: dict[int, dict[str, Shared]] = defaultdict(dict)
+    query = select(SharedMark).join(Station).where(Station.round_id == round_.id, SharedMark.is_current)
+    for mark in db.session.scalars(query):
+        if mark.points is not None:  # without data (无数据), the judges mark the indicator
+            marks[mark.station_id][numbers_by_id[mark.indicator_id]] = Shared(mark.points, mark.origin.value, mark.note)
+    return marks
+
+
+def _reasons_without_sheet(
+    round_: Round, stations: Sequence[Station], sheets: Mapping[int, Marks]
+) -> Mapping[int, Mapping[str, str]]:
+    """Return why judges do not count at a station (keys of `ASIDE`), by station id and judge's letter."""
+    recusals_and_absences = exclusion_reasons(round_)
+    teams = teams_of(round_)
+    reasons: dict[int, dict[str, str]] = {station.id: {} for station in stations}
+    for station, judge in product(stations, round_.judges):
+        if judge.letter is None:  # the judge left before scoring began
+            continue
+        is_in_team = teams is None or judge.id in teams[station.id]
+        if reason := recusals_and_absences[station.id].get(judge.id):
+            reasons[station.id][judge.letter] = reason
+        elif judge.is_active and not is_in_team:
+            reasons[station.id][judge.letter] = "elsewhere"
+        elif is_in_team and not judge.is_active and judge.letter not in sheets[station.id]:
+            reasons[station.id][judge.letter] = "left"
+    return reasons
