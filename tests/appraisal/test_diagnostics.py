@@ -1,6 +1,6 @@
 """诊断: the vectors of the reference, and what such figures may never do."""
 
-from dataclasses import replace
+from dataclasses import astuple, replace
 from fractions import Fraction
 
 from tests.appraisal.random_rounds import random_case
@@ -22,13 +22,15 @@ class TestDisagreement:
 
     def test_two_judges_have_no_median_to_differ_from(self):
         assert disagreements(table([[10, 90]]), Fraction(5)) == []
-        assert [each.judge for each in disagreements(table([[70, 80, 95]]), Fraction(5))] == ["C", "A"], "three have"
+        assert [astuple(each) for each in disagreements(table([[70, 80, 95]]), Fraction(5))] == [
+            ("S1", "C", 95, 80, 15),
+            ("S1", "A", 70, 80, 10),
+        ]
 
 
 class TestLeniency:
     def test_is_what_a_judge_gives_more_than_the_others(self):
-        differences = {leniency.judge: leniency.difference for leniency in leniencies(table([[70, 80], [82, 92]]))}
-        assert differences == {"A": -10, "B": 10}
+        assert [*map(astuple, leniencies(table([[70, 80], [82, 96]])))] == [("A", -12, 2), ("B", 12, 2)]
 
     def test_counts_only_stations_that_somebody_else_judged(self):
         assert leniencies({"S1": judged([70])}) == []

@@ -72,6 +72,7 @@ def test_the_sum_does_not_give_away_the_order_of_the_judges():
     derivation = derivation_of(found(station("0", 51, 52, 50), rules=rules())["0"], rules())
     page = derivation_steps(derivation, rules(), {}, station="东一", decided=None)
     assert page.arithmetic[0] == "合计：92.00 + 91.00 + 90.00 = 273.00"
+    assert [judge.total for judge in page.judges] == ["92.00", "91.00", "90.00"]
 
 
 def test_of_an_older_result_no_cause_is_made_up():

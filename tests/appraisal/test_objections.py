@@ -61,7 +61,7 @@ class TestAnObjection:
         answer_objection(made, ObjectionState.DISMISSED, "不属实", changes_results=True, drawn_from=1, **office())
         assert made.recount_since is None, "only an upheld objection changes results"
         correct_answer(made, ObjectionState.DISMISSED, "不属实", "没有改", drawn_from=2, **office())
-        assert made.corrected_on is None
+        assert (made.corrected_on, made.version) == (None, 3)
         for version, reply in ((3, "属实"), (4, "经查属实")):
             correct_answer(
                 made, ObjectionState.UPHELD, reply, "写错", changes_results=True, drawn_from=version, **office()
@@ -93,6 +93,7 @@ class TestAnObjection:
         made = received()
         made.received_on -= timedelta(days=2)  # as if the list had been signed again since
         correct_objection(made, _facts(made.station, day=made.received_on), "听错", drawn_from=1, **office())
+        assert working_days_between(made.received_on, made.due_on, known_days()) == 5
         with refused("早于公示"):
             correct_objection(made, _facts(made.station, day=today() - timedelta(1)), "听错", drawn_from=2, **office())
 
@@ -155,6 +156,7 @@ class TestAnObjection:
         log_entry = last_told("objection.corrected")
         assert log_entry["changes"]["异议内容"] == ["党员作用分数偏低", "满意度偏低"]
         assert log_entry["changes"]["站点"] == [first.name, second.name]
+        assert log_entry["changes"]["电话"] == ["138****9999", "138****8888"]
         assert "何秀芳" not in str(log_entry)
         assert "13800009999" not in str(log_entry)
         answer_objection(objection, ObjectionState.DISMISSED, "不属实", drawn_from=objection.version, **office())

@@ -79,9 +79,11 @@ class TestTheNotice:
         first, second, third = (f"{station.name}（{station.unit_name}）" for station in stations)
         assert blocks == ["五星（1 个）", second, "三星（2 个）", f"{first}\n{third}"]
         decide_star(stations[0], 0, reason="整改没有完成", minute="纪要4号", **office())
-        assert [star for star, *_ in decided_stars(round_)] == [5, 3]
         book = load_workbook(io.BytesIO(certificates_document(round_, valid_set(round_))))
-        assert ("东二服务站", stations[1].unit_name, "五星", 2026) in book.active.values
+        assert [row for row in book.active.values if row[3] == 2026] == [
+            ("东二服务站", stations[1].unit_name, "五星", 2026),
+            ("西一服务站", stations[2].unit_name, "三星", 2026),
+        ]
 
     def test_does_not_change_whatever_happens_afterwards(self, context):
         round_, (first, *_) = announced()

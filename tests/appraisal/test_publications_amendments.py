@@ -18,6 +18,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.text import day
 
 MINUTE = "纪要〔2026〕5号"
 
@@ -70,7 +71,7 @@ class TestAnAmendment:
         db.session.delete(malus)
         confirm_amendment(second_amendment, **office("wu"))
         assert waiting_amendment(round_.id) is None
-        assert [star.new_star for star in second_amendment.stars] == [3]
+        assert [(star.old_star, star.new_star) for star in second_amendment.stars] == [(5, 3)]
         with refused("没有要更正的"):
             prepared(round_, first)
 
@@ -83,7 +84,8 @@ class TestAnAmendment:
         for paper in (amendment.page, amendment.document, amendment.copy):
             text = text_of(paper)
             assert f"东一服务站（{first.unit_name}）由五星更正为四星。理由：满意度有误。" in text
-            assert MINUTE in text
+            assert f"（{MINUTE}）" in text
+            assert f"{day(today())}至{day(amendment.until)}（5 个工作日）" in text
             for hidden in ("分数", "84.", "评委", "名次"):
                 assert hidden not in text
             assert (valid_set(round_).digest[:12] in text) is (paper is amendment.copy), "on the office's copy alone"
