@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 from tests.members.conftest import BRANCH
 from tests.members.people import enrol
 from xiqiao.core.clock import today
-from xiqiao.members.models import COMMITTEE, Member, Post
+from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.organisation.models import Term
 
 PATH = f"/units/{BRANCH}/term"
@@ -63,6 +63,13 @@ def test_what_cannot_be_is_said_beside_its_field_and_nothing_is_written(visitor,
         assert answer.form(PATH)["fields"]["publicity_officer"] == "郭美玲", names
     assert committee(stored, today()) == old_committee
     assert len(stored(select(Term).where(Term.unit_id == BRANCH))) == 1
+
+
+def test_a_post_that_ends_after_the_election_is_corrected_first(visitor, stored):
+    (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == PostKind.PUBLICITY_OFFICER))
+    lin = visitor("lin")
+    lin.fill_in(f"/posts/{key}/end", until=str(today() + timedelta(days=40)), basis="批复")
+    assert "李丽华的免职日期在当选以后" in elect(lin, status=422, publicity_officer="郭美玲")
 
 
 def test_whoever_is_in_office_is_meant_and_not_a_namesake(in_db, visitor, stored):

@@ -58,6 +58,9 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
     assert members_named(names_of(people), "names") == people
     namesake.name = f"{FENG}（大）"
     assert members_named(f"{FENG}(大)", "names") == [namesake], "brackets of either width"
+    assert members_named(f"{FENG} （大）", "names") == [namesake]
+    member("关树根").name = f"欧{FENG}"
+    assert members_named(f"欧{FENG}（大）", "names") == [member(f"欧{FENG}")]
     namesake.name = f"{FENG}(大)"
     assert members_named(names_of([namesake]), "names") == [namesake]
     assert members_named(MAI, "names") == people[1:]

@@ -78,6 +78,7 @@ def test_who_should_have_been_confirmed_is_not_taken_for_a_probationer_in_silenc
     for name, joined in (("陆阿金", ""), ("陆阿银", "1990-7-1")):
         answer = person.submit(page, ENROL, status=422, name=name, joined=joined, **values)
         assert "预备党员请勾选" in answer
+        assert "不填转正日期" in person.submit(answer, ENROL, status=422, is_probationary="y", confirmed="1991-7")
         person.submit(answer, ENROL, status=303, is_probationary="y")
         (new_member,) = enrolled(stored, name)
         assert new_member.standing is Standing.PROBATIONARY

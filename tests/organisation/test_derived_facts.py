@@ -26,6 +26,8 @@ def test_the_full_name_tells_kind_short_name_and_the_unit_above(context):
         ("中共西樵镇新湖社区委员会", "西樵镇", "community", "committee", "新湖社区"),
         ("中共佛山市新湖陶瓷有限公司支部委员会", "西樵镇", "enterprise_branch", "branch", "新湖陶瓷"),
         ("轻纺市场商会党支部", "西樵镇", "enterprise_branch", "branch", "轻纺市场商会"),
+        ("华美市政工程有限公司党支部", "西樵镇", "enterprise_branch", "branch", "华美市政工程"),
+        ("新都市酒店党支部", "西樵镇", "enterprise_branch", "branch", "新都市酒店"),
         ("新湖超市有限公司党支部", "西樵镇", "enterprise_branch", "branch", "新湖超市"),
         ("西樵镇市场监督管理所党支部", "西樵镇", "organ_branch", "branch", "市场监督管理所"),
         ("工业园社区党委", "西樵镇", "community", "committee", "工业园社区"),

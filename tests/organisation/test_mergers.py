@@ -9,7 +9,7 @@ from tests.calendar.conftest import loaded
 from tests.cast import account, unit
 from tests.database import stored_rows
 from tests.meetings.conftest import task_given
-from tests.members.people import enter
+from tests.members.people import enter, refused
 from tests.organisation.conftest import BASIS, branch, change, member_of, move
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.grants import give_grant
@@ -22,6 +22,8 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.facts import FactKind
+from xiqiao.members.models import PostKind
+from xiqiao.members.posts import return_to_post, take_post
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending
 from xiqiao.organisation.models import Ending, UnitForm, UnitKind
 from xiqiao.organisation.queries import children, former_children, state_on, states_of
@@ -116,6 +118,16 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, end
     assert [term.ended_on for term in terms_of(old_branch.id)] == [ago(1), date(2026, 3, 1)]
     assert state_on(group, ago(1)).parent_id == old_branch.id
     assert {(grant.ended_at, grant.unit) for grant in grants} == {(None, old_branch)}, "their time was over"
+
+
+def test_a_merger_dated_back_needs_its_successor_and_ends_the_posts_on_that_day(office, end):
+    old_branch = branch("西二")
+    post = take_post(member_of(old_branch), old_branch, PostKind.SECRETARY, since=ago(9), basis=BASIS, by=office)
+    post.until = ago(1)
+    refused("西三还没有成立", end, old_branch, branch("西三", founded_on=ago(3)), ago(5))
+    end(old_branch, unit("西一"), ago(5))
+    assert post.until == ago(5)
+    refused("已经撤销", return_to_post, post, by=office)
 
 
 def test_a_unit_merges_only_into_another_of_its_form_and_a_group_within_its_branch(office, end):

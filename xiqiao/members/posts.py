@@ -95,6 +95,7 @@ def return_to_post(post: Post, *, by: Person) -> None:
     """Take back 免职. Raises RuleBroken if somebody else has the post by now."""
     if post.until is None:
         raise RuleBroken(f"{post.member.name}没有登记免职，或者已经撤回。")
+    refuse_ended(post.unit)
     refuse(_why_taken(post, until=None))
     record("post.returned", by=by, about=post, post=post.title, until=day(post.until), basis=post.left_basis)
     post.until = None
@@ -130,11 +131,14 @@ def replace_committee(
 ) -> None:
     """End the posts of members who were not chosen again, and begin those of the new ones. Raises RuleBroken."""
     officers = {member for kind, people in elected.items() if kind in OFFICERS for member in people}
-    present_posts = [post for post in posts_held(unit.id, max(today(), eve(began_on))) if post.until is None]
+    present_posts = posts_held(unit.id, max(today(), eve(began_on)))
+    for post in present_posts:
+        if post.until and post.until > began_on:  # overwriting it would lose the day when the term is withdrawn
+            raise RuleBroken(f"{post.member.name}的免职日期在当选以后，请先更正或撤回。", "began_on")
     for kind, people in elected.items():
         # An approval often names the 书记 among the 委员 too. Such a person gets only the higher post.
         members = {*people} if kind in OFFICERS else {*people} - officers
-        held_posts = [post for post in present_posts if post.kind is kind]
+        held_posts = [post for post in present_posts if post.kind is kind and post.until is None]
         try:
             for post in held_posts:
                 if post.member not in members:

@@ -54,6 +54,7 @@ def eligible_members(unit: Unit) -> Select[Member]:
 
 
 def is_eligible(unit: Unit) -> ColumnElement[bool]:
+    """SQL: the condition of `eligible_members`."""
     standings = (*PRESENT, Standing.GUEST) if unit.is_functional else PRESENT
     return and_(is_at(unit), Member.standing.in_(standings))
 

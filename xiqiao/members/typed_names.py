@@ -36,11 +36,13 @@ def members_named(
     is_candidate = _is_candidate(former_members, condition)
     # The register tells some namesakes apart by a note in brackets, which must not be dropped as a remark.
     has_note = or_(Member.name.contains("（"), Member.name.contains("("))
-    noted_members = db.session.scalars(select(Member).where(is_candidate, has_note))
     text = text.translate(WIDE_BRACKETS)
-    members = [member for member in noted_members if member.name.translate(WIDE_BRACKETS) in text]
-    for member in members:
-        text = text.replace(member.name.translate(WIDE_BRACKETS), "\n")
+    members = []
+    for member in db.session.scalars(select(Member).where(is_candidate, has_note)):
+        name = re.escape(member.name.translate(WIDE_BRACKETS)).replace("（", r"\s*（")
+        text, count = re.subn(f"(?<!{HAN}){name}", "\n", text)
+        if count:
+            members.append(member)
     errors = list[str]()
     text = NUMBERED.sub("\n", REMARK.sub(" ", HEADING.sub("", text)))
     for line in dict.fromkeys(filter(None, map(str.strip, BETWEEN_NAMES.split(text)))):
@@ -71,8 +73,7 @@ def _people_named(line: str, is_candidate: ColumnElement[bool]) -> Iterator[Memb
         birth = PartialDate.parse(re.sub(r"\s", "", match[2])) if match else None
     except ValueError:
         return
-    people = select(Member).where(has_name(name), is_candidate)
-    for member in db.session.scalars(people):
+    for member in db.session.scalars(select(Member).where(has_name(name), is_candidate)):
         if birth is None or (member.birth is not None and member.birth.iso[:7] == birth.iso[:7]):
             yield member
 

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import ColumnElement, and_, func, or_, select, update
+from sqlalchemy import and_, or_, select, update
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -23,43 +23,38 @@ from xiqiao.organisation.unit_hooks import UnitHooks
 
 class MembersOnUnits(UnitHooks):
     def why_not_end(self, unit: Unit, on: date) -> str | None:
-        count = _count_members(unit, on + timedelta(days=1), PLACING)
+        count = len(_members_at(unit, on + timedelta(days=1), PLACING))
         advice = "或在最后一天以后才离开，请先办理转接、编入别的党小组，或改用较晚的日期。"
         return f"还有 {count} 名党员在这里，{advice}" if count else None
 
     def why_not_functional(self, unit: Unit, since: date) -> str | None:
-        count = _count_members(unit, since, (FactKind.AFFILIATION,))
+        count = len(_members_at(unit, since, (FactKind.AFFILIATION,)))
         return f"{day(since)}或以后还有 {count} 名党员的组织关系在这里，请先办理转接。" if count else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         """Move the members of `unit` to `successor` from `on`, with their visits; posts of the unit end."""
         at = now()
         reason = f"{unit.name}并入{successor.name}：{basis}"
-        members = select(Member).where(_is_placed(unit, on, PLACING), ~has_fact(on, *OVER))
-        for member in db.session.scalars(members).all():
+        for member in _members_at(unit, on, PLACING):
             try:
                 _hand_on_facts(member, unit=unit, successor=successor, on=on, reason=reason, by=by, at=at)
             except RuleBroken as broken:
                 raise RuleBroken(f"{member.name}：{broken.sentence}", "on") from broken
-        posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until > today()))
+        posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until >= on))
         for post in db.session.scalars(posts):
             if post.since > today():
                 db.session.delete(post)  # the unit ends before the post begins
-            else:
+            else:  # a post that began after the last day stays on record, with a single day
                 post.until = max(post.since, eve(on))
                 post.left_basis = shortened(reason, 200)
         db.session.execute(update(Visit).where(Visit.unit_id == unit.id).values(unit_id=successor.id))
 
 
-def _is_placed(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> ColumnElement[bool]:
-    """SQL: members with a fact of these kinds at the unit on that day or later."""
+def _members_at(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> list[Member]:
+    """Return the living Party members with a fact of these kinds at the unit on that day or later."""
     is_not_over = and_(Fact.superseded_at.is_(None), or_(Fact.until.is_(None), Fact.until >= on))
-    return Member.id.in_(select(Fact.member_id).where(Fact.unit_id == unit.id, Fact.kind.in_(kinds), is_not_over))
-
-
-def _count_members(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> int:
-    statement = select(func.count(Member.id)).where(_is_placed(unit, on, kinds), ~has_fact(on, *OVER))
-    return db.session.scalar(statement) or 0
+    member_ids = select(Fact.member_id).where(Fact.unit_id == unit.id, Fact.kind.in_(kinds), is_not_over)
+    return list(db.session.scalars(select(Member).where(Member.id.in_(member_ids), ~has_fact(on, *OVER))))
 
 
 def _hand_on_facts(

@@ -78,6 +78,8 @@ class EnrolForm(PersonForm):
     note = field_of(Member.note)  # redeclared to make it the last field
 
     def missing_answers(self) -> Iterator[RuleBroken]:
+        if self.is_probationary.data and self.confirmed.data:
+            yield RuleBroken("预备党员不填转正日期。", "confirmed")
         is_full_here = self.kind.data is FactKind.AFFILIATION and not self.is_probationary.data
         if is_full_here and needs_confirmation_date(
             joined=self.joined.data, confirmed=self.confirmed.data, today=today()

@@ -11,7 +11,7 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import today
 from xiqiao.core.fields import choices, field_of, text_field
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.forms import EditForm, Form, ask
+from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
@@ -20,7 +20,7 @@ from xiqiao.members.list_views import ListFilter, members_for
 from xiqiao.members.models import Member, Visit
 from xiqiao.members.party_age import party_age
 from xiqiao.members.settings import VISIT_AGE, VISIT_HIGH_AGE, VISIT_PARTY_AGE
-from xiqiao.members.views import back_to_member, member_for
+from xiqiao.members.views import FormAboutPeople, back_to_member, member_for
 from xiqiao.members.visits import (
     add_to_note,
     is_writer,
@@ -41,12 +41,12 @@ from xiqiao.rulebook.queries import in_force
 MOST_AT_ONCE = 200
 
 
-class VisitPlanForm(Form):
+class VisitPlanForm(FormAboutPeople):
     purpose = field_of(Visit.purpose)
     planned_for = field_of(Visit.planned_for)
 
 
-class VisitsMadeForm(Form):
+class VisitsMadeForm(FormAboutPeople):
     made_on = field_of(Visit.made_on)
     made_by = field_of(Visit.made_by)
 
@@ -55,7 +55,7 @@ class VisitForm(VisitsMadeForm, EditForm):
     note = field_of(Visit.note)
 
 
-class AdditionForm(EditForm):
+class AdditionForm(FormAboutPeople, EditForm):
     """Form for an addition to the note of somebody else."""
 
     note = text_field("补充", 2000, "请写明要补充的。", hint="写在原文下面，注明您的姓名和日期", rows=3)

@@ -28,8 +28,9 @@ from xiqiao.rulebook.queries import in_force
 LONGEST_MADE_BY = 100
 NONE_TICKED = "请勾选还没有登记的。"
 #: Marker of an addition to a note. Stored notes are recognised by this text alone, so do not reword it.
+#: A line that the writer begins with a day, a name and this marker passes for an addition too.
 ADDED = "补充："
-ADDITION = re.compile(rf"^\d+年\d+月\d+日，.+{ADDED}", re.MULTILINE)
+ADDITION = re.compile(rf"^\d+年\d+月\d+日，[^，。\n]+{ADDED}", re.MULTILINE)
 
 
 def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -> Visit:
@@ -165,9 +166,8 @@ def members_to_visit(members: Select[Member], on: date, selection: str = "") -> 
     The selection "high" narrows the list to the very old, and "party" to those with many years in the Party.
     """
     is_old = is_years_ago(Member.birth, in_force(VISIT_AGE), on)
-    is_very_old = is_years_ago(Member.birth, in_force(VISIT_HIGH_AGE), on)
     is_senior = is_years_ago(Member.party_age_from, in_force(VISIT_PARTY_AGE), on)
-    conditions: dict[str, ColumnElement[bool]] = {"high": is_very_old, "party": is_senior}
+    conditions = {"high": is_years_ago(Member.birth, in_force(VISIT_HIGH_AGE), on), "party": is_senior}
     is_visited = exists().where(Visit.member_id == Member.id, Visit.made_on >= date(on.year, 1, 1))
     return (
         members.where(Member.standing.in_(PRESENT), conditions.get(selection, or_(is_old, is_senior)))

@@ -122,10 +122,12 @@ def short_name_of(name: str, kind: UnitKind, parent: Unit, units: UnitFinder) ->
     for parent_name in (parent.short_name, FORM.sub("", without_council(parent.name))):
         if short_name.startswith(parent_name) and len(short_name) > len(parent_name):
             short_name = re.sub(r"^(党?总?支部)(?=.)", "", short_name.removeprefix(parent_name))
-    if kind is UnitKind.COOPERATIVE_BRANCH:
+    if kind is UnitKind.COOPERATIVE_BRANCH:  # 东一股份经济合作社 becomes 东一
         short_name = re.sub(r"(?<=.)(股份)?(经济)?(股份)?(合作|联合)?(经济)?社$", "", short_name)
-    if kind is UnitKind.ENTERPRISE_BRANCH:
-        short_name = re.sub(r"^\w{2,3}(?<!超)市(?!场)(?=..)|(?<=..)(股份|集团)?(有限)?(责任)?公司$", "", short_name)
+    if kind is UnitKind.ENTERPRISE_BRANCH:  # 佛山市新湖陶瓷有限公司 becomes 新湖陶瓷
+        short_name = re.sub(
+            r"^\w{2,3}(?<![超都])市(?![场政])(?=..)|(?<=..)(股份|集团)?(有限)?(责任)?公司$", "", short_name
+        )
     if len(normalised_name(short_name)) < 2:
         short_name = full_name
     elif parent.kind in VILLAGES and GENERIC.fullmatch(short_name):

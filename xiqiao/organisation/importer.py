@@ -78,15 +78,8 @@ class UnitsImporter(ModelImporter):
         election_days = dict(db.session.execute(open_terms).all())
         for unit in units.values():
             yield {
-                "short_name": unit.short_name,
-                "name": unit.name,
-                "kind": unit.kind,
+                **{key: getattr(unit, key) for key in ("short_name", "kind", *CORRECTABLE)},
                 "parent": units.get(unit.parent_id) if unit.parent_id else None,
-                "form": unit.form,
-                "is_functional": unit.is_functional,
-                "founded_on": unit.founded_on,
-                "enabled_on": unit.enabled_on,
-                "phone": unit.phone,
                 "elected_on": election_days.get(unit.id),
             }
 
@@ -127,7 +120,7 @@ class UnitsImporter(ModelImporter):
         return [traces[number] for number in sorted(traces)]
 
     def undo(self, traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
-        """Delete the newest units first, since they may be below older ones."""
+        """Delete the imported terms, and then the units: the newest first, since they may be below older ones."""
         for trace in traces:
             if "elected_on" in trace:
                 delete_term(trace["id"], date.fromisoformat(trace["elected_on"]))

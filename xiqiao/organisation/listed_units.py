@@ -109,19 +109,19 @@ class ListedUnits(UnitFinder):
         unclear_matches: list[FoundUnits] = []
         for text in titles:
             names = [*names_in(text)]
-            candidates = names or [_without_list_words(part) for part in text.split()]
-            matches = [self.find(word, fits, below=title_unit) for word in candidates if word]
+            words = names or [_without_list_words(part) for part in text.split()]
+            matches = [self.find(word, fits, below=title_unit) for word in words if word]
             clear_matches = [match for match in matches if match.unit]
-            # Words that do not end like an organisation have to name the same unit.
-            if clear_matches and (names or len({match.unit for match in clear_matches}) == 1):
+            if names:  # they end like an organisation, and the longest known one wins
+                if clear_matches:
+                    return clear_matches[0]
+                unclear_matches += [match for match in matches if match.word.endswith("支部")]
+                if names[0].endswith("支部"):
+                    break  # the branch is unknown, and the file name must not override the title
+            elif len({match.unit for match in clear_matches}) == 1:  # other words have to agree
                 return clear_matches[0]
-            unclear_matches += [
-                match for match in matches if not match.unit and (not names or match.word.endswith("支部"))
-            ]
-            if names and names[0].endswith(
-                "支部"
-            ):  # the branch is unknown, and the file name must not override the title
-                break
+            else:
+                unclear_matches += [match for match in matches if not match.unit]
         if title_unit is not None and fits(title_unit):
             return FoundUnits(title_unit.name, (title_unit,))
         if unclear_matches:

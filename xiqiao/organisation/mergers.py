@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.taking_back import RETENTION, RememberedAct, remembered, remembered_act, take_back
 from xiqiao.core.text import day
 from xiqiao.organisation.models import BRANCH_FORMS, Ending, Unit, UnitForm, UnitKind
-from xiqiao.organisation.queries import children, states_of
+from xiqiao.organisation.queries import children, state_on, states_of
 from xiqiao.organisation.terms import terms_of
 from xiqiao.organisation.unit_hooks import HOOKS, obstacles_to_end
 from xiqiao.organisation.units import is_taken, refuse_ended, set_parent
@@ -25,7 +25,7 @@ def why_not_merge(unit: Unit, successor: Unit) -> str | None:
     if successor.ended_on is not None or unit.contains(successor):
         return "不能并入自己、自己的下级或已经撤销的单位。"
     if (_merged_form(unit), unit.is_functional) != (_merged_form(successor), successor.is_functional):
-        return f"只能并入同为{unit.form.label}的单位。"
+        return f"只能并入同为{unit.form.label}的单位；功能型的只能互相合并。"
     if unit.kind is UnitKind.PARTY_GROUP and unit.parent_id != successor.parent_id:
         return "党小组只能并入本支部的党小组。"
     return None
@@ -68,6 +68,8 @@ def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Pe
 
 def _hand_over(unit: Unit, successor: Unit, *, first_day: date, basis: str, by: Person) -> None:
     """Give the lower units, and the rows of other features, to the successor from that day on."""
+    if state_on(successor, first_day) is None:
+        raise RuleBroken(f"那时{successor.short_name}还没有成立。", "on")
     for child, _ in children(unit):
         if is_taken(Unit.short_name == child.short_name, Unit.parent_id == successor.id, except_id=child.id):
             raise RuleBroken(f"{successor.short_name}下面已有“{child.short_name}”，请先给其中一个改名。")
@@ -92,8 +94,8 @@ def _refuse_end(unit: Unit, on: date) -> None:
     refuse_ended(unit)
     if on > today():
         raise RuleBroken("日期不能在今天以后，请到那一天再办理。", "on")
-    if on < states_of(unit)[0].since:
-        raise RuleBroken(f"日期早于上一次变更（{day(states_of(unit)[0].since)}）。", "on")
+    if on < (changed_on := states_of(unit)[0].since):
+        raise RuleBroken(f"日期早于上一次变更（{day(changed_on)}）。", "on")
 
 
 def _act_key(unit: Unit) -> str:

@@ -1,4 +1,4 @@
-"""Tables of units, of their former states and of their terms."""
+"""Tables of units, of their former states and of their terms; and `Named`, the base of tables of people."""
 
 from datetime import date
 

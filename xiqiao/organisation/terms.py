@@ -45,7 +45,7 @@ def why_too_far(on: date) -> str | None:
 
 
 def latest_term(unit_id: int) -> Term | None:
-    """Return the latest term of the unit, which may not have begun yet."""
+    """Return the latest term of the unit, which may not have begun yet; None once the unit has ended."""
     return db.session.scalar(select(Term).where(Term.unit_id == unit_id, Term.ended_on.is_(None)))
 
 
