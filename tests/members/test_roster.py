@@ -66,6 +66,7 @@ def test_a_roster_names_who_took_it_when_and_what_for_and_the_log_knows(visitor,
     rows = cells_of(exported(visitor))
     assert rows[0][0] == "中共西樵镇樵东村东一经济社支部委员会党员名册"
     assert len(rows) == 2 + 10 + 1
+    assert rows[1] == ["姓名", "性别", "出生年月", "支部", "党小组", "身份", "入党日期", "转正日期", "备注"]
     assert "林素芬" in rows[-1][0]
     assert "上报区委组织部" in rows[-1][0]
     assert "'麦小苗', '女', '2001-05-04'" in str(rows)

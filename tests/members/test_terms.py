@@ -42,6 +42,9 @@ def test_who_is_chosen_again_stays_and_others_leave_on_the_eve(visitor, stored):
         ("委员", "李丽华", today()),
         ("委员", "郭美玲", today()),
     }
+    assert set(stored(select(Post.left_basis).where(Post.until == today() - timedelta(days=1)))) == {
+        "西樵委〔2026〕88号"
+    }
     assert stored(select(Term.basis).where(Term.due_on == date(2099, 1, 1))) == ["西樵委〔2026〕88号"]
     assert committee(stored, today() - timedelta(days=1)) == {
         ("书记", "温家兴", BEFORE),
@@ -102,3 +105,4 @@ def test_a_term_entered_by_mistake_goes_with_all_that_came_of_it(visitor, stored
     assert committee(stored, today()) == old_committee
     (term,) = stored(select(Term).where(Term.unit_id == BRANCH))
     assert (term.began_on, term.ended_on) == (BEFORE, None)
+    assert set(stored(select(Post.left_basis).where(Post.unit_id == BRANCH))) == {""}

@@ -54,6 +54,8 @@ def test_a_form_that_is_opened_again_tells_births_only_of_those_who_share_a_name
     namesake.birth = PartialDate(people[0].birth.year, people[0].birth.month % 12 + 1, None)
     db.session.flush()
     assert members_named(names_of(people), "names") == people, "born in one year"
+    with pytest.raises(RuleBroken, match="同名的有 2 人"):
+        members_named(FENG, "names")
     namesake.birth = None
     assert members_named(names_of(people), "names") == people
     namesake.name = f"{FENG}（大）"

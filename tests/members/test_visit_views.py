@@ -171,7 +171,7 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
     assert not planned()
     late_plan = {**PLAN, "planned_for": str(today() - timedelta(days=1))}
     feng.fill_in(LIST, chosen=[str(HEBO), str(SHUGEN)], **late_plan)
-    assert {visit.member_id for visit in planned()} == {HEBO, SHUGEN}
+    assert {(visit.member_id, visit.planned_by_name) for visit in planned()} == {(HEBO, "冯月好"), (SHUGEN, "冯月好")}
     assert "，已过" in feng.open(LIST)
     plan(visitor("zhou"), planned_for=str(today() + timedelta(days=3)), purpose="探望")
     desks = [
@@ -181,5 +181,6 @@ def test_visits_to_all_who_are_ticked_are_planned_and_registered_together(visito
     old_page, keys = wen.open("/visits"), [str(visit.id) for visit in planned()]
     assert "已过，还没走访" in old_page
     feng.fill_in("/visits", chosen=keys)
+    assert "已登记走访 2 人" in feng.open("/visits")
     assert "请勾选还没有登记的" in wen.submit(old_page, "/visits", chosen=keys, status=422)
     assert {(visit.made_on, visit.made_by) for visit in planned()} == {(today(), "冯月好")}

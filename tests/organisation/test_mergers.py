@@ -73,6 +73,7 @@ def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office, end):
     assert former_children(unit("樵西村")) == [new_branch]
     with pytest.raises(RuleBroken, match="已经撤销的单位"):
         end(unit("西一"), new_branch)
+    assert states_of(new_branch)[0].until == ago(1)
     assert (new_branch.ending, new_branch.ending_basis, new_branch.version) == (Ending.DISSOLVED, BASIS, 2)
     for act in (
         lambda: end(new_branch),
@@ -116,7 +117,7 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, end
     assert (member.branch_id, group.parent_id) == (joint.id, joint.id)
     assert (old_branch.ended_on, old_branch.successor_id, old_branch.ending) == (ago(1), joint.id, Ending.MERGED)
     assert [term.ended_on for term in terms_of(old_branch.id)] == [ago(1), date(2026, 3, 1)]
-    assert state_on(group, ago(1)).parent_id == old_branch.id
+    assert [state_on(group, ago(days)).parent_id for days in (1, 0)] == [old_branch.id, joint.id]
     assert {(grant.ended_at, grant.unit) for grant in grants} == {(None, old_branch)}, "their time was over"
 
 
@@ -126,7 +127,7 @@ def test_a_merger_dated_back_needs_its_successor_and_ends_the_posts_on_that_day(
     post.until = ago(1)
     refused("西三还没有成立", end, old_branch, branch("西三", founded_on=ago(3)), ago(5))
     end(old_branch, unit("西一"), ago(5))
-    assert post.until == ago(5)
+    assert (post.until, post.left_basis) == (ago(5), f"{old_branch.name}并入{unit('西一').name}：{BASIS}")
     refused("已经撤销", return_to_post, post, by=office)
 
 

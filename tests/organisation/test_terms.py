@@ -29,7 +29,10 @@ def test_a_new_term_ends_the_one_before_the_day_before(office):
     new_branch = branch("机关二支部", "西樵镇", UnitKind.ORGAN_BRANCH)
     begin_term(new_branch, began_on=date(2023, 3, 1), due_on=None, basis=BASIS, by=office)
     begin_term(new_branch, began_on=date(2026, 3, 10), due_on=None, basis=BASIS, by=office)
-    assert [term.ended_on for term in terms_of(new_branch.id)] == [None, date(2026, 3, 9)]
+    assert [(term.ended_on, term.basis) for term in terms_of(new_branch.id)] == [
+        (None, BASIS),
+        (date(2026, 3, 9), BASIS),
+    ]
     assert [present_term(new_branch.id, date(2026, 3, day)).began_on.year for day in (9, 10)] == [2023, 2026]
     for began_on, due_on, sentence in [
         (date(2026, 3, 10), None, "上一届"),

@@ -70,7 +70,7 @@ def test_what_is_only_similar_is_proposed_and_never_taken(word, near):
 def test_two_that_fit_are_a_question_unless_the_village_is_written():
     twin = {"西村东一": (UnitKind.COOPERATIVE_BRANCH, "中共西樵镇樵西村东一经济社支部委员会", "樵西村")}
     finder = UnitFinder(units(**twin).values())
-    assert "有 2 个支部叫" in finder.find("东一经济社党支部").why_not("支部")
+    assert finder.find("东一经济社党支部").why_not("支部") == "有 2 个支部叫“东一经济社党支部”，请写全称。"
     assert finder.find("樵西村东一经济社党支部").unit.short_name == "西村东一"
     assert finder.find("樵东村东一经济社党支部").unit.short_name == "东一"
 
