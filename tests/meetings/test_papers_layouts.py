@@ -7,7 +7,7 @@ import pytest
 
 from xiqiao.core.paper import Facts, Table, text_of
 from xiqiao.core.word import WordFile
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, summary_paper
+from xiqiao.meetings.documents.assessment_papers import assessment_paper, grades_paper
 from xiqiao.meetings.documents.platform_fields import whole_text
 from xiqiao.meetings.documents.record_papers import ADMISSION_LAYOUT, LAYOUTS, STANDARD, record_papers
 from xiqiao.meetings.documents.summary_paper import minutes_paper
@@ -104,6 +104,7 @@ WORDINGS = {
         ({"item": PASTED | {"text": "决议：\n一、修渠\n二、装灯\n散会"}}, "一、修渠\n二、装灯", "散会"),
         ({"item": PASTED | {"text": "1.会议研究决定：一是修渠。二是装灯。决议草案未定。"}}, "二是装灯。", "草案"),
         ({"item": {"text": "一、屋顶", "is_unfinished": True}}, "（未完，下次会议继续。）\n补选"),
+        ({"item": PASTED | {"text": "支部大会决定修渠。经研究，决定装灯。"}}, "支部大会决定修渠。\n经研究，决定装灯。"),
         ({"item": {"decision": TABLE}}, "会议决定：\n甲\t乙"),
         (TASKED, "量路\n", "量路。"),
         (BRIEF, "主持召开样例。", "召开样例。应到", "纪要如下"),
@@ -120,7 +121,7 @@ WORDINGS = {
         ({}, "补选支部委员，应选 1 名"),
         ({"vote": ADMITTED}, "表决事项：党群服务站修缮方案", "另选他人"),
     ],
-    summary_paper: [(GRADED, "姓名\t评定等次\n1\t样例甲\t优秀\n正式党员 1 人", "未评定", "预备")],
+    grades_paper: [(GRADED, "姓名\t评定等次\n1\t样例甲\t优秀\n正式党员 1 人", "未评定", "预备")],
     assessment_paper: [({}, "5\t样例戊", "6\t"), (GRADED, "样例甲", "预备")],
 }  # fmt: skip
 

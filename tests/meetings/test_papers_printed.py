@@ -9,7 +9,7 @@ from tests.meetings.test_papers_layouts import EVERY, an_example
 from tests.office_suite import converted, text_of
 from xiqiao.core.paper import Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.word import WordFile, word_of
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, summary_paper
+from xiqiao.meetings.documents.assessment_papers import assessment_paper, grades_paper
 from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, filed_paper
 from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
 from xiqiao.meetings.documents.summary_paper import minutes_paper
@@ -24,7 +24,7 @@ DOCUMENTS = {
     "vote": (vote_paper(RECORD, RECORD.votes[0]), ["表决结果报告单", "反对0票，弃权0票", "监票人（签字）"]),
     "assessment": (assessment_paper(RECORD), ["本表不署名", "预备党员不评定等次：欧阳样例", "样例乙"]),
     "ballot": (*ballot_papers(RECORD), ["选票", "样例乙"]),
-    "summary": (summary_paper(RECORD), ["民主评议党员汇总表", "优秀", "党支部书记（签字）"]),
+    "summary": (grades_paper(RECORD), ["民主评议党员汇总表", "优秀", "党支部书记（签字）"]),
     "archive": (
         filed_paper(ARCHIVE_LIST, [["东一支部", "党课", "20260115", "", "永久", ""]], owner="东一"),
         ["归档文件目录", "20260115", "整理人（签字）"],

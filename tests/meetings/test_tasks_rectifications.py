@@ -43,7 +43,7 @@ def hold(in_db):
 
 
 def lines_of(meeting, *, reads=True):
-    return list(rectifications([meeting], today(), lambda _: reads))
+    return list(rectifications([meeting], lambda _: reads))
 
 
 def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(context):

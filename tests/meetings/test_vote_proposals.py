@@ -25,9 +25,9 @@ def test_what_is_unclear_is_left_to_the_form(start):
         ("选举委员，李少芬6票，王小明5票。", "有的候选人没有读出来，请核对"),
     ):
         assert fill_in_and_check(meeting, *proposed(meeting, text)).why_not == why_not, text
-    for result in ("未通过", "未获得通过", "没有被通过"):
+    for result in ("未通过", "未获得通过", "没有被通过", "未获表决通过", "无法通过"):
         check = fill_in_and_check(meeting, *proposed(meeting, f"讨论装灯，{figures}，{result}。"))
-        assert check.why_not.startswith("文字写着没有通过"), result
+        assert (check.why_not[:8], check.result) == ("文字写着没有通过", "通过"), result
     text = "讨论接收冼嘉敏为预备党员。介绍人李少芬。关永泉书面意见同意。发出9张，收回8张，废票1张，赞成4票，弃权3票。"
     vote, _ = proposed(meeting, f"{text}监票人郭月娥，计票人罗锦添。")
     assert (vote.issued, vote.returned, vote.invalid, vote.abstained, vote.written) == (9, 8, 1, 3, 1)

@@ -15,7 +15,7 @@ from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.documents.yearbook import last_submission, missing_yearbooks, submit_yearbook, without_yearbook
+from xiqiao.meetings.documents.yearbook import branches_to_remind, last_submission, missing_yearbooks, submit_yearbook
 from xiqiao.meetings.documents.yearbook_views import YearQuery
 from xiqiao.meetings.models import MeetingState
 
@@ -76,7 +76,7 @@ def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor,
 
 def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(person):
     def missing():
-        asked = [each.short_name for each in db.session.scalars(without_yearbook(["/"], YEAR))]
+        asked = [each.short_name for each in db.session.scalars(branches_to_remind(["/"], YEAR))]
         return asked, {each.unit.short_name: each.state_text[-2:] for each in missing_yearbooks(village, YEAR)}
 
     enabled()

@@ -21,7 +21,7 @@ from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
-from xiqiao.meetings.documents.yearbook import without_yearbook
+from xiqiao.meetings.documents.yearbook import branches_to_remind
 from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules, period_of
 from xiqiao.meetings.duty_models import DutyReminder
 from xiqiao.meetings.duty_queries import asked_period, board_of
@@ -189,7 +189,7 @@ def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
     """Ask for missing 支部工作手册 of last year."""
     paths = ["/"] if holds_any(account, OFFICE) else account.reach(*LOCAL)
     year = today().year - 1
-    units = db.session.scalars(without_yearbook(paths, year)).all() if paths else ()
+    units = db.session.scalars(branches_to_remind(paths, year)).all() if paths else ()
     if units:
         due = date(year + 1, 1, in_force(YEARBOOK_DAY))
         is_one = len(units) == 1

@@ -35,8 +35,8 @@ NAMED_DECISIONS = {
     "election": ELECTION,
     "officers": OFFICERS,
 }
-#: 未通过, 没有通过, 未能获得通过 and the like.
-NOT_PASSED = re.compile("[未没不][有获得能予被]*通过")
+#: 未通过, 没有通过, 未获表决通过, 无法通过 and the like.
+NOT_PASSED = re.compile("[未没不无][有获得能予被法表决]*通过")
 
 
 def unsaved_vote(

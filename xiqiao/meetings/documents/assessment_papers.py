@@ -46,7 +46,7 @@ def assessment_sheet(unit: str, on: date, people: Sequence[tuple[str, str]]) -> 
     return Paper("民主评议党员测评表", blocks)
 
 
-def summary_paper(record: Record, mark: str = "") -> Paper:
+def grades_paper(record: Record, mark: str = "") -> Paper:
     """Draw 民主评议党员汇总表. Raises RuleBroken if nothing was assessed."""
     if not record.assessments:
         raise RuleBroken("这份记录没有登记民主测评。")

@@ -1,7 +1,6 @@
 """Numbered lists that are printed, signed and filed: 归档文件目录 and 整改清单."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from datetime import date
 from typing import NamedTuple
 
 from flask import Response
@@ -117,9 +116,7 @@ def _note(meeting: Meeting) -> str:
     return "" if meeting.is_kept_here else meeting.source.label
 
 
-def rectifications(
-    meetings: Iterable[Meeting], today: date, reads_criticism: Callable[[Meeting], bool]
-) -> Iterator[list[Value]]:
+def rectifications(meetings: Iterable[Meeting], reads_criticism: Callable[[Meeting], bool]) -> Iterator[list[Value]]:
     """Yield the rows of 整改清单 by meeting, without criticism for people who may not read it."""
     for meeting in meetings:
         for task in meeting.tasks:
@@ -130,13 +127,13 @@ def rectifications(
                     task.text,
                     task.owner_name,
                     due_text(task),
-                    _state_text(task, today, is_hidden=is_hidden),
+                    _state_text(task, is_hidden=is_hidden),
                     f"{meeting.unit.short_name}，{meeting.day:%Y-%m-%d}",
                 ]
 
 
-def _state_text(task: Task, today: date, *, is_hidden: bool) -> str:
+def _state_text(task: Task, *, is_hidden: bool) -> str:
     """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）"""
     if task.closed_on is not None:
         return f"{day(task.closed_on)}办结" + ("" if is_hidden else f"：{task.closing_note}")
-    return "未完成（已过时限）" if task.due_on is not None and task.due_on < today else "未完成"
+    return "未完成（已过时限）" if task.due_on is not None and task.due_on < today() else "未完成"

@@ -18,7 +18,7 @@ from xiqiao.jobs.worker import job
 from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_at
-from xiqiao.meetings.models import MeetingVersion
+from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.records import Record, without_criticism
 from xiqiao.meetings.snapshot import content_in
 
@@ -55,6 +55,12 @@ def template_of(version: MeetingVersion) -> Template | None:
         return None
     kind = db.session.scalar(select(Kind).where(Kind.key == kinds[0]["key"]))
     return templates_at(version.frozen_at, [kind]).get((kind.id, DocumentKind.RECORD)) if kind else None
+
+
+def final_version_with(meeting: Meeting, template: Template | None) -> MeetingVersion | None:
+    """Return the last version of a settled record, if its Word file uses this template (None: the built-in form)."""
+    version = meeting.versions[-1] if meeting.is_settled and meeting.versions else None
+    return version if version and meeting.is_kept_here and template == template_of(version) else None
 
 
 def final_document(version: MeetingVersion, *, reads_criticism: bool) -> bytes:

@@ -5,7 +5,6 @@ from flask_login import current_user
 
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
-from xiqiao.core.clock import today
 from xiqiao.imports.downloads import papers_at
 from xiqiao.imports.exports import Value
 from xiqiao.meetings.documents.filed_lists import RECTIFICATION, filed_page, rectifications
@@ -21,7 +20,7 @@ bp = Blueprint("task_rectification", __name__, url_prefix="/meetings")
 
 
 def _rectification_rows(meetings: list[Meeting]) -> list[list[Value]]:
-    return list(rectifications(meetings, today(), lambda meeting: bool(may("read_criticism", meeting))))
+    return list(rectifications(meetings, lambda meeting: bool(may("read_criticism", meeting))))
 
 
 @papers_at(bp, "/<int:meeting_id>/documents/rectification", "docx", "xlsx")

@@ -12,7 +12,7 @@ from xiqiao.core.text import day
 from xiqiao.files.word_templates import Fields, fill, refuse_template, refuse_without_fields
 from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.documents.summary_paper import attendance_names
-from xiqiao.meetings.documents.templates import Template, bytes_of
+from xiqiao.meetings.documents.templates import DocumentKind, Template, bytes_of
 from xiqiao.meetings.documents.topic_blocks import candidate_result, opinions_on
 from xiqiao.meetings.documents.word_marks import apply_marks
 from xiqiao.meetings.formatted_text import without_marks
@@ -30,10 +30,13 @@ NEW_PARAGRAPH = "\a"
 
 
 def office_document(template: Template, record: Record, draft_line: str = "") -> bytes:
-    """Fill a template with a record. A draft gets `draft_line` as its page header."""
+    """Fill a template with a record. `draft_line` is printed above it, except on the blank 签到表."""
+    if template.document is DocumentKind.MINUTES:
+        record = record.passed_on  # 会议纪要 leaves the branch, so criticism is removed
+    mark = "" if template.document is DocumentKind.SIGN_IN else draft_line
     kind_names = {kind["key"]: kind["name"] for kind in record.content["kinds"]}
     kind = kind_names.get(template.kind.key, template.kind.name)
-    return fill_template(bytes_of(template), record, kind, mark=draft_line)
+    return fill_template(bytes_of(template), record, kind, mark=mark)
 
 
 class SheetSource(NamedTuple):
@@ -221,7 +224,7 @@ def try_template(content: bytes, kind: str) -> bytes:
 
 
 def fill_template(content: bytes, record: Record, kind: str, *, mark: str) -> bytes:
-    """Fill a template with a record, and apply the formatting of its texts. `mark` becomes the page header."""
+    """Fill a template with a record, and apply the formatting of its texts. `mark` becomes the first paragraph."""
     document = fill(content, field_names(), values=values_of(SheetSource(record, kind)), mark=mark)
     texts = (item[name] for item in record.agenda for name in ("text", "points", "decision"))
     has_formatting = any(without_marks(text) != text for text in texts)
@@ -236,7 +239,7 @@ def example_record(kind: str) -> Record:
 def empty_record(kind: str) -> Record:
     """Return a record with nothing filled in yet. A template must work for that too."""
     content = example_record(kind).content
-    nobody = {"id": None, "name": ""}
+    nobody = {"name": ""}
     empty_values = {
         **{name: [] for name, value in content.items() if isinstance(value, list)},
         "kinds": content["kinds"],

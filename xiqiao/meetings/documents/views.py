@@ -25,8 +25,8 @@ from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
 from xiqiao.imports.downloads import as_download, papers_at, papers_page
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, summary_paper
-from xiqiao.meetings.documents.final_documents import final_document, template_of
+from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, grades_paper
+from xiqiao.meetings.documents.final_documents import final_document, final_version_with
 from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text
 from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers, sign_in_sheet
 from xiqiao.meetings.documents.summary_paper import minutes_paper
@@ -100,7 +100,7 @@ PAPERS = {
     "ballot": RecordPaper(
         "空白选票", ballot_papers, advice="打印时在“份数”里填有选举权的人数；一张纸印两张的填一半，沿虚线裁开。"
     ),
-    "assessment-summary": RecordPaper("民主评议党员汇总表", summary_paper, is_logged=True),
+    "assessment-summary": RecordPaper("民主评议党员汇总表", grades_paper, is_logged=True),
 }
 
 
@@ -220,8 +220,16 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
     meeting = visible_meeting(meeting_id)
     record_paper = PAPERS.get(key) or abort(404)
     record = read_record(meeting)
-    if form and (file := _frozen_or_template_file(meeting, record, record_paper)):
-        return file
+    file_name = record.file_name(record_paper.name)
+    if form and (document_kind := record_paper.document_kind):
+        is_plain = request.args.get("form") == "plain"  # in the query, `form` is the layout and not the file type
+        template = None if is_plain else template_for(meeting, document_kind, request.args.get("kind"))
+        if document_kind is DocumentKind.RECORD:
+            _log_grades_access(meeting, record)
+            if version := final_version_with(meeting, template):
+                return _frozen_word_file(meeting, version)
+        if template:
+            return as_download(office_document(template, record, draft_line(meeting)), f"{file_name}.docx")
     query = BallotQuery.read() if key == "ballot" else None
     ballots = query.ballots(record.unit, record.starts.date()) if query else []
     papers = ballots or record_paper.draw(record, draft_line(meeting))
@@ -232,35 +240,12 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
         form,
         record_paper.name,
         papers if isinstance(papers, list) else [papers],
-        file_name=record.file_name(record_paper.name),
+        file_name=file_name,
         labels={"docx": f"{record_paper.name}（Word）"},
         back=back_to(meeting),
         advice=record_paper.advice,
         query=query,
     )
-
-
-def _frozen_or_template_file(meeting: Meeting, record: Record, record_paper: RecordPaper) -> Response | None:
-    """Return the Word file of the frozen version or from a template; None if the built-in form has to be drawn.
-
-    Every download of a 会议记录 with grades is logged here.
-    """
-    if record_paper.document_kind is None:
-        return None
-    is_plain = request.args.get("form") == "plain"
-    template = None if is_plain else template_for(meeting, record_paper.document_kind, request.args.get("kind"))
-    if record_paper.document_kind is DocumentKind.RECORD:
-        _log_grades_access(meeting, record)
-        last_version = meeting.versions[-1] if meeting.is_settled and meeting.versions else None
-        if last_version and meeting.is_kept_here and template == template_of(last_version):
-            return _frozen_word_file(meeting, last_version)
-    if template is None:
-        return None
-    is_blank = record_paper.document_kind is DocumentKind.SIGN_IN  # a blank form carries no draft mark
-    # 会议纪要 is passed on outside the branch, so criticism is removed.
-    printed_record = record.passed_on if record_paper.document_kind is DocumentKind.MINUTES else record
-    content = office_document(template, printed_record, "" if is_blank else draft_line(meeting))
-    return as_download(content, f"{record.file_name(record_paper.name)}.docx")
 
 
 @papers_at(documents, "/planned/<int:event_id>/<key>", "docx")
@@ -282,7 +267,7 @@ def planned_paper(event_id: int, key: str, form: str) -> Response:
             papers.append(assessment_sheet(unit_name, event.day, [(line.standing.label, line.name) for line in lines]))
             count_texts.append(f"{unit.short_name}应到 {sum(line.is_expected for line in lines)} 人")
     name = PAPERS[key].name
-    back = (url_for("reply.index", event_id=event.id), "回复情况")
+    back = url_for("reply.index", event_id=event.id), "回复情况"
     file_name = f"{name} {event.title[:30]} {event.day}"
     labels = {"docx": f"{name}（Word）"}
     advice = f"{'；'.join(count_texts)}。{PAPERS[key].advice}"

@@ -10,7 +10,6 @@ from itertools import compress
 from typing import NamedTuple
 
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.agenda_lines import year_plan
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
@@ -35,6 +34,7 @@ from xiqiao.members.queries import groups_of
 from xiqiao.members.roll_queries import roll
 from xiqiao.members.rolls import RollStanding, sentence, totals
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
+from xiqiao.organisation.queries import unit_as_of
 from xiqiao.organisation.terms import present_term
 
 #: Width of a column that the workbook has and the paper leaves out.
@@ -60,11 +60,12 @@ class Yearbook:
         self.today = today
         #: Posts and members are listed as of this day.
         self.roll_day = min(date(year, 12, 31), today)
+        self.unit_name = unit_as_of(unit, self.roll_day).name
         self.term = present_term(unit.id, self.roll_day)
         self.posts = in_office(unit, self.roll_day)
         self.roll_lines = [line for line in roll(unit, self.roll_day) if line.standing is not RollStanding.GONE]
         query = select(Member).where(Member.id.in_([line.member_id for line in self.roll_lines]))
-        self.members = {member.id: member for member in db.session.scalars(query.options(joinedload(Member.group)))}
+        self.members = {member.id: member for member in db.session.scalars(query)}
         self.groups = groups_of(unit.id)
         plan_query = AgendaCriteria(
             viewer_of_unit(unit), Scope.BRANCH, since=date(year, 1, 1), until=date(year, 12, 31)
@@ -143,7 +144,7 @@ def lists_of(book: Yearbook) -> list[BookList]:
 
 def yearbook_workbook(book: Yearbook, footer: str) -> bytes:
     """Write the lists of the book, and a sheet for each kind of meeting."""
-    head = f"{book.unit.name}{book.year}年"
+    head = f"{book.unit_name}{book.year}年"
     *lists_up_to_meetings, duties, tasks = lists_of(book)
     lists_by_kind = [
         BookList(name, MEETING_COLUMNS, [_meeting_row(*entry, kind=name) for entry in entries])
@@ -160,7 +161,7 @@ def yearbook_workbook(book: Yearbook, footer: str) -> bytes:
 def yearbook_paper(book: Yearbook, footer: str) -> Paper:
     """Draw the whole book with all its records."""
     open_text = f"还有 {book.open_count} 份记录没有定稿，不在手册里。" if book.open_count else ""
-    blocks: list[Block] = [Note(f"{book.unit.name}　　{book.year}年度"), Note(f"{open_text}{footer}", is_small=True)]
+    blocks: list[Block] = [Note(f"{book.unit_name}　　{book.year}年度"), Note(f"{open_text}{footer}", is_small=True)]
     lists = lists_of(book)
     for number, book_list in enumerate(lists, 1):
         blocks += [Heading(f"{numeral(number)}、{book_list.title}"), book_list.table]
@@ -176,11 +177,16 @@ def _minutes_blocks(entries: Sequence[Entry]) -> Iterator[Block]:
 
 
 def _member_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
+    group_names = {
+        line.member_id: group.short_name
+        for group in book.groups
+        for line in roll(group, book.roll_day)
+        if line.standing is not RollStanding.GONE
+    }
     for number, line in enumerate(book.roll_lines, 1):
         member = book.members[line.member_id]
         days = (partial_date.iso if partial_date else "" for partial_date in (member.joined, member.confirmed))
-        group = member.group.short_name if member.group else ""
-        yield [number, line.name, member.sex.label, line.standing.label, *days, group]
+        yield [number, line.name, member.sex.label, line.standing.label, *days, group_names.get(member.id, "")]
 
 
 def _plan_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
@@ -208,7 +214,7 @@ def _duty_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
 def _branch_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
     unit = book.unit
     as_of = f"{day(book.roll_day)}的情况"
-    yield "全称", unit.name, ""
+    yield "全称", book.unit_name, ""
     yield "组织形式", unit.form.label + ("（功能型）" if unit.is_functional else ""), ""
     yield "成立日期", day(unit.founded_on) if unit.founded_on else "没有登记", ""
     if book.term is not None:
@@ -218,7 +224,7 @@ def _branch_rows(book: Yearbook) -> Iterator[Sequence[Value]]:
         yield "任职", "没有登记", as_of
     for post in book.posts:
         yield post.kind.label, post.member.name, f"{day(post.since)}起"
-    counts: Counter[RollStanding] = Counter(line.standing for line in book.roll_lines)
+    counts = Counter(line.standing for line in book.roll_lines)
     for standing in RollStanding:
         if counts[standing] or standing in (RollStanding.FULL, RollStanding.PROBATIONARY):
             yield standing.label, counts[standing], as_of
