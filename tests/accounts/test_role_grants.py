@@ -125,7 +125,9 @@ def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
 
 def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
     lend(since=7)
+    grant_of("wen").until = today() + timedelta(days=93)
     for values, sentence in [
+        ({"until": 94}, "最晚只能委托到"),
         ({"since": -9999, "until": -9999}, "还没有这项权限"),
         ({"until": 93}, "三个月"),
         ({"to": "ashen"}, "不能兼任"),
@@ -202,8 +204,8 @@ def test_the_village_looks_after_a_branch_whose_staff_cannot_work(person):
     looked_after = select(Unit.short_name).where(Unit.id.in_(units_looked_after(person("wen"), today())))
     assert set(db.session.scalars(looked_after)) == {"樵东村", "东二"}
     for happens in (
+        lambda: lend(to="ji", by="feng") and enter(member("冯月好"), FactKind.DIED, str(today())),
         lambda: disable_account(account("feng"), "调离", drawn_from=1, by=None, at=now()),
-        lambda: enter(member("冯月好"), FactKind.DIED, str(today())),
         lambda: setattr(grant_of("feng"), "since", today() + timedelta(days=1)),
     ):
         happens()

@@ -36,22 +36,24 @@ _LENDER_LEFT = exists().where(
     Member.id == Account.member_id,
     *(Member.standing != standing for standing in HERE),
 )
+
+
+def _effective_on(on: Any) -> Select[Grant]:
+    """Select the grants in force on a day. A lent grant counts only while the lender is here and has the role."""
+    is_backed = or_(Grant.delegated_from_id.is_(None), and_(is_in_force(on, _LENDER), ~_LENDER_LEFT.correlate(_LENDER)))
+    return select(Grant).outerjoin(_LENDER, Grant.delegated_from_id == _LENDER.id).where(is_in_force(on), is_backed)
+
+
 #: Every request runs this statement, and building it costs more than running it.
 _EFFECTIVE = (
-    select(Grant)
-    .outerjoin(_LENDER, Grant.delegated_from_id == _LENDER.id)
-    .where(
-        Grant.account_id == bindparam("account_id"),
-        is_in_force(bindparam("on")),
-        or_(Grant.delegated_from_id.is_(None), and_(is_in_force(bindparam("on"), _LENDER), ~_LENDER_LEFT)),
-    )
+    _effective_on(bindparam("on"))
+    .where(Grant.account_id == bindparam("account_id"))
     .options(joinedload(Grant.unit))
     .order_by(Grant.id)
 )
 
 
 def effective_grants(account_id: int, on: date) -> list[Grant]:
-    """Return the grants in force on a day. A lent grant counts only while the lender is here and has the role."""
     return list(db.session.scalars(_EFFECTIVE, {"account_id": account_id, "on": on}))
 
 
@@ -69,7 +71,6 @@ def open_grants_on(on: date, *conditions: ColumnElement[bool]) -> Select[Grant]:
 
 
 def open_grants(*conditions: ColumnElement[bool]) -> list[Grant]:
-    """Return the grants that are in force today or begin later, ordered by role, unit and holder."""
     return list(db.session.scalars(open_grants_on(today(), *conditions)))
 
 
@@ -110,7 +111,7 @@ def roles_to_come(account_id: int, on: date) -> set[Role]:
 def units_with_staff(on: date) -> Select[int]:
     """Select the ids of the units at which an active account holds a local role."""
     is_staff = and_(Account.disabled_at.is_(None), is_still_here(), Grant.role.in_([Role(role) for role in LOCAL]))
-    return select(Grant.unit_id).join(Grant.account).where(is_in_force(on), is_staff)
+    return _effective_on(on).with_only_columns(Grant.unit_id).join(Grant.account).where(is_staff)
 
 
 @built_once
@@ -122,8 +123,8 @@ def units_looked_after(person: Person, on: date) -> Select[int]:
     is_own = and_(Unit.id.in_(person.own_units(*LOCAL)), Unit.ended_on.is_(None))
     if holds_any(person, OFFICE):
         is_own = or_(is_own, Unit.parent_id.is_(None))
-    cared = select(Unit.id).where(is_own).cte(recursive=True)
+    looked_after = select(Unit.id).where(is_own).cte(recursive=True)
     child = aliased(Unit)
     has_no_staff = and_(child.id.not_in(units_with_staff(on)), child.successor_id.is_(None))
-    lower_units = select(child.id).join(cared, child.parent_id == cared.c.id).where(has_no_staff)
-    return select(cared.union(lower_units).c.id)
+    lower_units = select(child.id).join(looked_after, child.parent_id == looked_after.c.id).where(has_no_staff)
+    return select(looked_after.union(lower_units).c.id)

@@ -83,13 +83,15 @@ def _held_spans(account: Account, role: Role, unit: Unit, *, with_loans: bool) -
 def delegate(
     grant: Grant, receiver: Account | None, *, since: date, until: date, reason: str, by: Person, at: datetime
 ) -> Grant:
-    """Lend one's own grant for some days (临时委托). The loan ends with the grant at the latest. Raises RuleBroken."""
+    """Lend one's own grant for some days (临时委托). Raises RuleBroken."""
     if receiver is None:
         raise RuleBroken("没有这个账号，请核对后再填。", "login")
     if grant.delegated_from_id is not None:
         raise RuleBroken("受委托的权限不能再转委托。")
     if not grant.is_effective(since):
         raise RuleBroken("开始那天您还没有这项权限，或已经到期。", "since")
+    if grant.until and until > grant.until:
+        raise RuleBroken(f"最晚只能委托到{day(grant.until)}。", "until")
     if (until - since).days > DELEGATION_DAYS:
         raise RuleBroken("一次委托最长三个月。", "until")
     return give_grant(
