@@ -1,10 +1,11 @@
 """The preview of a list of accounts. Whole lists are tested in tests/imports."""
 
 from tests.accounts.test_essential_roles import disable
-from tests.cast import account
+from tests.cast import account, one
 from tests.members.people import enrol
 from tests.members.test_importer import previewed
 from xiqiao.accounts.importer import AccountsImporter
+from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
 from xiqiao.imports.batches import confirm, traces_of
 from xiqiao.imports.next_steps import next_steps
@@ -13,7 +14,7 @@ ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 东一,郭美玲,,, | 有 2 个叫这个名字的党员
 东一,郭美玲,1931-01,,MEI | '账号名': ['', 'mei'], '党员': ['', '郭美玲（1931-01生）
 西一,郭美玲,,,mei | 和郭美玲的账号 mei 一样
-东二,罗耀祥,,, | 按非党员开通
+东二,罗耀祥,1970-1-2,, | 按非党员开通
 东一,黄国权,,,feng | 和冯月好的账号 feng 一样"""
 
 
@@ -24,6 +25,9 @@ def test_imported_accounts_are_not_taken_back_once_activated(app, context):
     confirm(batch, by=account("axi"), at=now())
     with app.test_request_context():
         assert "打印 2 张激活条" in str(next_steps(batch))
+    again = previewed("所属单位,姓名,出生年月\n东二,罗耀祥,1970-1\n东二,莫新,", "accounts")
+    confirm(again, by=account("axi"), at=now())
+    assert one(Account, name="罗耀祥").birth_month == "1970-01"
     disable("feng")
     births = {row["login"]: row["birth"] for row in AccountsImporter().current_records(None, None)}
     assert (births["mei"], "feng" in births) == ("1931-01", False)

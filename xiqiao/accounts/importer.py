@@ -1,6 +1,6 @@
 """Import of accounts. A new account is linked to its member, and has neither a password nor a role."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -22,7 +22,6 @@ from xiqiao.imports.names import is_called
 from xiqiao.imports.next_steps import NextStep, steps_after
 from xiqiao.imports.rows import Row
 from xiqiao.members.import_people import PeopleRegister, is_member_of, known_members
-from xiqiao.members.models import Member
 from xiqiao.organisation.list_importer import ModelImporter
 from xiqiao.organisation.models import Unit
 
@@ -34,6 +33,10 @@ def read_login(cell: Any) -> cells.Value:
     return login or None
 
 
+def birth_month(values: Mapping[str, Any]) -> str | None:
+    return str(values.get("birth") or "")[: len("1960-07")] or None
+
+
 class AccountRegister(PeopleRegister):
     """Members, and the accounts that exist or that an earlier row will open."""
 
@@ -43,11 +46,15 @@ class AccountRegister(PeopleRegister):
         #: A login begins with a letter and a phone with a digit, so they never collide.
         self.accounts_by_identifier = dict[str, Account]()
         self.accounts_by_member_id = dict[int, Account]()
+        #: By unit, name and month of birth, for rows with neither a member nor an identifier.
+        self.accounts_by_person = dict[tuple[int | None, str, str | None], Account]()
         for account in db.session.scalars(select(Account).order_by(Account.id)):
             self._add(account)
 
     def _add(self, account: Account) -> None:
         self.accounts_by_identifier[account.login] = account
+        if not account.is_guest:
+            self.accounts_by_person[account.unit_id, account.name, account.birth_month] = account
         if account.phone:
             self.accounts_by_identifier[account.phone] = account
         if account.member_id:
@@ -57,10 +64,13 @@ class AccountRegister(PeopleRegister):
         name = str(row.values.get("name") or "")
         phone = str(row.values.get("phone") or "")
         login = str(row.values.get("login") or "")
+        month = birth_month(row.values)
         members = [member for member in self.people_of(row, unit) if is_member_of(member, unit)]
         member = members[0] if len(members) == 1 else None
         account = self.accounts_by_member_id.get(member.id) if member else None
         account = account or self.accounts_by_identifier.get(phone) or self.accounts_by_identifier.get(login)
+        if not (members or phone or login):
+            account = self.accounts_by_person.get((unit.id, name, month))
         is_of_other_member = account and member and account.member_id not in (None, member.id)
         if account is not None and is_called(account.name, name) and not is_of_other_member:
             return RowOutcome(Action.SAME, name, row, target_id=account.id)
@@ -73,14 +83,10 @@ class AccountRegister(PeopleRegister):
         if phone_owners and not any(is_called(owner.name, name) for owner in phone_owners):
             return conflict(row, f"{phone} 在名册里是{phone_owners[0].name}的手机，请核对。")
         login = login or free_login(name, self.accounts_by_identifier)
-        return self._new_outcome(row, unit, name=name, login=login, member=member)
-
-    def _new_outcome(self, row: Row, unit: Unit, *, name: str, login: str, member: Member | None) -> RowOutcome:
-        phone = row.values.get("phone")
         member_id = member.id if member else None
-        self._add(Account(login=login, name=name, phone=phone, member_id=member_id))
+        self._add(Account(login=login, name=name, phone=phone, member_id=member_id, unit_id=unit.id, birth_month=month))
         plan = {**row.values, "login": login, "unit_id": unit.id, "member_id": member_id}
-        values = {"所属单位": unit.short_name, "手机": str(phone or ""), "账号名": login}
+        values = {"所属单位": unit.short_name, "手机": phone, "账号名": login}
         values["党员"] = member.display_name if member else "名册里没有，按非党员开通"
         return RowOutcome(
             Action.NEW, name, row, changes={key: ("", text) for key, text in values.items() if text}, plan=plan
@@ -128,6 +134,7 @@ class AccountsImporter(ModelImporter):
 
     def sources(self) -> Sequence[Select[Any]]:
         accounts = select(Account.id, Account.login, Account.name, Account.phone, Account.member_id)
+        accounts = accounts.add_columns(Account.unit_id, Account.birth_month)
         return [select(Unit).order_by(Unit.id), known_members(), accounts.order_by(Account.id)]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Account:
@@ -137,7 +144,7 @@ class AccountsImporter(ModelImporter):
             unit_id=plan["unit_id"],
             phone=plan.get("phone"),
             member_id=plan["member_id"],
-            birth_month=plan["birth"][: len("1960-07")] if plan.get("birth") else None,
+            birth_month=birth_month(plan),
             opened_at=confirmed.at,
         )
         db.session.add(account)
