@@ -40,20 +40,19 @@ PATIENCE = 180
 @pytest.mark.parametrize(
     ("host", "is_ours"),
     [("127.0.0.1", True), ("127.9.9.9", True), ("::1", True), ("localhost", True), ("0.0.0.0", False), ("::", False),
-     ("192.168.1.5", False), ("localhost.evil.example", False), ("", False)],
+     ("192.168.1.5", False), ("localhost.evil.example", False), ("", True)],
 )  # fmt: skip
 def test_the_demonstration_is_served_to_this_computer_only(monkeypatch, host, is_ours):
-    monkeypatch.setattr(launch, "HOST", host)
+    monkeypatch.setenv("HOST", host)
     if is_ours:
         launch.refuse_public_demo()
-        assert launch.is_loopback(host)
     else:
         with pytest.raises(BadSettings, match="只能在本机使用"):
             launch.refuse_public_demo()
 
 
 def test_the_address_that_is_printed_is_one_for_colleagues(monkeypatch):
-    monkeypatch.setattr(launch, "HOST", "0.0.0.0")
+    monkeypatch.setenv("HOST", "0.0.0.0")
     for said, address in (("10.0.0.8 fd00::2", "10.0.0.8"), ("", "这台机器的地址")):
         monkeypatch.setattr(systemd.subprocess, "run", lambda *_, said=said, **__: SimpleNamespace(stdout=said))
         assert f"http://{address}:" in launch.address_text()
@@ -76,7 +75,7 @@ def new_instance(tmp_path, monkeypatch):
     monkeypatch.setenv("XIQIAO_INSTANCE", str(folder))
     monkeypatch.delenv("SIZE", raising=False)  # the cast without a year of work
     monkeypatch.delenv("DATABASE_URL", raising=False)
-    monkeypatch.setattr(launch, "HOST", "127.0.0.1")
+    monkeypatch.setenv("HOST", "127.0.0.1")
     monkeypatch.setattr(Intranet, "jinja_options", {"bytecode_cache": engines.compiled_templates()})
     launch.prepare_instance(folder)
     return folder
@@ -141,8 +140,8 @@ def test_a_taken_port_is_said_so(monkeypatch):
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         taken.listen()
-        monkeypatch.setattr(launch, "PORT", str(taken.getsockname()[1]))
-        monkeypatch.setattr(launch, "HOST", "127.0.0.1")
+        monkeypatch.setenv("PORT", str(taken.getsockname()[1]))
+        monkeypatch.setenv("HOST", "127.0.0.1")
         with pytest.raises(SystemExit, match="PORT=5001"):
             launch.refuse_taken_port()
 
@@ -220,7 +219,7 @@ def launched_here(new_instance, monkeypatch, tmp_path):
 
     def start(**environment):
         port, said = free_port(), tmp_path / "said"
-        monkeypatch.setattr(launch, "PORT", port)
+        monkeypatch.setenv("PORT", port)
         for name, value in environment.items():
             monkeypatch.setenv(name, value)
         started.append(forked(launch.main, said))
@@ -372,7 +371,7 @@ def test_outward_is_said_by_1_or_0_and_has_a_port_of_its_own(new_instance, monke
             monkeypatch.setenv(name, public)
             assert runpy.run_path(launch.__file__)["PORT"] == port
     monkeypatch.setenv("PUBLIC", "yes")
-    monkeypatch.setattr(launch, "PORT", free_port())
+    monkeypatch.setenv("PORT", free_port())
     monkeypatch.setattr(signal, "signal", lambda *_: None)  # what a process does that is the program's alone
     monkeypatch.setattr(os, "umask", lambda _: 0)
     with pytest.raises(SystemExit, match="只能是 1 或 0"):

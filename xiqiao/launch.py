@@ -33,15 +33,20 @@ from xiqiao.serving import serve_programs, server_command
 
 # `xiqiao.demo` is imported where it is needed, which saves memory in a real installation.
 
-HOST = os.environ.get("HOST", "127.0.0.1")
-_PUBLIC = os.environ.get("PUBLIC") or os.environ.get("XIQIAO_PUBLIC") or "0"
-PORT = os.environ.get("PORT") or ("5001" if _PUBLIC.lower() in ("1", "true") else "5000")
 WORKER = ["flask", "--app", "wsgi", "work"]
 
 OTHER_KEY = """
 注意：{} 不是这些数据原来的密钥。
 所有人要重新登录；以前发出的个人卡、日历订阅地址和纸上的二维码都打不开了。
 如果还留有原来的 secret_key，请停止服务，把它放回去，再启动；否则请重新发卡。"""
+
+
+def host() -> str:
+    return os.environ.get("HOST") or "127.0.0.1"
+
+
+def port() -> str:
+    return os.environ.get("PORT") or ("5001" if is_public() else "5000")
 
 
 def main() -> None:
@@ -58,12 +63,12 @@ def main() -> None:
         if server_name == "granian" or not hasattr(os, "fork"):
             with_database(prepare)
             finish_demonstration(shared_app())
-            server = server_command(HOST, PORT, server_name)
+            server = server_command(host(), port(), server_name)
             serve_programs([server] if is_outward else [server, WORKER])
         else:
             serve_forked(
-                HOST,
-                int(PORT),
+                host(),
+                int(port()),
                 prepare=lambda: with_database(prepare),
                 finish=lambda: finish_demonstration(shared_app()),
                 has_worker=not is_outward,
@@ -107,7 +112,6 @@ def with_database(prepare: Callable[[Intranet], None]) -> None:
 
 def prepare_only() -> None:
     """Make folder, key and an empty database, and print the administrators' slips, without serving."""
-    os.umask(0o077)
     refuse_to_serve_as_root(instance_folder(), "prepare")
     prepare_instance(instance_folder())
     with_database(make_database)
@@ -150,10 +154,10 @@ def make_database(app: Intranet) -> None:
 
 def address_text() -> str:
     """Return the address of the pages, with a hint if only this machine can open it."""
-    if not HOST.strip("0.:"):  # 0.0.0.0 or ::
-        return f"http://{own_address()}:{PORT}/"
-    address = f"http://{HOST}:{PORT}/"
-    if is_demo() or not is_loopback(HOST) or current_app.config["SETTINGS"].https:
+    if not host().strip("0.:"):  # 0.0.0.0 or ::
+        return f"http://{own_address()}:{port()}/"
+    address = f"http://{host()}:{port()}/"
+    if is_demo() or not is_loopback() or current_app.config["SETTINGS"].https:
         return address
     return f"{address}（只有这台机器能打开；要让同事打开，启动时加上 HOST=0.0.0.0，或在前面配置 HTTPS 代理）"
 
@@ -185,7 +189,7 @@ def check_instance(app: Intranet) -> None:
             raise BadSettings(why_not)
         if is_demo():
             refuse_public_demo()
-    print(f"\n对外服务：http://{HOST}:{PORT}/，只有下面这些地址，其余一律没有：")
+    print(f"\n对外服务：http://{host()}:{port()}/，只有下面这些地址，其余一律没有：")
     print("\n".join(f"  {path}" for path in outward_paths(app)))
     if not settings.public_url:
         print("还没有设置 public_url：纸质卡和海报上的二维码仍指向内网地址。")
@@ -216,18 +220,18 @@ def show_progress() -> None:
 
 def refuse_public_demo() -> None:
     """Raise BadSettings for a demonstration in the network: everybody knows its password."""
-    if not is_loopback(HOST):
+    if not is_loopback():
         raise BadSettings(
-            f"演示数据只能在本机使用，不能监听 {HOST}。"
-            f"正式使用要另一个数据文件夹，例如：make run DEMO=0 HOST={HOST} XIQIAO_INSTANCE=$HOME/xiqiao-data"
+            f"演示数据只能在本机使用，不能监听 {host()}。"
+            f"正式使用要另一个数据文件夹，例如：make run DEMO=0 HOST={host()} XIQIAO_INSTANCE=$HOME/xiqiao-data"
         )
 
 
-def is_loopback(host: str) -> bool:
+def is_loopback() -> bool:
     try:
-        return ipaddress.ip_address(host).is_loopback
+        return ipaddress.ip_address(host()).is_loopback
     except ValueError:
-        return host == "localhost"
+        return host() == "localhost"
 
 
 def print_cast() -> None:
@@ -240,12 +244,12 @@ def print_cast() -> None:
 
 
 def refuse_taken_port() -> None:
-    with socket.socket(socket.AF_INET6 if ":" in HOST else socket.AF_INET) as probe:
+    with socket.socket(socket.AF_INET6 if ":" in host() else socket.AF_INET) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
-            probe.bind((HOST, int(PORT)))
+            probe.bind((host(), int(port())))
         except (OSError, ValueError, OverflowError) as error:
-            sys.exit(f"不能监听 {HOST}:{PORT}：{error}。可换一个端口，例如 PORT=5001")
+            sys.exit(f"不能监听 {host()}:{port()}：{error}。可换一个端口，例如 PORT=5001")
 
 
 if __name__ == "__main__":

@@ -60,7 +60,7 @@ def serve_forked(
         receiver.recv()  # waits for the database
     except EOFError:  # the preparation has failed, and printed why
         sys.exit(1)
-    threading.Thread(target=preparing.join, daemon=True).start()  # no zombie stays
+    threading.Thread(target=preparing.join, daemon=True).start()  # reaps the fork
     stop = threading.Event()
     restart = threading.Event()
     on_stop_signal(stop.set)

@@ -108,25 +108,10 @@ def server_command(host: str, port: str, name: str) -> list[str]:
     """Return the module that serves, with its arguments: granian if `name` says so, else this one."""
     if name != "granian":
         return ["xiqiao.serving", host, port, "wsgi:app"]
-    return [
-        "granian",
-        "--interface",
-        "wsgi",
-        "--host",
-        host,
-        "--port",
-        port,
-        "--workers",
-        str(PROCESSES),
-        "--blocking-threads",
-        str(THREADS),
-        "--respawn-failed-workers",
-        "--workers-kill-timeout",
-        str(PATIENCE),
-        "--log-level",
-        "error",
-        "wsgi:app",
-    ]
+    return (
+        f"granian --interface wsgi --host {host} --port {port} --workers {PROCESSES} --blocking-threads {THREADS} "
+        f"--respawn-failed-workers --workers-kill-timeout {PATIENCE} --log-level error wsgi:app"
+    ).split()
 
 
 def serve_programs(programs: list[list[str]]) -> None:
@@ -143,8 +128,7 @@ def serve_programs(programs: list[list[str]]) -> None:
             child.wait(timeout=PROCESSES * PATIENCE + 5)  # granian stops its workers one by one
         except subprocess.TimeoutExpired:
             child.kill()
-    exit_codes = [child.returncode for child in children]
-    is_fault = any(code not in (0, -signal.SIGTERM, -signal.SIGINT) for code in exit_codes)
+    is_fault = any(child.returncode not in (0, -signal.SIGTERM, -signal.SIGINT) for child in children)
     sys.exit(1 if is_fault and not stop.is_set() else 0)  # granian returns 1 if it is stopped while it starts
 
 
