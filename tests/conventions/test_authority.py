@@ -231,7 +231,7 @@ def test_a_view_that_asked_nobody_does_not_answer_and_saves_nothing(app, visitor
 
 
 def test_nothing_is_exempt_from_csrf(app):
-    from xiqiao.accounts.expired_sign_in_views import csrf
+    from xiqiao.accounts.csrf import csrf
 
     assert not csrf._exempt_views
     assert not csrf._exempt_blueprints

@@ -70,8 +70,7 @@ def is_shut_out(account: Account, on: date) -> bool:
     if member is None or member.standing in HERE:
         return False
     admin_roles = {grant.role for grant in effective_grants(account.id, on)} & ADMINISTRATORS
-    irreplaceable_roles = admin_roles - roles_in_use(admin_roles, on)
-    return not irreplaceable_roles
+    return admin_roles <= roles_in_use(admin_roles, on)
 
 
 @contextmanager

@@ -4,18 +4,16 @@ A GET is redirected to the sign-in page. A POST must not lose the typed text: wi
 page, and without scripts the error page repeats the long fields.
 """
 
-from flask import Flask, Response, abort, jsonify, make_response, render_template, request
-from flask import session as cookie
+from flask import Response, abort, current_app, jsonify, make_response, render_template, request
 from flask_login import current_user
-from flask_wtf.csrf import CSRFError, CSRFProtect, generate_csrf
+from flask_wtf.csrf import CSRFError, generate_csrf
 from wtforms import HiddenField, PasswordField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.accounts import authentication
-from xiqiao.accounts.devices import DEVICE_COOKIE
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import account_by_public_id
-from xiqiao.accounts.sessions import SECRET, current_session
+from xiqiao.accounts.sessions import current_session
 from xiqiao.accounts.sign_in_views import PASSWORD_VALIDATORS, bp
 from xiqiao.core.app import SAFE_METHODS
 from xiqiao.core.authority import SignInNeeded, public, require, serves_anonymous
@@ -25,7 +23,6 @@ from xiqiao.core.errors import error_response
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import plain_digits
 from xiqiao.core.forms import Form
-from xiqiao.core.ids import code_for
 from xiqiao.core.pages import go, swap_into, trigger, wants_part
 
 
@@ -101,33 +98,15 @@ def keep_session() -> Response:
     return jsonify(seconds=session.idle_seconds)
 
 
-csrf = CSRFProtect()
-
-
-def init_anonymous(app: Flask) -> None:
-    @app.before_request
-    def derive_token() -> None:
-        """Derive the CSRF token from the device cookie while nobody is signed in.
-
-        A random token would need a new session cookie, and a late response with it would overwrite a new sign-in.
-        """
-        device = request.cookies.get(DEVICE_COOKIE)
-        if device and SECRET not in cookie:
-            cookie.setdefault("csrf_token", code_for("sign-in", 0, device))
-            cookie.modified = False
-
-    csrf.init_app(app)
-    app.register_error_handler(SignInNeeded, lambda _error: answer_anonymous())
-
-    @app.errorhandler(CSRFError)
-    def csrf_failed(_error: CSRFError) -> Response:
-        """Respond to a wrong token. An expired sign-in also ends here, since the token expires with the cookie."""
-        if not current_user.is_authenticated and not serves_anonymous(app, request.endpoint):
-            return answer_anonymous()
-        if current_user.is_authenticated and wants_part() and page_owner_id() == current_user.public_id:
-            sentence = f"页面的安全标记已更新，{after_sign_in_text()}。"
-            return with_new_token(error_response(400, sentence=sentence), current_user)
-        return error_response(400, sentence="页面已过期，这次没有保存。")
+@bp.app_errorhandler(CSRFError)
+def csrf_failed(error: CSRFError) -> Response:
+    """Respond to a wrong token. An expired sign-in also ends here, since the token expires with the cookie."""
+    if not current_user.is_authenticated and not serves_anonymous(current_app, request.endpoint):
+        return answer_anonymous(error)
+    if current_user.is_authenticated and wants_part() and page_owner_id() == current_user.public_id:
+        sentence = f"页面的安全标记已更新，{after_sign_in_text()}。"
+        return with_new_token(error_response(400, sentence=sentence), current_user)
+    return error_response(400, sentence="页面已过期，这次没有保存。")
 
 
 def page_owner_id() -> str:
@@ -136,7 +115,8 @@ def page_owner_id() -> str:
     return public_id.replace("\0", "")  # PostgreSQL rejects texts with NUL
 
 
-def answer_anonymous() -> Response:
+@bp.app_errorhandler(SignInNeeded)
+def answer_anonymous(_error: Exception) -> Response:
     if request.method in SAFE_METHODS and not wants_part():
         return go("sign_in.sign_in", next=request.full_path.rstrip("?"))
     if request.headers.get("X-Polling"):  # a poll must not change the page

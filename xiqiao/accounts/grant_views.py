@@ -5,7 +5,7 @@ from flask_login import current_user
 from wtforms import SelectField
 from wtforms.validators import Optional
 
-from xiqiao.accounts.account_views import NO_CHOICE, account_or_404, back_to_account, offered_units
+from xiqiao.accounts.account_views import NO_CHOICE, account_or_404, back_to_account
 from xiqiao.accounts.grant_queries import WHOLE_GRANTS, grants_lent_by, open_grants
 from xiqiao.accounts.grants import default_unit, delegate, end_grant, give_grant
 from xiqiao.accounts.me_views import me
@@ -32,6 +32,7 @@ from xiqiao.core.ids import ticked_ids
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import go, local_path, page, say
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import full_names
 
 
 class GrantForm(Form):
@@ -39,7 +40,7 @@ class GrantForm(Form):
     unit_id = SelectField(
         "单位（含下级）",
         coerce=int,
-        choices=lambda: choices([(NO_CHOICE, "按角色"), *offered_units()]),
+        choices=lambda: choices([(NO_CHOICE, "按角色"), *full_names()]),
         description="按角色：书记、文书、审核人管自己的单位，其他角色管全镇",
     )
     since = DayField("从", [not_blank("请填写开始日期。")])
@@ -226,5 +227,4 @@ def permissions() -> Response:
 
 
 def _next_path() -> str:
-    """Return the local path to which the form asks to return, or "" without one."""
     return local_path(request.form.get("next")) or ""

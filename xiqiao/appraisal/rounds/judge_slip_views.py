@@ -4,7 +4,6 @@ from flask import Blueprint, Flask, Response, request, url_for
 from flask_login import current_user
 from wtforms import SelectField
 
-from xiqiao.accounts.account_views import offered_units
 from xiqiao.accounts.sessions import open_session
 from xiqiao.accounts.sign_in_views import go_to_next_step
 from xiqiao.appraisal.models import Judge
@@ -29,6 +28,7 @@ from xiqiao.core.forms import Form, ask, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import full_names
 
 NO_UNIT = 0
 
@@ -51,7 +51,7 @@ def add(round_id: int) -> Response:
     """Add a judge without an account."""
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     form = GuestForm()
-    form.unit_id.choices = choices([(NO_UNIT, "镇里或外单位"), *offered_units()])
+    form.unit_id.choices = choices([(NO_UNIT, "镇里或外单位"), *full_names()])
     require_reason_while_scoring(form, round_)
 
     def appoint() -> Judge:

@@ -1,0 +1,27 @@
+"""CSRF protection of all forms."""
+
+from flask import Flask, request
+from flask import session as cookie
+from flask_wtf.csrf import CSRFProtect
+
+from xiqiao.accounts.devices import DEVICE_COOKIE
+from xiqiao.accounts.sessions import SECRET
+from xiqiao.core.ids import code_for
+
+csrf = CSRFProtect()
+
+
+def init_csrf(app: Flask) -> None:
+    app.before_request(derive_token)
+    csrf.init_app(app)
+
+
+def derive_token() -> None:
+    """Derive the CSRF token from the device cookie while nobody is signed in.
+
+    A random token would need a new session cookie, and a late response with it would overwrite a new sign-in.
+    """
+    device = request.cookies.get(DEVICE_COOKIE)
+    if device and SECRET not in cookie:
+        cookie.setdefault("csrf_token", code_for("sign-in", 0, device))
+        cookie.modified = False
