@@ -19,7 +19,7 @@ def load(instance, **environment):
 def test_without_anything_it_is_sqlite_in_the_instance_folder(instance):
     settings = load(instance)
     assert settings.is_sqlite
-    assert settings.sqlite_path.parent == instance
+    assert (settings.sqlite_path, settings.backups) == (instance / "xiqiao.sqlite3", instance / "backups")
     assert not settings.https
 
 

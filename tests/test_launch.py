@@ -113,7 +113,7 @@ def test_without_the_demonstration_three_slips_are_printed_once(new_instance, mo
     launch.prepare_database(app)
     printed = capsys.readouterr().out
     assert [name in printed for name in ("系统管理员", "安全管理员", "审计管理员")] == [True] * 3
-    assert printed.count("激活码") == 4
+    assert len(set(CODE.findall(printed))) == 4
     assert "要让同事打开，启动时加上 HOST=0.0.0.0" in printed
     launch.prepare_database(app)
     assert "激活码" not in capsys.readouterr().out

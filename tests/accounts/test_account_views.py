@@ -149,8 +149,8 @@ def test_disabling_ends_the_session_at_the_next_request(visitor):
     member.open("/me", status=303)  # enabled again, but the session stays ended
     admin.submit(stale, "/accounts/14/state", reason="已转出", status=422)
     member = visitor("hebo")
-    member.open("/me")
     admin.post("/accounts/14/sessions/end")
+    assert "已结束 1 处登录" in admin.open("/accounts/14")
     member.open("/me", status=303)
 
 

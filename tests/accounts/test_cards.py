@@ -25,7 +25,7 @@ def acts():
 def test_another_card_voids_the_one_before(context):
     first, second = issue("罗耀祥"), issue("罗耀祥")
     assert (card_of(first.code), card_of(second.code)) == (None, second)
-    assert first.revoked_reason == "换发新卡"
+    assert (first.revoked_reason, second.issued_by_name) == ("换发新卡", account("lin").name)
     assert list(valid_cards([first.member_id]).values()) == [second]
     assert acts()[-2:] == ["card.issued"] * 2
 
@@ -67,7 +67,8 @@ def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_d
     feng.fill_in(path, status=200)
     with in_db:
         assert card_of(old_code)
-        assert (acts().count("card.issued"), acts()[-1]) == (10, "card.printed")
+        assert acts()[-3:] == ["card.issued", "card.printed", "card.printed"]
+        assert acts().count("card.issued") == 10
 
 
 def seen(client, path):

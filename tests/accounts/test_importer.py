@@ -1,7 +1,7 @@
 """The preview of a list of accounts. Whole lists are tested in tests/imports."""
 
 from tests.accounts.test_essential_roles import disable
-from tests.cast import account, one
+from tests.cast import account, one, unit
 from tests.members.people import enrol
 from tests.members.test_importer import previewed
 from xiqiao.accounts.importer import AccountsImporter
@@ -27,7 +27,7 @@ def test_imported_accounts_are_not_taken_back_once_activated(app, context):
         assert "打印 2 张激活条" in str(next_steps(batch))
     again = previewed("所属单位,姓名,出生年月\n东二,罗耀祥,1970-1\n东二,莫新,", "accounts")
     confirm(again, by=account("axi"), at=now())
-    assert one(Account, name="罗耀祥").birth_month == "1970-01"
+    assert one(Account, name="罗耀祥", birth_month="1970-01").unit_id == unit("东二").id
     disable("feng")
     births = {row["login"]: row["birth"] for row in AccountsImporter().current_records(None, None)}
     assert (births["mei"], "feng" in births) == ("1931-01", False)

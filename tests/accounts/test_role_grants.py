@@ -119,7 +119,7 @@ def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
     with pytest.raises(RuleBroken, match="转委托"):
         delegate(lent, account("ji"), since=today(), until=today(), reason="x", by=account("jie"), at=now())
     assert end_grant(grant_of("wen"), "换届", by=account("aan"), at=now()) == 2
-    assert (lent.ended_reason, lent.is_effective(today())) == ("委托人的授权终止：换届", False)
+    assert (lent.ended_reason, lent.given_by_name) == ("委托人的授权终止：换届", account("wen").name)
     assert not with_grants(account("jie"), today()).holds("secretary", at=unit("东一"))
 
 
@@ -156,6 +156,7 @@ def test_the_secretary_lends_and_takes_back_on_the_pages(visitor, in_db):
     with in_db:
         acts = db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(2)).all()
         assert acts == ["grant.ended", "grant.delegated"]
+        assert one(Grant, id=lent).ended_reason == "出院"
     visitor("axi").open("/me/grants/5/delegation", status=403)
 
 
