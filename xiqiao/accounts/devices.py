@@ -19,15 +19,15 @@ def address_here() -> str:
 def device_label() -> str:
     """Return the name of the browser's operating system, for the list of sessions and the log."""
     agent = request.headers.get("User-Agent", "")
-    systems = (
-        ("Android", "安卓"),
-        ("iPhone", "苹果手机"),
-        ("iPad", "苹果平板"),
-        ("Windows", "Windows 电脑"),
-        ("Mac OS", "苹果电脑"),
-        ("Linux", "Linux 电脑"),
-    )
-    return next((label for keyword, label in systems if keyword in agent), "未知设备")
+    systems = {
+        "Android": "安卓",
+        "iPhone": "苹果手机",
+        "iPad": "苹果平板",
+        "Windows": "Windows 电脑",
+        "Mac OS": "苹果电脑",
+        "Linux": "Linux 电脑",
+    }
+    return next((systems[keyword] for keyword in systems if keyword in agent), "未知设备")
 
 
 def known_device(account: Account | None) -> str | None:

@@ -119,7 +119,6 @@ def lend(grant_id: int) -> Response:
     grant = find_or_404(person_here().effective, grant_id)
     require("delegate_grant", grant)
     form = DelegationForm(since=today())
-    intro = f"把“{grant.title}”委托给别人几天，到期自动收回。最长三个月，随时可以提前收回。双方的操作都会留痕。"
     return ask(
         form,
         lambda: delegate(
@@ -135,7 +134,7 @@ def lend(grant_id: int) -> Response:
         (url_for("me.show"), "我的账号"),
         heading="临时委托",
         submit="委托",
-        intro=intro,
+        intro=f"把“{grant.title}”委托给别人几天，到期自动收回。最长三个月，随时可以提前收回。双方的操作都会留痕。",
     )
 
 

@@ -47,7 +47,9 @@ def give_grant(
     if until is not None and until < since:
         raise RuleBroken("结束日期早于开始日期。", "until")
     refuse(why_no_role(account, role), "role")
-    if within((since, until), _held_spans(account, role, unit, with_loans=lent_from is not None)):
+    same_grants = open_grants(Grant.account_id == account.id, Grant.role == role, Grant.unit_id == unit.id)
+    held_spans = [(grant.since, grant.until) for grant in same_grants if lent_from or grant.delegated_from_id is None]
+    if within((since, until), held_spans):
         raise RuleBroken(f"{account.name}在这段时间已经有这项授权。", "role")
     grant = Grant(
         account=account,
@@ -72,12 +74,6 @@ def give_grant(
         reason=reason,
     )
     return grant
-
-
-def _held_spans(account: Account, role: Role, unit: Unit, *, with_loans: bool) -> list[tuple[date, date | None]]:
-    """Return the first and last days for which the account already has this role at the unit."""
-    grants = open_grants(Grant.account_id == account.id, Grant.role == role, Grant.unit_id == unit.id)
-    return [(grant.since, grant.until) for grant in grants if with_loans or grant.delegated_from_id is None]
 
 
 def delegate(
