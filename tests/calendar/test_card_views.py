@@ -13,7 +13,7 @@ from tests.calendar.conftest import drawn_up, loaded, published
 from tests.cast import account
 from xiqiao.accounts.cards import issue_card
 from xiqiao.audit.models import Entry
-from xiqiao.calendar.import_rows import PREFIX
+from xiqiao.calendar.import_rows import UID_PREFIX
 from xiqiao.calendar.models import Answer, Audience, Reply
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -158,7 +158,7 @@ def test_a_form_without_its_token_is_refused_with_a_way_on_and_nothing_is_saved(
 
 def test_the_page_of_a_poster_tells_what_hangs_on_the_wall_and_asks_nothing(nobody, in_db):
     with in_db:
-        uid = published(title="红色研学", wants_reply=True).uid = f"{PREFIX}{'0' * 30}"  # as an imported one
+        uid = published(title="红色研学", wants_reply=True).uid = f"{UID_PREFIX}{'0' * 30}"  # as an imported one
     page = nobody.open(f"/p/{uid}")
     assert "红色研学" in page
     assert not [form for form in page.document.forms if form["action"] != "/appearance"]

@@ -132,10 +132,14 @@ def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
     event.audience = Audience.INVITED
     assert facts(DAY, place_id=hall.id) == {"地": "!14:30–16:00 已有安排"}
     cancel_event(event, "停办")
+    publish("西一", DAY, place=hall, starts="20:00", ends="24:30")
+    assert (
+        facts(DAY, place_id=hall.id, minutes=(540, 660)) == facts(date(2030, 3, 16), place_id=hall.id) == {"地": "空着"}
+    )
     training = publish("西一", DAY, place=hall, ends="40:00")
     assert facts(DAY, place_id=hall.id, minutes=(0, 60))["地"].startswith("!14:30至"), "it takes its days whole"
     training.is_provisional = True
-    assert facts(DAY, place_id=hall.id) == {"地": "空着"}
+    assert facts(DAY, place_id=hall.id) == {"地": "!20:00至3月16日 周六 00:30 十二月主题党日"}
 
 
 #: When the days of these tests lie ahead.

@@ -7,6 +7,7 @@ import pytest
 from tests.actions import cancel_event, plan_event
 from xiqiao.calendar import desk
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide, withdraw_guide
+from xiqiao.calendar.month_copying import copy_month
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 
@@ -59,6 +60,8 @@ def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up,
     take_guide(event, guide, by=person("feng"), at=now())
     parts = "规定动作：\n1. 重温入党誓词\n2. 交纳党费\n学习内容：\n1. 上级印发的材料\n议程：\n1. 传达学习\n2. 民主议事"
     assert event.content == f"先点名\n本月主题：学党史、办实事\n{parts}"
+    copies = copy_month(event.unit, event.day.replace(day=1), date(YEAR + 20, 6, 1), by=person("feng"), at=now())
+    assert "先点名" in [copy.content for copy in copies], "another month has another guide"
     assert (event.guide_id, event.version) == (guide.id, 2)
     assert event.changed_at > event.created_at, "or its plan, come again, would write over it"
     with pytest.raises(RuleBroken, match="已经取用过"):

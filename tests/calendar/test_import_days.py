@@ -39,6 +39,7 @@ def test_a_workbook_is_previewed_and_then_makes_its_year_official(take_in):
     assert 2027 not in known_days().official
     confirmed(batch)
     notice = setting_in_force(HOLIDAYS.of(2027))
+    assert notice.valid_from == date(2027, 1, 1)
     assert ([kind for _, kind, _ in notice.value], notice.source) == (["off", "off", "work"], "国办发明电〔2026〕1号")
     assert known_days().arranged[date(2027, 1, 31)].is_work
 
@@ -61,6 +62,7 @@ def test_a_second_workbook_changes_and_adds_and_takes_nothing_away(take_in):
     [
         (["2026-10-1", "休", "国庆节", None], Action.CONFLICT),
         (["2028-1-1", "休", "元旦", None], Action.CONFLICT),
+        (["2027-1-1", "班", "元旦", None], Action.CONFLICT),
         (["2026-12-31", "休", "元旦", None], Action.NEW),
         (["2027-1", "休", "元旦", None], Action.ERROR),
         (["2027-1-4", "上街", "元旦", None], Action.ERROR),

@@ -87,6 +87,7 @@ def test_the_same_plan_again_changes_nothing_and_a_mended_one_updates_its_drafts
     confirmed(take_in([HEAD, TALK]))
     assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
     assert actions(take_in([HEAD, [*TALK[:8], "组织办", TALK[9]]])) == [Action.UPDATE], "another contact"
+    assert actions(take_in([HEAD, [*TALK[:5], "游红色西樵", *TALK[6:]]])) == [Action.UPDATE], "another theme"
     later = [*TALK[:2], "14:30", "16:00", "听音湖广场", *TALK[5:8], "长" * 21]
     batch = take_in([HEAD, later])
     (row,) = staged_rows(batch)

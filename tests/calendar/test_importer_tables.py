@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from tests.imports.books import book, on_disk
 from tests.imports.test_cells import anything, attempt
-from xiqiao.calendar.importer import EventsImporter, meetings_apart, read_state
+from xiqiao.calendar.importer import EventsImporter, read_state, split_meetings
 from xiqiao.calendar.plan_times import times_of
 from xiqiao.core.clock import local
 from xiqiao.imports.cells import paragraphs
@@ -226,7 +226,7 @@ def test_an_end_may_come_with_its_day():
     ],
 )
 def test_several_things_in_one_cell_are_as_many_events(cell, titles):
-    assert [*meetings_apart(cell)] == titles
+    assert [*split_meetings(cell)] == titles
 
 
 def test_from_october_on_a_plan_is_taken_for_next_years():

@@ -9,8 +9,10 @@ from tests.calendar.answers import excuse
 from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, published, week_without_holiday
 from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
+from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.lectures import ask_lecturer, decline_lecture
 from xiqiao.calendar.models import EventState, Layer
+from xiqiao.calendar.queries import CLASHES_SHOWN
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.replies import excuse_of_lecturer
 from xiqiao.calendar.series import new_series
@@ -21,7 +23,7 @@ from xiqiao.core.desk import lines_of
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Lecturer
+from xiqiao.resources.models import Lecturer, Place
 
 NEW, DAY = "/calendar/lectures/new", week_without_holiday(20)
 HEBO, CHENG = "何炳坤：一名老党员的入党故事", "程晓岚：读懂党章"
@@ -63,9 +65,25 @@ def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor, in_d
 
     def facts():
         made = loaded(int(event.rsplit("/")[-1]))
-        return made.state, made.place_label, made.ends_at - made.starts_at, made.theme.name, made.contact
+        return (
+            made.state,
+            made.place_label,
+            made.ends_at - made.starts_at,
+            made.theme.name,
+            made.contact,
+            made.kinds[0].key,
+            audience_text(made),
+        )
 
-    known = (EventState.DRAFT, "樵西村党群服务中心", timedelta(hours=2), "听红色党课", "区文杰")
+    known = (
+        EventState.DRAFT,
+        "樵西村党群服务中心",
+        timedelta(hours=2),
+        "听红色党课",
+        "区文杰",
+        "party_lecture",
+        "樵西村党员",
+    )
     assert in_db(facts) == known
     for path in ("/", "/calendar/bell", "/calendar/lectures"):
         assert "请您讲课" in hebo.open(path) or path == "/calendar/lectures", path
@@ -74,6 +92,16 @@ def test_a_clerk_names_lecturer_day_and_hour_and_the_rest_is_known(visitor, in_d
     assert "等讲师答复：" in visitor("lin").open("/")
     assert "能来吗？" in hebo.open(event)
     visitor("mai").open(event, status=404)
+
+
+def test_many_bookings_of_the_place_do_not_hide_that_of_the_lecturer(in_db):
+    with in_db:
+        hall = one(Place, name="听音湖广场")
+        for _ in range(CLASHES_SHOWN):
+            published("东一", DAY, place=hall)
+    asked(in_db)
+    with pytest.raises(RuleBroken, match="已有安排"):
+        asked(in_db, place=in_db(lambda: one(Place, name="听音湖广场")))
 
 
 def test_while_the_lecturer_has_not_answered_there_is_nothing_to_publish(visitor, in_db):

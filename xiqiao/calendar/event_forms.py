@@ -22,10 +22,9 @@ from xiqiao.calendar.forms import (
     planned_form_values,
     span_of,
     unit_choices,
-    units_by_ids,
-    units_to_join,
 )
 from xiqiao.calendar.models import Audience, Event, EventState, Part
+from xiqiao.calendar.queries import units_by_ids, units_to_join
 from xiqiao.core.clock import at_minute, local, minute_of, start_of_day
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db

@@ -152,7 +152,7 @@ def _is_for_member(member_id: int | None) -> ColumnElement[bool]:
         SignUp.event_id == Event.id,
         SignUp.member_id == member_id,
         SignUp.state == SignUpState.CONFIRMED,
-        SignUp.is_for_now(),
+        SignUp.is_still_valid(),
     )
     viewer = viewer_of_member(member_id)
     return and_(viewer.is_participant, or_(Event.audience != Audience.OPEN, has_place, viewer.is_lecturer()))

@@ -12,7 +12,16 @@ from xiqiao.calendar.date_format import DAWN
 from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, refuse_unlikely_year
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import LONGEST_TEACHING, Audience, Event, Theme
-from xiqiao.calendar.queries import FIRST_LEVEL, default_title, kinds, kinds_by_ids, place_called, themes, usual_theme
+from xiqiao.calendar.queries import (
+    FIRST_LEVEL,
+    default_title,
+    kinds,
+    kinds_by_ids,
+    place_called,
+    themes,
+    units_by_ids,
+    usual_theme,
+)
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.core.clock import at_minute, today
@@ -48,23 +57,11 @@ def unit_choices(units: Iterable[Unit]) -> list[SelectChoice]:
     return choices((unit.id, unit.short_name) for unit in units)
 
 
-def units_to_join(unit: Unit) -> tuple[list[Unit], list[Unit]]:
-    """Return the child units, which can attend an event of this unit, and its siblings, which can co-host it."""
-    units_below = list(db.session.scalars(all_units().where(Unit.parent_id == unit.id)))
-    if unit.parent_id is None:
-        return units_below, []
-    neighbours = all_units().where(Unit.parent_id == unit.parent_id, Unit.id != unit.id, Unit.kind == unit.kind)
-    return units_below, list(db.session.scalars(neighbours))
-
-
-def units_by_ids(unit_ids: Sequence[int] | None) -> list[Unit]:
-    return list(db.session.scalars(all_units().where(Unit.id.in_(unit_ids or ()))))
-
-
 class DayQuestionsForm(Form):
     """Base of forms with two checkboxes that confirm an unlikely day."""
 
     day: PickedDayField
+    #: Confirms an unlikely year, in the past or far ahead.
     is_past = BooleanField("日期没有写错")
     is_off = BooleanField("放假那天也照常")
 
@@ -95,9 +92,8 @@ class PlannedForm(EditForm):
     title = text_field("名称", 60, hint="不填就用类别作名称")
     theme_id = SelectField("主题", coerce=int)
     kinds = TicksField("类别", coerce=int, description="一次活动可以同时是几类，例如党员大会和党课")
-    starts = ClockField(
-        "开始", [Optional()], description="例如 14:30"
-    )  # `missing_answers` requires it, except for whole days
+    #: `missing_answers` requires it, except for whole days.
+    starts = ClockField("开始", [Optional()], description="例如 14:30")
     ends = ClockField("结束", [Optional()], description="不填按两小时", start_field="starts")
     place_id = SelectField("阵地", coerce=int)
     place_words = field_of(Event.place_words)

@@ -22,7 +22,7 @@ from xiqiao.calendar.queries import bookings
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.calendar.working_days import days_between, is_working_day
-from xiqiao.core.clock import minute_of, today
+from xiqiao.core.clock import at_minute, today
 from xiqiao.core.db import db
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.times_of_day import MINUTES_PER_DAY
@@ -196,21 +196,16 @@ def _events_with_invitees(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
 
 
 def _clashes_of_bookings(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
-    """Yield events that take the place or the lecturer at these hours."""
+    """Yield events that take the place or the lecturer at these hours. One of several days takes its days whole."""
+    starts, ends = search.minutes
     in_time = (Event.day <= until, Event.last_day >= since, Event.id.is_distinct_from(search.except_id))
     for event, may_read in bookings(viewer, *in_time, place_id=search.place_id, lecturer_id=search.lecturer_id):
-        if not _is_overlapping(event, search.minutes):
+        last = last_evening(event)
+        is_overlapping = event.starts_at < at_minute(event.day, ends) and event.ends_at > at_minute(event.day, starts)
+        if event.day == last and not is_overlapping:
             continue
         text = f"{time_text_on(event, event.day)} {event.title if may_read else '已有安排'}"
         if event.place_id and event.place_id == search.place_id:
-            yield Clash(event.day, event.last_day, subject=PLACE, text=text, mark="满")
+            yield Clash(event.day, last, subject=PLACE, text=text, mark="满")
         if event.lecturer_id and event.lecturer_id == search.lecturer_id:
-            yield Clash(event.day, event.last_day, subject=LECTURER, text=text, mark="满")
-
-
-def _is_overlapping(event: Event, minutes: tuple[int, int]) -> bool:
-    """Return whether an event overlaps these hours of a day. An event of several days always does."""
-    if event.day != event.last_day:
-        return True
-    starts, ends = minutes
-    return minute_of(event.starts_at) < ends and (minute_of(event.ends_at) or MINUTES_PER_DAY) > starts
+            yield Clash(event.day, last, subject=LECTURER, text=text, mark="满")

@@ -102,19 +102,19 @@ def edit(year: int, month: int) -> Response:
 
 @bp.post("/<int:year>/<int:month>/publication")
 def publish(year: int, month: int) -> Response:
-    publish_guide(_kept_guide(year, month), by=current_user, at=now())
+    publish_guide(_editable_guide(year, month), by=current_user, at=now())
     say("已发布，各支部可以取用。")
     return go("guide.show", year=year, month=month)
 
 
 @bp.post("/<int:year>/<int:month>/withdrawal")
 def withdraw(year: int, month: int) -> Response:
-    withdraw_guide(_kept_guide(year, month), by=current_user)
+    withdraw_guide(_editable_guide(year, month), by=current_user)
     say("已撤回成草稿。取用过的活动不变。")
     return go("guide.show", year=year, month=month)
 
 
-def _kept_guide(year: int, month: int) -> MonthlyGuide:
+def _editable_guide(year: int, month: int) -> MonthlyGuide:
     require("keep_guide")
     guide = find_guide(year, month)
     if guide is None:

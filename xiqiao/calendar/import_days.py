@@ -12,7 +12,7 @@ from xiqiao.core.authority import Person
 from xiqiao.imports import cells
 from xiqiao.imports.columns import Column
 from xiqiao.imports.day_cells import day_by_weekday
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.rulebook.actions import change_rule
@@ -55,9 +55,11 @@ class DaysImporter(ListImporter):
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
         entries = {iso_day: f"{KIND_LABELS[kind]} {name}" for iso_day, kind, name in in_force(HOLIDAYS.of(day.year))}
-        return [self._outcome(row, day.year, entries) for row in rows if row.is_sound]
+        rows = [row for row in rows if row.is_sound]
+        listed = {(str(row.values["day"]), str(row.values["kind"])) for row in rows}
+        return [self._outcome(row, day.year, entries, listed) for row in rows]
 
-    def _outcome(self, row: Row, year: int, entries: dict[str, str]) -> RowOutcome:
+    def _outcome(self, row: Row, year: int, entries: dict[str, str], listed: set[tuple[str, str]]) -> RowOutcome:
         iso_day = str(row.values["day"])
         kind = str(row.values["kind"])
         name = str(row.values.get("name") or ("放假" if kind == OFF else "调休上班"))
@@ -65,6 +67,8 @@ class DaysImporter(ListImporter):
         title = f"{iso_day} {new_text}"
         if iso_day[:4] != str(year) and iso_day[:7] != f"{year - 1}-12":  # 元旦 may reach back into December
             return RowOutcome(Action.CONFLICT, title, row, reason=f"不是{year}年的日子，请核对上传时填的年份。")
+        if {(iso_day, OFF), (iso_day, WORK)} <= listed:
+            return conflict(row, "这一天既写了放假又写了上班，请核对。")
         old_text = entries.get(iso_day, "")
         if old_text == new_text:
             return RowOutcome(Action.SAME, title, row)

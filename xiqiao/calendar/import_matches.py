@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute
 
 from xiqiao.calendar.date_format import event_time_text
-from xiqiao.calendar.import_rows import PREFIX, TIME, drop_findings
+from xiqiao.calendar.import_rows import TIME, UID_PREFIX, drop_findings
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.settings import LONGEST_DELAY
@@ -43,7 +43,7 @@ def events_by(column: InstrumentedAttribute[Any], values: Sequence[Any]) -> dict
     return {value: event for rows in results for value, event in rows}
 
 
-def find_events(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:
+def match_by_title(plans: Sequence[dict[str, Any]], matched: Sequence[Event]) -> dict[str, Event]:
     """Match plans with existing events of the same title and unit. Return the events by the uid of the plan.
 
     The pair that is nearest in time is matched first. The events in `matched` belong to other rows and are skipped.
@@ -84,7 +84,7 @@ def _longest_move(event: Event, earlier_batch_ids: set[int]) -> timedelta:
     """Return how far the start in a row may be from that of the event, for both to mean the same event."""
     if event.batch_id in earlier_batch_ids:
         return LONGEST_DELAY
-    is_imported = event.uid.startswith(PREFIX)
+    is_imported = event.uid.startswith(UID_PREFIX)
     return ONE_DAY if is_imported else timedelta(0)
 
 
@@ -116,6 +116,7 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     """Compare a row with its existing event. If there is no such event, return `outcome` unchanged.
 
     Only a draft that nobody changed by hand is updated: its `changed_at` is one of the `import_times`.
+    The kind, and a theme that the row does not name, are not compared, since they may be guesses. An update sets them.
     """
     if event is None or outcome.row is None:
         return outcome
@@ -127,6 +128,9 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     if any(old[key] != plan[key] for key in ("starts_at", "ends_at", "is_provisional")):
         _, new_time = outcome.changes[TIME]
         changes = {TIME: (event_time_text(event), new_time)} | changes
+    _, theme_name = outcome.changes["主题"]
+    if theme_name != event.theme.name and theme_name in str(outcome.row.values.get("theme")):
+        changes["主题"] = (event.theme.name, theme_name)
     if not changes:
         drop_findings(outcome.row, TIME)
         return RowOutcome(Action.SAME, event.title, outcome.row, target_id=event.id)

@@ -23,13 +23,13 @@ from xiqiao.calendar.forms import DayForm, DayQuestionsForm, PlannedForm, span_o
 from xiqiao.calendar.lectures import (
     accept_lecture,
     ask_lecturer,
+    blank_lecture,
     decline_lecture,
     has_left,
-    lecture_theme,
     lecturers_to_ask,
     lectures_from,
 )
-from xiqiao.calendar.models import Audience, Event
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.reply_forms import refuse_answer_to_old_time
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.calendar.viewers import viewer_of
@@ -43,7 +43,6 @@ from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Lecturer
 
 #: Value of the field `unit_id` for an outside organisation, such as a school.
@@ -123,38 +122,24 @@ def ask(event_id: int | None = None) -> Response:
 
 
 def _plan(form: LectureForm, units: Sequence[Unit], event: Event | None) -> Plan:
-    """Return the plan that the form describes. A lecture for an outside organisation is held by the town."""
+    """Return the plan that the form describes."""
     chosen_unit = next((unit for unit in units if "unit_id" not in form or unit.id == form.unit_id.data), None)
-    guest = form.data.get("guest", "")
-    unit = chosen_unit or town()
-    if unit is None or not (chosen_unit or guest):
-        raise RuleBroken("请写明是哪个单位请的。", "guest")
     day = form.day.data
     starts_at, ends_at = span_of(day, day, starts=form.starts.data, ends=form.ends.data)
     if event is None or day != event.day:
         refuse_day_off(day, is_meant=form.is_off.data)
     place, room = calendar.place_called(form.place_words.data)
     lecturer_id, _, topic = form.topic.data.partition(":")
-    blank_plan = Plan(
-        title=topic,
-        theme=lecture_theme(day.year),
-        unit=unit,
-        kinds=[calendar.kind_of("party_lecture")],
-        guest=guest,
-        audience=Audience.UNITS,
-        audience_units=[] if guest else [unit],
-        starts_at=starts_at,
-        ends_at=ends_at,
-    )
+    if event:
+        plan = replace(plan_of(event), starts_at=starts_at, ends_at=ends_at, is_whole_day=False)
+    else:
+        plan = blank_lecture(chosen_unit, guest=form.data.get("guest", ""), starts_at=starts_at, ends_at=ends_at)
     return replace(
-        plan_of(event) if event else blank_plan,
+        plan,
         title=topic,
         lecturer=db.session.get_one(Lecturer, int(lecturer_id)),
         place=place,
         place_words=room,
-        starts_at=starts_at,
-        ends_at=ends_at,
-        is_whole_day=False,
         content=form.content.data,
         contact=form.contact.data,
         contact_phone=form.contact_phone.data,

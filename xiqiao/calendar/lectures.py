@@ -16,18 +16,40 @@ from xiqiao.calendar import queries as calendar
 from xiqiao.calendar.date_format import clock_text, event_time_text
 from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event
 from xiqiao.calendar.event_plan import Plan
-from xiqiao.calendar.models import Event, EventState, Theme
+from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import Person
+from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day
 from xiqiao.members.models import Member
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Lecturer
 from xiqiao.resources.queries import lecturers
 
 #: The theme 听红色党课 is found by its sign, since the office may rename it.
 THEME_SIGN = "课"
+
+
+def blank_lecture(unit: Unit | None, *, guest: str, starts_at: datetime, ends_at: datetime) -> Plan:
+    """Return the plan of a lecture without topic and lecturer. The town holds one for an outside organisation."""
+    holder = unit or town()
+    if holder is None or not (unit or guest):
+        raise RuleBroken("请写明是哪个单位请的。", "guest")
+    themes = calendar.themes(local(starts_at).year) or calendar.themes()
+    return Plan(
+        title="",
+        theme=next((theme for theme in themes if theme.sign == THEME_SIGN), themes[0]),
+        unit=holder,
+        kinds=[calendar.kind_of("party_lecture")],
+        guest=guest,
+        audience=Audience.UNITS,
+        audience_units=[] if guest else [holder],
+        starts_at=starts_at,
+        ends_at=ends_at,
+    )
 
 
 def ask_lecturer(plan: Plan, event: Event | None = None, *, drawn_from: int | None, by: Person, at: datetime) -> Event:
@@ -59,9 +81,9 @@ def _refuse_unavailable_time(event: Event, by: Person, at: datetime) -> None:
     """Refuse a time that has passed or is booked. The other booking is named only if the person may read it."""
     if event.starts_at <= at:
         raise RuleBroken(f"{day(event.starts_at)}{clock_text(event.starts_at)}已经过了，请约以后的时间。", "day")
-    for booking, may_read in calendar.clashes(event, viewer_of(by)):
-        is_binding = booking.asked_at is not None or booking.state is not EventState.DRAFT
-        if event.lecturer and booking.lecturer_id == event.lecturer_id and is_binding:
+    overlaps = (Event.starts_at < event.ends_at, Event.ends_at > event.starts_at, Event.id != event.id)
+    for booking, may_read in calendar.bookings(viewer_of(by), *overlaps, place_id=None, lecturer_id=event.lecturer_id):
+        if event.lecturer and (booking.asked_at or booking.state is not EventState.DRAFT):
             details = f"（{booking.unit.short_name}“{booking.title}”）" if may_read else ""
             refuse(
                 f"{event.lecturer.name}{event_time_text(booking)}已有安排{details}，请换个时间，或另请一位。", "starts"
@@ -103,12 +125,6 @@ def lecturers_to_ask(lecturer_id: int | None) -> list[Lecturer]:
     """Return the lecturers who can be asked; with an id, only that one."""
     offered = lecturers().where(Lecturer.id == lecturer_id) if lecturer_id else lecturers()
     return list(db.session.scalars(offered).unique())
-
-
-def lecture_theme(year: int) -> Theme:
-    """Return the theme 听红色党课, else the first one."""
-    active = calendar.themes(year) or calendar.themes()
-    return next((theme for theme in active if theme.sign == THEME_SIGN), active[0])
 
 
 def has_left(lecturer: Lecturer) -> bool:

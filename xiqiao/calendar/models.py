@@ -187,7 +187,7 @@ class Event(Model, Planned, Versioned):
         NO_ID_REUSE,
     )
 
-    #: Identifier of the event in other calendars. It never changes.
+    #: Identifier of the event in other calendars. Only an import changes it, while the event is a draft.
     uid: Mapped[str] = mapped_column(String(40), unique=True)
     state: Mapped[EventState] = mapped_column(default=EventState.DRAFT)
     reason: Mapped[str] = mapped_column(String(200), default="")
@@ -371,7 +371,7 @@ class ForOneDay:
     ends_at: Mapped[datetime]
 
     @classmethod
-    def is_for_now(cls) -> ColumnElement[bool]:
+    def is_still_valid(cls) -> ColumnElement[bool]:
         """SQL over this row and its Event: the same as `Event.is_answered_by`."""
         return and_(cls.day == Event.day, cls.starts_at < Event.ends_at, cls.ends_at > Event.starts_at)
 
@@ -443,6 +443,8 @@ class Arrival(Base):
 
 
 class NoticeKind(Labelled):
+    """Occasion of a reminder, or of a message to a channel."""
+
     CANCELLED = "cancelled", "取消"
     CHANGED = "changed", "变更"
     PUBLISHED = "published", "新活动"

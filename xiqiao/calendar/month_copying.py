@@ -7,13 +7,13 @@ from sqlalchemy import select
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.event_plan import Plan, new_event, plan_of, refuse_plan
+from xiqiao.calendar.guides import MonthlyGuide, guide_text
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.working_days import Shift, shifted_in_month
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import start_of_day
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.models import Unit
@@ -62,6 +62,15 @@ def _plan_in_month(event: Event, first_day: date) -> Plan:
     """Return the event's plan for the same day of another month, shifted to a working day of that month."""
     same_day = min(first_day + timedelta(days=event.day.day - 1), last_day_of(first_day.year, first_day.month))
     day = shifted_in_month(same_day, Shift.LATER, known_days()).day
-    starts_at = event.starts_at + (start_of_day(day) - start_of_day(event.day))
-    ends_at = starts_at + (event.ends_at - event.starts_at)
-    return replace(plan_of(event), starts_at=starts_at, ends_at=ends_at, reply_until=None, artworks_until=None)
+    shift = day - event.day
+    content = event.content
+    if event.guide_id:  # the new month has its own guide; a text that was edited since stays
+        content = content.replace(guide_text(db.session.get_one(MonthlyGuide, event.guide_id)), "").strip()
+    return replace(
+        plan_of(event),
+        starts_at=event.starts_at + shift,
+        ends_at=event.ends_at + shift,
+        content=content,
+        reply_until=None,
+        artworks_until=None,
+    )

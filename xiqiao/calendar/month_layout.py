@@ -71,7 +71,7 @@ def _lanes(week: Sequence[date], agenda: Iterable[AgendaLine]) -> list[list[Bar 
     """Arrange the bars of a week in rows that do not overlap. Each row has seven values, as in `DayCell.lanes`."""
     first = week[0]
     lanes: list[list[Bar | bool]] = []
-    for line in sorted(agenda, key=lambda line: (line.day, line.day - line.last_day)):
+    for line in sorted(agenda, key=lambda line: (line.day, line.day - line.last_day)):  # longest first
         begin = max((line.day - first).days, 0)
         end = min((line.last_day - first).days, 6)
         lane = next((lane for lane in lanes if not any(lane[begin : end + 1])), None)

@@ -202,6 +202,19 @@ def branches_below(unit: Unit) -> list[Unit]:
     return list(db.session.scalars(branches().where(is_inside([unit.path]), Unit.id != unit.id)))
 
 
+def units_to_join(unit: Unit) -> tuple[list[Unit], list[Unit]]:
+    """Return the child units, which can attend an event of this unit, and its siblings, which can co-host it."""
+    units_below = list(db.session.scalars(all_units().where(Unit.parent_id == unit.id)))
+    if unit.parent_id is None:
+        return units_below, []
+    neighbours = all_units().where(Unit.parent_id == unit.parent_id, Unit.id != unit.id, Unit.kind == unit.kind)
+    return units_below, list(db.session.scalars(neighbours))
+
+
+def units_by_ids(unit_ids: Sequence[int] | None) -> list[Unit]:
+    return list(db.session.scalars(all_units().where(Unit.id.in_(unit_ids or ()))))
+
+
 def units_at(paths: Iterable[str]) -> Sequence[Unit]:
     return db.session.scalars(select(Unit).where(Unit.path.in_(paths)).order_by(Unit.path)).all()
 

@@ -306,11 +306,13 @@ def _coming_events(viewer: Viewer) -> Rows:
     is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
     return (
         select(Event, Reply, current_sign_up, and_(viewer.is_audience(), wants_reply), had_place)
-        .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_for_now()))
+        .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_still_valid()))
         .outerjoin(
             current_sign_up,
             and_(
-                current_sign_up.event_id == Event.id, current_sign_up.member_id == member, current_sign_up.is_for_now()
+                current_sign_up.event_id == Event.id,
+                current_sign_up.member_id == member,
+                current_sign_up.is_still_valid(),
             ),
         )
         .where(Event.day >= bindparam("today"), Event.starts_at > at, or_(is_relevant, Event.id.in_(asked_to_speak)))

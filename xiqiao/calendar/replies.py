@@ -89,7 +89,7 @@ def excuses_of_lecturers() -> Select[Reply]:
     """Select the replies of lecturers who cannot come to an event on its present day."""
     is_lecturer = and_(Lecturer.id == Event.lecturer_id, Lecturer.member_id == Reply.member_id)
     replies = select(Reply).join(Event, Reply.event_id == Event.id).join(Lecturer, is_lecturer)
-    return replies.where(Reply.answer == Answer.EXCUSED, Reply.is_for_now())
+    return replies.where(Reply.answer == Answer.EXCUSED, Reply.is_still_valid())
 
 
 def excuse_of_lecturer(event: Event) -> Reply | None:
@@ -182,7 +182,7 @@ def _current_sign_ups(event_id: int, *conditions: ColumnElement[bool]) -> Select
     return (
         select(SignUp)
         .join(Event, SignUp.event_id == Event.id)
-        .where(Event.id == event_id, SignUp.is_for_now(), *conditions)
+        .where(Event.id == event_id, SignUp.is_still_valid(), *conditions)
     )
 
 
@@ -197,7 +197,7 @@ def queued_event_ids(member_id: int | None) -> Sequence[int]:
 
 @built_once
 def _queues() -> Select[int]:
-    is_waiting = and_(SignUp.is_for_now(), SignUp.state == SignUpState.WAITING)
+    is_waiting = and_(SignUp.is_still_valid(), SignUp.state == SignUpState.WAITING)
     of_member = (
         select(Event.id).join(SignUp, SignUp.event_id == Event.id).where(SignUp.member_id == bindparam("member"))
     )

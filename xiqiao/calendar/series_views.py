@@ -18,11 +18,9 @@ from xiqiao.calendar.forms import (
     fill_planned_choices,
     planned_form_values,
     unit_choices,
-    units_by_ids,
-    units_to_join,
 )
 from xiqiao.calendar.models import Audience
-from xiqiao.calendar.queries import branches_below
+from xiqiao.calendar.queries import branches_below, units_by_ids, units_to_join
 from xiqiao.calendar.recurrence import WEEKS, Repeat, RepeatRule
 from xiqiao.calendar.series import (
     Series,
