@@ -45,7 +45,7 @@ def test_single_events_come_as_drafts_on_the_same_day_number_with_all_that_was_s
     assert (new.reply_until, new.artworks_until) == (None, None)
     assert [{unit.short_name for unit in new.units_as(part)} for part in Part] == [{"西一", "东一"}] * 2
     entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
-    assert (entry.act, entry.facts["count"]) == ("month.copied", 1)
+    assert (entry.act, entry.facts) == ("month.copied", {"old": "2026年9月", "new": "2026年10月", "count": 1})
 
 
 @pytest.mark.parametrize(
