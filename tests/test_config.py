@@ -42,7 +42,6 @@ def test_the_environment_stands_above_the_file(instance):
         ("https = true\nbackup_folder = /mnt/backup", {}, "第 2 行读不懂：backup_folder = /mnt/backup。.*英文双引号"),
         ("backup_folder = “/mnt/backup”", {}, "英文双引号"),
         ("backup_folder = true", {}, "backup_folder 要写在英文双引号里"),
-        ("backup_folder = '~/backup'", {}, "完整路径"),
         ("secret_key = 'x'", {}, "不认识的设置“secret_key”"),
         ('https = "yes"', {}, "https 只能是 true 或 false，不加引号"),
         ("trusted_proxies = true", {}, "trusted_proxies 只能是整数，不加引号"),

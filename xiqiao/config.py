@@ -108,8 +108,6 @@ def load_settings(environment: Mapping[str, str] = os.environ) -> Settings:
     url = values.get("database_url", "")
     if url and not url.startswith(("postgres://", "postgresql://", "postgresql+psycopg://")):
         raise BadSettings("DATABASE_URL 只支持 PostgreSQL，应以 postgresql:// 开头；使用 SQLite 时不要设置。")
-    if (folder := values.get("backup_folder")) and not Path(folder).is_absolute():
-        raise BadSettings("backup_folder 要写完整路径，例如 /mnt/backup。")
     return Settings(instance=instance, secret_key=_secret_key(instance), **values)
 
 

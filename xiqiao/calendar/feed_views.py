@@ -18,10 +18,12 @@ from xiqiao.calendar.feeds import (
     revoke_feed,
 )
 from xiqiao.calendar.ical import MEDIA_TYPE, render_event, render_feed, version_of
-from xiqiao.calendar.queries import units_at
+from xiqiao.calendar.models import Theme
+from xiqiao.calendar.queries import themes, units_at
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, outward_url, require
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
@@ -79,14 +81,19 @@ def index() -> Response:
     require("read_calendar")
     viewer = viewer_of(current_user)
     kinds = feed_kinds_for(viewer)
+    options = [(kind.value, kind.label) for kind in kinds]
     form = FeedForm(kind=kinds[0].value)
-    form.kind.choices = choices((kind.value, kind.label) for kind in kinds)
+    if request.method == "POST":  # a page that was drawn before an upgrade may still offer themes
+        options += [(f"theme-{theme.id}", theme.name) for theme in themes(today().year)]
+    form.kind.choices = choices(options)
 
     def make() -> Feed:
-        kind = FeedKind(form.kind.data)
+        name, _, theme_id = form.kind.data.partition("-")
+        kind = FeedKind(name)
+        theme = db.session.get(Theme, int(theme_id)) if theme_id else None
         paths = home_paths_by_kind(viewer).get(kind)
         unit = units_at(paths)[0] if paths else None
-        return make_feed(kind, by=current_user, at=now(), unit=unit, theme=None)
+        return make_feed(kind, by=current_user, at=now(), unit=unit, theme=theme)
 
     if form.accepts(make):
         say("地址有了，请按下面的步骤加到手机日历。")
