@@ -86,7 +86,7 @@ def table_read(name: str = "station") -> RubricDraft:
 
 def draft_received(name: str = "station") -> RubricDraft:
     return store_draft(
-        Category(name), f"{name} 指标表", table_read(name), source="党建办〔2026〕2号", by=account("lin"), at=now()
+        table_read(name), category=Category(name), name=f"{name} 指标表", source="党建办〔2026〕2号", **office()
     )
 
 

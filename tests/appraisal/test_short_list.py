@@ -183,6 +183,8 @@ def test_once_somebody_marked_the_words_alone_are_corrected_until_scoring_ends(c
     clerk.fill_in(f"{response}/edit", rubric_id=str(rubric))
     clerk.fill_in(response, f"{response}/advance")
     assert "门牌标识" in clerk.open(f"{response}/table"), "also where its table is chosen later"
+    clerk.fill_in(f"{response}/table", title_1="标识标牌")
+    assert "门牌标识" not in clerk.open(f"{response}/table")
 
 
 def test_marks_from_a_page_that_is_older_than_the_mended_table_are_kept_or_asked_again(clerk, place, in_db, visitor):

@@ -159,7 +159,7 @@ class TestInARound:
         round_.stage = Stage.DELIBERATING
         with refused("不能再变"):
             add_to_team(judge, stations[1], "一人生病", **office())
-        with refused("分组不能再改"):
+        with refused("不能再变"):
             dissolve_teams(round_, **office())
 
 

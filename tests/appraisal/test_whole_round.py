@@ -65,7 +65,9 @@ def workbook() -> bytes:
 def rubric_imported() -> RubricVersion:
     source_labels = {key: source.label for key, source in sources().items()}
     read = read_rubric(workbook(), "指标表.xlsx", source_labels)
-    draft = store_draft(Category.STATION, "站点指标表（导入）", read, source="党建办〔2026〕2号", **office())
+    draft = store_draft(
+        read, category=Category.STATION, name="站点指标表（导入）", source="党建办〔2026〕2号", **office()
+    )
     lines = [answered_draft(line, list(source_labels)).as_stored for line in draft.lines]
     name = finish_draft(draft, lines, drawn_from=draft.version, **office()).name
     db.session.commit()

@@ -128,10 +128,9 @@ def _review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[
     may_keep = bool(step and may("keep_review", round_))
     minute = latest_minute(round_)
     ties = tied_groups(round_) if may_keep and is_current else []
-    lines = lines_by_station(results)
     return {
         "results": results,
-        "lines": [(line, next_star_text(line.result.derivation, round_.rules)) for line in lines],
+        "lines": [(line, next_star_text(line.result.derivation, round_.rules)) for line in lines_by_station(results)],
         "may_keep": may_keep,
         "is_review": is_review,
         "can_sign": may_keep and is_current and (is_review or not step_blockers(round_, today())),

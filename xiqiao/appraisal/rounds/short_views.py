@@ -51,16 +51,15 @@ def choose() -> Response:
     upload = read_upload(ChooseForm)
     if draft := upload.draft:
         source = shortened(upload.name or draft.name, 200)
-        store_draft(category_of(draft), draft.name, draft, source=source, by=current_user, at=now())
+        store_draft(draft, category=category_of(draft), name=draft.name, source=source, by=current_user, at=now())
         return go("short.begin_with_own", draft_id=draft.id)
     form = upload.form
     if upload.headings:
         return page("appraisal/short_columns.html", form.status, form=form, headings=upload.headings)
     rubrics = db.session.scalars(whole_rubrics()).all()
-    rounds_by_rubric = uses_of_rubrics()
     drafts = db.session.scalars(newest_drafts().limit(MOST_DRAFTS)).all()
     return page(
-        "appraisal/short_choose.html", form.status, form=form, rubrics=rubrics, uses=rounds_by_rubric, drafts=drafts
+        "appraisal/short_choose.html", form.status, form=form, rubrics=rubrics, uses=uses_of_rubrics(), drafts=drafts
     )
 
 

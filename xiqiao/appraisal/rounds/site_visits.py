@@ -110,8 +110,7 @@ def postpone_days(
         _refuse_past(day.event.day + delay, at, field="days")
     for day in days:
         event = day.event
-        starts_at = event.starts_at + delay
-        move_event(event, starts_at=starts_at, ends_at=event.ends_at + delay, reason=reason, by=by, at=at)
+        move_event(event, starts_at=event.starts_at + delay, ends_at=event.ends_at + delay, reason=reason, by=by, at=at)
         if event.state is EventState.DRAFT:  # drafts send no messages; judges read the reason on their pages
             event.reason = reason
     record("tour.put_off", by=by, about=days[0].round.reference, count=len(days), days=by_days, reason=reason)

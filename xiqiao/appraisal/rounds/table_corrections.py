@@ -7,8 +7,7 @@ from datetime import datetime
 from sqlalchemy import exists, or_, select
 
 from xiqiao.appraisal.models import Inapplicable, Round, Sample, SelfMark, Station
-from xiqiao.appraisal.rubrics.comparison import difference
-from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric
+from xiqiao.appraisal.rubrics.drafts import DraftLine, lines_of, make_rubric
 from xiqiao.appraisal.rubrics.models import RubricVersion, whole_rubrics
 from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.sheets.queries import apply_wording, is_marked
@@ -17,7 +16,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 
-#: Figures in the text of a table: digits, and Chinese numerals before 分, as in 扣半分.
+#: Digits, and Chinese numerals before 分, as in 扣半分. 十分满意 matches too; 缺两项 does not.
 FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=分)")
 
 
@@ -82,11 +81,10 @@ def correct_table(
     """Give the round a corrected version of its table, if any line differs."""
     round_.check_version(drawn_from)
     refuse(why_not_change_figures(round_))
-    old_rubric = reworded_rubric(round_)
-    new_rubric = make_rubric(old_rubric.category, old_rubric.name, lines, source=old_rubric.source, by=by, at=at)
-    _, _, changes = difference(old_rubric.indicators, new_rubric.indicators)
-    if changes:
-        round_.rubric = new_rubric
+    rubric = reworded_rubric(round_)
+    if changes := [line for line, old_line in zip(lines, lines_of(rubric), strict=True) if line != old_line]:
+        round_.rubric = make_rubric(rubric.category, rubric.name, lines, source=rubric.source, by=by, at=at)
+        round_.wording = {}  # the lines include it
         round_.bump()
-        names = "、".join(indicator.name for indicator in changes)
+        names = "、".join(f"{line.number} {line.title}" for line in changes)
         record("round.table_mended", by=by, about=round_.reference, what=names)

@@ -8,7 +8,7 @@ from sqlalchemy import delete, select
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.models import Assignment, Recusal, RecusalState
-from xiqiao.appraisal.rounds.panel import BEFORE_SCORING, invite_panel_anew, refuse_after_scoring
+from xiqiao.appraisal.rounds.panel import invite_panel_anew, refuse_after_scoring
 from xiqiao.appraisal.rounds.queries import absences_of, exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.rounds.recusals import propose_recusals
 from xiqiao.appraisal.sheets.queries import is_marked
@@ -143,7 +143,8 @@ def add_to_team(judge: Judge, station: Station, reason: str, *, by: Person, at: 
 
 def _refuse_marked(round_: Round) -> None:
     """Refuse to change the teams once a judge has entered a mark."""
-    if round_.stage not in BEFORE_SCORING and (not round_.switches.scores or is_marked(round_)):
+    refuse_after_scoring(round_)
+    if is_marked(round_):
         raise RuleBroken("已经有评委打分，分组不能再改。可以给缺评委的站点加派评委。")
 
 

@@ -29,23 +29,22 @@ KIND_LABELS = {
 }
 #: The field `figure` holds the points per occurrence for these kinds, and the step for all others.
 PER_OCCURRENCE = (IndicatorKind.DEDUCT, IndicatorKind.COUNT, IndicatorKind.BONUS, IndicatorKind.MALUS)
-SCALING_LABEL = "就按这些分，折成 100 分"
 
 
 def with_points(lines: Sequence[DraftLine], form_data: Mapping[str, str]) -> list[DraftLine]:
     """Fill in missing points from the form, and parse the criteria of those lines again."""
-    return [_with_points(line, form_data.get(f"most_{line.row}")) if line.lacks_points else line for line in lines]
+    return [_with_points(line, form_data.get(f"most_{line.row}", "")) if line.lacks_points else line for line in lines]
 
 
-def _with_points(line: DraftLine, points: str | None) -> DraftLine:
+def _with_points(line: DraftLine, points: str) -> DraftLine:
     with suppress(ValueError):  # the field shows its error
-        return replace(line, scale=replace(line.scale, most=points_from(points or ""))).as_worded
+        return replace(line, scale=replace(line.scale, most=points_from(points))).as_worded
     return line
 
 
 def table_form(base: type[Form], lines: Sequence[DraftLine], **options: Any) -> Form:
     """Build the form. Each line has fields for corrections, and a question if its criteria are unclear."""
-    fields: dict[str, Any] = {"is_scaled": BooleanField(SCALING_LABEL)}
+    fields: dict[str, Any] = {"is_scaled": BooleanField("就按这些分，折成 100 分")}
     defaults: dict[str, Any] = {}
     for line in lines:
         row = line.row
@@ -100,7 +99,9 @@ def _changed_line(form: Form, line: DraftLine) -> DraftLine:
     names = ("title", "text", "most", "kind", "figure", "cap")
     values = {name: form[f"{name}_{line.row}"].data or "" for name in names}
     most = points_from(values["most"]) if values["most"] else line.scale.most
-    changed_line = replace(line, title=values["title"], text=values["text"], scale=replace(line.scale, most=most))
+    only = line.scale.only if most <= line.scale.most else ()  # else nobody could give the full points
+    scale = replace(line.scale, most=most, only=only)
+    changed_line = replace(line, title=values["title"], text=values["text"], scale=scale)
     kind = IndicatorKind(values["kind"]) if values["kind"] else line.kind
     answer = form[f"answer_{line.row}"].data if f"answer_{line.row}" in form else ""
     proposals = {str(number): proposal for number, proposal in enumerate(line.reading.proposals)} if answer else {}
@@ -122,7 +123,8 @@ def _changed_scale(line: DraftLine, kind: IndicatorKind | None, *, figure: str, 
     if kind is IndicatorKind.TIER:
         return replace(scale, tiers=scale.tiers or PROPOSED_TIERS)
     if kind in (IndicatorKind.MANUAL, IndicatorKind.AUTO):
-        scale = replace(scale, step=points_from(figure) if figure else PROPOSED_STEP)
+        step = points_from(figure) if figure else PROPOSED_STEP
+        scale = replace(scale, step=step, only=scale.only if scale.step in (None, step) else ())
     elif kind in PER_OCCURRENCE:
         scale = replace(scale, per=points_from(figure) if figure else None)
     return _with_cap(scale, cap) if kind is IndicatorKind.DEDUCT else scale

@@ -232,7 +232,7 @@ class RubricDraft(Model, Versioned):
 
 
 def store_draft(
-    category: Category, name: str, draft: RubricDraft, *, source: str, by: Person, at: datetime
+    draft: RubricDraft, *, category: Category, name: str, source: str, by: Person, at: datetime
 ) -> RubricDraft:
     """Store a draft that the importer returned, until somebody has checked it."""
     draft.category = category

@@ -107,9 +107,9 @@ def upload() -> Response:
     form = uploaded.form
     if uploaded.draft:
         draft = store_draft(
+            uploaded.draft,
             category=Category(form.category.data),
             name=form.name.data,
-            draft=uploaded.draft,
             source=form.source.data,
             by=current_user,
             at=now(),
