@@ -202,6 +202,7 @@ class TestThePage:
             lin.fill_in(f"{path}/{page}", reason="补位", **fields)
             assert in_db(lambda: [judge.name for judge in loaded(1).active_judges if judge.is_chair]) == [chair]
         assert in_db(lambda: [judge.background for judge in loaded(1).judges[-2:]]) == ["群众"] * 2
+        assert visitor("ashen").open("/log").words.count("补位") == 3
 
 
 class TestDeclaring:
@@ -251,10 +252,9 @@ def test_the_office_notes_who_was_not_there_at_several_stations_at_once(visitor,
     key, (first, second) = round_of_gu(Stage.SCORING)
     zhou = visitor("zhou")
     path = f"/rounds/{key}/panel/absences/new"
-    page = zhou.open(path)
-    judge = page.first_choice("judge_id")
-    assert zhou.submit(page, path, judge_id=judge, reason="大雨").status == 422
-    zhou.submit(page, path, judge_id=judge, stations=[str(first), str(second)], reason="大雨", status=303)
+    page = zhou.open(f"{path}?judge=1")
+    assert zhou.submit(page, path, reason="大雨").status == 422
+    zhou.submit(page, path, stations=[str(first), str(second)], reason="大雨", status=303)
     page = zhou.open(f"/rounds/{key}/panel")
     assert "未到站 1，计 5 名" in page
     assert "评委a，东二服务站：大雨 （周小敏登记）" in page.words

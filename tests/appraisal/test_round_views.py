@@ -48,6 +48,7 @@ OFFERED = {
     announced: {
         "lin": f"{PANEL} 退回评分表 {SHEETS} 公示稿 异议 得分和评分底稿 评委诊断 登记加分 登记减分 登记一票否决",
         "feng": "看公示",
+        "judge-b": f"看公示 {PANEL} {SHEETS}",
     },
 }
 
@@ -149,6 +150,10 @@ class TestPlanning:
         assert "不得开展创建示范活动" in page
         assert word in page
 
+    def test_warns_of_a_campaign_in_the_name_of_the_table(self, lin, in_db):
+        in_db(lambda: planned(rubric=rubric_made(name="示范站创建考评表")).id)
+        assert "指标表的名称" in lin.open("/rounds/1")
+
 
 class TestChanging:
     def test_ends_when_the_round_opens(self, lin, in_db):
@@ -216,6 +221,8 @@ class TestMovingOn:
         lin.submit(page, "/rounds/1/advance", status=409)
         assert stored(in_db).stage is Stage.APPLYING, "a page of yesterday moves nothing"
         assert lin.open("/rounds/1/advance", 303).location == "/rounds/1", "an old address"
+        page = lin.open("/rounds/1")
+        assert [lin.submit(page, "/rounds/1/back").status, stored(in_db).stage] == [303, Stage.PREPARING]
 
     def test_leads_to_what_stands_against_it(self, lin, in_db):
         in_db(lambda: planned(rubric=None).id)

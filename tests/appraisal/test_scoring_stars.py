@@ -149,6 +149,7 @@ class TestTheRulesOfARound:
         assert list(replace(THRESHOLDS, most=100).why_not(frozenset())) == []
         last_by_total = replace(QUOTAS, stars=(*QUOTAS.stars[:2], Star(3, None)), most=9)
         assert list(last_by_total.why_not(frozenset())) == []
+        assert [replace(THRESHOLDS, most=3).ranks(count) for count in (3, 4)] == [False, True]
 
     @pytest.mark.parametrize(
         ("change", "word"),
