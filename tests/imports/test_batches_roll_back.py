@@ -46,6 +46,9 @@ def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, 
     import_all(second, office)  # uploaded earlier, and confirmed later
     with pytest.raises(RuleBroken, match="1 处"):
         roll_back(first, by=office(), at=now())
+    third = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000007"]]))
+    import_all(third, office)
+    roll_back(third, by=office(), at=now())
     for batch, joined, phone in ((second, "2005-07-02", "13900000009"), (first, "2005-07-01", "13900000001")):
         roll_back(batch, by=office(), at=now())
         db.session.commit()

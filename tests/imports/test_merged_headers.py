@@ -44,9 +44,11 @@ def test_nothing_is_kept_of_an_address_on_two_columns(take_in):
     rows = [["姓名", "性别", "家庭住址", None], ["陆阿金", "女", "甲巷", "九十九号"]]
     batch = take_in(book(rows, "东二", lambda page: page.merge_cells("C1:D1")))
     assert "九十九" not in sheets_path(batch.id).read_text("utf-8")
+    batch = take_in(book([rows[0], [None, None, "村", "门牌"], rows[1]], "东二"))
+    assert "九十九" not in sheets_path(batch.id).read_text("utf-8")
 
 
-@pytest.mark.parametrize("header", ["家庭住址", "住  址", "家庭地址", "现居住地", "居住地", "常住地址", "家庭详细地址"])
+@pytest.mark.parametrize("header", ["家庭住址", "住  址", "通讯地址", "现居住地", "居住地", "常住地址", "家庭详细地址"])
 @pytest.mark.parametrize("other_headers", [["姓名", "性别"], ["甲", "乙"]])
 def test_no_address_is_stored_however_it_is_written(take_in, other_headers, header):
     batch = take_in(book([[*other_headers, header], ["陆阿金", "女", "现住址：樵东村三巷5号"]], "东二"))

@@ -44,6 +44,11 @@ def test_a_plain_list_is_read(read):
     assert (rows[0].sheet, rows[0].number, findings) == ("东一", 2, [])
 
 
+def test_a_wider_second_table_does_not_hide_the_first(read):
+    rows, _ = read([HEAD, HE, [*HEAD, "备注"], LU])
+    assert names(rows) == ["陆阿金", "卢阿银"]
+
+
 def test_subtotals_of_excel_are_no_rows(read):
     counted = [["东一 计数", 1], ["总计数", 1]]
     rows, findings = read([["所在支部", *HEAD], ["东一", *HE], *counted, ["东一 计数", *LU]])

@@ -112,8 +112,7 @@ def names_of_list(batch: Batch, sheet: str) -> tuple[str, ...]:
 def _settled_finding(finding: RowFinding, *, struck_answer: str, is_included: bool) -> RowFinding:
     """Turn an error into a warning if the user included this row, or all rows that are struck out."""
     is_struck = finding.kind == FindingKind.STRUCK
-    is_left_out = finding.kind in LEFT_OUT_SENTENCES
-    if is_left_out and (is_included or (is_struck and struck_answer == IS_READ)):
+    if finding.kind in LEFT_OUT_SENTENCES and (is_included or (is_struck and struck_answer == IS_READ)):
         return finding._replace(level=WARNING, sentence=READ_ANYWAY_SENTENCES[finding.kind], kind="")
     return finding._replace(kind=FindingKind.LEFT_OUT) if is_struck and struck_answer else finding
 

@@ -118,8 +118,7 @@ def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
     refuse_unless(batch, BatchState.CONFIRMED, sentence="只有已导入的批次可以撤回。")
     importer = importers()[batch.kind]
     traces = traces_of(batch)
-    obstacles = importer.why_not_undo(traces)
-    if obstacles:
+    if obstacles := importer.why_not_undo(traces):
         raise RuleBroken(f"导入之后又有改动，不能整批撤回（{len(obstacles)} 处）。")
     try:
         with db.session.begin_nested():
@@ -178,20 +177,22 @@ def is_left_behind() -> ColumnElement[bool]:
 def _renew_earlier_traces(batch: Batch, traces: Sequence[dict[str, Any]]) -> None:
     """Update the record versions in the traces of batches that were confirmed earlier, so that they can be rolled back.
 
-    The version of each updated record rose by two: once by this batch, and once by its roll-back.
+    An import and a roll-back each raise a version by one. A renewed trace keeps its first version as "written".
     """
-    old_versions = {trace["id"]: trace["version"] - 1 for trace in traces if "old" in trace}
-    if not old_versions:
-        return
+    new_versions = {
+        (trace["id"], trace.get("written", trace["version"]) - 1): trace["version"] + 1
+        for trace in traces
+        if "old" in trace
+    }
     earlier_rows = (
         select(StagedRow.id, StagedRow.trace)
         .join(Batch)
         .where(Batch.kind == batch.kind, Batch.state == BatchState.CONFIRMED)
     )
     new_traces = [
-        {"id": row_id, "trace": trace | {"version": trace["version"] + 2}}
+        {"id": row_id, "trace": {"written": trace["version"]} | trace | {"version": version}}
         for row_id, trace in db.session.execute(earlier_rows)
-        if trace and trace["version"] == old_versions.get(trace["id"])
+        if trace and (version := new_versions.get((trace["id"], trace["version"])))
     ]
     if new_traces:
         db.session.execute(update(StagedRow), new_traces)

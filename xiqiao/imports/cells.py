@@ -35,10 +35,8 @@ MONTH_WITHOUT_ZERO = re.compile(r"(19\d\d|20[0-2]\d)([1-9])", re.ASCII)
 EXACT_DIGITS = 15
 #: Numbers that a program cut off: 1.39E+10, ########.
 CUT_NUMBER = re.compile(r"-?\d(\.\d+)?E\+\d\d+|#{3,}", re.ASCII)
-#: Whole numbers with a point: 40.0.
-WHOLE_WITH_POINT = re.compile(r"(\d+)\.0", re.ASCII)
 #: Web pages export a day as 23:59:17 of the day before, by Shanghai's time zone of 1900.
-LATE_EVENING = re.compile(r"(\S+) 23:59:(?!00)\d\d", re.ASCII)
+LATE_EVENING = re.compile(r"(\S+) 23:59:(?!00|59)\d\d", re.ASCII)
 YEAR_MONTH = re.compile(r"(19|20)\d\d\.(\d{1,2})")
 MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 #: English dates: 5-Mar-26 and March 5, 2026. Excel and WPS write 2005-7 as Jul-05 in a .csv.
@@ -157,7 +155,7 @@ def _as_line(text: str) -> str:
         raise ValueError("这是网页按格林尼治时间写的，可能差一天，请改成 2026-7-1 这样的日期。")
     if CUT_NUMBER.fullmatch(line):
         raise ValueError("这是表格没有显示全的数字，请把这一列拉宽、设为文本，再保存一次。")
-    return WHOLE_WITH_POINT.sub(r"\1", line) if line.endswith(".0") and WHOLE_WITH_POINT.fullmatch(line) else line
+    return re.sub(r"^([0-9]+)\.0$", r"\1", line)  # 40.0 is 40
 
 
 def shown_text(cell: Any) -> str:
@@ -335,7 +333,7 @@ def phone(cell: Any) -> Value:
     """
     cell_text = text_of(cell)
     numbers = [number for part in re.split(r"[\n/]", str(cell)) if (number := phone_digits(part))]
-    if len(numbers) > 1:
+    if len(numbers) > 1 and not re.fullmatch(r"0\d{2,3}", numbers[0]):  # 0757/86881234 is one number
         first_mobile = max(numbers, key=lambda number: number[0] == "1" and len(number) == 11)
         return Mended(str(phone(first_mobile)), f"表里有{'、'.join(numbers)}，只读了这一个。")
     mobiles = SEVERAL_PHONES.fullmatch(re.sub(r"[\s-]", "", plain_signs(cell_text)))
@@ -350,7 +348,7 @@ def phone(cell: Any) -> Value:
         raise ValueError(f"手机号有 11 位，这里是 {len(digits)} 位。")
     if mobiles:
         return Mended(digits, "表里有两个号码，取了前一个。")
-    is_same = re.sub(r"\D", "", digits) == re.sub(r"\D", "", cell_text.removesuffix(".0"))
+    is_same = digits == re.sub(r"\D", "", cell_text.removesuffix(".0"))
     return digits if is_same else Mended(digits, f"表里是 {cell_text}")
 
 

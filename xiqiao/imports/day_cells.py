@@ -38,8 +38,10 @@ YEARLESS = re.compile(
 DAY_AS_NUMBER = re.compile(r"\d{1,2}\.(?!0$)\d{1,2}", re.ASCII)
 #: Month in Chinese numerals: 三月, 十二月份.
 MONTH_IN_WORDS = re.compile(r"^(十[一二]?|[一二三四五六七八九])(?=月)")
-#: Year in a title: 2027年1月, 2027计划, 2027年3月1日至7日. File numbers (〔2026〕12号) and single days do not match.
-YEAR = re.compile(r"(?<!\d)(20\d\d)(?!\d|[〕\])]\d*号|[-./]\d\d?(?!\d)|年\d+月\d+日?(?![-~至到\d日]))", re.ASCII)
+#: Year in a title: 2027年1月, 2027计划, 2027年3月1日至7日. 〔2026〕12号, 2000万元 and single days do not match.
+YEAR = re.compile(
+    r"(?<!\d)(?!2000[^年])(20\d\d)(?!\d|[〕\])]\d*号|[-./]\d\d?(?!\d)|年\d+月\d+日?(?![-~至到\d日]))", re.ASCII
+)
 #: Year in Chinese numerals: 二〇二七.
 YEAR_IN_WORDS = re.compile("二[〇○零一二三四五六七八九]{3}")
 FIGURES = str.maketrans("〇○零一二三四五六七八九", "000123456789")
@@ -114,7 +116,7 @@ def day_by_weekday(cell: Any) -> Value:
 
 
 def days_and_hours(cell: Any) -> Value:
-    """Read a cell as `day_and_hours` does, or a range of days as "2027-09-10/2027-09-12"."""
+    """Read a cell as `day_and_hours` does, or a range of days as "2027-09-10/2027-09-12", ignoring its weekdays."""
     text = re.sub(r"\s", "", plain_signs(cell)) if isinstance(cell, str) else ""
     days = SEVERAL_DAYS.fullmatch(WEEKDAY.sub("", text))
     if days is None:
@@ -122,7 +124,7 @@ def days_and_hours(cell: Any) -> Value:
     year, month, day, to_year, to_month, to_day = (int(figures or 0) for figures in days.groups())
     first = PartialDate(year, month, day)
     last = PartialDate(to_year or year, to_month or month, to_day)
-    if last.first < first.first and not to_year and to_month:  # 12月30日至1月2日
+    if not to_year and 0 < to_month < month:  # 12月30日至1月2日
         last = PartialDate(year + 1, to_month, to_day)
     if last.first <= first.first:
         raise ValueError("结束日期不晚于开始日期，请核对。")

@@ -168,13 +168,12 @@ def _write_row(
 
 def _count_lines(value: Value, width: int) -> int:
     """Return how many lines a value takes in a column of this width. Only Excel would fit the height by itself."""
-    text = "" if value is None else str(value)
-    return sum(max(1, ceil(_text_width(line) / width)) for line in text.split("\n"))
+    return sum(max(1, ceil(_text_width(line) / width)) for line in str(value or "").split("\n"))
 
 
 def _text_width(value: Value) -> int:
     """Return the width of a value in Excel's unit, about one digit. A Chinese character is two."""
-    lines = ("" if value is None else str(value)).split("\n")
+    lines = str(value or "").split("\n")
     return max(sum(1 if ord(character) < FIRST_WIDE_CHARACTER else 2 for character in line) for line in lines)
 
 
@@ -200,9 +199,7 @@ def list_workbook(importer: Importer, records: Iterable[Any] = ()) -> bytes:
         dimension.number_format = "@"
         choices_text = ",".join(column.choices)
         if choices_text and len(choices_text) <= LONGEST_CHOICES:
-            validation = DataValidation(
-                "list", formula1=f'"{choices_text}"', allow_blank=True
-            )  # accepts other values too
+            validation = DataValidation("list", formula1=f'"{choices_text}"', allow_blank=True)
             validation.add(f"{letter}2:{letter}{max(LINES_WITH_CHOICES, len(rows) + 1)}")
             worksheet.add_data_validation(validation)
     explanations = [["整张表", "", importer.explanation, ""]]

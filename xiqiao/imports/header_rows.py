@@ -9,7 +9,7 @@ from typing import Any
 from openpyxl.utils import get_column_letter
 
 from xiqiao.imports.cells import shown_text
-from xiqiao.imports.columns import HEADER_WITHIN, Header, Headers, plain_header, spaceless
+from xiqiao.imports.columns import HEADER_WITHIN, Header, HeaderMatcher, plain_header, spaceless
 from xiqiao.imports.workbook import RawSheet
 
 #: Answer to `header_question` for a sheet without a header.
@@ -27,7 +27,7 @@ def header_question(sheet: str) -> str:
     return f"“{sheet}”的表头在哪一行？"
 
 
-def find_header(sheet: RawSheet, headers: Headers) -> Header | None:
+def find_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     """Return the header that the user chose, else the rows that name most columns; None if there is no table."""
     if answer := headers.answers.get(spaceless(header_question(sheet.name))):
         return _chosen_header(sheet, headers, answer)
@@ -44,7 +44,7 @@ def find_header(sheet: RawSheet, headers: Headers) -> Header | None:
     return replace(header, last=max(ends)) if len(ends) * 2 >= len(header.columns) else header
 
 
-def _chosen_header(sheet: RawSheet, headers: Headers, answer: str) -> Header | None:
+def _chosen_header(sheet: RawSheet, headers: HeaderMatcher, answer: str) -> Header | None:
     """Return the header in the row that the user chose. Without a header row, the columns are named by letters."""
     levels: dict[int, tuple[str, ...]]
     if answer == NO_HEADER_ROW:
@@ -55,20 +55,22 @@ def _chosen_header(sheet: RawSheet, headers: Headers, answer: str) -> Header | N
         last = first - 1
         levels = {index: (f"{get_column_letter(index + 1)}列",) for index in range(width)}
     else:
-        first = int(answer)
-        last = first
+        first = last = int(answer)
         texts = _texts_of_row(sheet, first, sheet.by_number.get(first, []))
         levels = {index: (word,) for index, word in texts.items()}
     return Header(first=first, last=last, levels=levels, columns=headers.columns_of(levels)) if levels else None
 
 
-def _best_header(sheet: RawSheet, headers: Headers) -> Header | None:
+def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     """Return the rows at the top of the sheet that name most columns; None if they name too few."""
     best = None
     best_rank = (False, 0, 0, 0, 0)
     rows = sheet.rows[: HEADER_WITHIN + 1]
     row_texts = [_texts_of_row(sheet, number, cells) for number, _, cells in rows]
     for last in range(len(rows)):
+        best_texts = {best.levels[index][-1] for index in best.columns} if best and best_rank[0] else set()
+        if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:  # a second table begins
+            break
         for level_count in range(1, min(last + 1, LEVELS_MOST) + 1):
             first = last + 1 - level_count
             if any(_is_title(texts, row_texts[first : last + 1]) for texts in row_texts[first:last]):

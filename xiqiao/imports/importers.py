@@ -74,6 +74,7 @@ class Confirmed:
 
 
 #: Function that writes the prepared records. For each outcome it returns a trace: the data that `undo` needs.
+#: A trace has the "id", "version" and "title" of its record, and "old" if the record existed before.
 Write = Callable[[], list[dict[str, Any]]]
 
 

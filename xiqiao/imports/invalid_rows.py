@@ -19,9 +19,8 @@ MARKED_MOST = 20
 
 def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
     """Add an error for each sign that the row is not valid any more, or not yet."""
-    number = row.number
     for index, header in table.state_headers.items():
-        cell = table.cell(number, index, cells)
+        cell = table.cell(row.number, index, cells)
         word = spaceless(shown_text(cell))
         if word and is_invalid_state(header, word):
             kind = _left_out_kind(table, word)
@@ -33,9 +32,8 @@ def note_invalid(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
 
 def _note_end_words(table: SheetTable, row: Row, cells: Sequence[Any]) -> None:
     """Add an error for each cell outside the columns of states that has a word such as 已转出 or 取消."""
-    number = row.number
     width = max(len(cells), *table.header_texts) + 1
-    full_cells = [table.cell(number, index, cells) for index in range(width)]
+    full_cells = [table.cell(row.number, index, cells) for index in range(width)]
     ends = find_end_words(full_cells, of_people=table.headers.is_of_people, of_members=table.headers.is_of_members)
     for index, word in ends:
         header = table.header_texts.get(index, "")

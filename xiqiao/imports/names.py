@@ -46,12 +46,8 @@ def is_within(word: str, name: str) -> bool:
     Parts that are `COMMON` to many organisations are ignored.
     """
     characters = COMMON.sub("", word)
-    position = 0
-    for character in characters:
-        position = name.find(character, position) + 1
-        if position == 0:
-            return False
-    return bool(characters)
+    rest_of_name = iter(name)
+    return characters != "" and all(character in rest_of_name for character in characters)
 
 
 def remove_remarks(rows: Sequence[Row], place_of: Callable[[Row], Hashable]) -> None:
@@ -66,14 +62,9 @@ def remove_remarks(rows: Sequence[Row], place_of: Callable[[Row], Hashable]) -> 
         if name in noted_names:
             namesakes[place_of(row), name].append(row)
     for group in namesakes.values():
-        people = [(str(row.values["name"]), _birth_month(row)) for row in group]
+        people = [(str(row.values["name"]), str(row.values.get("birth") or "")[: len("1986-07")]) for row in group]
         for row, (name, birth) in zip(group, people, strict=True):
             other_births = {other_birth for other, other_birth in people if unspaced(other) != unspaced(name)}
             is_remark_needless = not other_births or (birth and other_births.isdisjoint(("", birth)))
             if is_remark_needless:
                 row.values["name"] = name.partition("（")[0]
-
-
-def _birth_month(row: Row) -> str:
-    """Return the month of birth as 1986-07; "" if it is unknown."""
-    return str(row.values.get("birth") or "")[: len("1986-07")]

@@ -5,8 +5,9 @@ from dataclasses import replace
 from typing import Any
 
 from xiqiao.core import phones
+from xiqiao.core.characters import plain_signs
 from xiqiao.imports.cells import shown_text
-from xiqiao.imports.columns import HEADER_WITHIN, Header, Headers, plain_header
+from xiqiao.imports.columns import HEADER_WITHIN, Header, HeaderMatcher, plain_header
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import forbidden_word
 from xiqiao.imports.layout import UnreadLayout, unread_layout
@@ -23,7 +24,7 @@ LONG_NUMBER = {"long": True}
 TWO_PHONES = re.compile(r"(?<!\d)(1[3-9]\d{9})(1[3-9]\d{9})(?!\d)")
 
 
-def without_private_data(sheet: RawSheet, headers: Headers) -> RawSheet:
+def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
     """Empty the columns of ID numbers and addresses, and remove ID numbers from all other cells.
 
     The header of such a column is kept, so that the preview can say why the column is not read.
@@ -49,24 +50,22 @@ def without_private_data(sheet: RawSheet, headers: Headers) -> RawSheet:
 
 def _forbidden_indexes(sheet: RawSheet, header: Header | None) -> set[int]:
     """Return the columns that are never read. Without a header, any of the first rows may name them."""
-    header_rows = {number for number, _, _ in sheet.rows[: HEADER_WITHIN + 1]}
-    if header:
-        header_rows &= {*range(header.first, header.last + 1)}
     indexes = {
         index
-        for number, _, cells in sheet.rows
-        if number in header_rows
+        for number, _, cells in sheet.rows[: HEADER_WITHIN + 1]
+        if header is None or header.first <= number <= header.last
         for index, cell in enumerate(cells)
         if forbidden_word(shown_text(cell))
     }
-    for top, left, _, right in sheet.merged:
-        if header and top in header_rows and left - 1 in indexes:
-            indexes |= {*range(left - 1, right)}
+    if header:  # a header may span several columns
+        indexes |= {index for index, levels in header.levels.items() if any(map(forbidden_word, levels))}
     return indexes
 
 
 def _without_id_number(cell: Any) -> Any:
     if isinstance(cell, str) and len(cell) >= ID_DIGITS:
         phones_apart = TWO_PHONES.sub(r"\1、\2", cell)  # two phones that are run together look like an ID number
-        return ID_NUMBER.sub("", phones_apart)
+        text = ID_NUMBER.sub("", phones_apart)
+        plain_text, count = ID_NUMBER.subn("", plain_signs(text))  # other dashes, or invisible characters
+        return plain_text if count else text
     return LONG_NUMBER if isinstance(cell, int | float) and abs(cell) >= 10 ** (ID_DIGITS - 1) else cell

@@ -1,7 +1,7 @@
 """Find unusual remarks, such as 上山了, which may say that a member has died or left.
 
-Clear words for this keep the row out (`row_states`). Any other remark is shown to the user unless it is ordinary, that
-is, unless each of its parts has one of `ORDINARY_WORDS` and no word of leaving.
+Clear words for this keep the row out (`row_states`). Any other remark is shown to the user, unless each of its parts
+has one of `ORDINARY_WORDS` and no word of leaving.
 """
 
 import re
@@ -28,15 +28,15 @@ ORDINARY_WORDS = re.compile(
 #: Remarks on people who do not belong to the branch yet: 关系未转来, 待接收, 调整到第二支部.
 NOT_YET_HERE = re.compile(
     r"(未|没有?|待|尚|等)(办理?)?([转迁调]入|[转迁调]来|接[收转]|批准|到位|核实|确认)|(关系|档案|手续|转入).{0,6}(未|没|待(?!补))"
-    r"|(调整?|划|编|[合归]?并)(到|入|至|给)(?!本|我).*(支部|总支|党委|村|社区|镇|街道)"
+    r"|(调整?|划|编|转|[合归]?并)(到|入|至|给)(?!本|我).*(支部|总支|党委|村|社区|镇|街道)"
 )
 #: Remarks on people who may have left.
 LEAVING = re.compile(
-    r"[走离迁搬移转调去辞逝亡故死撤销]|不在|不再|没|积极分子|发展对象|申请|群众|团员|失联|联系不上|找不到|开除|停|出国|出境|外嫁|嫁[到往]|享年|火化"
+    r"[走离迁搬移转调去辞逝亡故死撤销]|不在|不再|没|积极分子|发展对象|申请|群众|团员|失联|联系不上|找不到|开除|停|出国|出境|外嫁|嫁[到往]|享年|不治|判刑|火化"
 )
 REMARK_AFTER_NAME = re.compile(r"\(([^()]+)\)$")
 #: Remarks without meaning: only figures and signs, or words such as 无.
-MEANINGLESS = re.compile(r"[\d\W_]*|[是否无有在男女大小√×xX]+|同上|暂?无|没有")
+MEANINGLESS = re.compile(r"[\d\W_]*|[是否无有在男女大小√×xX]+|暂?无|没有")
 #: Most characters of a name. A longer text has a remark too: 丁一平走了.
 LONGEST_NAME = 4
 

@@ -26,7 +26,7 @@ def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any
             sentence = f"{column.label}有{len(values)}个，和旁边的对不上，请一行写一个。"
             table.note(ERROR, sentence, number=number, index=index, cell=cell)
             return []
-    if len(rows) > 1 and any(column.read is person_name for column in table.columns.values()):
+    if len(rows) > 1 and table.headers.is_of_people:
         _share_out_phones(table, number, cells=cells, rows=rows)
     return rows
 
@@ -38,12 +38,17 @@ def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows
     """
     name_indexes = [index for index, column in table.columns.items() if column.read is person_name]
     names = {shown_text(table.cell(number, index, row)) for index in name_indexes for row in rows}
+    is_split_by_lines = any(
+        "\n" in str(table.cell(number, index, cells))
+        for index, column in table.columns.items()
+        if column.separator or column.split
+    )
     for index, column in table.columns.items():
         cell = cells[index] if index < len(cells) else None
         if column.separator or column.split or cell is None:
             continue
         parts = [part.strip() for part in re.split(r"[、，,;；/\n]", str(cell))]
-        if len(parts) == len(rows) and (column.key == "phone" or "\n" in str(cell)):
+        if len(parts) == len(rows) and (column.key == "phone" or (is_split_by_lines and "\n" in str(cell))):
             for row, part in zip(rows, parts, strict=True):
                 row[index] = part
         elif column.key == "phone" and len(names) > 1:

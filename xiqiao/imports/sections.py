@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from xiqiao.imports.cells import shown_text
-from xiqiao.imports.columns import Column, Header, Headers, spaceless
+from xiqiao.imports.columns import Column, Header, HeaderMatcher, spaceless
 from xiqiao.imports.remarks import LONGEST_NAME
 from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.workbook import RawSheet
@@ -55,7 +55,7 @@ class LoneCell(NamedTuple):
     spans_table: bool
 
 
-def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[int, tuple[Column, str]]:
+def section_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> dict[int, tuple[Column, str]]:
     """Return the headings between the rows of a table, by row number: a column, and its value for the rows below."""
     headings = dict(_find_headings(sheet, headers, header))
     headings_below = sum(number > header.last for number in headings)
@@ -67,7 +67,7 @@ def section_headings(sheet: RawSheet, headers: Headers, header: Header) -> dict[
     return {number: heading for number, heading in headings.items() if number >= row_above_header}
 
 
-def _find_headings(sheet: RawSheet, headers: Headers, header: Header) -> Iterator[tuple[int, tuple[Column, str]]]:
+def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iterator[tuple[int, tuple[Column, str]]]:
     """Yield the row number, the column and the value of each heading.
 
     A heading that names no unit, such as 其他人员, is appended to the unit above it. No unit has that name, so the
@@ -99,7 +99,7 @@ def _find_headings(sheet: RawSheet, headers: Headers, header: Header) -> Iterato
             yield number, (unit_column, f"{current_unit} {text}")
 
 
-def _lone_cells(sheet: RawSheet, headers: Headers, header: Header) -> Iterator[LoneCell]:
+def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iterator[LoneCell]:
     """Yield the cells that are alone in their row, except in the header, totals and signatures."""
     wide_cells = {(top, left - 1) for top, left, _, right in sheet.merged if right > left}
     for number, _, cells in sheet.rows:

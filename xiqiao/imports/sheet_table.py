@@ -9,7 +9,16 @@ from openpyxl.utils import get_column_letter
 
 from xiqiao.core.characters import plain_signs
 from xiqiao.imports.cells import NOTHING, SERIAL_TEXT, UNFILLED, Of1904, Value, shown_text
-from xiqiao.imports.columns import HEADER_WITHIN, UNIT, WHICH_ONE, Column, Header, Headers, plain_header, spaceless
+from xiqiao.imports.columns import (
+    HEADER_WITHIN,
+    UNIT,
+    WHICH_ONE,
+    Column,
+    Header,
+    HeaderMatcher,
+    plain_header,
+    spaceless,
+)
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import LINE_NUMBER, ColumnHeading, Doubt, find_doubts, forbidden_word, heading_of
 from xiqiao.imports.layout import MONTH, UnreadLayout, unread_layout
@@ -31,7 +40,7 @@ class SheetTable:
     Call `read_header` first, which fills the attributes.
     """
 
-    def __init__(self, sheet: RawSheet, headers: Headers, file: str) -> None:
+    def __init__(self, sheet: RawSheet, headers: HeaderMatcher, file: str) -> None:
         self.sheet = sheet
         self.headers = headers
         self.file = file
