@@ -30,6 +30,9 @@ def test_a_batch_is_taken_back_whole(take_in, office):
     back = member("陆阿金")
     assert (back.joined.iso, back.phone, back.version) == ("2005-07-01", "13900000001", 3)
     assert batch.received_at <= batch.confirmed_at <= batch.rolled_back_at
+    assert '"updated":0' in db.session.scalar(
+        select(Entry.details).where(Entry.act == "import.confirmed").order_by(Entry.seq)
+    )
     acts = db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(3)).all()
     assert acts == ["import.rolled_back", "import.confirmed", "import.received"]
     with pytest.raises(RuleBroken, match="只有已导入"):

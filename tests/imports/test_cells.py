@@ -109,6 +109,7 @@ READ = [
     (cells.phone, "1380000123413900001234", "13800001234"),
     (cells.yes_no, True, "yes"),
     (cells.yes_no, "否", "no"),
+    (cells.yes_no, "×", "no"),
     (cells.text(5), " 甲\n乙 ", "甲 乙"),
     (cells.text(5), 12, "12"),
     (cells.text(5), 1.5, "1.5"),

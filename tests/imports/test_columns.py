@@ -225,6 +225,7 @@ SHEETS = [
     (PostsImporter, "单位 姓名 职务 依据|东一 陆金、陆银 书记、委员 甲、乙", [], "东一 陆金 secretary 甲、乙|东一 陆银 committee_member 甲、乙"),
     (PostsImporter, "单位 姓名 职务 依据|东一 陆金、陆银 书记 甲\n乙", [], "东一 陆金 secretary 甲 乙|东一 陆银 secretary 甲 乙"),
     (LecturersImporter, "姓名 单位 课题1 课题2|陆金 东一 家风 党史", [], "陆金 东一 家风\n党史"),
+    (MembersImporter, "姓名 性别 电话 手机号|陆金 女 86880001 13900000001", [], "陆金 female 13900000001"),
     (EventsImporter, "2027年|月份 日期 活动|3 5 植树", [], "2027-03-05 植树"),
     (UnitsImporter, "村居 党支部|新涌村 东坊支部、西头支部", [], "新涌村 东坊支部|新涌村 西头支部"),
     (ProjectsImporter, "单位：万元|项目名称 责任单位 资金|路灯 东一 5", [], "路灯 东一 50000.00"),

@@ -70,5 +70,5 @@ def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor,
     assert str(before) in named, "the year before, where the last has none"
     assert office.client.get("/imports/members/list").headers["Location"].endswith("/roster"), "where a reason is asked"
     assert visitor("feng").client.get("/imports/lecturers/list").status_code == 403
-    acts = in_db(lambda: db.session.scalars(select(Entry.act)).all())
-    assert "access.list_exported" in acts
+    details = select(Entry.details).where(Entry.act == "access.list_exported").order_by(Entry.seq.desc())
+    assert '"count":1' in in_db(lambda: db.session.scalar(details))
