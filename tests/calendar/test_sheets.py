@@ -91,6 +91,7 @@ def empty(months):
 
 def test_a_series_is_one_row_with_its_days_hours_and_place():
     found = [series(date(2027, month, 5 + month % 2)) for month in range(1, 13)]
+    found.append(single("跨年晚会", date(2026, 12, 31), date(2027, 1, 1), hours=("20:00", "00:30")))  # of the old year
     facts = ["300 个单位", "14:30–16:30", "各党群服务站"]
     assert rows_of(found) == [("每月主题党日", facts, [(1, str(5 + month % 2)) for month in range(1, 13)])]
 

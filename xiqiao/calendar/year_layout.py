@@ -50,16 +50,16 @@ class _MonthRun:
 
 def plan_rows(agenda: Iterable[AgendaLine], year: int) -> list[PlanRow]:
     """Return the rows of a plan. Only events with the same units, place and hours share one."""
-    groups = grouped_rows((_row_key(line), line) for line in _without_minor_dates(list(agenda)))
+    # An event of 31 December that ends after midnight belongs to the old year.
+    lines_of_year = [line for line in agenda if line.last_day.year >= year]
+    groups = grouped_rows(((line.theme.id, _details(line)), line) for line in _without_minor_dates(lines_of_year))
     if len(groups) > MOST_ROWS:
-        rare_keys = {
-            key for key, lines in groups.items() if len(lines) < LEAST_DATES_FOR_OWN_ROW and all(map(_is_local, lines))
-        }
         groups = grouped_rows(
-            (key[:1] if key in rare_keys else key, line) for key, lines in groups.items() for line in lines
+            ((theme_id, None if _is_rare(lines) else details), line)
+            for (theme_id, details), lines in groups.items()
+            for line in lines
         )
-    # A row whose key has only the theme is shared by different events.
-    rows = [_row(lines, year, is_shared=len(key) == 1 and len(lines) > 1) for key, lines in groups.items()]
+    rows = [_row(lines, year, is_shared=not details and len(lines) > 1) for (_, details), lines in groups.items()]
     return sorted(rows, key=lambda row: (row.line.theme.position, row.line.theme.id, row.line.day, row.title))
 
 
@@ -75,12 +75,16 @@ def _without_minor_dates(agenda: Sequence[AgendaLine]) -> list[AgendaLine]:
     return [line for line in agenda if not line.series_id or line.count * 10 > largest[line.series_id, line.day.month]]
 
 
-def _row_key(line: AgendaLine) -> tuple[object, ...]:
-    """Return the key by which lines share a row. Local events that are gathered by theme have only the theme."""
+def _is_rare(agenda: Sequence[AgendaLine]) -> bool:
+    return len(agenda) < LEAST_DATES_FOR_OWN_ROW and all(map(_is_local, agenda))
+
+
+def _details(line: AgendaLine) -> tuple[object, ...] | None:
+    """Return the values that the lines of a row have in common; None for the shared row of a theme."""
     if _is_local(line) and line.title == line.theme.name:
-        return (line.theme.id,)
+        return None
     unit_id = line.event.unit_id if line.event and not line.series_id else None
-    return line.theme.id, line.title, unit_id, _hours_text(line), line.place_label
+    return line.title, unit_id, _hours_text(line), line.place_label
 
 
 def _is_local(line: AgendaLine) -> bool:
