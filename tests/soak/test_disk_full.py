@@ -108,8 +108,8 @@ class Fault(Exception):
         (Fault("could not serialize access", "40001"), 503),
         (Fault("deadlock detected", "40P01"), 503),
         (Fault("connection to server failed: Connection refused"), 503),
-        (Fault("no such table: account"), 500),
-        (Fault("UNIQUE constraint failed"), 500),
+        (Fault("no such column: account.locked_until"), 500),
+        (Fault("Key (name)=(connection) already exists", "23505"), 500),
     ],
 )
 def test_each_fault_of_the_database_has_its_status(fault, status):

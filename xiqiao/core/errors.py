@@ -5,7 +5,7 @@ Each says what happened and what to do, and shows long texts of a refused form a
 
 import errno
 import secrets
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any
 
 from flask import Flask, Response, current_app, make_response, render_template, request, url_for
@@ -34,7 +34,7 @@ class ErrorText:
 
     heading: str
     sentence: str
-    advice: list[str] = field(default_factory=list)
+    advice: list[str]
 
 
 ERROR_TEXTS = {
@@ -65,7 +65,7 @@ GONE = ErrorText(
 )
 
 #: Heading above the refusal of an action.
-NOT_DONE = ErrorText("没有办成", "")
+NOT_DONE = ErrorText("没有办成", "", [])
 
 
 def text_for(status: int) -> ErrorText:
@@ -128,11 +128,10 @@ def database_status(error: DBAPIError) -> int:
         if isinstance(previous, DBAPIError):
             error = previous
         previous = previous.__context__
-    text = str(error.orig).lower()
     state = getattr(error.orig, "sqlstate", None)
-    if "locked" in text or state in ("55P03", "40001", "40P01", "57014"):
-        return 503
-    if error.connection_invalidated or "connection" in text:
+    text = "" if state else str(error.orig).lower()  # PostgreSQL's messages quote the data of rows
+    is_busy = "is locked" in text or state in ("55P03", "40001", "40P01", "57014")
+    if is_busy or error.connection_invalidated or "connection" in text:
         return 503
     if "disk is full" in text or "disk i/o" in text or state == "53100":
         return 507
