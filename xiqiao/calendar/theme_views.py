@@ -10,7 +10,7 @@ from xiqiao.calendar.queries import kinds, themes
 from xiqiao.calendar.themes import save_kind, save_theme
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
-from xiqiao.core.fields import enum_field, field_of, not_blank
+from xiqiao.core.fields import enum_field, field_of, not_blank, number_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import page
@@ -24,7 +24,7 @@ class ThemeForm(EditForm):
         description="日历格子小的地方用它",
     )
     palette = enum_field("颜色", Palette, RadioField, validators=[not_blank("请选择颜色。")])
-    position = IntegerField("排在第几", [not_blank("请填写。"), NumberRange(1, 999, "应在 1 到 999 之间。")])
+    position = number_field("排在第几", 1, 999, if_empty="请填写。")
     since_year = IntegerField("从哪一年起", [not_blank("请填写年份。"), NumberRange(2000, 2200, "请填写四位的年份。")])
     until_year = IntegerField(
         "到哪一年为止", [Optional(), NumberRange(2000, 2200, "请填写四位的年份。")], description="长期的不填"
@@ -36,7 +36,7 @@ class ThemeForm(EditForm):
 class KindForm(EditForm):
     name = field_of(Kind.name)
     whose = enum_field("应当参加的人", Whose, validators=[not_blank("请选择。")])
-    position = IntegerField("排在第几", [not_blank("请填写。"), NumberRange(1, 999, "应在 1 到 999 之间。")])
+    position = number_field("排在第几", 1, 999, if_empty="请填写。")
     is_active = BooleanField("在用", default=True)
 
 

@@ -163,12 +163,11 @@ def _check_phone_length(_form: PlainForm, field: Field) -> None:
 def phone_field(attribute: Any, number: str = "手机号") -> StringField:
     """Return an optional field for a described column with a phone number, which errors call `number`."""
     description = description_of(attribute.class_, attribute.key)
-    is_nullable = attribute.class_.__table__.columns[attribute.key].nullable
     return StringField(
         description.label,
         [Optional(), Regexp(r"^\d{6,15}$", message=f"{number}只能是数字。"), _check_phone_length],
         description=description.hint,
-        filters=[plain_phone, none_if_empty if is_nullable else empty_if_none],
+        filters=[plain_phone, none_if_empty if attribute.nullable else empty_if_none],
         render_kw={"autocomplete": "off", **PHONE_KEYS},
     )
 
@@ -200,21 +199,26 @@ def label_of(attribute: Any) -> str:
 
 
 def field_of(attribute: Any, **attributes: Any) -> Field:
-    """Return the field for a `described` column, with its label, limits and type, and these HTML attributes."""
-    column = attribute.class_.__table__.columns[attribute.key]
-    kind = column.type
+    """Return the field for a `described` column, with its label, limits and type.
+
+    The HTML `attributes` apply to texts and dates only.
+    """
+    kind = attribute.type
     description = description_of(attribute.class_, attribute.key)
     label = description.label
     if_empty = description.if_empty
     hint = description.hint
     required = [not_blank(if_empty)] if if_empty else []
     if isinstance(kind, Enum):
-        default = column.default.arg if column.default is not None else None
+        default = attribute.default.arg if attribute.default is not None else None
         return enum_field(label, kind.enum_class, validators=required, description=hint, default=default)
     if isinstance(kind, Date | PartialDateColumn):
         field_class = DayField if isinstance(kind, Date) else PartialDateField
-        dates: dict[str, Any] = {"is_past": description.is_past, "is_planned": not description.is_past}
-        return field_class(label, required or [Optional()], description=hint, render_kw=attributes, **dates)
+        is_past = description.is_past
+        checks = required or [Optional()]
+        return field_class(
+            label, checks, description=hint, render_kw=attributes, is_past=is_past, is_planned=not is_past
+        )
     if isinstance(kind, Integer):
         return number_field(label, least=description.least, most=description.most, if_empty=if_empty, hint=hint)
     if isinstance(kind, Text):
@@ -338,7 +342,7 @@ class YearField(DayField):
 
     def parse(self, text: str) -> date:
         year = re.fullmatch(r"((?:19|20)\d\d)(年度?)?", plain_signs(text), re.ASCII)
-        return date(int(year[1]), 1, 1) if year else super().parse(text)
+        return date(int(year[1]), 1, 1) if year else super().parse(text).replace(month=1, day=1)
 
     def format(self, value: date) -> str:
         return str(value.year)
@@ -400,7 +404,6 @@ class ClockField(ParsedField):
     def __init__(self, *args: Any, start_field: str = "", **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.start_field = start_field
-        self.start = ""
 
     def process(self, formdata: Any, *args: Any, **kwargs: Any) -> None:
         self.start = formdata.get(self.start_field, "") if formdata and self.start_field else ""
