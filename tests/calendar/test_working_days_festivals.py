@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from xiqiao.calendar.working_days import day_of_lunar, day_of_term, days_off_by_law, festivals, lunar_day
+from xiqiao.calendar.lunar_days import day_of_lunar, day_of_term, lunar_day
+from xiqiao.calendar.working_days import days_off_by_law, festivals
 
 
 def checks(name):

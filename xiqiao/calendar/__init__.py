@@ -6,5 +6,5 @@ An Event is a plan; its record is a Meeting, which belongs to another package. T
 - Reading: `views`; answering: `replies`.
 - Planning: the modules `event_…` and `series…`; `acts` changes many events at once.
 - Notifying: `announcement_views` (texts and posters), `card_views` (个人卡), `reminders`, `digest`, `feeds` and `ical`.
-- Days off: `holidays` and `working_days`.
+- Days off: `holidays`, `working_days` and `lunar_days`.
 """

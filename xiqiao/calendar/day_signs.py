@@ -8,7 +8,8 @@ from itertools import groupby
 from typing import Literal
 
 from xiqiao.calendar.holidays import commemorations, known_days
-from xiqiao.calendar.working_days import Days, days_between, festivals, is_holiday, lunar_day
+from xiqiao.calendar.lunar_days import lunar_day
+from xiqiao.calendar.working_days import Days, days_between, festivals, is_holiday
 from xiqiao.core.cache import cached
 from xiqiao.core.clock import today
 from xiqiao.rulebook.definitions import YEARS

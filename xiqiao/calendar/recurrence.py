@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from xiqiao.calendar.working_days import Days, Deadline, Shift, day_of_lunar, days_between, shifted, shifted_in_month
+from xiqiao.calendar.lunar_days import day_of_lunar
+from xiqiao.calendar.working_days import Days, Deadline, Shift, days_between, shifted, shifted_in_month
 from xiqiao.core.dates import ONE_DAY, WEEKDAYS
 from xiqiao.core.db import Labelled
 

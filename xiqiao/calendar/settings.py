@@ -5,8 +5,8 @@ from calendar import isleap, monthrange
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from xiqiao.calendar.lunar_days import TERMS, day_of_lunar, day_of_term
 from xiqiao.calendar.models import NoticeKind
-from xiqiao.calendar.working_days import TERMS, day_of_lunar, day_of_term
 from xiqiao.core.characters import plain_signs
 from xiqiao.jobs.settings import GROUP as CHANNELS
 from xiqiao.jobs.settings import HABIT, HOUR
@@ -73,7 +73,7 @@ LONGEST_EVENT = timedelta(days=184)
 FREE_DAY_SEARCH_LENGTH = timedelta(days=20)
 #: How far from today several events can be moved together.
 MOST_AHEAD = timedelta(days=366)
-#: Days to choose from when several events are moved: four weeks, from the Monday before the first event.
+#: Days to choose from when several events are moved: from the Monday before the first event to the fourth Sunday.
 DAYS_OF_ACTS = timedelta(days=27)
 #: Events at least this long are campaigns, such as three weeks of 反诈宣传. They do not clash with other events.
 CAMPAIGN_LENGTH = timedelta(days=6)

@@ -1,7 +1,7 @@
-"""Rules of authority. Each returns whether a person may do something, or the reason why not.
+"""Access to views: rules for signed-in people, and marks for views that need no sign-in.
 
-Views call `require`, templates `may`, both with the name of a rule. `core.app` refuses the response of a view that
-called no rule.
+A rule returns whether a person may do something, or the reason why not. Views call `require`, templates `may`, both
+with the name of a rule. `core.app` refuses the response of a view that called no rule.
 
 Anonymous users may only use views that are marked `public`. 对外模式 (PUBLIC=1) is a second process for the open net.
 It serves only views that are marked `outward`, and nobody is signed in there. A test lists all of them.

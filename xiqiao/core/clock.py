@@ -4,6 +4,8 @@ from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
+#: Clocks are corrected by seconds all the time; a larger difference is a wrong clock.
+CLOCK_TOLERANCE = timedelta(minutes=5)
 
 
 def now() -> datetime:
@@ -13,7 +15,7 @@ def now() -> datetime:
 
 def today() -> date:
     """Return today's date in the township."""
-    return now().astimezone(SHANGHAI).date()
+    return local(now()).date()
 
 
 def local(moment: datetime) -> datetime:
@@ -33,7 +35,7 @@ def start_of_day(day: date) -> datetime:
 
 def at_hour(day: date, hour: int) -> datetime:
     """Return that hour of the day in the township, in UTC."""
-    return start_of_day(day) + timedelta(hours=hour)
+    return at_minute(day, hour * 60)
 
 
 def at_minute(day: date, minutes: int) -> datetime:
@@ -43,5 +45,10 @@ def at_minute(day: date, minutes: int) -> datetime:
 
 def next_at_hour(at: datetime, hour: int) -> datetime:
     """Return the next moment after `at` at which it is this hour in the township."""
-    day = local(at).date()
-    return at_hour(day, hour) if at_hour(day, hour) > at else at_hour(day + timedelta(days=1), hour)
+    moment = at_hour(local(at).date(), hour)
+    return moment if moment > at else moment + timedelta(days=1)
+
+
+def is_ahead(moment: datetime, at: datetime) -> bool:
+    """Return whether a stored moment is later than `at`, which shows that the clock was wrong once."""
+    return moment - at > CLOCK_TOLERANCE

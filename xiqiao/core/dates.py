@@ -1,14 +1,14 @@
 """Dates as people type them: 12月18日, 上周五; and 1986.07, where the day is unknown.
 
-A partial date is stored as ISO text (`1986-07` or `1986-07-15`), which sorts in the order of time. Nothing here asks
-the clock.
+`later` and `eve` count from a date. A partial date is stored as ISO text (`1986-07` or `1986-07-15`), which sorts in
+the order of time. Nothing here asks the clock.
 """
 
 import re
 from calendar import monthrange
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 
 from sqlalchemy import Dialect, String
 from sqlalchemy.types import TypeDecorator
@@ -20,8 +20,6 @@ LATEST_YEAR = 2200
 ONE_DAY = timedelta(days=1)
 #: Margin around today with which `parse_day` chooses a missing year.
 NEARLY = timedelta(days=90)
-#: Clocks are corrected by seconds all the time; a larger difference is a wrong clock.
-CLOCK_TOLERANCE = timedelta(minutes=5)
 
 NO_SUCH_DAY = "没有这一天，请核对年月日。"
 NO_SUCH_YEAR = f"年份应在 {EARLIEST_YEAR} 到 {LATEST_YEAR} 之间。"
@@ -223,8 +221,3 @@ def later(start: date, *, years: int = 0, months: int = 0) -> date:
 def eve(on: date) -> date:
     """Return the day before. Decisions up to that day count at a meeting on `on`."""
     return on - ONE_DAY
-
-
-def is_ahead(moment: datetime, at: datetime) -> bool:
-    """Return whether a stored moment is later than `at`, which shows that the clock was wrong once."""
-    return moment - at > CLOCK_TOLERANCE

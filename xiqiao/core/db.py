@@ -1,4 +1,4 @@
-"""Base classes and column types of all models, and the session `db`."""
+"""Base classes and column types of all models, the session `db`, and helpers for reading and ordering rows."""
 
 import enum
 import json
@@ -222,7 +222,10 @@ def reading_aside() -> Iterator[None]:
 
 
 def first_detached(statement: Select[T]) -> T | None:
-    """Return the first row, detached, without waiting in the writers' queue. Read it again before you change it."""
+    """Return the first row, detached, without waiting in the writers' queue.
+
+    Unsaved changes of the session are rolled back. Read the row again before you change it.
+    """
     with reading():
         row: T | None = db.session.scalar(statement.limit(1))
         if row is not None:

@@ -12,6 +12,7 @@ from xiqiao.calendar.event_actions import cancel_event, move_event, plan_event, 
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.guides import publish_guide, save_guide
 from xiqiao.calendar.lectures import ask_lecturer
+from xiqiao.calendar.lunar_days import day_of_lunar
 from xiqiao.calendar.models import Answer, Audience, Event, Kind, Theme
 from xiqiao.calendar.photographs import add_photographs, describe_photograph, photographs_of
 from xiqiao.calendar.queries import WHOLE_EVENTS, place_called
