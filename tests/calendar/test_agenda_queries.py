@@ -11,7 +11,7 @@ from tests.calendar.conftest import at, loaded, unit_named
 from tests.cast import one
 from xiqiao.calendar.agenda_lines import by_day, year_plan
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, events_of_line, lines, lines_up_to, scopes_for
-from xiqiao.calendar.models import Audience, Event, Theme
+from xiqiao.calendar.models import Audience, Event, SignUp, SignUpState, Theme
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.viewers import _viewer_in, viewer_of, viewer_of_member
@@ -106,13 +106,9 @@ def test_a_committee_meeting_before_or_after_ones_post_is_not_ones_own(publish):
         select(Post).where(Post.unit_id == unit_named("东一").id, Post.kind.in_(COMMITTEE), Post.until.is_(None))
     ).first()
     own_criteria = AgendaCriteria(viewer_of_member(post.member_id), Scope.MINE, DAY, DAY)
+    post.until, post.left_basis = DAY, "换届"
     assert event.id in {line.event_id for line in lines(own_criteria)}
-    post.until, post.left_basis = DAY - timedelta(days=1), "换届"
-    db.session.flush()
-    other = select(Post.id).where(
-        Post.member_id == post.member_id, Post.unit_id == post.unit_id, Post.until.is_(None), Post.kind.in_(COMMITTEE)
-    )
-    assert db.session.scalar(other) is None
+    post.until -= timedelta(days=1)
     assert event.id not in {line.event_id for line in lines(own_criteria)}
 
 
@@ -127,6 +123,8 @@ def test_what_repeats_and_is_open_to_all_is_ones_own_once_one_has_signed_up(repe
     enter(loaded(event.id), "何炳坤", at=at(DAY - timedelta(days=4)))
     db.session.flush()
     assert event.id in {line.event_id for line in lines(own_criteria)}
+    db.session.scalar(select(SignUp).filter_by(event_id=event.id)).state = SignUpState.WITHDRAWN
+    assert event.id not in {line.event_id for line in lines(own_criteria)}
 
 
 def test_the_scopes_are_those_to_which_one_belongs_the_usual_one_first(person):

@@ -69,7 +69,7 @@ def test_the_poster_of_a_cancelled_event_says_so_above_its_name(hold, in_db, vis
 
 
 def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypatch, hold, in_db, visitor):
-    monkeypatch.setitem(app.config, "PUBLIC_URL", "https://dangjian.example")
+    monkeypatch.setitem(app.config, "PUBLIC_URL", "https://dangjian.example/")
     key = hold("东一", title="春季党课")
     path = f"/p/{in_db(lambda: loaded(key).uid)}"
     code = segno.make(f"https://dangjian.example{path}", micro=False).svg_data_uri(scale=3, light="#fff")

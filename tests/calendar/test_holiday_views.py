@@ -54,7 +54,7 @@ def test_a_cell_has_a_mark_and_the_weightiest_line(context, day, mark, line, kin
 
 @pytest.mark.parametrize(
     ("text", "stored"),
-    [("7-1", "07-01"), ("7月1日", "07-01"), ("１２．１３", "12-13"), ("农历9-9", "农历09-09"), ("农历十", None),
+    [("7-1", "07-01"), ("7月1日", "07-01"), ("１２．１３", "12-13"), ("农历9-30", "农历09-30"), ("农历十", None),
      ("清明", "清明"), ("2-29", "02-29"), ("2-30", None), ("农历13-1", None), ("农历1-31", None), ("立", None)],
 )  # fmt: skip
 def test_a_commemoration_is_tied_to_a_day_a_lunar_day_or_a_term(text, stored):

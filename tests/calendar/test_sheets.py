@@ -97,7 +97,8 @@ def test_a_series_is_one_row_with_its_days_hours_and_place():
 
 
 def test_a_day_to_which_a_few_of_many_units_have_moved_is_left_out():
-    assert rows_of([series(MONDAY), series(date(2027, 1, 9), count=30)])[0][2][0] == (1, "4")
+    found = [series(MONDAY), series(date(2027, 1, 9), count=30), series(date(2027, 1, 10), count=31)]
+    assert rows_of(found)[0][2][0] == (1, "4、10")
 
 
 def test_what_comes_each_week_is_said_in_a_word_though_a_holiday_moved_some():
@@ -124,6 +125,8 @@ def test_what_branches_gather_under_a_theme_shares_a_row_whatever_its_places():
         (["单次活动，时间和地点见各月"], (1, "4、5、6"))
     ]
     assert rows_of(lines[:1])[0][1] == ["2 个单位", "14:30–16:30", "4"]
+    (row,) = plan_rows([*lines, replace(lines[0], own_event=Event())], 2027)
+    assert (row.is_own, row.fields[0].rhythm) == (True, "8 次")
 
 
 def test_what_lasts_into_another_month_or_year_has_one_field():

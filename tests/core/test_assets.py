@@ -3,7 +3,7 @@ import re
 
 import pytest
 
-from xiqiao.core.assets import SOURCES, asset_url
+from xiqiao.core.assets import SOURCES, asset_url, script_urls
 
 #: Octets that a phone in a village fetches for its first page, compressed: the style of every page, and that with HTML.
 STYLE, FIRST_PAGE = 9 * 1024, 14 * 1024
@@ -14,6 +14,8 @@ STYLE, FIRST_PAGE = 9 * 1024, 14 * 1024
 def test_everybody_gets_the_style_the_scripts_and_the_vendored_files(app):
     with app.test_request_context():
         addresses = [*(asset_url(name) for name in SOURCES), asset_url("vendor/htmx-2.0.4/htmx.min.js")]
+        assert script_urls("marks")[-1] == asset_url("marks.js")
+    assert "css/shared/*.css" in SOURCES["calendar.css"]
     for address in addresses:
         with app.test_client().get(address, headers={"Accept-Encoding": "gzip"}) as answer:
             assert answer.status_code == 200, address

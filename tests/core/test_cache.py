@@ -11,7 +11,7 @@ from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import Round
 from xiqiao.calendar.models import Event
 from xiqiao.core import clock
-from xiqiao.core.cache import MOST_ENTRIES, results, store, watched
+from xiqiao.core.cache import MOST_ENTRIES, TableStamp, results, store, watched
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
 from xiqiao.core.statements import built
@@ -79,6 +79,12 @@ def test_what_is_cached_comes_from_the_tables_that_it_names(app, visitor, statem
             compute(*arguments, **dict(keywords))
         read = {name for sql in seen for name in READ.findall(sql)} & Base.metadata.tables.keys()
         assert read <= {*stamps, "table_stamp"}, compute.__name__
+
+
+def test_a_deletion_renews_the_stamp(context):
+    db.session.execute(delete(TableStamp))
+    db.session.execute(delete(Event).where(Event.id == 0))
+    assert db.session.get(TableStamp, "event")
 
 
 def test_rows_that_go_with_others_are_watched_with_them():

@@ -20,6 +20,7 @@ from xiqiao.core.fields import (
     ClockField,
     DayField,
     LinesField,
+    YearField,
     choices,
     field_of,
     not_blank,
@@ -58,6 +59,10 @@ def test_what_was_typed_and_cannot_be_read_stays_in_its_field_and_in_every_link(
             assert (form.year.data, len(form.year.errors)) == (2026 if text == "2026" else None, is_kept), text
             assert (form.filter_arguments().get("year") == text) == bool(text.strip()), text
             assert set(form.errors) <= {"year"}, "nobody types a choice or the number of a page"
+
+
+def test_any_day_of_a_year_is_read_as_its_first():
+    assert str(YearField().bind(None, "year", _meta=Form.Meta()).parse("2026-7-2")) == "2026-01-01"
 
 
 def kinds_of(form):
