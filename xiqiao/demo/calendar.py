@@ -20,7 +20,7 @@ from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.replies import reply, sign_up
 from xiqiao.calendar.series import new_series
 from xiqiao.calendar.series_actions import plan_series
-from xiqiao.calendar.working_days import Shift, day_of_lunar
+from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import at_minute, local, minute_of
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
