@@ -13,8 +13,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import AgendaItem, Confirmation, Meeting, MeetingVersion
-from xiqiao.meetings.votes.deciding import VotingRoll
 from xiqiao.meetings.votes.models import Method, Outcome, Vote
+from xiqiao.meetings.votes.rolls import VotingRoll
 from xiqiao.meetings.votes.rules import DecisionRule
 
 #: Rule for votes of people who are on no roll, so that attendance does not matter.

@@ -9,8 +9,9 @@ from tests.meetings.test_voting import RULES
 from tests.members.test_rolls import DAY, FULL, HERE, OTHER, confirmed, fact, here, joined, left_out
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import AbsenceReason, Attendance, Presence
-from xiqiao.meetings.votes.deciding import draw_roll, is_changed, refuse_untimed
+from xiqiao.meetings.votes.deciding import is_changed
 from xiqiao.meetings.votes.models import Vote
+from xiqiao.meetings.votes.rolls import draw_roll, refuse_untimed
 from xiqiao.meetings.votes.rules import DecisionRule
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutScope

@@ -16,9 +16,9 @@ from xiqiao.meetings.votes.voting import (
     Figures,
     decide,
     elect,
-    refuse_count,
     refuse_election,
     refuse_figures,
+    refuse_tally_sheet,
 )
 
 RULES = {each.key.removeprefix("voting."): parse_rule("\n".join(each.first[0].value)) for each in DECISIONS}
@@ -95,9 +95,9 @@ def test_the_votes_of_a_candidate_make_up_the_valid_sheets(typed, words):
     refuse_election(rule, figures, BALLOT, 1, stood)
     if words:
         with pytest.raises(RuleBroken, match=re.escape(words)):
-            refuse_count(rule, figures, BALLOT, stood)
+            refuse_tally_sheet(rule, figures, BALLOT, stood)
     else:
-        refuse_count(rule, figures, BALLOT, stood)
+        refuse_tally_sheet(rule, figures, BALLOT, stood)
     remarks = "".join(elect(rule, figures, 1, stood).remarks)
     assert ("只写了赞成票，合计没有核对（有效票 8 张）" in remarks) is (typed == (4,))
     assert ("票数合计少于有效票，请核对" in remarks) is bool(words), "a record from before this was asked says it too"

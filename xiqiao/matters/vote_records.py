@@ -13,8 +13,8 @@ from xiqiao.matters.models import Matter, MatterState, Step
 from xiqiao.matters.settings import VOTES
 from xiqiao.matters.steps import is_vote, last_round
 from xiqiao.meetings.models import Meeting, MeetingState
-from xiqiao.meetings.votes.deciding import VotingRoll
 from xiqiao.meetings.votes.models import Outcome, Vote
+from xiqiao.meetings.votes.rolls import VotingRoll
 
 
 def record_of(vote: Vote) -> Meeting:

@@ -1,4 +1,4 @@
-"""Actions that enter members into the register and move them between branches and groups."""
+"""Actions that enter members into the register, correct them and move them between branches and groups."""
 
 from collections.abc import Collection, Iterable
 from datetime import date, datetime

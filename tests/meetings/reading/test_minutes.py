@@ -56,7 +56,12 @@ def test_a_secretary_who_chairs_an_election_is_not_its_subject(text, decision):
     assert [vote.decision for vote in read(text).votes] == [decision]
 
 
-@pytest.mark.parametrize("times", ["19:10-20:30", "19:30-21:00"])
+def test_ballots_belong_to_their_own_vote():
+    votes = read("讨论修路，赞成6票。讨论装灯，发出9张，收回8张，废票1张，赞成7票。").votes
+    assert [(vote.issued, vote.returned, vote.invalid) for vote in votes] == [(None, None, 0), (9, 8, 1)]
+
+
+@pytest.mark.parametrize("times", ["19:10-20:30", "19:30-21:00", "3-2会议室"])
 def test_a_span_of_time_is_not_the_day_of_the_meeting(times):
     assert day_in(f"时间：{times}，12月18日", HELD) == HELD
 
@@ -90,7 +95,7 @@ def test_a_short_name_is_read_and_never_taken_as_present_by_mistake(text, wanted
 
 def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_longer_one():
     people = RollName(1, "黄建华（1960-03生）"), RollName(2, "黄建华（1988-11生）"), RollName(3, "李少")
-    reading = read("黄建华请假。由黄建华负责除草。请李少芬明天前买灯。由李少负责修门。", people)
+    reading = read("黄建华请假。由黄建华负责除草。请李少芬明天前买灯。由李少负责修门。由\ue200\ue000负责。", people)
     assert (reading.attendance, [task.words for task in reading.tasks]) == (None, ["由李少负责修门"])
 
 
@@ -105,6 +110,7 @@ def test_a_long_row_keeps_nobody_waiting(row):
     [
         ("主讲人：陈志明（退休教师）\n陈志明以《一条水圳的故事》为题，讲了经过。", ("一条水圳的故事", "陈志明")),
         ("温国雄给大家上了一堂党课，题目是“廉洁过节”。", ("廉洁过节", "温国雄")),
+        ("陈志明主持并请党校老师讲党课。", ("", "")),
     ],
 )
 def test_a_lecture_is_known_by_its_title_and_who_gave_it(text, told):

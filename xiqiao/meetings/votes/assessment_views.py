@@ -86,7 +86,7 @@ def save(meeting_id: int) -> Response:
     ):
         say("已登记民主测评。")
         return go("minutes.edit", meeting_id=meeting_id, _anchor="assessments")
-    meeting = kept_meeting(meeting_id)
+    meeting = kept_meeting(meeting_id)  # a refusal has rolled back
     return page(
         "meetings/assessments.html",
         form.status,

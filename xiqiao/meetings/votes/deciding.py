@@ -1,27 +1,23 @@
-"""Record, correct and withdraw votes. A vote is counted against the people who were present at its minute.
+"""Record, correct and withdraw votes, and compute the result that is stored with them.
 
 A vote stores its rule and its roll, so later changes of the rules or of the attendance do not change its result. A
 correction uses the current rule and attendance only if the recorder asks for that or changes the minute.
 """
 
-import json
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, dataclass
 
 from sqlalchemy import func, select
 
-from xiqiao.audit.models import canonical
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import minute_of
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
-from xiqiao.core.text import first_names
 from xiqiao.core.times_of_day import clock_of
-from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
+from xiqiao.meetings.votes.rolls import VotingRoll, counted_people, draw_roll, late_and_early_people, timed_roll
 from xiqiao.meetings.votes.rules import DecisionRule, close_share, early_text, rule_at, why_not_here
 from xiqiao.meetings.votes.voting import (
     BALLOTS,
@@ -31,93 +27,11 @@ from xiqiao.meetings.votes.voting import (
     Verdict,
     decide,
     elect,
-    refuse_count,
     refuse_election,
     refuse_figures,
     refuse_method,
+    refuse_tally_sheet,
 )
-
-#: Member id and name of each person.
-People = tuple[tuple[int, str], ...]
-
-
-@dataclass(frozen=True)
-class VotingRoll:
-    """People who are counted at a vote. The fields mean the same as in `voting.Figures`.
-
-    The roll is empty if the voters are not in the register (Body.OTHERS); the recorder then types their numbers.
-    """
-
-    members: int = 0
-    members_present: int = 0
-    entitled: People = ()
-    present: People = ()
-
-    def as_json(self) -> str:
-        return canonical(asdict(self))
-
-    @classmethod
-    def from_json(cls, text: str) -> "VotingRoll":
-        values = json.loads(text)
-        people = {name: tuple(map(tuple, values[name])) for name in ("entitled", "present")}  # JSON has lists
-        return cls(**values | people)
-
-
-def draw_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
-    """Return the people who are counted at that minute. Raises RuleBroken if one of them is not marked yet."""
-    if rule.body is Body.OTHERS:
-        return VotingRoll()
-    # Treating unmarked people as absent could wrongly fail the quorum.
-    unmarked = [line.name for line in lines if line.presence is None and is_counted(line, rule)]
-    if unmarked:
-        raise RuleBroken(f"还有 {len(unmarked)} 人没有登记到会情况（{first_names(unmarked)}），登记以后才能记录表决。")
-    present_ids = {line.member_id for line in lines if line.was_there_at(minute, counts_online=rule.counts_online)}
-    expected_ids = {line.member_id for line in lines if line.is_expected}
-    entitled = tuple((line.member_id, line.name) for line in lines if may_vote(line, rule))
-    present = tuple((member_id, name) for member_id, name in entitled if member_id in present_ids)
-    return VotingRoll(
-        members=len(expected_ids), members_present=len(expected_ids & present_ids), entitled=entitled, present=present
-    )
-
-
-def may_vote(line: Attendance, rule: VotingRule) -> bool:
-    if rule.is_election:
-        return line.is_entitled_to_elect
-    return line.is_entitled and not (rule.is_admission and line.is_left_out_of_admissions)
-
-
-def is_counted(line: Attendance, rule: VotingRule) -> bool:
-    return may_vote(line, rule) or (line.is_expected and _is_quorum_of_members(rule))
-
-
-def refuse_untimed(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> None:
-    """Raise RuleBroken if the vote has no time and somebody came late or left early."""
-    if minute is None and (names := late_and_early_people(lines, rule)):
-        raise RuleBroken(f"{first_names(names)}，请填写表决时间，到会人数按这一刻算。", "minute")
-
-
-def late_and_early_people(lines: Sequence[Attendance], rule: VotingRule) -> list[str]:
-    """Describe people who came late or left early: 梁甲 20:15 到, 何乙 20:40 离开"""
-    if rule.body is Body.OTHERS:
-        return []
-    texts = []
-    for line in lines:
-        if is_counted(line, rule) and line.was_there_at(None, counts_online=rule.counts_online):
-            arrival = f"{clock_of(line.arrived_minute)} 到" if line.arrived_minute is not None else ""
-            departure = f"{clock_of(line.left_minute)} 离开" if line.left_minute is not None else ""
-            if times := "、".join(filter(None, (arrival, departure))):
-                texts.append(f"{line.name} {times}")
-    return texts
-
-
-def _counted_people(roll: VotingRoll, rule: VotingRule) -> tuple[object, ...]:
-    """Return the people and numbers that the rule looks at, to compare two rolls."""
-    members = (roll.members, roll.members_present) if _is_quorum_of_members(rule) else ()
-    return (dict(roll.entitled).keys(), dict(roll.present).keys(), members)
-
-
-def _is_quorum_of_members(rule: VotingRule) -> bool:
-    return rule.quorum is not None and rule.quorum.body is Body.MEMBERS
 
 
 def fill_in_result(
@@ -135,7 +49,10 @@ def fill_in_result(
         entered_vote.rule = stored_vote.rule
         entered_vote.roll = stored_vote.roll
     else:
-        _draw_rule_and_roll(meeting, entered_vote)
+        decision_rule = rule_at(meeting, entered_vote.decision_key)
+        refuse(why_not_here(meeting, decision_rule))
+        entered_vote.roll = timed_roll(meeting.attendance, decision_rule.rule, entered_vote.minute).as_json()
+        entered_vote.rule = decision_rule.as_json()
     rule = DecisionRule.from_json(entered_vote.rule).rule
     # A typed 0 stays 0 here, whereas `candidate_results` reads two stored zeros as missing.
     candidates = [
@@ -147,7 +64,9 @@ def fill_in_result(
     figures = _figures_of_vote(entered_vote)
     if rule.is_election:
         refuse_election(rule, figures, entered_vote.method, seats=entered_vote.seats or 0, candidates=candidates)
-        refuse_count(rule, figures, entered_vote.method, candidates=candidates, scrutineer=entered_vote.scrutineer)
+        refuse_tally_sheet(
+            rule, figures, entered_vote.method, candidates=candidates, scrutineer=entered_vote.scrutineer
+        )
     else:
         refuse_figures(rule, figures, entered_vote.method)
     verdict = verdict_on(meeting, entered_vote, candidates)
@@ -161,21 +80,6 @@ def fill_in_result(
             candidate.against = candidate.against or 0
             candidate.abstained = candidate.abstained or 0
     return verdict
-
-
-def _draw_rule_and_roll(meeting: Meeting, entered_vote: Vote) -> None:
-    """Store the rule of the meeting's day in the vote, and the people who were present at its minute."""
-    decision_rule = rule_at(meeting, entered_vote.decision_key)
-    refuse(why_not_here(meeting, decision_rule))
-    entered_vote.roll = timed_roll(meeting, decision_rule.rule, entered_vote.minute).as_json()
-    entered_vote.rule = decision_rule.as_json()
-
-
-def timed_roll(meeting: Meeting, rule: VotingRule, minute: int | None) -> VotingRoll:
-    """Return the roll at that minute. Raises RuleBroken if attendance is unmarked or a needed time is missing."""
-    roll = draw_roll(meeting.attendance, rule, minute)
-    refuse_untimed(meeting.attendance, rule, minute)
-    return roll
 
 
 def _complete_figures(entered_vote: Vote, rule: VotingRule, candidates: Sequence[CandidateResult]) -> None:
@@ -269,16 +173,6 @@ def candidate_results(vote: Vote) -> list[CandidateResult]:
     return results
 
 
-def figures_of(roll: VotingRoll) -> Figures:
-    """Return the numbers of people on a roll, before they vote."""
-    return Figures(
-        entitled=len(roll.entitled),
-        present=len(roll.present),
-        members=roll.members,
-        members_present=roll.members_present,
-    )
-
-
 def why_not_at_minute(meeting: Meeting, minute: int | None) -> str:
     """Return a refusal if that minute is outside the meeting, else ""."""
     if minute is None:
@@ -368,6 +262,6 @@ def is_changed(vote: Vote, meeting: Meeting) -> bool:
     rule = DecisionRule.from_json(vote.rule).rule
     roll = VotingRoll.from_json(vote.roll)
     try:
-        return _counted_people(draw_roll(meeting.attendance, rule, vote.minute), rule) != _counted_people(roll, rule)
+        return counted_people(draw_roll(meeting.attendance, rule, vote.minute), rule) != counted_people(roll, rule)
     except RuleBroken:
         return True

@@ -5,11 +5,12 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.policy import is_for_criticism
-from xiqiao.meetings.votes.deciding import VotingRoll, figures_of, is_changed, remarks_on, timed_roll
+from xiqiao.meetings.votes.deciding import is_changed, remarks_on
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.notation import Body, VotingRule
+from xiqiao.meetings.votes.rolls import VotingRoll, timed_roll
 from xiqiao.meetings.votes.rules import DecisionRule
-from xiqiao.meetings.votes.voting import find_quorum, result_label, written_opinions_text
+from xiqiao.meetings.votes.voting import Figures, find_quorum, result_label, written_opinions_text
 
 
 class ShownVote:
@@ -51,7 +52,8 @@ def attendance_sentence(
     if rule.body is Body.OTHERS:
         return "应到和实到不在本系统的名册上，请在下面填写。"
     try:
-        roll = VotingRoll.from_json(stored_vote.roll) if stored_vote else timed_roll(meeting, rule, minute)
+        roll = VotingRoll.from_json(stored_vote.roll) if stored_vote else timed_roll(meeting.attendance, rule, minute)
     except RuleBroken:
         return None
-    return f"{find_quorum(rule, figures_of(roll)).words}。"
+    figures = Figures(len(roll.entitled), len(roll.present), members=roll.members, members_present=roll.members_present)
+    return f"{find_quorum(rule, figures).words}。"

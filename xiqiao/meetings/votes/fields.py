@@ -16,13 +16,16 @@ MOST_CANDIDATES = 30
 LONGEST_LINE = 80
 LONGEST_SUBJECT = 100
 SEPARATORS = "[ ,，、:：;；]*"
-#: A name contains no word of a tally. Digits are allowed only in the note that tells namesakes apart: 李强（2组）.
-NAME = re.compile(r"(?!.*(?:[-不票]|反对|弃权|赞成|同意))[^\d(（]{1,40}(?:[(（].{1,20}[)）])?")
+#: A name has at most 40 characters, and no word or numeral of a tally. Digits are allowed only in the note that tells
+#: namesakes apart: 李强（2组）.
+NAME = re.compile(
+    r"(?!.{41}|.*(?:[-票]|反对|弃权|赞成|同意|不$| [零一二两三四五六七八九十]+$))[^\d(（]+(?:[(（].{1,20}[)）])?"
+)
 
 
 def _votes_pattern(label: str) -> str:
     """Return a pattern of the votes of one kind: 35, 反对4票, 4票反对."""
-    return rf"{SEPARATORS}(?:(?:{label})?票?数?{SEPARATORS})(?<!\d)(\d{{1,6}}) ?票?(?:(?:{label})(?! ?\d))?"
+    return rf"{SEPARATORS}(?:{label})?票?数?{SEPARATORS}(?<!\d)(\d{{1,6}}) ?(?:票(?:{label})?|(?:{label})(?! ?\d))?"
 
 
 #: 罗耀祥 35 4 1; 罗耀祥：赞成35票，反对4票，弃权1票.

@@ -104,7 +104,7 @@ class Vote(Model, Versioned):
 
 
 class Candidate(Model):
-    """Candidate in an election, or one of several applicants in a vote."""
+    """Candidate in an election."""
 
     __tablename__ = "vote_candidate"
     __table_args__ = (UniqueConstraint("vote_id", "position"),)
@@ -160,9 +160,7 @@ class Assessment(Model):
 
     @property
     def counts(self) -> tuple[int, ...]:
-        return tuple(
-            count or 0 for count in (self.excellent, self.qualified, self.basic, self.unqualified, self.invalid)
-        )
+        return tuple(getattr(self, name) or 0 for name in TALLIES)
 
     @property
     def summary_text(self) -> str:

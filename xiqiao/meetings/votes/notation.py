@@ -255,9 +255,9 @@ class ShareKind(Wording):
 
     def parse(self, text: str) -> str:
         match = re.fullmatch(r"(\d{1,3})\s*/\s*(\d{1,3})", unicodedata.normalize("NFKC", text).strip(), re.ASCII)
-        if match is None or int(match.group(2)) == 0:
+        if match is None or int(match[2]) == 0:
             raise ValueError("请写成 1/3 这样的分数。")
-        share = Fraction(int(match.group(1)), int(match.group(2)))
+        share = Fraction(int(match[1]), int(match[2]))
         if not 0 < share < 1:
             raise ValueError("分数应大于 0、小于 1。")
         return str(share)

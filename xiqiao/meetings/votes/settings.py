@@ -3,6 +3,8 @@
 A source ends with 待办公室核对 if the rule could not be checked against the text of the regulation.
 """
 
+from functools import partial
+
 from xiqiao.meetings.settings import BRANCH_WORK
 from xiqiao.meetings.votes.notation import ShareKind, VotingRuleKind, parse_rule
 from xiqiao.rulebook.definitions import Definition, First, declare
@@ -39,6 +41,15 @@ def _decision(
     return declare(f"voting.{key}", label, group=GROUP, kind=VotingRuleKind(), first=[initial], explanation=explanation)
 
 
+#: 转正, 延长 and 取消 are voted on in the same way as 接收.
+_decision_on_person = partial(
+    _decision,
+    quorum="实到会有表决权 > 1/2 应到会有表决权",
+    majorities=("> 1/2 应到会有表决权",),
+    written_opinions="计入",
+    online="不可以表决",
+    methods="无记名投票",
+)
 DECISIONS = (
     _decision(
         "resolution", "党员大会决议",
@@ -47,32 +58,24 @@ DECISIONS = (
         methods="举手、无记名投票",
         explanation="支部党员大会讨论决定的一般事项。以应到会有表决权的人数为准，不是实到人数。",
     ),
-    _decision(
+    _decision_on_person(
         "admission", "接收预备党员",
         f"{ADMISSION_WORK}第十九条、第二十条；表决方法{UNCHECKED}",
-        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
-        written_opinions="计入", online="不可以表决", methods="无记名投票",
         explanation="会前交来的书面意见统计在票数里，不计入实到。讨论两个以上的发展对象时，逐个讨论、逐个表决。",
     ),
-    _decision(
+    _decision_on_person(
         "confirmation", "预备党员转正",
         f"{ADMISSION_WORK}第十九条、第二十条；转正按接收办理、表决方法{UNCHECKED}",
-        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
-        written_opinions="计入", online="不可以表决", methods="无记名投票",
         explanation="会前交来的书面意见统计在票数里，不计入实到。两个以上的预备党员逐个讨论、逐个表决。",
     ),
-    _decision(
+    _decision_on_person(
         "extension", "延长预备期",
         f"{BY_CHARTER}{UNCHECKED}",
-        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
-        written_opinions="计入", online="不可以表决", methods="无记名投票",
         explanation="预备期满，需要继续考察和教育的，可以延长一次，半年到一年。逐个表决。",
     ),
-    _decision(
+    _decision_on_person(
         "dismissal", "取消预备党员资格",
         f"{BY_CHARTER}{UNCHECKED}",
-        quorum="实到会有表决权 > 1/2 应到会有表决权", majorities=("> 1/2 应到会有表决权",),
-        written_opinions="计入", online="不可以表决", methods="无记名投票",
         explanation="不履行党员义务、不具备党员条件的预备党员。逐个讨论、逐个表决。",
     ),
     _decision(

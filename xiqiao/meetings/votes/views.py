@@ -28,7 +28,6 @@ from xiqiao.meetings.votes.deciding import (
     fill_in_result,
     has_derived_ballots,
     is_changed,
-    refuse_untimed,
     take_vote,
     withdraw_vote,
 )
@@ -36,6 +35,7 @@ from xiqiao.meetings.votes.display import attendance_sentence, is_of_criticism, 
 from xiqiao.meetings.votes.fields import LONGEST_SUBJECT, CandidatesField, figure
 from xiqiao.meetings.votes.models import Candidate, Method, Outcome, Vote
 from xiqiao.meetings.votes.notation import Body
+from xiqiao.meetings.votes.rolls import refuse_untimed
 from xiqiao.meetings.votes.rules import (
     ADMISSION,
     CONFIRMATION,
@@ -65,6 +65,14 @@ MESSAGE_KINDS = {Outcome.PASSED: "good", Outcome.FAILED: "warn", Outcome.DEFERRE
 #: Values of the choices 其他人 and 不对应议题.
 OTHER_PERSON = 0
 NO_ITEM = 0
+
+
+class Preview(NamedTuple):
+    """Notice below the figures of the form."""
+
+    sentence: str
+    kind: str
+    remarks: tuple[str, ...] = ()
 
 
 class VoteForm(EditForm):
@@ -282,7 +290,7 @@ def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
     meeting_id = meeting.id  # a refusal rolls back, so meeting and vote are then read again by id
     vote_id = vote.id if vote else None
     form = _vote_form(meeting, decision_rule, vote)
-    stored_vote = SimpleNamespace(**form_values(vote)) if vote else None  # to compare with the form in a conflict
+    stored_values = SimpleNamespace(**form_values(vote)) if vote else None  # to compare with the form in a conflict
 
     def save() -> None:
         entered_vote = form.entered_vote(decision_rule.key)
@@ -300,7 +308,7 @@ def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
             by=current_user,
         )
 
-    if form.accepts(save, stored_vote):
+    if form.accepts(save, stored_values):
         say("已更正表决。" if vote_id else "已记录表决。")
         return votes_response(meeting_id)
     meeting = kept_meeting(meeting_id)
@@ -389,14 +397,6 @@ def sentence(meeting_id: int, vote_id: int | None) -> Response:
     fallback = go("meeting.show", meeting_id=meeting_id)  # no form without scripts posts here
     preview = _preview(form, meeting, decision_key=decision_rule.key, vote=vote)
     return part("meetings/_vote_sentence.html", fallback, preview=preview)
-
-
-class Preview(NamedTuple):
-    """Notice below the figures of the form."""
-
-    sentence: str
-    kind: str
-    remarks: tuple[str, ...] = ()
 
 
 def _preview(form: VoteForm, meeting: Meeting, *, decision_key: str, vote: Vote | None) -> Preview:

@@ -244,6 +244,14 @@ def refuse_sheets(rule: VotingRule, figures: Figures) -> int:
     return returned - invalid
 
 
+def _sum_text(votes: "Figures | CandidateResult") -> str:
+    return f"赞成 {votes.in_favour} + 反对 {votes.against or 0} + 弃权 {votes.abstained or 0} = {votes.total} 票"
+
+
+def _people_text(rule: VotingRule, present: int) -> str:
+    return f"实到{rule.body.label}的 {present} 人"
+
+
 @dataclass(frozen=True)
 class CandidateResult:
     """Votes of a candidate. If only 赞成 was written down, the other two are None."""
@@ -295,7 +303,7 @@ def elect(
     is_deferred: bool = False,
     teller: str = "",
 ) -> Election:
-    """Return the result of an election whose figures have passed `refuse_election`."""
+    """Return the result of an election whose figures have passed `refuse_election` and `refuse_tally_sheet`."""
     quorum = find_quorum(rule, figures)
     needed = needed_votes(rule, figures)
     if is_deferred:
@@ -404,33 +412,6 @@ def _candidates_among(candidates: Sequence[CandidateResult], names: str) -> str:
     return "、".join(candidate.name for candidate in candidates if is_among(candidate.name, names))
 
 
-def refuse_count(
-    rule: VotingRule, figures: Figures, method: Method, candidates: Sequence[CandidateResult], scrutineer: str = ""
-) -> None:
-    """Raise RuleBroken for a 监票人 who is a candidate, or votes of a candidate that add up to fewer than the ballots.
-
-    Source: 《中国共产党基层组织选举工作条例》第二十二条.
-    """
-    if scrutineers := _candidates_among(candidates, scrutineer):
-        raise RuleBroken(f"{scrutineers}是候选人，不能当监票人；监票人从不是候选人的党员中推选。", "scrutineer")
-    valid_ballots = _count_valid_ballots(figures)
-    for candidate in candidates:
-        if candidate.is_complete and candidate.total < valid_ballots:
-            raise RuleBroken(
-                f"{candidate.name}：{_sum_text(candidate)}，少于{_ballots_text(rule, method, valid_ballots)}；"
-                "没有画的算弃权。只知道赞成票的，只写赞成票。",
-                "candidates",
-            )
-
-
-def _sum_text(votes: Figures | CandidateResult) -> str:
-    return f"赞成 {votes.in_favour} + 反对 {votes.against or 0} + 弃权 {votes.abstained or 0} = {votes.total} 票"
-
-
-def _people_text(rule: VotingRule, present: int) -> str:
-    return f"实到{rule.body.label}的 {present} 人"
-
-
 def _ballots_text(rule: VotingRule, method: Method, valid_ballots: int) -> str:
     return f"有效票 {valid_ballots} 张" if method in BALLOTS else _people_text(rule, valid_ballots)
 
@@ -466,3 +447,23 @@ def refuse_election(
             f"赞成票合计 {votes_in_favour}，多于{ballots_text} × 应选 {seats} 人 = {valid_ballots * seats}。",
             "candidates",
         )
+
+
+def refuse_tally_sheet(
+    rule: VotingRule, figures: Figures, method: Method, candidates: Sequence[CandidateResult], scrutineer: str = ""
+) -> None:
+    """Raise RuleBroken for a 监票人 who is a candidate, or votes of a candidate that add up to fewer than the ballots.
+
+    It follows `refuse_election`, which other programs call without these checks.
+    Source: 《中国共产党基层组织选举工作条例》第二十二条.
+    """
+    if scrutineers := _candidates_among(candidates, scrutineer):
+        raise RuleBroken(f"{scrutineers}是候选人，不能当监票人；监票人从不是候选人的党员中推选。", "scrutineer")
+    valid_ballots = _count_valid_ballots(figures)
+    for candidate in candidates:
+        if candidate.is_complete and candidate.total < valid_ballots:
+            raise RuleBroken(
+                f"{candidate.name}：{_sum_text(candidate)}，少于{_ballots_text(rule, method, valid_ballots)}；"
+                "没有画的算弃权。只知道赞成票的，只写赞成票。",
+                "candidates",
+            )
