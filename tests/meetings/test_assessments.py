@@ -50,7 +50,7 @@ def test_a_review_that_was_not_done_or_not_of_everybody_is_pointed_out(meeting):
     assert came == len(lines) + len(probationary_members(meeting.attendance)), "a guest fills in no sheet"
     assert "没有登记测评票数" in "".join(review_doubts(meeting))
     some = [tally(line.member_id, 0, came, grade=Grade.QUALIFIED) for line in lines[1:]]
-    assert "还有 1 名正式党员没有评定等次" in "".join(review_doubts(saved(meeting, some)))
+    assert list(review_doubts(saved(meeting, some))) == [f"还有 1 名正式党员没有评定等次（{lines[0].name}）。"]
     every = [tally(line.member_id, 0, came, grade=Grade.QUALIFIED) for line in lines]
     assert list(review_doubts(saved(loaded(meeting.id), every))) == []
 
@@ -65,6 +65,7 @@ def test_who_turns_out_absent_after_the_sheets_were_counted_leaves_too_many(meet
         return [sentence for sentence, part in publication_errors(meeting) if part == "assessments"]
 
     assert left() == []
+    assert [(row.position, row.summary_text) for row in meeting.assessments] == [(first.position, f"合格 {came}")]
     line = next(each for each in meeting.attendance if each.member_id == others[0].member_id)
     line.presence, line.absence = Presence.ABSENT, AbsenceReason.ILLNESS
     assert left() == [f"{first.name}的测评票有 {came} 张，多于到会的 {came - 1} 人。请更正到会情况或者民主测评。"]

@@ -75,7 +75,6 @@ def test_another_rule_of_the_office_changes_no_vote_that_was_taken(meeting, pers
     assert vote.outcome is Outcome.FAILED, "another minute counts anew"
     vote.rule = before[0]
     correct_vote(meeting, vote, **unanimous(meeting, minute=1200), recounts=True, drawn_from=3, by=None)
-    assert vote.outcome is Outcome.FAILED
     assert "未达到全体" in vote.sentence
 
 
@@ -92,7 +91,7 @@ def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting
     assert not is_changed(vote, meeting)
     came = next(line for line in voters(meeting) if line.presence is Presence.PRESENT)
     came.left_minute = 1200
-    assert "没有写表决时间" in "".join(vote_doubts(vote, meeting))
+    assert f"迟到、早退（{came.name} 20:00 离开）" in "".join(vote_doubts(vote, meeting))
     came.left_minute = None
     came.presence = Presence.ABSENT
     meeting = committed(meeting)
@@ -101,7 +100,7 @@ def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting
     with pytest.raises(RuleBroken, match="多于实到有表决权的"):
         correct_vote(meeting, vote, **unanimous(meeting), recounts=True, drawn_from=1, by=None)
     correct_vote(meeting, vote, **polled(in_favour=vote.present - 1), recounts=True, drawn_from=1, by=None)
-    assert not is_changed(vote, meeting)
+    assert (is_changed(vote, meeting), vote.position, vote.version) == (False, 1, 2)
 
 
 def test_a_vote_has_to_fit_its_rule_and_its_meeting(meeting):

@@ -106,7 +106,7 @@ def test_the_votes_of_a_candidate_make_up_the_valid_sheets(typed, words):
 def test_as_many_candidates_as_seats_are_pointed_out_and_not_refused():
     election = RULES["election"], Figures(20, 20), 1, [CandidateResult("李某", 20)]
     found = elect(*election, teller="李某")
-    assert found.outcome is Outcome.PASSED
+    assert found.results[0].sentence == "赞成 20 票，超过实到 20 人的半数（需 11 票），当选。"
     assert [remark[:9] for remark in found.remarks] == ["候选人 1 人，应", "计票人李某是候选人"]
     assert elect(*election, is_deferred=True).results[0].outcome is Outcome.DEFERRED
 
@@ -168,6 +168,7 @@ def test_impossible_figures_are_refused_with_the_equation(decision, method, more
     [
         (1, "甲 20 1 2", {}, "甲：赞成 20 + 反对 1 + 弃权 2 = 23 票，多于有效票 22 张。"),
         (1, "甲 20、乙 3", {}, "赞成票合计 23，多于有效票 22 张 × 应选 1 人 = 22。"),
+        (1, "甲 20", {"invalid": 23}, "废票 23 张，多于收回的 22 张。"),
         (1, "甲 20", {"invalid": 3}, "多于有效票 19 张。"),
         (0, "甲 20", {}, "应选几人"),
         (2, "甲 20、甲 1", {}, "“甲”写了两次"),
@@ -193,7 +194,7 @@ def test_sides_nearly_equal_suggest_to_put_it_off_without_choosing(votes, is_clo
     verdict = decide(RULES["resolution"], figures_of("22/22", votes), close=CLOSE)
     assert verdict.is_close is is_close
     assert any("暂缓" in remark for remark in verdict.remarks) is is_close
-    assert verdict.outcome is not Outcome.DEFERRED
+    assert verdict.outcome is (Outcome.PASSED if numbers(votes)[0] > 11 else Outcome.FAILED)
     deferred = decide(RULES["resolution"], figures_of("22/22", votes), is_deferred=True, close=CLOSE)
     assert (deferred.outcome, deferred.remarks) == (Outcome.DEFERRED, ())
 
