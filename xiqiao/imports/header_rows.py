@@ -68,7 +68,7 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     rows = sheet.rows[: HEADER_WITHIN + 1]
     row_texts = [_texts_of_row(sheet, number, cells) for number, _, cells in rows]
     for last in range(len(rows)):
-        best_texts = {best.levels[index][-1] for index in best.columns} if best and best_rank[0] else set()
+        best_texts = {best.levels[index][-1] for index in best.columns} if best and best_rank[0] else set[str]()
         if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:  # a second table begins
             break
         for level_count in range(1, min(last + 1, LEVELS_MOST) + 1):
