@@ -67,7 +67,17 @@ def test_a_change_that_cannot_be_is_refused(office):
         move(namesake, unit("樵东村"), office)
     with pytest.raises(RuleBroken, match="今天以后"):
         move(new_branch, unit("樵东村"), office, today() + timedelta(days=1))
+    with pytest.raises(RuleBroken, match="还没有成立"):
+        move(
+            namesake,
+            create_unit(UnitKind.VILLAGE, "新村", "新村", unit("西樵镇"), founded_on=today()),
+            office,
+            date(2026, 1, 9),
+        )
     organ = unit("机关一支部")
+    create_unit(UnitKind.PARTY_GROUP, "机关一组", "一组", organ)
+    with pytest.raises(RuleBroken, match="先撤销党小组"):
+        change(organ, office, form=UnitForm.GENERAL_BRANCH)
     assert (organ.may_be_below(unit("西樵镇")), organ.may_be_below(organ)) == (True, False)
 
 

@@ -58,6 +58,14 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office
     assert route("东村半日线") is None
 
 
+def test_the_rows_of_a_route_may_differ_in_spelling_and_in_what_they_say(take_in, office):
+    rows = [["甲线（东）", "乡村振兴", "码头→书屋", 40], ["甲线(东)", None, "祠堂", *[None] * 6, "半日"]]
+    batch = take_in(book([HEAD, *rows]), "routes")
+    assert ["请核对" in row.changed for row in staged_rows(batch)] == [False, True, False]
+    import_all(batch, office)
+    assert (route("甲线（东）").search_words, route("甲线（东）").description) == ("码头 书屋 祠堂", "半日")
+
+
 def test_a_route_that_was_worked_on_since_is_not_taken_back(take_in, office):
     batch = take_in(book([HEAD, *ROWS], sheet="线路"), "routes")
     import_all(batch, office)

@@ -191,6 +191,8 @@ def test_the_list_of_lecturers_comes_in_and_corrects_those_who_are_known(lecture
 def test_a_post_in_the_cell_of_the_unit_leaves_a_known_introduction(context):
     batch = taken_in(book([LECTURERS, ["何炳坤", "东一党支部书记"]]), "讲师团.xlsx", "lecturers")
     assert actions(batch) == [Action.SAME]
+    batch = taken_in(book([LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"]]), "讲师团.xlsx", "lecturers")
+    assert "是同一个人吗" in staged_rows(batch)[0].changed["请核对"][1]
 
 
 def test_two_lecturers_in_one_cell_are_two_people(context, person):

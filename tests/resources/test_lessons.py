@@ -42,9 +42,9 @@ def test_an_address_that_is_none_is_answered_in_place(visitor):
 
 def test_a_lesson_is_changed_and_taken_away_with_a_trace(visitor, in_db):
     office, edit = visitor("zhou"), "/lessons/1/edit"
-    add(office, address=" www.example.cn/1 ")
+    add(office, address=" example.cn/1 ")
     page = office.open(edit)
-    assert "http://www.example.cn/1" in page.html
+    assert "http://example.cn/1" in page.html
     office.submit(page, edit, status=303)  # no change, so the page is not stale
     office.submit(page, edit, minutes="40", status=303)
     assert "有人刚刚改过" in office.submit(page, edit, minutes="50", status=409)

@@ -31,6 +31,7 @@ def test_nonsense_in_the_address_is_the_whole_list(visitor):
     for path in ["/places", "/routes", "/lecturers"]:
         for query in (
             "village=999999&kind=nothing&number=-1",
+            "village=-99999999999999999999",
             "village=x&state=?&theme=x&audience=x",
             "village=99999999999999999999&number=99999999",
             "words=%00%25_",

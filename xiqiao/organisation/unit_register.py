@@ -66,7 +66,10 @@ def names_of(row: Row) -> list[str]:
 
 
 class UnitRegister(Register):
-    """Index of the stored units and of those that earlier rows will create. The latter have negative ids."""
+    """Index of the stored units and of those that earlier rows will create. The latter have negative ids.
+
+    A corrected form counts from the next import on. The town's own row changes nothing.
+    """
 
     def __init__(self, today: date) -> None:
         super().__init__(today)

@@ -26,7 +26,7 @@ from xiqiao.organisation.models import (
     why_not_below,
     why_not_form,
 )
-from xiqiao.organisation.queries import states_of
+from xiqiao.organisation.queries import children, state_on, states_of
 from xiqiao.organisation.unit_hooks import HOOKS
 
 #: Deepest level at which a unit may be placed. Four are usual; a path must fit into its column.
@@ -102,9 +102,9 @@ def unmake_unit(unit: Unit) -> None:
 
 
 def _refuse_parent(kind: UnitKind, parent: Unit | None) -> None:
-    if parent is not None and parent.ended_on is not None:
+    if parent and parent.ended_on:
         raise RuleBroken(f"{parent.short_name}已经撤销或并入其他组织，不能再设下级。", "parent_id")
-    if parent is not None and parent.depth >= DEEPEST:
+    if parent and parent.depth >= DEEPEST:
         raise RuleBroken(f"镇党委下面最多设 {DEEPEST} 级。", "parent_id")
     refuse(why_not_below(kind, parent.kind if parent else None, parent.form if parent else None), "parent_id")
 
@@ -127,9 +127,7 @@ def refuse_ended(unit: Unit) -> None:
 
 def is_taken(*conditions: ColumnElement[bool], except_id: int | None) -> bool:
     """Return whether another unit meets the conditions. Names of ended units may be used again."""
-    statement = select(Unit.id).where(Unit.ended_on.is_(None), *conditions)
-    if except_id is not None:
-        statement = statement.where(Unit.id != except_id)
+    statement = select(Unit.id).where(Unit.ended_on.is_(None), Unit.id != except_id, *conditions)
     return db.session.scalar(statement.limit(1)) is not None
 
 
@@ -151,7 +149,10 @@ def edit_unit(
     _refuse_future(since)
     unit.check_version(drawn_from)
     is_functional = values.get("is_functional", unit.is_functional)
-    refuse_kind(unit.kind, values.get("form", unit.form), is_functional=is_functional)
+    form = values.get("form", unit.form)
+    refuse_kind(unit.kind, form, is_functional=is_functional)
+    if form != unit.form and any(why_not_below(child.kind, unit.kind, form) for child, _ in children(unit)):
+        raise RuleBroken("党小组只能设在党支部下面，请先撤销党小组。", "form")
     _refuse_taken(
         name=values.get("name", unit.name),
         short_name=values.get("short_name", unit.short_name),
@@ -230,6 +231,8 @@ def move_unit(unit: Unit, to: Unit, *, since: date, basis: str, by: Person) -> N
         raise RuleBroken("本来就在这个上级下面。", "parent_id")
     _refuse_taken(name=unit.name, short_name=unit.short_name, parent_id=to.id, except_id=unit.id)
     _refuse_future(since)
+    if state_on(to, since) is None:
+        raise RuleBroken(f"那时{to.short_name}还没有成立。", "since")
     set_parent(unit, to, since=since, basis=basis, by=by)
 
 

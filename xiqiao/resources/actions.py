@@ -1,5 +1,6 @@
 """Actions on places, routes, lecturers and lessons."""
 
+import re
 from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any, TypeVar
@@ -117,6 +118,15 @@ def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> 
     resource.closing_reason = None
     resource.bump()
     record("resource.reopened", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind])
+
+
+def web_address(text: str | None) -> str:
+    """Return a URL, with http:// added if the scheme is missing. Raises ValueError."""
+    text = text or ""
+    text = f"http://{text}" if re.match(r"www\.|[\w-]+(\.[\w-]+)+(/|$)", text, re.ASCII) else text
+    if text and not re.match(r"https?://[^\s/]+\.\S", text, re.IGNORECASE):
+        raise ValueError("这不是网址。请在浏览器里打开视频，从地址栏复制。")
+    return text
 
 
 def save_lesson(

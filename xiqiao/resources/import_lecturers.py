@@ -24,12 +24,11 @@ from xiqiao.organisation.listed_units import names_in
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.actions import LIST_LABELS
 from xiqiao.resources.import_base import ResourcesImporter, outcome_of, with_unit
-from xiqiao.resources.models import LONGEST_INTRODUCTION, Lecturer
+from xiqiao.resources.models import LONGEST_INTRODUCTION, LONGEST_TOPIC, Lecturer
 from xiqiao.resources.queries import all_lecturers
 from xiqiao.resources.settings import AUDIENCES
 from xiqiao.rulebook.queries import in_force
 
-LONGEST_TOPIC = 60
 BETWEEN_TOPICS = re.compile(r"[\n;；]+")
 
 #: Facts of a lecturer besides name and unit, with their labels.
@@ -75,14 +74,15 @@ class _Lecturers(Register):
         if row.chosen_unit(unit_text) != unit_text or match.unit:  # chosen in the preview, or named exactly
             return super().outcome(row)
         units = (self.units.find(name).unit for name in names_in(unit_text))
-        unit = next((unit for unit in units if unit), None)
-        if unit is None and not match.similar:
-            unit = self.units.town_unit
+        unit = next(filter(None, units), None if match.similar else self.units.town_unit)
         if unit is None:
             return super().outcome(row)
         lecturer = self.lecturers.get((unit.id, str(row.values["name"])))
         if lecturer and lecturer.introduction and not row.values.get("introduction"):
-            return self.outcome_at(unit, row)
+            outcome = self.outcome_at(unit, row)
+            if outcome.plan and unit_text not in lecturer.introduction:
+                outcome.changes[DOUBT] = ("", f"系统里是“{lecturer.introduction}”，是同一个人吗？")
+            return outcome
         introduction = "；".join(filter(None, (unit_text, str(row.values.get("introduction") or ""))))
         if error := too_long(introduction, LONGEST_INTRODUCTION):
             return conflict(row, f"单位和介绍合起来{error}")
@@ -118,12 +118,7 @@ class _Lecturers(Register):
 
 
 def _facts_of(lecturer: Lecturer) -> dict[str, Any]:
-    return {
-        "introduction": lecturer.introduction,
-        "phone": lecturer.phone,
-        "topics": lecturer.topics,
-        "audiences": lecturer.audiences,
-    }
+    return {name: getattr(lecturer, name) for name in FACTS}
 
 
 def _display_text(key: str, value: Any) -> str:
@@ -138,12 +133,11 @@ def audiences_in(text: str) -> tuple[list[str], list[str]]:
     words = [word for part in re.split(r"[、，,;；/\s]+|和|及", text) if (word := part.removeprefix("进"))]
     audiences = in_force(AUDIENCES)
 
-    def is_match(word: str, audience: str) -> bool:
-        return word in audience or audience in word
+    def is_among(text: str, others: list[str]) -> bool:
+        return any(text in other or other in text for other in others)
 
-    named_audiences = [audience for audience in audiences if any(is_match(word, audience) for word in words)]
-    unknown_words = [word for word in words if not any(is_match(word, audience) for audience in audiences)]
-    return named_audiences, list(dict.fromkeys(unknown_words))
+    unknown_words = [word for word in dict.fromkeys(words) if not is_among(word, audiences)]
+    return [audience for audience in audiences if is_among(audience, words)], unknown_words
 
 
 class LecturersImporter(ResourcesImporter):
@@ -182,5 +176,4 @@ class LecturersImporter(ResourcesImporter):
         return all_lecturers()
 
     def attribute_values(self, values: dict[str, Any]) -> dict[str, Any]:
-        """Convert JSON values to those of attributes: lists to tuples, and the id of the unit to the unit."""
         return with_unit({name: tuple(value) if isinstance(value, list) else value for name, value in values.items()})

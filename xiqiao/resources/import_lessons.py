@@ -1,6 +1,5 @@
 """Import of lessons (慕课 of 党史大课堂). Existing ones are not changed."""
 
-import re
 from collections.abc import Iterable
 from datetime import date
 from typing import Any
@@ -16,18 +15,13 @@ from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
-from xiqiao.resources.actions import save_lesson
+from xiqiao.resources.actions import save_lesson, web_address
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
 
 
-def web_address(cell: Any) -> cells.Value:
-    """Read a URL, adding http:// if the scheme is missing."""
-    text = str(cells.text(500)(cell) or "")
-    text = f"http://{text}" if re.match(r"[\w-]+(\.[\w-]+)+(/|$)", text, re.ASCII) else text
-    if text and not re.fullmatch(r"https?://[^\s/]+\.\S+", text):
-        raise ValueError("这不是网址。请在浏览器里打开视频，从地址栏复制。")
-    return text or None
+def read_address(cell: Any) -> cells.Value:
+    return web_address(str(cells.text(500)(cell) or "")) or None
 
 
 class _Lessons(Register):
@@ -67,7 +61,7 @@ class LessonsImporter(ModelImporter):
         column_of(Lesson, "speaker", read=cells.text(40), aliases=also("主讲人 讲师 授课人"), is_required=True,
                   example="何炳坤"),
         column_of(Lesson, "minutes", aliases=also("时长 视频时长"), example="15"),
-        column_of(Lesson, "address", read=web_address, aliases=also("网址 链接 视频链接"),
+        column_of(Lesson, "address", read=read_address, aliases=also("网址 链接 视频链接"),
                   doubtful_headers="网址|链接|地址", example="https://www.xuexi.cn/1"),
     )  # fmt: skip
 

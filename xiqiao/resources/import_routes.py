@@ -14,7 +14,7 @@ from xiqiao.core.db import db
 from xiqiao.imports import cells
 from xiqiao.imports.columns import Column, also
 from xiqiao.imports.described import changes_between, column_of
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records
+from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict, load_records
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
@@ -57,11 +57,13 @@ class _Routes(Register):
         super().__init__(today)
         self.route_names = {normalised_name(name) for name in db.session.scalars(select(Route.name))}
         self.places = PlaceFinder(db.session.scalars(all_places()), self.units)
-        self.stop_counts: dict[str, int] = {}
+        self.first_spellings: dict[str, str] = {}
+        self.rows_by_route: dict[str, list[Row]] = {}
         self.themes_by_route: dict[str, str] = {}
 
     def outcome(self, row: Row) -> RowOutcome:
         name = str(row.values["route"])
+        name = self.first_spellings.setdefault(normalised_name(name), name)
         theme = str(row.values.get("theme") or self.themes_by_route.get(name, ""))
         if normalised_name(name) in self.route_names:
             return RowOutcome(Action.SAME, row.title, row)
@@ -72,8 +74,10 @@ class _Routes(Register):
             reason = f"没有“{theme}”这个主题" if theme else "没有写主题"
             return conflict(row, f"{reason}，可以是：{'、'.join(themes)}。", {question: themes})
         self.themes_by_route[name] = theme
-        number = self.stop_counts.get(name, 0) + 1
-        self.stop_counts[name] = number
+        rows = self.rows_by_route.setdefault(name, [])
+        is_split = any((other.sheet, other.number) == (row.sheet, row.number) for other in rows)
+        rows.append(row)
+        number = len(rows)
         if number > MOST_STOPS:
             return conflict(row, f"一条线路最多 {MOST_STOPS} 站。")
         places = self.places.find(str(row.values["name"]), unit=None)
@@ -81,7 +85,9 @@ class _Routes(Register):
         changes = {"线路": ("", f"{name}，第 {number} 站"), "阵地": ("", place.name if place else "不在名录里")}
         stop_values = {key: row.values[key] for key in attribute_labels(Stop) if row.values.get(key)}
         changes |= changes_between(Stop, {}, stop_values)
-        plan = row.values | {"theme": theme, "place_id": place.id if place else None}
+        if is_split and stop_values.keys() - {"name"}:
+            changes[DOUBT] = ("", "几站写在一行，每站都填了这一行的时间、路程和文字")
+        plan = row.values | {"route": name, "theme": theme, "place_id": place.id if place else None}
         return RowOutcome(Action.NEW, row.title, row, changes=changes, plan=plan)
 
 
@@ -114,9 +120,11 @@ class RoutesImporter(ModelImporter):
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
         for route in db.session.scalars(routes(day)).unique():
-            route_values = {"route": route.name, "theme": route.theme, "description": route.description}
             for stop in route.stops:
-                yield route_values | {
+                yield {
+                    "route": route.name,
+                    "theme": route.theme,
+                    "description": route.description,
                     "name": stop.title,
                     "story": stop.story,
                     "teaching": stop.teaching,
@@ -133,8 +141,8 @@ class RoutesImporter(ModelImporter):
         """Add a stop to its route. The first stop creates the route."""
         route = db.session.scalar(all_routes().where(Route.name == plan["route"]))
         if route is None:
-            route = Route(name=plan["route"], theme=plan["theme"], description=plan.get("description") or "", stops=[])
-            add_resource(route, by=confirmed.by)
+            route = add_resource(Route(name=plan["route"], theme=plan["theme"], stops=[]), by=confirmed.by)
+        route.description = route.description or plan.get("description") or ""
         place = db.session.get(Place, plan["place_id"]) if plan["place_id"] else None
         stop = Stop(
             place=place,

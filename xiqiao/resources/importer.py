@@ -3,8 +3,7 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Select, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import Select
 
 from xiqiao.core.db import db
 from xiqiao.imports import cells
@@ -44,7 +43,7 @@ class _PlaceRegister(Register):
 
     def __init__(self, today: date) -> None:
         super().__init__(today)
-        self.places = PlaceFinder(db.session.scalars(select(Place).options(joinedload(Place.unit))), self.units)
+        self.places = PlaceFinder(db.session.scalars(all_places()), self.units)
         self.seen: set[tuple[int, str]] = set()
 
     def outcome_at(self, unit: Unit, row: Row) -> RowOutcome:

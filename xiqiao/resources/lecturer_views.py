@@ -17,7 +17,7 @@ from xiqiao.core.paging import first_rows
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import offer_units
-from xiqiao.resources.models import Lecturer
+from xiqiao.resources.models import LONGEST_TOPIC, Lecturer
 from xiqiao.resources.queries import all_lecturers, filter_resources, members_to_link
 from xiqiao.resources.settings import AUDIENCES
 from xiqiao.resources.views import (
@@ -37,7 +37,7 @@ class LecturerForm(ResourceForm):
     name = field_of(Lecturer.name, **NO_AUTOCOMPLETE)
     unit_id = ChosenField(label_of(Lecturer.unit_id), coerce=int)
     introduction = field_of(Lecturer.introduction, **NO_AUTOCOMPLETE)
-    topics = LinesField("课题", longest=60, most_lines=20, description="每行一个")
+    topics = LinesField("课题", longest=LONGEST_TOPIC, most_lines=20, description="每行一个")
     audiences = TicksField("可以走进", filters=[lambda ticked: tuple(ticked or ())])
     phone = phone_field(Lecturer.phone)
     member_id = RadioField(
@@ -94,7 +94,6 @@ def index() -> Response:
 
 
 def editable_lecturer(lecturer_id: int) -> Lecturer:
-    """Return the lecturer. Abort unless the person may edit lecturers."""
     require("keep_lecturers")
     return one_or_404(all_lecturers(), lecturer_id)
 
@@ -111,7 +110,7 @@ def show(lecturer_id: int) -> Response:
 @bp.route("/<int:lecturer_id>/member", endpoint="tie", methods=["GET", "POST"])  # kept for old links
 def edit(lecturer_id: int | None = None) -> Response:
     require("keep_lecturers")
-    lecturer = None if lecturer_id is None else one_or_404(all_lecturers(), lecturer_id)
+    lecturer = None if lecturer_id is None else editable_lecturer(lecturer_id)
     form = LecturerForm.drawn(lecturer)
     form.audiences.choices = word_choices(AUDIENCES, lecturer.audiences if lecturer else ())
     offer_units(form.unit_id, lambda unit: True)

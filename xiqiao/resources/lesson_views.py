@@ -3,7 +3,7 @@
 from flask import Blueprint, Response, abort
 from flask_login import current_user
 from wtforms import StringField
-from wtforms.validators import URL, Length, Optional
+from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
 from xiqiao.core.db import description_of
@@ -15,7 +15,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import inspect_upload, store_upload, upload_field
 from xiqiao.files.store import send
-from xiqiao.resources.actions import remove_lesson, save_lesson
+from xiqiao.resources.actions import remove_lesson, save_lesson, web_address
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
 from xiqiao.resources.views import NO_AUTOCOMPLETE
@@ -27,14 +27,10 @@ class LessonForm(EditForm):
     minutes = field_of(Lesson.minutes)
     address = StringField(
         label_of(Lesson.address),
-        [
-            Optional(),
-            URL(message="这不是网址。请在浏览器里打开视频，从地址栏复制。"),
-            Length(max=500, message="网址最多 500 个字符。"),
-        ],
+        [Length(max=500, message="网址最多 500 个字符。")],
         description=description_of(Lesson, "address").hint,
         render_kw={**NO_AUTOCOMPLETE, "inputmode": "url"},
-        filters=[lambda text: f"http://{text}" if (text or "").startswith("www.") else text],
+        filters=[web_address],
     )
     upload = upload_field("讲稿或课件", "PDF、Word、Excel 或图片；没有视频的传这个")
 

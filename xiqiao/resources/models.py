@@ -18,6 +18,7 @@ KIND_LABELS = {"place": "阵地", "route": "红色线路", "lecturer": "讲师"}
 #: Check constraint of `Closable` tables: the day and the reason of a closing are set together.
 CLOSING_EXPLAINED = "(closed_on IS NULL) = (closing_reason IS NULL)"
 LONGEST_INTRODUCTION = 300
+LONGEST_TOPIC = 60
 
 
 def attribute_labels(model: Any) -> dict[str, str]:
@@ -240,7 +241,7 @@ class LecturerTopic(Model):
 
     lecturer_id: Mapped[int] = mapped_column(ForeignKey("lecturer.id"), index=True)
     position: Mapped[int]
-    words: Mapped[str] = mapped_column(String(60))
+    words: Mapped[str] = mapped_column(String(LONGEST_TOPIC))
 
 
 class LecturerAudience(Model):

@@ -89,7 +89,6 @@ def read_place(place_id: int) -> Place:
 
 
 def editable_place(place_id: int) -> Place:
-    """Return the place. Abort unless the person may edit it."""
     place = read_place(place_id)
     require("keep_place", place)
     return place

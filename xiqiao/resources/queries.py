@@ -32,8 +32,7 @@ def all_places(kind: str = "") -> Select[Place]:
 
 def all_routes(theme: str = "") -> Select[Route]:
     """Select all routes with their stops, or those of this theme, in the office's order of themes."""
-    themes = in_force(ROUTE_THEMES)
-    order: dict[Any, int] = {name: number for number, name in enumerate(themes)}
+    order: dict[Any, int] = {name: number for number, name in enumerate(in_force(ROUTE_THEMES))}
     by_theme = case(order, value=Route.theme, else_=len(order))
     stops = selectinload(Route.stops).joinedload(Stop.place)
     query = select(Route).options(stops).order_by(by_theme, Route.theme, Route.id)
@@ -89,17 +88,14 @@ def lecturers(on: date | None = None) -> Select[Lecturer]:
 
 
 def routes_through(place_id: int, on: date) -> list[Route]:
-    """Return the routes with a stop at the place that are in use on that day."""
+    """Return the routes in use that stop at the place."""
     return list(db.session.scalars(routes(on).where(Route.stops.any(Stop.place_id == place_id))))
 
 
 def filter_resources(
     query: Select[Any], model: Any, *, words: str, state: str, unit_id: int | None = None
 ) -> Select[Any]:
-    """Filter a list of resources by search text, state and unit. Empty arguments do not filter.
-
-    The exception is `state`, which is "closed" or "all", and by default selects the resources in use.
-    """
+    """Filter a list of resources by search text, state and unit. `state` is "closed", "all", or "" for in use."""
     if words:
         query = query.where(matching(model.search_key, words))
     if unit_id:
@@ -111,7 +107,7 @@ def filter_resources(
 
 def villages_and_unit(unit_id: int) -> Sequence[Unit]:
     """Return the villages and communities, plus the unit with this id."""
-    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(unit_id, LARGEST_ID))  # the id comes from the URL
+    is_offered = or_(Unit.kind.in_(VILLAGES), Unit.id == min(abs(unit_id), LARGEST_ID))  # the id comes from the URL
     return db.session.scalars(all_units().where(is_offered)).all()
 
 

@@ -104,7 +104,6 @@ def index() -> Response:
 
 
 def editable_route(route_id: int) -> Route:
-    """Return the route. Abort unless the person may edit routes."""
     require("keep_routes")
     return one_or_404(all_routes(), route_id)
 
@@ -131,7 +130,7 @@ def show_outside(code: str) -> Response:
 @bp.route("/routes/<int:route_id>/edit", methods=["GET", "POST"])
 def edit(route_id: int | None = None) -> Response:
     require("keep_routes")
-    route = None if route_id is None else one_or_404(all_routes(), route_id)
+    route = None if route_id is None else editable_route(route_id)
     form = RouteForm.drawn(route)
     form.theme.choices = word_choices(ROUTE_THEMES, [route.theme] if route else ())
     if route is not None:
@@ -149,7 +148,6 @@ serve_closing(bp, "/routes/<int:route_id>", editable_route)
 
 
 def editable_stop(stop_id: int) -> Stop:
-    """Return the stop. Abort unless the person may edit routes."""
     require("keep_routes")
     return one_or_404(all_stops(), stop_id)
 

@@ -13,7 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.search import Catalogue, Hit, finds
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Lecturer, Place, ResourceModel, Route
+from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, ResourceModel, Route
 from xiqiao.resources.queries import lecturers, places, routes
 from xiqiao.rulebook.models import RuleRow
 
@@ -34,23 +34,25 @@ def _catalogue(model: ResourceModel, on: date) -> Catalogue[Any]:
     return Catalogue((row, row.search_key) for row in rows)
 
 
-def _hits(model: ResourceModel, label: str, words: Sequence[str]) -> Iterator[Hit]:
+def _hits(model: ResourceModel, words: Sequence[str]) -> Iterator[Hit]:
+    kind = model.__tablename__
+    label = KIND_LABELS[kind]
     for resource_id, name, note, search_key in _catalogue(model, today()).first(words):
-        arguments: dict[str, Any] = {f"{model.__tablename__}_id": resource_id}
-        url = url_for(f"{model.__tablename__}.show", **arguments)
+        arguments: dict[str, Any] = {f"{kind}_id": resource_id}
+        url = url_for(f"{kind}.show", **arguments)
         yield Hit(name, url, note=f"{label}，{note}" if note else label, names=search_key)
 
 
 @finds("地点", "read_resources", "place.index", list_label="阵地")
 def places_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    return _hits(Place, "阵地", words)
+    return _hits(Place, words)
 
 
 @finds("地点", "read_resources", "route.index", list_label="红色线路")
 def routes_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    return _hits(Route, "红色线路", words)
+    return _hits(Route, words)
 
 
 @finds("人", "read_resources", "lecturer.index", list_label="讲师")
 def lecturers_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
-    return _hits(Lecturer, "讲师", words)
+    return _hits(Lecturer, words)

@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import select
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -15,20 +15,19 @@ from xiqiao.resources.queries import is_open
 
 
 class ResourcesOnUnits(UnitHooks):
-    """Hooks that hand places and lecturers in use to the successor. Closed ones stay with the ended unit."""
+    """Hooks that hand places and lecturers in use to the successor. Closed ones stay; namesakes are not merged."""
 
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         counts = []
         for model, measure_words in ((Place, "处阵地"), (Lecturer, "名讲师")):
-            resources = _resources_of(model, unit, since=on + timedelta(days=1))
-            if count := db.session.scalar(select(func.count()).select_from(resources.subquery())):
-                counts.append(f"{count} {measure_words}")
+            if resources := _resources_of(model, unit, since=on + timedelta(days=1)):
+                counts.append(f"{len(resources)} {measure_words}")
         remaining = "、".join(counts)
         return f"还有 {remaining}属于这里，请先停用或改到别的单位。" if remaining else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         for model in (Place, Lecturer):
-            for resource in db.session.scalars(_resources_of(model, unit, since=on)).all():
+            for resource in _resources_of(model, unit, since=on):
                 resource.unit = successor
                 resource.bump()
                 record(
@@ -43,6 +42,8 @@ class ResourcesOnUnits(UnitHooks):
                 )
 
 
-def _resources_of(model: type[Place] | type[Lecturer], unit: Unit, since: date) -> Select[Any]:
-    """Select the resources of the unit that are in use on that day or later."""
-    return select(model).where(model.unit_id == unit.id, is_open(model, since)).order_by(model.id)
+def _resources_of(model: type[Place] | type[Lecturer], unit: Unit, since: date) -> list[Any]:
+    """Return the resources of the unit that are in use on that day or later."""
+    return [
+        *db.session.scalars(select(model).where(model.unit_id == unit.id, is_open(model, since)).order_by(model.id))
+    ]
