@@ -58,6 +58,7 @@ def test_a_change_that_cannot_be_is_refused(office):
         ("樵东村", "东一", "自己的下级"),
         ("樵东村", "樵东村", "自己"),
         ("东一", "樵东村", "本来就"),
+        ("第一小组", "西一", "不能移到别的支部"),
         ("东一", "西樵镇", "上级应是"),
         ("西二", "樵东村", "早于"),
     ]:
@@ -89,7 +90,7 @@ def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_
     assert (oldest.name, oldest.until) == ("中共西樵镇西二支部委员会", date(2026, 2, 28))
     change(new_branch, office, name="改错了", since=date(2026, 3, 1), basis=BASIS)
     change(new_branch, office, name="中共西樵镇西贰支部")
-    assert new_branch.version == 4
+    assert (new_branch.version, newest.basis, oldest.basis) == (4, BASIS, "设立")
     assert [state.name for state in states_of(new_branch)] == ["中共西樵镇西贰支部", "中共西樵镇西二支部委员会"]
     assert find_units("西贰") == [new_branch]
     for year in (2010, 2015):
@@ -101,7 +102,7 @@ def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
     group = create_unit(UnitKind.PARTY_GROUP, "东一第三党小组", "第三小组", unit("东一"))
     old_village, new_village = unit("樵东村"), unit("樵西村")
     move(unit("东一"), new_village, office, today() - timedelta(days=10))
-    assert group.path.startswith(new_village.path)
+    assert (group.path, group.version) == (f"{new_village.path}{group.parent_id}/{group.id}/", 2)
     first_day, day_before = today() - timedelta(days=10), today() - timedelta(days=11)
     assert group.id in unit_ids_below(new_village, first_day)
     assert group.id not in unit_ids_below(new_village, day_before)

@@ -108,6 +108,7 @@ def test_a_thing_is_offered_from_its_first_day_to_its_last_and_again_when_reopen
         reopen(new_place, drawn_from=new_place.version, by=None)
     edit_resource(new_place, {"opened_on": days(5)}, drawn_from=5, by=None)
     shut(new_place, days(9))
+    assert new_place.closing_reason == "维修"
     for on, is_open in ((days(4), False), (days(5), True), (days(9), True), (days(10), False)):
         assert (new_place in db.session.scalars(places(on)).all()) == new_place.is_in_use(on) == is_open, on
     with pytest.raises(Outdated):

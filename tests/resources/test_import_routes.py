@@ -51,6 +51,7 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office
     ]
     assert (stops[0].story, stops[0].next_minutes, route("东村半日线").theme) == ("榕树下的第一次会", 10, "乡村振兴")
     assert (stops[0].notes, route("东村半日线").description) == ("注", "半日")
+    assert (stops[0].name, stops[0].next_stop_text) == ("", "200 公里，10 分钟")
     assert route("东村半日线").teaching == "东一经济社党群服务站：教"
     repeated_batch = take_in(book([HEAD, *ROWS], sheet="线路"), "routes")
     assert set(actions(repeated_batch)) == {Action.SAME}
@@ -96,7 +97,7 @@ def test_the_name_of_a_stop_is_neither_cut_nor_made_up(cell, name):
 
 def test_a_theme_that_the_office_does_not_have_is_a_question(take_in, read_again):
     batch = take_in(book([HEAD, ["东村线", "红色旅游", "码头→" * 31]], sheet="线路"), "routes")
-    assert "红色岁月" in batch.questions["“红色旅游”是哪个主题？"]
+    assert batch.questions["“红色旅游”是哪个主题？"][:2] == ["红色岁月", "乡村振兴"]
     assert actions(read_again(batch, units={"“红色旅游”是哪个主题？": "红色岁月"})) == [
         *[Action.NEW] * 30,
         Action.CONFLICT,
@@ -112,6 +113,6 @@ def test_lessons_come_in_with_the_address_of_their_video(take_in, office):
     assert "这不是网址" in staged_rows(batch)[3].row_findings[0].sentence
     import_all(batch, office)
     lesson = db.session.scalars(select(Lesson).where(Lesson.title == "西樵往事")).one()
-    assert (lesson.minutes, lesson.address) == (15, "http://www.xuexi.cn/1")
+    assert (lesson.speaker, lesson.minutes, lesson.address) == ("何炳坤", 15, "http://www.xuexi.cn/1")
     rolled_back(batch)
     assert db.session.scalars(select(Lesson).where(Lesson.title == "西樵往事")).all() == []

@@ -17,6 +17,7 @@ def stop(*figures):
         ([(50, 5, 400), (40, 99, 9999)], "约 1 小时 40 分，路程 400 米"),  # nothing leads on from the last stop
         ([(50, 5, 400), (None, None, None)], "至少 55 分钟，路程 400 米"),
         ([(70, 8, 400), (None, None, None)], "至少 1 小时 10 分，路程 400 米"),
+        ([(50, 5, None), (40, None, None)], "至少 1 小时 30 分"),
         ([(0, 0, 0), (40, None, None)], "约 40 分钟"),
         ([(None, None, None), (None, None, None)], ""),
         ([], ""),
@@ -34,7 +35,7 @@ def test_minutes_are_said_as_people_say_them(minutes, words):
 
 
 @pytest.mark.parametrize(
-    ("metres", "words"), [(0, "0 米"), (900, "900 米"), (1000, "1 公里"), (2500, "2.5 公里"), (200_000, "200 公里")]
+    ("metres", "words"), [(0, "0 米"), (900, "900 米"), (1000, "1 公里"), (2460, "2.5 公里"), (200_000, "200 公里")]
 )
 def test_distances_are_said_as_people_say_them(metres, words):
     assert distance_text(metres) == words

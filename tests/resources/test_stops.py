@@ -54,8 +54,9 @@ def test_a_removed_stop_is_in_the_log_and_its_number_is_never_another_stops(rout
     with pytest.raises(Outdated):
         remove_stop(stop, drawn_from=1, by=None)
     remove_stop(stop, drawn_from=2, by=None)
-    assert order(route) == "甲乙"
+    assert (order(route), "丙" in route.search_key) == ("甲乙", False)
     entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
+    assert entry.facts["stop"] == "丙"
     assert entry.facts["changes"] == {"名称": ["丙", "无"], "故事": ["长故事", "无"]}
     added = add_stop(route, Stop(name="丁"), by=None)
     db.session.flush()
@@ -64,7 +65,6 @@ def test_a_removed_stop_is_in_the_log_and_its_number_is_never_another_stops(rout
 
 def test_a_stop_has_a_name_of_its_own_or_that_of_its_place_and_routes_are_found_by_it(route, place):
     school, stop = place("西樵镇委党校"), route.stops[1]
-    assert "甲 乙 丙" in route.search_key
     edit_stop(stop, {"name": "", "place": school}, drawn_from=1, by=None)
     assert "甲 西樵镇委党校 丙" in route.search_key
     edit_resource(school, {"name": "听音湖党校", "unit": school.unit}, drawn_from=school.version, by=None)
