@@ -75,7 +75,7 @@ class _Routes(Register):
             return conflict(row, f"{reason}，可以是：{'、'.join(themes)}。", {question: themes})
         self.themes_by_route[name] = theme
         rows = self.rows_by_route.setdefault(name, [])
-        is_split = any((other.sheet, other.number) == (row.sheet, row.number) for other in rows)
+        is_split = bool(rows) and rows[-1].number == row.number
         rows.append(row)
         number = len(rows)
         if number > MOST_STOPS:

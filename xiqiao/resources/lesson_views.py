@@ -6,8 +6,7 @@ from wtforms import StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
-from xiqiao.core.db import description_of
-from xiqiao.core.fields import field_of, label_of
+from xiqiao.core.fields import field_of
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import EditForm
 from xiqiao.core.lookups import one_or_404
@@ -25,13 +24,7 @@ class LessonForm(EditForm):
     title = field_of(Lesson.title, **NO_AUTOCOMPLETE)
     speaker = field_of(Lesson.speaker, **NO_AUTOCOMPLETE)
     minutes = field_of(Lesson.minutes)
-    address = StringField(
-        label_of(Lesson.address),
-        [Length(max=500, message="网址最多 500 个字符。")],
-        description=description_of(Lesson, "address").hint,
-        render_kw={**NO_AUTOCOMPLETE, "inputmode": "url"},
-        filters=[web_address],
-    )
+    address = field_of(Lesson.address, filters=[web_address], inputmode="url", **NO_AUTOCOMPLETE)
     upload = upload_field("讲稿或课件", "PDF、Word、Excel 或图片；没有视频的传这个")
 
 

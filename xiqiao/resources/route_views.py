@@ -59,7 +59,7 @@ class RouteStopForm(EditForm):
         self.story.description = ReadBy("学校等外面的人也看得到；写到人的，先征得本人同意")
         self.teaching.description = ReadBy(f"{self.teaching.description}；外面的人也看得到")
         offered_places = list(db.session.scalars(places()))
-        if stop is not None and stop.place is not None and stop.place not in offered_places:
+        if stop and stop.place and stop.place not in offered_places:
             offered_places.append(stop.place)
         names = ((place.id, f"{place.unit.short_name} / {place.name}") for place in offered_places)
         self.place_id.choices = choices([(NO_PLACE, "不在名录里（在下面写名称）"), *names])
