@@ -121,7 +121,7 @@ def _refuse_founding(founded_on: date | None) -> None:
 
 
 def refuse_ended(unit: Unit) -> None:
-    if unit.ended_on is not None:
+    if unit.ended_on:
         raise RuleBroken("这个单位已经撤销或并入其他组织。")
 
 

@@ -78,7 +78,7 @@ def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) ->
     model: Any = type(resource)
     namesakes = select(model).where(model.name == name)
     if unit is not None:
-        if unit.ended_on is not None:
+        if unit.ended_on:
             raise RuleBroken(f"{unit.short_name}已经撤销或并入其他组织，请选别的单位。", "unit_id")
         namesakes = namesakes.where(model.unit_id == unit.id)
     if namesake := db.session.scalars(namesakes).first():
@@ -91,7 +91,7 @@ def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) ->
 def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, today: date, by: Person | None) -> None:
     """Close a resource, with `on` as its last day of use. Raises RuleBroken while later events need it."""
     resource.check_version(drawn_from)
-    if resource.closed_on is not None:
+    if resource.closed_on:
         raise RuleBroken(f"{resource.name}已经停用了。")
     if on > today + CLOSED_AHEAD:
         raise RuleBroken("最后一天最晚填一年以内。", "on")
@@ -112,7 +112,7 @@ def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> 
     resource.check_version(drawn_from)
     if resource.closed_on is None:
         raise RuleBroken(f"{resource.name}没有停用。")
-    if isinstance(resource, Place | Lecturer) and resource.unit.ended_on is not None:
+    if isinstance(resource, Place | Lecturer) and resource.unit.ended_on:
         raise RuleBroken(f"{resource.unit.short_name}已经撤销或并入其他组织，请先在“修改”里换一个所属单位。")
     resource.closed_on = None
     resource.closing_reason = None
