@@ -65,6 +65,8 @@ class TestAWorkbook:
             ("阵地", "外观", "党徽"),
         ]
         assert len(read(head, [1, "阵地", "长" * 61, "门牌", 100]).lines[0].subheading) == 60
+        assert read(head, [1, "阵地", "外观", None, 50], [2, None, None, "门牌", 50]).lines[0].subheading == "外观"
+        assert len(read(PLAIN[2:], ["一、" + "长" * 61], ["门牌", "", 5]).lines[0].heading) == 60
 
     def test_may_say_everything_itself(self):
         head = [*HEAD, "权重", "评分间隔", "每次分值", "档次", "答案分值", "访问人数", "来源", "采集方式", "可不适用"]
@@ -91,6 +93,7 @@ class TestAWorkbook:
             ([HEAD, [1, "甲", "乙", "", "manual", "", 0.125]], ["最多两位小数"]),
             ([HEAD, [1, None, "乙", "", "manual", "", 5]], ["没有一级指标"]),
             ([HEAD, [1, "甲", None, "", "manual", "", 5]], ["没有指标名称"]),
+            ([["二级指标", "三级指标", "分值"], ["制度", None, 5], ["公开", "专栏", 5]], ["第 2 行没有指标名称"]),
             ([HEAD, [1, "甲" * 61, "乙", "", "manual", "", 5]], ["B2", "最多 60 个字"]),
             ([HEAD, [1, "甲", "乙", "字" * 1001, "manual", "", 5]], ["最多 1000 个字"]),
             *(([[*PLAIN, "访问人数"], [1, "甲", "乙", "", 5, people]], ["1 到 1000"]) for people in (0, 1001, "a")),

@@ -7,14 +7,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from xiqiao.appraisal.rubrics.entry_points import normal_entry, points_of, points_of_rate
 from xiqiao.appraisal.rubrics.indicators import (
     IndicatorKind,
     Scale,
     SurveyAnswer,
     Tier,
-    normal_entry,
-    points_of,
-    points_of_rate,
     points_text,
     scale_as_plain,
     scale_from,

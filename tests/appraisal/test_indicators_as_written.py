@@ -51,7 +51,8 @@ def test_tiers_are_read_in_any_spelling(text):
 @pytest.mark.parametrize(
     ("text", "word"),
     [("A=100", "至少要有两档"), ("A=101、B=0", "0 到 100"), ("A=1.5、B=0", "整数"), ("A=1、A=2", "读不出来"),
-     ("好坏", "读不出来"), ("好" * 11 + "=1、B=0", "读不出来"),
+     *((text, "读不出来") for text in ("好坏", "100、66", "A=0.625、B=0", "A=-5、B=0", "A=100 B=66、C=0")),
+     ("好" * 11 + "=1、B=0", "读不出来"),
      ("、".join(f"{n}x=1" for n in range(11)), "最多 10 项")],
 )  # fmt: skip
 def test_tiers_that_cannot_be_are_refused_in_words(text, word):

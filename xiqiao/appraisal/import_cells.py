@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, ONE_TO_FIVE, STARS
-from xiqiao.appraisal.rubrics.indicators import decimal_of, points_text
+from xiqiao.appraisal.rubrics.entry_points import decimal_of
+from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.core.characters import folded, plain_signs
 from xiqiao.imports import cells

@@ -10,7 +10,7 @@ from sqlalchemy import Select, delete, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Evidence, Judge, PracticeMark, PracticeSheet, Round, Sample
-from xiqiao.appraisal.rubrics.indicators import normal_entry
+from xiqiao.appraisal.rubrics.entry_points import normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.entries import check_entries

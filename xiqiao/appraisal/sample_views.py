@@ -26,7 +26,8 @@ from xiqiao.appraisal.practice import (
     whole_samples,
 )
 from xiqiao.appraisal.rounds.queries import round_for
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_of, points_text
+from xiqiao.appraisal.rubrics.entry_points import points_of
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import choices_of
 from xiqiao.core.authority import person_here, require

@@ -5,7 +5,7 @@
 
 import re
 import tempfile
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -40,19 +40,21 @@ AFTER_NAME = re.compile(
 class UnknownColumns(RuleBroken):
     """Error for a table with unrecognised columns. It carries what is needed to ask the person about them."""
 
-    def __init__(self, sentence: str, sheets: Sequence[RawSheet], headings: Iterable[ColumnHeading]) -> None:
+    def __init__(self, sentence: str, sheets: Sequence[RawSheet], tables: Tables) -> None:
         super().__init__(sentence, "file")
         self.sheets = sheets
-        self.headings = [*headings]
-
-    @property
-    def has_doubtful_columns(self) -> bool:
-        return any(heading.is_doubtful for heading in self.headings)
+        self.headings = _doubtful_headings(tables)
 
 
 def read_rubric(content: bytes, file_name: str, source_labels: dict[str, str]) -> RubricDraft:
     """Read a file as an unsaved draft. Raises RuleBroken."""
-    sheets = [_without_fill_in_rows(sheet) for sheet in sheets_of(content, file_name) if sheet.rows]
+    refuse_unsuitable_file(content, file_name)
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "table.xlsx"
+        path.write_bytes(content)
+        sheets = [
+            _without_fill_in_rows(sheet) for sheet in unpack(path, file_name, UNPACK_TIMEOUT_SECONDS) if sheet.rows
+        ]
     return read_sheets(sheets, file_name, source_labels, answers={})
 
 
@@ -75,7 +77,7 @@ def read_sheets(
     rows = tables.rows
     if not rows:
         sentence = "没有读到指标：前 15 行里要有表头，至少有“一级指标”“二级指标”和“分值”三列。"
-        raise UnknownColumns(sentence, sheets, doubtful_headings(tables.headings.values()))
+        raise UnknownColumns(sentence, sheets, tables)
     if len({row.sheet for row in rows}) > 1:
         names = "、".join(dict.fromkeys(row.sheet for row in rows))
         raise RuleBroken(f"有几张工作表都像指标表（{names}），一次只能导入一张，请删掉其他的再传。", "file")
@@ -94,15 +96,6 @@ def read_sheets(
     title = BEFORE_NAME.sub("", AFTER_NAME.sub("", tables.titles.get(rows[0].sheet, ""))) or Path(file_name).stem
     name = shortened(re.sub(r"\s+", "", title), LONGEST_TITLE)
     return RubricDraft(name=name, lines=reading.lines, notes="\n".join([*reading.notes, *map(finding_text, remarks)]))
-
-
-def sheets_of(content: bytes, file_name: str) -> list[RawSheet]:
-    """Return the sheets of a file. Raises RuleBroken."""
-    refuse_unsuitable_file(content, file_name)
-    with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "table.xlsx"
-        path.write_bytes(content)
-        return unpack(path, file_name, UNPACK_TIMEOUT_SECONDS)
 
 
 def _tables(sheets: Sequence[RawSheet], answers: Mapping[str, str]) -> Tables:
@@ -137,12 +130,12 @@ def _ensure_title_column(tables: Tables, sheets: Sequence[RawSheet]) -> None:
     unknown_headers = "”“".join(heading.word for heading in tables.headings.values() if not heading.key)
     remark = f"表头“{unknown_headers}”不认识。" if unknown_headers else ""
     sentence = f"没有找到“二级指标”这一列。{remark}请把写指标名称的那一列的表头改成“二级指标”再传。"
-    raise UnknownColumns(sentence, sheets, doubtful_headings(tables.headings.values()))
+    raise UnknownColumns(sentence, sheets, tables)
 
 
-def doubtful_headings(headings: Iterable[ColumnHeading]) -> list[ColumnHeading]:
+def _doubtful_headings(tables: Tables) -> list[ColumnHeading]:
     """Return the headings. Mark the unknown ones as doubtful, and propose the missing columns in their usual order."""
-    headings = [*headings]
+    headings = tables.headings.values()
     keys = {heading.key for heading in headings}
     unknown_headers = [heading.word for heading in headings if heading.samples and not heading.key]
     proposals = dict(zip(unknown_headers, (key for key in USUAL_KEYS if key not in keys), strict=False))

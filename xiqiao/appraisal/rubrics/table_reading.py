@@ -52,7 +52,7 @@ class TableReading:
             elif self.lines and self._is_continuation(row):
                 self._add_to_last(row)
             elif section := self._section(row):
-                self.heading = section
+                self.heading = shortened(section, LONGEST_TITLE)
             elif self._is_heading(row, rows_below=rows[index + 1 :]):
                 number = str(row.values.get("number") or "")
                 self._remember_headings(row, section="" if row.values.get("second") else number)
@@ -101,8 +101,11 @@ class TableReading:
         """Return whether the row is the name of a section, alone or with the sum of its points."""
         if self._title(row) or _filled_columns(row) - {"number", "heading", "most", "second"}:
             return False
-        lines = [row for row in takewhile(self._title, rows_below) if "most" not in row.continued]
-        points = (Decimal(str(row.values.get("most") or 0)) for row in lines)
+        subheading = row.values.get("second")
+        lines = takewhile(self._title, rows_below)
+        if subheading:  # its section ends at the next 二级指标
+            lines = takewhile(lambda line: line.values.get("second") in (None, "", subheading), lines)
+        points = (Decimal(str(line.values.get("most") or 0)) for line in lines if "most" not in line.continued)
         return not row.values.get("most") or Decimal(str(row.values["most"])) == sum(points)
 
     def _remember_headings(self, row: Row, *, section: str = "") -> None:
@@ -112,18 +115,14 @@ class TableReading:
             self.subheading = ""
         self.subheading = shortened(str(row.values.get("second") or self.subheading), LONGEST_TITLE)
 
-    def _section_in_number_column(self, row: Row) -> str:
-        """Return the text of the column of numbers if it is 加分项 or 一票否决; "" for other rows."""
-        text = str(row.values.get("number") or "")
-        return text if _adjustment_kind(text) else ""
-
     def _read_line(self, row: Row) -> DraftLine | None:
         """Return the draft line of a row. If the row has faults, record them and return None."""
         values = row.values
         title = self._title(row)
-        if section := self._section_in_number_column(row):
-            self._remember_headings(row, section=section)
-            values = {key: value for key, value in values.items() if key != "number"}
+        number = str(values.get("number") or "")
+        if _adjustment_kind(number):  # 加分项 or 一票否决 stands in the column of numbers
+            self._remember_headings(row, section=number)
+            number = ""
         else:
             self._remember_headings(row)
         if not row.is_sound:
@@ -142,7 +141,7 @@ class TableReading:
             self.notes.append(f"第 {row.number} 行没有写系统里有的数据来源，由评委看材料打分。")
         return DraftLine(
             row=row.number,
-            number=str(values.get("number") or len(self.lines) + 1),
+            number=number or str(len(self.lines) + 1),
             heading=self.heading,
             title=title,
             scale=scale_as_written({**values, "most": str(values.get("most") or "0").lstrip("+-"), "source": source}),

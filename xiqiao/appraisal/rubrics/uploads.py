@@ -5,7 +5,7 @@ import json
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import Any
 
 from flask import abort, request
 from wtforms import HiddenField
@@ -53,7 +53,7 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
             draft = read_rubric(form.file.data.read(), name, source_labels())
             return RubricUpload(form, name=name, draft=draft)
     except RuleBroken as error:
-        if isinstance(error, UnknownColumns) and error.has_doubtful_columns:
+        if isinstance(error, UnknownColumns) and any(heading.is_doubtful for heading in error.headings):
             headings = error.headings
             form = columns_form(form_class, store_upload(error, name), headings)
         form.refuse(error)
@@ -61,14 +61,22 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
 
 
 def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
-    name, sheets, headings = load_upload(key)
+    """Read a stored file with the answers about its columns. Raises RuleBroken if it was deleted."""
+    if not UPLOAD_KEY.fullmatch(key):
+        abort(404)
+    path = folder() / f"{key}.json"
+    if not path.exists():
+        raise RuleBroken("读过的表格已经清理，请重新上传。")
+    upload = json.loads(path.read_text("utf-8"))
+    sheets = [RawSheet(**sheet) for sheet in upload["sheets"]]
+    headings = [ColumnHeading(*heading) for heading in upload["headings"]]
     form = columns_form(form_class, key, headings)
     if form.validate_on_submit():
         answers = column_answers(form, headings)
         try:
             refuse_duplicates(COLUMNS, answers)
-            draft = read_sheets(sheets, name, source_labels(), answers=answers)
-            return RubricUpload(form, name=name, draft=draft)
+            draft = read_sheets(sheets, upload["name"], source_labels(), answers=answers)
+            return RubricUpload(form, name=upload["name"], draft=draft)
         except RuleBroken as error:
             form.refuse(error)
     return RubricUpload(form, headings=headings)
@@ -82,25 +90,6 @@ def store_upload(error: UnknownColumns, name: str) -> str:
     folder().mkdir(exist_ok=True)
     (folder() / f"{key}.json").write_text(content, "utf-8")
     return key
-
-
-class StoredUpload(NamedTuple):
-    file_name: str
-    sheets: list[RawSheet]
-    headings: list[ColumnHeading]
-
-
-def load_upload(key: str) -> StoredUpload:
-    """Load a stored upload. Raises RuleBroken if it was deleted."""
-    if not UPLOAD_KEY.fullmatch(key):
-        abort(404)
-    path = folder() / f"{key}.json"
-    if not path.exists():
-        raise RuleBroken("读过的表格已经清理，请重新上传。")
-    upload = json.loads(path.read_text("utf-8"))
-    sheets = [RawSheet(**sheet) for sheet in upload["sheets"]]
-    headings = [ColumnHeading(*heading) for heading in upload["headings"]]
-    return StoredUpload(upload["name"], sheets=sheets, headings=headings)
 
 
 def columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:

@@ -70,7 +70,7 @@ def show(rubric_id: int) -> Response:
         weight=weight_of(rubric.indicators),
         has_weights=any(indicator.weight != indicator.most for indicator in rubric.indicators),
         has_subheadings=any(indicator.subheading for indicator in rubric.indicators),
-        afterwards=ADJUSTMENT_KINDS,
+        adjustment_kinds=ADJUSTMENT_KINDS,
         measures={indicator.id: measures_text(indicator.scale) for indicator in rubric.indicators},
         uses=uses_of_rubrics().get(rubric.id, []),
         form=_comparison_query(rubric),

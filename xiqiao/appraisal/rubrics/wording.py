@@ -2,6 +2,8 @@
 
 For example, 每缺一项扣1分 means deductions of 1 point, 酌情打分 means free scoring, and 好的5-8分，一般的2-4分 lists
 the allowed points. If the criteria are ambiguous, the result is a question with proposed answers.
+
+Points in Chinese numerals are read only up to 九, since 十分 usually means "very".
 """
 
 import re
@@ -33,9 +35,9 @@ PROPOSED_PEOPLE = 10
 STEP_OF_RATES = Decimal("0.01")
 
 CHINESE_NUMERALS = {"半": "0.5", "两": "2", **dict(zip("一二三四五六七八九", "123456789", strict=True))}
-#: Building blocks of the patterns: a number, the dash of a range, and the end of a clause. Parsers replace text that
-#: they have consumed by "\0", which also ends a clause.
-NUM = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE_NUMERALS)}](?=分))"
+#: Building blocks of the patterns: a number (but not of minutes), the dash of a range, and the end of a clause.
+#: Parsers replace text that they have consumed by "\0", which also ends a clause.
+NUM = rf"(?<![\d.十])(\d{{1,3}}(?:\.\d{{1,2}})?(?!\d)|[{''.join(CHINESE_NUMERALS)}](?=分))(?!分钟)"
 TO = r"[-~—–至到]"
 END = r"(?=[\0,;、]|$)"
 #: Limit of all deductions of a line: 最多扣4分 or 本项最多扣4分, but not 每项最多扣4分 or 每次扣分不超过4分.
@@ -79,7 +81,7 @@ PART_POINTS = re.compile(rf"\(计?{NUM}分\)|(?<=,){NUM}分(?=[,;]|$)")
 #: Text showing that the preceding figure is a total: the colon in 班子(20分): ①在岗(10分)②分工(10分).
 PARTS_FOLLOW = re.compile(r":|[,;]?\(?1\D")
 #: Points without any keyword: 配合工作10分.
-BARE_POINTS = re.compile(rf"{NUM}分(?!钟|以|及)")
+BARE_POINTS = re.compile(rf"{NUM}分(?!以|及)")
 #: A lower grade, which shows that the figures are alternatives and must not be added: 卫生好得14分，一般得8分.
 LOWER_GRADE = re.compile(rf"(?:^|[^\u4e00-\u9fff])(?:良好?|中|一般|较?差|不?合格|否)[的可得计给(,]*{NUM}")
 #: Text that does not belong to a title.
@@ -245,11 +247,6 @@ def _common_step(figures: Sequence[Decimal]) -> Decimal:
     return Decimal(gcd(*(int(figure * 100) for figure in figures))) / 100
 
 
-def _cut_out(pattern: re.Pattern[str], criteria: str) -> tuple[list[re.Match[str]], str]:
-    """Return the matches, and the text with each match replaced by "\\0"."""
-    return [*pattern.finditer(criteria)], pattern.sub("\0", criteria)
-
-
 def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Marking:
     """Read 随机访10人，满意0.6/人."""
     answers = [SurveyAnswer(match[1][:LONGEST_WORD], _decimal(match[2])) for match in ANSWER.finditer(criteria)]
@@ -262,19 +259,20 @@ def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Ma
 
 def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每缺一项扣1分，最多扣4分."""
-    caps, criteria = _cut_out(CAP, criteria)
-    matches, criteria = _cut_out(DEDUCTION, criteria)
+    caps = CAP.finditer(criteria)
+    criteria = CAP.sub("\0", criteria)
     figures: list[Decimal] = []
-    for match in matches:
+    for match in DEDUCTION.finditer(criteria):
         deduction, end_of_range, percent_sign, after_minus = match.groups()
         figure = _decimal(deduction or after_minus)
-        figures.append(scale.most * figure / 100 if percent_sign else figure)
+        figures.append(half_up(Fraction(scale.most * figure) / 100) if percent_sign else figure)
         if end_of_range:
             figures.append(_decimal(end_of_range))
     if not any(figures) or max(figures) > scale.most or not (per := _common_step(figures)):
         return None
     cap = next((cap for cap in map(_figure, caps) if max(figures) <= cap < scale.most), None)
-    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if TOTAL_LOSS.search(criteria) else cap)
+    may_lose_all = TOTAL_LOSS.search(DEDUCTION.sub("\0", criteria))
+    return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if may_lose_all else cap)
 
 
 def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
@@ -284,8 +282,8 @@ def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Mar
         if match := ZERO_GRADE.fullmatch(clause):
             grades.append(GradedPoints(match[1], low=Decimal(0), high=Decimal(0)))
         elif (match := GRADED.fullmatch(clause)) and not re.search("每|满分", clause):
-            low = _decimal(match[2])
-            grades.append(GradedPoints(match[1], low=low, high=_decimal(match[3]) if match[3] else low))
+            low, high = sorted(map(_decimal, (match[2], match[3] or match[2])))
+            grades.append(GradedPoints(match[1], low=low, high=high))
     figures = [grade.high for grade in grades]
     are_alternatives = len(grades) > 1 and max(figures) == scale.most and len(set(figures)) == len(grades)
     for parts in (_parts(criteria), [] if are_alternatives else figures):
@@ -314,11 +312,9 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
 
 def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每开展一场得0.5分，最多得4分."""
-    _, criteria = _cut_out(AWARD_LIMIT, criteria)
-    matches = [*PER_OCCURRENCE.finditer(criteria)]
-    if not matches and kind is IndicatorKind.BONUS:
-        matches = [*BONUS.finditer(criteria)]
-    figures = [_figure(match) for match in matches]
+    criteria = AWARD_LIMIT.sub("\0", criteria)
+    pattern = BONUS if kind is IndicatorKind.BONUS and not PER_OCCURRENCE.search(criteria) else PER_OCCURRENCE
+    figures = [_figure(match) for match in pattern.finditer(criteria)]
     if not any(figures) or max(figures) > scale.most:
         return None
     return kind or IndicatorKind.COUNT, replace(scale, per=_common_step(figures))

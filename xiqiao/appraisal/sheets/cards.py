@@ -12,7 +12,8 @@ from sqlalchemy import select
 
 from xiqiao.appraisal.models import Inapplicable, PracticeMark
 from xiqiao.appraisal.results.scoring import half_up, total_of
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, figures_in, normal_entry, points_of, points_text
+from xiqiao.appraisal.rubrics.entry_points import figures_in, normal_entry, points_of
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator, item_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, is_reason_missing
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SharedMark

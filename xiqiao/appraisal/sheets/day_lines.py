@@ -14,8 +14,8 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import IndicatorCard, stretch_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, token_for, token_of
 from xiqiao.appraisal.sheets.models import Photograph, SharedMark
-from xiqiao.appraisal.sheets.own_sheets import SheetLine, sheet_lines
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators, own_judges, reopened_ids
+from xiqiao.appraisal.sheets.sheet_lines import SheetLine, sheet_lines
 from xiqiao.appraisal.sheets.submissions import why_not_take_back
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.clock import local, now, today

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 
 from xiqiao.appraisal.forms import join_figures
-from xiqiao.appraisal.rubrics.indicators import normal_entry
+from xiqiao.appraisal.rubrics.entry_points import normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.marks import (

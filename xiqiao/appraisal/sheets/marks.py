@@ -15,7 +15,8 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from xiqiao.appraisal.models import Judge, Station
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, normal_entry, points_of
+from xiqiao.appraisal.rubrics.entry_points import normal_entry, points_of
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import Mark, MarkOrigin, ScoreSheet
 from xiqiao.appraisal.sheets.queries import (
@@ -112,7 +113,7 @@ def next_mark(last: Mark | None, indicator: Indicator, mark_entry: MarkEntry, *,
         number=number + 1,
         entry=entry,
         points=points,
-        reason=reason[:LONGEST_REASON],  # `points_for` has not checked that of a removal
+        reason=reason[:LONGEST_REASON],  # the reason of a removal is not checked for length
         is_current=not is_removal,
         by_name=by.name,
         at=at,

@@ -22,7 +22,7 @@ from xiqiao.files.models import File
 IS_EFFECTIVE = text("is_effective")
 IS_CURRENT = text("is_current")
 #: `why_again` of a sheet that its judge took back. `is_returned` compares stored rows with this text, so it must never
-#: change.
+#: change, and `reopen_sheet` refuses it as a reason.
 TAKEN_BACK = "评委本人撤回"
 LONGEST_ATTEMPT = 32
 

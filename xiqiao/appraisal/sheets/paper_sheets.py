@@ -16,7 +16,7 @@ from sqlalchemy import and_, bindparam, exists, func, or_, select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
-from xiqiao.appraisal.rubrics.indicators import figures_in, normal_entry
+from xiqiao.appraisal.rubrics.entry_points import figures_in, normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.entries import check_entries, save_entries
@@ -163,8 +163,8 @@ def _copies_under_way() -> Rows:
     )
 
 
-def refuse_paper(paper: PaperSheet) -> None:
-    """Refuse a paper sheet that cannot be typed in now."""
+def refuse_entering(paper: PaperSheet, by: Person) -> None:
+    """Refuse a paper sheet that this person cannot type in now. Only a disputed copy may be typed again."""
     judge = paper.judge
     station = paper.station
     refuse(why_closed(station, corrects=paper.sheet is not None and paper.sheet.is_replacement))
@@ -174,11 +174,6 @@ def refuse_paper(paper: PaperSheet) -> None:
     # A paper sheet that was returned can be typed again, unless the judge has changed it on screen.
     if paper.sheet and paper.sheet.origin is MarkOrigin.ON_SCREEN and current_marks(paper.sheet.id):
         raise RuleBroken(f"{judge.name}已经在手机或电脑上给{station.name}打分，纸质表不再录入，请本人在原处评完。")
-
-
-def refuse_entering(paper: PaperSheet, by: Person) -> None:
-    """Apply `refuse_paper`, and refuse a second copy by the same person unless it corrects a disputed one."""
-    refuse_paper(paper)
     if paper.copy_by(by.id) and not paper.is_disputed:
         raise RuleBroken("这张表您已经录过一遍，第二遍要由另一个人录。")
 
@@ -233,13 +228,14 @@ def _store_copy(
         marks=marks,
     )
     db.session.add(copy)
+    mark_texts = (f"{mark.indicator_id}|{mark.entry}|{mark.reason}" for mark in marks)
     record(
         "paper_sheet.entered",
         by=by,
         about=paper.station,
         judge=paper.judge.name,
         number=copy.number,
-        digest=_digest(paper.station.round.salt, copy),
+        digest=log_digest([copy.judge_id, copy.station_id, *mark_texts], salt=paper.station.round.salt),
     )
     return copy
 
@@ -264,9 +260,3 @@ def _hand_in(
     save_entries(sheet, new_entries, is_form=False, by=by, at=at)
     sheet.origin = MarkOrigin.PAPER
     submit_sheet(sheet, drawn_from=sheet.version, by=by, at=at)
-
-
-def _digest(salt: str, entry: PaperEntry) -> str:
-    """Return the digest of a copy for the log."""
-    marks = (f"{mark.indicator_id}|{mark.entry}|{mark.reason}" for mark in entry.marks)
-    return log_digest([entry.judge_id, entry.station_id, *marks], salt=salt)

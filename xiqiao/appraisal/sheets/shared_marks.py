@@ -19,7 +19,8 @@ from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.rounds.models import Recusal, RecusalState
 from xiqiao.appraisal.rounds.queries import judged_stations, participating_stations, role_holders
 from xiqiao.appraisal.rubrics.data_sources import source_label, sources
-from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, normal_entry, points_of_rate
+from xiqiao.appraisal.rubrics.entry_points import normal_entry, points_of_rate
+from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import points_for, why_closed
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin

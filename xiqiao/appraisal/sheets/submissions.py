@@ -99,6 +99,8 @@ def reopen_sheet(
         raise RuleBroken("只能退回已经提交的评分表。")
     if why_not_score(sheet.station, sheet.judge):
         raise RuleBroken(f"{sheet.judge.name}已经不能给{sheet.station.name}打分，退回以后没有人能改。")
+    if reason == TAKEN_BACK:
+        raise RuleBroken("这是退回，不是评委本人撤回，请写明为什么退回。", "reason")
     _refuse_involved_person(sheet, by)
     replacement = _replace(sheet, reason, by=by, at=at)
     if only:
