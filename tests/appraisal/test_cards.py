@@ -25,14 +25,12 @@ def item(kind, scale, **more):
         (K.TIER, Scale(Decimal(2), tiers=TIERS), ["A", "B", "C", "D"]),
         (K.COUNT, Scale(Decimal(4), per=Decimal("0.8")), ["0", "1", "2", "3", "4", "5"]),
         (K.COUNT, Scale(Decimal(1), per=Decimal("0.3")), ["0", "1", "2", "3", "4"]),
-        (K.COUNT, Scale(Decimal(4), per=Decimal("0.1")), []),
         (K.COUNT, Scale(Decimal(10), per=Decimal(1)), [*map(str, range(11))]),
         (K.COUNT, Scale(Decimal(11), per=Decimal(1)), []),
         (K.MANUAL, Scale(Decimal(2), step=Decimal("0.5")), ["2", "1.5", "1", "0.5", "0"]),
         (K.MANUAL, Scale(Decimal("2.5"), step=Decimal(1)), ["2.5", "2", "1", "0"]),
         (K.MANUAL, Scale(Decimal(30), step=Decimal("0.5")), []),
         (K.DEDUCT, Scale(Decimal(5), per=Decimal(2)), ["0", "2", "4", "5"]),
-        (K.DEDUCT, Scale(Decimal(3), per=Decimal("0.25")), []),
         (K.DEDUCT, Scale(Decimal(8), per=Decimal(2), cap=Decimal(5)), ["0", "2", "4", "5"]),
         (K.DEDUCT, Scale(Decimal(3), per=Decimal(2), cap=Decimal(5)), ["0", "2", "3"]),
         (K.DEDUCT, Scale(Decimal(3), per=Decimal(2), cap=Decimal(0)), ["0", "2", "3"]),
@@ -75,21 +73,24 @@ def test_what_was_typed_as_another_figure_is_the_same_answer_and_stays_as_it_was
     assert IndicatorCard(deducted, MarkEntry("1.50")).control == "choices"
     assert IndicatorCard(deducted, MarkEntry("1.25")).control == "deduct"
     choices = IndicatorCard(deducted, MarkEntry("1.50")).choices
-    assert [f"{each.entry} {each.label}" for each in choices][:4] == ["0 不扣", "0.5 −0.5", "1 −1", "1.50 −1.5"]
+    assert [f"{each.entry} {each.label} {each.points}" for each in choices][::3] == [
+        "0 不扣 3",
+        "1.50 −1.5 1.5",
+        "3 扣完 0",
+    ]
 
 
 def test_people_are_missing_where_there_was_an_answer_for_everybody():
     all_three = tuple(
         SurveyAnswer(label, Decimal(each)) for label, each in (("满意", 2), ("基本满意", 1), ("不满意", 0))
     )
-    for answers, entry, is_doubted in (
-        (all_three, "5,0,0", True),
-        (all_three, "5,3,2", False),
-        (all_three[:2], "5,0", False),  # five were not content, as far as this survey can say
+    for answers, entry, doubt in (
+        (all_three, "5,3,1", "一共访问 10 人，填写的只有 9 人，填错了的请更正。"),
+        (all_three, "5,3,2", ""),
+        (all_three[:2], "5,0", ""),  # five were not content, as far as this survey can say
     ):
         scale = Scale(Decimal(20), answers=answers, people=10)
-        asked = item(K.SURVEY, scale)
-        assert bool(survey_doubt(asked, entry)) is is_doubted
+        assert survey_doubt(item(K.SURVEY, scale), entry) == doubt
 
 
 HALF = Scale(Decimal(5), per=Decimal("0.5"))

@@ -55,7 +55,8 @@ class TestAWorkbook:
         ]
         assert [str(line.scale.most) for line in draft.lines] == ["40", "60"]
         assert "合并的单元格" in draft.notes
-        assert "合计" in draft.notes
+        assert "A5“合计”：看来是合计或说明，没有读入。" in draft.notes
+        assert (draft.name, draft.lines[1].way) == ("西樵镇党群服务站评分表", "查资料")
 
     def test_may_have_three_levels(self):
         head = ["序号", "一级指标", "二级指标", "三级指标", "分值"]

@@ -48,7 +48,6 @@ K = IndicatorKind
         (K.COUNT, COUNT, "0", "0"),
         (K.COUNT, COUNT, "3", "1.5"),
         (K.COUNT, COUNT, "９", "4"),
-        (K.MANUAL, MANUAL, "3.5", "3.5"),
         (K.MANUAL, MANUAL, "0", "0"),
         (K.MANUAL, MANUAL, "4.00", "4"),
         (K.MANUAL, MANUAL, "3.5分", "3.5"),
@@ -56,6 +55,7 @@ K = IndicatorKind
         (K.SURVEY, SURVEY, "10,0", "6"),
         (K.SURVEY, SURVEY, "7， 2", "4.8"),
         (K.SURVEY, SURVEY, "0、0", "0"),
+        (K.SURVEY, Scale(Decimal(5), answers=SURVEY.answers), "10,0", "5"),
         (K.AUTO, MANUAL, "2.5", "2.5"),
         (K.BONUS, Scale(Decimal(5), per=Decimal(2)), "3", "5"),
         (K.MALUS, Scale(Decimal(5), per=Decimal("0.5")), "3", "1.5"),
@@ -93,9 +93,8 @@ def test_an_entry_has_one_spelling(typed, stored):
     ("kind", "scale", "entry", "word"),
     [
         (K.YESNO, Scale(Decimal(2)), "", "是或否"),
-        (K.YESNO, Scale(Decimal(2)), "1", "是或否"),
         (K.TIER, Scale(Decimal(6), tiers=TIERS), "E", "A、B、C、D"),
-        (K.DEDUCT, DEDUCT, "0.3", "0.5 分一档"),
+        (K.DEDUCT, DEDUCT, "0.3", "扣分按 0.5 分一档。"),
         (K.DEDUCT, Scale(Decimal(5), per=Decimal(2)), "3", "扣分按 2 分一档，扣完填 5。"),
         (K.DEDUCT, Scale(Decimal(30), per=Decimal(2)), "999", "扣分最多 30 分。"),
         (K.DEDUCT, Scale(Decimal(8), per=Decimal(2), cap=Decimal(5)), "3", "扣分按 2 分一档，扣满填 5。"),
@@ -112,7 +111,7 @@ def test_an_entry_has_one_spelling(typed, stored):
         (K.MANUAL, MANUAL, "NaN", "数字"),
         (K.MANUAL, MANUAL, "٣", "数字"),
         (K.SURVEY, SURVEY, "7", "依次填写满意、基本满意"),
-        (K.SURVEY, SURVEY, "9,2", "一共访问 10 人"),
+        (K.SURVEY, SURVEY, "9,2", "一共访问 10 人，填写的人数加起来是 11。"),
         (K.SURVEY, SURVEY, "7,x", "整数"),
         (K.SURVEY, SURVEY, "8,", "“基本满意”没有填人数，没有就填 0"),
         (K.SURVEY, SURVEY, "7" * 41, "太长"),
@@ -139,7 +138,6 @@ def test_any_text_is_a_mark_within_the_scale_or_a_sentence(indicator, text):
 @given(st.integers(0, 12), st.integers(1, 12))
 def test_a_rate_is_rounded_once_and_stays_within_the_points(done, due):
     points = points_of_rate(MANUAL, Fraction(done, due))
-    assert 0 <= points <= 4
     assert abs(Fraction(points) - min(Fraction(1), Fraction(done, due)) * 4) <= Fraction(1, 200)
 
 

@@ -14,7 +14,6 @@ from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wordi
     [
         (8, "设有四项功能，每缺一项扣1分。", "1", None),
         (8, "每少1户扣0.2分", "0.2", None),
-        (8, "每缺一项扣1分，最多扣4分", "1", "4"),
         (8, "每缺一项扣1分，最多扣8分", "1", None),
         (8, "每处扣 ０．５ 分，扣分不超过３分。", "0.5", "3"),
         (8, "每处扣0.5，累计扣满4分为止", "0.5", "4"),
@@ -49,6 +48,7 @@ def test_what_is_taken_off(most, text, per, cap):
     ("most", "text", "kind", "words"),
     [
         (4, "满分4分，视情况给分", K.MANUAL, "打 0 到 4 分"),
+        (8, "每处扣1分，最多扣4分", K.DEDUCT, "每处扣 1，最多 4"),
         (4, "资料齐全，酌情打分。", K.MANUAL, "打 0 到 4 分"),
         (4, "按完成质量评分", K.MANUAL, "打 0 到 4 分"),
         (6, "满意率×6", K.MANUAL, "打 0 到 6 分"),
@@ -116,6 +116,8 @@ def test_a_survey_has_one_answer_without_points(text, answers):
 
 def test_the_table_itself_says_the_kind():
     assert read_wording("抽查2次，每次2分", Decimal(4), kind=K.COUNT).scale.per == 2
+    assert read_wording("满意率×6", Decimal(6)).scale.step == Decimal("0.01")
+    assert answers_text(read_wording("", Decimal(6), kind=K.SURVEY).scale.answers) == "满意=0.6、基本满意=0.3、不满意=0"
     assert read_wording("整洁有序", Decimal(4), kind=K.MANUAL).scale.step == Decimal("0.5")
     assert read_wording("市级以上表彰加1分", Decimal(5), kind=K.BONUS).scale.per == 1
     assert read_wording("每缺一项扣1分", Decimal(5), kind=K.YESNO).scale == Scale(Decimal(5))
