@@ -68,7 +68,6 @@ def short_round(*guests: Guest) -> Round:
     lines = lines_to_store(read_rubric(book(TABLE), "考评表.xlsx", {}).lines, is_scaled=False)
     rubric = rubric_made(*lines, name="考评表")
     new = new_round(Category.STATION, today().year, "星级评定")
-    new.category = Category.STATION
     new.rubric = rubric
     new.is_short = True
     new.since = date(new.year, 1, 1)

@@ -30,9 +30,10 @@ from tests.appraisal.rounds import (
 from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
-from xiqiao.appraisal.rounds.lifecycle import advance, go_back, resume_round, steps_of, stop_round
+from xiqiao.appraisal.rounds.lifecycle import advance, go_back, resume_round, stop_round
 from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import dismiss_judge
+from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import (
     correct_table,
@@ -246,9 +247,9 @@ class TestStopping:
 
     def test_by_mistake_is_undone_though_another_round_has_its_name_by_now(self, context):
         round_, _ = closed()
-        title = round_.title
+        title = round_.title = "评" * 60
         stop_round(round_, "按错了", drawn_from=round_.version, **office())
-        other = planned(until=date(2026, 1, 1))
+        other = planned(title=title, until=date(2026, 1, 1))
         stop_round(other, "按错了", drawn_from=1, **office())
         with pytest.raises(Outdated):
             resume_round(other, drawn_from=1, **office())
@@ -256,7 +257,7 @@ class TestStopping:
         assert resume_round(other, drawn_from=2, **later) is Stage.PREPARING
         assert (other.title, other.stage_since, other.stopped_in, other.version) == (title, later["at"], None, 3)
         assert resume_round(round_, drawn_from=round_.version, **later) is Stage.DELIBERATING
-        assert round_.title == f"{title}（第二轮）"
+        assert round_.title == f"{title[:55]}（第二轮）"
         assert round_.stage_since < now(), "from the close of scoring"
 
 

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.appraisal.results import announced, closed
+from tests.appraisal.results import announced, closed, decided
 from tests.appraisal.rounds import (
     JUDGES,
     account,
@@ -24,6 +24,7 @@ from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objections import (
     answer_objection,
+    correct_answer,
     is_to_correct,
     note_answers_read,
     object_for_station,
@@ -77,6 +78,14 @@ def test_a_remark_beside_full_marks_is_no_reason_of_a_deduction(context):
 
 def test_a_mean_of_two_judges_would_tell_what_each_of_them_gave():
     assert StationMarks({}, {"A": {"3": "1"}, "B": {"3": "2"}}).means([]) == {}
+
+
+def test_a_star_that_no_longer_applies_is_not_shown_before_it_is_signed(visitor, in_db):
+    in_db(decided)
+    lin = visitor("lin")
+    path = "/rounds/1/review/adjustments/new"
+    lin.fill_in(f"{path}?kind=veto", path, station_id="1", reason="安全事故")
+    assert 'class="star-now">97.50 分' in lin.open(PLACE).html
 
 
 def object_(feng, key, text="那天有活动"):
@@ -227,7 +236,9 @@ def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicat
     first = db.session.scalars(whole_objections()).first()
     assert (names(sheets_to_return(first)), names(returned_sheets(first))) == (["评委a"], ["评委b", "评委c"])
     hand_in_again(2, "30")
-    assert names(returned_sheets(upheld(1, "3"))) == ["评委b"], "who is asked once more"
+    second = upheld(1, "3")
+    correct_answer(first, ObjectionState.DISMISSED, "没有活动", "看错了", drawn_from=first.version, **office())
+    assert names(sheet for sheet in returned_sheets(second) if sheet.is_effective) == ["评委b"], "asked once more"
 
 
 def corrected(station=1):

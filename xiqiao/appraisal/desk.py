@@ -26,9 +26,9 @@ from xiqiao.appraisal.results.objections import (
     upheld_objections,
 )
 from xiqiao.appraisal.results.sign_offs import MEETINGS, waiting_sign_off
-from xiqiao.appraisal.rounds.lifecycle import planned_end
 from xiqiao.appraisal.rounds.queries import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.site_visits import own_visits
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import STATION_NEWS

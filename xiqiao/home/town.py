@@ -13,8 +13,8 @@ from sqlalchemy import extract, func, select
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import Publication, PublicationKind
 from xiqiao.appraisal.results.published import stars_in_notice
-from xiqiao.appraisal.rounds.lifecycle import planned_end
 from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.texts import short_title
 from xiqiao.calendar.agenda_lines import AgendaLine

@@ -1,4 +1,4 @@
-"""评审会: decide stars, and vote on ties.
+"""评审会: decide stars, list the results with their decisions, and vote on ties.
 
 A star that differs from the computed one needs a reason. Votes take effect in the next computation.
 """
@@ -73,7 +73,7 @@ def possible_stars(round_: Round) -> list[int]:
 def decide_star(station: Station, star: int, *, reason: str = "", minute: str, by: Person, at: datetime) -> Decision:
     """Decide the star of a station. Raises RuleBroken, also if the results are outdated.
 
-    Changing a star on a signed list means that the list has to be signed again.
+    A star that is changed on a signed list counts at once, and the list has to be signed again.
     """
     round_ = station.round
     refuse_outdated(valid_set(round_))
@@ -86,7 +86,7 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
         raise RuleBroken(f"计算星级是{STARS[result.computed_star]}，改为{STARS[star]}要写明理由。", "reason")
     if result.is_undecided and not reason:
         raise RuleBroken(f"{station.name}在名额边缘并列，要写明评审会怎样决定。", "reason")
-    previous = next(iter(decisions_about(station.id)), None)
+    previous = decisions_of(round_.id).get(station.id)
     if round_.is_signed and previous and previous.decided_star != star:
         round_.signed_number = None
     decision = _add_decision(station, result, star, reason=reason, minute=minute, by=by, at=at)
@@ -237,8 +237,7 @@ class TiedGroup:
     votes: Mapping[int, int]
 
     @property
-    def keys(self) -> frozenset[int]:
-        """Return the ids of the stations, which identify the group."""
+    def station_ids(self) -> frozenset[int]:
         return frozenset(station.id for station in self.stations)
 
 
@@ -262,7 +261,7 @@ def tied_groups(round_: Round) -> list[TiedGroup]:
 def tied_group(round_: Round, station_ids: Set[int]) -> TiedGroup:
     """Return the group of these stations. Raises RuleBroken if they do not tie."""
     for group in tied_groups(round_):
-        if group.keys == station_ids:
+        if group.station_ids == station_ids:
             return group
     raise RuleBroken("表决要对并列的几个站点一起登记。请重新打开页面。")
 

@@ -4,8 +4,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import ColumnElement, and_, select
-from sqlalchemy.orm import aliased
+from sqlalchemy import select
 
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.models import Objection, ResultSet
@@ -33,34 +32,25 @@ def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
     """Return the sheets that have not yet been sent back to their judges for this objection."""
     if not is_for_second_look(objection):
         return []
-    returned_sheet = aliased(ScoreSheet)
-    has_same_judge = and_(
-        returned_sheet.station_id == ScoreSheet.station_id, returned_sheet.judge_id == ScoreSheet.judge_id
-    )
-    second_looks = select(returned_sheet.id).join(SecondLook, SecondLook.sheet_id == returned_sheet.id)
-    was_asked = second_looks.where(has_same_judge, _follows_from(objection)).exists()
+    asked_judge_ids = {sheet.judge_id for sheet in returned_sheets(objection)}
     query = whole_sheets().join(ScoreSheet.station).join(Station.round).join(ScoreSheet.judge)
     query = query.where(
         ScoreSheet.station_id == objection.station_id,
         ScoreSheet.is_effective,
         Judge.left_at.is_(None),
         is_to_score(),
-        ~was_asked,
+        ScoreSheet.judge_id.not_in(asked_judge_ids),
     )
     return db.session.scalars(query.order_by(ScoreSheet.judge_id)).all()
 
 
-def _follows_from(objection: Objection) -> ColumnElement[bool]:
-    """Build the SQL condition that a SecondLook follows from this objection."""
-    return and_(SecondLook.indicator_id == objection.indicator_id, SecondLook.at >= objection.recount_since)
-
-
 def returned_sheets(objection: Objection) -> Sequence[ScoreSheet]:
-    """Return all sheets that were returned for this objection, including those that were replaced later."""
+    """Return all sheets that were returned for the disputed mark since this objection was upheld, even if replaced."""
     query = whole_sheets().join(SecondLook, SecondLook.sheet_id == ScoreSheet.id)
-    return db.session.scalars(
-        query.where(ScoreSheet.station_id == objection.station_id, _follows_from(objection))
-    ).all()
+    query = query.where(
+        ScoreSheet.station_id == objection.station_id, SecondLook.indicator_id == objection.indicator_id
+    )
+    return db.session.scalars(query.where(SecondLook.at >= objection.recount_since)).all()
 
 
 def was_looked_at_again(objection: Objection, results: ResultSet) -> bool:
@@ -83,7 +73,13 @@ def return_sheets(objection: Objection, *, by: Person, at: datetime) -> None:
 
 
 def withdraw_returns(objection: Objection, *, by: Person, at: datetime) -> None:
-    """Undo the return of sheets that have not been resubmitted, skipping any that `withdraw_reopening` refuses."""
+    """Undo the return of sheets that have not been resubmitted, skipping any that `withdraw_reopening` refuses.
+
+    The sheets stay with their judges while another upheld objection disputes the same mark.
+    """
+    same_mark = select(Objection).filter_by(station_id=objection.station_id, indicator_id=objection.indicator_id)
+    if any(other.recount_since and other is not objection for other in db.session.scalars(same_mark)):
+        return
     for sheet in returned_sheets(objection):
         if sheet.is_draft and sheet.is_effective:
             with suppress(RuleBroken):

@@ -6,7 +6,7 @@ shown, since it would reveal individual marks. For the same reason, the judges' 
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 from statistics import mean
@@ -22,7 +22,7 @@ from xiqiao.appraisal.results.models import Objection, PublicationKind, Result, 
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import latest_publication, unpublished_stars
 from xiqiao.appraisal.results.queries import results_of, valid_set
-from xiqiao.appraisal.results.review import decisions_about, decisions_of
+from xiqiao.appraisal.results.review import decisions_about, decisions_of, is_valid_for
 from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.results.second_looks import was_looked_at_again
 from xiqiao.appraisal.rounds.queries import round_for
@@ -72,7 +72,7 @@ class IndicatorLine:
     marks: Mapping[str, str]
     #: The mean before an upheld objection, if it changed or judges reviewed their marks.
     old_mean: Decimal | None = None
-    objections: Sequence[Objection] = field(default_factory=list)
+    objections: Sequence[Objection] = ()
 
     @property
     def is_lower(self) -> bool:
@@ -84,9 +84,8 @@ def readable_results(round_: Round, station: Station) -> ResultSet | None:
 
     If the decided star differs from the published one, they see the published results until an amendment is out.
     """
-    if station.id not in {unpublished.station.id for unpublished in unpublished_stars(round_)}:
-        return valid_set(round_)
-    publication = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
+    is_changed = any(unpublished.station is station for unpublished in unpublished_stars(round_))
+    publication = latest_publication(round_.id, PublicationKind.DERIVATION, station.id) if is_changed else None
     return db.session.get(ResultSet, publication.set_id) if publication else valid_set(round_)
 
 
@@ -159,10 +158,11 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
     star = public_stars(round_).get(station.id)
     results = valid_set(round_) if may_read_all else readable_results(round_, station)
     result = next(iter(results_of(results.id, station.id)), None) if results else None
-    departure = departure_reason(station, star)
     if results is None or result is None:
-        return ExplainedStar(star=star, departure=departure, results=results)
+        return ExplainedStar(star=star, departure=departure_reason(station, star), results=results)
     publication = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
+    if not (publication or round_.signed_on or is_valid_for(decisions_of(round_.id).get(station.id), result)):
+        star = None  # only a signed or published star outlasts its decision
     steps = None
     published_steps = None
     if publication and publication.set_id == results.id and not may_read_all:
@@ -172,7 +172,7 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
         steps = steps_of_stations(round_, results.id, station.id, names=names).get(station.id)
     return ExplainedStar(
         star=star,
-        departure=departure,
+        departure=departure_reason(station, star),
         results=results,
         result=result,
         gap=next_star_text(result.derivation, round_.rules),
@@ -222,7 +222,7 @@ def _old_mean(line: IndicatorLine, results: ResultSet, station_id: int) -> Decim
     if not upheld_at:
         return None
     query = select(ResultSet).where(ResultSet.round_id == results.round_id, ResultSet.made_at < min(upheld_at.values()))
-    old_results = db.session.scalars(query.order_by(ResultSet.number.desc()).limit(1)).first()
+    old_results = db.session.scalar(query.order_by(ResultSet.number.desc()).limit(1))
     if old_results is None:
         return None
     old_result = next(iter(results_of(old_results.id, station_id)), None)

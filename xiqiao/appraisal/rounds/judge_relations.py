@@ -54,6 +54,7 @@ def _member_relations(member_ids: Collection[int], on: date) -> Iterator[tuple[i
 def _visited_villages(member_ids: Collection[int], on: date) -> Sequence[Row[int, str, str]]:
     """Return member id, path and name for each village that these members visit regularly with a team."""
     query = select(Member.id, Unit.path, Unit.short_name).join_from(Series, Series.invitees).join(Series.unit)
+    # A series that was ended before it began has no visits.
     is_running = or_(Series.until.is_(None), and_(Series.until >= on, Series.until >= Series.since))
     query = query.where(Member.id.in_(member_ids), Series.kinds.any(Kind.key == OUTREACH), is_running)
     return db.session.execute(query).all()

@@ -43,7 +43,7 @@ def slips_of(round_: Round) -> dict[int, JudgeSlip | None]:
     """Map the id of each active guest judge to their valid slip, or to None if they have none."""
     judge_ids = [judge.id for judge in round_.active_judges if judge.account.is_guest]
     query = select(JudgeSlip).where(JudgeSlip.judge_id.in_(judge_ids), JudgeSlip.void_at.is_(None))
-    slips = {slip.judge_id: slip for slip in db.session.scalars(query.order_by(JudgeSlip.id))}
+    slips = {slip.judge_id: slip for slip in db.session.scalars(query)}
     return {judge_id: slips.get(judge_id) for judge_id in judge_ids}
 
 

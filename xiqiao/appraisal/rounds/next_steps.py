@@ -94,8 +94,7 @@ def _blocked_step(round_: Round, reasons: Sequence[Blocker]) -> DueStep:
     parts = {blocker.part for blocker in reasons}
     if not round_.takes_stations:
         parts.discard("stations")
-    remedies = [remedy for part, remedy in REMEDIES.items() if part in parts]
-    acts = [act_on(round_, label, endpoint=endpoint) for label, endpoint in remedies]
+    acts = [act_on(round_, label, endpoint=endpoint) for part, (label, endpoint) in REMEDIES.items() if part in parts]
     return DueStep("；".join(blocker.subject for blocker in reasons), acts)
 
 

@@ -17,9 +17,9 @@ from xiqiao.appraisal.results.sign_offs import form_seal, sign_offs_of, step_blo
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.results.station_star import public_stars
 from xiqiao.appraisal.rounds.blockers import warnings
-from xiqiao.appraisal.rounds.lifecycle import steps_of
 from xiqiao.appraisal.rounds.next_steps import next_step
 from xiqiao.appraisal.rounds.round_acts import rare_acts
+from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
 from xiqiao.appraisal.rules_in_words import rule_sections
@@ -134,7 +134,7 @@ def _review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[
         "may_keep": may_keep,
         "is_review": is_review,
         "can_sign": may_keep and is_current and (is_review or not step_blockers(round_, today())),
-        "ties": [(group, vote_forms.get(group.keys) or votes_form(group, minute)) for group in ties],
+        "ties": [(group, vote_forms.get(group.station_ids) or votes_form(group, minute)) for group in ties],
         "unjudged_lines": [line for line in indicators_of(round_) if line.kind in ADJUSTMENT_KINDS]
         if is_review
         else [],

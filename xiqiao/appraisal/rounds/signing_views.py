@@ -102,4 +102,4 @@ def vote(round_id: int) -> Response:
     if form.accepts(save_votes):
         say("已登记表决，重新算过。")
         return go("round.show", round_id=round_id)
-    return round_page(round_for(round_id), votes={group.keys: form})
+    return round_page(round_for(round_id), votes={group.station_ids: form})

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 from flask import Blueprint, Response, jsonify, request, url_for
 from flask_login import current_user
 
-from xiqiao.appraisal.rounds.lifecycle import planned_end
+from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.settings import REASON_PHRASES
 from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.day_lines import day_lines, handed_in_text

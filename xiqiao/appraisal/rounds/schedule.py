@@ -1,0 +1,43 @@
+"""Schedule of a round: the stages that its page lists, and their planned last days."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.policy import PUBLISHED
+from xiqiao.appraisal.results.published import published_notice_end
+from xiqiao.appraisal.rounds.stages import ORDER, RoundStep, Stage, time_line
+from xiqiao.calendar.holidays import known_days
+from xiqiao.core import clock
+
+
+def steps_of(round_: Round) -> list[RoundStep]:
+    """Return the stages that the page of the round shows, with their planned last days."""
+    steps = map(RoundStep, ORDER) if round_.stage is Stage.STOPPED else _planned_steps(round_)
+    return [step for step in steps if _is_stage_shown(round_, step.stage)]
+
+
+def _is_stage_shown(round_: Round, stage: Stage) -> bool:
+    """Return whether the page lists the stage. A short round lists 公示 and 定级 only after it has reached them."""
+    if stage is round_.reached:
+        return True
+    if round_.is_short:
+        return stage in (Stage.SCORING, Stage.DELIBERATING) or (stage in PUBLISHED and round_.reached in PUBLISHED)
+    return stage is not Stage.PREPARING
+
+
+def _planned_steps(round_: Round) -> Iterator[RoundStep]:
+    return time_line(
+        round_.stage,
+        since=clock.local(round_.stage_since).date(),
+        lengths=round_.days,
+        days=known_days(),
+        today=clock.today(),
+        published_end=published_notice_end(round_.id) if round_.stage is Stage.NOTICE else None,
+    )
+
+
+def planned_end(round_: Round) -> date | None:
+    """Return the planned last day of the present stage, if there is one."""
+    step = next(step for step in _planned_steps(round_) if step.stage is round_.stage)
+    return step.until.day if step.until else None
