@@ -28,6 +28,7 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from xiqiao.appraisal.models import Round, StationState
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
 from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.lifecycle import advance, go_back, resume_round, stop_round
@@ -165,9 +166,8 @@ class TestBeginningToScore:
         moved_to(round_, Stage.SCREENING)
         for judge in round_.judges[:3]:
             dismiss_judge(judge, "出差", **office())
-        words = "".join(blockers(round_))
-        assert "还没有参评的站点" in words
-        assert "评委有 2 人，至少要 3 人" in words
+        parts = {blocker: blocker.part for blocker in blockers(round_)}
+        assert parts == {"还没有参评的站点。": "stations", "评委有 2 人，至少要 3 人。": "panel"}
 
     def test_wants_every_application_settled(self, context):
         round_ = moved_to(planned(), Stage.APPLYING)
@@ -258,7 +258,7 @@ class TestStopping:
         assert (other.title, other.stage_since, other.stopped_in, other.version) == (title, later["at"], None, 3)
         assert resume_round(round_, drawn_from=round_.version, **later) is Stage.DELIBERATING
         assert round_.title == f"{title[:55]}（第二轮）"
-        assert round_.stage_since < now(), "from the close of scoring"
+        assert round_.stage_since == valid_set(round_).made_at, "the close of scoring"
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, adjustment, closed, decided
-from tests.appraisal.rounds import loaded, office, refused
+from tests.appraisal.rounds import office, refused
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import changes_between, recompute
 from xiqiao.appraisal.results.models import AdjustmentKind
@@ -35,7 +35,6 @@ class TestEqualStations:
     def test_at_the_edge_of_a_quota_hold_up_the_notice_until_the_meeting_has_voted(self, context):
         round_, (first, second, _) = closed(EQUAL, rules=ONE_OF_FIVE)
         assert offered(round_) == [(["东一服务站", "东二服务站"], True)]
-        assert "并列，要由评审会表决" in "".join(blockers(round_))
         with refused("先由评审会表决"):
             decide_as_computed(round_, [first], minute="纪要3号", **office())
         record_votes(round_, {first.id: 3, second.id: 6}, "纪要3号", **office())
@@ -43,8 +42,11 @@ class TestEqualStations:
         with refused("不是最新"):
             record_votes(round_, {first.id: 4, second.id: 6}, "纪要3号", **office())
         recompute(round_, "表决", **office())
-        changes = {each.station_id: each.new for each in changes_between(None, valid_set(round_).id)}
-        assert (changes[second.id].computed_star, changes[first.id].computed_star) == (5, 4)
+        assert [(line.name[:2], line.place, line.star) for line in lines_of(valid_set(round_))] == [
+            ("东二", "1", 5),
+            ("东一", "2", 4),
+            ("西一", "3", 3),
+        ]
         for kind in (AdjustmentKind.MALUS, AdjustmentKind.VETO):
             make_adjustment(first, *adjustment(kind), **office())
             recompute(round_, "复核", **office())
@@ -64,6 +66,7 @@ class TestEqualStations:
         assert voted(round_, {first: 2, second: 3, third: 2}) == [(2, 4), (1, 5), (2, 4)]
         signs = [words for line in lines_of(valid_set(round_)) for words, _ in line.signs]
         assert signs == ["同分，按评审会表决分先后", "并列", "并列"]
+        assert tied_groups(round_)[-1].votes == {first: 5, second: 2}, "the last ballot on the two"
         assert len(offered(round_)) == 2, "only votes to correct: no star hangs on who of the others is second"
 
     @pytest.mark.parametrize("ties", [(), (Tie(TieStep.VOTE),)], ids=["without a vote", "after an equal vote"])
@@ -76,7 +79,7 @@ class TestEqualStations:
         with refused("写明评审会怎样决定"):
             decide_star(second, 4, minute="纪要3号", **office())
         decide_star(first, 5, reason="党员服务更经常", minute="纪要3号", **office())
-        assert "东二服务站在名额边缘并列" in "".join(blockers(round_))
+        assert blockers(round_)[0].startswith("东二服务站在名额边缘并列，要由评审会表决")
         decide_star(second, 4, reason="比东一少两次服务", minute="纪要3号", **office())
         assert blockers(round_) == ["还没有登记评审会会议纪要。"]
 
@@ -101,5 +104,6 @@ def test_a_fault_in_the_votes_stands_at_its_field_and_what_was_typed_stays(in_db
         assert fault in page
         assert page.form(action)["fields"][first] == "3"
     clerk.post(action, station=keys, minute="纪要3号", status=303, **{first: "3", second: "6"})
-    stars = in_db(lambda: {line.name: line.result.computed_star for line in lines_of(valid_set(loaded(round_)))})
-    assert (stars["东一服务站"], stars["东二服务站"]) == (4, 5)
+    page = clerk.open(f"/rounds/{round_}")
+    assert "东二服务站 88.50 五星" in page.words
+    assert page.form(action)["fields"][second] == "6"

@@ -64,12 +64,10 @@ def test_from_the_last_mark_to_the_signed_list_with_its_stars(clerk, place, in_d
     assert "评分表都交了" in page
     clerk.submit(page, f"{place}/advance", status=303)
     page = clerk.open(place)
-    assert "95.00" in page
-    assert "五星" in page
+    assert "东一服务站 95.00 五星" in page.words
     assert "评委a（签字）" in page
     clerk.submit(page, f"{place}/signing", status=303)
-    assert "已签字" in clerk.open(place)
-    assert in_db(lambda: [record.star for record in present_records()]) == [5, 5, 5]
+    assert in_db(lambda: [(record.star, record.decided_on) for record in present_records()]) == [(5, today())] * 3
     assert "东一服务站" in clerk.open("/stars")
     assert "五星" not in visitor("judge-b").open(place).html.partition("评定办法")[0], "without a 公示"
     other_visitor = visitor("jie")
@@ -299,4 +297,4 @@ def test_a_station_with_too_few_judges_is_named_at_once(clerk, place, in_db):
         dismiss_judge(round_.judges[0], "住院", **office())
 
     in_db(ill)
-    assert "评委不足 3 名" in clerk.open(place), "while the others are still on their way"
+    assert "西一服务站的评委不足 3 名，不出分" in clerk.open(place), "while the others are still on their way"

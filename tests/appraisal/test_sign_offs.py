@@ -39,7 +39,7 @@ def test_a_mistyped_minute_is_mended_after_both_have_signed(in_db, visitor):
     path = "/rounds/1"
     clerk = visitor("lin")
     clerk.fill_in(path, f"{path}/signing", minute="纪要〔2026〕8号")
-    assert "等复核人或镇领导核对" in clerk.open(path)
+    assert "林素芬已按纪要〔2026〕8号提交，等复核人或镇领导核对" in clerk.open(path)
 
 
 def test_the_office_and_those_who_check_read_for_good_who_signed_by_which_minute(in_db, visitor):
