@@ -4,9 +4,10 @@ from collections import defaultdict
 
 import pytest
 
-from xiqiao.calendar.plan_times import settle_day
+from xiqiao.calendar.plan_times import settle_day, times_of
 
 MAY = "2027-05-01..2027-05-31"
+THREE_DAYS = "2027-05-05/2027-05-07"
 
 
 @pytest.mark.parametrize(
@@ -27,6 +28,9 @@ MAY = "2027-05-01..2027-05-31"
         ({"end": "中旬"}, "day", "2027-05-11..2027-05-20"),
         ({"end": "6月3日"}, "day", "2027-05-01..2027-06-03"),
         ({"day": "2027-05-05", "end": "6月3日"}, "last_day", "2027-06-03"),
+        ({"day": THREE_DAYS, "start": "5日"}, "day", THREE_DAYS),
+        ({"day": THREE_DAYS, "end": "7日"}, "day", THREE_DAYS),
+        ({"day": "2027-05-05", "start": "5月5日下午3点"}, "start", "15:00"),
         ({"start": "待定"}, "content", "时间：待定"),
     ],
 )
@@ -40,3 +44,10 @@ def test_columns_complete_each_other(row, key, text):
 def test_a_day_outside_the_month_is_refused(key, text):
     with pytest.raises(ValueError, match=r"不一样|早于"):
         settle_day(defaultdict(str, {"day": MAY, key: text}))
+
+
+def test_two_last_days_and_a_day_that_does_not_exist_are_refused():
+    with pytest.raises(ValueError, match="不一样"):
+        times_of({"title": "培训", "day": THREE_DAYS, "start": "09:00", "end": "2027-05-09 17:00"})
+    with pytest.raises(ValueError, match="没有这一天"):
+        settle_day(defaultdict(str, day=MAY, title="32日", theme="支委会"))

@@ -9,6 +9,7 @@ from xiqiao.calendar.plan_days import ONE_OF, OWN_WORDS, QUOTES, ends_of, planne
 from xiqiao.calendar.settings import LONGEST_EVENT, USUAL_MINUTES
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.clock import SHANGHAI, start_of_day
+from xiqiao.core.dates import ONE_DAY, PartialDate
 from xiqiao.imports.cells import Value, text_of
 from xiqiao.imports.day_cells import DAY_AND_REST, day_and_hours, hours, is_yearless
 
@@ -45,11 +46,14 @@ def settle_day(texts: dict[str, str]) -> None:
     added to the content. Raises ValueError if the columns contradict each other.
     """
     _name_by_kind(texts)
-    for key in ("start", "end"):
+    for key, read_date in (("start", _read_start_date), ("end", _read_end_date)):
         cell_text = texts[key]
-        if not (CLOCK.fullmatch(cell_text) or (key == "end" and END_WITH_DAY.fullmatch(cell_text))):
-            texts[key] = ""
-            _read_day_from_time_column(texts, cell_text, is_end=key == "end")
+        if CLOCK.fullmatch(cell_text) or (key == "end" and END_WITH_DAY.fullmatch(cell_text)):
+            continue
+        texts[key] = ""
+        cell_days = _parse_days(cell_text, first_day=texts["day"])
+        if not (cell_days and read_date(texts, cell_days)):
+            texts["day"] = f"{texts['day'].partition(OWN_WORDS)[0]}{OWN_WORDS}{cell_text}"
     texts["day"], _, unread_words = texts["day"].partition(OWN_WORDS)
     hours_text = "-".join(filter(None, (texts["start"], texts["end"])))
     if ONE_OF in texts["day"] and hours_text:  # without a fixed day, the time is kept only as a remark
@@ -66,32 +70,41 @@ def _name_by_kind(texts: dict[str, str]) -> None:
     if not texts["theme"] or not (day or TICK.fullmatch(texts["title"])):
         return
     if day:
-        texts["day"] = f"{texts['day'][:8]}{int(day[1]):02d}"  # the first eight characters are YYYY-MM-
+        texts["day"] = PartialDate.parse(texts["day"][:8] + day[1]).iso  # the first eight characters are YYYY-MM-
     texts["title"] = (day and day[2]) or texts["theme"]
 
 
-def _read_day_from_time_column(texts: dict[str, str], cell_text: str, *, is_end: bool) -> None:
-    """Use a date in the start or end column, such as 第一周周五下午3:00 beside a month. Other text becomes a remark."""
+def _read_start_date(texts: dict[str, str], cell_days: str) -> bool:
+    """Narrow an open day by the start column, or take the hours of a fixed day. Return whether the cell was used."""
     first, last = ends_of(texts["day"])
-    cell_days = _parse_days(cell_text, first_day=first)
+    cell_first, cell_last = ends_of(cell_days)
+    if ONE_OF in texts["day"] and first <= cell_first <= last:
+        texts["day"] = cell_days
+    elif ONE_OF not in texts["day"] and cell_last:
+        return False
+    elif cell_first == first:
+        texts["start"] = cell_days.partition(" ")[2]
+    else:
+        raise ValueError("两列写的日子不一样，请核对。")
+    return True
+
+
+def _read_end_date(texts: dict[str, str], cell_days: str) -> bool:
+    """Take the last day from the end column, unless the day column has fixed it. Return whether the cell was used."""
+    first, last = ends_of(texts["day"])
     cell_first, cell_last = ends_of(cell_days)
     until = cell_last or cell_first
-    if is_end and cell_days and date.fromisoformat(until) - date.fromisoformat(first) <= LONGEST_EVENT:
-        if until < first:
-            raise ValueError("结束日期早于开始日期。")
-        if not last:  # the day column has a fixed day, so the cell is the last day
-            texts["last_day"] = until
-        elif cell_last and first <= cell_first:  # the cell has a period of its own
-            texts["day"] = cell_days
-        else:  # the cell is a deadline
-            texts["day"] = f"{first}{ONE_OF}{until}"
-    elif not is_end and cell_days and (last or not cell_last):
-        if cell_first < first or cell_first > (last or first):
-            raise ValueError("两列写的日子不一样，请核对。")
-        if last:  # the cell narrows the period of the day column
-            texts["day"] = cell_days
-    else:
-        texts["day"] = f"{texts['day'].partition(OWN_WORDS)[0]}{OWN_WORDS}{cell_text}"
+    if until < first:
+        raise ValueError("结束日期早于开始日期。")
+    if (last and ONE_OF not in texts["day"]) or date.fromisoformat(until) - date.fromisoformat(first) > LONGEST_EVENT:
+        return False
+    if not last:  # the day column has one fixed day
+        texts["last_day"] = until
+    elif cell_last and first <= cell_first:  # the cell has a period of its own
+        texts["day"] = cell_days
+    else:  # the cell is a deadline
+        texts["day"] = f"{first}{ONE_OF}{until}"
+    return True
 
 
 def _parse_days(text: str, first_day: str) -> str:
@@ -130,6 +143,8 @@ def times_of(values: Mapping[str, Value]) -> EventTimes:
     end = str(values.get("end") or "")
     if match := END_WITH_DAY.fullmatch(end):
         end_day, end = match.groups("")
+        if until and until != end_day:
+            raise ValueError("两列写的日子不一样，请核对。")
     last_day = date.fromisoformat(str(values.get("last_day") or until or end_day or day))
     starts, ends = _hours(in_day_column=day_hours, start=str(values.get("start") or ""), end=end)
     if last_day < day:
@@ -139,7 +154,7 @@ def times_of(values: Mapping[str, Value]) -> EventTimes:
     if starts and ends and last_day == day and ends <= starts:
         raise ValueError("结束时间不晚于开始时间。")
     if starts is None:
-        return EventTimes(start_of_day(day), start_of_day(last_day + timedelta(days=1)), is_whole_day=True)
+        return EventTimes(start_of_day(day), start_of_day(last_day + ONE_DAY), is_whole_day=True)
     starts_at = datetime.combine(day, starts, SHANGHAI).astimezone(UTC)
     if ends is None:
         return EventTimes(starts_at, starts_at + timedelta(minutes=USUAL_MINUTES), is_whole_day=False)
