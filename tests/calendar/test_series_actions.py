@@ -91,7 +91,7 @@ def test_it_is_told_once_to_each_unit_and_is_one_entry_of_the_log(repeat):
     assert [change.what for change in told] == [Change.PUBLISHED, Change.PUBLISHED]
     assert told[0].sentence == "每月5日，共 4 次，第一次2026年9月7日（周一）14:30–16:00。"
     entries = select(Entry).where(Entry.ref_kind == "series", Entry.ref_id == series.id)
-    assert [entry.facts["events"] for entry in db.session.scalars(entries)] == [8]
+    assert [(entry.facts["units"], entry.facts["events"]) for entry in db.session.scalars(entries)] == [(2, 8)]
 
 
 def test_drafts_are_told_to_nobody_until_each_branch_publishes_its_own(repeat):

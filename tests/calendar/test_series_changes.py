@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, edit_event, move_event
-from tests.calendar.answers import answer
+from tests.calendar.answers import answer, enter
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, loaded
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import acts
@@ -16,7 +16,7 @@ from xiqiao.calendar.act_queries import counts_of
 from xiqiao.calendar.acts import take_back
 from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.event_plan import texts_of
-from xiqiao.calendar.models import Change, EventChange, EventState
+from xiqiao.calendar.models import Audience, Change, EventChange, EventState
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.series_actions import change_following, end_series, units_waiting
@@ -93,7 +93,7 @@ def test_what_came_before_stays_as_it_is(repeat, change):
     series = db.session.get_one(Series, series.id)
     assert [(event.id, event.day, event.version) for event in events_of(series)] == before
     assert (series.until, series.planned_until) == (date(2026, 10, 31), date(2026, 10, 31))
-    assert following.continues_id == series.id
+    assert (following.continues_id, following.since, following.planned_until) == (series.id, NOVEMBER, YEAR_END)
     assert series.id not in due_series(date(2028, 1, 1))
 
 
@@ -150,9 +150,9 @@ def test_more_dates_than_before_are_made_and_told_once(repeat, change):
     following = change(repeat(until=YEAR_END), rhythm=RepeatRule(Repeat.WEEKLY, weekday=3))
     events = events_of(following)
     assert [event.nominal for event in events[:2]] == [date(2026, 11, 5), date(2026, 11, 12)]
-    assert len(events) == 9
+    assert (len(events), events[-1].nominal) == (9, YEAR_END)
     published = [change for event in events for change in told_of(event) if change.what is Change.PUBLISHED]
-    assert [each.sentence[:9] for each in published] == ["每周四，共 7 次，"[:9]]
+    assert [each.sentence for each in published] == ["每周四，共 7 次，第一次2026年11月19日（周四）14:30–16:00。"]
 
 
 def test_drafts_of_a_series_that_is_now_published_at_once_are_published(repeat, change):
@@ -288,6 +288,22 @@ def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change,
     )
     db.session.commit()
     assert {event.state for event in events_of(following)} == {EventState.CANCELLED}
+
+
+def test_an_event_that_refuses_the_change_does_not_stop_the_worker(repeat, change, monkeypatch):
+    both = {"units": ["东二", "东一"]}
+    series = repeat("樵东村", until=YEAR_END, audience_kind=Audience.OPEN, **both)
+    enter(events_of(series, "东一")[2], "罗耀祥", at=at(AUGUST))
+    monkeypatch.setattr(actions, "BATCH_SIZE", 1)
+    monkeypatch.setattr(actions, "today", lambda: AUGUST)
+    following = change(series, "樵东村", **both)
+    run_next_job()
+    assert [event.audience for event in events_of(following, "东一")] == [Audience.OPEN, Audience.UNITS]
+
+
+def test_a_series_can_begin_earlier(repeat, change):
+    following = change(repeat(since=NOVEMBER, until=YEAR_END), since=SEPTEMBER)
+    assert [event.nominal.month for event in events_of(following)] == [9, 10, 11, 12]
 
 
 def test_a_unit_that_is_left_out_has_its_events_cancelled(repeat, change):

@@ -192,8 +192,9 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
     days = [occurrence.actual.day for occurrence in dates]
     is_monthly = series.repeat in (Repeat.MONTHLY_DAY, Repeat.MONTHLY_WEEKDAY)
     is_in_months = Event.day.between(days[0].replace(day=1), last_day_of(days[-1].year, days[-1].month))
+    units = func.count(Event.unit_id.distinct())
     similar = (
-        select(Event.title, func.count(Event.unit_id.distinct()))
+        select(Event.title, units)
         .where(
             Event.unit_id.in_([unit.id for unit in series.units]),
             is_in_months if is_monthly else Event.day.in_(days),
@@ -202,7 +203,7 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
             Event.series_id.is_distinct_from(replaced.id) if replaced else true(),
         )
         .group_by(Event.title)
-        .order_by(func.count(Event.unit_id.distinct()).desc())
+        .order_by(units.desc())
     )
     similar_events = [(title, unit_count) for title, unit_count in db.session.execute(similar.limit(SIMILAR_PREVIEWED))]
     return SeriesPreview(

@@ -9,7 +9,7 @@ The request writes the events of the first units. A job writes the others in bat
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from sqlalchemy import select
 
@@ -28,6 +28,7 @@ from xiqiao.calendar.series_events import new_series_event, plan_on, publish_wit
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.core.taking_back import to_json_value
@@ -64,7 +65,10 @@ def plan_series(series: Series, *, by: Person | None, at: datetime, today: date,
 def change_following(
     series: Series, since: date, replacement: Series, reason: str, *, by: Person, at: datetime, today: date
 ) -> Series:
-    """Store `replacement`, and let it replace the series from the date `since` on."""
+    """Store `replacement`, and let it replace the series from the date `since` on.
+
+    Events are selected by their date by the rule (`nominal`), even if a holiday moved them across `since`.
+    """
     _refuse_change(series, since, reason=reason, today=today)
     replacement.since = max(replacement.since, since)
     replacement.continues_id = series.id
@@ -127,7 +131,7 @@ def _refuse_change(series: Series, since: date, *, reason: str, today: date) -> 
 
 
 def _close(series: Series, since: date) -> None:
-    series.until = since - timedelta(days=1)
+    series.until = since - ONE_DAY
     series.planned_until = min(series.planned_until, series.until)
     series.bump()
 
@@ -135,11 +139,6 @@ def _close(series: Series, since: date) -> None:
 def is_to_come(event: Event, today: date) -> bool:
     """Return whether the event is neither cancelled nor held, and after today."""
     return event.state in OPEN_STATES and event.day > today
-
-
-def is_dropped(event: Event, since: date, today: date) -> bool:
-    """Return whether a change from `since` on drops a surplus event. One moved by hand before it is kept."""
-    return is_to_come(event, today) and not (event.is_own_way and event.day < since)
 
 
 @dataclass(frozen=True)
@@ -156,7 +155,7 @@ class _Rewriting:
     today: date
     old_series: Series | None = None
     reason: str = ""
-    #: Passed to `new_series_event`. It is false in a job, where nobody could read a refusal.
+    #: False in a job, where nobody could read a refusal: an event that refuses the change then stays as it is.
     is_strict: bool = True
 
     def rewrite_units(self, unit_ids: Sequence[int], *, at_once: bool = False) -> None:
@@ -195,7 +194,7 @@ class _Rewriting:
         )
         for event in db.session.scalars(events.options(*WHOLE_EVENTS)).unique():
             by_date.setdefault(event.unit_id, {})[event.nominal or event.day] = event
-        dates = {occurrence.nominal for occurrence in occurrences(old, self.since, self.planned_until)}
+        dates = {occurrence.nominal for occurrence in occurrences(old, max(old.since, self.since), self.planned_until)}
         return {
             unit_id: [events_by_date.get(nominal) for nominal in sorted(dates | events_by_date.keys())]
             for unit_id, events_by_date in by_date.items()
@@ -207,10 +206,9 @@ class _Rewriting:
         for event, occurrence in zip(events, dates, strict=False):
             if event is None:
                 continue
-            was_draft = event.state is EventState.DRAFT
-            self._move(event, occurrence, series)
-            if was_draft:
+            if event.state is EventState.DRAFT:
                 unannounced_events.append(event)
+            self._move(event, occurrence, series)
         for occurrence in dates[len(events) :]:
             event = new_series_event(series, unit, occurrence, by=self.by, at=self.at, is_strict=self.is_strict)
             db.session.add(event)
@@ -231,13 +229,23 @@ class _Rewriting:
         event.is_provisional = actual.is_provisional and not event.is_own_way
         old_plan = plan_on(self.old_series, event.unit, event.day)
         new_plan = with_own_changes(plan_on(series, event.unit, actual.day), event, old_plan=old_plan)
-        apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at)
-        set_window(event, actual.day, series.window_days)
-        if event.state is EventState.DRAFT and series.is_published:
-            publish_with_series(event, self.at)
+        try:
+            with db.session.begin_nested():
+                apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at)
+                set_window(event, actual.day, series.window_days)
+                if event.state is EventState.DRAFT and series.is_published:
+                    publish_with_series(event, self.at)
+        except RuleBroken:
+            if self.is_strict:
+                raise
 
     def _drop_all(self, events: Iterable[Event | None]) -> None:
-        to_drop = [event for event in events if event and is_dropped(event, since=self.since, today=self.today)]
+        """Drop surplus events, except those that were moved by hand to a day before `since`."""
+        to_drop = [
+            event
+            for event in events
+            if event and is_to_come(event, self.today) and not (event.is_own_way and event.day < self.since)
+        ]
         drop_events(to_drop, self.reason, by=self.by, at=self.at)
 
 
@@ -268,7 +276,7 @@ def rewrite_units(
 
 def units_waiting(series: Series) -> int:
     """Count the units whose events the worker still has to write for this series."""
-    queue = select(Job).where(Job.kind == REWRITE, Job.state == JobState.WAITING)
-    calls = [row.arguments for row in db.session.scalars(queue)]
+    queue = select(Job.arguments).where(Job.kind == REWRITE, Job.state == JobState.WAITING)
+    calls = db.session.scalars(queue)
     to_rewrite = sum(len(call["unit_ids"]) for call in calls if series.id in (call["series_id"], call["former_id"]))
     return to_rewrite + units_in_acts(series)

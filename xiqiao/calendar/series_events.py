@@ -53,7 +53,7 @@ def _last_event(series: Series, unit: Unit) -> Event | None:
     of_unit = select(Event).where(
         Event.series_id == series.id, Event.unit_id == unit.id, Event.state != EventState.CANCELLED
     )
-    return db.session.scalars(of_unit.order_by(Event.nominal.desc()).limit(1)).first()
+    return db.session.scalar(of_unit.order_by(Event.nominal.desc()).limit(1))
 
 
 def publish_with_series(event: Event, at: datetime) -> None:

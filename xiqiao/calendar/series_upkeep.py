@@ -18,7 +18,7 @@ from xiqiao.calendar.series_events import new_series_event, set_window
 from xiqiao.calendar.settings import MONTHS_AHEAD, MOST_PLANNED_PER_NIGHT
 from xiqiao.calendar.working_days import Deadline
 from xiqiao.core.clock import now, today
-from xiqiao.core.dates import later
+from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
 from xiqiao.jobs.worker import job
@@ -41,7 +41,7 @@ def due_series(today: date) -> list[int]:
 def extend_series(series: Series, today: date, at: datetime) -> int:
     """Add events up to a year ahead, or until the theme ends. Return their number. Nobody is notified."""
     theme = series.theme
-    since = series.planned_until + timedelta(days=1)
+    since = series.planned_until + ONE_DAY
     end_of_theme = date(theme.until_year or MAXYEAR, 12, 31)
     until = min(planning_horizon(series, today), series.planned_until + MOST_PLANNED_PER_NIGHT, end_of_theme)
     if until < since:
@@ -98,7 +98,7 @@ def _coming_events(today: date) -> Iterator[list[tuple[Row[Any], Deadline | None
     ]
     rows = db.session.execute(
         select(*columns)
-        .join(Series, Event.series_id == Series.id)
+        .join_from(Event, Series)
         .where(Event.day > today, Event.state != EventState.CANCELLED)
         .order_by(Event.series_id, Event.unit_id, Event.nominal)
     )
@@ -114,7 +114,7 @@ def _coming_events(today: date) -> Iterator[list[tuple[Row[Any], Deadline | None
 
 def realign(new_days: Mapping[int, date | None], today: date, at: datetime) -> int:
     """Move events to the days from `days_after_notice`, or drop them, and tell people. Return their number."""
-    rows = select(Event, Series).join(Series, Event.series_id == Series.id).where(Event.id.in_(new_days))
+    rows = select(Event, Series).join_from(Event, Series).where(Event.id.in_(new_days))
     count = 0
     for event, series in db.session.execute(rows.options(*WHOLE_EVENTS).order_by(Event.id)).unique().all():
         if is_to_come(event, today) and not event.is_own_way:

@@ -1,7 +1,6 @@
 """Pages of 系列活动: plan one, look at its dates, change it from a date on, end it."""
 
 from collections.abc import Iterator
-from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -38,7 +37,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, start_of_day, today
-from xiqiao.core.dates import WEEKDAYS
+from xiqiao.core.dates import ONE_DAY, WEEKDAYS
 from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.filters import PageNumber
@@ -274,7 +273,7 @@ def change(series_id: int) -> Response:
     """Change a series from a date on."""
     series = kept_series(series_id)
     values = SimpleNamespace(**series_values(series))
-    form = SeriesForm.drawn(values, since=today() + timedelta(days=1))
+    form = SeriesForm.drawn(values, since=max(series.since, today() + ONE_DAY))
     fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
     if form.accepts(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
@@ -286,7 +285,7 @@ def change(series_id: int) -> Response:
 @bp.route("/<int:series_id>/end", methods=["GET", "POST"])
 def end(series_id: int) -> Response:
     series = kept_series(series_id)
-    form = EndForm(since=today() + timedelta(days=1))
+    form = EndForm(since=today() + ONE_DAY)
     if form.accepts(
         lambda: end_series(
             series, since=form.since.data, reason=form.reason.data, by=current_user, at=now(), today=today()

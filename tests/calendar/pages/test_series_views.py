@@ -134,12 +134,13 @@ def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visito
 def test_the_form_of_a_change_holds_the_series_as_it_is_also_for_many_branches(visitor, repeat, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.series_views.MOST_NAMED", 1)
     rhythm = RepeatRule(Repeat.MONTHLY_WEEKDAY, week=3, weekday=2)
-    span = {"since": today(), "on": today(), "until": today() + timedelta(days=70)}
+    span = {"since": today() + timedelta(days=9), "on": today(), "until": today() + timedelta(days=70)}
     series = repeat("樵东村", units=["东一", "东二"], rhythm=rhythm, shift=Shift.EARLIER, **span)
     wen, path = visitor("wen"), f"/calendar/series/{series.id}/change"
     wen.submit(wen.fill_in(path, status=200, reason="照旧"), path, status=303)
     same = one(Series, continues_id=series.id)
     assert (same.rhythm, same.shift, same.until, same.units) == (rhythm, Shift.EARLIER, span["until"], series.units)
+    assert (same.since, same.starts_minute, same.ends_minute) == (span["since"], 870, 960)
 
 
 def test_a_series_whose_theme_ends_says_where_it_stands_still(visitor, repeat):
