@@ -7,7 +7,7 @@ import pytest
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import acts_of, came, member
 from tests.calendar.conftest import at, loaded
-from xiqiao.calendar.replies import arrive, door_code
+from xiqiao.calendar.arrivals import arrive, door_code
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 

@@ -11,8 +11,8 @@ from tests.calendar.conftest import published
 from tests.meetings.conftest import committed, loaded, outlined, started, task_given, unit_named
 from tests.meetings.duties import final
 from tests.members.people import enrol
+from xiqiao.calendar.arrivals import arrive
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide
-from xiqiao.calendar.replies import arrive
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -7,8 +7,8 @@ import pytest
 from tests.actions import start_record
 from tests.calendar.conftest import published
 from tests.meetings.conftest import committed, loaded, unit_named
+from xiqiao.calendar.arrivals import arrive
 from xiqiao.calendar.models import Answer, Event, Reply
-from xiqiao.calendar.replies import arrive
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

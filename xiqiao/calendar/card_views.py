@@ -17,7 +17,7 @@ from xiqiao.calendar.photographs import public_photographs
 from xiqiao.calendar.queries import event_of_member, poster_event
 from xiqiao.calendar.reminders import moves_and_cancellations
 from xiqiao.calendar.replies import own_replies, own_reply, queue_length
-from xiqiao.calendar.reply_forms import AnswerForm, answer_form, store_answer
+from xiqiao.calendar.reply_forms import AnswerAct, AnswerForm, answer_form, store_answer
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
 from xiqiao.core.clock import now, today
@@ -92,7 +92,7 @@ def outward_event_page(event: Event, card: Card | None = None, form: Form | None
 @cards.post("/events/<int:event_id>/sign-up", defaults={"act": "sign-up"})
 @cards.post("/events/<int:event_id>/reply", defaults={"act": "reply"})
 @outward
-def answer(code: str, event_id: int, act: str) -> Response:
+def answer(code: str, event_id: int, act: AnswerAct) -> Response:
     """Store the reply of a card's holder. The log says that it came by card."""
     card = card_or_404(code)
     event = event_of_member(card.member_id, event_id)

@@ -1,4 +1,7 @@
-"""Permissions of the calendar. The office plans for the whole town; villages and branches plan for themselves."""
+"""Permissions of the calendar. The office plans for the whole town; villages and branches plan for themselves.
+
+The docstrings of the rules are Chinese, since pages show them.
+"""
 
 from sqlalchemy import select
 

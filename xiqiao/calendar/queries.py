@@ -1,4 +1,7 @@
-"""Queries for the pages and forms of the calendar: events, themes, kinds, places and bookings."""
+"""Queries for the pages and forms of the calendar: themes and kinds, places and their bookings, units, and events.
+
+The functions at the end load one event for a view, and answer 404 or 403 if the person may not have it.
+"""
 
 import re
 from collections.abc import Callable, Iterable, Sequence
@@ -79,7 +82,7 @@ def usual_theme(of_kinds: Sequence[Kind], year: int) -> Theme | None:
     explanation mentions a kind; for branch meetings, a mention of 党员大会 is enough.
     """
     has_kind = Event.kinds.any(Kind.id.in_([kind.id for kind in of_kinds]))
-    used_themes = select(Theme).join(Event, Event.theme_id == Theme.id).where(has_kind)
+    used_themes = select(Theme).join(Event).where(has_kind)
     last_theme = db.session.scalar(used_themes.order_by(Event.id.desc()).limit(1))
     if last_theme is not None and last_theme.is_active_in(year):
         return last_theme
@@ -101,12 +104,12 @@ def kind_of(key: str) -> Kind:
 
 
 def kinds_by_ids(kind_ids: Sequence[int]) -> list[Kind]:
-    return list(db.session.scalars(select(Kind).where(Kind.id.in_(kind_ids)).order_by(Kind.position, Kind.id)))
+    return [kind for kind in kinds(with_former=True) if kind.id in kind_ids]
 
 
-def default_title(kinds: Sequence[Kind]) -> str:
+def default_title(of_kinds: Sequence[Kind]) -> str:
     """Return the default title of an activity."""
-    return shortened("、".join(kind.name for kind in kinds), 60)
+    return shortened("、".join(kind.name for kind in of_kinds), 60)
 
 
 def hall_of(unit: Unit) -> Place | None:

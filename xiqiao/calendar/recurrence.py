@@ -1,9 +1,9 @@
 """Recurrence of a series: its dates by the rule, and where holidays move them. No function reads the database."""
 
-from calendar import monthcalendar
+from calendar import monthcalendar, monthrange
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 
 from xiqiao.calendar.lunar_days import day_of_lunar
 from xiqiao.calendar.working_days import Days, Deadline, Shift, days_between, shifted, shifted_in_month
@@ -76,8 +76,7 @@ class RepeatRule:
     def _date_in_month(self, year: int, month: int) -> date:
         if self.repeat is not Repeat.MONTHLY_WEEKDAY:
             return date(year, month, min(self.day or 1, last_day_of(year, month).day))
-        numbers = [week[self.weekday or 0] for week in monthcalendar(year, month)]
-        numbers = [number for number in numbers if number]  # 0 is a day of another month
+        numbers = [number for week in monthcalendar(year, month) if (number := week[self.weekday or 0])]  # 0: no day
         return date(year, month, numbers[min(self.week or 1, len(numbers)) - 1])
 
 
@@ -88,7 +87,7 @@ def months_between(since: date, until: date) -> Iterator[tuple[int, int]]:
 
 
 def last_day_of(year: int, month: int) -> date:
-    return date(year + month // 12, month % 12 + 1, 1) - timedelta(days=1)
+    return date(year, month, monthrange(year, month)[1])
 
 
 @dataclass(frozen=True)

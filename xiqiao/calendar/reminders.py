@@ -6,7 +6,7 @@ Notices are not stored. They are computed when a page is opened, with a fixed nu
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from sqlalchemy import BindParameter, ForeignKey, Select, and_, bindparam, delete, exists, func, or_, select
 from sqlalchemy.orm import Mapped, aliased, contains_eager, joinedload, mapped_column
@@ -28,6 +28,7 @@ from xiqiao.calendar.models import (
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import is_ahead, local, now, start_of_day
+from xiqiao.core.dates import ONE_DAY, is_ahead
 from xiqiao.core.db import Base, db, grouped_rows
 from xiqiao.core.statements import Rows, built_once
 
@@ -139,14 +140,12 @@ def moves_and_cancellations(viewer: Viewer, at: datetime) -> list[Notice]:
 
 
 def last_of_each_event(notices: Iterable[Notice]) -> list[Notice]:
-    """Keep the first notice of each event, with the earliest day of all its notices, and sort by that day.
+    """Keep the newest notice of each event, with the earliest day of all its notices, and sort by that day.
 
     Pass the notices newest first.
     """
-    last_notices = []
-    for of_event in grouped_rows((notice.event.id, notice) for notice in notices).values():
-        first_day = min(notice.day for notice in of_event)
-        last_notices.append(replace(of_event[0], day=first_day))
+    groups = grouped_rows((notice.event.id, notice) for notice in notices).values()
+    last_notices = [replace(group[0], day=min(notice.day for notice in group)) for group in groups]
     return sorted(last_notices, key=lambda notice: notice.day)
 
 
@@ -257,7 +256,7 @@ def change_sentence(first: EventChange, count: int) -> str:
 def _coming_event_notices(viewer: Viewer, at: datetime) -> Iterator[Notice]:
     """Yield tomorrow's events, replies that are soon due, promotions from the queue, and requests for a lecture."""
     today = local(at).date()
-    days = {"today": today, "tomorrow": today + timedelta(days=1)}
+    days = {"today": today, "tomorrow": today + ONE_DAY}
     moments = {"at": at, "ahead": at + REPLY_AHEAD, "lately": at - NEWS_KEPT}
     rows = db.session.execute(_coming_events(viewer.template), {**viewer.parameters, **days, **moments})
     for event, reply, sign_up, is_reply_due, had_place in rows:

@@ -1,4 +1,4 @@
-"""Answers of members to an event: 回复, 报名 and 到场.
+"""Answers of members to an event: 回复 and 报名.
 
 Only one request writes at a time (`core.transactions`), so nobody can take a place between the count and the sign-up.
 """
@@ -6,7 +6,7 @@ Only one request writes at a time (`core.transactions`), so nobody can take a pl
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, func, select
 from sqlalchemy.orm import joinedload
@@ -15,7 +15,6 @@ from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
     Answer,
-    Arrival,
     Audience,
     Event,
     EventState,
@@ -25,17 +24,11 @@ from xiqiao.calendar.models import (
 )
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import local
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken, refusal_of
-from xiqiao.core.ids import code_for, is_proved
 from xiqiao.core.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.resources.models import Lecturer
-
-DOOR_PURPOSE = "door"
-
-T = TypeVar("T", Reply, SignUp, Reply | SignUp)
 
 
 def may_answer(event: Event, member: Member) -> bool:
@@ -88,7 +81,7 @@ def reply(
 def excuses_of_lecturers() -> Select[Reply]:
     """Select the replies of lecturers who cannot come to an event on its present day."""
     is_lecturer = and_(Lecturer.id == Event.lecturer_id, Lecturer.member_id == Reply.member_id)
-    replies = select(Reply).join(Event, Reply.event_id == Event.id).join(Lecturer, is_lecturer)
+    replies = select(Reply).join(Event).join(Lecturer, is_lecturer)
     return replies.where(Reply.answer == Answer.EXCUSED, Reply.is_still_valid())
 
 
@@ -142,7 +135,7 @@ def _sign_up_on_its_day(event: Event, member: Member) -> SignUp:
     """Return the member's sign-up for the event's day, or a new row in the state WITHDRAWN."""
     on_day = select(SignUp).where(SignUp.event_id == event.id, SignUp.member_id == member.id, SignUp.day == event.day)
     return db.session.scalar(on_day) or SignUp(
-        event_id=event.id, member_id=member.id, state=SignUpState.WITHDRAWN, **event.hours._asdict()
+        event_id=event.id, member_id=member.id, state=SignUpState.WITHDRAWN, day=event.day
     )
 
 
@@ -164,7 +157,7 @@ def refuse_withdrawal(event: Event, at: datetime) -> None:
 
 def promote(event: Event, at: datetime) -> Sequence[SignUp]:
     """Give free places to the first people in the queue. Nobody is promoted after the event has begun."""
-    if event.starts_at <= at or event.state not in PUBLISHED_STATES or event.audience is not Audience.OPEN:
+    if not event.is_coming(at) or event.audience is not Audience.OPEN:
         return []
     db.session.flush()
     promoted = waiting_list(event.id)
@@ -178,12 +171,11 @@ def promote(event: Event, at: datetime) -> Sequence[SignUp]:
 
 
 def _current_sign_ups(event_id: int, *conditions: ColumnElement[bool]) -> Select[SignUp]:
-    """Select the sign-ups for the event's current time. Those from before a move take up no place."""
-    return (
-        select(SignUp)
-        .join(Event, SignUp.event_id == Event.id)
-        .where(Event.id == event_id, SignUp.is_still_valid(), *conditions)
-    )
+    """Select the sign-ups for the event's current time. Those from before a move take up no place.
+
+    They count again if a later move overlaps their time, even if the event is then overbooked.
+    """
+    return select(SignUp).join(Event).where(Event.id == event_id, SignUp.is_still_valid(), *conditions)
 
 
 def sign_up_of(event_id: int, member_id: int) -> SignUp | None:
@@ -198,10 +190,7 @@ def queued_event_ids(member_id: int | None) -> Sequence[int]:
 @built_once
 def _queues() -> Select[int]:
     is_waiting = and_(SignUp.is_still_valid(), SignUp.state == SignUpState.WAITING)
-    of_member = (
-        select(Event.id).join(SignUp, SignUp.event_id == Event.id).where(SignUp.member_id == bindparam("member"))
-    )
-    return of_member.where(is_waiting)
+    return select(Event.id).join(SignUp).where(SignUp.member_id == bindparam("member"), is_waiting)
 
 
 def count_taken(event_id: int) -> int:
@@ -236,47 +225,6 @@ def sign_up_text(event: Event, row: SignUp, at: datetime) -> str:
     return f"名额已满，您是候补，前面还有 {people_ahead} 人。有人退出时按先后递补，活动开始后不再递补。"
 
 
-def arrive(event: Event, member: Member, *, by: Person | None, at: datetime) -> Arrival:
-    """Store that a member came."""
-    if event.state not in (*PUBLISHED_STATES, EventState.HELD):
-        raise RuleBroken(f"活动{event.state.label}，不能登记到场。")
-    if local(at).date() < event.day:
-        raise RuleBroken("还没到活动当天，不能登记到场。")
-    row = db.session.get(Arrival, (event.id, member.id))
-    if row is None:
-        row = Arrival(event_id=event.id, member_id=member.id, at=at, by_name=actor_name(by))
-        db.session.add(row)
-        record("event.arrived", by=by, about=event, member=member.name, by_name=row.by_name)
-    return row
-
-
-def arrive_at_door(event: Event, member: Member, *, by: Person, at: datetime) -> None:
-    """Store that a member scanned the code, which is void after the event."""
-    if local(at).date() > event.last_day:
-        raise RuleBroken("二维码只在活动当天有效。")
-    arrive(event, member, by=by, at=at)
-
-
-def undo_arrival(event: Event, member: Member, *, by: Person) -> None:
-    row = db.session.get(Arrival, (event.id, member.id))
-    if row is not None:
-        db.session.delete(row)
-        record("event.arrival_undone", by=by, about=event, member=member.name)
-
-
-def door_code(event: Event) -> str:
-    """Return the secret in the QR code that people scan at the door."""
-    return code_for(DOOR_PURPOSE, event.id, _door_nonce(event))
-
-
-def is_door_code(event: Event, code: str) -> bool:
-    return is_proved(code, DOOR_PURPOSE, key=event.id, nonce=_door_nonce(event))
-
-
-def _door_nonce(event: Event) -> str:
-    return f"{event.uid}:{event.day}"  # a move to another day makes the printed code invalid
-
-
 @dataclass(frozen=True)
 class OwnReply:
     """A member's own reply or sign-up, as the page shows it."""
@@ -301,13 +249,10 @@ def own_reply(event: Event, member: Member | None, at: datetime) -> OwnReply | N
 
 def own_replies(events: Sequence[Event], member_id: int, at: datetime) -> dict[int, OwnReply]:
     """Return the member's own reply to each of many events, in at most two queries and without the queue."""
-    open_ids = [event.id for event in events if event.audience is Audience.OPEN]
-    other_ids = [event.id for event in events if event.audience is not Audience.OPEN]
     answers: list[Reply | SignUp] = []
-    if open_ids:
-        answers += db.session.scalars(_answers_of_member(SignUp), {"member": member_id, "events": open_ids})
-    if other_ids:
-        answers += db.session.scalars(_answers_of_member(Reply), {"member": member_id, "events": other_ids})
+    for model, is_open in ((SignUp, True), (Reply, False)):
+        if event_ids := [event.id for event in events if (event.audience is Audience.OPEN) == is_open]:
+            answers += db.session.scalars(_answers_of_member(model), {"member": member_id, "events": event_ids})
     rows = grouped_rows((row.event_id, row) for row in answers)
     return {
         event.id: _own_reply(event, _latest(event, rows[event.id]), at)
@@ -323,7 +268,7 @@ def _answers_of_member(model: type[SignUp] | type[Reply]) -> Select[Any]:
     )
 
 
-def _latest(event: Event, rows: Iterable[T]) -> T | None:
+def _latest(event: Event, rows: Iterable[Reply | SignUp]) -> Reply | SignUp | None:
     """Return a person's answer for the present day of the event, else the last one."""
     return max(rows, key=lambda row: (event.is_answered_by(row), row.at), default=None)
 

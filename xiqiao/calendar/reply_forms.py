@@ -1,5 +1,7 @@
 """Forms with which members answer an event, when signed in or by personal card."""
 
+from typing import Literal
+
 from flask import request
 
 from xiqiao.calendar import replies
@@ -12,6 +14,8 @@ from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.members.models import Member
 
+AnswerAct = Literal["reply", "sign-up", "withdrawal"]
+
 
 class AnswerForm(Form):
     """Base of all answers. The page of an event draws its field beside the button 请假."""
@@ -23,17 +27,17 @@ class ReplyForm(AnswerForm):
     answer = enum_field("答复", Answer)
 
 
-def answer_form(act: str) -> AnswerForm:
+def answer_form(act: AnswerAct) -> AnswerForm:
     return ReplyForm() if act == "reply" else AnswerForm()
 
 
 def store_answer(
-    act: str, form: AnswerForm, *, event: Event, member: Member, by: Person | None, by_name: str = ""
+    act: AnswerAct, form: AnswerForm, *, event: Event, member: Member, by: Person | None, by_name: str = ""
 ) -> str:
-    """Store the answer and return the confirmation to show. `act` is "reply", "sign-up" or "withdrawal"."""
+    """Store the answer and return the confirmation to show. `form` comes from `answer_form(act)`."""
     refuse_answer_to_old_time(event)
-    if act == "reply":
-        answer = form.data["answer"]
+    if isinstance(form, ReplyForm):
+        answer = form.answer.data
         replies.reply(event, member, answer, reason=form.reason.data, by=by, by_name=by_name, at=now())
         return f"已回复：{answer.label}。"
     if act == "sign-up":

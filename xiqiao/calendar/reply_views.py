@@ -8,6 +8,7 @@ from flask_login import current_user
 
 from xiqiao.audit.record import record
 from xiqiao.calendar import replies
+from xiqiao.calendar.arrivals import arrive, arrive_at_door, door_code, is_door_code, undo_arrival
 from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.event_views import event_page, link_to
 from xiqiao.calendar.models import Answer, Audience, Event, SignUp
@@ -20,6 +21,7 @@ from xiqiao.calendar.participants import (
 )
 from xiqiao.calendar.queries import editable_event, event_for, read_event, visible_event
 from xiqiao.calendar.reply_forms import (
+    AnswerAct,
     AnswerForm,
     answer_form,
     refuse_answer_to_old_time,
@@ -68,7 +70,7 @@ def own_member() -> Member:
 @bp.post("/withdrawal", defaults={"act": "withdrawal"})
 @bp.post("/sign-up", defaults={"act": "sign-up"})
 @bp.post("/reply", defaults={"act": "reply"})
-def answer(event_id: int, act: str) -> Response:
+def answer(event_id: int, act: AnswerAct) -> Response:
     """Store the person's own reply."""
     event = read_event(event_id)
     form = answer_form(act)
@@ -145,10 +147,9 @@ def take_out(event_id: int, member_id: int) -> Response:
     """Withdraw somebody who telephoned that they will not come."""
     event = event_with_own_lists(event_id)
     refuse_answer_to_old_time(event)
-    row = replies.sign_up_of(event.id, member_id)
-    if row is None:
+    if replies.sign_up_of(event.id, member_id) is None:
         raise RuleBroken("这个人没有报名。")
-    member = db.session.get_one(Member, row.member_id)
+    member = db.session.get_one(Member, member_id)
     if not people_on_own_lists([member], event):
         abort(404)
     replies.withdraw(event, member, by=current_user, at=now())
@@ -222,7 +223,7 @@ def arrivals(event_id: int) -> Response:
 def arrivals_page(event: Event, form: AnswerForm) -> Response:
     people = own_listed_people(event)
     arrived_members = [member for member in people_who_came(event) if member in people]
-    url = url_for("reply.at_the_door", event_id=event.id, code=replies.door_code(event), _external=True)
+    url = url_for("reply.at_the_door", event_id=event.id, code=door_code(event), _external=True)
     return page(
         "calendar/arrivals.html",
         form.status,
@@ -244,9 +245,9 @@ def tick_arrivals(event_id: int) -> Response:
         people = ticked_members(own_listed_people(event))
         for member in people:
             if is_undo:
-                replies.undo_arrival(event, member, by=current_user)
+                undo_arrival(event, member, by=current_user)
             else:
-                replies.arrive(event, member, by=current_user, at=now())
+                arrive(event, member, by=current_user, at=now())
         return len(people)
 
     if form.accepts(tick_all):
@@ -267,7 +268,7 @@ def sheet(event_id: int, form: str) -> Response:
 
 def event_by_door_code(event_id: int, code: str) -> Event:
     event = read_event(event_id)
-    if not replies.is_door_code(event, code):
+    if not is_door_code(event, code):
         abort(404)
     return event
 
@@ -289,6 +290,6 @@ def at_the_door(event_id: int, code: str) -> Response:
 @bp.post("/door/<code>")
 def arrive_myself(event_id: int, code: str) -> Response:
     event = event_by_door_code(event_id, code)
-    replies.arrive_at_door(event, own_member(), by=current_user, at=now())
+    arrive_at_door(event, own_member(), by=current_user, at=now())
     say("已登记到场。")
     return go("event.show", event_id=event.id)

@@ -64,9 +64,8 @@ def events_found(person: Person, words: Sequence[str]) -> Iterator[Hit]:
         days = brief_day(since) if since == until else f"{brief_day(since)}至{brief_day(until)}"
         if has_open_day:
             days = f"{period_text(since, until)}，日子待定"
-        note = f"{days}，{unit}{state_text}"
         url = url_for("event.show", event_id=event_id) if may_read else url_for("outreach.index")
-        yield Hit(title, url, note, names=" ".join(filter(day_pattern, words)))
+        yield Hit(title, url, f"{days}，{unit}{state_text}", names=" ".join(filter(day_pattern, words)))
 
 
 @finds("页面", "read_calendar")
