@@ -309,9 +309,9 @@ def totals(lines: Iterable[RollLine]) -> Totals:
     )
 
 
-def sentence(counts: Totals) -> str:
+def sentence(found: Totals) -> str:
     """Return 应到 34 人（正式 31 人、预备 3 人），应到会有表决权 30 人，应到会有选举权 29 人。"""
     return (
-        f"应到 {counts.expected} 人（正式 {counts.full} 人、预备 {counts.probationary} 人），"
-        f"应到会有表决权 {counts.entitled} 人，应到会有选举权 {counts.entitled_to_elect} 人。"
+        f"应到 {found.expected} 人（正式 {found.full} 人、预备 {found.probationary} 人），"
+        f"应到会有表决权 {found.entitled} 人，应到会有选举权 {found.entitled_to_elect} 人。"
     )
