@@ -32,7 +32,8 @@ def all_places(kind: str = "") -> Select[Place]:
 
 def all_routes(theme: str = "") -> Select[Route]:
     """Select all routes with their stops, or those of this theme, in the office's order of themes."""
-    order: dict[Any, int] = {name: number for number, name in enumerate(in_force(ROUTE_THEMES))}
+    themes = in_force(ROUTE_THEMES)
+    order: dict[Any, int] = {name: number for number, name in enumerate(themes)}
     by_theme = case(order, value=Route.theme, else_=len(order))
     stops = selectinload(Route.stops).joinedload(Stop.place)
     query = select(Route).options(stops).order_by(by_theme, Route.theme, Route.id)
