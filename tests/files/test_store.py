@@ -8,6 +8,7 @@ import time
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from urllib.parse import quote
 
 import pytest
 from hypothesis import given
@@ -169,7 +170,7 @@ def test_no_file_beyond_the_limit_is_dropped_without_a_word(context):
     [("机密★会议.docx", "", True), ("纪要.docx", "密级：秘密", True), ("纪要.docx", "绝 密 ★ 长期", True), ("纪要.docx", "秘密级文件", True),
      ("内部秘密.docx", "", True), ("纪要.docx", "无记名投票，注意保密", False), ("纪要.docx", "书记讲了保密纪律", False), ("通知.docx", "联系密切", False),
      ("纪要（秘密）.docx", "", True), ("【秘密】纪要.docx", "", True), ("纪要-秘密.docx", "", True), ("保守党的秘密的规定.docx", "", False),
-     ("通知.docx", "不要告诉别人手机密码", False)],
+     ("通知.docx", "不要告诉别人手机密码", False), ("通知.docx", "杜绝密切接触", False), ("通知.docx", "01</w:p>秘密</w:p>西樵镇", True)],
 )  # fmt: skip
 def test_secrecy_words_in_the_name_or_on_the_first_page_are_warned_about(name, text, warned):
     inspected = inspect(office("word/document.xml", text=text or "会议"), name)
@@ -219,7 +220,7 @@ def test_no_damaged_file_upsets_the_inspection(content, at, noise):
 @pytest.mark.parametrize(
     ("sent_name", "expected"),
     [("纪要.docx", "纪要.docx"), ("../../etc/passwd", "passwd"), ("C:\\桌面\\名册.xlsx", "名册.xlsx"), ("", "附件"), ("a\r\nX: y.pdf", "aX: y.pdf"),
-     ("长" * 300 + ".pdf", "长" * 110 + ".pdf"), ("无扩展名", "无扩展名"), ("\u202egpj.exe", "gpj.exe")],
+     ("长" * 300 + ".pdf", "长" * 110 + ".pdf"), ("3.5支部党员大会会议记录", "3.5支部党员大会会议记录"), ("\u202egpj.exe", "gpj.exe")],
 )  # fmt: skip
 def test_a_name_is_only_a_name(sent_name, expected):
     assert clean_file_name(sent_name) == expected
@@ -261,15 +262,16 @@ def test_a_crash_before_the_rename_leaves_no_file_of_that_name(app, monkeypatch)
 
 
 @pytest.mark.parametrize(
-    ("name", "disposition"), [("照片.jpg", "inline"), ("通知.pdf", "attachment"), ("纪要.docx", "attachment")]
+    ("name", "disposition", "added"),
+    [("照片.jpg", "inline", ""), ("通知.pdf", "attachment", ""), ("名字骗人.exe", "inline", ".jpg")],
 )
-def test_a_file_is_sent_sandboxed_under_both_names(app, person, name, disposition):
+def test_a_file_is_sent_sandboxed_under_both_names(app, person, name, disposition, added):
     with app.test_request_context():
         file = store_file(inspect(GOOD[name][0], name), name, by=person("feng"), at=now())
         headers = send(file).headers
         assert "sandbox" in headers["Content-Security-Policy"]
         assert headers["Content-Disposition"].startswith(f"{disposition}; filename=file-{file.digest[:8]}.")
-        assert "filename*=UTF-8''%E" in headers["Content-Disposition"]
+        assert headers["Content-Disposition"].endswith(f"filename*=UTF-8''{quote(name)}{added}")
 
 
 def test_a_file_is_reached_only_through_what_it_belongs_to(app):

@@ -114,6 +114,12 @@ def hostile() -> dict[str, tuple[bytes, str]]:
         "a picture from elsewhere": (changed(template, rels=related("image", "http://192.0.2.1/x.png")), "外部文件"),
         "a file share behind a link": (changed(template, rels=related("hyperlink", "file://192.0.2.1/x")), "外部文件"),
         "an OLE object": (changed(template, rels=related("oleObject", "embeddings/x.bin", "")), "嵌有"),
+        "a link after half a keyword": (
+            changed(
+                template, document=("<w:body>", '<w:body><w:fldSimple w:instr="HYPER"/><w:fldSimple w:instr="LINK x"/>')
+            ),
+            "外部文件",
+        ),
         "an embedded file": (changed(template, add=[("word/embeddings/x.bin", b"x")]), "嵌有"),
         "a page of HTML": (changed(template, rels=related("aFChunk", "x.html", "")), "嵌有"),
         "a document type": (

@@ -169,6 +169,12 @@ def test_work_without_authority_is_handed_on_at_once_and_taken_back_by_the_unit(
     assert feng.open(paths[1], status=303).location == waiting
 
 
+def test_the_list_keeps_a_task_that_went_on_or_left_the_branch(visitor, in_db):
+    in_db(lambda: task_given("东一", owner="冯月好"))
+    for key in [in_db(lambda pair=pair: handed_over(*pair).id) for pair in (("feng", "mai"), ("mai", "gu"))]:
+        assert "把路量好" in visitor("lin").open(f"/handovers/{key}/list")
+
+
 def test_a_secretary_keeps_by_default_the_work_of_other_units(context):
     secretary_of("温家兴", "樵东村").until = today() - timedelta(days=9)
     other_role, leaver = give("wen", Role.RECORDER, "东二"), leaver_of("wen")
@@ -228,14 +234,14 @@ def test_it_can_be_taken_back_to_the_end_of_its_seventh_day(context):
     assert db.session.scalar(undoable_handovers(account("hebo"), today())) is None
     for days, last in ((WITHDRAWN_WITHIN, today()), (WITHDRAWN_WITHIN + timedelta(days=1), None)):
         handover.done_at = clock.start_of_day(today() - days)
-        assert handover.until == last
+        assert handover.undoable_until == last
         assert bool(db.session.scalar(undoable_handovers(account("mai"), today()))) is bool(last)
     last_evening = clock.start_of_day(today() + WITHDRAWN_WITHIN + timedelta(days=1)) - timedelta(microseconds=1)
     with pytest.raises(RuleBroken, match="超过一周"):
         withdraw_handover(handover, by=account("aan"), at=last_evening + timedelta(seconds=1))
     withdraw_handover(handover, by=account("aan"), at=last_evening)
     handover.done_at = now()
-    assert (handover.withdrawn_at, handover.until) == (last_evening, None)
+    assert (handover.withdrawn_at, handover.undoable_until) == (last_evening, None)
 
 
 @pytest.mark.parametrize("is_own", [True, False])

@@ -15,7 +15,7 @@ from xiqiao.demo.matters import make_matters
 from xiqiao.demo.meetings import make_meetings
 from xiqiao.demo.outreach import make_outreach
 from xiqiao.demo.resources import make_resources
-from xiqiao.demo.township import CAST, PASSWORD, build, make_neighbours, make_township, progress
+from xiqiao.demo.township import CAST, PASSWORD, build, make_members, make_township, progress
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.search_index import indexed_at_once
 from xiqiao.operations.installation import Installation
@@ -34,7 +34,7 @@ def install(demo: bool, at: datetime, size: int | None = None) -> None:
     if demo:
         progress.info("单位和人员")
         people = build(at)
-        make_neighbours(people, at)
+        make_members(people, at)
         progress.info("阵地和线路")
         make_resources(people, local(at).date())
         for number in range(size or 0):

@@ -360,9 +360,8 @@ def hold_members_meeting(
     maker.vote(meeting, matter, item_id=meeting.sitting.items[FIRST_OF_TWO].id, against=against)
     if not is_rejected:
         due = day + timedelta(days=10)
-        given_at = maker.day_after(day)
-        task = Task(text=f"把“{matter}”的决议张榜公布", owner_name=maker.speakers(meeting)[0], due_on=due)
-        give_task(meeting, meeting.sitting.items[FIRST_OF_TWO], task, by=maker.recorder, at=given_at)
+        task = Task(text=f"把“{matter}”的决议张榜公布", owner_name=speakers[0], due_on=due)
+        give_task(meeting, meeting.sitting.items[FIRST_OF_TWO], task, by=maker.recorder, at=maker.day_after(day))
         if closes_task and due < local(maker.at).date():
             closed_at = maker.day_after(due - timedelta(days=2))
             close_task(task, "已在村务公开栏张贴七天。", by=maker.recorder, at=closed_at)

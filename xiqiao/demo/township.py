@@ -115,9 +115,10 @@ def _shared_hash() -> str:
 
 BASIS = "西樵委〔2026〕5号"
 ROSTER = "演示名册"
+ELECTED_ON = date(2026, 3, 1)
 
 
-def make_neighbours(accounts: dict[str, Account], at: datetime) -> None:
+def make_members(accounts: dict[str, Account], at: datetime) -> None:
     """Enter the members of the cast's branches, with their groups, posts and terms."""
     today = local(at).date()
     units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
@@ -136,18 +137,13 @@ def make_neighbours(accounts: dict[str, Account], at: datetime) -> None:
     )
     members = dict[str, Member]()
     for row in rows_of("members"):
-        member = enrol(row, units, at)
-        members[row["name"]] = member
+        member = members[row["name"]] = enrol(row, units, at)
         if "login" in row:
             accounts[row["login"]].member_id = member.id
     for row in rows_of("posts"):
         member = members[row["name"]]
-        take_post(member, units[row["unit"]], PostKind(row["kind"]), since=date(2026, 3, 1), basis=BASIS, by=None)
-    for short_name, began_on in (
-        ("东一", date(2026, 3, 1)),
-        ("西一", date(2026, 3, 1)),
-        ("机关一支部", date(2024, 2, 20)),
-    ):
+        take_post(member, units[row["unit"]], PostKind(row["kind"]), since=ELECTED_ON, basis=BASIS, by=None)
+    for short_name, began_on in (("东一", ELECTED_ON), ("西一", ELECTED_ON), ("机关一支部", date(2024, 2, 20))):
         begin_term(units[short_name], began_on=began_on, due_on=None, basis=BASIS, by=None)
     enter_facts(members, units, visitor=accounts["lin"], at=at)
 
@@ -202,8 +198,7 @@ def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: 
         by=None,
         at=at,
     )
-    visited_on = local(at).date() + timedelta(days=30)
-    plan_visit(members["关树根"], "春节前慰问老党员", visited_on, by=visitor)
+    plan_visit(members["关树根"], "春节前慰问老党员", local(at).date() + timedelta(days=30), by=visitor)
 
 
 SURNAMES = "陈梁李黄何林冯区潘关罗麦郭冼谭老岑邓苏吴周徐马朱卢曾温叶程严"
@@ -228,9 +223,10 @@ def invent(rng: random.Random, used_identities: set[tuple[str, str]], today: dat
         age = min(OLDEST_AGE, max(YOUNGEST_AGE, rng.gauss(MEAN_AGE, AGE_DEVIATION)))
         birth = today - timedelta(days=int(365.25 * age))
         name = rng.choice(SURNAMES) + rng.choice(MIDDLE) + rng.choice(MALE if sex is Sex.MALE else FEMALE)
-        if (name, birth.isoformat()[:7]) not in used_identities:
+        identity = (name, birth.isoformat()[:7])
+        if identity not in used_identities:
             break
-    used_identities.add((name, birth.isoformat()[:7]))
+    used_identities.add(identity)
     earliest = birth + timedelta(days=YOUNGEST_JOINING_DAYS)
     latest = min(birth + timedelta(days=OLDEST_JOINING_DAYS), today - timedelta(days=3))
     joined = earliest + timedelta(days=int((latest - earliest).days * rng.random()))
@@ -312,7 +308,7 @@ class Builder:
             parent=town_unit,
             founded_on=date(2011, 3, 1),
         )
-        begin_term(unit, began_on=date(2026, 3, 1), due_on=None, basis=ROSTER, by=None)
+        begin_term(unit, began_on=ELECTED_ON, due_on=None, basis=ROSTER, by=None)
         for index in range(BRANCHES_EACH):
             name = f"{short_name.removesuffix('村').removesuffix('社区')}{NUMBERS[index]}{suffix}"
             self.make_branch(branch_kind, short_name=name, name=f"中共西樵镇{short_name}{name}支部委员会", parent=unit)
@@ -339,9 +335,9 @@ class Builder:
         for member, post in zip(
             full_members, ELECTED if len(full_members) >= COMMITTEE_FROM else ELECTED[:1], strict=False
         ):
-            since = max(date(2026, 3, 1), member.party_age_from.first if member.party_age_from else self.today)
+            since = max(ELECTED_ON, member.party_age_from.first if member.party_age_from else self.today)
             take_post(member, unit, post, since=since, basis=ROSTER, by=None)
-        began_on = date(2026, 3, 1) if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.rng.randint(1, 12), 1)
+        began_on = ELECTED_ON if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.rng.randint(1, 12), 1)
         begin_term(unit, began_on=began_on, due_on=None, basis=ROSTER, by=None)
         self.add_life_events(people[len(ELECTED) :])
 
@@ -373,5 +369,4 @@ class Builder:
                 fact = new_fact(member, kind, since, basis=ROSTER, by=None, at=self.at)
                 add_fact(member, fact, by=None, at=self.at)
             elif lot < 0.04 and len(self.branches) > 1:
-                to = self.branches[-2]
-                transfer_member(member, to, since=since, basis="组织关系介绍信", by=None, at=self.at)
+                transfer_member(member, self.branches[-2], since=since, basis="组织关系介绍信", by=None, at=self.at)

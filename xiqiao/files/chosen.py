@@ -31,10 +31,10 @@ def keep_chosen(field: str) -> Response:
     """Store the photograph of this field until its form arrives. Respond with its receipt, or with a refusal."""
     received = inspect_uploads(request.files.getlist(field), limit=1, only_images=True)
     if not received:
-        return make_response(jsonify(refusal="请先选照片。"), 422)
+        return make_response({"refusal": "请先选照片。"}, 422)
     upload = received[0]
     if upload.inspected is None:
-        return make_response(jsonify(refusal=upload.fault), 422)
+        return make_response({"refusal": upload.fault}, 422)
     sweep_chosen(now())
     folder = waiting_folder()
     if sum(1 for _ in folder.iterdir()) >= 2 * MOST_KEPT:
@@ -42,17 +42,16 @@ def keep_chosen(field: str) -> Response:
     code = secrets.token_urlsafe(16)
     (folder / f"{code}.small").write_bytes(upload.inspected.thumbnail or b"")
     (folder / code).write_bytes(upload.inspected.content)
-    receipt = f"{code} {upload.name}"
-    return jsonify(words=receipt)
+    return jsonify(words=f"{code} {upload.name}")
 
 
 def inspect_chosen(field: str, *, limit: int) -> list[Received]:
     """Check all photographs of a form: those that were sent before it, and those that it contains."""
-    waiting = [_load_waiting(receipt) for receipt in named_in(field)[:limit]]
+    waiting = [_load_waiting(receipt) for receipt in receipts_in(field)[:limit]]
     return waiting + inspect_uploads(request.files.getlist(field), limit=limit - len(waiting), only_images=True)
 
 
-def named_in(field: str) -> list[str]:
+def receipts_in(field: str) -> list[str]:
     """Return the receipts of the photographs that were sent before the form."""
     return request.form.getlist(f"{field}-sent")
 

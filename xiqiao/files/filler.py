@@ -51,13 +51,8 @@ class TemplateRow(dict[str, Any]):
     """Fields of a loop variable. The type tells it apart from the list itself, which is a plain dict."""
 
 
-def check_template(template: nodes.Template, fields: Scope) -> None:
-    """Raise TemplateRefused for everything but listed fields, loops over lists of them, and conditions."""
-    for node in template.body:
-        _check_statement(node, fields, depth=0)
-
-
 def _check_statement(node: nodes.Node, scope: Scope, depth: int) -> None:
+    """Raise TemplateRefused for everything but listed fields, loops over lists of them, and conditions."""
     if isinstance(node, nodes.Output):
         for part in node.nodes:
             if not isinstance(part, nodes.TemplateData) and _field(part, scope) is not None:
@@ -147,7 +142,8 @@ class OnlyFields(SandboxedEnvironment):
         self.fields = fields
 
     def from_string(self, source: Any, *args: Any, **kwargs: Any) -> Any:
-        check_template(self.parse(source), self.fields)
+        for node in self.parse(source).body:
+            _check_statement(node, self.fields, depth=0)
         return super().from_string(source, *args, **kwargs)
 
     def getattr(self, obj: Any, attribute: str) -> Any:

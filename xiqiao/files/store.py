@@ -83,9 +83,12 @@ def send(file: File, *, thumbnail: bool = False) -> Response:
     response = make_response(path_of(digest).read_bytes())
     response.mimetype = file.mime
     disposition = "inline" if file.is_image else "attachment"
-    ascii_name = f"file-{file.digest[:8]}.{SUFFIXES[file.mime]}"  # an id would reveal how many files there are
+    suffix = f".{SUFFIXES[file.mime]}"
+    # A computer opens a download by its suffix, so that must be the suffix of the checked type.
+    name = file.name if file.name.lower().replace(".jpeg", ".jpg").endswith(suffix) else file.name + suffix
+    ascii_name = f"file-{file.digest[:8]}{suffix}"  # an id would reveal how many files there are
     response.headers["Content-Disposition"] = (
-        f"{disposition}; filename={ascii_name}; filename*=UTF-8''{quote(file.name, safe='')}"
+        f"{disposition}; filename={ascii_name}; filename*=UTF-8''{quote(name, safe='')}"
     )
     response.headers["Content-Security-Policy"] = FILE_POLICY
     return response

@@ -10,6 +10,7 @@ import threading
 import zipfile
 from collections.abc import Iterable
 from dataclasses import dataclass
+from pathlib import Path
 
 import filetype
 from PIL import Image, ImageOps
@@ -30,8 +31,10 @@ MEMBERS_MOST = 5_000
 #: Unpacked bytes that are allowed on top of the ratio, since small documents compress very well.
 RATIO_ALLOWANCE = 1_000_000
 
-#: Markings of classified documents (保密法), which must not be on this network. 手机密码 is not one.
-SECRECY = re.compile(r"[绝机]\s*密(?!码)|秘\s*密\s*(?:[★☆*级件（(）)】\]\d]|\.[A-Za-z]|文件|$)|内部秘密|密级[:：]")
+#: Markings of classified documents (保密法), which must not be on this network. 手机密码 and 杜绝密切 are none.
+SECRECY = re.compile(
+    r"[绝机]\s*密(?![码切])|(?m:^\s*秘\s*密\s*$)|秘\s*密\s*(?:[★☆*级件（(）)】\]\d]|\.[A-Za-z]|文件|$)|内部秘密|密级[:：]"
+)
 #: Warning about a file with such a marking in its name or on its first page.
 MARKED = "文件名或首页出现密级字样。本系统严禁存储、处理、传输涉密信息；如确属涉密，请立即删除并报告保密员。"
 #: Characters of a document that are searched for such a marking.
@@ -42,7 +45,6 @@ PAGE_MOST = 1_000_000
 FIRST_PAGE_XML = 400_000
 LONGEST_NAME = 120
 LONGEST_STEM = 110
-LONGEST_SUFFIX = 8
 
 
 @dataclass(frozen=True)
@@ -164,7 +166,8 @@ def first_page(content: bytes, mime: str) -> str:
         if member is None:
             return ""
         with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open(member) as part:
-            return re.sub(r"<[^<>]*>", "", part.read(FIRST_PAGE_XML).decode("utf-8", "ignore"))[:FIRST_PAGE]
+            xml = part.read(FIRST_PAGE_XML).decode(errors="ignore")
+        return re.sub(r"<[^<>]*>", "", re.sub("</w:p>|</si>", "\n", xml))[:FIRST_PAGE]
     except Exception:  # the text is only for a warning, so a file whose text cannot be read is accepted
         return ""
 
@@ -172,8 +175,9 @@ def first_page(content: bytes, mime: str) -> str:
 def clean_file_name(name: str) -> str:
     """Return the name of an upload without folders and control characters, shortened to fit its column."""
     name = "".join(character for character in name.replace("\\", "/").split("/")[-1] if character.isprintable()).strip()
-    stem, dot, suffix = name.rpartition(".")
-    return (f"{stem[:LONGEST_STEM]}{dot}{suffix[:LONGEST_SUFFIX]}" if dot else name[:LONGEST_NAME]) or "附件"
+    if len(name) > LONGEST_NAME:
+        name = name[:LONGEST_STEM] + Path(name).suffix
+    return name[:LONGEST_NAME] or "附件"
 
 
 @dataclass(frozen=True)
@@ -204,13 +208,9 @@ def inspect_uploads(
 def _inspect_upload(upload: FileStorage, *, only_images: bool, largest: int) -> Received:
     name = clean_file_name(upload.filename or "")
     content = upload.stream.read()
-    if only_images and (refusal_of(sniff, content) or sniff(content) not in IMAGES):  # `sniff` refuses unknown types
-        return Received(
-            name,
-            inspected=None,
-            fault="这里只收照片（jpg、png、webp）。苹果手机请在“设置-相机-格式”里选“兼容性最佳”再拍。",
-        )
     try:
+        if only_images and (refusal_of(sniff, content) or sniff(content) not in IMAGES):  # it refuses unknown types
+            raise RuleBroken("这里只收照片（jpg、png、webp）。苹果手机请在“设置-相机-格式”里选“兼容性最佳”再拍。")
         return Received(name, inspect(content, name, largest))
     except RuleBroken as error:
         return Received(name, inspected=None, fault=error.sentence)

@@ -23,8 +23,8 @@ PART_MOST = 15 * 1024 * 1024
 FILLER = Path(__file__).with_name("filler.py")
 PATIENCE_SECONDS = 20
 #: Field codes with which Word fetches other files, runs programs, or writes such a code (QUOTE).
+#: They are found anywhere in a code, so also in a bookmark such as OLE_LINK1.
 UNSAFE_FIELD_CODE = re.compile(r"DDE|INCLUDETEXT|INCLUDEPICTURE|MACROBUTTON|(?<!HYPER)LINK|QUOTE|DATABASE|IMPORT")
-OUTSIDE = "模板引用了外部文件（{what}），已拒绝。请在 Word 或 WPS 里断开链接、改用“Normal”模板后另存再传。"
 EMBEDDED = "模板里嵌有其他文件或控件，已拒绝。请删去后另存为普通的 .docx 再传。"
 MACROS = "模板含有宏（.docm），已拒绝。请另存为不含宏的 .docx 再传。"
 #: Types of relationships to parts that hold other files or programs.
@@ -85,8 +85,8 @@ def _refuse_member(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> None:
     except (expat.ExpatError, zipfile.BadZipFile, OSError, ValueError, NotImplementedError, RuntimeError) as error:
         raise RuleBroken("文件已损坏，打不开。请重新保存后再传。", "file") from error
     codes = "".join(part.codes).upper()
-    if UNSAFE_FIELD_CODE.search(codes):
-        raise RuleBroken(OUTSIDE.format(what="域代码"), "file")
+    if UNSAFE_FIELD_CODE.search(codes) or UNSAFE_FIELD_CODE.search(codes.replace("\0", "")):
+        raise RuleBroken("域代码可能引用外部文件，已拒绝。请删去链接和交叉引用再传。", "file")
     if "{" in codes:  # text that people type would become a command
         raise RuleBroken("域代码里不能写字段。请把字段写在普通文字里。", "file")
 
@@ -106,8 +106,8 @@ class WordPart:
     def _start(self, tag: str, attributes: dict[str, str]) -> None:
         name = tag.rpartition(" ")[2]
         self._is_in_field_code = name == "instrText"
-        if name == "fldSimple":
-            self.codes.append(" ".join(value for key, value in attributes.items() if key.endswith("instr")))
+        if name in ("fldSimple", "fldChar"):  # NUL separates fields, or HYPER in one would hide LINK in the next
+            self.codes.append("\0" + " ".join(value for key, value in attributes.items() if key.endswith("instr")))
         elif name == "Relationship":
             _refuse_relationship(attributes)
         elif name in ("Override", "Default") and "macro" in attributes.get("ContentType", "").lower():
@@ -135,7 +135,10 @@ def _refuse_relationship(attributes: dict[str, str]) -> None:
         raise RuleBroken(MACROS if "vba" in kind.lower() else EMBEDDED, "file")
     is_address = kind == "hyperlink" and target.lower().startswith(("http://", "https://", "mailto:"))
     if kind == "attachedTemplate" or (attributes.get("TargetMode", "").lower() == "external" and not is_address):
-        raise RuleBroken(OUTSIDE.format(what=kind[:40] or "未写明"), "file")
+        what = kind[:40] or "未写明"
+        raise RuleBroken(
+            f"模板引用了外部文件（{what}），已拒绝。请在 Word 或 WPS 里断开链接、改用“Normal”模板后另存再传。", "file"
+        )
 
 
 def fill(template: bytes, fields: Fields, values: dict[str, Any], mark: str = "") -> bytes:

@@ -48,9 +48,8 @@ def _awaited_role_lines(_account: Account) -> Iterator[TodoItem]:
 def _account_lines(_account: Account) -> Iterator[TodoItem]:
     administrators = select(Grant.account_id).where(Grant.role.in_(ADMINISTRATORS))
     if not db.session.scalar(select(exists(Account.id).where(Account.id.not_in(administrators)))):
-        detail = "开通后请安全管理员授权"
         url = url_for("account.new")
-        yield administration_todo("还没有给党建办开通账号", detail=detail, action="去开通", url=url)
+        yield administration_todo("还没有给党建办开通账号", detail="开通后请安全管理员授权", action="去开通", url=url)
     if count := db.session.scalar(select(func.count(Account.id)).where(STATES["waiting"].condition)):
         url = url_for("account.index", state="waiting")
         yield administration_todo(f"{count} 个账号还没有激活", detail="勾选后一起打印激活条", action="去打印", url=url)

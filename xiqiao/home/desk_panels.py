@@ -38,7 +38,7 @@ def begins_with_town(account: Account) -> bool:
     return account.holds("approver") and not holds_any(account, OFFICE)
 
 
-def takes_part(account: Account) -> bool:
+def is_only_member(account: Account) -> bool:
     """Return whether this is a member without other work."""
     return account.member_id is not None and account.roles <= {Role.MEMBER}
 
@@ -65,7 +65,7 @@ class EventPanels(NamedTuple):
 
 def event_panels(account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime) -> EventPanels:
     """Give a member's next certain event and the changed ones panels of their own, and repeat them nowhere else."""
-    if not takes_part(account):
+    if not is_only_member(account):
         return EventPanels(coming=agenda, other_news=news)
     next_line = next((line for line in agenda if line.event and not (line.is_cancelled or line.has_open_day)), None)
     event = next_line.event if next_line else None

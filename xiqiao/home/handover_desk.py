@@ -27,14 +27,15 @@ def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
     """Yield the latest handovers. After work went there and back, only the last direction counts."""
     handovers = db.session.scalars(undoable_handovers(account, today()).order_by(Handover.done_at.desc())).all()
     for handover in handovers:
-        if (handover.heir_id == account.id) != (handovers[0].heir_id == account.id):
+        is_received = handover.heir_id == account.id
+        if is_received != (handovers[0].heir_id == account.id):
             break
         url = url_for("handover.show", handover_id=handover.id)
         count = sum(number for number, _ in handover.taken)
-        if handover.account_id == account.id and handover.gives_authority:
+        if handover.account_id == account.id and handover.changes_authority:
             title = f"您的工作已交接给{handover.successor.name}" if handover.successor else "您的授权已终止"
             yield administration_todo(title, detail=f"依据：{handover.basis}", action="看是哪些", url=url)
-        elif handover.heir_id == account.id and count:
+        elif is_received and count:
             detail = f"{handover.name}交接：{'、'.join(label for number, label in handover.taken if number)}"
             yield administration_todo(
                 f"您接手了 {count} 件事", detail=detail, action="看是哪些", url=url, due=today(), is_first=True

@@ -28,6 +28,7 @@ class Handover(Model):
 
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"), index=True)
     account_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"))
+    #: Account of the successor.
     heir_id: Mapped[int | None] = mapped_column(ForeignKey("account.id"), index=True)
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
     name: Mapped[str] = mapped_column(String(64))
@@ -69,7 +70,7 @@ class Handover(Model):
         return Leaver(self.member, self.account)
 
     @property
-    def until(self) -> date | None:
+    def undoable_until(self) -> date | None:
         """Return the last day on which the handover can be taken back; None if it cannot."""
         if self.done_at is None or self.withdrawn_at is not None:
             return None
@@ -87,5 +88,5 @@ class Handover(Model):
         return [int(key.removeprefix(GRANT_PREFIX)) for key in keys if key.startswith(GRANT_PREFIX)]
 
     @property
-    def gives_authority(self) -> bool:
+    def changes_authority(self) -> bool:
         return bool(self.changed_grant_ids)

@@ -1,8 +1,9 @@
 """交接清单: a list of the work that was handed on, to be signed by both people and a witness."""
 
 from collections.abc import Iterator
+from itertools import pairwise
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import person_here
@@ -14,7 +15,7 @@ from xiqiao.core.text import day
 from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_parts import HandoverWay, open_tasks_of, part_key
 from xiqiao.home.handovers import parts_handed_over
-from xiqiao.meetings.models import Task, TaskOwner
+from xiqiao.meetings.models import Task
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.meetings.tasks import names_in, visible_tasks
@@ -22,22 +23,27 @@ from xiqiao.meetings.tasks import names_in, visible_tasks
 
 def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
     """Yield text and deadline of the tasks that go to the successor, as far as this person may read them."""
-    is_handed_on: ColumnElement[bool]
-    if handover.done_at is None:
-        tasks = open_tasks_of(handover.leaver)
-        is_handed_on = Task.id.in_(task.id for task in tasks if handover.way_of(part_key(task)) is HandoverWay.ON)
+    is_done = handover.done_at is not None
+    tasks = visible_tasks(person_here()).options(*TASK_ORIGIN)
+    if is_done:
+        tasks = tasks.where(Task.owners_before.is_not(None))
     else:
-        successor_id = handover.successor.member_id if handover.successor else None
-        is_handed_on = Task.owners.any(TaskOwner.member_id == successor_id)
-    since = handover.since.isoformat()
-    visible = visible_tasks(person_here()).where(is_handed_on).options(*TASK_ORIGIN)
-    for task in db.session.scalars(visible).unique():
-        former_owners = {
-            name for until, names in task.owners_before or () if until >= since for name in names_in(names)
-        }
-        if handover.done_at is None or is_among(handover.name, "、".join(former_owners)):
+        ids = [task.id for task in open_tasks_of(handover.leaver) if handover.way_of(part_key(task)) is HandoverWay.ON]
+        tasks = tasks.where(Task.id.in_(ids))
+    for task in db.session.scalars(tasks).unique():
+        if not is_done or _has_gone_to_successor(task, handover):
             text = "批评意见的整改，内容见任务页" if is_from_criticism(task) else task.text
             yield text, day(task.due_on) if task.due_on else "—"
+
+
+def _has_gone_to_successor(task: Task, handover: Handover) -> bool:
+    owners = [*(task.owners_before or ()), ("", task.owner_name)]
+    return handover.successor is not None and any(
+        until >= handover.since.isoformat()
+        and is_among(handover.name, "、".join(names_in(old_names)))
+        and is_among(handover.successor.name, new_names)
+        for (until, old_names), (_, new_names) in pairwise(owners)
+    )
 
 
 def handover_paper(handover: Handover) -> Paper:
@@ -49,7 +55,7 @@ def handover_paper(handover: Handover) -> Paper:
         ("从哪天起", day(handover.since)),
         ("依据", handover.basis),
     ]
-    if handover.confirmed_at and handover.gives_authority:
+    if handover.confirmed_at and handover.changes_authority:
         confirmer = db.session.scalar(select(Account.name).where(Account.id == handover.confirmed_by_id))
         facts.append(("授权确认", f"{confirmer}，{day(local(handover.confirmed_at).date())}"))
     rows = [(str(number), *line) for number, line in enumerate(parts_handed_over(handover), 1)]

@@ -37,7 +37,7 @@ def post_of_successor(leaver: Leaver) -> Post | None:
     return db.session.scalars(posts.options(joinedload(Post.unit)).order_by(Post.since.desc())).first()
 
 
-def keys_proposed_to_stay(leaver: Leaver, parts: Sequence[HandoverPart], successor: Post | None) -> set[str]:
+def keys_proposed_to_stay(leaver: Leaver, parts: Sequence[HandoverPart], new_post: Post | None) -> set[str]:
     """Return the keys of the parts that stay with the leaver by default.
 
     A leaver who is still here keeps the work for other units than that of the successor's post. A leaver who took work
@@ -45,29 +45,29 @@ def keys_proposed_to_stay(leaver: Leaver, parts: Sequence[HandoverPart], success
     """
     keys = {part.key for part in parts}
     staying_keys = set[str]()
-    if successor and not leaver.is_gone:
-        staying_keys = {part.key for part in parts if part.unit not in (None, successor.unit)}
-    taken_over = _keys_taken_over(leaver, successor) & keys
+    if new_post and not leaver.is_gone:
+        staying_keys = {part.key for part in parts if part.unit not in (None, new_post.unit)}
+    taken_over = _keys_taken_over(leaver, new_post) & keys
     return staying_keys | (keys - taken_over) if taken_over else staying_keys
 
 
-def _keys_taken_over(leaver: Leaver, successor: Post | None) -> set[str]:
-    """Return the keys of the parts that the leaver took over lately; none if somebody else follows in the post."""
+def _keys_taken_over(leaver: Leaver, new_post: Post | None) -> set[str]:
+    """Return the keys of the leaver's last takeover, however old; none if somebody else follows in the post."""
     if leaver.account is None or leaver.is_gone:
         return set()
     handovers = select(Handover).where(
         Handover.heir_id == leaver.account.id, Handover.done_at.is_not(None), Handover.withdrawn_at.is_(None)
     )
     latest = db.session.scalars(handovers.order_by(Handover.done_at.desc())).first()
-    if latest is None or (successor and successor.member_id != latest.member_id):
+    if latest is None or (new_post and new_post.member_id != latest.member_id):
         return set()
     grants = open_grants(Grant.account_id == leaver.account.id, Grant.given_at == latest.done_at)
     contacts = {CONTACTS} if latest.way_of(CONTACTS) is HandoverWay.ON else set()
     return {TAKEN_TASKS, *contacts, *(f"{GRANT_PREFIX}{grant.id}" for grant in grants)}
 
 
-def colleagues_of(leaver: Leaver, successor_id: int) -> list[Account]:
-    """Return the possible successors: the member `successor_id`, people of the same unit, and others who work there.
+def colleagues_of(leaver: Leaver, member_id: int) -> list[Account]:
+    """Return the possible successors: the member `member_id`, people of the same unit, and others who work there.
 
     People of units that the signed-in person does not serve are left out.
     """
@@ -78,26 +78,26 @@ def colleagues_of(leaver: Leaver, successor_id: int) -> list[Account]:
         is_open_grant(today()), Grant.role != Role.MEMBER, Grant.unit_id.in_(unit_ids)
     )
     colleagues = select(Account).where(
-        or_(Account.member_id == successor_id, Account.unit_id == leaver.unit.id, Account.id.in_(works_there)),
+        or_(Account.member_id == member_id, Account.unit_id == leaver.unit.id, Account.id.in_(works_there)),
         Account.disabled_at.is_(None),
         is_still_here(),
         Account.id != own_id,
     )
     accounts = db.session.scalars(colleagues.order_by(*name_order()))
-    return sorted(accounts, key=lambda account: (account.member_id != successor_id, account.unit_id != leaver.unit.id))
+    return sorted(accounts, key=lambda account: (account.member_id != member_id, account.unit_id != leaver.unit.id))
 
 
-def next_handover_url(people: Collection[int], unit: Unit | None) -> str:
-    """Return the address of the next handover once these members left, or once posts of `unit` changed; "" if none."""
+def next_handover_url(member_ids: Collection[int], unit: Unit | None) -> str:
+    """Return the address of the next handover, or "". This is the hook behind `members.leaving.handover_url`."""
     if unit is None:
-        grants = [line.grant for line in differences() if line.grant and line.account.member_id in people]
+        grants = [line.grant for line in differences() if line.grant and line.account.member_id in member_ids]
     else:
-        grants = _grants_without_post(people, unit)
+        grants = _grants_without_post(member_ids, unit)
     accounts = (grant.account_id for grant in grants if may("hand_over", grant.unit))
     return next((url_for("handover.new", account_id=account_id) for account_id in accounts), "")
 
 
-def _grants_without_post(people: Collection[int], unit: Unit) -> list[Grant]:
+def _grants_without_post(member_ids: Collection[int], unit: Unit) -> list[Grant]:
     """Return the roles as 书记 whose post somebody else has, or will have from a later day on.
 
     While nobody has the post, return only the roles of these people.
@@ -106,7 +106,7 @@ def _grants_without_post(people: Collection[int], unit: Unit) -> list[Grant]:
     secretaries = {post.member_id for post in posts if post.kind is PostKind.SECRETARY}
     grants = open_grants(Grant.role == Role.SECRETARY, Grant.unit_id == unit.id)
     if not secretaries:
-        return [grant for grant in grants if grant.account.member_id in people]
+        return [grant for grant in grants if grant.account.member_id in member_ids]
     return [grant for grant in grants if grant.account.member_id not in secretaries]
 
 

@@ -55,6 +55,6 @@ def may_withdraw_handover(person: Person, handover: Handover) -> Verdict:
     """撤回交接：办理的单位、党建办；授权已经移交的，由安全管理员撤回。别人办理的，移交的人自己不能撤回。"""
     if person.id == handover.account_id and person.id != handover.sent_by_id:
         return No("这份交接由办理的单位撤回。")
-    if handover.done_at is not None and handover.gives_authority:
+    if handover.done_at is not None and handover.changes_authority:
         return may_confirm_handover(person, handover)
     return serves(person, handover.unit, roles=LOCAL, town=(*OFFICE, "security_admin")) or No("交接由办理的单位撤回。")

@@ -17,8 +17,8 @@ from xiqiao.home.desk_panels import (
     coming_lines,
     duty_values,
     event_panels,
+    is_only_member,
     is_town_staff,
-    takes_part,
 )
 from xiqiao.home.town import month_of
 from xiqiao.home.town_views import town_page
@@ -40,7 +40,7 @@ def desk() -> Response:
         "home/desk.html",
         unseen=count_unseen(news),
         waiting=waiting_for(account, panels.other_news),
-        takes_part=takes_part(account),
+        is_only_member=is_only_member(account),
         next_line=panels.next_line,
         own_reply=panels.reply,
         move_notice=panels.moved,

@@ -12,7 +12,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, choices, contact_field, text_field
 from xiqiao.core.forms import Form
-from xiqiao.files.chosen import inspect_chosen, named_in
+from xiqiao.files.chosen import inspect_chosen, receipts_in
 from xiqiao.files.store import store_unlogged
 from xiqiao.files.uploads import Received
 from xiqiao.matters.models import Matter, MatterOrigin
@@ -96,7 +96,7 @@ def photograph_values(received: Sequence[Received], send_to: str) -> dict[str, A
     After a refused form, photographs that were uploaded in advance are kept. Photographs that came with the form must
     be chosen again, since browsers clear file inputs.
     """
-    sent_names = named_in("photo")
+    sent_names = receipts_in("photo")
     sent_before = [name for name, photograph in zip(sent_names, received, strict=False) if photograph.inspected]
     to_choose_again = [photograph.name for photograph in received[len(sent_names) :] if photograph.inspected]
     return {"sent_before": sent_before, "to_choose_again": to_choose_again, "send_to": send_to, "most": MOST_FILES}
