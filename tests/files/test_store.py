@@ -117,9 +117,7 @@ def test_place_time_and_device_vanish_from_a_photo_and_it_stands_upright():
     photograph = picture(exif=exif.tobytes(), comment=b"hidden words") + b"PK\x03\x04 a polyglot's tail"
     assert b"SecretPhone" in photograph  # the control
     inspected = inspect(photograph, "x.jpg")
-    assert b"SecretPhone" not in inspected.content
-    assert b"hidden" not in inspected.content
-    assert b"polyglot" not in inspected.content
+    assert not any(word in inspected.content for word in (b"SecretPhone", b"hidden", b"polyglot"))
     image = Image.open(io.BytesIO(inspected.content))
     assert not image.getexif()
     assert image.size == (48, 64)  # turned as the camera said
@@ -127,8 +125,8 @@ def test_place_time_and_device_vanish_from_a_photo_and_it_stands_upright():
 
 def test_a_large_photo_is_made_smaller_and_has_a_thumbnail():
     inspected = inspect(picture(size=(5000, 1000)), "x.jpg")
-    assert max(Image.open(io.BytesIO(inspected.content)).size) == 2400
-    assert max(Image.open(io.BytesIO(inspected.thumbnail)).size) == 480
+    assert Image.open(io.BytesIO(inspected.content)).size == (2400, 480)
+    assert Image.open(io.BytesIO(inspected.thumbnail)).size == (480, 96)
 
 
 def test_large_pictures_are_made_small_one_at_a_time_and_before_anything_copies_them(monkeypatch):
@@ -234,6 +232,7 @@ def test_the_same_bytes_are_kept_once_and_their_row_follows_them(app, person):
         )
         assert first.digest == second.digest == hashlib.sha256(path_of(first.digest).read_bytes()).hexdigest()
         assert db.session.query(File).count() == 2
+        assert (first.octets, first.stored_by_id) == (len(GOOD["通知.pdf"][0]), person("feng").id)
         entry = db.session.query(Entry).order_by(Entry.seq.desc()).first()
         assert (entry.act, entry.ref_title) == ("file.stored", "二.pdf")
 
@@ -269,6 +268,7 @@ def test_a_file_is_sent_sandboxed_under_both_names(app, person, name, dispositio
     with app.test_request_context():
         file = store_file(inspect(GOOD[name][0], name), name, by=person("feng"), at=now())
         headers = send(file).headers
+        assert headers["Content-Type"] == GOOD[name][1]
         assert "sandbox" in headers["Content-Security-Policy"]
         assert headers["Content-Disposition"].startswith(f"{disposition}; filename=file-{file.digest[:8]}.")
         assert headers["Content-Disposition"].endswith(f"filename*=UTF-8''{quote(name)}{added}")

@@ -84,12 +84,14 @@ def test_from_the_paper_of_an_election_to_the_first_record_of_the_new_secretary(
     assert lin.open(answer.location, status=303).location == sent.location, "it waits there"
     assert roles("hebo") == set(), "nobody but the security administrator gives authority"
     assert "请确认温家兴的交接" in (desk := aan.open("/"))
+    assert "林素芬送出，从" in desk
     assert "陈立民的授权和任职不一致" in desk, "and nothing of the two whom the handover settles"
     aan.fill_in(sent.location, f"{sent.location}/confirmation")
     assert "您的工作已交接给何炳坤" in visitor("wen").open("/")
     assert (roles("wen"), roles("hebo")) == (set(), {"书记（樵东村）"})
     desk = hebo.open("/").html
     assert desk.index("您接手了 2 件事") < desk.index("逾期"), "before what the others left undone"
+    assert "温家兴交接：书记（樵东村）、1 项会议任务" in desk
     assert "把路量好" in hebo.open("/tasks")
     assert hebo.post(f"{sent.location}/withdrawal").status == 403, "who reads it"
     hebo.open(f"/meetings/new?unit={EAST}")
