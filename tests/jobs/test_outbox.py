@@ -119,14 +119,14 @@ def test_an_answer_that_never_came_is_no_refusal(one_channel, monkeypatch):
     assert not send_next_message()
 
 
-def test_whatever_breaks_on_the_way_is_no_refusal(one_channel):
+def test_whatever_breaks_on_the_way_is_no_refusal(two_channels):
     def breaks() -> bool:
         raise OSError("断线")
 
-    one_channel.answers["one://"] = breaks
+    two_channels.answers.update({"one://": lambda: False, "two://": breaks})
     put()
     assert send_next_message()
-    assert (message().state, message().fault) == (MessageState.UNKNOWN, "OSError: 断线")
+    assert (message().state, message().fault) == (MessageState.UNKNOWN, "OSError: 断线；通知渠道没有接受这条消息")
 
 
 def test_without_apprise_or_with_an_address_that_it_does_not_know_the_message_waits_with_the_reason(
@@ -207,7 +207,7 @@ def test_a_person_may_have_a_dead_letter_sent_again(one_channel, person, state):
     letter.resend(by=person("axi"), at=now() - timedelta(seconds=1))
     db.session.commit()
     assert send_next_message()
-    assert (message().state, len(one_channel.sent)) == (MessageState.DONE, 1)
+    assert (message().state, message().attempts, len(one_channel.sent)) == (MessageState.DONE, 0, 1)
 
 
 @pytest.mark.parametrize("state", [state for state in MessageState if state not in DEAD])

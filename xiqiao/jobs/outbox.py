@@ -2,6 +2,8 @@
 
 A message is saved as SENDING before it goes to a channel. If it is found in that state later, its worker crashed. It
 may have arrived, so a person decides whether to send it again.
+
+Quiet hours only set the due time: a message that is overdue or resent goes out at any hour.
 """
 
 from collections.abc import Callable
@@ -93,7 +95,7 @@ def _send_to_channels(row: Outbox) -> None:
 def _conclude(message: Outbox, *, refusals: list[str], doubts: list[str], at: datetime) -> None:
     """Set the state of the message from the errors of its channels."""
     if doubts:
-        message.note_doubt("；".join(doubts), at)
+        message.note_doubt("；".join(doubts + refusals), at)
     elif refusals:
         message.note_failure("；".join(refusals), at)
         message.due_at = next_sending_time(message.due_at)

@@ -5,6 +5,7 @@ from xiqiao.rulebook.definitions import First, Number, declare
 GROUP = "活动通知渠道"
 HOUR = Number("点", 0, 23)
 HABIT = "办公惯例"
+EXPLANATION = "免打扰时间里不往通知渠道发消息，结束后再发。开始和结束相同就是不设免打扰。"
 #: Number of attempts after which a job or message counts as failed.
 MOST_ATTEMPTS = 5
 
@@ -14,7 +15,7 @@ QUIET_FROM = declare(
     group=GROUP,
     kind=HOUR,
     first=[First(21, HABIT)],
-    explanation="免打扰时间里不往通知渠道发消息，结束后再发。开始和结束相同就是不设免打扰。",
+    explanation=EXPLANATION,
 )
 QUIET_UNTIL = declare(
     "calendar.quiet_until",
@@ -22,5 +23,5 @@ QUIET_UNTIL = declare(
     group=GROUP,
     kind=HOUR,
     first=[First(7, HABIT)],
-    explanation="免打扰时间里不往通知渠道发消息，结束后再发。开始和结束相同就是不设免打扰。",
+    explanation=EXPLANATION,
 )

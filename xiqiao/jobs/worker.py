@@ -157,13 +157,13 @@ def run_next_job() -> bool:
     job_id = row.id
     try:
         _handlers[row.kind](**row.arguments)
-        if job_done := _still_waiting(job_id):
-            job_done.finish(now())
+        if waiting_job := _still_waiting(job_id):
+            waiting_job.finish(now())
             db.session.commit()
     except Exception as error:
         db.session.rollback()
-        if failed_job := _still_waiting(job_id):
-            failed_job.note_failure(f"{type(error).__name__}: {error}", now())
+        if waiting_job := _still_waiting(job_id):
+            waiting_job.note_failure(f"{type(error).__name__}: {error}", now())
             db.session.commit()
     db.session.rollback()  # discards the work if another worker finished the job first
     return True
