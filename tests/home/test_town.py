@@ -20,7 +20,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.text import brief_day
-from xiqiao.home.town import duties_due, month_of, open_rounds, records_by_month, weeks_of
+from xiqiao.home.town import duties_due, month_of, records_by_month, round_items, weeks_of
 from xiqiao.matters.closing import rate
 from xiqiao.matters.models import Satisfaction, Step
 from xiqiao.matters.queries import read_whole
@@ -42,7 +42,7 @@ def test_names_what_is_past_its_day_and_what_is_due_this_week(in_db, visitor):
             task_given("东一", due=today() + timedelta(days=days)).text = text
         task_given("东一", due=today() - timedelta(days=1), problem="台账不全")
         ended = planned_end(round_)
-        assert not [*open_rounds(running_rounds(), ended)], "its last day is not late"
+        assert not [*round_items(running_rounds(), ended)], "its last day is not late"
     two_ago, yesterday = (brief_day(today() - timedelta(days=days)) for days in (2, 1))
     assert (
         f"卡住了 3 评 签字还没有结束 2026年星级评定 逾期 {brief_day(ended)} 看进度"

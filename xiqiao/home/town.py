@@ -48,19 +48,18 @@ def overdue_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoIte
     return overdue, due_soon
 
 
-def open_rounds(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
+def round_items(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
     """Yield open objections, and running rounds whose stage should be over. The page lists the other rounds below."""
     for line in running:
         round_ = line.Round
         until = planned_end(round_)
         name = short_title(round_.title)
-        arguments = {"round_id": round_.id}
         if line.objections:
             yield appraisal_todo(
                 f"{line.objections} 件异议待答复",
                 detail=name,
                 action="看异议",
-                url=url_for("objection.index", **arguments),
+                url=url_for("objection.index", round_id=round_.id),
                 due=line.first_due,
             )
         elif until and until < day and not line.is_signed:
@@ -68,12 +67,12 @@ def open_rounds(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
                 f"{round_.stage.label}还没有结束",
                 detail=name,
                 action="看进度",
-                url=url_for("round.show", **arguments),
+                url=url_for("round.show", round_id=round_.id),
                 due=until,
             )
 
 
-def open_meeting_tasks(day: date) -> Iterator[TodoItem]:
+def task_items(day: date) -> Iterator[TodoItem]:
     """Yield one line for overdue tasks and one for those due soon. 整改 is only counted: it may quote criticism."""
     columns = Task.problem, Task.due_on, Task.text
     tasks = db.session.execute(open_tasks(until=day + TOWN_AHEAD).with_only_columns(*columns))
@@ -82,16 +81,14 @@ def open_meeting_tasks(day: date) -> Iterator[TodoItem]:
         url = url_for("task.index", rectify="y" if is_rectification else None)
         state = f"{'整改任务' if is_rectification else '会议任务'}{'没办结' if is_late else '到期'}"
         texts = first_names(dict.fromkeys(text for _, text in sorted(dated_texts)))
-        first_due = min(dated_texts)[0]
-        if is_rectification:
-            yield meeting_todo(f"{len(dated_texts)} 项{state}", detail="", action="看任务", url=url, due=first_due)
-        elif len(dated_texts) == 1:
-            yield meeting_todo(f"{state}：{texts}", detail="", action="看任务", url=url, due=first_due)
-        else:
-            yield meeting_todo(f"{len(dated_texts)} 项{state}", detail=texts, action="看任务", url=url, due=first_due)
+        is_named = len(dated_texts) == 1 and not is_rectification
+        title = f"{state}：{texts}" if is_named else f"{len(dated_texts)} 项{state}"
+        detail = "" if is_named or is_rectification else texts
+        yield meeting_todo(title, detail=detail, action="看任务", url=url, due=min(dated_texts)[0])
 
 
-def stars_decided(month: Period) -> Iterator[TodoItem]:
+def star_items(month: Period) -> Iterator[TodoItem]:
+    """Yield the stars that were put on notice or decided."""
     begins = start_of_day(month.since)
     ends = start_of_day(month.after.since)
     papers = (
@@ -108,7 +105,7 @@ def stars_decided(month: Period) -> Iterator[TodoItem]:
         yield appraisal_todo(title, detail=detail, action="看结果", url=url, due=local(paper.at).date())
 
 
-def matters_passed(month: Period) -> Iterator[TodoItem]:
+def motion_items(month: Period) -> Iterator[TodoItem]:
     """Yield the motions that meetings passed. Several branches with the same motion share one line."""
     votes = db.session.execute(
         select(Vote.subject, Meeting.day, Meeting.id, Unit.short_name)

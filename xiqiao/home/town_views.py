@@ -18,13 +18,13 @@ from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.home.town import (
     answers_in_time,
     duties_due,
-    matters_passed,
     month_of,
-    open_meeting_tasks,
-    open_rounds,
+    motion_items,
     overdue_and_soon,
     records_by_month,
-    stars_decided,
+    round_items,
+    star_items,
+    task_items,
     weeks_of,
 )
 from xiqiao.matters.desk import closed_matter_items, due_matter_items
@@ -44,8 +44,8 @@ def show(year: int | None = None, month: int = 1) -> Response:
         return town_page(present_month)
     if not 1 <= month <= 12 or not 2000 <= year <= present_month.since.year:
         abort(404)
-    past_month = month_of(present_month.since.replace(year=year, month=month))
-    return town_page(past_month) if past_month <= present_month else abort(404)
+    chosen_month = month_of(present_month.since.replace(year=year, month=month))
+    return town_page(chosen_month) if chosen_month <= present_month else abort(404)
 
 
 def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any) -> Response:
@@ -54,12 +54,10 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any)
     is_present = day in month
     running = running_rounds() if is_present else []
     open_work = (
-        [*open_rounds(running, day), *open_meeting_tasks(day), *due_matter_items(day, day + TOWN_AHEAD)]
-        if is_present
-        else []
+        [*round_items(running, day), *task_items(day), *due_matter_items(day, day + TOWN_AHEAD)] if is_present else []
     )
     stuck, soon = overdue_and_soon(open_work, day)
-    decided = [*stars_decided(month), *matters_passed(month), *closed_matter_items(month)]
+    decided = [*star_items(month), *motion_items(month), *closed_matter_items(month)]
     return page(
         "home/town.html",
         month=month,
