@@ -30,8 +30,7 @@ def test_the_holder_has_the_only_one_by_name_and_several_by_number(visitor, in_d
     assert title not in visitor("feng").open("/")
     in_db(lambda: reported())
     desk = visitor("wen").open("/")
-    assert "办事：2 件在您手上" in desk
-    assert "新反映 2 件" in desk
+    assert "办事：2 件在您手上 新反映 2 件" in desk.words
     in_db(lambda: rejected(done(accepted(load(matter), unit("东一")))))
     assert "新反映 1 件，不满意 1 件" in visitor("wen").open("/")
     in_db(lambda: dropped(load(matter + 1)))
@@ -48,7 +47,7 @@ def test_whoever_left_a_phone_alone_is_to_be_called_until_somebody_has(visitor, 
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
     desk = wen.open("/")
-    assert "请打电话：2 件事有结果了" in desk
+    assert f"请打电话：2 件事有结果了 先打这一件：{LINE}" in desk.words
     assert f'href="/matters/{of_branch}"' in desk
     assert "都打过再登记" not in wen.open(f"/matters/{of_branch}")
     in_db(lambda: [joined(reported(account=by), load(of_branch)) for by in (None, account("hebo"))])
@@ -81,6 +80,10 @@ def test_what_is_late_comes_to_the_office_some_days_after_it_came_to_the_holder(
     desk = visitor("lin").open("/")
     assert "逾期没有办：" in desk
     assert f"逾期 {brief_day(ago(30))}" in desk  # so it stands among what is late
+    with in_db:
+        for number in range(5):
+            accepted(reported(), title=f"灯{number}").due_on = ago(40 - number)
+    assert "6 件事逾期没有办 灯0、灯1、灯2、灯3、灯4等" in visitor("lin").open("/").words
 
 
 @pytest.mark.parametrize("is_joined", [False, True])

@@ -33,8 +33,8 @@ from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties import Period
 from xiqiao.rulebook.queries import in_force
 
-#: Maximum number of titles in one item of the town overview.
-MOST_TITLES = 4
+#: One more than `first_names` shows, so that it adds 等.
+MOST_TITLES = 6
 
 
 def _own_unit_items(account: Account) -> Iterator[TodoItem]:
@@ -150,7 +150,7 @@ def _matters_closed(track: Track, month: Period) -> Rows:
 
 
 def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
-    """Select the matters whose titles fit in a line, each with the total number of matching matters."""
+    """Select the first matters, each with the total number of matches."""
     columns = day_column.label("day"), Matter.title, Matter.is_direct, func.count().over().label("total")
     return select(*columns).where(*conditions).limit(MOST_TITLES)
 
@@ -166,10 +166,8 @@ def _summary_item(query: Rows, *, measure_word: str, state_text: str, action: st
     first = matters[0]
     titles = ["直接交镇的事项" if matter.is_direct else matter.title for matter in matters]
     names = first_names(dict.fromkeys(titles))
-    if first.total == 1:
-        yield matter_todo(f"{state_text}：{names}", "", action=action, url=url, due=first.day)
-    else:
-        yield matter_todo(f"{first.total} {measure_word}{state_text}", names, action=action, url=url, due=first.day)
+    title = f"{state_text}：{names}" if first.total == 1 else f"{first.total} {measure_word}{state_text}"
+    yield matter_todo(title, names if first.total > 1 else "", action=action, url=url, due=first.day)
 
 
 register_todo_sources(
