@@ -22,8 +22,10 @@ from tests.matters.telling import (
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
-from xiqiao.matters.accepting import accept, rename
-from xiqiao.matters.actions import add_note, extend, finish_step, hand_over, send_back, skip_step
+from xiqiao.core.text import day
+from xiqiao.matters.accepting import accept, hand_over, rename, send_back
+from xiqiao.matters.actions import add_note, extend, finish_step, skip_step
+from xiqiao.matters.acts import ACTS
 from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
 from xiqiao.matters.joining import join, separate
 from xiqiao.matters.models import NO_LIMIT, Satisfaction, Track
@@ -54,6 +56,8 @@ def test_more_time_is_asked_for_once():
         matter.due_on = due_on
         assert why in refusal(extend, matter, days, "等配件", edit(matter))
     extend(matter, 6, "等配件", edit(matter))
+    assert not ACTS["extension"].is_possible(matter)
+    assert (matter.steps[-1].text, matter.steps[-1].sentence) == ("等配件", f"延到{day(matter.due_on)}")
     assert matter.due_on == add_working_days(due, 6, known_days()).day
     assert "已经延过期" in refusal(extend, matter, 1, "还在等", edit(matter))
     take_back(done(matter), "写错了", edit=edit(matter))
@@ -64,8 +68,10 @@ def test_more_time_is_asked_for_once():
 
 def test_a_matter_is_sent_back_once():
     matter = accepted(reported(), to=unit("东一"))
+    due = matter.due_on
     send_back(matter, "不归我们管", edit(matter, "feng"))
-    assert matter.holder == unit("樵东村")
+    assert (matter.holder, matter.due_on, matter.steps[-2].text) == (unit("樵东村"), due, "不归我们管")
+    assert (matter.steps[1].sentence, matter.theme) == ("交东一办", "环境")
     for other in (matter, accepted(reported(), unit("樵东村")), done(accepted(reported(), unit("樵西村")))):
         assert "只有交办来、还没有答复" in refusal(send_back, other, "不归我们管", edit(other))
     hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
@@ -83,6 +89,8 @@ def test_steps_are_done_in_turn_and_skipped_only_where_the_track_allows():
     matter = done(accepted(matter, unit("西樵镇")))
     assert matter.holder == unit("樵东村"), "the village calls when the town has answered"
     skip_step(matter, "没有留电话", edit(matter))
+    assert (matter.stage, matter.due_on, matter.ended_on) == ("", NO_LIMIT, today())
+    assert (matter.steps[4].is_skipped, matter.steps[4].text) == (True, "没有留电话")
     assert "已办结，没有登记。要接着办的，先重新办理" in refusal(add_note, matter, "晚了", edit(matter))
 
 

@@ -8,7 +8,8 @@ from tests.matters.test_taking_back import taken_back
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
-from xiqiao.matters.actions import extend, finish_step, hand_over, send_back, update_open_matters
+from xiqiao.matters.accepting import hand_over, send_back
+from xiqiao.matters.actions import extend, finish_step, update_open_matters
 from xiqiao.matters.models import Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.steps import next_step, steps_now

@@ -1,12 +1,14 @@
-"""受理: accept a report and pass it to the unit that has to do it; later, correct its name or text."""
+"""Accept a report (受理), hand it over (交办), send it back (退回), and correct its wording."""
 
 from dataclasses import replace
 
 from xiqiao.audit.record import record
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.matters.actions import Edit, add_event, finish_step, hand_over, store_change
+from xiqiao.matters.actions import Edit, add_event, finish_step, open_copy, refuse_stale_edit, store_change
 from xiqiao.matters.models import HAND, Matter, Step, is_provisional_title
-from xiqiao.matters.steps import MatterEvent, steps_now
+from xiqiao.matters.queries import holder_at, joined_into
+from xiqiao.matters.steps import MatterEvent, rating_step, steps_now
 from xiqiao.matters.tasks import copy_title_to_tasks
 from xiqiao.organisation.models import Unit
 
@@ -42,6 +44,39 @@ def accept(
     handover = next((open_step for open_step in steps_now(matter.steps) if open_step.entry == HAND), None)
     if handover is not None and to is not None and to != matter.holder:
         hand_over(matter, handover, to, text="", edit=replace(edit, drawn_from=matter.version))
+
+
+def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> None:
+    """Hand the matter over to another unit (交办). Raises Outdated, RuleBroken."""
+    if matter.is_direct and any(reported.is_hidden_from(to) for reported in (matter, *joined_into(matter))):
+        raise RuleBroken("反映人要求直接交镇，不能再交给所在的村（社区）。", "to")
+    finish_step(matter, step, text=text, sentence=f"交{to.short_name}办", edit=edit)
+    matter.holder = to
+    record("matter.handed", by=edit.by, about=matter, to=to.short_name)
+
+
+def is_handover(step: Step) -> bool:
+    """Return whether the step handed the matter to another unit. Only then does a 交办 step have a `sentence`."""
+    return step.entry == HAND and bool(step.sentence)
+
+
+def send_back(matter: Matter, text: str, edit: Edit) -> None:
+    """Return a matter to the unit that handed it over (退回). The deadline does not change.
+
+    This is allowed only once, so that units do not pass a matter back and forth.
+    """
+    refuse_stale_edit(matter, edit)
+    handover = next(filter(is_handover, reversed(matter.steps)), None)
+    if handover is None or rating_step(matter.steps) or holder_at(handover, matter) == matter.holder:
+        raise RuleBroken("只有交办来、还没有答复的事能退回。")
+    if any(step.entry == MatterEvent.RETURN.value for step in matter.steps):
+        raise RuleBroken("这件事已经退回过一次，不能再退。职责有争议的，请党建办协调。")
+    add_event(matter, MatterEvent.RETURN, text=text, edit=edit)
+    matter.steps.append(open_copy(handover, handover.position))
+    matter.holder = holder_at(handover, matter)
+    store_change(matter)
+    db.session.flush()
+    record("matter.sent_back", by=edit.by, about=matter, reason=text)
 
 
 def rename(

@@ -1,4 +1,4 @@
-"""Begin a matter, do its steps, hand it over, and extend its deadline.
+"""Begin a matter, do its steps, and extend its deadline.
 
 After each change of the steps, `update_state` stores the next step's name, unit and deadline on the matter. Other
 events, such as notes, are stored as finished steps, so that one list has the whole history.
@@ -22,7 +22,6 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.matters.deadlines import answer_due_on, counted_day, days_given, deadline_of, next_deadline_start
 from xiqiao.matters.models import (
-    HAND,
     NO_LIMIT,
     NOTHING,
     NOTICE,
@@ -36,7 +35,7 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.queries import ROW, holder_at, joined_into, successor_of, village_of, working_unit_name
+from xiqiao.matters.queries import ROW, successor_of, village_of, working_unit_name
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
 from xiqiao.matters.step_days import refuse_day, refuse_turn
@@ -47,7 +46,6 @@ from xiqiao.matters.steps import (
     is_milestone,
     last_round,
     next_step,
-    rating_step,
     steps_now,
     steps_of,
 )
@@ -126,23 +124,19 @@ def begin_matter(
         report=None,
         joined_to=None,
     )
-    _store_new_matter(matter, by=by, at=at)
+    db.session.add(matter)
+    db.session.flush()
+    update_state(matter, begun_on, at)
+    matter.since = local(at).date()  # the first deadline counts from today, even if the proposal was earlier
+    update_deadline(matter)
+    index_matter(matter)
+    record("matter.begun", by=by, about=matter, origin=origin.label)
     return matter
 
 
 def _next_serial(track: Track, year: int) -> int:
     last_serial = db.session.scalar(select(func.max(Matter.serial)).where(Matter.track == track, Matter.year == year))
     return (last_serial or 0) + 1
-
-
-def _store_new_matter(matter: Matter, by: Person | None, at: datetime) -> None:
-    db.session.add(matter)
-    db.session.flush()
-    update_state(matter, matter.begun_on, at)
-    matter.since = local(at).date()  # the first deadline counts from today, even if the proposal was earlier
-    update_deadline(matter)
-    index_matter(matter)
-    record("matter.begun", by=by, about=matter, origin=matter.origin.label)
 
 
 def update_state(matter: Matter, since: date, at: datetime) -> None:
@@ -167,17 +161,13 @@ def update_state(matter: Matter, since: date, at: datetime) -> None:
     matter.stage = step.name
     matter.ended_on = None
     matter.since = since
-    follow_units(matter)
-    update_deadline(matter)
-    matter.holder = unit_for(matter, step.level)
-
-
-def follow_units(matter: Matter) -> None:
-    """Hand an open matter to the successors of units that have ended."""
+    # Units that have ended pass the matter to their successors.
     matter.unit = successor_of(matter.unit)
     matter.holder = successor_of(matter.holder)
     matter.responsible = successor_of(matter.responsible) if matter.responsible else None
     return_direct_to_town(matter)
+    update_deadline(matter)
+    matter.holder = unit_for(matter, step.level)
 
 
 def return_direct_to_town(matter: Matter, future_unit: Unit | None = None) -> None:
@@ -353,46 +343,6 @@ def skip_step(matter: Matter, text: str, edit: Edit) -> None:
     if step.skipping is Skipping.NO:
         raise RuleBroken(f"“{step.name}”是必经的步骤，不能跳过。")
     finish_step(matter, step, text=text, is_skipped=True, edit=edit)
-
-
-def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> None:
-    """Hand the matter over to another unit (交办). Raises Outdated, RuleBroken."""
-    if matter.is_direct and any(reported.is_hidden_from(to) for reported in (matter, *joined_into(matter))):
-        raise RuleBroken("反映人要求直接交镇，不能再交给所在的村（社区）。", "to")
-    finish_step(matter, step, text=text, sentence=f"交{to.short_name}办", edit=edit)
-    matter.holder = to
-    record("matter.handed", by=edit.by, about=matter, to=to.short_name)
-
-
-def is_handover(step: Step) -> bool:
-    """Return whether the step handed the matter to another unit. Only then does a 交办 step have a `sentence`."""
-    return step.entry == HAND and bool(step.sentence)
-
-
-def returnable_handover(matter: Matter) -> Step:
-    """Return the 交办 that can be given back. Raises RuleBroken if there is none."""
-    handovers = [step for step in matter.steps if is_handover(step)]
-    handover = handovers[-1] if handovers else None
-    if handover is None or rating_step(matter.steps) or holder_at(handover, matter) == matter.holder:
-        raise RuleBroken("只有交办来、还没有答复的事能退回。")
-    if any(step.entry == MatterEvent.RETURN.value for step in matter.steps):
-        raise RuleBroken("这件事已经退回过一次，不能再退。职责有争议的，请党建办协调。")
-    return handover
-
-
-def send_back(matter: Matter, text: str, edit: Edit) -> None:
-    """Return a matter to the unit that handed it over (退回). The deadline does not change.
-
-    This is allowed only once, so that units do not pass a matter back and forth.
-    """
-    refuse_stale_edit(matter, edit)
-    handover = returnable_handover(matter)
-    add_event(matter, MatterEvent.RETURN, text=text, edit=edit)
-    matter.steps.append(open_copy(handover, handover.position))
-    matter.holder = holder_at(handover, matter)
-    store_change(matter)
-    db.session.flush()
-    record("matter.sent_back", by=edit.by, about=matter, reason=text)
 
 
 def open_copy(step: Step, position: int) -> Step:

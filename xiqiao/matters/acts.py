@@ -11,7 +11,7 @@ from xiqiao.core.authority import holds_any, may
 from xiqiao.core.clock import today
 from xiqiao.matters import act_forms, actions, closing, joining, taking_back
 from xiqiao.matters import project_changes as changes
-from xiqiao.matters.accepting import rename
+from xiqiao.matters.accepting import is_handover, rename, send_back
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter, MatterState, Skipping, Track
 from xiqiao.matters.project_forms import PlanForm, ProgressForm, ProposalForm
 from xiqiao.matters.step_forms import ReportTitleForm, StepForm
@@ -35,12 +35,14 @@ class MatterAct:
 
 
 def _can_be_sent_back(matter: Matter) -> bool:
-    was_handed = any(map(actions.is_handover, matter.steps))
+    """A second 退回 is offered too, since its refusal says whom to ask."""
+    was_handed = any(map(is_handover, matter.steps))
     return was_handed and matter.is_open and any(step.entry == ANSWER and not step.done_on for step in matter.steps)
 
 
 def _can_extend(matter: Matter) -> bool:
-    return matter.is_open and today() <= matter.due_on < NO_LIMIT
+    step = next_step(matter.steps) if matter.is_open else None
+    return step is not None and not (step.more_days or step.until) and today() <= matter.due_on < NO_LIMIT
 
 
 def _can_skip(matter: Matter) -> bool:
@@ -130,7 +132,7 @@ ACTS = {
         label="退回",
         intro="不是本单位职责的，退给交办的单位；一件事只能退一次，期限不变。",
         form=act_forms.MatterReasonForm,
-        do=lambda matter, form: actions.send_back(matter, text=form.text.data, edit=form.edit),
+        do=lambda matter, form: send_back(matter, text=form.text.data, edit=form.edit),
         is_possible=_can_be_sent_back,
     ),
     "skipping": MatterAct(

@@ -16,7 +16,14 @@ from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.joining import join_public_report
 from xiqiao.matters.models import MOTIVES, Matter, MatterOrigin, Track
-from xiqiao.matters.own_units import NO_UNITS, STAFF_TRACKS, home_unit, tracks_to_begin, units_to_begin_at
+from xiqiao.matters.own_units import (
+    NO_UNITS,
+    STAFF_TRACKS,
+    home_unit,
+    tracks_to_begin,
+    units_to_begin_at,
+    units_to_report_for,
+)
 from xiqiao.matters.report_forms import SignedInReportForm, add_photographs, inspect_photographs, photograph_values
 from xiqiao.matters.reports import open_reports_near
 from xiqiao.matters.settings import DECIDED_BY, ELSEWHERE
@@ -24,7 +31,6 @@ from xiqiao.matters.step_days import day_error
 from xiqiao.matters.step_forms import day_done
 from xiqiao.matters.steps import ListedDecision, decision_list
 from xiqiao.matters.views import bp
-from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.queries import in_force
 
@@ -42,8 +48,7 @@ class BeginForm(Form):
     on = day_done("提出日期")
 
     def validate_on(self, field: Field) -> None:
-        error = day_error(field.data, today())
-        if error:
+        if error := day_error(field.data, today()):
             raise ValidationError(error)
 
     def offer(self, units: Iterable[Unit], decisions: Collection[ListedDecision]) -> None:
@@ -60,7 +65,7 @@ def new() -> Response:
     require("list_matters")
     photographs = inspect_photographs()
     home = home_unit()
-    staff_units = units_to_record_for(current_user) if may("handle_matters") else []
+    staff_units = units_to_report_for()
     units = {unit.id: unit for unit in (home, *staff_units)}
     is_at_home = all(home.contains(unit) for unit in staff_units)  # staff of other units get no default unit
     form = SignedInReportForm(unit_id=home.id if is_at_home else None)

@@ -1,8 +1,6 @@
 """Drop a matter, rate its answer, and reopen it."""
 
-from collections.abc import Mapping
 from datetime import date, datetime
-from typing import Any
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.holidays import known_days
@@ -78,7 +76,7 @@ def object_to_dropping(own_matter: Matter, matter: Matter, objection: str, edit:
     matter.check_version(edit.drawn_from)
     if not can_object(matter):
         raise RuleBroken("这件事已经接着办了，或者已经提过一次。")
-    facts: Mapping[str, Any] = {"of_reporter": True, "report": own_matter.id}
+    facts = {"of_reporter": True, "report": own_matter.id}
     sentence = "反映人不同意不办。不再办理的，由党建办定。"
     event = add_event(
         matter, MatterEvent.REOPENED, text=objection, name="不同意不办", sentence=sentence, facts=facts, edit=edit

@@ -65,8 +65,8 @@ def deadline_of(steps: Sequence[Step], since: date, days: Days) -> Deadline | No
 
 def answer_due_on(matter: Matter) -> date | None:
     """Return the deadline of a matter that still awaits its answer, or else None."""
-    is_answered = not any(step.entry == ANSWER and step.done_on is None for step in matter.steps)
-    return None if is_answered or matter.due_on == NO_LIMIT else matter.due_on
+    awaits_answer = any(step.entry == ANSWER and step.done_on is None for step in matter.steps)
+    return matter.due_on if awaits_answer and matter.due_on != NO_LIMIT else None
 
 
 class Lamp(Labelled):

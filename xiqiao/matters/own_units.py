@@ -46,6 +46,11 @@ def home_unit() -> Unit:
     return home
 
 
+def units_to_report_for() -> list[Unit]:
+    """Return the units whose reports the person may enter as staff."""
+    return units_to_record_for(current_user) if may("handle_matters") else []
+
+
 def units_to_begin_at(track: Track) -> list[Unit]:
     """Return the units for which the person may begin a matter of this track."""
     if track not in DECIDING_KINDS:

@@ -15,8 +15,8 @@ from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices
 from xiqiao.core.forms import EditForm
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import day
-from xiqiao.matters.accepting import accept
-from xiqiao.matters.actions import Edit, finish_step, hand_over
+from xiqiao.matters.accepting import accept, hand_over
+from xiqiao.matters.actions import Edit, finish_step
 from xiqiao.matters.closing import rate
 from xiqiao.matters.models import NOTICE, Matter, Satisfaction, Step
 from xiqiao.matters.notices import end_notice, notice_text, post_notice
