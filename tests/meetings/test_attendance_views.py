@@ -54,7 +54,7 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(sheet, roll, 
     )
     lines = lines_of(in_db, key)
     assert (lines[second].presence, lines[second].arrived_minute) == (Presence.ONLINE, 19 * 60 + 50)
-    assert lines[third].left_minute == 20 * 60 + 30
+    assert (lines[third].arrived_minute, lines[third].left_minute) == (20 * 60 + 29, 20 * 60 + 30)
     assert {line.presence for who, line in lines.items() if who not in (first, second, third)} == {None}
     assert answer.location.endswith("/minutes#attendance")
     shown = feng.open(f"/meetings/{key}")

@@ -92,3 +92,12 @@ def test_one_that_was_taken_off_by_mistake_comes_back_with_its_words(feng, meeti
         with in_db:
             db.session.execute(update(RememberedAct).values(at=now() - timedelta(hours=hours)))
         assert ("去掉了" in feng.open(written)) is (hours < 24)
+
+
+def test_one_that_was_uploaded_again_is_not_put_back(feng, meeting, in_db):
+    add(feng, meeting, "red", "green")
+    feng.post(f"/meetings/{meeting}/photographs/words", remove=in_db(lambda: loaded(meeting).files[0].id))
+    add(feng, meeting, "red")
+    feng.post(f"/meetings/{meeting}/files/putting-back")
+    files = in_db(lambda: [(file.file.name, file.position, file.added_by_name) for file in loaded(meeting).files])
+    assert files == [("green.jpg", 2, "冯月好"), ("red.jpg", 3, "冯月好")]

@@ -1,6 +1,6 @@
 """Short form for 到会 on the page of the minutes, where the recorder ticks only the exceptions."""
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 
@@ -41,16 +41,16 @@ def roll_ticks(meeting: Meeting, form: SheetForm) -> Iterator[Tick]:
             is_ticked = line.member_id in ticked_members
             absence = fields.absence.data
             note = fields.note.data
-        yield Tick(line, is_ticked, means_present=_is_ticked_if_present(meeting, line), absence=absence, note=note)
+        yield Tick(line, is_ticked, means_present=_means_present(meeting, line), absence=absence, note=note)
 
 
-def _is_ticked_if_present(meeting: Meeting, line: Attendance) -> bool:
+def _means_present(meeting: Meeting, line: Attendance) -> bool:
     """Return whether a tick means 到会, as at a talk and for people outside 应到. Otherwise it means 缺席."""
     return meeting.sitting.is_for_some or not line.is_expected
 
 
 def _is_ticked(meeting: Meeting, line: Attendance, presence: Presence | None) -> bool:
-    return presence in ATTENDED if _is_ticked_if_present(meeting, line) else presence is Presence.ABSENT
+    return presence in ATTENDED if _means_present(meeting, line) else presence is Presence.ABSENT
 
 
 def absences_answer(meeting: Meeting, saved_at: datetime | None = None) -> FormAnswer:
@@ -58,23 +58,25 @@ def absences_answer(meeting: Meeting, saved_at: datetime | None = None) -> FormA
     return attendance_answer(meeting, "absences", sheet_for((), meeting.version), marks=marks, saved_at=saved_at)
 
 
-def ticked_sheet(
-    meeting: Meeting, ticked_members: Collection[int]
-) -> tuple[SheetForm, Callable[[], list[AttendanceMark]]]:
-    """Return the form for the people who are or were ticked, and a function that reads their marks from it."""
+def ticked_sheet(meeting: Meeting) -> SheetForm:
+    """Return the posted form for the people who are or were ticked."""
+    ticked_members = ticked_ids("ticked")
     drawn_hashes = read_fingerprints(drawn_fingerprints())
+    lines = [
+        line
+        for line in meeting.attendance
+        if line.member_id in ticked_members
+        or _is_ticked(meeting, line, presence_of_fingerprint(drawn_hashes.get(line.member_id, "")))
+    ]
+    return sheet_for(lines, meeting.version)
 
-    def was_ticked(line: Attendance) -> bool:
-        return _is_ticked(meeting, line, presence_of_fingerprint(drawn_hashes.get(line.member_id, "")))
 
-    lines = [line for line in meeting.attendance if line.member_id in ticked_members or was_ticked(line)]
-    form = sheet_for(lines, meeting.version)
-
-    def read_marks() -> list[AttendanceMark]:
-        refuse_unknown_people(meeting, ticked_members)
-        return [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked_members) for line in lines]
-
-    return form, read_marks
+def ticked_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:
+    """Return the posted marks of the people in a `ticked_sheet`."""
+    ticked_members = ticked_ids("ticked")
+    refuse_unknown_people(meeting, ticked_members)
+    lines = [line for line in meeting.attendance if f"m{line.member_id}" in form]
+    return [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked_members) for line in lines]
 
 
 def _ticked_mark(meeting: Meeting, line: Attendance, form: SheetForm, *, is_ticked: bool) -> AttendanceMark:
@@ -85,7 +87,7 @@ def _ticked_mark(meeting: Meeting, line: Attendance, form: SheetForm, *, is_tick
     """
     stored_mark = mark_of(line)
     fields = form[f"m{line.member_id}"].form
-    if _is_ticked_if_present(meeting, line):
+    if _means_present(meeting, line):
         if is_ticked and line.was_there:
             return stored_mark
         return AttendanceMark(line.member_id, presence=Presence.PRESENT if is_ticked else None)

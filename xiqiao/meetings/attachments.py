@@ -55,17 +55,22 @@ class FileRemoval(NamedTuple):
 
 
 def last_removal(meeting: Meeting) -> FileRemoval | None:
-    """Return the last removal of a file if it can be undone, which is possible for a day."""
+    """Return the last removal of a file within a day, unless the file was uploaded again."""
     prefix = _removal_prefix(meeting)
     acts = select(RememberedAct).where(RememberedAct.about.startswith(prefix), RememberedAct.at >= now() - ONE_DAY)
     act = db.session.scalar(acts.order_by(RememberedAct.id.desc()).limit(1))
     if act is None:
         return None
-    return FileRemoval(db.session.get_one(File, int(act.about.removeprefix(prefix))).name, act)
+    file = db.session.get_one(File, int(act.about.removeprefix(prefix)))
+    return None if _has_file(meeting, file.digest) else FileRemoval(file.name, act)
+
+
+def _has_file(meeting: Meeting, digest: str) -> bool:
+    return any(record_file.file.digest == digest for record_file in meeting.files)
 
 
 def put_file_back(meeting: Meeting, *, by: Person) -> None:
-    """Put the last removed file back in its place, with its caption. The record must be loaded anew afterwards."""
+    """Put the last removed file back with its caption, even beyond the limits. Load the record anew afterwards."""
     refuse_settled(meeting)
     if removal := last_removal(meeting):
         record("meeting.file_put_back", by=by, about=meeting, file=removal.file_name)
@@ -103,7 +108,7 @@ def add_files(
             result.faults.append(f"{upload_file.name}：{upload_file.fault}")
         elif len(meeting.files) >= MOST_FILES:
             result.faults.append(f"{upload_file.name}：一份记录最多 {MOST_FILES} 个附件。")
-        elif digest_of(upload_file.inspected.content) in {record_file.file.digest for record_file in meeting.files}:
+        elif _has_file(meeting, digest_of(upload_file.inspected.content)):
             result.duplicates += 1
         else:
             file = store_file(upload_file.inspected, upload_file.name, by=by, at=at)

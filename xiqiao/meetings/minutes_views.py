@@ -20,11 +20,10 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, FormattedField, ReadBy, ReadByFew, not_blank, text_field
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.idempotency import set_hidden_value
-from xiqiao.core.ids import ticked_ids
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import draft_saved, go, page, part, say, swap_into, wants_part
 from xiqiao.core.text import moment
-from xiqiao.meetings.absence_ticks import absences_answer, roll_ticks, ticked_sheet
+from xiqiao.meetings.absence_ticks import absences_answer, roll_ticks, ticked_marks, ticked_sheet
 from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason
 from xiqiao.meetings.attendance_views import attendance_answer, save_marks
@@ -221,14 +220,14 @@ bp = Blueprint("minutes", __name__, url_prefix="/meetings/<int:meeting_id>")
 def mark_absent(meeting_id: int) -> Response:
     """Mark people as absent, with the reason; `act=rest` says that all others came."""
     meeting = kept_meeting(meeting_id)
-    form, read_marks = ticked_sheet(meeting, ticked_ids("ticked"))
-    if not save_marks(meeting, form, read_marks):
+    form = ticked_sheet(meeting)
+    if not save_marks(meeting, form, lambda: ticked_marks(meeting, form)):
         meeting = kept_meeting(meeting_id)
         answer = attendance_answer(meeting, "absences", form)
         return save_response(answer, lambda: minutes_page(meeting, absences=answer))
     redirect = go("minutes.edit", meeting_id=meeting_id, _anchor="attendance")
     if saves_itself():
-        answer = attendance_answer(meeting, "absences", form, marks=read_marks(), saved_at=now())
+        answer = attendance_answer(meeting, "absences", form, marks=ticked_marks(meeting, form), saved_at=now())
         return save_response(answer, lambda: redirect, meeting)
     context = absences_context(meeting, absences_answer(meeting, saved_at=now()))
     attendance_part = part("meetings/_absences.html", redirect, meeting=meeting, **context)
