@@ -89,7 +89,7 @@ def test_what_is_written_as_the_same_as_above_is_that(take_in):
 
 def test_who_stands_below_a_heading_of_those_who_left_does_not_come_in(take_in):
     rows = [["东二党支部党员名单"], ["姓名", "性别", "入党日期", "转正日期"]]
-    rows += [["一、正式党员（1人）"], ["陆阿金", "女", "2005-7-1", "2006-7-1"]]
+    rows += [["一、正式党员（不含已转出）"], ["陆阿金", "女", "2005-7-1", "2006-7-1"]]
     rows += [
         ["二、已转出党员"],
         ["陆阿银", "女", "2005-7-1", "2006-7-1"],

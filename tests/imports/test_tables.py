@@ -53,7 +53,7 @@ def test_subtotals_of_excel_are_no_rows(read):
     counted = [["东一 计数", 1], ["总计数", 1]]
     rows, findings = read([["所在支部", *HEAD], ["东一", *HE], *counted, ["东一 计数", *LU]])
     assert names(rows) == ["陆阿金", "卢阿银"]
-    assert {sentence for _, sentence in said(findings)} == {"看来是合计或说明，没有读入。"}
+    assert said(findings) == [(cell, "看来是合计或说明，没有读入。") for cell in ("A3", "A4")]
     rows, _ = read([HEAD, HE, ["其余见附件"]], arrange=lambda page: page.merge_cells("A3:B3"))
     assert names(rows) == ["陆阿金"], "a remark merged over two columns"
 
@@ -153,9 +153,8 @@ def test_hidden_rows_and_sheets_are_read_and_said(read):
         page.column_dimensions["F"].hidden = True
 
     rows, findings = read([HEAD, HE, LU], arrange=hide)
-    assert [finding.level for finding in rows[1].findings] == [FindingLevel.WARNING]
-    assert "隐藏" in rows[1].findings[0].sentence
-    assert rows[1].is_sound
+    assert [[finding.level for finding in row.findings] for row in rows] == [[], [FindingLevel.WARNING]]
+    assert said(rows[1].findings) == [("A3", "这一行在表格里是隐藏的（常见于已转出的人），请核对是否该导入。")]
     assert said(findings) == [("F1", "这一列是隐藏的，也读入了。")]
 
 

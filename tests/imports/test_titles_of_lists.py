@@ -4,10 +4,13 @@ from sqlalchemy import select
 
 from tests.imports.books import book
 from tests.imports.staged import open_questions, staged_rows
+from xiqiao.calendar.importer import EventsImporter
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import StagedRow
-from xiqiao.imports.titles import month_in
+from xiqiao.imports.tables import read_workbook
+from xiqiao.imports.titles import month_in, title_of_former_members
+from xiqiao.imports.workbook import text_sheet
 
 HEAD = ["时间", "地点", "主持人", "会议类型", "议题", "参会人员"]
 ROWS = [
@@ -92,3 +95,15 @@ def test_whose_posts_they_are_stands_in_a_title_that_begins_with_the_year(take_i
 def test_a_title_gives_its_month_to_the_rows_only_if_it_names_one():
     titles = ["2027年3月活动安排", "2027年1～3月活动安排", "1－3月", "1、2月", "1月至3月", "1月和2月"]
     assert [month_in(title) for title in titles] == ["3月", "", "", "", "", ""]
+
+
+def test_a_day_takes_month_and_year_from_its_heading_or_the_cell_beside_it():
+    text = "2026年度活动安排\n月份,标题,日期\n4月份,读书,6日\n2027年1月\n,植树,7日\n2月\n,慰问,8日"
+    rows = read_workbook([text_sheet(text.encode(), "表.csv")], EventsImporter.columns, {}).rows
+    assert [row.values["day"] for row in rows] == ["2026-04-06", "2027-01-07", "2027-02-08"]
+
+
+def test_a_title_may_say_that_its_people_have_left():
+    for title in ("党员转出名单", "党员死亡情况登记表", "已转出的预备党员名单", "退党人员", "逝世党员"):
+        assert title_of_former_members(title) == title
+    assert not title_of_former_members("东一支部名册（不含已转出）", "群众艺术馆党支部名册", "已转正党员")

@@ -25,6 +25,7 @@ def test_each_encoding_of_excel_gives_the_same_rows(encoding, end):
 
 
 def test_tabs_and_semicolons_separate_as_commas_do():
+    assert rows(b'"a"b,"c\nd"\n') == [(1, ["ab", "c\nd"])]
     assert rows("序号;名称\n1;清楚".encode()) == [(1, ["序号", "名称"]), (2, ["1", "清楚"])]
     assert rows("序号\t名称\n1\t清楚,够用".encode()) == [(1, ["序号", "名称"]), (2, ["1", "清楚,够用"])]
     for line in ("甲\t,乙\t,\t", '"甲\t","乙\t","\t"'):  # so that Excel leaves numbers alone
@@ -53,6 +54,7 @@ def test_what_programs_write_around_a_value_is_no_part_of_it():
         (b"a," * LARGEST, "超过 2 MB"),
         (b"\xff\x80\x81,\xfe\xff\xff", "编码读不出来"),
         (b'1,"' + b"x" * 200_000, "没有配对的引号"),
+        (b'1,"x\n2,y\n', "没有配对的引号"),
     ],
 )
 def test_what_cannot_be_read_is_refused_in_words(content, word):

@@ -44,7 +44,7 @@ _LEFT = (
     r"(^|[\d年月日号底初(,，。;；、])(人|本人|全家|举家|已经?|早[已就]|现已?|都|也)*"
     r"((故|亡|殁|死|走|离开|搬走|过身|作古|归西|仙游|往生)[了啦]?|[去没][了啦]|不在[了啦]|(?<=[人已经])不在)" + _WHOLE
 )
-#: Words for people who left the branch. Mere plans, such as 拟转出, do not match.
+#: Words for people who left the branch, but not plans (拟转出). Examples: tests/imports/words_of_end.csv.
 HAS_LEFT = re.compile(
     r"(?<![未拟待无非])(转(出|往|走|离|去|[至到](?!本|我)|(?![入来正业到至本我为接干制型])[^,，。;；、\n]{1,8}(镇|街道|市|省|县|支部|党委))"
     r"|(去世|逝世|逝(?!世)|已故|过世|离世|辞世)(?!老|的|革命|党员.|烈士|先烈|同志.|战友)|死亡|身故|亡故|卒于|病故|病逝|停止党籍|[退脱]党"
@@ -55,7 +55,9 @@ HAS_LEFT = re.compile(
 )
 #: A present 留党察看, which has to be entered with its days and not by a list.
 SANCTIONED = re.compile(r"留党察看(?!.*(期满|恢复|解除|撤销|结束))")
-ABOUT_RELATIVES = re.compile(r"其?(祖?父|祖?母|丈夫|妻|配偶|爱人|儿子|女儿|子女|家属|岳)|(负责|走访|慰问|照顾|帮扶)")
+ABOUT_RELATIVES = re.compile(
+    r"[\d年月日.]*(其?(祖?[父母]|丈夫|妻|配偶|爱人|老伴|儿子|女儿|子女|家属|岳)|其[夫子女])|负责|走访|慰问|照顾|帮扶"
+)
 #: Words for the end of an office, which a member may have left without leaving the Party.
 _RETIRES = (
     r"免职|免去|罢免|撤职|卸任|[离退]任|[离辞]职|请辞|辞去|解聘|退出|停用|注销|停职|落选"
@@ -115,17 +117,16 @@ def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool = 
     In a list of people a part of the cell is enough. Elsewhere the whole cell has to match, because 慰问已故老党员家属
     is a valid event. A list of people that is not `of_members` has office holders, so leaving the office counts too.
     """
+    texts = [*map(_without_spaces, cells)]
     if not of_people:
-        yield from _void_cells(cells)
+        yield from _void_cells(texts)
         return
     end_patterns = (HAS_RETIRED, SANCTIONED) if of_members else (HAS_RETIRED, NOT_IN_OFFICE)
     # Most rows have no such words, and one search in the whole row is faster than one in each cell.
-    row = unicodedata.normalize("NFKC", "\n".join(cell if isinstance(cell, str) else "" for cell in cells))
-    row_text = re.sub(r"[^\S\n]", "", row)
+    row_text = "\n".join(texts)
     if not any(pattern.search(row_text) for pattern in (HAS_LEFT, *end_patterns)):
         return
-    for index, cell in enumerate(cells):
-        text = _without_spaces(cell)
+    for index, text in enumerate(texts):
         if any(pattern.search(text) for pattern in end_patterns) and not ABOUT_RELATIVES.match(text):
             yield index, text
             continue
@@ -134,11 +135,9 @@ def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool = 
             yield index, part
 
 
-def _void_cells(cells: Sequence[Any]) -> Iterator[tuple[int, str]]:
-    for index, cell in enumerate(cells):
-        text = _without_spaces(cell)
-        in_brackets = IN_BRACKETS.search(text)
-        candidates = [text, in_brackets[1]] if in_brackets else [text]
+def _void_cells(texts: Sequence[str]) -> Iterator[tuple[int, str]]:
+    for index, text in enumerate(texts):
+        candidates = [text, *IN_BRACKETS.findall(text)]
         if any(pattern.fullmatch(candidate) for pattern in (VOID, NOT_YET) for candidate in candidates):
             yield index, text
 

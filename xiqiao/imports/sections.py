@@ -26,15 +26,16 @@ AROUND_HEADING = re.compile(
     r"^([一二三四五六七八九十]+、|\([一二三四五六七八九十\d]+\)|\d+[.、])?"
     r"((所[在属])?(基层)?(党?支部|党组织|单位)(名称|全称)?:)?"
     r"|((党员)?花?名[册单])?"
-    r"(\([^()]*[\d:][^()]*\)|[-:,;—]*(现?有|合计|总计|小计|[共计])?(党员)?(共|总数|人数)?:?\d+[人名个项条户处场次].*"
+    r"(\([^()]*([\d:]|不含)[^()]*\)|[-:,;—]*(现?有|合计|总计|小计|[共计])?(党员)?(共|总数|人数)?:?\d+[人名个项条户处场次].*"
     r"|[-:,;—(]*(现任)?(副?书记|负责人|联系人|组长|(联系)?电话|手机|(党员)?(人数|总数)):.*)?[:,;]?$"
 )
 #: Words for members who have left. Those who are 已转正 or 已转入 have not.
-HAS_LEFT = (
-    r"转[出走]|去世|死亡|已故|除名|开除|出党|停止党籍|已[转走迁](?![正入来]|为正式)|走了|不在[了的世册]|离[开世]|迁出"
+LEFT_WORDS = (
+    r"转[出走]|[去逝离]世|死亡|[已病]故|除名|开除|[出退]党|停止党籍|已[转走迁](?![正入来]|为正式)"
+    r"|走了|不在[了的世册]|离开|[迁调]出"
 )
 #: Words in headings above people who are no members, or not any more: 三、已转出党员.
-NO_MEMBERS = re.compile(rf"积极分子|发展对象|申请(入党)?人|群众|团员|{HAS_LEFT}")
+NO_MEMBERS = re.compile(rf"积极分子|发展对象|申请(入党)?人|群众(?!\w*支部)|团员|{LEFT_WORDS}")
 #: Words for a time of the year, or for the end of a list.
 TIME = re.compile(r"季度|半年|以下|空白|以上|[\d年月]")
 #: Headings within a unit: people below them still belong to the unit above.
@@ -116,9 +117,7 @@ def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iter
             not is_decorated and len(text) <= LONGEST_NAME and index in header.columns and not NO_UNIT.search(text)
         )
         is_no_person = headers.is_of_people and len(header.columns) > 1 and not is_name
-        yield LoneCell(
-            number, text, is_decorated=is_decorated, spans_table=(number, index) in wide_cells or is_no_person
-        )
+        yield LoneCell(number, text, is_decorated, spans_table=(number, index) in wide_cells or is_no_person)
 
 
 def _filled_indexes(cells: Sequence[Any]) -> list[int]:

@@ -13,7 +13,7 @@ from xiqiao.imports.workbook import RawSheet
 
 #: Limits of the grid: rows below the header, columns, and characters of a cell.
 ROWS_BELOW_HEADER = 4
-COLUMNS_MOST = 30
+COLUMNS_SHOWN = 30
 CELL_MOST = 40
 
 
@@ -60,12 +60,11 @@ def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHead
     header_row = max((heading.row for heading, _ in fields.values()), default=0)
     rows_to_header = sum(number <= header_row for number, _, _ in sheet.rows)
     first_rows = sheet.rows[: rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN]
-    width = min(COLUMNS_MOST, max(len(cells) for _, _, cells in first_rows))
+    width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in first_rows))
     rows = []
     for number, _, cells in first_rows:
         texts = [shown_text(cell)[:CELL_MOST] for cell in cells[:width]]
         texts += [""] * (width - len(texts))
         rows.append(SheetRow(number, is_header=number == header_row, cells=texts))
     columns = [SheetColumn(*fields.get(get_column_letter(number), (None, None))) for number in range(1, width + 1)]
-    omitted_rows = len(sheet.rows) - len(rows)
-    return SheetGrid(sheet.name, header_field, columns=columns, rows=rows, omitted_rows=omitted_rows)
+    return SheetGrid(sheet.name, header_field, columns=columns, rows=rows, omitted_rows=len(sheet.rows) - len(rows))

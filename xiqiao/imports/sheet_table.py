@@ -35,10 +35,7 @@ MONTH_HEADER = re.compile(r".*(?<!年)月份?")
 
 
 class SheetTable:
-    """Table on one sheet of the file named `file`. Row numbers start at 1, and column indexes at 0.
-
-    Call `read_header` first, which fills the attributes.
-    """
+    """Table on one sheet of the file named `file`. Row numbers start at 1, and column indexes at 0."""
 
     def __init__(self, sheet: RawSheet, headers: HeaderMatcher, file: str) -> None:
         self.sheet = sheet
@@ -68,6 +65,7 @@ class SheetTable:
         #: Values of merged cells, by row number and index.
         self.merged_values = dict[tuple[int, int], Any]()
         self.struck_cells = {(number, index) for number, index in sheet.struck}
+        self._read_header()
 
     def note(
         self,
@@ -104,7 +102,7 @@ class SheetTable:
         )
         (row or self).findings.append(finding)
 
-    def read_header(self) -> None:
+    def _read_header(self) -> None:
         """Find the header and its columns. `columns` stays empty if the sheet has no table that can be read."""
         if not self.sheet.rows:
             return
@@ -134,8 +132,9 @@ class SheetTable:
             self.note(WARNING, "这张工作表是隐藏的，也读入了，请核对是否该导入。")
         if self.sheet.is_cut:
             self.note(WARNING, f"第 {ROWS_MOST} 行以后的没有读入；名单更长的请分几份导入。")
+        # Saving as text loses all merged cells. If one is left, empty cells were never merged.
         fill_down = self._merged_down if self.sheet.merged else self._carried_down
-        self.merged_values = dict(fill_down(header.last))
+        self.merged_values = dict(fill_down())
 
     def _read_titles(self) -> None:
         """Take values of missing columns from the texts above the table, and find the columns that are in doubt."""
@@ -149,8 +148,7 @@ class SheetTable:
         known_keys = {*values, *(column.key for column, _ in self.sections.values())}
         self.doubts = find_doubts(self.sheet, self.header, self.headers, known_keys=known_keys)
         proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
-        has_unclear_column = any(not doubt.likely_key for doubt in self.doubts.values())
-        if not has_unclear_column:  # an unclear column may hold the unit; otherwise the sheet's name is the unit
+        if all(proposed_keys):  # a column without a proposal may hold the unit; otherwise the sheet's name is the unit
             unit_keys = {column.key for column in missing if column.heading_pattern == UNIT}
             unit_keys -= proposed_keys | values.keys()
             values |= dict.fromkeys(unit_keys, self.sheet.name)
@@ -266,16 +264,16 @@ class SheetTable:
             return "".join(texts)
         return ("/" if column.is_telling else "\n").join(texts)
 
-    def _merged_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
+    def _merged_down(self) -> Iterator[tuple[tuple[int, int], Any]]:
         """Yield position and value of each cell that is merged with the one above, such as a branch's name."""
         last = self.sheet.rows[-1][0]
-        for top, bottom, index, value in self.sheet.merged_down(self.header_texts, header_row):
+        for top, bottom, index, value in self.sheet.merged_down(self.header_texts, self.header.last):
             if index in self.columns or index in self.state_headers:
                 sentence = f"合并的单元格，{top}到{bottom}行都按“{shown_text(value)}”读入。"
                 self.note(NOTE, sentence, number=top, index=index, cell=shown_text(value))
             yield from (((number, index), value) for number in range(top + 1, min(bottom, last) + 1))
 
-    def _carried_down(self, header_row: int) -> Iterator[tuple[tuple[int, int], Any]]:
+    def _carried_down(self) -> Iterator[tuple[tuple[int, int], Any]]:
         """Yield position and value of empty unit cells that repeat the cell above, in a sheet without merged cells."""
         for index, column in self.columns.items():
             is_unit = column.heading_pattern == UNIT or (column.heading_pattern and not column.is_telling)
@@ -284,7 +282,7 @@ class SheetTable:
             if not (is_unit and belongs_to_unit):
                 continue
             other_indexes = self.columns.keys() - {index}
-            if carried_cells := [*self.sheet.carried_down(index, other_indexes, header_row)]:
+            if carried_cells := [*self.sheet.carried_down(index, other_indexes, self.header.last)]:
                 sentence = f"空着的格按上面一行的{column.label}读入。"
-                self.note(NOTE, sentence, number=header_row, index=index, cell=self.header_texts[index])
+                self.note(NOTE, sentence, number=self.header.last, index=index, cell=self.header_texts[index])
                 yield from carried_cells

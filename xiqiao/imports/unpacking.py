@@ -388,9 +388,7 @@ class OpenDocument:
             if value is not None and cell.get("style-name") in self.struck:
                 sheet["struck"].append((number, index))
             cells += [value] * min(_number(cell.get("number-columns-repeated"), 1), COLUMNS_MOST - index)
-        while cells and cells[-1] is None:
-            cells.pop()
-        return cells
+        return _trimmed(cells)
 
     def _value(self, cell: Element) -> Any:
         kind = cell.get("value-type")  # LibreOffice adds a second attribute of this name, which also knows errors
@@ -501,14 +499,17 @@ def _mark_format(day: dict[str, Any], pattern: str) -> dict[str, Any]:
 
 def _non_empty_rows(rows: Iterable[tuple[bool, Iterable[Any]]]) -> list[list[Any]]:
     """Return the rows that are not empty, with their numbers and whether they are hidden."""
-    numbered_rows = []
-    for number, (is_hidden, values) in enumerate(rows, 1):
-        cells = list(values)
-        while cells and cells[-1] is None:
-            cells.pop()
-        if cells:
-            numbered_rows.append([number, is_hidden, cells])
-    return numbered_rows
+    return [
+        [number, is_hidden, cells]
+        for number, (is_hidden, values) in enumerate(rows, 1)
+        if (cells := _trimmed([*values]))
+    ]
+
+
+def _trimmed(cells: list[Any]) -> list[Any]:
+    while cells and cells[-1] is None:
+        cells.pop()
+    return cells
 
 
 def _as_json(value: Any) -> Any:
