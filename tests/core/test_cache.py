@@ -14,7 +14,7 @@ from xiqiao.core import clock
 from xiqiao.core.cache import MOST_ENTRIES, TableStamp, results, store, watched
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
-from xiqiao.core.statements import built
+from xiqiao.core.statements import built, built_once
 from xiqiao.core.transactions import reading
 from xiqiao.meetings.models import Meeting
 from xiqiao.members.models import Member, Post
@@ -102,3 +102,14 @@ def test_the_least_recently_used_entry_is_dropped_first():
     assert len(cache) == MOST_ENTRIES
     assert 0 in cache
     assert 1 not in cache
+
+
+def test_a_person_passed_by_name_is_keyed_by_rights():
+    class Somebody:
+        rights = "office"
+
+    build = built_once(lambda person: person.rights)
+    person = Somebody()
+    build(person=person)
+    person.rights = "member"
+    assert build(person=person) == "member"

@@ -14,7 +14,7 @@ from tests.cast import account
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import refusals, refuse, refuse_all, required_text
+from xiqiao.core.exceptions import Outdated, refusals, refuse, refuse_all, required_text
 from xiqiao.core.fields import (
     ChosenField,
     ClockField,
@@ -239,3 +239,10 @@ def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_besid
         assert not form.accepts(act)
         assert (form.title.errors, form.form_errors, form.status) == (["请写。"], ["不行。"], 422)
         assert account("feng").name == "冯月好"
+
+
+def test_a_stale_form_without_its_record_shows_the_refusal_alone(app):
+    with app.test_request_context(method="POST"):
+        form = EditForm()
+        form.show_conflict(Outdated(), None)
+        assert (form.form_errors, form.status) == ([Outdated().sentence], 422)

@@ -18,7 +18,7 @@ def test_a_code_proves_its_own_row_alone(app):
 
 
 def test_ticked_rows_are_named_once_in_the_order_of_the_list(app):
-    with app.test_request_context("/?chosen=9&chosen=x&chosen=2&chosen=9", method="GET"):
+    with app.test_request_context("/?chosen=9&chosen=x&chosen=2&chosen=9&chosen=09", method="GET"):
         assert ticked_ids() == [9, 2]
 
 

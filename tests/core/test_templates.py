@@ -6,7 +6,7 @@ from tests import engines
 from xiqiao.config import ROOT
 
 CELLS = (
-    'cell("单位")',
+    'cell("<单位>")',
     'cell("单位", "tight")',
     'cell("单位", kind="number")',
     'cell("单位", head=True)',

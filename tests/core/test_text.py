@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime, timedelta
 from urllib.parse import unquote
 
 from xiqiao.core.clock import at_hour, minute_of, next_at_hour
-from xiqiao.core.text import brief_day, day, first_names, leads_back, moment, numeral, qr, shortened
+from xiqiao.core.text import brief_day, day, first_names, is_loopback, moment, numeral, qr, shortened
 
 
 def test_moments_are_shown_on_the_townships_clock():
@@ -42,4 +42,4 @@ def test_a_code_is_black_on_a_white_ground_of_its_own():
 def test_an_address_of_this_very_machine_leads_a_phone_to_itself():
     own_addresses = "http://127.0.0.1:5000/", "http://localhost/c/1", "http://[::1]:5000"
     other_addresses = "http://10.0.0.8:5000", "https://dangjian.example", "http://192.168.1.2"
-    assert ([*map(leads_back, own_addresses)], [*map(leads_back, other_addresses)]) == ([True] * 3, [False] * 3)
+    assert ([*map(is_loopback, own_addresses)], [*map(is_loopback, other_addresses)]) == ([True] * 3, [False] * 3)

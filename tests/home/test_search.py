@@ -79,7 +79,7 @@ def test_words_are_found_that_were_written_without_a_space_or_with_a_form_of_add
             assert "会议" not in found(person("jie"), words), words
         for words in ("东一经济合作社党课", "东一联合党支部的党课"):
             assert found(person("lin"), words)["会议"] == ["党课：农村工作"], words
-        for words in ("老温", "温家兴电话", "温家兴 电话", "温支书"):
+        for words in ("老温", "温家兴电话", "温家兴 电话", "温家兴的联系电话", "温支书"):
             assert found(person("lin"), words)["人"][0] == "温家兴", words
         assert found(person("lin"), "东一书记的电话")["人"] == ["温家兴"]
         assert next(iter(found(person("lin"), "东二书记").items())) == ("单位", ["东二"]), "nobody holds the post"

@@ -8,7 +8,8 @@ from sqlalchemy import Select, or_
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import visible_accounts
 from xiqiao.core.authority import Person, verdict
-from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called, spellings
+from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called
+from xiqiao.core.search_words import spellings
 
 
 def _matching_accounts(word_count: int, person: Person) -> Select[int, str, str, str]:

@@ -14,7 +14,8 @@ from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.cache import cached
 from xiqiao.core.characters import folded
 from xiqiao.core.db import db
-from xiqiao.core.search import Catalogue, Hit, finds, spellings
+from xiqiao.core.search import Catalogue, Hit, finds
+from xiqiao.core.search_words import spellings
 
 
 @cached(Round)

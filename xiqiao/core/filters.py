@@ -13,7 +13,10 @@ from xiqiao.core.forms import FormMeta
 
 
 def page_number() -> IntegerField:
-    """Return the field for the page number of a list; an invalid number is page one."""
+    """Return the field for the page number of a list; an invalid number is page one.
+
+    It has no label, and so `QueryForm.read` shows no error for it.
+    """
     return IntegerField("", [Optional(), NumberRange(min=1, max=10_000)], default=1)
 
 

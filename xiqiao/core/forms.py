@@ -1,5 +1,6 @@
-"""Base classes of posted forms: cleaning of text, Chinese messages, and stale versions.
+"""Posted forms: their base classes, the form for a reason, and `ask`, which answers a page with one form.
 
+The base classes clean text, give Chinese messages, and show both texts after a stale save.
 Forms check shape and completeness. The action checks everything that depends on stored data.
 """
 
@@ -178,9 +179,12 @@ class EditForm(Form):
     def show_conflict(self, error: Outdated, record: Any) -> None:
         """Show both versions of each differing field after a stale save. The form keeps the person's own text.
 
-        It takes the stored version, so that saving again overwrites what the person has now seen.
+        It takes the stored version, so that saving again overwrites what the person has now seen. Without a
+        record it shows the error alone, and the form stays stale.
         """
         self.refuse(error)
+        if record is None:
+            return
         fields = [
             Conflict(
                 label=str(field.label.text),
@@ -235,6 +239,7 @@ def reason_form(
 ) -> ReasonForm:
     """Return a `ReasonForm` with another label, error and hint."""
     reason = text_field(label, longest, if_empty=if_empty, hint=hint, **attributes)
+    # WTForms takes its fields from the class, so another field needs another class.
     form: ReasonForm = type("OneReasonForm", (ReasonForm,), {"reason": reason})()
     return form
 

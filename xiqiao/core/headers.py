@@ -37,7 +37,7 @@ FOREVER = "public, max-age=31536000, immutable"
 def init_headers(app: Flask) -> None:
     """Add the headers of every response."""
     # Flask calls the first function of this list last.
-    app.after_request_funcs.setdefault(None, []).insert(0, without_cookie)
+    app.after_request_funcs.setdefault(None, []).insert(0, without_vary_cookie)
 
     @app.after_request
     def headers(response: Response) -> Response:
@@ -94,7 +94,7 @@ def allow_caching(response: Response) -> bool:
     return True
 
 
-def without_cookie(response: Response) -> Response:
+def without_vary_cookie(response: Response) -> Response:
     """Leave out `Vary: Cookie` for cached responses, which browsers would not find after the next sign-in."""
     if response.headers["Cache-Control"] != "no-store":
         session.accessed = False

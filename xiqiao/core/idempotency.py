@@ -154,7 +154,7 @@ def store_response(response: Response) -> None:
     sent_form.row.content_digest = sent_form.content_digest
     sent_form.row.redirect_url = target
     sent_form.row.answered_at = now()
-    messages: list[Any] = [list(message) for message in session.get("_flashes", ())]
+    messages: list[Any] = list(session.get("_flashes", ()))
     sent_form.row.entries = [*messages, [HIDDEN_VALUES, values]] if values else messages
     db.session.add(sent_form.row)
 

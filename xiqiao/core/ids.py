@@ -32,8 +32,8 @@ def id_of(text: str) -> int | None:
 
 def ticked_ids(field: str = "chosen") -> list[int]:
     """Return the ids of the rows ticked in a list, in its order and without duplicates."""
-    ids = (id_of(text) for text in dict.fromkeys(request.values.getlist(field)))
-    return [key for key in ids if key is not None]
+    ids = dict.fromkeys(map(id_of, request.values.getlist(field)))
+    return [key for key in ids if key]
 
 
 def new_nonce() -> str:

@@ -44,7 +44,7 @@ def bare_name(text: str) -> str:
         name = in_brackets[1]
     if numbering := NUMBERING.match(name):
         name = name[numbering.end() :]
-    parts = TITLE.sub("", name).split()
+    parts = TITLE.sub("", name).strip(SIGNS_AROUND).split()
     if parts and len(parts[0]) == 1 and len("".join(parts)) <= 4 and not name.isascii():  # 罗 耀 祥
         return "".join(parts)
     return " ".join(parts)
@@ -58,11 +58,11 @@ def registered_name(text: str) -> str:
 def is_among(name: str, people: str) -> bool:
     """Return whether somebody is named in a line such as 罗 耀 祥、冯月好（东一）.
 
-    For people of the same name the note in brackets decides.
+    For people of the same name the note in brackets decides. A name that contains 和 is missed if another 和 joins it
+    to the next name, as in 王和平和李明.
     """
     wanted_name, wanted_note = _with_note(name)
-    for person in _names_in(people):
-        person_name, person_note = _with_note(person)
+    for person_name, person_note in map(_with_note, _names_in(people)):
         if person_name == wanted_name and (person_note == wanted_note or not (person_note and wanted_note)):
             return True
     return False

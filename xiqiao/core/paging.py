@@ -41,13 +41,14 @@ def count_all(statement: Select[Any], shown_page: Page[Any], page_number: int) -
     return db.session.scalar(select(func.count()).select_from(statement.order_by(None).subquery()))
 
 
-def ticked_rows(statement: Select[Any], key: Any, limit: int) -> list[Any]:
+def ticked_rows(statement: Select[Any], id_column: Any, limit: int) -> list[Any]:
     """Return the ticked rows of a list, or all rows of all pages if the form says `everything`.
 
-    Raises RuleBroken for more rows than `limit`, and for all rows of a list whose filter could not be read.
+    Raises RuleBroken for more rows than `limit`, and for all rows of a list whose filter could not be read. Ticks
+    after the first `limit + 1` are not read, so a page must not offer more than `limit` rows.
     """
     if not request.form.get("everything"):
-        statement = statement.where(key.in_(ticked_ids()[: limit + 1]))
+        statement = statement.where(id_column.in_(ticked_ids()[: limit + 1]))
     elif "unread_condition" in g:
         raise RuleBroken(f"{g.unread_condition}更正后再勾选。")
     rows = list(db.session.scalars(statement.limit(limit + 1)).unique())

@@ -86,6 +86,8 @@ class ListEntry(NamedTuple):
 
 @dataclass(frozen=True)
 class Entries(Block):
+    """List whose items may be nested."""
+
     rows: tuple[ListEntry, ...]
 
     @property

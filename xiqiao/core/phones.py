@@ -7,11 +7,11 @@ from xiqiao.core.characters import BETWEEN_FIGURES, DASHES, plain_signs
 
 #: Full-width characters, and the no-break space of pasted text → plain ones.
 HALF_WIDTH = str.maketrans("０１２３４５６７８９Ｘｘ．－／）　\xa0", "0123456789Xx.-/)  ")
-#: Mobile, or landline with its area code. Either may follow 86 or 0086.
+#: Mobile, or landline with its area code. Either may follow 86 or 0086; after +86 an area code may lack its 0.
 PHONE = re.compile(
     r"(?:(?<!\d)|(?<=(?<!\d)86)|(?<=(?<!\d)0086))"
     r"(?:1[3-9](?:(?:[ -]?\d){9}|\d(?:[ ./-]{0,3}\d{4}){2})"
-    r"|0\d{2,3}[ ./)-]{0,3}\d{4}[ .-]{0,3}\d{3,4})(?!\d)"
+    r"|(?:0|(?<=\+86)|(?<=\+86[ -]))\d{2,3}[ ./)-]{0,3}\d{4}[ .-]{0,3}\d{3,4})(?!\d)"
 )
 #: 18 digits with a date of birth; the last may be an X. There may be spaces around the date, or after each four.
 ID_NUMBER = re.compile(
@@ -38,12 +38,10 @@ def without_phones(text: str) -> str:
 
 
 def _masked(pattern: re.Pattern[str], mask: Callable[[str], str], text: str) -> str:
-    parts = list[str]()
-    end = 0
-    for match in pattern.finditer(_plain_in_place(text)):
-        parts += [text[end : match.start()], mask(match[0])]
-        end = match.end()
-    return "".join([*parts, text[end:]])
+    # From the end, since a mask changes the positions after it.
+    for match in reversed([*pattern.finditer(_plain_in_place(text))]):
+        text = text[: match.start()] + mask(match[0]) + text[match.end() :]
+    return text
 
 
 def _plain_in_place(text: str) -> str:
@@ -62,6 +60,8 @@ def phone_digits(text: str) -> str:
     """
     number = re.sub(r"\.0{1,2}$", "", PHONE_LABEL.sub("", plain_signs(text).strip(",;、")))
     digits = re.sub(r"(?<=\d)/(?=\d)|[\s().-]", "", number)
+    # After the country code, an area code lacks its 0. Service numbers (400, 800) have none.
+    digits = re.sub(r"^(?:\+86|0086)(?![48]00)(?=(?:10|[2-9]\d)\d{8,9}$)", "0", digits)
     return re.sub(r"^(?:\+86|0086|86(?=1[3-9]\d{9}$))", "", digits)
 
 

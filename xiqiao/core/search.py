@@ -18,12 +18,11 @@ from sqlalchemy import Boolean, ColumnElement, String, and_, bindparam, cast, fu
 from sqlalchemy.orm import InstrumentedAttribute
 
 from xiqiao.core.authority import Person, verdict
-from xiqiao.core.characters import HAN, folded
+from xiqiao.core.characters import folded
 from xiqiao.core.clock import today
-from xiqiao.core.dates import parse_day
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.names import pinyin_key
+from xiqiao.core.search_words import DAY, MOST_WORDS, day_pattern, is_letter, sound_of, unit_word, words_of
 from xiqiao.core.statements import built_once
 
 T = TypeVar("T")
@@ -35,24 +34,11 @@ CONTENT = "会议内容"
 HITS_SHOWN = 3
 HITS_READ = HITS_SHOWN + 1
 #: Groups whose results have proper names.
-NAMED = ("单位", "人", "地点")
-#: Limits of the typed text. The rest is ignored.
-MOST_WORDS = 5
-LONGEST = 60
-#: Parts of names of units that people add or vary: 东一经济社党支部, 樵乐社区党委, 樵东村委会.
-PARTY = re.compile(r"^(中国共产党|中共)")
-COUNCIL = re.compile(r"(?<=村)(村?民?委员会|委会?)(?=$|党)|居(民委员会|委会?)(?=$|党)")
-FORM = re.compile(r"(党?总支部?|(联合)?党?支部|党委会?|党?组织)?(委员会)?$")
-COOPERATIVE = re.compile(r"(股份|经济|合作)*社$|村民小组$")
-#: 2026年, 12月, 2026年12月, 12月5日.
-DAY = re.compile(r"(?:(\d{4})年度?)?(?:(1[0-2]|0?[1-9])月份?(?:(3[01]|[12]\d|0?[1-9])[日号]?)?)?", re.ASCII)
-#: Days that also match within 11月 and 12日, so that results need the day beside their title.
+NAME_GROUPS = ("单位", "人", "地点")
+#: Dates that are not searched in titles, since 1月 would also find 11月, and 2日 would find 12日.
 IN_OTHER_DAYS = re.compile(r"[12]月|\d[日号]")
-#: Words for a phone number after a name: 东一书记电话.
-PHONE_OF = re.compile(r"(?<=\S\S)\s*的?\s*(电话|手机|号码|手机号码?|联系方式|电话号码)$")
 #: Words beside a name that are no part of it: 老温, 林主任.
 FORM_OF_ADDRESS = re.compile("^[老小阿](?=.$)|(?<=.)(副?主任|文书|干事|支书|评委|老师|同志|先生|女士|[姨叔伯哥姐])$")
-HAN_ONLY = re.compile(f"[{HAN}]+")
 
 
 @dataclass(frozen=True)
@@ -78,8 +64,7 @@ def _distance(word: str, name: str) -> int:
     return 2 if word in name else 3
 
 
-@dataclass(frozen=True)
-class Group:
+class Group(NamedTuple):
     """Results of one kind. `lists` has label and URL of each list of all results; a single list has no label."""
 
     name: str
@@ -91,8 +76,7 @@ class Group:
 Finder = Callable[[Person, Sequence[str]], Iterable[Hit]]
 
 
-@dataclass(frozen=True)
-class SearchSource:
+class SearchSource(NamedTuple):
     """Finder of one kind of record, with the list page that shows all results for the same words.
 
     `endpoint` is empty if there is no such list. `list_label` names the list if its group has several.
@@ -158,25 +142,22 @@ class Catalogue(Generic[T]):
         return (item for item, _ in matching[:HITS_READ])
 
 
-def is_letter(words: Sequence[str]) -> bool:
-    """Return whether a single letter or figure was typed. It only finds names that begin with it."""
-    return len(words) == 1 and len(words[0]) == 1 and words[0].isascii()
-
-
 #: Builder of a statement for a count of words and a person, from `has_word`, `is_unit`, `is_on`, `is_called`.
-Make = Callable[..., Any]  # a Select, whose type would name each column
+BuildStatement = Callable[..., Any]  # a Select, whose type would name each column
 
 
-def find_rows(make: Make, words: Sequence[str], person: Person, *arguments: Hashable) -> Sequence[Any]:
-    """Return the first `HITS_READ` rows of the statement that `make` builds."""
-    statement = _first_rows(make, person, arguments, count=len(words), _today=today())
+def find_rows(build: BuildStatement, words: Sequence[str], person: Person, *arguments: Hashable) -> Sequence[Any]:
+    """Return the first `HITS_READ` rows of the statement that `build` returns."""
+    statement = _first_rows(build, person, arguments, count=len(words), _today=today())
     return db.session.execute(statement, parameters(words)).all()
 
 
 @built_once
-def _first_rows(make: Make, person: Person, arguments: Sequence[Hashable], *, count: int, _today: date) -> Any:
-    """Build the statement of `find_rows`, once a day, since `make` may use the date."""
-    return make(count, person, *arguments).limit(HITS_READ)
+def _first_rows(
+    build: BuildStatement, person: Person, arguments: Sequence[Hashable], *, count: int, _today: date
+) -> Any:
+    """Build the statement of `find_rows`, once a day, since `build` may use the date."""
+    return build(count, person, *arguments).limit(HITS_READ)
 
 
 def parameters(words: Sequence[str]) -> dict[str, str | bool | None]:
@@ -193,6 +174,7 @@ def _parameters(words: Sequence[str], _today: date) -> dict[str, str | bool | No
         escaped = word.replace("/", "//").replace("%", "/%").replace("_", "/_")
         day = day_pattern(word)
         values[f"within{number}"] = None if day and IN_OTHER_DAYS.match(word) else f"{wildcard}{escaped}%"
+        # A syllable has six characters (`pinyin_key`): five wildcards lead from one initial to the next.
         values[f"initials{number}"] = "_____".join(word) + "%" if word.isalpha() else ""
         values[f"unit{number}"] = f"{wildcard}{unit_word(escaped)}%"
         values[f"day{number}"] = day
@@ -231,45 +213,6 @@ def is_called(person: Any, number: int) -> ColumnElement[bool]:
     return or_(has_word(number, person.name), and_(bindparam(f"is_latin{number}", type_=Boolean()), spelt))
 
 
-def day_pattern(word: str) -> str:
-    """Return the SQL pattern of the days that a word names, in any year if it names none; "" for other words."""
-    if word and (match := DAY.fullmatch(word)):
-        return "-".join(part.zfill(2) if part else "%" for part in match.groups())
-    day = day_called(word)
-    return day.isoformat() if day else ""
-
-
-def day_called(word: str) -> date | None:
-    """Return the day that a word names: 28号, 12月28日, 明天. None for others, and for four bare figures."""
-    with suppress(ValueError):
-        if not word.isdecimal() or len(word) == 8:
-            return parse_day(word, today())
-    return None
-
-
-def unit_word(word: str) -> str:
-    """Return the part of a spoken name that the stored names contain: 东一 for 东一党支部."""
-    name = FORM.sub("", COUNCIL.sub("", PARTY.sub("", word)))
-    without_cooperative = COOPERATIVE.sub("", name)
-    if len(without_cooperative) > 1:
-        return without_cooperative
-    if len(name) > 1:
-        return name
-    return word.replace("党委", "委员会").replace("党支部", "支部").replace("党总支", "总支")  # 镇党委, 党支部
-
-
-def spellings(name_pinyin: str) -> str:
-    """Return pinyin and initials of a name: wenjiaxing wjx."""
-    syllables = [syllable.rstrip("0") for syllable in re.findall(".{1,6}", name_pinyin)]
-    return f"{''.join(syllables)} {''.join(syllable[:1] for syllable in syllables)}"
-
-
-def words_of(text: str) -> list[str]:
-    """Split the typed text into words to compare. A day or month is one word: 12 月 28 日."""
-    words = PHONE_OF.sub("", folded(text[:LONGEST]).rstrip()).split()
-    return ["".join(words)] if day_pattern("".join(words)) else words[:MOST_WORDS]
-
-
 #: Function that splits a word after the name of something: 东一党课 is 东一 and 党课.
 SplitWord = Callable[[str], list[str]]
 _splitters: list[SplitWord] = []
@@ -301,23 +244,18 @@ def search(person: Person, text: str) -> list[Group]:
     """
     words = words_of(text)
     if is_letter(words):
-        return _search(person, words, typed=words, groups=NAMED)
+        return _search(person, words, typed=words, groups=NAME_GROUPS)
     parts = words
     for split in _splitters * 2:  # 东一12月党课 has a day behind the unit
         parts = [part for word in parts for part in split(word)][:MOST_WORDS]
     first_words = parts if len(parts) > len(words) else words
     groups = _search(person, first_words, typed=words)
     if not groups and parts != first_words:
-        groups = _search(person, parts, typed=words, groups=NAMED)
+        groups = _search(person, parts, typed=words, groups=NAME_GROUPS)
     sounds = [*map(sound_of, parts)]
     if not groups and sounds != first_words:
-        groups = _search(person, sounds, typed=words, groups=NAMED, note="读音相同，")
+        groups = _search(person, sounds, typed=words, groups=NAME_GROUPS, note="读音相同，")
     return groups + _search(person, words, typed=words, groups=(CONTENT,))
-
-
-def sound_of(word: str) -> str:
-    """Return a Chinese name in pinyin. A single character stays, since its sound would find too many people."""
-    return spellings(pinyin_key(word)).split()[0] if len(word) > 1 and HAN_ONLY.fullmatch(word) else word
 
 
 def _search(
@@ -340,7 +278,8 @@ def _search(
 def _group(name: str, hits: Sequence[RankedHit], words: Sequence[str], *, note: str) -> Group:
     first_hits = [replace(ranked.hit, note=f"{note}{ranked.hit.note}") for ranked in hits[:HITS_SHOWN]]
     lists = {}
-    for source in (ranked.source for ranked in hits[HITS_SHOWN:] if ranked.source.endpoint):
-        arguments: dict[str, Any] = {source.argument: " ".join(words), **source.other_arguments}
-        lists[source.endpoint] = (source.list_label, url_for(source.endpoint, **arguments))
+    for _, _, source in hits[HITS_SHOWN:]:
+        if source.endpoint:
+            arguments: dict[str, Any] = {source.argument: " ".join(words), **source.other_arguments}
+            lists[source.endpoint] = (source.list_label, url_for(source.endpoint, **arguments))
     return Group(name, first_hits, [*lists.values()])

@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, and_
 from sqlalchemy.orm import InstrumentedAttribute
 
 from xiqiao.core.characters import folded
-from xiqiao.core.search import unit_word
+from xiqiao.core.search_words import unit_word
 
 
 def unit_search_key(name: str, short_name: str) -> str:

@@ -25,8 +25,8 @@ def built_once(build: Callable[P, T]) -> Callable[P, T]:
 
     @wraps(build)
     def statement(*arguments: P.args, **keywords: P.kwargs) -> T:
-        values = (getattr(argument, "rights", argument) for argument in arguments)
-        key = (build, *values, *keywords.items())
+        values = (getattr(value, "rights", value) for value in (*arguments, *keywords.values()))
+        key = (build, tuple(keywords), *values)
         return get_or_make(built, key, lambda: build(*arguments, **keywords))
 
     return statement

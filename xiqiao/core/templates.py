@@ -1,4 +1,4 @@
-"""Jinja environment that preloads the templates and inlines table cells."""
+"""Jinja loader that preloads the templates, and an environment that inlines table cells."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -7,7 +7,6 @@ from typing import Any
 from flask.templating import Environment as FlaskEnvironment
 from jinja2 import Environment, FileSystemLoader, TemplateNotFound, nodes
 from jinja2.visitor import NodeTransformer
-from markupsafe import escape
 
 
 class PreloadedTemplates(FileSystemLoader):
@@ -51,9 +50,7 @@ class _InlineCells(NodeTransformer):
             inner = "<span>"
             end = "</span></td>"
         css_class = f' class="{kind.value}"' if kind.value and not head.value else ""
-        label = arguments["label"]
-        if isinstance(label, nodes.Const):
-            label = nodes.TemplateData(str(escape(label.value)))
+        label = arguments["label"]  # Jinja escapes it, a constant when it compiles the template
         tag = [nodes.TemplateData(f'{begin} data-label="'), label, nodes.TemplateData(f'"{css_class}>{inner}')]
         html = [nodes.Output(tag), *block.body, nodes.Output([nodes.TemplateData(end)])]
         return nodes.Scope(html, lineno=block.lineno)

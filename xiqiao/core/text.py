@@ -1,4 +1,7 @@
-"""Write days, moments, numbers and lists for people; many of these functions are template filters."""
+"""Formatting for pages and sentences: days, moments, numbers, lists, and addresses as QR codes.
+
+`init_text` registers the functions that templates use as filters.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -15,11 +18,10 @@ from xiqiao.core.times_of_day import clock_of
 
 #: Time ahead within which days of the next year are written without the year.
 NEAR = timedelta(days=100)
-LOOPBACK_HOSTS = ("127.0.0.1", "localhost", "::1")
 
 
 def init_text(app: Flask) -> None:
-    for function in (day, brief_day, moment, clock_time, clock_of, masked_phone, without_phones, qr, leads_back):
+    for function in (day, brief_day, moment, clock_time, clock_of, masked_phone, without_phones, qr, is_loopback):
         app.jinja_env.filters[function.__name__] = function
 
 
@@ -54,13 +56,13 @@ def qr(address: str) -> str:
     return segno.make(address, micro=False).svg_data_uri(scale=3, light="#fff")
 
 
-def leads_back(address: str) -> bool:
+def is_loopback(address: str) -> bool:
     """Return whether the address is a loopback one, which is useless in a QR code."""
-    return urlsplit(address).hostname in LOOPBACK_HOSTS
+    return urlsplit(address).hostname in ("127.0.0.1", "localhost", "::1")
 
 
 def numeral(number: int) -> str:
-    """Write a number as 一, 二十二 or 一百一十."""
+    """Write a number as 一, 二十二 or 一百一十; for numbers from 1 to 999."""
     return re.sub("(?<=百)十", "一十", ChineseNumbers.measure_number(number))
 
 

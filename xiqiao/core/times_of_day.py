@@ -7,24 +7,24 @@ from xiqiao.core.dates import figures_of
 
 MINUTES_PER_DAY = 24 * 60
 #: Words for parts of the day, with the hours that they can mean. The longer of two similar words comes first.
-HOURS_BY_HALF = {
+HOURS_BY_DAYTIME = {
     **dict.fromkeys(("凌晨", "am"), range(0, 12)),
     **dict.fromkeys(("上午", "早上", "早晨", "早"), range(0, 13)),
     "中午": range(10, 19),
     **dict.fromkeys(("下午", "pm"), range(12, 24)),
     **dict.fromkeys(("傍晚", "晚上", "晚"), range(16, 24)),
 }
-HALVES = "|".join(word for word in HOURS_BY_HALF if not word.isascii())
+DAYTIMES = "|".join(word for word in HOURS_BY_DAYTIME if not word.isascii())
 #: 14:30, 14时30分, 9点半, 9am; 9:5 is five past nine, as in a workbook, and 9:3 is not complete.
 CLOCK = re.compile(
-    rf"(?P<half>{HALVES})?(?P<hour>\d{{1,2}})(?!$)"
+    rf"(?P<daytime>{DAYTIMES})?(?P<hour>\d{{1,2}})(?!$)"
     r"(?::(?P<minute>\d{2}|[05])(?::(?P<second>\d{2})(?:\.\d+)?)?[时分]?"
     r"|[时点](?:(?P<spoken>\d{1,2})分?|(?P<half_past>半)|整)?)?(?P<english>am|pm)?",
     re.ASCII,
 )
 #: 14.30, 14;30, 14,30 and 14、30 are 14:30.
 FOR_COLON = re.compile(r"(?<=\d)[.,;、](?=\d\d(?!\d))", re.ASCII)
-SPELT_HOUR = re.compile(r"[二三]?十[一二三四五六七八九]?|[〇一二三四五六七八九]+")
+SPELT_NUMBER = re.compile(r"[二三四五]?十[一二三四五六七八九]?|[〇一二三四五六七八九]+")
 SPELLINGS = {"一刻": "15分", "三刻": "45分", "两": "二", "零": "〇"}
 UNREADABLE = "读不出时间，请写成 14:30 这样。"
 
@@ -40,7 +40,7 @@ def parse_minutes(text: str, start: str = "") -> int:
     if re.fullmatch("24([:.;]?00|[时点])", time_text):
         return MINUTES_PER_DAY
     minutes = minutes_of(re.sub(r"^(\d{1,2})(\d\d)$", r"\1:\2", time_text), start=start_text)
-    if minutes // 60 in (6, 7) and "点" in time_text and not re.search(f"{HALVES}|am", time_text + start_text):
+    if minutes // 60 in (6, 7) and "点" in time_text and not re.search(f"{DAYTIMES}|am", time_text + start_text):
         raise ValueError(f"是早上还是晚上？请写成 {clock_of(minutes)} 或 {clock_of(minutes + MINUTES_PER_DAY // 2)}。")
     return minutes
 
@@ -48,23 +48,24 @@ def parse_minutes(text: str, start: str = "") -> int:
 def minutes_of(text: str, start: str = "") -> int:
     """Return the minutes of a time without spaces; 3点 alone is in the afternoon.
 
-    In 下午2:30-4:00 the end is in the same half of the day as `start`. Raises ValueError with a sentence.
+    In 下午2:30-4:00 the end is in the same part of the day as `start`. An end that does not fit this part is refused,
+    such as 12:30 after 9am. Raises ValueError with a sentence.
     """
     clock = _clock(text)
     if clock is None:
         raise ValueError(UNREADABLE)
-    half = clock["half"] or clock["english"]
+    daytime = clock["daytime"] or clock["english"]
     hours = int(clock["hour"])
     minutes = 30 if clock["half_past"] else int(clock["minute"] or clock["spoken"] or 0)
     if minutes > 59 or hours > 23:
         raise ValueError(UNREADABLE)
-    if not half and 1 <= hours <= 5 and "点" in text:
-        half = "下午"  # nobody calls a meeting for three in the night
-    if not half and hours <= 12 and (start_clock := _clock(start)):
-        half = start_clock["half"] or start_clock["english"]
-    if half and hours not in HOURS_BY_HALF[half]:
+    if not daytime and 1 <= hours <= 5 and "点" in text:
+        daytime = "下午"  # nobody calls a meeting for three in the night
+    if not daytime and hours <= 12 and (start_clock := _clock(start)):
+        daytime = start_clock["daytime"] or start_clock["english"]
+    if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
         hours += 12
-    if half and hours not in HOURS_BY_HALF[half]:
+    if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
         raise ValueError("请写成 24 小时制的时间；半夜12时是第二天的 0:00。")
     if int(clock["second"] or 0) >= 30:  # rounded to the next minute
         minutes += 1
@@ -75,7 +76,7 @@ def _clock(text: str) -> re.Match[str] | None:
     text = text if ":" in text else FOR_COLON.sub(":", plain_signs(text))
     for word, replacement in SPELLINGS.items():
         text = text.replace(word, replacement)
-    return CLOCK.fullmatch(SPELT_HOUR.sub(lambda numeral: figures_of(numeral[0]), text))
+    return CLOCK.fullmatch(SPELT_NUMBER.sub(lambda numeral: figures_of(numeral[0]), text))
 
 
 def clock_of(minutes: int) -> str:

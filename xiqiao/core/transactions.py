@@ -176,14 +176,14 @@ def prepare_sqlite(engine: Engine, path: Path) -> None:
     @event.listens_for(engine, "begin")
     def begin(connection: Connection) -> None:
         # Other programs do not know our queue: the same patience holds for SQLite's own lock.
-        patience = WAIT_SECONDS if _reading.get() else _patience(connection)
+        patience = WAIT_SECONDS if is_reading() else _patience(connection)
         if connection.info.get("patience", WAIT_SECONDS) != patience:
             connection.exec_driver_sql(f"PRAGMA busy_timeout={int(patience * 1000)}")
             connection.info["patience"] = patience
-        if connection.info.get("is_reading") is not _reading.get():
-            connection.exec_driver_sql(f"PRAGMA query_only={'ON' if _reading.get() else 'OFF'}")
-            connection.info["is_reading"] = _reading.get()
-        if _reading.get():
+        if connection.info.get("is_reading") is not is_reading():
+            connection.exec_driver_sql(f"PRAGMA query_only={'ON' if is_reading() else 'OFF'}")
+            connection.info["is_reading"] = is_reading()
+        if is_reading():
             connection.exec_driver_sql("BEGIN")
             return
         if "queue" not in connection.info:
@@ -200,7 +200,7 @@ def prepare_sqlite(engine: Engine, path: Path) -> None:
 def prepare_postgresql(engine: Engine) -> None:
     @event.listens_for(engine, "begin")
     def begin(connection: Connection) -> None:
-        if _reading.get():
+        if is_reading():
             connection.exec_driver_sql(f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;{NO_JIT}")
             return
         # READ COMMITTED by name: with a snapshot from before the wait, the queue would protect nothing.

@@ -23,7 +23,6 @@ from docx.text.paragraph import Paragraph
 
 from xiqiao.core import paper as blocks
 from xiqiao.core.characters import for_documents
-from xiqiao.core.paper import Runs
 
 TITLE = "方正小标宋简体"
 TEXT = "仿宋_GB2312"
@@ -185,13 +184,13 @@ class WordFile:
 
         The width of text from a template is not known; it is aligned at the right.
         """
-        is_filled_in = "{{" in signed.author
+        is_template = "{{" in signed.author
         day = width_of(signed.day) + 0.25 * len(BESIDE_FIGURE.findall(signed.day))
         start = ON_A_LINE - 2 - max(width_of(signed.author), day + 2)
         for text, indent in ((signed.author, start), (signed.day, start + 2)):
-            style = self.line(text, alignment=RIGHT if is_filled_in else LEFT).paragraph_format
+            style = self.line(text, alignment=RIGHT if is_template else LEFT).paragraph_format
             style.keep_with_next = text is signed.author
-            if is_filled_in:
+            if is_template:
                 style.right_indent = characters(2)
             else:
                 style.left_indent = characters(max(0, indent))
@@ -272,7 +271,7 @@ class WordFile:
         if last is not None and last.tag == qn("w:tbl"):
             self.line("")
         elif last is not None:
-            Paragraph(last, self.document._body).paragraph_format.space_after = Pt(6)
+            Paragraph(last, NO_PARENT).paragraph_format.space_after = Pt(6)
 
     def _ruled(self, widths: Sequence[int]) -> Table:
         """Add an empty table with borders. Widths are in millimetres."""
@@ -369,7 +368,7 @@ def write(
     return paragraph
 
 
-def add_runs(paragraph: Paragraph, runs: Runs, size: int = THIRD) -> None:
+def add_runs(paragraph: Paragraph, runs: blocks.Runs, size: int = THIRD) -> None:
     for run in runs:
         _run(paragraph, run.text, font=TEXT, size=size, is_bold=run.is_bold)
 

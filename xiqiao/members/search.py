@@ -16,17 +16,8 @@ from xiqiao.accounts.roles import OFFICE
 from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.search import (
-    Hit,
-    find_rows,
-    finds,
-    has_word,
-    is_called,
-    is_unit,
-    parameters,
-    spellings,
-    words_of,
-)
+from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called, is_unit, parameters
+from xiqiao.core.search_words import spellings, words_of
 from xiqiao.core.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.name_conditions import matches_name

@@ -14,7 +14,8 @@ from xiqiao.core.cache import cached
 from xiqiao.core.characters import folded
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.search import Catalogue, Hit, finds, splits_words, unit_word
+from xiqiao.core.search import Catalogue, Hit, finds, splits_words
+from xiqiao.core.search_words import unit_word
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit
