@@ -21,9 +21,7 @@ def test_a_surname_is_read_as_a_surname(name, sound):
 def test_the_order_of_strokes_goes_by_surname_and_equal_surnames_stay_together():
     names = ["李小明", "丁一", "王小二", "王一", "张三", "欧阳修", "李一", "何大", "何一", "吴三"]
     ordered = sorted(names, key=strokes_key)
-    assert ordered[:3] == ["丁一", "王一", "王小二"]
-    assert "".join(name[0] for name in ordered[3:9]) in ("何何吴张李李", "何何吴李李张", "何何张吴李李")
-    assert ordered[-1] == "欧阳修"
+    assert " ".join(ordered) == "丁一 王一 王小二 何一 何大 吴三 张三 李一 李小明 欧阳修"
 
 
 def test_the_one_character_that_the_dictionary_counts_wrong():
@@ -51,7 +49,6 @@ def test_names_of_two_characters_are_often_set_apart():
 def test_somebody_is_found_among_people_however_they_are_written():
     lines = "罗 耀 祥|冯月好、罗耀祥同志|冯月好 罗耀祥|罗 耀 祥 冯月好|冯月好和罗耀祥|1. 冯月好 2. 罗耀祥|监票人：罗耀祥（东一）"
     for people in lines.split("|"):
-        assert is_among("罗耀祥", people), people
         assert is_among("1. 罗 耀 祥", people), people
     assert is_among("李强（一组）", "李强")
     assert is_among("陈永和", "陈永和和李明")

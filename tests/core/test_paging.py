@@ -30,3 +30,5 @@ def test_a_whole_list_is_ticked_only_if_it_is_short_and_its_filter_was_read(app)
         g.unread_condition = "年度：不对。"
         with pytest.raises(RuleBroken, match="更正后再勾选"):
             ticked_rows(FOUR, Account.id, 4)
+    with app.test_request_context("/?chosen=3&chosen=5&chosen=1"):
+        assert ticked_rows(FOUR, Account.id, 4) == [1, 3]

@@ -4,13 +4,13 @@ from datetime import UTC, date, datetime, timedelta
 from urllib.parse import unquote
 
 from xiqiao.core.clock import at_hour, minute_of, next_at_hour
-from xiqiao.core.text import brief_day, day, first_names, is_loopback, moment, numeral, qr, shortened
+from xiqiao.core.text import brief_day, clock_time, day, first_names, is_loopback, moment, numeral, qr, shortened
 
 
 def test_moments_are_shown_on_the_townships_clock():
     at = datetime(2026, 6, 30, 16, 5, tzinfo=UTC)
     assert moment(at) == "2026年7月1日 00:05"
-    assert day(at) == "2026年7月1日"
+    assert clock_time(at) == "00:05:00"
     assert day(date(2026, 7, 1)) == "2026年7月1日"
     assert minute_of(at) == 5
     assert moment(next_at_hour(at_hour(date(2026, 7, 1), 2), 2)) == "2026年7月2日 02:00"
@@ -24,6 +24,7 @@ def test_items_are_counted_in_chinese():
 def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
     monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 12, 1, tzinfo=UTC))
     days = [brief_day(date(2026, 12, 1) + timedelta(days=days)) for days in (-335, -334, 99, 100)]
+    assert brief_day(datetime(2026, 6, 30, 16, tzinfo=UTC)) == "7月1日"
     assert days == ["2025年12月31日", "1月1日", "3月10日", "2027年3月11日"]
     assert [first_names(names) for names in ("12345", "123456")] == ["1、2、3、4、5", "1、2、3、4、5等"]
 
