@@ -6,7 +6,7 @@ from xiqiao.demo import CAST
 from xiqiao.meetings.models import AgendaItem, MeetingState
 from xiqiao.meetings.queries import filter_records, visible_meetings, without_void
 from xiqiao.meetings.search import hits_of, with_words
-from xiqiao.meetings.search_index import terms_of
+from xiqiao.meetings.search_terms import terms_of
 
 
 def written(meeting, *texts: str, **more) -> list[AgendaItem]:

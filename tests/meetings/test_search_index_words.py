@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from xiqiao.meetings.search_excerpts import excerpts
-from xiqiao.meetings.search_index import LONGEST_TERM, fold_text, rows_of, terms_of, tokens
+from xiqiao.meetings.search_terms import LONGEST_TERM, fold_text, rows_of, terms_of, tokens
 
 #: Few characters, so that texts and terms meet often; among them signs, other widths, cases and what becomes two.
 HAN = st.text("党费员会〇", max_size=40)

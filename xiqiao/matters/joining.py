@@ -19,7 +19,7 @@ from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
 from xiqiao.matters.queries import ROW, joined_into, read_whole, visible_matter, visible_matters
 from xiqiao.matters.reports import find_open_report_near, in_village_of
 from xiqiao.matters.steps import MatterEvent
-from xiqiao.meetings.search_index import tokens
+from xiqiao.meetings.search_terms import tokens
 
 MOST_COMPARED = 200
 MOST_SHOWN_ON_PAGE = 3

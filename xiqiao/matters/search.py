@@ -17,7 +17,7 @@ from xiqiao.matters.queries import may_read_reporter_condition, reported_by, vis
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.search_index import with_terms
 from xiqiao.matters.wording import known_object
-from xiqiao.meetings.search_index import terms_of
+from xiqiao.meetings.search_terms import terms_of
 from xiqiao.organisation.models import Unit
 
 

@@ -10,16 +10,8 @@ from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.phones import without_phones
 from xiqiao.matters.models import Matter
 from xiqiao.matters.queries import visible_matters
-from xiqiao.meetings.search_index import (
-    BATCH,
-    SearchPassage,
-    SearchRow,
-    SearchTerm,
-    add_rows,
-    passages_with,
-    phrase_of,
-    rows_of,
-)
+from xiqiao.meetings.search_index import BATCH, SearchPassage, SearchRow, add_rows, passages_with, phrase_of
+from xiqiao.meetings.search_terms import SearchTerm, rows_of
 
 #: Maximum number of matters among the results of the full-text search in meeting records.
 MOST_SHOWN = 5

@@ -33,22 +33,20 @@ from xiqiao.core.text import brief_day
 from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import SETTLED, Meeting, Sitting, Task
 from xiqiao.meetings.policy import CRITICISM_KINDS, is_kept_in
-from xiqiao.meetings.queries import HEAD_RELATIONS, LISTED, is_of_unit, visible_meetings, without_void
+from xiqiao.meetings.queries import HEAD_RELATIONS, LISTED, NO_MEMBER, is_of_unit, visible_meetings, without_void
 from xiqiao.meetings.search_excerpts import Piece, excerpts
 from xiqiao.meetings.search_index import (
     KEYS,
-    MOST_TERMS,
     SITTING_COLUMNS,
     TASK_COLUMNS,
     VOTE_COLUMNS,
     SearchPassage,
-    SearchTerm,
     columns_text,
     item_text,
     passages_with,
     phrase_of,
-    terms_of,
 )
+from xiqiao.meetings.search_terms import MOST_TERMS, SearchTerm, terms_of
 from xiqiao.meetings.tasks import visible_tasks
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit, UnitKind
@@ -84,7 +82,7 @@ def is_criticism_readable(person: Person) -> ColumnElement[bool]:
     """SQL version of `policy.may_read_criticism`, for records that the person can already see."""
     if holds_any(person, OFFICE):
         return true()
-    member_id = person.member_id or 0  # matches no row, whereas None would match records without a chair
+    member_id = person.member_id or NO_MEMBER
     on_roll = select(Attendance.meeting_id).where(Attendance.member_id == member_id)
     is_own = or_(Meeting.chair_id == member_id, Meeting.state.in_(SETTLED) & Meeting.id.in_(on_roll))
     branches = select(Unit.id).where(Unit.path.in_(person.reach(*BRANCH)))

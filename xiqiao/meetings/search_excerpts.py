@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import chain, groupby
 
-from xiqiao.meetings.search_index import SearchTerm, fold_character, fold_text
+from xiqiao.meetings.search_terms import SearchTerm, fold_character, fold_text
 
 CHARACTERS_BEFORE = 24
 CHARACTERS_AFTER = 48

@@ -1,22 +1,15 @@
 """Full-text index of records, for SQLite (FTS5) and PostgreSQL (`tsvector`).
 
 A passage is the text of an agenda item, a vote, a task or a note on it, or title, place and guests of a sitting. Unit,
-state, day and permissions are not indexed; each search reads them from the records.
-
-The index holds tokens. A run of Chinese characters becomes overlapping pairs and its last character: 收党费 is stored
-as 收党 党费 费. So a phrase is found exactly, never across a punctuation mark, and a single character is found as the
-beginning of a token. ASCII words and numbers are whole tokens.
+state, day and permissions are not indexed; each search reads them from the records. `search_terms.py` makes the tokens.
 
 A session hook indexes a sitting again after each flush that changes its text, in the same transaction. Only UPDATE
 statements outside the session are missed; `xiqiao search verify` finds them.
 """
 
 import re
-from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
-from functools import cache
 from typing import Any, NamedTuple
 
 from sqlalchemy import (
@@ -47,23 +40,14 @@ from sqlalchemy.dialects.postgresql import TSQUERY, TSVECTOR
 from sqlalchemy.orm import Mapped, Session, mapped_column, relationship
 from sqlalchemy.types import TypeDecorator
 
-from xiqiao.core.characters import folded
 from xiqiao.core.db import Base, Model, db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.statements import Rows
 from xiqiao.imports.importers import split_keys
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.models import AgendaItem, Meeting, Sitting, Task, TaskNote
+from xiqiao.meetings.search_terms import SearchTerm, rows_of
 from xiqiao.meetings.votes.models import Vote
 
-#: Maximum length of a search term. A longer one is refused.
-LONGEST_TERM = 60
-MOST_TERMS = 8
-#: Limits of one index row. PostgreSQL silently drops positions beyond 16,383, and more than 255 repeats of a token.
-MOST_TOKENS_PER_ROW = 4000
-MOST_REPEATS_PER_ROW = 250
-#: A run of ASCII letters and digits, or of other letters such as Chinese characters.
-RUN = re.compile(r"[a-z0-9]+|[^\W_a-z0-9]+")
 #: Size of the range of row ids that each passage owns. The largest request (2 MB) needs at most 4,000 rows.
 ROW_IDS_PER_PASSAGE = 10_000
 #: A token and its positions in the text form of a `tsvector`.
@@ -80,88 +64,6 @@ VOTE_COLUMNS = ("subject", "dissent")
 BATCH = 100
 #: Key in `Session.info` for the ids of the sittings that `indexed_at_once` will index.
 WAITING = "waiting for the index"
-
-
-@cache
-def fold_character(character: str) -> str:
-    return folded(character)
-
-
-def fold_text(text: str) -> str:
-    """Fold width and case of each character."""
-    return "".join(map(fold_character, text))
-
-
-def tokens(text: str) -> Iterator[str]:
-    """Yield the tokens of a text as the index stores them."""
-    for run in RUN.findall(fold_text(text)):
-        yield from _tokens_of(run)
-
-
-def _tokens_of(run: str) -> list[str]:
-    if run.isascii():
-        return [run[: LONGEST_TERM + 1]]  # longer than any term, so that a cut word never matches
-    return [run[index : index + 2] for index in range(len(run))]
-
-
-def rows_of(text: str) -> list[str]:
-    """Split the tokens into rows that both engines store completely.
-
-    Neighbouring rows overlap by the longest term, so that one of them contains each phrase.
-    """
-    all_tokens = list(tokens(text))
-    rows = []
-    start = 0
-    end = 0
-    while end < len(all_tokens):
-        end = _end_of_row(all_tokens, start)
-        rows.append(" ".join(all_tokens[start:end]))
-        start = end - LONGEST_TERM
-    return rows
-
-
-def _end_of_row(all_tokens: Sequence[str], start: int) -> int:
-    end = min(len(all_tokens), start + MOST_TOKENS_PER_ROW)
-    counts: Counter[str] = Counter()
-    for index in range(start, end):
-        counts[all_tokens[index]] += 1
-        if counts[all_tokens[index]] > MOST_REPEATS_PER_ROW:
-            return index
-    return end
-
-
-@dataclass(frozen=True)
-class SearchTerm:
-    """One word of a search, as consecutive tokens."""
-
-    tokens: tuple[str, ...]
-    #: The last token is a single character, which matches any token that begins with it.
-    is_prefix: bool
-    #: Finds the term in folded text. Punctuation is allowed between Chinese and ASCII runs, as in AED-培训.
-    pattern: re.Pattern[str] = field(compare=False)
-
-
-def terms_of(search_text: str) -> list[SearchTerm]:
-    """Return the terms of a search. Raises RuleBroken for too many or too long ones."""
-    groups = [RUN.findall(word) for word in re.findall(r"[^\W_]+", fold_text(search_text))]
-    if any(sum(map(len, runs)) > LONGEST_TERM for runs in groups):
-        raise RuleBroken(f"每个词最多 {LONGEST_TERM} 个字。", "words")
-    terms = list(dict.fromkeys(map(_term_of, groups)))
-    if len(terms) > MOST_TERMS:
-        raise RuleBroken(f"一次最多找 {MOST_TERMS} 个词。", "words")
-    return terms
-
-
-def _term_of(runs: Sequence[str]) -> SearchTerm:
-    *earlier_runs, last_run = runs
-    term_tokens = [token for run in earlier_runs for token in _tokens_of(run)]
-    if last_run.isascii() or len(last_run) == 1:
-        term_tokens += _tokens_of(last_run)
-    else:  # drop the trailing single-character token: the index has it only where a run ends
-        term_tokens += _tokens_of(last_run)[:-1]
-    is_prefix = len(last_run) == 1 and not last_run.isascii()
-    pattern = r"[\W_]*".join(rf"(?<![a-z0-9]){run}(?![a-z0-9])" if run.isascii() else run for run in runs)
-    return SearchTerm(tuple(term_tokens), is_prefix=is_prefix, pattern=re.compile(pattern))
 
 
 class Tokens(TypeDecorator[str]):
@@ -394,14 +296,7 @@ def stored_passages(connection: Connection, sitting_ids: Collection[int]) -> dic
     """Return the indexed passages of these sittings."""
     passages: dict[PassageKey, StoredPassage] = {}
     for row in connection.execute(STORED_PASSAGES, {"keys": [*sitting_ids]}):
-        key = PassageKey(
-            sitting_id=row.sitting_id,
-            meeting_id=row.meeting_id,
-            item_id=row.item_id,
-            task_id=row.task_id,
-            vote_id=row.vote_id,
-            note_id=row.note_id,
-        )
+        key = PassageKey._make(getattr(row, name) for name in PassageKey._fields)
         passage = passages.setdefault(key, StoredPassage(row.id, PassageContent(row.is_criticism, [])))
         if row.tokens is not None:
             passage.content.rows.append(row.tokens)

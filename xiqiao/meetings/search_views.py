@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import page
 from xiqiao.meetings.queries import visible_meetings, without_void
 from xiqiao.meetings.search import hits_of
-from xiqiao.meetings.search_index import SearchTerm, terms_of
+from xiqiao.meetings.search_terms import SearchTerm, terms_of
 from xiqiao.meetings.views import RecordFilter
 
 
