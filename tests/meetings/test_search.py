@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from tests.actions import give_task
+from tests.actions import give_task, void
 from tests.cast import account
 from tests.meetings.conftest import kinds_of, started
 from tests.meetings.searching import settled, written
@@ -48,6 +48,9 @@ def test_unit_kind_year_and_state_narrow_what_is_found(visitor, in_db):
     with in_db:
         written(started("东一", kinds=("party_lecture",)), "学习")
         written(settled(started("东二", day=date(2025, 5, 8))), "学习")
+        repeated = started("西一")
+        void(repeated, "重复")
+        written(repeated, "学习")
         kind = kinds_of("party_lecture")[0].id
     lin = visitor("lin")
     for filters, keys in (
@@ -55,6 +58,7 @@ def test_unit_kind_year_and_state_narrow_what_is_found(visitor, in_db):
         ({"kind": kind}, "1"),
         ({"year": 2025}, "2"),
         ({"state": "final"}, "2"),
+        ({"state": "void"}, "3"),
         ({"unit": "东二"}, "2"),
     ):
         assert re.findall(r"/meetings/(\d)#", lin.open(address(words="学习", **filters)).html) == [*keys], filters

@@ -25,7 +25,7 @@ bp = Blueprint("meeting_search", __name__)
 
 @bp.get("/search")
 def index() -> Response:
-    """Show the passages with all terms; without terms only the form."""
+    """Show the passages with all terms; void records only if the filter asks for them."""
     require("list_meetings")
     form = RecordSearchForm.read()
     terms = list[SearchTerm]()
@@ -35,6 +35,8 @@ def index() -> Response:
     except RuleBroken as error:
         form.words.errors = [error.sentence]
         status = 422
-    readable = without_void(visible_meetings(current_user))
-    hits = hits_of(form.narrow(readable), current_user, terms=terms, page_number=form.number.data)
+    records = form.narrow(visible_meetings(current_user))
+    hits = hits_of(
+        records if form.state.data else without_void(records), current_user, terms=terms, page_number=form.number.data
+    )
     return page("meetings/search.html", status, form=form, terms=terms, listing=hits)
