@@ -22,7 +22,7 @@ from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.register_import import RegisterImporter
 from xiqiao.meetings.transitions import finalise_entered
-from xiqiao.meetings.upper_platform import tick_on_platform
+from xiqiao.meetings.upper_platform import set_platform_tick
 
 ON = date(YEAR - 1, 5, 9)
 HEAD = ["党支部", "召开日期", "会议类型", "应到人数", "实到人数", "会议名称", "存放处"]
@@ -214,8 +214,8 @@ def test_ticks_go_back_with_their_batch_and_no_others(take_in):
 def test_a_tick_that_somebody_gave_anew_by_hand_stays(take_in):
     kept = final("东一", ON, "party_lecture", title="自己记的")
     batch = confirmed(take_in(ASSEMBLY))
-    tick_on_platform([loaded(kept.id)], by=account("lin"), at=None)
-    tick_on_platform([loaded(kept.id)], by=account("lin"), at=now())
+    set_platform_tick([loaded(kept.id)], by=account("lin"), ticked_at=None)
+    set_platform_tick([loaded(kept.id)], by=account("lin"), ticked_at=now())
     db.session.commit()
     rolled_back(batch)
     assert ticks() == [("自己记的", True, account("lin").name)]

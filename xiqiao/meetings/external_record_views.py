@@ -26,7 +26,7 @@ from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import expected_by_roll
-from xiqiao.meetings.upper_platform import finalised_records, tick_on_platform
+from xiqiao.meetings.upper_platform import finalised_records, set_platform_tick
 from xiqiao.meetings.views import units_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
@@ -180,6 +180,6 @@ def tick() -> Response:
         raise RuleBroken("没有勾选会议记录。")
     for meeting in records:
         require("keep_meeting", meeting)
-    count = tick_on_platform(records, by=current_user, at=None if is_undone else now())
+    count = set_platform_tick(records, by=current_user, ticked_at=None if is_undone else now())
     say(f"已取消 {count} 份记录的勾选。" if is_undone else f"已勾选 {count} 份记录：已录上级平台。")
     return go("external_platform.index", ticked="y" if is_undone else None)

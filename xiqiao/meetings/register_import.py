@@ -28,7 +28,7 @@ from xiqiao.meetings.creation import Outline, refuse_outline
 from xiqiao.meetings.external_records import entered_record
 from xiqiao.meetings.models import SETTLED, Meeting, MeetingState, Sitting, Source
 from xiqiao.meetings.queries import LISTED, is_in_year, record_text, visible_meetings, without_void
-from xiqiao.meetings.upper_platform import tick_on_platform
+from xiqiao.meetings.upper_platform import set_platform_tick
 from xiqiao.organisation.list_importer import ListImporter
 from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.models import Unit
@@ -181,7 +181,7 @@ class RegisterImporter(ListImporter):
                 trace = {"id": meeting.id, "sitting_id": meeting.sitting_id, "version": meeting.version}
             else:
                 ticked_ids = outcome.plan["ticked"]
-                tick_on_platform(_records(ticked_ids), by=confirmed.by, at=confirmed.at)
+                set_platform_tick(_records(ticked_ids), by=confirmed.by, ticked_at=confirmed.at)
                 trace = {"ticked": ticked_ids, "at": confirmed.at.isoformat()}
             traces.append({"title": outcome.title, **trace})
         return traces
@@ -214,7 +214,7 @@ class RegisterImporter(ListImporter):
                 ticked_at = datetime.fromisoformat(trace["at"])
                 # A record with another time was ticked again by hand, and keeps its tick.
                 ticked = [meeting for meeting in _records(trace["ticked"]) if meeting.on_platform_at == ticked_at]
-                tick_on_platform(ticked, by=confirmed.by, at=None)
+                set_platform_tick(ticked, by=confirmed.by, ticked_at=None)
         new_records = [trace for trace in traces if "id" in trace]
         for ids in split_keys([trace["id"] for trace in new_records]):
             db.session.execute(delete(Meeting).where(Meeting.id.in_(ids)))

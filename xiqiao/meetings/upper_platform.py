@@ -24,12 +24,12 @@ def finalised_records(person: Person, *, is_ticked: bool) -> Select[Meeting]:
     return records.where(Meeting.on_platform_at.is_(None)).order_by(Meeting.day, Meeting.id)
 
 
-def tick_on_platform(meetings: Iterable[Meeting], *, by: Person, at: datetime | None) -> int:
-    """Tick the records as 已录上级平台, or untick them if `at` is None. Return the number of changed records."""
-    should_tick = at is not None
+def set_platform_tick(meetings: Iterable[Meeting], *, by: Person, ticked_at: datetime | None) -> int:
+    """Tick the records as 已录上级平台, or untick them if `ticked_at` is None. Return how many changed."""
+    should_tick = ticked_at is not None
     changed_meetings = [meeting for meeting in meetings if bool(meeting.on_platform_at) != should_tick]
     for meeting in changed_meetings:
-        meeting.on_platform_at = at
+        meeting.on_platform_at = ticked_at
         meeting.on_platform_by_name = by.name if should_tick else ""
         record("meeting.on_platform" if should_tick else "meeting.off_platform", by=by, about=meeting)
     return len(changed_meetings)
