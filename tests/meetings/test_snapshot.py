@@ -75,7 +75,7 @@ def test_doctor_verifies_every_version(context):
 
 def test_two_versions_differ_in_the_words_of_the_page():
     old, new = (example_record("党课").content for _ in range(2))
-    new |= {"ends_at": None, "checked": {"by": "何某", "at": "今天"}, "files": [], "observers": []}
+    new |= {"ends_at": None, "checked": {"by": "何某", "at": "2026-01-20T10:00+08:00"}, "files": [], "observers": []}
     new["chair"]["name"], new["figures"]["present"], new["tasks"][0]["id"] = "何某", 3, 9
     new["agenda"][0] |= {
         "points": "样例丁：先修屋顶，再换灯。\n样例戊：不。",
@@ -97,6 +97,14 @@ def test_two_versions_differ_in_the_words_of_the_page():
         ("任务1：责任人", ""),
         ("任务1：责任人", "样例丁"),
     } <= {(change.label, change.new) for change in changes}
+
+
+def test_order_of_items_earlier_tasks_and_captions_are_differences_too():
+    old, new = json.loads(OF_0035), json.loads(OF_0035)
+    new["agenda"].reverse()
+    new["agenda"][0]["followed"].append({"text": "修门", "owner": "甲", "state": ""})
+    old["files"], new["files"] = ([{"name": "合影", "sha256": "", "words": words}] for words in (None, "宣誓"))
+    assert [change.label for change in differences(old, new)] == ["议程", "以前的任务", "附件"]
 
 
 #: What 定稿 stored at schema 0035, with its SHA-256: two votes, an election, tasks, and what looks like a sign of today.

@@ -4,6 +4,7 @@ import difflib
 from collections.abc import Hashable, Iterator
 from typing import Any, NamedTuple
 
+from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import (
     ASSESSMENT_LABELS,
     FIGURE_LABELS,
@@ -53,12 +54,10 @@ def differences(old: Content, new: Content) -> list[TextDifference]:
 
 
 def _changed_lines(old: str, new: str) -> tuple[str, str]:
-    if "\n" not in old and "\n" not in new:
-        return old, new
+    """Return the removed and the added lines."""
     lines = list(difflib.ndiff(old.splitlines(), new.splitlines()))
-    removed_lines = [line[2:] for line in lines if line.startswith("- ")]
-    added_lines = [line[2:] for line in lines if line.startswith("+ ")]
-    return "\n".join(removed_lines), "\n".join(added_lines)
+    removed, added = ("\n".join(line[2:] for line in lines if line.startswith(sign)) for sign in "-+")
+    return removed, added
 
 
 def _labelled_values(content: Content) -> Iterator[LabelledValue]:
@@ -74,7 +73,11 @@ def _labelled_values(content: Content) -> Iterator[LabelledValue]:
         yield LabelledValue(key, label, _value_text(content["figures"][key]))
     for line in content["roll"]:
         yield LabelledValue(("roll", line["member_id"]), f"到会情况：{line['name']}", _presence_text(line))
-    yield from _row_values(content["agenda"], ITEM_LABELS, identified_by="id", heading="议题")
+    agenda = content["agenda"]
+    yield LabelledValue("order", "议程", "；".join(item["title"] for item in agenda))
+    followed = (Record.followed_text(task) for item in agenda for task in item["followed"])
+    yield LabelledValue("followed", "以前的任务", "\n".join(followed))
+    yield from _row_values(agenda, ITEM_LABELS, identified_by="id", heading="议题")
     yield from _row_values(content["votes"], VOTE_LABELS, identified_by="id", heading="表决")
     for vote in content["votes"]:
         for candidate in vote["candidates"]:
@@ -84,8 +87,8 @@ def _labelled_values(content: Content) -> Iterator[LabelledValue]:
     yield from _row_values(content["assessments"], ASSESSMENT_LABELS, identified_by="name", heading="民主测评")
     yield from _row_values(content["tasks"], TASK_LABELS, identified_by="id", heading="任务")
     checked = content.get("checked")
-    yield LabelledValue("checked", "与纸质记录核对", f"{checked['by']}，{checked['at']}" if checked else "")
-    files = (f"{file['name']}（{file['sha256'][:12]}）" for file in content["files"])
+    yield LabelledValue("checked", "与纸质记录核对", f"{checked['by']}，{moment_in(checked['at'])}" if checked else "")
+    files = (f"{file['name']}（{file['sha256'][:12]}）{file.get('words') or ''}" for file in content["files"])
     yield LabelledValue("files", "附件", "\n".join(files))
 
 
@@ -114,6 +117,4 @@ def _presence_text(line: Content) -> str:
 def _value_text(value: Any) -> str:
     if value is None or value is False:
         return ""
-    if value is True:
-        return "是"
-    return str(value)
+    return "是" if value is True else str(value)
