@@ -98,6 +98,7 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db)
     assert "哪天办结" in feng.open(f"/tasks/{given}")
     for wrong in (HELD - timedelta(days=1), today() + timedelta(days=1)):
         assert "办结的日期" in feng.post(closing, text="已张贴", done_on=str(wrong)), wrong
+    assert "请按“办结”" in feng.post(f"/tasks/{given}/notes", status=422, text="已张贴", done_on="昨天")
     assert feng.post(closing, done_on="昨天").status == 303, "what came of it is plain"
     assert in_db(lambda: db.session.get(Task, given).closed_on) == today() - timedelta(days=1)
     assert "已办结：办好了" in feng.open(f"/meetings/{evening}")
@@ -149,9 +150,7 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     assert address in feng.open(f"/meetings/{record}/minutes")
     assert "没有对上“罗耀样”" in feng.open(feng.fill_in(address).location)
     page = feng.open(address)
-    feng.submit(
-        page, address, status=303, owner_name="罗 耀 祥、何炳坤", due_on="2031-2-3", text="量路宽", problem="窄"
-    )
+    feng.submit(page, address, status=303, owner_name="罗 耀 祥 何炳坤", due_on="2031-2-3", text="量路宽", problem="窄")
     with in_db:
         stored = db.session.get(Task, task)
         assert (len(stored.owners), stored.text, stored.problem, stored.due_on.year) == (2, "量路宽", "窄", 2031)
@@ -194,6 +193,7 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     in_db(lambda: reopen(loaded(record), "漏记"))
     owners = in_db(lambda: [task["owner"] for task in content_of(loaded(record))["tasks"]])
     assert owners == ["温家兴"], "also when it is written anew"
+    assert "换过人" in feng.fill_in(f"/tasks/{key}/edit", status=422, owner_name="李丽华")
 
 
 def test_the_branch_is_told_when_the_owner_of_a_task_is_gone(visitor, in_db, given):

@@ -86,6 +86,11 @@ def test_what_hangs_on_no_item_of_a_meeting_held_for_criticism_is_withheld_too(v
     assert "不及时" in visitor("feng").open(f"/tasks/{task}/edit")
 
 
+def test_the_form_promises_few_readers_only_for_a_task_that_is_withheld(visitor, hold):
+    address, feng = f"/meetings/{hold(is_criticism=True, kinds=('members_meeting',))}/tasks/new", visitor("feng")
+    assert ["只给本支部" in feng.open(address + query) for query in ("?item=1", "")] == [True, False]
+
+
 def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, hold):
     key = hold()
     feng = visitor("feng")

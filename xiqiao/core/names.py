@@ -73,12 +73,12 @@ def _names_in(line: str) -> Iterator[str]:
     for part in re.split(r"[、，,;；/:：]|\s{2,}", re.sub(r"\s+(?=[(（])", "", line)):
         for fragment in (part, *re.split("[和与及](?=[^和与及(（])", part)):
             yield fragment
-            yield from _spaced(fragment)
+            yield from split_at_spaces(fragment)
 
 
-def _spaced(fragment: str) -> list[str]:
+def split_at_spaces(fragment: str) -> list[str]:
     """Split names at spaces, but join single characters: 罗 耀 祥 冯月好 are two people."""
-    return re.sub(r"(?<!\S)(\S)\s(?=\S(?!\S))", r"\1", fragment).split()
+    return re.sub(r"(?<!\S)(\S)\s+(?=\S(?!\S))", r"\1", fragment).split()
 
 
 def _with_note(name: str) -> tuple[str, str]:

@@ -30,9 +30,17 @@ from xiqiao.meetings.attendance_views import attendance_answer, save_marks
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.forms import PLACE_LENGTH, NeededToFinalise, form_values, kinds_field, whole_outline_in
-from xiqiao.meetings.minutes import add_item, may_add_items, move_item, remove_item, why_shared_fixed, write_item
+from xiqiao.meetings.minutes import (
+    add_item,
+    may_add_items,
+    move_item,
+    only_item,
+    remove_item,
+    why_shared_fixed,
+    write_item,
+)
 from xiqiao.meetings.models import MINUTES, AgendaItem, Meeting, Sitting, Task, refuse_settled
-from xiqiao.meetings.policy import has_criticism
+from xiqiao.meetings.policy import is_criticism_at
 from xiqiao.meetings.proposals import Proposals
 from xiqiao.meetings.queries import (
     EDITED_RELATIONS,
@@ -120,10 +128,10 @@ class TaskForm(EditForm):
     problem = text_field("整改：查出的问题", 300, hint="填了就列入整改清单")
 
     @classmethod
-    def with_hints(cls, *, is_criticism: bool, **form_arguments: Any) -> Self:
+    def with_hints(cls, meeting: Meeting, item: AgendaItem | None, **form_arguments: Any) -> Self:
         """Make the form. For a task from criticism, hints say who will be able to read each field."""
         form = cls(**form_arguments)
-        if is_criticism:
+        if is_criticism_at(meeting, item):
             form.text.description = ReadBy("上级也看得到这一句，不写批评的话和家事")
             form.problem.description = ReadByFew("填了就列入整改清单，只给本支部和党建办看")
         return form
@@ -207,7 +215,7 @@ def minutes_page(
         why_fixed=why_shared_fixed(siblings),
         guide_lines=guide_lines(meeting.sitting),
         siblings=siblings,
-        task_form=TaskForm.with_hints(is_criticism=has_criticism(meeting), formdata=None),
+        task_form=TaskForm.with_hints(meeting, only_item(meeting), formdata=None),
         is_minutes_page=True,
         **absences_context(meeting, absences),
     )
@@ -412,7 +420,7 @@ def answer_proposal(meeting_id: int, key: str) -> Response:
         redirect,
         meeting=meeting,
         facts=stored_facts_answer(meeting) if mention and isinstance(mention.fact, MeetingFacts) else None,
-        task_form=TaskForm.with_hints(is_criticism=has_criticism(meeting), formdata=None),
+        task_form=TaskForm.with_hints(meeting, only_item(meeting), formdata=None),
         is_minutes_page=True,
         **absences_context(meeting, absences_answer(meeting)),
     )

@@ -11,7 +11,7 @@ from xiqiao.calendar.models import Event, Kind, Part
 from xiqiao.calendar.policy import may_keep_event
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule, verdict
 from xiqiao.core.db import db
-from xiqiao.meetings.models import Meeting, Task
+from xiqiao.meetings.models import AgendaItem, Meeting, Task
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import all_units, is_inside, merged_into, successors_of
 
@@ -114,9 +114,14 @@ def has_criticism(meeting: Meeting) -> bool:
     return is_for_criticism(meeting.sitting.kinds) or any(item.is_criticism for item in meeting.sitting.items)
 
 
+def is_criticism_at(meeting: Meeting, item: AgendaItem | None) -> bool:
+    """Return whether a task given at this item, or at the meeting as a whole, comes from criticism."""
+    return item.is_criticism if item else is_for_criticism(meeting.sitting.kinds)
+
+
 def is_from_criticism(task: Task) -> bool:
     """Return whether the task comes from criticism, so that its words would reveal it."""
-    return task.item.is_criticism if task.item else is_for_criticism(task.meeting.sitting.kinds)
+    return is_criticism_at(task.meeting, task.item)
 
 
 @rule

@@ -13,6 +13,7 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, choices, text_field
 from xiqiao.core.filters import page_number
 from xiqiao.core.forms import EditForm, Form, ask
@@ -21,9 +22,9 @@ from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, is_target, page, part, say, swap_into
 from xiqiao.core.paging import first_rows
 from xiqiao.meetings.documents.workbooks import ROWS_MOST, TASK_HEADERS, list_download, read_for_workbook, task_cells
+from xiqiao.meetings.minutes import only_item
 from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
-from xiqiao.meetings.policy import has_criticism, is_from_criticism
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.tasks import (
     WHOLE_TASK,
@@ -156,7 +157,6 @@ def show(task_id: int) -> Response:
 
 def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = None) -> Response:
     """Show a task. Pass a `target_form` that was refused to show its errors."""
-    days_late = working_days_late(task, today(), known_days())
     if target_form is None and may("keep_task", task):
         target_form = TargetForm.for_task(task)
     status = max(form.status, target_form.status if target_form else 200)
@@ -165,7 +165,7 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
         status,
         task=task,
         form=form,
-        days_late=days_late,
+        days_late=working_days_late(task, today(), known_days()),
         today=today(),
         target_form=target_form,
         target_link=target_link(task, current_user),
@@ -190,6 +190,8 @@ def follow_up(task_id: int, how: str) -> Response:
             close_task(task, form.text.data, done_on=form.done_on.data, by=current_user, at=now())
         elif how == "reopening":
             reopen_task(task, form.text.data, by=current_user, at=now())
+        elif form.done_on.data:
+            raise RuleBroken("办好了的请按“办结”；只登记进展的，这里不填。", "done_on")
         elif form.due_on.data is None:
             note_progress(task, form.text.data, by=current_user, at=now())
         else:
@@ -207,10 +209,7 @@ def follow_up(task_id: int, how: str) -> Response:
 @tasks.route("/tasks/<int:task_id>/owner", methods=["GET", "POST"])
 def hand_on(task_id: int) -> Response:
     """Give a task to other people. They can then read its criticism, so only a reader of criticism may do this."""
-    task = visible_task(task_id)
-    require("keep_task", task)
-    if is_withheld(task):
-        require("read_criticism", task.meeting)
+    task = readable_task(task_id, "keep_task")
     form = HandOnForm()
 
     def action() -> str:
@@ -254,16 +253,14 @@ def requested_item(meeting: Meeting) -> AgendaItem | None:
 def give(meeting_id: int) -> Response:
     """Add a task to a record, for the item `?item=` or for the whole meeting."""
     meeting = kept_meeting(meeting_id)
-    form = TaskForm.with_hints(is_criticism=has_criticism(meeting))
     if request.method != "POST":
         refuse_settled(meeting)
     item = requested_item(meeting)
+    form = TaskForm.with_hints(meeting, item)
     if form.accepts(lambda: give_task(meeting, item, form.task(), by=current_user, at=now())):
         say("任务已交办。")
         warn_of_unknown_names(form.action_result)
-        return _back_to_record(
-            meeting, TaskForm.with_hints(is_criticism=has_criticism(meeting), formdata=None), is_given=True
-        )
+        return _back_to_record(meeting, TaskForm.with_hints(meeting, only_item(meeting), formdata=None), is_given=True)
     meeting = kept_meeting(meeting_id)
     if is_target("tasks"):
         return _back_to_record(meeting, form)
@@ -294,9 +291,10 @@ def warn_of_unknown_names(task: Task) -> None:
         say(f"名册上没有对上“{'、'.join(names)}”，不会出现在本人的工作台。写错了的可以更正。", "warning")
 
 
-def correctable_task(task_id: int) -> Task:
+def readable_task(task_id: int, rule: str) -> Task:
+    """Return the task if the current person passes this authority rule and may read all of it; else abort."""
     task = visible_task(task_id)
-    require("correct_task", task)
+    require(rule, task)
     if is_withheld(task):
         require("read_criticism", task.meeting)
     return task
@@ -305,20 +303,20 @@ def correctable_task(task_id: int) -> Task:
 @tasks.route("/tasks/<int:task_id>/edit", methods=["GET", "POST"])
 def correct(task_id: int) -> Response:
     """Correct a task while its record is open."""
-    task = correctable_task(task_id)
-    form = TaskForm.with_hints(is_criticism=is_from_criticism(task), obj=task)
+    task = readable_task(task_id, "correct_task")
+    form = TaskForm.with_hints(task.meeting, task.item, obj=task)
     meeting_id = task.meeting_id
     if form.accepts(lambda: correct_task(task, form.task(), drawn_from=form.version.data, by=current_user), task):
         say("任务已更正。")
         warn_of_unknown_names(task)
         return go("minutes.edit", meeting_id=meeting_id, _anchor="tasks")
-    task = correctable_task(task_id)
+    task = readable_task(task_id, "correct_task")
     return page("meetings/give_task.html", form.status, meeting=task.meeting, task=task, form=form)
 
 
 @tasks.post("/tasks/<int:task_id>/withdrawal")
 def withdraw(task_id: int) -> Response:
-    task = correctable_task(task_id)
+    task = readable_task(task_id, "correct_task")
     meeting_id = task.meeting_id
     withdraw_task(task, by=current_user)
     say("任务已撤销。")

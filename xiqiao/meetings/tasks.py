@@ -20,6 +20,7 @@ from xiqiao.core.authority import Person, holds_any, may, person_here
 from xiqiao.core.clock import local
 from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.names import split_at_spaces
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, TaskNote, TaskOwner, refuse_settled
 from xiqiao.meetings.policy import is_from_criticism
@@ -113,8 +114,7 @@ def _logged_text(task: Task, text: str) -> str:
 def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | None, by: Person) -> None:
     """Link the task to a target, or unlink it. The task stays open. Raises Outdated."""
     task.check_version(drawn_from)
-    kind = target.kind if target else None
-    target_id = target.id if target else None
+    kind, target_id = (target.kind, target.id) if target else (None, None)
     if (kind, target_id) == (task.target_kind, task.target_id):
         return
     task.target_kind = kind
@@ -183,11 +183,14 @@ def correct_task(task: Task, entered_task: Task, *, drawn_from: int | None, by: 
     changes = changed_values(_logged_values(task), _logged_values(entered_task))
     if not changes:
         return
+    if not task.owners_before:
+        task.owners = _owners(task.meeting, entered_task.owner_name, task.owners)
+    elif entered_task.owner_name != task.owner_name:
+        raise RuleBroken("这项任务换过人，再换请用“改由别人办理”。", "owner_name")
     task.text = entered_task.text
     task.owner_name = entered_task.owner_name
     task.due_on = entered_task.due_on
     task.problem = entered_task.problem
-    task.owners = _owners(task.meeting, task.owner_name, task.owners)
     task.bump()
     if is_from_criticism(task):
         changes |= dict.fromkeys(changes.keys() & {"任务", "问题"}, (WITHHELD_TEXT, WITHHELD_TEXT))
@@ -245,13 +248,11 @@ def withdraw_task(task: Task, *, by: Person) -> None:
 
 
 def names_in(owner_name: str) -> list[str]:
-    """Split a list of names, such as 罗耀祥、冯月好. Spaces divide names too, but 李　明 is one person."""
-    names: list[str] = []
-    for part in re.split(r"[、，,;；/]", owner_name):
-        words = part.split()
-        is_spaced_name = {len(word) for word in words} == {1}
-        names += ["".join(words)] if is_spaced_name else words
-    return names
+    """Split a list of names, such as 罗耀祥、冯月好. Spaces divide names too, but 李　明 is one person.
+
+    A title after a space counts as a name, and `unknown_names` reports it.
+    """
+    return [name for part in re.split(r"[、，,;；/]", owner_name) for name in split_at_spaces(part)]
 
 
 def unknown_names(task: Task) -> list[str]:
