@@ -52,9 +52,9 @@ from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit, UnitKind
 
 HITS_PER_PAGE = 20
-_SOURCES = [*map(joinedload, (SearchPassage.item, SearchPassage.vote, SearchPassage.task, SearchPassage.note))]
+_SOURCES = SearchPassage.item, SearchPassage.vote, SearchPassage.task, SearchPassage.note
 #: Statements that load hits by id. They are built once, because a search runs after each typed word.
-PASSAGES = select(SearchPassage).where(SearchPassage.id.in_(KEYS)).options(*_SOURCES)
+PASSAGES = select(SearchPassage).where(SearchPassage.id.in_(KEYS)).options(*map(joinedload, _SOURCES))
 RECORDS = select(Meeting).where(Meeting.id.in_(KEYS)).options(*HEAD_RELATIONS)
 
 
@@ -145,11 +145,9 @@ def hits_of(
 
 def _newest(meetings_with_passages: Select[Meeting]) -> Rows:
     """Select the id of each passage and the id of one record that contains it, the newest first."""
-    passage_ids = meetings_with_passages.with_only_columns(SearchPassage.id, func.min(Meeting.id)).group_by(
-        SearchPassage.id
-    )
+    id_pairs = meetings_with_passages.with_only_columns(SearchPassage.id, func.min(Meeting.id))
     order = func.max(Meeting.day).desc(), SearchPassage.sitting_id.desc(), SearchPassage.id
-    return passage_ids.order_by(None).order_by(*order)
+    return id_pairs.group_by(SearchPassage.id).order_by(None).order_by(*order)
 
 
 def _load_hits(

@@ -212,19 +212,15 @@ def indexed_at_once() -> Iterator[None]:
 def index_sittings(connection: Connection, sitting_ids: Collection[int]) -> None:
     """Update the changed passages of these sittings."""
     for batch_ids in split_keys(sorted(sitting_ids), BATCH):
-        _index_batch(connection, batch_ids)
-
-
-def _index_batch(connection: Connection, sitting_ids: Collection[int]) -> None:
-    current = current_passages(connection, sitting_ids)
-    indexed = stored_passages(connection, sitting_ids)
-    outdated_ids = [stored.id for key, stored in indexed.items() if current.get(key) != stored.content]
-    if outdated_ids:
-        connection.execute(DELETE_PASSAGES, {"keys": outdated_ids})
-    for key, content in current.items():
-        if key not in indexed or indexed[key].content != content:
-            passage = {**key._asdict(), "is_criticism": content.is_criticism}
-            add_rows(connection, connection.execute(INSERT_PASSAGE, passage).scalar_one(), content.rows)
+        current = current_passages(connection, batch_ids)
+        indexed = stored_passages(connection, batch_ids)
+        outdated_ids = [stored.id for key, stored in indexed.items() if current.get(key) != stored.content]
+        if outdated_ids:
+            connection.execute(DELETE_PASSAGES, {"keys": outdated_ids})
+        for key, content in current.items():
+            if key not in indexed or indexed[key].content != content:
+                passage = {**key._asdict(), "is_criticism": content.is_criticism}
+                add_rows(connection, connection.execute(INSERT_PASSAGE, passage).scalar_one(), content.rows)
 
 
 def add_rows(connection: Connection, passage_id: int, rows: Iterable[str]) -> None:

@@ -92,12 +92,10 @@ def terms_of(search_text: str) -> list[SearchTerm]:
 
 
 def _term_of(runs: Sequence[str]) -> SearchTerm:
-    *earlier_runs, last_run = runs
-    term_tokens = [token for run in earlier_runs for token in _tokens_of(run)]
-    if last_run.isascii() or len(last_run) == 1:
-        term_tokens += _tokens_of(last_run)
-    else:  # drop the trailing single-character token: the index has it only where a run ends
-        term_tokens += _tokens_of(last_run)[:-1]
+    term_tokens = [token for run in runs for token in _tokens_of(run)]
+    last_run = runs[-1]
     is_prefix = len(last_run) == 1 and not last_run.isascii()
+    if not is_prefix and not last_run.isascii():
+        term_tokens.pop()  # the index has the trailing single character only where a run ends
     pattern = r"[\W_]*".join(rf"(?<![a-z0-9]){run}(?![a-z0-9])" if run.isascii() else run for run in runs)
     return SearchTerm(tuple(term_tokens), is_prefix=is_prefix, pattern=re.compile(pattern))

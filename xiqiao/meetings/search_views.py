@@ -10,7 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import page
 from xiqiao.meetings.queries import visible_meetings, without_void
 from xiqiao.meetings.search import hits_of
-from xiqiao.meetings.search_terms import SearchTerm, terms_of
+from xiqiao.meetings.search_terms import terms_of
 from xiqiao.meetings.views import RecordFilter
 
 
@@ -28,7 +28,7 @@ def index() -> Response:
     """Show the passages with all terms; void records only if the filter asks for them."""
     require("list_meetings")
     form = RecordSearchForm.read()
-    terms = list[SearchTerm]()
+    terms = []
     status = 200
     try:
         terms = terms_of(form.words.data or "")

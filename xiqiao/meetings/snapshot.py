@@ -42,6 +42,7 @@ IN_THE_ROOM = Presence.PRESENT.label
 UNEXCUSED = AbsenceReason.UNEXCUSED.label
 FULL_MEMBER = RollStanding.FULL.label
 PROBATIONARY_MEMBER = RollStanding.PROBATIONARY.label
+#: Labels by column. Their keys are also the columns that are frozen.
 FIGURE_LABELS = {
     "expected": "应到", "present": "实到", "entitled": "应到会有表决权", "entitled_present": "实到会有表决权",
 }  # fmt: skip
@@ -99,7 +100,8 @@ def content_of(meeting: Meeting) -> Content:
         "chair": {"id": meeting.chair_id, "name": meeting.chair_name},
         "recorder": {"id": meeting.recorder_id, "name": meeting.recorder_name},
         "observers": [line.strip() for line in sitting.observers.splitlines() if line.strip()],
-        "figures": _figures(meeting),
+        # A record that is kept elsewhere has typed figures instead of a roll.
+        "figures": _columns(counts(meeting.roll) if meeting.is_kept_here else meeting, FIGURE_LABELS),
         "roll": [_roll_line(line) for line in meeting.roll],
         "agenda": [_item(item, meeting) for item in sitting.items if item.is_written or not item.followed],
         "votes": [_vote(vote) for vote in meeting.votes],
@@ -134,11 +136,6 @@ def _columns(row: Any, names: Iterable[str]) -> Content:
 def _moment(value: datetime | None) -> str | None:
     """Return the local time with its offset, to the minute."""
     return local(value).isoformat(timespec="minutes") if value else None
-
-
-def _figures(meeting: Meeting) -> Content:
-    """Return the figures, counted from the roll or typed for a record that is kept elsewhere."""
-    return _columns(counts(meeting.roll) if meeting.is_kept_here else meeting, FIGURE_LABELS)
 
 
 def _file(record_file: RecordFile) -> Content:

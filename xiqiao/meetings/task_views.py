@@ -221,7 +221,7 @@ def hand_on(task_id: int) -> Response:
     return ask(
         form,
         action,
-        done=lambda message: message,
+        done=str,
         back=(url_for("task.show", task_id=task_id), "返回"),
         heading="改由别人办理",
         intro=f"{task.text}。现在由{task.owner_name}办理；会议记录不用重新打开，上面的名字不变。",

@@ -315,7 +315,7 @@ def reopen_task(task: Task, reason: str, *, by: Person | None, at: datetime) -> 
     record("task.reopened", by=by, about=_logged_task(task), reason=_logged_text(task, reason))
 
 
-def put_off_task(task: Task, due_on: date | None, reason: str, *, by: Person | None, at: datetime) -> None:
+def put_off_task(task: Task, due_on: date, reason: str, *, by: Person | None, at: datetime) -> None:
     """Change the due date (延期), also when the record is final. Raises RuleBroken."""
     _refuse_closed(task)
     _refuse_due_before_meeting(task.meeting, due_on)

@@ -54,10 +54,8 @@ bp.add_app_template_filter(retention_of)
 def submit(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     transitions.ask_confirmation(meeting, by=current_user, at=now())
-    if can_chair_sign_in(meeting):
-        say(f"已提交，请{meeting.chair_name}登录确认；不用电脑的，可以在打印件上签字后登记。")
-    else:
-        say("已提交。")
+    invitation = f"已提交，请{meeting.chair_name}登录确认；不用电脑的，可以在打印件上签字后登记。"
+    say(invitation if can_chair_sign_in(meeting) else "已提交。")
     return go("meeting.show", meeting_id=meeting_id)
 
 
@@ -202,7 +200,7 @@ def version(meeting_id: int, number: int) -> Response:
     frozen = frozen_version(meeting, number)
     content = content_in(frozen)
     record = Record(readable_content(content, meeting))
-    shows_files = bool(record.files) and bool(may("read_criticism", meeting) or not has_restricted_files(content))
+    shows_files = record.files and (may("read_criticism", meeting) or not has_restricted_files(content))
     return page(
         "meetings/version.html",
         meeting=meeting,

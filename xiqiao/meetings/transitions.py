@@ -235,6 +235,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
         if task.closed_on is None:
             end_task(task, "会议记录作废，不再办理。", by=by, at=at)
             task.is_void = True
+    # Its tasks leave the agendas of later meetings, and `restore` does not put them back.
     db.session.execute(delete(item_to_task).where(item_to_task.c.task_id.in_([task.id for task in meeting.tasks])))
     record("meeting.voided", by=by, about=meeting, reason=reason)
 
