@@ -34,7 +34,7 @@ def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_ite
     assert "审议&lt;b&gt;<mark>党费</mark>&lt;/b&gt;收缴情况，<mark>ＡＥＤ</mark>已到位" in page
     assert 'href="/meetings/1#said-' in page
     assert "议题：事项" in page
-    assert "东一" in page
+    assert "<p>东一，" in page
     for words, status in (
         ("党" * 60, 200),
         ("党" * 61, 422),
@@ -83,6 +83,7 @@ def test_how_far_a_task_has_come_leads_to_the_task_and_a_vote_to_its_place(visit
     assert f'href="/tasks/{key}"' in page
     assert "任务进展：把路量好" in page
     assert "<mark>余下二百米</mark>" in page
+    assert 'href="/meetings/1#tasks"' in feng.open(address(words="把路量好"))
     assert 'href="/meetings/1#vote-1"' in feng.open(address(words="青石板"))
     apart = feng.open(address(words="青石板 余下二百米"))
     assert "没有一处同时写到这几个词" in apart

@@ -16,6 +16,7 @@ from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.text import day
 from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.settings import TASKS_AHEAD
 from xiqiao.meetings.snapshot import content_of
@@ -61,6 +62,7 @@ def test_a_task_stands_on_the_desk_of_its_owner_alone_a_week_before_its_day(visi
         (date(2026, 9, 30), date(2026, 10, 1), 0),  # 国庆: no working day has passed
         (date(2026, 9, 30), date(2026, 10, 8), 1),
         (date(2026, 3, 6), date(2026, 3, 9), 1),  # over a weekend
+        (date(2026, 3, 13), date(2026, 3, 9), 0),  # not yet due
         (None, date(2026, 3, 9), 0),
     ],
 )
@@ -80,12 +82,12 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
     assert "请写明情况" in feng.submit(page, f"/tasks/{given}/notes", status=422, text="")
     feng.post(f"/tasks/{given}/closing", status=303, text="路已量好", done_on=str(HELD))
     page = feng.open(f"/tasks/{given}")
-    assert "路已量好" in page
     for how, more in (("closing", {}), ("notes", {}), ("notes", {"due_on": "明天"}), ("owner", {"owner_name": "甲"})):
         assert "已经办结" in feng.post(f"/tasks/{given}/{how}", status=422, text="又", reason="又", **more), how
     feng.submit(page, f"/tasks/{given}/reopening", status=303, text="量错了")
     shown = feng.open(f"/tasks/{given}")
     assert "办结结果：路已量好\n重开：量错了" in shown
+    assert in_db(lambda: one(Task).closing_note) == ""
     feng.post(f"/tasks/{given}/closing", status=303, done_on=str(today()))
     assert in_db(lambda: db.session.get(Task, given).version) == 4
 
@@ -116,7 +118,7 @@ def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next
     assert "期限不能早于会议的日期" in refused.html
     feng.fill_in(f"/tasks/{given}", notes, text="下雨没干成", due_on=str(due))
     assert in_db(lambda: (one(Task).due_on, one(Task).version)) == (due, 2)
-    assert "：下雨没干成" in feng.open(f"/tasks/{given}")
+    assert f"期限从{day(HELD + timedelta(days=5))}改为{day(due)}：下雨没干成" in feng.open(f"/tasks/{given}")
     answer = feng.fill_in(f"/meetings/{later}/minutes", f"/tasks/{given}/closing")
     assert answer.location.startswith(f"/meetings/{later}/minutes")
     assert in_db(lambda: db.session.get(Task, given).closed_on) == held

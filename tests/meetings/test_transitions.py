@@ -20,7 +20,7 @@ from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, 
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.records import record_of
-from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged
+from xiqiao.meetings.snapshot import FIGURE_LABELS, content_in, content_of, is_unchanged
 from xiqiao.meetings.tasks import correct_task, end_task, reopen_task, withdraw_task
 from xiqiao.meetings.transitions import archive, finalise_entered
 from xiqiao.meetings.votes.deciding import take_vote
@@ -45,8 +45,7 @@ def test_what_the_form_asks_for_must_be_there_before_anybody_is_asked_to_confirm
     for action in (ask_confirmation, confirm, usual(finalise_entered)):
         with pytest.raises(RuleBroken, match=words):
             action(meeting)
-    assert meeting.state is MeetingState.DRAFT
-    assert meeting.versions == []
+    assert (meeting.state, meeting.versions) == (MeetingState.DRAFT, [])
 
 
 def first_expected(meeting):
@@ -69,9 +68,9 @@ def test_finalising_counts_the_people_and_freezes_what_is_written(context):
     version = newest(meeting)
     assert is_unchanged(version)
     content = content_in(version)
-    assert content["figures"]["present"] == meeting.present
+    assert content["figures"] == {name: getattr(meeting, name) for name in FIGURE_LABELS}
     assert content["agenda"][-1]["decision"] == "同意修缮方案，十二月动工。"
-    assert content["confirmation"]["how"] == "主持人确认"
+    assert (content["confirmation"]["how"], content["confirmation"]["signed_on"]) == ("主持人确认", None)
     assert (content["chair"]["name"], content["recorder"]["name"], content["number"]) == ("温家兴", "冯月好", 1)
     assert [(line["absence"], line["note"]) for line in content["roll"] if line["absence"]] == [("因病", "住院")] * 2
 
@@ -98,7 +97,7 @@ def test_each_step_has_its_state_and_its_time_and_is_a_new_version_of_the_record
     refused(correct_task, "已定稿", task, task, drawn_from=task.version, by=None)
     for step, *reason in ((usual(archive),), (reopen, "漏记"), (ask_confirmation,), (void, "重复")):
         step(meeting, *reason)
-    assert meeting.version == version + 5
+    assert (meeting.version, meeting.finalised_at, newest(meeting).reopen_reason) == (version + 5, None, "漏记")
     refused(usual(reopen_task), "已经作废", task, "再办")
 
 
