@@ -20,10 +20,11 @@ from xiqiao.appraisal.rounds.lifecycle import advance, plan_round
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.entry_points import points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
+from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SheetState
 from xiqiao.core.clock import now, today

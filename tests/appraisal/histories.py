@@ -15,8 +15,10 @@ from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind, Objection, ObjectionState
 from xiqiao.appraisal.results.objections import ObjectionFacts, answer_objection, receive_objection
 from xiqiao.appraisal.results.published import unpublished_stars
-from xiqiao.appraisal.results.review import decide_star, lines_of, possible_stars, record_votes, tied_groups
+from xiqiao.appraisal.results.result_lines import lines_of
+from xiqiao.appraisal.results.review import decide_star, possible_stars
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, step_to_sign
+from xiqiao.appraisal.results.ties import record_votes, tied_groups
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal

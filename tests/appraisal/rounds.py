@@ -23,10 +23,12 @@ from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.appraisal.rubrics.data_sources import DataSource, register_data_source
-from xiqiao.appraisal.rubrics.drafts import DraftLine, RubricDraft, make_rubric, store_draft
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, store_draft
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale, SurveyAnswer, Tier
 from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
+from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.models import ScoreSheet

@@ -4,7 +4,7 @@ from dataclasses import replace
 from decimal import Decimal
 
 from tests.appraisal.rounds import table_read
-from xiqiao.appraisal.rubrics.drafts import DraftLine
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT, Category
 

@@ -7,9 +7,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.appraisal.rounds import TIERS
-from xiqiao.appraisal.rubrics.drafts import DraftLine, indicator_of
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
 from xiqiao.appraisal.rubrics.indicators import Scale, SurveyAnswer
+from xiqiao.appraisal.rubrics.versions import indicator_of
 from xiqiao.appraisal.sheets.cards import IndicatorCard, choices_of, suggested_reasons, survey_doubt
 from xiqiao.appraisal.sheets.marks import MarkEntry
 

@@ -9,17 +9,12 @@ from flask import request
 from tests.appraisal.rounds import LINES, rubric_made
 from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form, with_points
 from xiqiao.appraisal.rubrics.comparison import difference
-from xiqiao.appraisal.rubrics.drafts import (
-    RubricDraft,
-    category_of,
-    indicator_of,
-    lines_of,
-    table_faults,
-    table_warnings,
-)
+from xiqiao.appraisal.rubrics.draft_lines import lines_of
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.rubrics.versions import indicator_of, table_faults, table_warnings
 from xiqiao.config import ROOT
 from xiqiao.core.forms import Form
 

@@ -42,9 +42,10 @@ from xiqiao.appraisal.rounds.table_corrections import (
     last_reworded_round,
     why_not_change_figures,
 )
-from xiqiao.appraisal.rubrics.drafts import DraftLine, make_rubric, table_warnings
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import Scale
 from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.rubrics.versions import make_rubric, table_warnings
 from xiqiao.appraisal.sheets.queries import shared_marks
 from xiqiao.appraisal.sheets.shared_marks import collect_mark, correct_mark
 from xiqiao.appraisal.stations import admit_places, enter_station, move_station

@@ -23,8 +23,9 @@ from xiqiao.appraisal.results.objections import (
 from xiqiao.appraisal.results.queries import has_correction
 from xiqiao.appraisal.results.second_looks import returned_sheets
 from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.rubrics.drafts import DraftLine, indicator_of
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
+from xiqiao.appraisal.rubrics.versions import indicator_of
 from xiqiao.appraisal.sheets.queries import submitted_sheets
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.audit.models import Entry

@@ -17,7 +17,8 @@ from xiqiao.appraisal.results.computation import recompute, valid_set
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.published import amendments_of
 from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, outdated_condition, why_outdated
-from xiqiao.appraisal.results.review import decide_as_computed, decide_star, record_votes
+from xiqiao.appraisal.results.review import decide_as_computed, decide_star
+from xiqiao.appraisal.results.ties import record_votes
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.queries import submitted_sheets
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening

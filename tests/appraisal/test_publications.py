@@ -35,8 +35,9 @@ from xiqiao.appraisal.results.models import AdjustmentKind, Objection, Objection
 from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication, published_notice_end
+from xiqiao.appraisal.results.result_lines import decided_stars
 from xiqiao.appraisal.results.result_papers import certificates_document
-from xiqiao.appraisal.results.review import decide_star, decided_stars
+from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.station_star import explained_star
 from xiqiao.appraisal.results.summary import summary_document, summary_workbook
 from xiqiao.appraisal.rounds.lifecycle import advance

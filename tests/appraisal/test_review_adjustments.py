@@ -9,7 +9,7 @@ from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjus
 from xiqiao.appraisal.results.computation import compute_results, valid_set
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.drafts import DraftLine
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 
 ADJUSTMENT_KINDS = (

@@ -10,7 +10,9 @@ from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import changes_between, recompute
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
-from xiqiao.appraisal.results.review import decide_as_computed, decide_star, lines_of, record_votes, tied_groups
+from xiqiao.appraisal.results.result_lines import lines_of
+from xiqiao.appraisal.results.review import decide_as_computed, decide_star
+from xiqiao.appraisal.results.ties import record_votes, tied_groups
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.rules import Tie, TieStep
 from xiqiao.appraisal.rounds.stages import Stage

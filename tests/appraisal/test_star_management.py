@@ -12,8 +12,9 @@ from xiqiao.appraisal import star_views as star_management
 from xiqiao.appraisal.models import ChangeKind, Station
 from xiqiao.appraisal.results.signed_lists import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
+from xiqiao.appraisal.star_changes import change_star, confirm_change, present_record
 from xiqiao.appraisal.star_record import last_day
-from xiqiao.appraisal.stars import change_star, confirm_change, present_record, present_records, reminder_counts
+from xiqiao.appraisal.stars import present_records, reminder_counts
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.clock import now, today
 from xiqiao.resources.models import Place

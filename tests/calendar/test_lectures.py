@@ -9,10 +9,10 @@ from tests.calendar.answers import excuse
 from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, published, week_without_holiday
 from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
+from xiqiao.calendar.bookings import CLASHES_SHOWN
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.lectures import ask_lecturer, decline_lecture
 from xiqiao.calendar.models import EventState, Layer
-from xiqiao.calendar.queries import CLASHES_SHOWN
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.replies import excuse_of_lecturer
 from xiqiao.calendar.series import new_series

@@ -5,8 +5,9 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import delete
 
+from xiqiao.calendar.catalogue import kind_of, usual_theme
 from xiqiao.calendar.models import Event
-from xiqiao.calendar.queries import kind_of, place_called, usual_theme
+from xiqiao.calendar.queries import place_called
 from xiqiao.calendar.search import events_found
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

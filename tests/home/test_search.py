@@ -7,8 +7,8 @@ from tests.appraisal.rounds import planned
 from tests.calendar.conftest import loaded as loaded_event
 from tests.meetings.conftest import task_given
 from tests.turns import by_turns
+from xiqiao.calendar.catalogue import kind_of
 from xiqiao.calendar.models import OUTREACH, Audience, EventState
-from xiqiao.calendar.queries import kind_of
 from xiqiao.core.db import db
 from xiqiao.core.search import Hit, parameters, search
 from xiqiao.core.transactions import reading

@@ -14,12 +14,12 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports import staging
+from xiqiao.imports.batch_files import folder, sheets_path, sweep_sheets
 from xiqiao.imports.batches import confirm, discard, discard_old, receive
 from xiqiao.imports.importers import Action, RowOutcome, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.preview import lines_of
 from xiqiao.imports.settings import KEPT_DAYS
-from xiqiao.imports.staging import folder, sheets_path, sweep_sheets
 from xiqiao.members.fact_changes import facts_of
 from xiqiao.members.models import Standing
 

@@ -6,8 +6,8 @@ from xiqiao.accounts.importer import AccountsImporter
 from xiqiao.appraisal.importers import StationsImporter
 from xiqiao.calendar.importer import EventsImporter
 from xiqiao.imports.headings import SECTIONS
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.tables import read_workbook
-from xiqiao.imports.workbook import RawSheet
 from xiqiao.matters.importer import ProjectsImporter
 from xiqiao.meetings.register_import import RegisterImporter
 from xiqiao.members.import_posts import PostsImporter

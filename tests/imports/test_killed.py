@@ -17,10 +17,10 @@ from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports import batches, staging
+from xiqiao.imports.batch_files import folder
 from xiqiao.imports.batches import confirm, receive
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
-from xiqiao.imports.staging import folder
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.models import Fact, Member
 

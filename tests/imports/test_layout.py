@@ -8,9 +8,9 @@ from sqlalchemy import select
 from tests.imports.books import HE, HEAD, LU, across, book
 from tests.imports.staged import open_questions, staged_rows
 from xiqiao.core.db import db
+from xiqiao.imports.batch_files import sheets_path
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import StagedRow
-from xiqiao.imports.staging import sheets_path
 
 
 @pytest.mark.parametrize(

@@ -12,10 +12,10 @@ from tests.imports.conftest import import_all, member
 from tests.imports.staged import reasons, staged_rows
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.imports.batch_files import sheets_path
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action
 from xiqiao.imports.preview import count_groups
-from xiqiao.imports.staging import sheets_path
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS, LEAVE_OUT
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit

@@ -6,10 +6,10 @@ from sqlalchemy import select
 from tests.imports.books import book
 from tests.imports.staged import open_questions, staged_rows
 from xiqiao.core.db import db
+from xiqiao.imports.batch_files import sheets_path
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import StagedRow
 from xiqiao.imports.rows import FindingLevel
-from xiqiao.imports.staging import sheets_path
 
 
 def read(take_in, kind, rows, *merged, sheet="Sheet1"):

@@ -5,10 +5,10 @@ from pathlib import Path
 
 from xiqiao.calendar.importer import EventsImporter
 from xiqiao.imports.names import remove_remarks
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.row_states import ENDED, STATE, find_end_words, is_invalid_state
 from xiqiao.imports.rows import Row
 from xiqiao.imports.tables import read_workbook
-from xiqiao.imports.workbook import RawSheet
 
 OF = {
     "members": {"of_people": True},

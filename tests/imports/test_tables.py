@@ -5,9 +5,10 @@ from openpyxl.styles import Font
 
 from tests.imports.books import HE, HEAD, LU, book, on_disk
 from xiqiao.imports import sheet_table, unpacking
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.rows import FindingLevel
 from xiqiao.imports.tables import read_workbook
-from xiqiao.imports.workbook import RawSheet, unpack
+from xiqiao.imports.workbook import unpack
 from xiqiao.members.importer import MembersImporter
 
 COLUMNS = MembersImporter.columns

@@ -9,8 +9,8 @@ from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import StagedRow
 from xiqiao.imports.tables import read_workbook
+from xiqiao.imports.text_sheets import text_sheet
 from xiqiao.imports.titles import month_in, title_of_former_members
-from xiqiao.imports.workbook import text_sheet
 
 HEAD = ["时间", "地点", "主持人", "会议类型", "议题", "参会人员"]
 ROWS = [

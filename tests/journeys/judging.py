@@ -17,7 +17,7 @@ from xiqiao.appraisal.models import Judge
 from xiqiao.appraisal.rounds.models import RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.drafts import DraftLine
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, SurveyAnswer, Tier
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import begin_sheet

@@ -18,7 +18,7 @@ from tests.journeys.judging import calm, deduct, line, marks_of, prepare, tap, t
 from tests.journeys.test_phone_upload import photograph
 from xiqiao.accounts.authentication import set_password
 from xiqiao.appraisal.models import Station
-from xiqiao.appraisal.rubrics.drafts import DraftLine
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SheetState
 from xiqiao.core.clock import now

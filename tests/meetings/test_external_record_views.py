@@ -9,8 +9,8 @@ from tests.cast import account, one, unit
 from tests.meetings.conftest import at, kinds_of, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final
 from xiqiao.accounts.grant_queries import with_grants
+from xiqiao.calendar.catalogue import default_title
 from xiqiao.calendar.models import Kind
-from xiqiao.calendar.queries import default_title
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.creation import Outline

@@ -15,8 +15,9 @@ from tests.imports.hostile import cpu, hostile
 from tests.turns import turn
 from tests.visitor import Visitor
 from xiqiao.core.db import db
+from xiqiao.imports.batch_files import folder
 from xiqiao.imports.models import Batch, BatchState
-from xiqiao.imports.staging import folder, read_batch
+from xiqiao.imports.staging import read_batch
 
 #: In CPU: on a busy machine the clock is no measure. The dearest refusal takes four; a file that has us compute for as
 #: long as it likes takes more than any machine's difference.

@@ -18,10 +18,10 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.demo.township import invent
+from xiqiao.imports.batch_files import folder
 from xiqiao.imports.batches import confirm, receive
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
-from xiqiao.imports.staging import folder
 from xiqiao.jobs.models import Job
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.models import Fact, Member

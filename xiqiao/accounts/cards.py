@@ -9,10 +9,11 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, String, select
 from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import record
-from xiqiao.core.authority import Person, outward_url
+from xiqiao.core.authority import Person
 from xiqiao.core.db import Model, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import code_for, id_in, is_proved, new_nonce
+from xiqiao.core.outward import outward_url
 from xiqiao.core.text import shortened
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.queries import members_of

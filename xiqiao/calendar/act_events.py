@@ -14,6 +14,7 @@ from sqlalchemy import exists, inspect
 from xiqiao.audit.record import record
 from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, Act, ActEvent, ActKind
 from xiqiao.calendar.act_words import OWN_HALL
+from xiqiao.calendar.bookings import events_with
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import (
     cancel_event,
@@ -28,7 +29,7 @@ from xiqiao.calendar.event_actions import (
 )
 from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times, unavailable_resources
 from xiqiao.calendar.models import Audience, Change, Event, EventState
-from xiqiao.calendar.queries import events_with, hall_of
+from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.replies import promote
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.core.authority import Person

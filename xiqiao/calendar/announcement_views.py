@@ -14,7 +14,8 @@ from xiqiao.calendar.queries import changes_of, read_event
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.calendar.views import day_or_404, owner_text
-from xiqiao.core.authority import outward_url, require
+from xiqiao.core.authority import require
+from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import page
 from xiqiao.core.word import word_of
 from xiqiao.imports.downloads import as_download

@@ -10,8 +10,8 @@ from wtforms.validators import NumberRange, Optional
 
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
+from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.forms import options_of
-from xiqiao.calendar.queries import themes
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import holds_any
 from xiqiao.core.db import LARGEST_ID

@@ -8,6 +8,7 @@ from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 
 from xiqiao.calendar import event_actions as actions
+from xiqiao.calendar.bookings import bookings_of, clashes, coming_uses
 from xiqiao.calendar.date_format import near_day_text, short_day
 from xiqiao.calendar.day_fields import store_confirmed_day_off
 from xiqiao.calendar.day_picker import is_month_turned, picker_of
@@ -29,16 +30,7 @@ from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.photographs import photographs_of
-from xiqiao.calendar.queries import (
-    bookings_of,
-    changes_of,
-    clashes,
-    coming_uses,
-    editable_event,
-    planner_of,
-    read_event,
-    visible_event,
-)
+from xiqiao.calendar.queries import changes_of, editable_event, planner_of, read_event, visible_event
 from xiqiao.calendar.replies import excuse_of_lecturer, own_reply
 from xiqiao.calendar.reply_forms import AnswerForm
 from xiqiao.calendar.unit_choice import choice_of_unit, unit_to_plan_for

@@ -5,6 +5,7 @@ from flask_login import current_user
 from wtforms import SelectField
 
 from xiqiao.calendar.announcement_views import poster_url, published_event
+from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.feeds import (
     Feed,
     FeedKind,
@@ -19,14 +20,15 @@ from xiqiao.calendar.feeds import (
 )
 from xiqiao.calendar.ical import MEDIA_TYPE, render_event, render_feed, version_of
 from xiqiao.calendar.models import Theme
-from xiqiao.calendar.queries import themes, units_at
+from xiqiao.calendar.queries import units_at
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import outward, outward_url, require
+from xiqiao.core.authority import outward, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
+from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import digest_of
 

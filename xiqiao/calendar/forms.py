@@ -8,20 +8,12 @@ from flask_login import current_user
 from wtforms import BooleanField, HiddenField, IntegerField, SelectChoice, SelectField
 from wtforms.validators import Length, NumberRange, Optional
 
+from xiqiao.calendar.catalogue import default_title, kinds, kinds_by_ids, themes, usual_theme
 from xiqiao.calendar.date_format import DAWN
 from xiqiao.calendar.day_fields import PickedDayField, refuse_day_off, refuse_unlikely_year
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import LONGEST_TEACHING, Audience, Event, Theme
-from xiqiao.calendar.queries import (
-    FIRST_LEVEL,
-    default_title,
-    kinds,
-    kinds_by_ids,
-    place_called,
-    themes,
-    units_by_ids,
-    usual_theme,
-)
+from xiqiao.calendar.queries import FIRST_LEVEL, place_called, units_by_ids
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.core.clock import at_minute, today

@@ -14,11 +14,11 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.agenda_lines import Circle
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, is_outreach, lines
+from xiqiao.calendar.bookings import bookings
 from xiqiao.calendar.date_format import last_evening, time_text_on
 from xiqiao.calendar.day_signs import DaySign, signs_of
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, event_to_invitee
-from xiqiao.calendar.queries import bookings
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.calendar.working_days import days_between, is_working_day

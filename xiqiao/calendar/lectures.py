@@ -12,11 +12,13 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.models import HERE
 from xiqiao.audit.record import record
-from xiqiao.calendar import queries as calendar
+from xiqiao.calendar.bookings import bookings
+from xiqiao.calendar.catalogue import kind_of, themes
 from xiqiao.calendar.date_format import clock_text, event_time_text
 from xiqiao.calendar.event_actions import edit_event, plan_event, publish_event
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Audience, Event, EventState
+from xiqiao.calendar.queries import visible_events
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -38,12 +40,12 @@ def blank_lecture(unit: Unit | None, *, guest: str, starts_at: datetime, ends_at
     holder = unit or town()
     if holder is None or not (unit or guest):
         raise RuleBroken("请写明是哪个单位请的。", "guest")
-    themes = calendar.themes(local(starts_at).year) or calendar.themes()
+    active = themes(local(starts_at).year) or themes()
     return Plan(
         title="",
-        theme=next((theme for theme in themes if theme.sign == THEME_SIGN), themes[0]),
+        theme=next((theme for theme in active if theme.sign == THEME_SIGN), active[0]),
         unit=holder,
-        kinds=[calendar.kind_of("party_lecture")],
+        kinds=[kind_of("party_lecture")],
         guest=guest,
         audience=Audience.UNITS,
         audience_units=[] if guest else [holder],
@@ -82,7 +84,7 @@ def _refuse_unavailable_time(event: Event, by: Person, at: datetime) -> None:
     if event.starts_at <= at:
         raise RuleBroken(f"{day(event.starts_at)}{clock_text(event.starts_at)}已经过了，请约以后的时间。", "day")
     overlaps = (Event.starts_at < event.ends_at, Event.ends_at > event.starts_at, Event.id != event.id)
-    for booking, may_read in calendar.bookings(viewer_of(by), *overlaps, place_id=None, lecturer_id=event.lecturer_id):
+    for booking, may_read in bookings(viewer_of(by), *overlaps, place_id=None, lecturer_id=event.lecturer_id):
         if event.lecturer and (booking.asked_at or booking.state is not EventState.DRAFT):
             details = f"（{booking.unit.short_name}“{booking.title}”）" if may_read else ""
             refuse(
@@ -117,7 +119,7 @@ def accept_lecture(event: Event, *, by: Person, at: datetime) -> None:
 def lectures_from(since: date, viewer: Viewer) -> Select[Event]:
     """Select the events that have a lecturer or look for one."""
     is_lecture = or_(Event.lecturer_id.is_not(None), Event.asked_at.is_not(None))
-    lectures = calendar.visible_events(viewer).where(is_lecture, Event.last_day >= since)
+    lectures = visible_events(viewer).where(is_lecture, Event.last_day >= since)
     return lectures.options(joinedload(Event.unit), joinedload(Event.lecturer))
 
 

@@ -5,8 +5,8 @@ from flask_login import current_user
 from wtforms import BooleanField, IntegerField, RadioField, StringField
 from wtforms.validators import Length, NumberRange, Optional
 
+from xiqiao.calendar.catalogue import kinds, themes
 from xiqiao.calendar.models import Kind, Palette, Theme, Whose
-from xiqiao.calendar.queries import kinds, themes
 from xiqiao.calendar.themes import save_kind, save_theme
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today

@@ -18,11 +18,12 @@ from xiqiao.calendar.agenda_queries import (
     scopes_for,
 )
 from xiqiao.calendar.calendar_query import CalendarQuery, usual_scope
+from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.day_signs import WHOLE_WEEKS, signs_of
 from xiqiao.calendar.guides import guide_of
 from xiqiao.calendar.month_layout import month_sheet, month_size
 from xiqiao.calendar.photographs import photographs_in
-from xiqiao.calendar.queries import themes, units_at
+from xiqiao.calendar.queries import units_at
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for

@@ -1,10 +1,8 @@
 """Access to views: rules for signed-in people, and marks for views that need no sign-in.
 
 A rule returns whether a person may do something, or the reason why not. Views call `require`, templates `may`, both
-with the name of a rule. `core.app` refuses the response of a view that called no rule.
-
-Anonymous users may only use views that are marked `public`. 对外模式 (PUBLIC=1) is a second process for the open net.
-It serves only views that are marked `outward`, and nobody is signed in there. A test lists all of them.
+with the name of a rule. `core.app` refuses the response of a view that called no rule. Anonymous users may only use
+views that are marked `public` or `outward`.
 """
 
 import sys
@@ -12,7 +10,7 @@ from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar
 
-from flask import Flask, abort, current_app, g, request, url_for
+from flask import Flask, g
 from flask_login import current_user
 
 
@@ -144,12 +142,6 @@ def public(view: F) -> F:
     return view
 
 
-def outward(view: F) -> F:
-    """Mark a view that the open net may use. If not everybody may, the address has to contain a secret."""
-    view.is_outward = True  # type: ignore[attr-defined]  # functions carry attributes; mypy cannot see it
-    return public(view)
-
-
 def by_code(view: F) -> F:
     """Mark a view of the intranet that needs no sign-in, since its address contains a secret."""
     view.is_by_code = True  # type: ignore[attr-defined]  # as above
@@ -162,34 +154,13 @@ def serves_anonymous(app: Flask, endpoint: str | None) -> bool:
     return is_outward_endpoint(app, endpoint) or getattr(view, "is_by_code", False)
 
 
+def outward(view: F) -> F:
+    """Mark a view that the open net may use. If not everybody may, the address has to contain a secret."""
+    view.is_outward = True  # type: ignore[attr-defined]  # functions carry attributes; mypy cannot see it
+    return public(view)
+
+
 def is_outward_endpoint(app: Flask, endpoint: str | None) -> bool:
     """Return whether the open net may use the view; static files contain no data."""
     view = app.view_functions.get(endpoint or "")
     return endpoint == "static" or getattr(view, "is_outward", False)
-
-
-def outward_paths(app: Flask) -> list[str]:
-    """Return the paths that the public server answers."""
-    return sorted(route.rule for route in app.url_map.iter_rules() if is_outward_endpoint(app, route.endpoint))
-
-
-def init_outward(app: Flask) -> None:
-    """Answer 404 in 对外模式 for all other views. Call this before other functions are added to requests."""
-
-    @app.before_request
-    def only_outward() -> None:
-        if app.config["OUTWARD"] and not is_outward_endpoint(app, request.endpoint):
-            abort(404)
-
-    @app.context_processor
-    def outward_context() -> dict[str, Any]:
-        """Hide the links to sign-in and desk on pages for people without an account."""
-        return {"is_outward": app.config["OUTWARD"] or serves_anonymous(app, request.endpoint)}
-
-
-def outward_url(endpoint: str, **values: Any) -> str:
-    """Return an address for people outside: on the outward host, or on the intranet if there is none."""
-    base = str(current_app.config["PUBLIC_URL"])
-    if base:
-        return base.rstrip("/") + url_for(endpoint, **values)
-    return url_for(endpoint, _external=True, **values)

@@ -12,8 +12,8 @@ from typing import Any
 from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
+from xiqiao.calendar.catalogue import default_title
 from xiqiao.calendar.models import Kind
-from xiqiao.calendar.queries import default_title
 from xiqiao.core.clock import at_minute, local, start_of_day
 from xiqiao.core.db import db
 from xiqiao.demo.material import rows_of

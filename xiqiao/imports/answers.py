@@ -15,6 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.imports.day_cells import year_in
 from xiqiao.imports.importers import Importer
 from xiqiao.imports.models import Batch, BatchState
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.rows import ERROR, NOTE, WARNING, Row, RowFinding, Tables
 from xiqiao.imports.sentences import (
     IS_READ,
@@ -25,7 +26,6 @@ from xiqiao.imports.sentences import (
     FindingKind,
 )
 from xiqiao.imports.tables import read_workbook
-from xiqiao.imports.workbook import RawSheet
 
 #: Number of earlier batches that are searched.
 BATCHES_SEARCHED = 40

@@ -21,11 +21,12 @@ from xiqiao.core.db import db, reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.imports.answers import names_of_list
+from xiqiao.imports.batch_files import delete_files, folder, upload_path
 from xiqiao.imports.importers import WRITTEN, Action, Confirmed, Importer, RowOutcome, Write, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import Row
 from xiqiao.imports.settings import KEPT_DAYS
-from xiqiao.imports.staging import READ_JOB, compare_rows, delete_files, folder, refuse_unless, upload_path
+from xiqiao.imports.staging import READ_JOB, compare_rows, refuse_unless
 from xiqiao.imports.workbook import refuse_unsuitable_file
 from xiqiao.jobs.worker import queue_job
 

@@ -10,7 +10,7 @@ from openpyxl.utils import get_column_letter
 
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import HEADER_WITHIN, Header, HeaderMatcher, plain_header, spaceless
-from xiqiao.imports.workbook import RawSheet
+from xiqiao.imports.raw_sheets import RawSheet
 
 #: Answer to `header_question` for a sheet without a header.
 NO_HEADER_ROW = "0"

@@ -11,7 +11,7 @@ from xiqiao.imports.columns import HEADER_WITHIN, Header, HeaderMatcher, plain_h
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import forbidden_word
 from xiqiao.imports.layout import UnreadLayout, unread_layout
-from xiqiao.imports.workbook import RawSheet
+from xiqiao.imports.raw_sheets import RawSheet
 
 #: Least number of digits of an ID number.
 ID_DIGITS = 15

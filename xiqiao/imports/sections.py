@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import Column, Header, HeaderMatcher, spaceless
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.remarks import LONGEST_NAME
 from xiqiao.imports.row_states import ROW_STATE
-from xiqiao.imports.workbook import RawSheet
 
 #: First cells of rows that do not belong to the list: sums, signatures, remarks.
 SUM = r"(本页|本表|全[镇村部]|以上)?(合计|总计|小计|共计|总共|总人数|党员总数|累计|平均|Total|以上.{0,6}计)"

@@ -9,7 +9,7 @@ from xiqiao.imports.cells import shown_text
 from xiqiao.imports.columns import HEADER_WITHIN
 from xiqiao.imports.forms import AnswersForm
 from xiqiao.imports.headings import ColumnHeading
-from xiqiao.imports.workbook import RawSheet
+from xiqiao.imports.raw_sheets import RawSheet
 
 #: Limits of the grid: rows below the header, columns, and characters of a cell.
 ROWS_BELOW_HEADER = 4

@@ -21,14 +21,15 @@ from xiqiao.imports.columns import (
 )
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import LINE_NUMBER, ColumnHeading, Doubt, find_doubts, forbidden_word, heading_of
-from xiqiao.imports.layout import MONTH, UnreadLayout, unread_layout
+from xiqiao.imports.layout import UnreadLayout, unread_layout
+from xiqiao.imports.melting import MONTH
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.row_states import ROW_STATE
 from xiqiao.imports.rows import NOTE, WARNING, FindingLevel, Row, RowFinding
 from xiqiao.imports.sections import section_headings
 from xiqiao.imports.sentences import LONGEST_QUOTE, FindingKind
 from xiqiao.imports.titles import currency_unit_in, values_in_titles
 from xiqiao.imports.unpacking import ROWS_MOST
-from xiqiao.imports.workbook import RawSheet
 
 #: Header of a column with months.
 MONTH_HEADER = re.compile(r".*(?<!年)月份?")

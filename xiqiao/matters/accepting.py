@@ -6,8 +6,9 @@ from xiqiao.audit.record import record
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.actions import Edit, add_event, finish_step, open_copy, refuse_stale_edit, store_change
+from xiqiao.matters.holders import holder_at
 from xiqiao.matters.models import HAND, Matter, Step, is_provisional_title
-from xiqiao.matters.queries import holder_at, joined_into
+from xiqiao.matters.queries import joined_into
 from xiqiao.matters.steps import MatterEvent, rating_step, steps_now
 from xiqiao.matters.tasks import copy_title_to_tasks
 from xiqiao.organisation.models import Unit

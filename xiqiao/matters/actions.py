@@ -21,6 +21,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.matters.deadlines import answer_due_on, counted_day, days_given, deadline_of, next_deadline_start
+from xiqiao.matters.holders import successor_of, village_of, working_unit_name
 from xiqiao.matters.models import (
     NO_LIMIT,
     NOTHING,
@@ -35,7 +36,7 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.queries import ROW, successor_of, village_of, working_unit_name
+from xiqiao.matters.queries import ROW
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
 from xiqiao.matters.step_days import refuse_day, refuse_turn

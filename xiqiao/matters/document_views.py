@@ -8,9 +8,10 @@ from flask_login import current_user
 from sqlalchemy.orm import selectinload
 
 from xiqiao.audit.record import record_access
-from xiqiao.core.authority import outward_url, require
+from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.lookups import find_or_404, one_or_404
+from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import page
 from xiqiao.imports.downloads import as_download, papers_at, papers_page
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row

@@ -10,8 +10,8 @@ from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import day
 from xiqiao.matters.actions import Edit, finish_step, refuse_stale_edit, store_change, update_state
+from xiqiao.matters.holders import working_unit_name
 from xiqiao.matters.models import Matter, Step
-from xiqiao.matters.queries import working_unit_name
 from xiqiao.matters.settings import MEETING_FORMS
 from xiqiao.matters.step_days import refuse_day
 from xiqiao.matters.steps import is_vote

@@ -10,8 +10,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.fields import ReadBy, ReadByFew, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
-from xiqiao.matters import queries
 from xiqiao.matters.actions import begin_matter
+from xiqiao.matters.holders import village_of
 from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.projects import PROJECT_READERS
 from xiqiao.matters.reports import report_matter
@@ -104,7 +104,7 @@ def ask_text(
     if may_copy and not form.is_submitted():
         form.text.data = source_text
     if isinstance(form, SmallMatterForm):
-        village = queries.village_of(unit)
+        village = village_of(unit)
         form.text.description = ReadByFew(f"{village.short_name}和党建办看得到，不写和这件事无关的家事")
     if form.accepts(begin):
         return go_to_new_matter(form.action_result)

@@ -5,8 +5,8 @@ The docstrings of the rules are in Chinese, because users read them.
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS, serves
 from xiqiao.core.authority import No, Person, Verdict, by_roles, holds_any, rule
+from xiqiao.matters.holders import acting_unit, successor_of
 from xiqiao.matters.models import Matter
-from xiqiao.matters.queries import acting_unit, successor_of
 from xiqiao.organisation.models import Unit
 
 by_roles("list_matters", "打开办事，反映身边的小事，查看自己反映的：所有登录人员。")

@@ -23,9 +23,10 @@ from xiqiao.matters.actions import (
     update_state,
     write_step,
 )
+from xiqiao.matters.holders import working_unit_name
 from xiqiao.matters.models import MILESTONES, TEXT, Level, Matter, Skipping, Step, Track
 from xiqiao.matters.projects import LABELS, ProjectSheet, money, sheet_now, sheet_on
-from xiqiao.matters.queries import visible_matters, working_unit_name
+from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.steps import MatterEvent, is_milestone, next_step
 from xiqiao.organisation.models import Unit
 

@@ -17,8 +17,9 @@ from sqlalchemy.orm import selectinload
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import LARGEST_ID, Labelled, db
+from xiqiao.matters.holders import ids_in_village
 from xiqiao.matters.models import EVALUATION, MILESTONES, SELECTION, TEXT, Matter, Step, Track
-from xiqiao.matters.queries import ROW, ids_in_village, visible_matters
+from xiqiao.matters.queries import ROW, visible_matters
 from xiqiao.matters.steps import MatterEvent, is_milestone
 from xiqiao.organisation.models import Unit
 

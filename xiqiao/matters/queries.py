@@ -1,4 +1,4 @@
-"""Queries for matters, and for the units that handle them."""
+"""Queries for matters."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -6,17 +6,20 @@ from datetime import date
 from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, true
 from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload, selectinload
 
-from xiqiao.accounts.grant_queries import units_looked_after, units_with_staff
+from xiqiao.accounts.grant_queries import units_looked_after
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days, previous_working_day
 from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, once_a_transaction
+from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import built_once
 from xiqiao.matters.deadlines import Clock, Lamp
+from xiqiao.matters.holders import (
+    ids_in_village,
+)
 from xiqiao.matters.models import (
     ACCEPT,
     ANSWER,
@@ -31,8 +34,8 @@ from xiqiao.matters.models import (
 )
 from xiqiao.matters.settings import SOON_DAYS
 from xiqiao.meetings.models import Meeting
-from xiqiao.organisation.models import Unit, UnitKind, first_level_of
-from xiqiao.organisation.queries import all_units, handed_to, ids_inside, is_above, merged_into
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import handed_to, ids_inside, is_above, merged_into
 from xiqiao.rulebook.queries import in_force
 
 #: Loader options for a row of a list.
@@ -168,24 +171,6 @@ def was_accepted() -> ColumnElement[bool]:
     return exists().where(Step.matter_id == Matter.id, Step.entry == ACCEPT, Step.done_on.is_not(None))
 
 
-def successor_of(unit: Unit) -> Unit:
-    """Return the unit if it still exists; otherwise its successor, or its parent if it has no successor."""
-    while unit.ended_on is not None:
-        unit = db.session.get_one(Unit, unit.successor_id or unit.parent_id)
-    return unit
-
-
-def public_phone(unit: Unit) -> str:
-    """Return the public phone number of the unit, or else that of its village."""
-    return unit.phone or village_of(unit).phone
-
-
-def ids_in_village(branch: Unit | None) -> Select[int]:
-    """Select the ids of all units of the village of this branch."""
-    village = first_level_of(branch.path) if branch else ""
-    return ids_inside([village] if village else [])
-
-
 def public_decisions(branch: Unit | None) -> Select[Matter]:
     """Select the finished decisions of the village of this branch, the newest first. Their notices were public."""
     decisions = select(Matter).where(
@@ -194,33 +179,6 @@ def public_decisions(branch: Unit | None) -> Select[Matter]:
         Matter.unit_id.in_(ids_in_village(branch)),
     )
     return decisions.order_by(Matter.ended_on.desc(), Matter.id.desc())
-
-
-def holder_at(step: Step, matter: Matter) -> Unit:
-    """Return the unit that held the matter at this step, or its successor."""
-    return successor_of(db.session.get_one(Unit, step.unit_id)) if step.unit_id else matter.holder
-
-
-def acting_unit(unit: Unit) -> Unit:
-    """Return the nearest unit with staff, from this one upwards."""
-    unit = successor_of(unit)
-    staffed = once_a_transaction("units_with_staff", lambda: set(db.session.scalars(units_with_staff(today()))))
-    while unit.id not in staffed and unit.parent_id is not None:
-        unit = db.session.get_one(Unit, unit.parent_id)
-    return unit
-
-
-def working_unit_name(person: Person | None, unit: Unit) -> str:
-    """Return the name of the unit for which the person acts at `unit`, or "" if the person is not staff there."""
-    paths = [path for path in person.reach(*LOCAL) if unit.path.startswith(path)] if person else []
-    if paths:
-        return db.session.scalars(select(Unit.short_name).where(Unit.path == max(paths, key=len))).one()
-    return "党建办" if person and holds_any(person, OFFICE) else ""
-
-
-def village_of(unit: Unit) -> Unit:
-    """Return the village or community of a unit, or the unit itself if it belongs to none."""
-    return db.session.scalar(select(Unit).where(Unit.path == first_level_of(unit.path))) or unit
 
 
 def handled_as(matter: Matter) -> Matter:
@@ -253,7 +211,3 @@ def visible_matter(matter_id: int) -> Matter:
     matter = one_or_404(visible_matters(person_here()).options(*WHOLE), matter_id)
     require("read_matter", matter)
     return matter
-
-
-def villages() -> Select[Unit]:
-    return all_units().where(Unit.kind.in_((UnitKind.VILLAGE, UnitKind.COMMUNITY)))

@@ -7,9 +7,10 @@ A receipt is a URL with a secret code. Its page shows the state of the report an
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
-from xiqiao.core.authority import outward, outward_url
+from xiqiao.core.authority import outward
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
+from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import Edit

@@ -18,9 +18,9 @@ from xiqiao.core.text import day
 from xiqiao.matters.accepting import accept, hand_over
 from xiqiao.matters.actions import Edit, finish_step
 from xiqiao.matters.closing import rate
+from xiqiao.matters.holders import villages
 from xiqiao.matters.models import NOTICE, Matter, Satisfaction, Step
 from xiqiao.matters.notices import end_notice, notice_text, post_notice
-from xiqiao.matters.queries import villages
 from xiqiao.matters.settings import THEMES
 from xiqiao.matters.steps import last_round
 from xiqiao.matters.wording import proposed_title

@@ -12,12 +12,13 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
 from xiqiao.matters.deadlines import deadline_of
+from xiqiao.matters.holders import acting_unit
 from xiqiao.matters.joining import similar_reports
 from xiqiao.matters.models import Matter, Step, Track
 from xiqiao.matters.project_changes import linked_matter
 from xiqiao.matters.project_papers import sheet_facts
 from xiqiao.matters.projects import project_snapshot
-from xiqiao.matters.queries import acting_unit, clock, joined_into, visible_matter
+from xiqiao.matters.queries import clock, joined_into, visible_matter
 from xiqiao.matters.reports import display_title, progress_values, readable_reports
 from xiqiao.matters.step_days import proposed_day, raised_on
 from xiqiao.matters.step_defaults import form_for

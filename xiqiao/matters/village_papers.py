@@ -13,9 +13,10 @@ from xiqiao.core.db import db
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Signed, Table, paragraph
 from xiqiao.core.text import day, numeral
 from xiqiao.imports.exports import Sheet, write_workbook
+from xiqiao.matters.holders import public_phone
 from xiqiao.matters.models import MOTIVES, NOTICE, Matter, MatterState, Step, Track
 from xiqiao.matters.notices import plan_text, without_spaces
-from xiqiao.matters.queries import ROW, public_phone
+from xiqiao.matters.queries import ROW
 from xiqiao.matters.settings import DECISION_LINES, MEETING_FORMS, PUBLIC_FORM, VOTES
 from xiqiao.matters.step_days import raised_on
 from xiqiao.matters.steps import ROUND, decision_list, last_round

@@ -12,7 +12,7 @@ from sqlalchemy import bindparam, select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.audit.record import record
-from xiqiao.calendar.queries import kind_of
+from xiqiao.calendar.catalogue import kind_of
 from xiqiao.core.authority import Person, person_here
 from xiqiao.core.clock import at_minute, local
 from xiqiao.core.db import db

@@ -15,8 +15,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import shortened
+from xiqiao.matters.holders import public_phone
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter
-from xiqiao.matters.queries import public_phone
 from xiqiao.matters.settings import PUBLIC_PLACES, THINGS
 from xiqiao.matters.steps import next_step
 from xiqiao.organisation.models import Unit, first_level_of

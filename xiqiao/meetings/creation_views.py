@@ -11,10 +11,11 @@ from wtforms import BooleanField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.accounts.roles import LOCAL
+from xiqiao.calendar.catalogue import kinds
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.calendar.forms import unit_choices
 from xiqiao.calendar.models import Event
-from xiqiao.calendar.queries import kinds, units_to_join, units_to_plan_for
+from xiqiao.calendar.queries import units_to_join, units_to_plan_for
 from xiqiao.calendar.unit_choice import unit_from_query
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, may, require, verdict

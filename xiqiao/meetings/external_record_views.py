@@ -9,7 +9,7 @@ from flask_login import current_user
 from wtforms import BooleanField, IntegerField
 from wtforms.validators import NumberRange, Optional
 
-from xiqiao.calendar.queries import default_title, kinds
+from xiqiao.calendar.catalogue import default_title, kinds
 from xiqiao.calendar.unit_choice import unit_from_query
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import minute_of, now

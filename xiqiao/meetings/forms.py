@@ -6,9 +6,9 @@ from typing import Any, ClassVar
 
 from wtforms.validators import Length
 
+from xiqiao.calendar.catalogue import default_title, kinds, kinds_by_ids
 from xiqiao.calendar.forms import options_of
 from xiqiao.calendar.models import Event
-from xiqiao.calendar.queries import default_title, kinds, kinds_by_ids
 from xiqiao.core.clock import at_minute, minute_of
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import TicksField, choices, not_blank

@@ -13,7 +13,7 @@ from flask_login import current_user
 from wtforms import BooleanField, StringField
 from wtforms.validators import Length, Optional
 
-from xiqiao.calendar.queries import default_title, kinds_by_ids
+from xiqiao.calendar.catalogue import default_title, kinds_by_ids
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken

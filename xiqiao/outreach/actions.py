@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from xiqiao.audit.record import record
-from xiqiao.calendar import queries as calendar
+from xiqiao.calendar.catalogue import kind_of, themes, usual_theme
 from xiqiao.calendar.event_actions import plan_event, publish_event
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import OUTREACH, THEMED, Audience, Event
@@ -68,11 +68,11 @@ def _plan(
 
     Raises RuleBroken if the year has no calendar theme.
     """
-    kind = calendar.kind_of(kind_key)
-    active_themes = calendar.themes(since.year)
+    kind = kind_of(kind_key)
+    active_themes = themes(since.year)
     if not active_themes:
         raise RuleBroken(f"{since.year}年没有启用的主题，请先在日程的“主题和类别”里加一个。")
-    theme = calendar.usual_theme([kind], since.year)
+    theme = usual_theme([kind], since.year)
     if theme is None:
         theme = next((theme for theme in active_themes if theme.name == DEFAULT_CALENDAR_THEME), active_themes[-1])
     return Plan(
@@ -181,7 +181,7 @@ def write_visit(
     if visit.made_on != made_on or was_apart != is_apart:
         theme = None if is_apart else theme_on(made_on)
         visit.event_id = theme.id if theme else None
-        visit.purpose = theme.title if theme else calendar.kind_of(OUTREACH).name
+        visit.purpose = theme.title if theme else kind_of(OUTREACH).name
     make_visit(visit, made_on=made_on, made_by=visit.made_by or by.name, note=note, by=by, drawn_from=drawn_from)
     db.session.add(visit)
     db.session.flush()

@@ -20,8 +20,8 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import LONG_PAGE, first_rows
+from xiqiao.matters.holders import villages
 from xiqiao.matters.own_units import find_home
-from xiqiao.matters.queries import villages
 from xiqiao.members.models import Visit
 from xiqiao.members.typed_names import members_named
 from xiqiao.members.visit_views import AdditionForm

@@ -7,13 +7,14 @@ from flask_login import current_user
 from wtforms import DecimalField, SelectField
 from wtforms.validators import NumberRange, Optional
 
-from xiqiao.core.authority import outward, outward_url, require
+from xiqiao.core.authority import outward, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.fields import ChosenField, ReadBy, choices, field_of, label_of
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.ids import code_for, id_in, is_proved
 from xiqiao.core.lookups import one_or_404
+from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import go, page
 from xiqiao.core.paging import first_rows
 from xiqiao.resources.models import Place, Route, Stop

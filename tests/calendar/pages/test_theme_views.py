@@ -5,9 +5,9 @@ from datetime import date
 from tests.actions import plan_event
 from tests.calendar.pages.conftest import NEW
 from tests.cast import one
+from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.guides import MonthlyGuide
 from xiqiao.calendar.models import Kind, Whose
-from xiqiao.calendar.queries import themes
 from xiqiao.core.db import db
 
 

@@ -8,7 +8,8 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.objections import is_to_correct, objections_of
 from xiqiao.appraisal.results.published import last_objection_day, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
-from xiqiao.appraisal.results.review import decisions_of, lines_of
+from xiqiao.appraisal.results.result_lines import lines_of
+from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.rounds.stages import Blocker
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import next_working_day

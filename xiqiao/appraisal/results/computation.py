@@ -19,7 +19,7 @@ from xiqiao.appraisal.results.ledger import (
 )
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.queries import results_of, sets_of, valid_set, why_outdated
-from xiqiao.appraisal.results.review import lines_of
+from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.progress import incomplete_sheets, progress_of
 from xiqiao.audit.record import record

@@ -19,8 +19,9 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import Publication, PublicationKind, ResultSet
 from xiqiao.appraisal.results.queries import required_set
+from xiqiao.appraisal.results.result_lines import DecidedStar, decided_stars
 from xiqiao.appraisal.results.result_papers import certificates_document, result_document
-from xiqiao.appraisal.results.review import DecidedStar, decided_stars, decisions_of
+from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.results.summary import summary_document
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage

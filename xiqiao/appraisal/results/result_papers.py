@@ -3,7 +3,7 @@
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.ledger import two_places
 from xiqiao.appraisal.results.models import ResultSet
-from xiqiao.appraisal.results.review import ResultLine, decided_stars, lines_of
+from xiqiao.appraisal.results.result_lines import ResultLine, decided_stars, lines_of
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rules_in_words import star_text

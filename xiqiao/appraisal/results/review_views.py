@@ -12,14 +12,8 @@ from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjus
 from xiqiao.appraisal.results.computation import recomputing
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import adjustments_of, valid_set
-from xiqiao.appraisal.results.review import (
-    SIGNED_LIST,
-    decide_star,
-    latest_minute,
-    lines_of,
-    possible_stars,
-    refuse_unreviewable,
-)
+from xiqiao.appraisal.results.result_lines import lines_of
+from xiqiao.appraisal.results.review import SIGNED_LIST, decide_star, latest_minute, possible_stars, refuse_unreviewable
 from xiqiao.appraisal.results.sign_off_forms import SealedForm
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.rounds.rules import STARS

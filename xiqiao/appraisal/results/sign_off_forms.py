@@ -8,8 +8,8 @@ from wtforms.widgets import HiddenInput
 
 from xiqiao.appraisal.forms import minute_field
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.review import TiedGroup
 from xiqiao.appraisal.results.sign_offs import form_seal
+from xiqiao.appraisal.results.ties import TiedGroup
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, not_blank, number_field, text_field
 from xiqiao.core.forms import Form

@@ -6,7 +6,8 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.blockers import star_blockers
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
-from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed, lines_of
+from xiqiao.appraisal.results.result_lines import lines_of
+from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
 from xiqiao.appraisal.results.sign_offs import prepare_sign_off
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.audit.record import record

@@ -14,7 +14,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.explanation import computed_star_text
 from xiqiao.appraisal.results.ledger import ASIDE, lines_of_ledger
 from xiqiao.appraisal.results.models import ResultSet
-from xiqiao.appraisal.results.review import lines_of
+from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.rounds.rules import STARS, RoundRules, rules_from
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import grouped_rows

@@ -11,7 +11,8 @@ from xiqiao.appraisal.rounds.lifecycle import free_title, new_round
 from xiqiao.appraisal.rounds.panel import BEFORE_SCORING
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.rounds.table_corrections import last_reworded_round
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, lines_of
+from xiqiao.appraisal.rubrics.draft_lines import lines_of
+from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion
 from xiqiao.appraisal.sheets.queries import apply_wording
 from xiqiao.core.db import db

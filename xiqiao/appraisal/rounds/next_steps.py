@@ -8,7 +8,7 @@ from flask import url_for
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
-from xiqiao.appraisal.results.review import lines_of
+from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.results.sign_offs import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.rounds.blockers import blockers, warnings

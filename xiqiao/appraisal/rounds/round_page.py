@@ -11,11 +11,12 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.publications import notice_paper, phone_warnings
 from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outdated
 from xiqiao.appraisal.results.result_papers import lines_by_station, signed_list
-from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute, tied_groups
+from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute
 from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
 from xiqiao.appraisal.results.sign_offs import form_seal, sign_offs_of, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.results.signed_lists import has_outdated_signature
 from xiqiao.appraisal.results.station_star import public_stars
+from xiqiao.appraisal.results.ties import tied_groups
 from xiqiao.appraisal.rounds.blockers import warnings
 from xiqiao.appraisal.rounds.next_steps import next_step
 from xiqiao.appraisal.rounds.round_acts import rare_acts

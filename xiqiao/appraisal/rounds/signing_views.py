@@ -6,10 +6,10 @@ from flask_login import current_user
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.queries import refuse_outdated, required_set
 from xiqiao.appraisal.results.result_papers import signed_list
-from xiqiao.appraisal.results.review import record_votes, tied_group
 from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off
 from xiqiao.appraisal.results.signed_lists import sign_list, take_back_signing
+from xiqiao.appraisal.results.ties import record_votes, tied_group
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.round_page import round_page

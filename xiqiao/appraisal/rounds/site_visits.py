@@ -12,11 +12,12 @@ from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.queries import is_to_score
 from xiqiao.audit.record import record
+from xiqiao.calendar.catalogue import kinds, themes
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_actions import cancel_event, discard_draft, move_event, plan_event, publish_event
 from xiqiao.calendar.event_plan import Plan, publication_errors
 from xiqiao.calendar.models import Audience, Event, EventState
-from xiqiao.calendar.queries import WHOLE_EVENTS, kinds, themes
+from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day, today
 from xiqiao.core.db import db, grouped_rows

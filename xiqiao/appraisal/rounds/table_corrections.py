@@ -7,8 +7,9 @@ from datetime import datetime
 from sqlalchemy import exists, or_, select
 
 from xiqiao.appraisal.models import Inapplicable, Round, Sample, SelfMark, Station
-from xiqiao.appraisal.rubrics.drafts import DraftLine, lines_of, make_rubric
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of
 from xiqiao.appraisal.rubrics.models import RubricVersion, whole_rubrics
+from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.sheets.queries import apply_wording, is_marked
 from xiqiao.audit.record import record

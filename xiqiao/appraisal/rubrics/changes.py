@@ -12,9 +12,10 @@ from wtforms.validators import Length, Optional
 
 from xiqiao.appraisal.forms import checked_by
 from xiqiao.appraisal.results.scoring import half_up
-from xiqiao.appraisal.rubrics.drafts import DraftLine, weight_of
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
+from xiqiao.appraisal.rubrics.versions import weight_of
 from xiqiao.appraisal.rubrics.wording import PROPOSED_STEP, PROPOSED_TIERS
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form

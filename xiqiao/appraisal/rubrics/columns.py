@@ -22,7 +22,7 @@ from xiqiao.core.characters import plain_signs
 from xiqiao.core.db import Labelled
 from xiqiao.imports import cells
 from xiqiao.imports.columns import HEADER_WITHIN, Column, plain_header
-from xiqiao.imports.workbook import RawSheet
+from xiqiao.imports.raw_sheets import RawSheet
 
 T = TypeVar("T")
 MOST_PEOPLE = 1000

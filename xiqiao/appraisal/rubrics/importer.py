@@ -18,9 +18,10 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import shortened
 from xiqiao.imports.cells import shown_text
 from xiqiao.imports.headings import ColumnHeading
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.rows import FindingLevel, Tables
 from xiqiao.imports.tables import read_workbook
-from xiqiao.imports.workbook import RawSheet, refuse_unsuitable_file, unpack
+from xiqiao.imports.workbook import refuse_unsuitable_file, unpack
 
 #: A rubric has a few dozen lines. A longer table must be some other list.
 MOST_LINES = 200

@@ -7,7 +7,7 @@ from decimal import Decimal
 from itertools import takewhile
 
 from xiqiao.appraisal.rubrics.columns import KIND_WORDS
-from xiqiao.appraisal.rubrics.drafts import DraftLine
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, scale_as_written
 from xiqiao.appraisal.rubrics.wording import has_deduction
 from xiqiao.core.text import shortened

@@ -17,10 +17,11 @@ from xiqiao.appraisal.rubrics.importer import UnknownColumns, read_rubric, read_
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
+from xiqiao.imports.batch_files import folder
 from xiqiao.imports.forms import column_answers, column_fields
 from xiqiao.imports.headings import ColumnHeading
-from xiqiao.imports.staging import folder, refuse_duplicates
-from xiqiao.imports.workbook import RawSheet
+from xiqiao.imports.raw_sheets import RawSheet
+from xiqiao.imports.staging import refuse_duplicates
 
 UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 

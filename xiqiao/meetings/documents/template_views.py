@@ -7,8 +7,8 @@ from sqlalchemy import select
 from wtforms import StringField
 from wtforms.validators import Length
 
+from xiqiao.calendar.catalogue import kinds
 from xiqiao.calendar.models import Kind
-from xiqiao.calendar.queries import kinds
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.db import reading_aside

@@ -9,8 +9,8 @@ from datetime import date
 from fractions import Fraction
 
 from xiqiao.audit.models import canonical
+from xiqiao.calendar.catalogue import default_title
 from xiqiao.calendar.models import Whose
-from xiqiao.calendar.queries import default_title
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day

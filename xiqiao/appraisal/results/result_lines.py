@@ -1,0 +1,98 @@
+"""Rows of the table of results, with the decisions of the 评审会."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import NamedTuple
+
+from sqlalchemy import select
+
+from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.results.models import AdjustmentKind, Decision, Result, ResultSet
+from xiqiao.appraisal.results.queries import results_of
+from xiqiao.appraisal.results.review import decisions_of, is_valid_for
+from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.core.db import db
+from xiqiao.organisation.models import first_level_of
+from xiqiao.organisation.queries import village_names
+
+
+@dataclass(frozen=True)
+class ResultLine:
+    """Row of a station in the table of results. A decision that no longer applies is left out."""
+
+    result: Result
+    name: str
+    village: str
+    decision: Decision | None
+    is_ranked: bool
+
+    @property
+    def star(self) -> int:
+        """Return the decided star, or the computed one while none is decided."""
+        return self.decision.decided_star if self.decision else self.result.computed_star
+
+    @property
+    def place(self) -> str:
+        return str(self.result.place or "")
+
+    @property
+    def signs(self) -> Iterator[tuple[str, str]]:
+        """Yield the remarks on the result, each with the style of its badge."""
+        if self.result.is_vetoed:
+            yield "一票否决", "bad"
+        if self.result.published is None:
+            yield "评委不足", "warn"
+        for kind in (AdjustmentKind.BONUS, AdjustmentKind.MALUS):
+            if points := Decimal(self.result.derivation[kind.value]):
+                yield f"{kind.label} {points_text(points)}", "info"
+        if self.decision and self.decision.reason:
+            yield f"计算为{STARS[self.result.computed_star]}：{self.decision.reason}", "warn"
+        if self.result.is_undecided and self.decision is None:
+            yield "待评审会决定", "warn"
+        elif self.result.is_joint and self.is_ranked:
+            yield "并列", "info"
+        elif self.is_ranked and (decided_by := self.result.derivation["decided_by"]):
+            yield f"同分，按{decided_by}分先后", "info"
+
+
+def lines_of(results: ResultSet) -> list[ResultLine]:
+    """Return the results with their decisions: the best first if the rules rank stations, else by village."""
+    station_results = results_of(results.id)
+    decisions = decisions_of(results.round_id)
+    villages = village_names()
+    is_ranked = db.session.get_one(Round, results.round_id).rules.ranks(len(station_results))
+    lines = []
+    for result in station_results:
+        station = result.station
+        decision = decisions.get(result.station_id)
+        line = ResultLine(
+            result=result,
+            name=station.name,
+            village=villages.get(first_level_of(station.unit_path), station.unit_name),
+            decision=decision if is_valid_for(decision, result) else None,
+            is_ranked=is_ranked,
+        )
+        lines.append(line)
+    return lines if is_ranked else sorted(lines, key=lambda line: (line.result.station.unit_path, line.name))
+
+
+class DecidedStar(NamedTuple):
+    star: int
+    station_name: str
+    unit_name: str
+
+
+def decided_stars(round_: Round) -> list[DecidedStar]:
+    """Return the stations that were awarded a star, the highest stars first.
+
+    Stations with the same star are sorted by village and name, so that the order does not reveal their scores.
+    """
+    decisions = decisions_of(round_.id)
+    stars = {station_id: decision.decided_star for station_id, decision in decisions.items() if decision.decided_star}
+    stations = db.session.scalars(select(Station).where(Station.id.in_(stars)))
+    in_order = sorted(stations, key=lambda station: (-stars[station.id], station.unit_path, station.name))
+    return [
+        DecidedStar(stars[station.id], station_name=station.name, unit_name=station.unit_name) for station in in_order
+    ]

@@ -1,0 +1,125 @@
+"""Line of a rubric while it can still be edited, and its conversions."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import Any
+
+from xiqiao.appraisal.rubrics.indicators import (
+    ADJUSTMENT_KINDS,
+    GATHERED,
+    MEASURES,
+    OPTIONAL_MEASURES,
+    Gathering,
+    IndicatorKind,
+    Scale,
+    points_text,
+    scale_as_plain,
+    scale_from,
+)
+from xiqiao.appraisal.rubrics.models import (
+    RubricVersion,
+)
+from xiqiao.appraisal.rubrics.wording import WordingReading, marking_text, read_wording
+
+
+@dataclass(frozen=True)
+class DraftLine:
+    """Line of a draft, which becomes an `Indicator`."""
+
+    number: str
+    heading: str
+    title: str
+    #: None until the kind is known.
+    kind: IndicatorKind | None
+    scale: Scale
+    gathering: Gathering = Gathering.PER_JUDGE
+    #: None if the weight equals the full points.
+    weight: Decimal | None = None
+    subheading: str = ""
+    text: str = ""
+    way: str = ""
+    is_optional: bool = False
+    #: Row number in the file.
+    row: int = 0
+
+    @property
+    def lacks_points(self) -> bool:
+        return not self.scale.most and self.kind is not IndicatorKind.VETO
+
+    @property
+    def is_unclear(self) -> bool:
+        """Return whether the kind, or a measure that it needs, is still unknown."""
+        return bool(self.scale.missing_measures(self.kind))
+
+    @property
+    def marking_text(self) -> str:
+        """Describe for judges how the line is marked."""
+        text = "没说清" if self.is_unclear else marking_text(self.kind, self.scale)
+        return f"{text}。评委不打，签字前登记" if self.kind in ADJUSTMENT_KINDS else text
+
+    @property
+    def reading(self) -> WordingReading:
+        """Parse criteria, title and 考评方式, and return the first reading that raises no question."""
+        texts = [text for text in (self.text, self.title, self.way) if text] or [""]
+        most = self.scale.most
+        readings = [read_wording(text, most, kind=self.kind, people=self.scale.people or 0) for text in texts]
+        return next((reading for reading in readings if not reading.question), readings[0])
+
+    @property
+    def as_worded(self) -> "DraftLine":
+        """Return the line with its missing kind and measures parsed from its text, if that is unambiguous."""
+        if not self.is_unclear or (reading := self.reading).question:
+            return self
+        measures = {name: value for name, value in vars(self.scale).items() if value}
+        return replace(self, kind=reading.kind, scale=replace(reading.scale, **measures))
+
+    @property
+    def as_stored(self) -> "DraftLine":
+        """Return the line without the measures that its kind does not use."""
+        names = (*MEASURES[self.kind], *OPTIONAL_MEASURES.get(self.kind, ())) if self.kind else ()
+        scale = Scale(self.scale.most, **{name: getattr(self.scale, name) for name in names})
+        return replace(self, scale=scale, gathering=self.gathering if self.kind in GATHERED else Gathering.PER_JUDGE)
+
+
+def line_as_plain(line: DraftLine) -> dict[str, Any]:
+    """Return a line as plain data, which `line_from` reads."""
+    return vars(line) | {
+        "scale": scale_as_plain(line.scale),
+        "kind": line.kind and line.kind.value,
+        "gathering": line.gathering.value,
+        "weight": None if line.weight is None else points_text(line.weight),
+    }
+
+
+def line_from(data: Mapping[str, Any]) -> DraftLine:
+    return DraftLine(
+        **{
+            **data,
+            "scale": scale_from(data["scale"]),
+            "kind": IndicatorKind(data["kind"]) if data["kind"] else None,
+            "gathering": Gathering(data["gathering"] or "per_judge"),
+            "weight": None if data["weight"] is None else Decimal(data["weight"]),
+        }
+    )
+
+
+def lines_of(rubric: RubricVersion) -> list[DraftLine]:
+    """Return the lines of a version, from which another one can be made."""
+    return [
+        DraftLine(
+            number=indicator.number,
+            heading=indicator.heading,
+            title=indicator.title,
+            kind=indicator.kind,
+            scale=indicator.scale,
+            gathering=indicator.gathering,
+            weight=None if indicator.weight == indicator.most else indicator.weight,
+            subheading=indicator.subheading,
+            text=indicator.text,
+            way=indicator.way,
+            is_optional=indicator.is_optional,
+            row=indicator.position,
+        )
+        for indicator in rubric.indicators
+    ]

@@ -1,0 +1,106 @@
+"""Check the lines of a rubric, and store them as a version."""
+
+import json
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from decimal import Decimal
+
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.indicators import (
+    ADJUSTMENT_KINDS,
+    IndicatorKind,
+    points_text,
+    scale_as_plain,
+)
+from xiqiao.appraisal.rubrics.models import (
+    FULL_WEIGHT,
+    Category,
+    Indicator,
+    RubricVersion,
+    digests_of,
+    whole_rubrics,
+)
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import refuse
+
+#: An appraisal should not rely mainly on 系统数据 (国办函〔2026〕12号; docs/rules.md#scores).
+MOST_AUTO = Decimal(30)
+
+
+def make_rubric(
+    category: Category, name: str, lines: Sequence[DraftLine], *, source: str, by: Person, at: datetime
+) -> RubricVersion:
+    """Make a new version, or return the one with the same content. Raises RuleBroken for a faulty table."""
+    refuse("".join(table_faults(lines)))
+    indicators = [indicator_of(position, line) for position, line in enumerate(lines, 1)]
+    digest, structure = digests_of(category, indicators)
+    if existing := db.session.scalars(whole_rubrics().where(RubricVersion.digest == digest)).first():
+        return existing
+    rubric = RubricVersion(
+        category=category,
+        name=name,
+        digest=digest,
+        structure=structure,
+        source=source,
+        made_at=at,
+        made_by_name=by.name,
+        indicators=indicators,
+    )
+    db.session.add(rubric)
+    db.session.flush()
+    record("rubric.made", by=by, about=rubric.reference, category=category.label, count=len(lines), source=source)
+    return rubric
+
+
+def indicator_of(position: int, line: DraftLine) -> Indicator:
+    """Build the indicator of a line; `position` counts from 1."""
+    return Indicator(
+        position=position,
+        number=line.number,
+        heading=line.heading,
+        subheading=line.subheading,
+        title=line.title,
+        text=line.text,
+        way=line.way,
+        kind=line.kind,
+        gathering=line.gathering,
+        most=line.scale.most,
+        weight=line.scale.most if line.weight is None else line.weight,
+        is_optional=line.is_optional,
+        scale_json=json.dumps(scale_as_plain(line.scale), ensure_ascii=False, sort_keys=True),
+    )
+
+
+def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
+    """Yield a message for each fault that prevents these lines from becoming a version."""
+    if not lines:
+        yield "指标表是空的。"
+    for number, times in Counter(line.number for line in lines).items():
+        if times > 1:
+            yield f"序号“{number}”出现了 {times} 次。"
+    for line in lines:
+        if line.lacks_points:
+            yield f"第 {line.number} 项“{line.title}”还没有填分值。"
+        elif line.is_unclear:
+            yield f"第 {line.number} 项“{line.title}”还没有定怎么给分。"
+        elif line.scale.per and line.scale.per > line.scale.most and line.kind not in ADJUSTMENT_KINDS:
+            most = points_text(line.scale.most)
+            yield f"第 {line.number} 项“{line.title}”满分 {most} 分，每次不能多于 {most} 分。"
+    weight = weight_of(lines)
+    if lines and weight != FULL_WEIGHT:
+        yield f"各项分值（权重）加起来是 {points_text(weight)}，应当正好 100。"
+
+
+def weight_of(lines: Sequence[DraftLine | Indicator]) -> Decimal:
+    """Return the sum of the weights, without bonus, malus and veto."""
+    judged = [line for line in lines if line.kind not in ADJUSTMENT_KINDS]
+    return sum((line.scale.most if line.weight is None else line.weight for line in judged), Decimal(0))
+
+
+def table_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
+    system_weight = weight_of([line for line in lines if line.kind is IndicatorKind.AUTO])
+    if system_weight > MOST_AUTO:
+        yield f"系统数据占 {points_text(system_weight)} 分，超过 {points_text(MOST_AUTO)} 分。评定不应主要靠系统数据。"

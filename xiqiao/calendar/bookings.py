@@ -1,0 +1,70 @@
+"""Events that use a place, a lecturer or a route."""
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, Row, Select, and_, or_, select
+from sqlalchemy.orm import joinedload
+
+from xiqiao.calendar.models import OPEN_STATES, Event, EventState
+from xiqiao.calendar.viewers import Viewer, viewer_of
+from xiqiao.core.authority import person_here
+from xiqiao.core.clock import today
+from xiqiao.core.db import Reference, db, grouped_rows
+from xiqiao.resources.models import Lecturer, Place
+
+#: Most bookings on the page of a place or a lecturer.
+BOOKINGS_SHOWN = 20
+#: Most clashes on the page of an event.
+CLASHES_SHOWN = 10
+#: Column of an event for each kind of resource.
+RESOURCE_COLUMNS = {"place": Event.place_id, "route": Event.route_id, "lecturer": Event.lecturer_id}
+
+
+def clashes(event: Event, viewer: Viewer) -> list[tuple[Event, bool]]:
+    """Return other events with the same place or lecturer at overlapping times, and whether the viewer may read each.
+
+    Events that the viewer may not read are included, since they occupy the place too.
+    """
+    overlaps = (Event.starts_at < event.ends_at, Event.ends_at > event.starts_at, Event.id != event.id)
+    return bookings(viewer, *overlaps, place_id=event.place_id, lecturer_id=event.lecturer_id, limit=CLASHES_SHOWN)
+
+
+def bookings_of(resource: Place | Lecturer) -> list[tuple[Event, bool]]:
+    """Return events that use a place or lecturer from today on, and whether the signed-in person may read each."""
+    return bookings(
+        viewer_of(person_here()),
+        Event.last_day >= today(),
+        place_id=resource.id if isinstance(resource, Place) else None,
+        lecturer_id=resource.id if isinstance(resource, Lecturer) else None,
+        limit=BOOKINGS_SHOWN,
+    )
+
+
+def bookings(
+    viewer: Viewer,
+    *conditions: ColumnElement[bool],
+    place_id: int | None,
+    lecturer_id: int | None,
+    limit: int | None = None,
+) -> list[tuple[Event, bool]]:
+    """Return the events that use the place or the lecturer, and whether the viewer may read each."""
+    events = events_with(place_id, lecturer_id, *conditions).add_columns(viewer.may_see())
+    rows = db.session.execute(events.options(joinedload(Event.unit)).limit(limit))
+    return [(event, may_read) for event, may_read in rows]
+
+
+def events_with(place_id: int | None, lecturer_id: int | None, *conditions: ColumnElement[bool]) -> Select[Event]:
+    """Select the events that use this place or this lecturer, in the order of time."""
+    # No row has the id 0. Comparing with None would match all events without a place or lecturer.
+    is_used = or_(Event.place_id == (place_id or 0), Event.lecturer_id == (lecturer_id or 0))
+    takes_place = and_(Event.state != EventState.CANCELLED, ~Event.is_without_day())
+    return select(Event).where(is_used, takes_place, *conditions).order_by(Event.starts_at)
+
+
+def coming_uses(resource: Reference, since: date) -> list[list[Row[Any]]]:
+    """Return id, day and title of the open events that use a resource, grouped by series, the next event first."""
+    is_to_come = and_(Event.last_day >= since, Event.state.in_(OPEN_STATES))
+    events = select(Event.id, Event.series_id, Event.day, Event.title).order_by(Event.day, Event.id)
+    rows = db.session.execute(events.where(RESOURCE_COLUMNS[resource.kind] == resource.id, is_to_come))
+    return list(grouped_rows(((row.series_id, None if row.series_id else row.id), row) for row in rows).values())

@@ -1,0 +1,64 @@
+"""Units that handle matters."""
+
+from sqlalchemy import Select, select
+
+from xiqiao.accounts.grant_queries import units_with_staff
+from xiqiao.accounts.roles import LOCAL, OFFICE
+from xiqiao.core.authority import Person, holds_any
+from xiqiao.core.clock import today
+from xiqiao.core.db import db, once_a_transaction
+from xiqiao.matters.models import (
+    Matter,
+    Step,
+)
+from xiqiao.organisation.models import Unit, UnitKind, first_level_of
+from xiqiao.organisation.queries import all_units, ids_inside
+
+
+def successor_of(unit: Unit) -> Unit:
+    """Return the unit if it still exists; otherwise its successor, or its parent if it has no successor."""
+    while unit.ended_on is not None:
+        unit = db.session.get_one(Unit, unit.successor_id or unit.parent_id)
+    return unit
+
+
+def public_phone(unit: Unit) -> str:
+    """Return the public phone number of the unit, or else that of its village."""
+    return unit.phone or village_of(unit).phone
+
+
+def ids_in_village(branch: Unit | None) -> Select[int]:
+    """Select the ids of all units of the village of this branch."""
+    village = first_level_of(branch.path) if branch else ""
+    return ids_inside([village] if village else [])
+
+
+def holder_at(step: Step, matter: Matter) -> Unit:
+    """Return the unit that held the matter at this step, or its successor."""
+    return successor_of(db.session.get_one(Unit, step.unit_id)) if step.unit_id else matter.holder
+
+
+def acting_unit(unit: Unit) -> Unit:
+    """Return the nearest unit with staff, from this one upwards."""
+    unit = successor_of(unit)
+    staffed = once_a_transaction("units_with_staff", lambda: set(db.session.scalars(units_with_staff(today()))))
+    while unit.id not in staffed and unit.parent_id is not None:
+        unit = db.session.get_one(Unit, unit.parent_id)
+    return unit
+
+
+def working_unit_name(person: Person | None, unit: Unit) -> str:
+    """Return the name of the unit for which the person acts at `unit`, or "" if the person is not staff there."""
+    paths = [path for path in person.reach(*LOCAL) if unit.path.startswith(path)] if person else []
+    if paths:
+        return db.session.scalars(select(Unit.short_name).where(Unit.path == max(paths, key=len))).one()
+    return "党建办" if person and holds_any(person, OFFICE) else ""
+
+
+def village_of(unit: Unit) -> Unit:
+    """Return the village or community of a unit, or the unit itself if it belongs to none."""
+    return db.session.scalar(select(Unit).where(Unit.path == first_level_of(unit.path))) or unit
+
+
+def villages() -> Select[Unit]:
+    return all_units().where(Unit.kind.in_((UnitKind.VILLAGE, UnitKind.COMMUNITY)))
