@@ -37,6 +37,7 @@ def test_nothing_is_made_public_or_minuted_before_what_comes_first():
     assert early == f"日期早于上一步“两委商议”的{ago(2).year}年{ago(2).month}月{ago(2).day}日。"
     matter = done(done(done(begun(Track.FUNDED), on=ago(5)), on=ago(1)), on=ago(1))
     step = next_step(matter.steps)
+    assert "不是党员大会" in refusal(begin_record, matter, step, today(), "", by=account("wen"), at=now())
     assert "早于上一步“评议”" in refusal(post_notice, matter, step, "拟修文化楼", "公开栏", ago(2), edit(matter))
     post_notice(matter, step, "拟修文化楼", "公开栏", ago(1), edit(matter))
 

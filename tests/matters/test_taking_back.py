@@ -42,6 +42,11 @@ def person(login):
     return with_grants(account(login), today())
 
 
+def defaults(matter):
+    with current_app.test_request_context():
+        return form_for(matter, next_step(matter.steps)).data
+
+
 def offered(matter, by="wen"):
     return [step.name for step in steps_to_take_back(matter, person(by))]
 
@@ -104,6 +109,8 @@ def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
     (wrong,) = [step for step in matter.steps if step.name == "公示（已撤回）"]
     assert wrong.text == "拟修文化楼"
     assert wrong.sentence.startswith("公开栏；")
+    wrong.remark = "太贵\n2026年6月1日提前结束：急"
+    assert [defaults(matter)[name] for name in ("text", "remark")] == ["拟修文化楼", "太贵"]
 
 
 def test_the_office_and_colleagues_take_back_too_and_others_do_not():
@@ -136,8 +143,7 @@ def test_an_opinion_goes_back_to_whoever_wrote_it_down_and_what_followed_with_it
     assert offered(matter, "lin") == []
     matter = taken_back(matter)
     assert matter.stage == "回访"
-    with current_app.test_request_context():
-        assert not form_for(matter, next_step(matter.steps)).text.data, "the words of the reporter"
+    assert not defaults(matter)["text"], "the words of the reporter"
     assert rated(matter).state is MatterState.DONE
     assert [step.name for step in matter.steps if 0 < step.position < 7] == [
         "受理",
@@ -173,6 +179,7 @@ def test_a_step_that_was_left_out_by_mistake_is_done_after_all():
     matter = voted(begun(), Figures(5, 5, in_favour=5), 9)[1]
     skip_step(matter, "一肩挑", edit(matter))
     matter = taken_back(read_whole(matter), "两委商议")
+    assert defaults(matter)["text"] == "同意。", "not the reason for skipping"
     assert voted(matter, ALL_FOR, 8)[0]
 
 

@@ -1,6 +1,5 @@
 """Validation and defaults for the day of a step. A step that is entered late must fit between its neighbours."""
 
-from collections.abc import Iterable
 from datetime import date
 
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -34,8 +33,10 @@ def raised_on(matter: Matter) -> date:
     return min([matter.begun_on, *filter(None, days)])
 
 
-def neighbours(step: Step, steps: Iterable[Step]) -> tuple[Step | None, Step | None]:
+def neighbours(matter: Matter, step: Step) -> tuple[Step | None, Step | None]:
     """Return the last step done before this one, and the first done after it, by their days."""
+    # 受理 and 交办 may have been entered after the work.
+    steps = [other for other in steps_of_track(matter) if other.entry not in (ACCEPT, HAND)]
     dated_steps = [neighbour for neighbour in steps if neighbour is not step and first_day(neighbour)]
     steps_before = [before for before in dated_steps if before.position <= step.position and before.done_on]
     steps_after = [after for after in dated_steps if after.position > step.position]
@@ -65,7 +66,7 @@ def refuse_day(matter: Matter, step: Step, on: date, today: date) -> None:
 
 def order_error(matter: Matter, step: Step, on: date) -> str:
     """Return the reason why the day is before the previous step or after the following one, or ""."""
-    previous, following = neighbours(step, _steps_in_order(matter))
+    previous, following = neighbours(matter, step)
     is_backdated = matter.begun_on < matter.since  # somebody entered a proposal date in the past
     if previous is None and is_backdated and on < matter.begun_on:
         return f"日期早于提出日期{day(matter.begun_on)}。提出日期写错的，登记“不再办理”，重新登记。"
@@ -92,15 +93,10 @@ def proposed_day(matter: Matter, step: Step, today: date) -> date:
     """
     old_step = taken_back_copy(matter, step)
     on = (old_step.done_on if old_step else None) or today
-    previous, following = neighbours(step, _steps_in_order(matter))
+    previous, following = neighbours(matter, step)
     if previous and previous.done_on:
         on = max(on, previous.done_on)
     return min(on, (first_day(following) if following else None) or on)
-
-
-def _steps_in_order(matter: Matter) -> list[Step]:
-    """Return the steps whose days must be in order; 受理 and 交办 may have been entered after the work."""
-    return [step for step in steps_of_track(matter) if step.entry not in (ACCEPT, HAND)]
 
 
 def steps_of_track(matter: Matter) -> list[Step]:

@@ -1,5 +1,6 @@
 """Choose the form of a step, and fill it with defaults."""
 
+import re
 from typing import Any
 
 from sqlalchemy import select
@@ -55,18 +56,16 @@ def form_for(matter: Matter, step: Step) -> StepForm:
 
 
 def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
-    """Fill in the day and the empty fields."""
+    """Fill in the day, and the values that earlier steps supply."""
     if "on" in form:
         form.on.data = proposed_day(matter, step, today())
+    if similar_step := last_similar_step(matter, step):
+        fill_fields(form, entitled=similar_step.expected, where=similar_step.notice_place)
     old_step = taken_back_copy(matter, step)
     # A step that was taken back supplies its old texts and attendance. Ratings and vote counts must be entered again.
-    if old_step and step.entry != RATING:
-        fill_empty_fields(
-            form, text=old_step.text, remark=old_step.remark, entitled=old_step.expected, present=old_step.present
-        )
-    similar_step = last_similar_step(matter, step)
-    if similar_step:
-        fill_empty_fields(form, entitled=similar_step.expected, where=similar_step.notice_place)
+    if old_step and step.entry != RATING and not old_step.details.get("was_skipped"):
+        remark = re.sub(r"\n\S+提前结束：.*", "", old_step.remark)  # `end_notice` added this line
+        fill_fields(form, text=old_step.text, remark=remark, entitled=old_step.expected, present=old_step.present)
     if is_vote(step) and "text" in form and not form.text.data:
         texts = [vote.text for vote in last_round(matter.steps) if is_vote(vote) and vote.done_on and vote.text]
         if texts:  # each meeting usually decides on the same text as the one before
@@ -74,15 +73,15 @@ def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
             form.text.description = "照上一次表决写好的，有变的请改"
 
 
-def fill_empty_fields(form: StepForm, **defaults: Any) -> None:
-    """Put each default into the field of its name, if the form has that field and it is empty."""
+def fill_fields(form: StepForm, **defaults: Any) -> None:
+    """Put each default that is not empty into the field of its name, if the form has that field."""
     for name, default in defaults.items():
-        if name in form and not form[name].data:
+        if default and name in form:
             form[name].data = default
 
 
 def last_similar_step(matter: Matter, step: Step) -> Step | None:
     """Return the last finished step of the same kind in any matter of the same unit."""
     query = select(Step).join(Matter, Step.matter_id == Matter.id).where(Matter.unit_id == matter.unit_id)
-    query = query.where(Step.entry == step.entry, Step.done_on.is_not(None))
+    query = query.where(Step.entry == step.entry, Step.done_on.is_not(None), ~Step.is_skipped)
     return db.session.scalars(query.order_by(Step.id.desc()).limit(1)).first()

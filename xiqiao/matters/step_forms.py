@@ -192,8 +192,7 @@ class NoticeEndForm(StepForm):
         return form
 
     def enter(self, matter: Matter, step: Step) -> None:
-        reason = self.data.get("reason", "")
-        end_notice(matter, step, remark=self.remark.data, reason=reason, edit=self.edit)
+        end_notice(matter, step, remark=self.remark.data, reason=self.data.get("reason", ""), edit=self.edit)
 
 
 class ReportTitleForm(StepForm):

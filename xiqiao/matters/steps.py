@@ -117,7 +117,7 @@ def steps_now(steps: Iterable[Step]) -> list[Step]:
     return current
 
 
-def steps_to_do(steps: Iterable[Step]) -> list[Step]:
+def steps_to_do(steps: Sequence[Step]) -> list[Step]:
     """Return `steps_now`. If the last one is a milestone, add the other open ones, which may be done in any order."""
     current = steps_now(steps)
     if not current or not is_milestone(current[-1]):

@@ -169,7 +169,7 @@ def _cross_out(step: Step, matter: Matter, at: datetime) -> None:
     step.sentence = "；".join(filter(None, sentences))
     step.done_on = first_day(step) or step.done_on or local(at).date()
     step.entered_at = step.entered_at or at
-    step.facts = facts_as_json({"of_reporter": True} if step.is_of_reporter else {})
+    step.facts = facts_as_json({"of_reporter": step.is_of_reporter, "was_skipped": step.is_skipped})
     step.satisfaction = None
     step.entry = MatterEvent.NOTE.value
     step.name = taken_back_name(step.name)

@@ -14,7 +14,7 @@ AMOUNT = re.compile(
     rf"(?:约|共|人民币|¥|RMB|\s)*(?P<number>{FIGURE})\s*(?P<multiplier>百万|千万|百|千|万|亿)?"
     r"\s*(?P<yuan>元|块)?(?:整|正|左右)?"
 )
-#: Amount at the start of a text, unless another number follows it: 12,5 or 12万5千 or 3万-5万.
+#: Amount at the start of a text, unless another number follows it, as in 12,5 or 12万5千 or 3万-5万.
 FIRST_AMOUNT = re.compile(rf"(?>{AMOUNT.pattern})(?![-~至.,\s]*\d)")
 AMOUNT_ADVICE = "请写成 12.5万元 或 1000元。"
 LONGEST_NAME = 20
@@ -28,7 +28,8 @@ MILESTONE = re.compile(
     (?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)
     (?:[以之]?前(?![期往]))?+                      # “by”, unless 前 begins the name
     (?:[\s,，、:：]++|(?<=[月份末日底前]))
-    (?![-—~～至到]\s*\d|[上中下]旬|\s)             # the date does not go on
+    (?![-—~～至到]\s*\d|[上中下]旬|[\s、])         # the date does not go on
+    (?!\d\d?月\d|[一二三四五六七八九十]+[日号]\s)  # no further day follows
     (?P<name>.+)
     """,
     re.VERBOSE,

@@ -16,10 +16,10 @@ from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.matters.holders import public_phone
 from xiqiao.matters.models import MOTIVES, NOTICE, Matter, MatterState, Step, Track
 from xiqiao.matters.notices import plan_text, without_spaces
-from xiqiao.matters.queries import ROW
-from xiqiao.matters.settings import DECISION_LINES, MEETING_FORMS, PUBLIC_FORM, VOTES
+from xiqiao.matters.queries import ROW, public_phone
+from xiqiao.matters.settings import DECISION_LINES, MEETING_FORMS, PUBLIC_FORM
 from xiqiao.matters.step_days import raised_on
-from xiqiao.matters.steps import ROUND, decision_list, last_round
+from xiqiao.matters.steps import ROUND, decision_list, is_vote, last_round
 from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.meetings.duties import Period
 from xiqiao.organisation.models import Unit, UnitKind
@@ -66,7 +66,7 @@ def _blank_step(step: Step) -> Step:
 
 def notice_paper(matter: Matter, step: Step) -> Paper:
     """Return the notice, with its days and the phone for opinions."""
-    matches = (LABELLED_LINE.fullmatch(line) for line in step.text.split("\n"))
+    matches = map(LABELLED_LINE.fullmatch, step.text.split("\n"))
     paragraphs = [paragraph(match["text"], match["label"] or "") for match in matches if match]
     period = paragraph(f"{_period_text(step.since, step.until)}。", "公开时间：")
     phone = public_phone(matter.unit)
@@ -93,17 +93,17 @@ def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
         yield "监督意见", step.remark or WRITING_SPACE
         yield "监督人签字", WRITING_SPACE
         return
-    if step.entry in VOTES:
+    if is_vote(step):
         yield "会议形式", MEETING_FORMS.get(step.entry, "")
         yield "参会人员", _attendance_text(step)
     yield "内　　容", "跳过" if step.is_skipped else plan_text(matter, step.text)
-    if step.entry in VOTES:
+    if is_vote(step):
         yield "表决结果", without_spaces(step.sentence)
     if step.remark:
         yield "不同意见", step.remark
     signature_rows = ceil(step.present / SIGNATURES_IN_A_ROW) if step.present else MOST_SIGNATURE_ROWS
     yield "参会人员签字", "\n\n" * min(max(signature_rows, FEWEST_SIGNATURE_ROWS), MOST_SIGNATURE_ROWS)
-    if step.entry in VOTES and step.position % ROUND >= FIRST_STEP_WITH_TOWN:
+    if is_vote(step) and step.position % ROUND >= FIRST_STEP_WITH_TOWN:
         yield "乡镇参会人员签字（含职务）", "\n" * 2
 
 

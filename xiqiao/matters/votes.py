@@ -179,6 +179,8 @@ def begin_record(matter: Matter, step: Step, on: date, place: str, *, by: Person
     since they cannot hold votes.
     """
     refuse_closed(matter)
+    if not is_members_vote(step, local(at).date()):
+        raise RuleBroken(f"“{step.name}”不是党员大会的表决。")
     refuse_day(matter, step, on=on, today=local(at).date())  # otherwise the vote would be refused later
     kinds = [kind_of("members_meeting")]
     records = [meeting for meeting in records_like(matter.unit, kinds, on) if meeting.is_kept_here]

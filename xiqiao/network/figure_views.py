@@ -33,14 +33,8 @@ class FigureQuery(PageNumber):
     @property
     def values(self) -> dict[str, Any]:
         """Return the values of `Census.columns` that the query sets."""
-        values = {
-            "standing": self.standing.data,
-            "sex": self.sex.data,
-            "age": self.age.data,
-            "party_age": self.party_age.data,
-            "flow": self.flow.data,
-        }
-        return {column: value for column, value in values.items() if value not in (None, "")}
+        fields = (self.standing, self.sex, self.age, self.party_age, self.flow)
+        return {field.name: field.data for field in fields if field.data not in (None, "")}
 
     def heading(self) -> str:
         """Return the conditions in words: 正式党员、女、61岁及以上."""

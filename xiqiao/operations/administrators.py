@@ -11,7 +11,7 @@ from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.core.text import moment
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import town
@@ -44,10 +44,11 @@ def _issue_slip_text(account: Account, reason: str, at: datetime) -> str:
 
 
 def rescue_slip(login: str, reason: str, at: datetime, role: Role | None = None) -> str:
-    """Issue a slip to an administrator who is locked out, commit, and return the text of the slip.
+    """Issue a slip to an account that is locked out, commit, and return the text of the slip.
 
     A `role` is granted as well. If the login does not exist yet, an account is opened for that role.
     """
+    reason = required_text(reason, "请写明原因。")
     account = account_by_identifier(login)
     if account is None and role is not None:
         account = open_account(login, role.label, unit=town(), by=None, at=at)
