@@ -109,8 +109,7 @@ def test_a_notice_ends_early_with_a_reason_alone_and_the_decision_is_not_complet
 def test_what_did_not_pass_holds_up_the_next_step_and_stays_on_record():
     figures = Figures(40, 30, in_favour=15, against=15)
     passed, matter = voted(reviewed()[0], figures, 1)
-    assert not passed
-    assert matter.stage == "村民（代表）会议决议"
+    assert (passed, matter.stage) == (False, "村民（代表）会议决议")
     (failed,) = [step for step in matter.steps if step.name == "村民（代表）会议决议未通过"]
     assert "未超过实到 30 人的半数（需 16 票）" in failed.sentence
     assert failed.done_on == ago(1), "not the day on which it was typed"
@@ -127,7 +126,7 @@ def test_only_a_final_record_whose_vote_passed_leads_on():
     (vote,) = recorded_votes(matter, step)
     assert "定稿以后才能办下一步" in refusal(take_over_vote, matter, step, vote, edit(matter))
     again = begin_record(matter, step, meeting.day, "村委会", by=account("wen"), at=now())
-    assert again.id == vote.meeting_id
+    assert (again.id, [item.title for item in again.sitting.items].count(matter.title)) == (vote.meeting_id, 1)
 
 
 def test_the_form_has_a_sheet_a_step_with_what_is_known():
@@ -135,11 +134,12 @@ def test_the_form_has_a_sheet_a_step_with_what_is_known():
     papers = form_papers(matter)
     assert [paper.blocks[0].text for paper in papers[::5]] == ["（一）党组织提议", "（六）实施结果公开"]
     facts = dict(papers[0].blocks[1].pairs)
-    assert facts["参会人员"] == "应到5人，实到5人，占100.0%"
+    assert (facts["时　　间"], facts["会议形式"]) == (day(ago(3)), "党组织委员会会议")
+    assert dict(papers[1].blocks[1].pairs)["参会人员"] == "应到9人，实到8人，占88.9%"
     assert facts["内　　容"] == "旧厂房改造成科创园。\n同意。"
     blank = dict(papers[3].blocks[1].pairs)
     assert blank["内　　容"] == "旧厂房改造成科创园。", "before the meeting too"
-    assert "☑村干部提议" in facts["动议事由"]
+    assert facts["动议事由"] == "□党员群众建议　☑村干部提议　□上级安排"
     assert papers[0].title.startswith("村级重大事务")
     paper = form_papers(begun(Track.COOPERATIVE, at="东一", listed_as="社1"))[0]
     assert (paper.title[:3], "会议形式" in str(paper), "表决结果" in str(paper)) == ("经济社", False, False)
@@ -163,7 +163,8 @@ def test_the_notice_says_what_was_decided_and_with_what_plan_and_is_signed_by_th
     assert paper.title == "五八科创园改造方案\n决议公开"
     assert (plan.text, also.text) == ("主要内容：旧厂房改造成科创园。", "同意。")
     assert vote.text.startswith(f"表决结果：{day(today())}村民代表会议，应到40人，实到30人")
-    assert (vote.lead, until.lead, whom.lead) == ("表决结果：", "公开时间：", "有意见的：")
+    assert (vote.lead, whom.lead) == ("表决结果：", "有意见的：")
+    assert until.text == f"公开时间：{day(today())}至{day(next_step(matter.steps).until)}。"
     assert ("打樵东村86800000" in whom.text, signed.author) == (True, "樵东村村民委员会")
     assert [publisher(unit(name)) for name in ("樵乐社区", "东一")] == ["樵乐社区居民委员会", "东一经济社"]
     last_vote = next(step for step in matter.steps if step.entry == "voting.representatives")

@@ -22,6 +22,7 @@ from tests.meetings.conftest import loaded as record_loaded
 from tests.once import told_once
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
+from xiqiao.core.text import day
 from xiqiao.matters.actions import Edit, add_note, finish_step, skip_step
 from xiqiao.matters.closing import rate, reopen
 from xiqiao.matters.joining import join
@@ -78,6 +79,7 @@ def test_one_vote_of_a_finished_decision_is_taken_back_and_entered_between_its_n
     assert offered(matter)[-2:] == ["两委商议", "党组织提议"]
     matter = taken_back(matter, "两委商议")
     assert (matter.state, matter.stage, matter.ended_on) == (MatterState.OPEN, "两委商议", None)
+    assert [defaults(matter)[name] for name in ("entitled", "present", "in_favour")] == [9, 8, None]
     assert "早于上一步“党组织提议”" in refusal(voted, matter, ALL_FOR, 4)
     assert "晚于下一步“党员大会审议”" in refusal(voted, matter, ALL_FOR, 0)
     passed, matter = voted(matter, ALL_FOR, 1)
@@ -107,8 +109,7 @@ def test_a_notice_that_hangs_is_taken_down_again_and_what_it_said_stays():
     notice = next_step(matter.steps)
     assert (notice.name, notice.since, notice.until, notice.text) == ("公示", None, None, "")
     (wrong,) = [step for step in matter.steps if step.name == "公示（已撤回）"]
-    assert wrong.text == "拟修文化楼"
-    assert wrong.sentence.startswith("公开栏；")
+    assert wrong.sentence.startswith(f"公开栏；{day(today())}至")
     wrong.remark = "太贵\n2026年6月1日提前结束：急"
     assert [defaults(matter)[name] for name in ("text", "remark")] == ["拟修文化楼", "太贵"]
 

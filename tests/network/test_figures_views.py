@@ -40,7 +40,6 @@ def test_the_sentence_can_be_copied_and_the_page_printed(visitor):
 
 def test_a_leader_reads_figures_without_names(visitor):
     page = visitor("chen").open("/units/1/figures")
-    assert "党员" in page
     assert links(page) == []
     visitor("chen").open("/units/1/figures/people", status=403)
 

@@ -52,8 +52,7 @@ def test_terms_are_announced_to_the_office_and_to_their_own_units(due, visitor, 
 def test_an_overdue_term_is_told_apart(due, visitor):
     assert "逾期" in visitor("lin").open("/").html.split("个单位该换届了")[1].split("</li>")[0]
     page = visitor("lin").open("/network/terms")
-    assert "任期已满" in page
-    assert "请筹备换届" in page
+    assert page.html.index("任期已满") < page.html.index("请筹备换届")
 
 
 def test_others_are_told_nothing(due, visitor):
