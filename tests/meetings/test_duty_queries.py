@@ -9,8 +9,8 @@ from tests.meetings.conftest import unit_named
 from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enable, final, sit_on_committee
 from xiqiao.core.db import db
 from xiqiao.meetings.duties import Period
-from xiqiao.meetings.duty_queries import PARTY_DAY, board_of, completed, late_duties, year_of
-from xiqiao.meetings.duty_table import branch_board, branches_not_enabled
+from xiqiao.meetings.duty_queries import PARTY_DAY, board_of, branches_not_enabled, completed, late_duties, year_of
+from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
 from xiqiao.organisation.units import create_unit

@@ -105,7 +105,8 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
 def test_an_event_is_held_while_a_final_record_is_linked(context, person):
     event, acting = published("东一", today() - timedelta(days=3)), {"by": person("lin"), "at": now()}
     draft, done = started("东二").id, final("东一", event.day).id
-    for action, key, is_held in ((link_event, draft, False), (link_event, done, True), (unlink_event, draft, True)):
+    steps = (link_event, draft, False), (link_event, done, True), (unlink_event, draft, True)
+    for action, key, is_held in (*steps, (link_event, draft, True), (unlink_event, done, False)):
         action(loaded(key), event, **acting)
         assert (event.state is EventState.HELD) is is_held, (action, key)
     assert records_to_choose(published("东一")) is None, "it is still to come"

@@ -117,7 +117,8 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor):
         ({"kinds": "999999"}, "不在名单里"),
         ({"expected": "", "present": "4999"}, "不能多于应到"),
         ({"expected": "-1"}, "0 到 5000"),
-        ({"present": "20"}, "不能多于应到"),
+        ({"present": "13"}, "不能多于应到"),
+        ({"present": "0"}, "没有开成"),
         ({"kept_at": " "}, "纸质记录在哪里"),
         ({"title": "长" * 61}, "60"),
     ]:

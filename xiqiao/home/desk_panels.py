@@ -17,7 +17,8 @@ from xiqiao.home.town import duties_due, month_of
 from xiqiao.meetings.desk import owed_meetings
 from xiqiao.meetings.duties import period_of
 from xiqiao.meetings.duty_actions import urgent_duties
-from xiqiao.meetings.duty_table import branch_board, branch_rows, hidden_late_duties, only_branch
+from xiqiao.meetings.duty_queries import hidden_late_duties, only_branch
+from xiqiao.meetings.duty_table import branch_board, branch_rows
 from xiqiao.meetings.kind_table import Rhythm
 
 #: Most lines of coming events.

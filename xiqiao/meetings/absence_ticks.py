@@ -13,7 +13,7 @@ from xiqiao.meetings.attendance_actions import (
     read_fingerprints,
     refuse_unknown_people,
 )
-from xiqiao.meetings.attendance_views import SheetForm, attendance_answer, drawn_fingerprints, sheet_for
+from xiqiao.meetings.attendance_forms import SheetForm, attendance_answer, drawn_fingerprints, sheet_for
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.self_saving import FormAnswer
 

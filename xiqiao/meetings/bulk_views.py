@@ -1,5 +1,7 @@
 """Pages for the ticked records of the list: print, confirm or archive them."""
 
+from functools import partial
+
 from flask import Blueprint, Response, request
 from flask_login import current_user
 
@@ -35,10 +37,7 @@ def do(key: str) -> Response:
     transition = ARCHIVE if key == ARCHIVE.key else CONFIRM
     meetings = ticked_records()
     seen_digests = {meeting.id: request.form.get(f"seen-{meeting.id}", "") for meeting in meetings}
-
-    def apply() -> dict[int, str]:
-        return apply_to_each(transition, meetings, seen_digests, by=current_user, at=now())
-
+    apply = partial(apply_to_each, transition, meetings, seen_digests, by=current_user, at=now())
     refusals = undoable("归档", apply, by=current_user) if transition is ARCHIVE else apply()
     if len(refusals) < len(meetings):
         say(f"已{transition.label} {len(meetings) - len(refusals)} 份记录。")

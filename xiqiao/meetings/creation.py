@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.models import Event, EventState, Kind, Whose
+from xiqiao.calendar.queries import kinds
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -16,7 +17,8 @@ from xiqiao.core.text import day
 from xiqiao.meetings.agenda import first_items
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingState, Sitting
 from xiqiao.meetings.queries import record_text, records_like
-from xiqiao.meetings.rolls import attendance_lines, call_roll, invited_circle, mark_from_event
+from xiqiao.meetings.reading.facts import day_in
+from xiqiao.meetings.rolls import attendance_lines, call_roll, groups_that_meet, invited_circle, mark_from_event
 from xiqiao.meetings.settings import OLDEST_MEETING
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.post_queries import committee_of, in_office
@@ -67,6 +69,29 @@ def outline_of(event: Event, units: Sequence[Unit]) -> Outline:
         online=event.online,
         headings=[MINUTES],
     )
+
+
+def can_start_at_once(event: Event, units: Sequence[Unit]) -> bool:
+    """Return whether unit and kinds are clear, and no such record exists."""
+    if len(units) != 1 or not event.kinds or groups_that_meet(units, event.kinds):
+        return False
+    return not records_like(units[0], event.kinds, event.day)
+
+
+def meeting_day_in(text: str, since: date | None, today: date) -> date | None:
+    """Return the day of pasted minutes; today without any. A late entry takes a missing year from `since`."""
+    if since is None:
+        return day_in(text, today) if text else today
+    on = day_in(text, since)
+    if on and on.year < since.year:  # seen from 1 January, the nearest 12月20日 is a year too early
+        return day_in(text, date(since.year, 12, 31))
+    return on
+
+
+def kind_ids_in(text: str) -> list[int]:
+    """Read the kinds from a heading such as 东一支部党员大会会议记录."""
+    heading = text.strip().partition("\n")[0]
+    return [kind.id for kind in kinds() if kind.name in heading and heading.endswith("记录")]
 
 
 def start_record(outline: Outline, *, event: Event | None = None, by: Person | None, at: datetime) -> list[Meeting]:
@@ -125,7 +150,9 @@ def refuse_outline(outline: Outline, at: datetime) -> None:
         raise RuleBroken("只能补录十年以内的会议。", "day")
     if outline.ends_at is not None and outline.ends_at <= outline.starts_at:
         raise RuleBroken("结束时间要在开始时间以后。", "ends")
-    if outline.expected is not None and outline.present is not None and outline.present > outline.expected:
+    if outline.present == 0:
+        raise RuleBroken("实到是 0 人，看来没有开成；开过的请改实到人数。", "present")
+    if outline.present and outline.expected is not None and outline.present > outline.expected:
         raise RuleBroken("实到人数不能多于应到人数。", "present")
     for unit in outline.units:
         if unit.ended_on is not None and outline.day > unit.ended_on:

@@ -24,7 +24,14 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField,
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import outline_of, start_own_record, start_record
+from xiqiao.meetings.creation import (
+    can_start_at_once,
+    kind_ids_in,
+    meeting_day_in,
+    outline_of,
+    start_own_record,
+    start_record,
+)
 from xiqiao.meetings.event_records import readable_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.forms import (
@@ -40,10 +47,9 @@ from xiqiao.meetings.forms import (
 from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.proposals import paste_minutes
-from xiqiao.meetings.queries import records_like, units_at, units_by_ids, usual_place
-from xiqiao.meetings.reading.facts import MeetingFacts, day_in, read_facts
+from xiqiao.meetings.queries import units_at, units_by_ids, usual_place
+from xiqiao.meetings.reading.facts import MeetingFacts, read_facts
 from xiqiao.meetings.reading.text import Minutes
-from xiqiao.meetings.rolls import groups_that_meet
 from xiqiao.meetings.views import bp, recorded_event, units_page
 from xiqiao.organisation.models import Unit
 
@@ -74,19 +80,11 @@ class StartForm(Form):
     )
 
     def fill_in_from_text(self, since: date | None, default_place: str) -> None:
-        """Fill empty fields from the pasted minutes. Without minutes the day is today.
-
-        For a meeting that is entered late, `since` is the first day of its period. It gives the year to dates that
-        have none.
-        """
+        """Fill empty fields from the pasted minutes."""
         text = without_marks(self.text.data or "")
-        reference_day = since or today()
-        facts = read_facts(Minutes(text, (), reference_day), meeting_start=None) or MeetingFacts("")
-        day = today() if since is None and not text else day_in(text, reference_day)
-        if since and day and day.year < since.year:  # seen from 1 January, the nearest 12月20日 is a year too early
-            day = day_in(text, date(since.year, 12, 31))
+        facts = read_facts(Minutes(text, (), since or today()), meeting_start=None) or MeetingFacts("")
         for field, value in (
-            (self.day, day),
+            (self.day, meeting_day_in(text, since, today())),
             (self.starts, facts.starts),
             (self.ends, facts.ends),
             (self.place, facts.place or default_place),
@@ -94,9 +92,7 @@ class StartForm(Form):
             if value is not None and not "".join(field.raw_data or ()).strip():
                 field.data = value
                 field.raw_data = None  # the validators then check `data`
-        if not self.kinds.data:  # read from a heading such as 东一支部党员大会会议记录
-            heading = text.strip().partition("\n")[0]
-            self.kinds.data = [kind.id for kind in kinds() if kind.name in heading and heading.endswith("记录")]
+        self.kinds.data = self.kinds.data or kind_ids_in(text)
 
 
 @bp.post("/start/<int:event_id>")
@@ -108,8 +104,7 @@ def start(event_id: int) -> Response:
         is_writable = meeting.is_open and may("keep_meeting", meeting)
         return go("minutes.edit" if is_writable else "meeting.show", meeting_id=meeting.id)
     units = recording_units(event, current_user)
-    needs_choice = len(units) != 1 or not event.kinds or groups_that_meet(units, event.kinds)
-    if needs_choice or records_like(units[0], event.kinds, event.day):
+    if not can_start_at_once(event, units):
         return go("meeting.new", event=event.id)
     (meeting,) = start_record(outline_of(event, units), event=event, by=current_user, at=now())
     return show_new_record(meeting)
@@ -122,7 +117,7 @@ def show_new_record(meeting: Meeting) -> Response:
 
 
 def units_and_event() -> tuple[list[Unit], Event | None]:
-    """Return the units and the event that the query string names. No units means that the person must choose."""
+    """Return the units and the event that the query string names. Abort if the person may not record for them."""
     require("record_meetings")
     if event_id := id_of(request.args.get("event", "")):
         event = recorded_event(event_id)

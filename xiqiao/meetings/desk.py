@@ -24,8 +24,7 @@ from xiqiao.core.text import first_names
 from xiqiao.meetings.documents.yearbook import branches_to_remind
 from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules, period_of
 from xiqiao.meetings.duty_models import DutyReminder
-from xiqiao.meetings.duty_queries import asked_period, board_of
-from xiqiao.meetings.duty_table import only_branch, served_paths
+from xiqiao.meetings.duty_queries import asked_period, board_of, only_branch, served_paths
 from xiqiao.meetings.event_records import unrecorded_events
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner

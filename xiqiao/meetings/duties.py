@@ -21,9 +21,6 @@ from xiqiao.meetings.models import OPEN, SETTLED, MeetingState, Source
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.rulebook.queries import in_force
 
-_BEFORE_USE = "{}在开始使用本系统（{}）以前，没有记录的不计。"
-_UNIT_ENDED = "{}还没有过完，{}就已经撤销或者并入，没有记录的不计。"
-
 
 @dataclass(frozen=True, order=True)
 class Period:
@@ -136,7 +133,7 @@ class Debtor:
         conditions = [(self.stood, f"没有一个整月{description}，不计。"), (self.enabled, "启用不满一个整月，不计。")]
         if rule.debtors is Debtors.WITH_COMMITTEE:
             conditions.append((self.committee, "没有一个整月有支委会（正式党员达到规定人数，委员至少 3 人），不计。"))
-        months: list[Period] = period.each_month
+        months = period.each_month
         for spans, sentence in conditions:
             months = [month for month in months if _is_covered(month, spans)]
             if not months:
@@ -286,8 +283,10 @@ def _settled(duty: Duty, records: Sequence[CountedRecord], in_use_since: date) -
 def _why_unasked(duty: Duty, in_use_since: date) -> str:
     """Return why nobody is asked for a record of this duty (`Duty.is_unasked`); "" if the unit is asked."""
     if duty.period.until < in_use_since:
-        return _BEFORE_USE.format(duty.period.label, day(in_use_since))
-    return _UNIT_ENDED.format(duty.period.label, duty.debtor.name) if duty.debtor.has_ended_in(duty.period) else ""
+        return f"{duty.period.label}在开始使用本系统（{day(in_use_since)}）以前，没有记录的不计。"
+    if duty.debtor.has_ended_in(duty.period):
+        return f"{duty.period.label}还没有过完，{duty.debtor.name}就已经撤销或者并入，没有记录的不计。"
+    return ""
 
 
 @dataclass(frozen=True)
@@ -295,7 +294,7 @@ class Finding:
     """The duty for which a kind of a record counts, or the reason why it counts for none."""
 
     kind_key: str
-    duty: Duty | None
+    duty: Duty | None = None
     why_not: str = ""
 
 
@@ -311,16 +310,16 @@ def _finding(record: CountedRecord, key: str, settled: Sequence[Duty], rules: Ru
     if duty is not None and any(met_record.meeting_id == record.meeting_id for met_record in duty.met_by):
         return Finding(key, duty=duty)
     if record.state is MeetingState.VOID:
-        return Finding(key, duty=None, why_not="记录已作废，不计。")
+        return Finding(key, why_not="记录已作废，不计。")
     if duty is None:
-        return Finding(key, duty=None, why_not=_why_no_duty(record, key, rules=rules, kind_name=kind_name))
+        return Finding(key, why_not=_why_no_duty(record, key, rules=rules, kind_name=kind_name))
     if duty.why_not and not duty.is_unasked:
-        return Finding(key, duty=None, why_not=duty.why_not)
+        return Finding(key, why_not=duty.why_not)
     if key in record.too_few:
-        return Finding(key, duty=None, why_not=record.too_few[key])
+        return Finding(key, why_not=record.too_few[key])
     if record.state not in SETTLED:
-        return Finding(key, duty=None, why_not="还没有定稿，定稿以后才计。")
-    return Finding(key, duty=None, why_not=f"{duty.period.label}的{kind_name}已有记录计入，这一次不重复计。")
+        return Finding(key, why_not="还没有定稿，定稿以后才计。")
+    return Finding(key, why_not=f"{duty.period.label}的{kind_name}已有记录计入，这一次不重复计。")
 
 
 def _why_no_duty(record: CountedRecord, key: str, rules: Rules, kind_name: str) -> str:

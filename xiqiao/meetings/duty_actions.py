@@ -9,12 +9,11 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.duties import Duty, DutyBoard, DutyKey, DutyState, Period
+from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
 from xiqiao.meetings.duty_models import DutyReminder, Waiver
 from xiqiao.meetings.kind_table import kind_names
 from xiqiao.meetings.settings import NOTICE_DAYS
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force
 
 
@@ -53,13 +52,6 @@ def _units_by_duty(duties: Sequence[Duty]) -> dict[tuple[str, Period], list[int]
 def _delete_reminders(kind_key: str, period: Period, unit_ids: Collection[int]) -> None:
     reminders = delete(DutyReminder).filter_by(kind_key=kind_key, period_since=period.since)
     db.session.execute(reminders.where(DutyReminder.unit_id.in_(unit_ids)))
-
-
-def reminded_duties(unit: Unit) -> set[DutyKey]:
-    """Return the keys of the duties that have a reminder, in this unit and below it."""
-    keys = select(DutyReminder.unit_id, DutyReminder.kind_key, DutyReminder.period_since)
-    rows = db.session.execute(keys.where(DutyReminder.unit_id.in_(ids_inside([unit.path]))))
-    return {(unit_id, kind_key, since) for unit_id, kind_key, since in rows}
 
 
 def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datetime) -> int:

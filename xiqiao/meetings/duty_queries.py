@@ -1,15 +1,17 @@
-"""Queries for boards of duties, which combine debtors, waivers and records."""
+"""Queries for boards of duties, and for the units that they show."""
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import func, or_, select
 
+from xiqiao.accounts.models import Account
+from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.calendar.models import Kind
 from xiqiao.core.cache import cached
-from xiqiao.core.db import db
+from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.text import day
 from xiqiao.meetings.committees import Days
 from xiqiao.meetings.counted_records import all_records_in, owed_records
@@ -17,6 +19,7 @@ from xiqiao.meetings.debtors import read_debtors
 from xiqiao.meetings.duties import (
     Duty,
     DutyBoard,
+    DutyKey,
     DutyRule,
     DutyState,
     Finding,
@@ -30,12 +33,12 @@ from xiqiao.meetings.duties import (
     periods_within,
     settle,
 )
-from xiqiao.meetings.duty_models import Waiver
+from xiqiao.meetings.duty_models import DutyReminder, Waiver
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import Meeting, Sitting, sitting_to_kind
 from xiqiao.meetings.settings import OLDEST_MEETING
 from xiqiao.members.models import Fact, Member, Post
-from xiqiao.organisation.models import Unit, UnitState
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm, UnitState
 from xiqiao.organisation.queries import ids_inside, is_inside, merged_into
 from xiqiao.rulebook.models import RuleRow
 
@@ -138,10 +141,8 @@ def _with_merged(paths: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _read_waivers(paths: Collection[str], days: Days) -> Waived:
-    statement = select(Waiver.unit_id, Waiver.kind_key, Waiver.period_since, Waiver.reason).where(
-        Waiver.unit_id.in_(ids_inside(paths)), Waiver.period_since.between(*days)
-    )
-    return {(row.unit_id, row.kind_key, row.period_since): row.reason for row in db.session.execute(statement)}
+    statement = select(Waiver).where(Waiver.unit_id.in_(ids_inside(paths)), Waiver.period_since.between(*days))
+    return {(row.unit_id, row.kind_key, row.period_since): row.reason for row in db.session.scalars(statement)}
 
 
 def findings_of(meeting: Meeting) -> list[tuple[str, Finding]]:
@@ -200,3 +201,59 @@ def duty_of(unit: Unit, rule: DutyRule, period: Period) -> Duty | None:
     """Return the duty of the unit itself; None if the rule does not apply to it."""
     duties = _settled_duties([unit.path], period, {period: [rule]})
     return next((duty for duty in duties if duty.debtor.unit_id == unit.id), None)
+
+
+def reminded_duties(unit: Unit) -> set[DutyKey]:
+    """Return the keys of the duties that have a reminder, in this unit and below it."""
+    keys = select(DutyReminder.unit_id, DutyReminder.kind_key, DutyReminder.period_since)
+    rows = db.session.execute(keys.where(DutyReminder.unit_id.in_(ids_inside([unit.path]))))
+    return {(unit_id, kind_key, since) for unit_id, kind_key, since in rows}
+
+
+def hidden_late_duties(unit: Unit, quarter: Period, today: date) -> list[Duty]:
+    """Return late duties that the board of this quarter does not show: older ones, and those of merged units."""
+    late = late_duties([unit.path], today)
+    return [duty for duty in late if duty.period.until < quarter.since or not duty.debtor.path.startswith(unit.path)]
+
+
+def served_paths(account: Account) -> list[str]:
+    """Return the paths of the branches for which this person works, or else of the units above branches."""
+    return account.reach(*BRANCH) or account.reach(*LOCAL)
+
+
+def only_branch(account: Account) -> Unit | None:
+    """Return the branch of a person who works for a single one; else None."""
+    paths = served_paths(account)
+    if len(paths) != 1:
+        return None
+    unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0])
+    return unit if unit.form in BRANCH_FORMS else None
+
+
+def by_unit_below(unit: Unit, duties: Iterable[Duty]) -> list[tuple[Unit, list[Duty]]]:
+    """Group duties by the child of this unit to which they belong, such as a village, in the order of the tree."""
+    relative_paths = ((duty.debtor.path.removeprefix(unit.path), duty) for duty in duties)
+    groups = grouped_rows((int(path.partition("/")[0] or unit.id), duty) for path, duty in relative_paths)
+    units = db.session.scalars(select(Unit).where(Unit.id.in_(groups)).order_by(Unit.path))
+    return [(unit_below, groups[unit_below.id]) for unit_below in units]
+
+
+def names_below(unit: Unit) -> dict[str, str]:
+    """Map the paths of the children of a unit to their short names."""
+    return dict(db.session.execute(select(Unit.path, Unit.short_name).where(Unit.parent_id == unit.id)).all())
+
+
+def branches_not_enabled(unit: Unit) -> Sequence[str]:
+    """Return the names of branches whose duties have not begun: the unit, those below it, or the branch of a group."""
+    branches = select(Unit.short_name).where(
+        or_(is_inside([unit.path]), Unit.id == unit.parent_id),
+        Unit.form.in_(BRANCH_FORMS),
+        ~Unit.is_functional,
+        Unit.ended_on.is_(None),
+        Unit.enabled_on.is_(None),
+    )
+    return db.session.scalars(branches.order_by(Unit.path)).all()
+
+
+def is_branch_or_group(unit: Unit) -> bool:
+    return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)

@@ -1,25 +1,20 @@
 """Tables of 应开会议: for one branch a row for each kind, for several a row for each branch."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
 from flask import url_for
-from sqlalchemy import or_, select
 
-from xiqiao.accounts.models import Account
-from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.core.dates import later
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import grouped_rows
 from xiqiao.meetings.duties import Duty, DutyBoard, DutyKey, DutyState, Period, by_quarter
-from xiqiao.meetings.duty_actions import reminded_duties
-from xiqiao.meetings.duty_queries import late_duties
+from xiqiao.meetings.duty_queries import reminded_duties
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.policy import parent_path
 from xiqiao.meetings.settings import MOST_NAMED
-from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
-from xiqiao.organisation.queries import is_inside
+from xiqiao.organisation.models import Unit
 
 
 @dataclass(frozen=True)
@@ -46,20 +41,6 @@ class BranchBoard:
         return any(field.state.is_lacking for _, fields in self.rows for field in fields)
 
 
-def served_paths(account: Account) -> list[str]:
-    """Return the paths of the branches for which this person works, or else of the units above branches."""
-    return account.reach(*BRANCH) or account.reach(*LOCAL)
-
-
-def only_branch(account: Account) -> Unit | None:
-    """Return the branch of a person who works for a single one; else None."""
-    paths = served_paths(account)
-    if len(paths) != 1:
-        return None
-    unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0])
-    return unit if unit.form in BRANCH_FORMS else None
-
-
 def branch_board(unit: Unit, board: DutyBoard, quarter: Period, today: date) -> BranchBoard:
     """Arrange the duties of this unit and its groups in one quarter."""
     duties = sorted(board.within(quarter), key=lambda duty: duty.period.months)
@@ -73,78 +54,6 @@ def branch_board(unit: Unit, board: DutyBoard, quarter: Period, today: date) -> 
         for name, kind_duties in duties_by_kind.items()
     ]
     return BranchBoard(unit, quarter=quarter, rows=rows)
-
-
-def duty_sections(board: DutyBoard, period: Period, today: date) -> list[tuple[Period, dict[DutyState, list[Duty]]]]:
-    """Group the duties of a period by quarter, and those of each quarter by state."""
-    sections = []
-    for section_period, duties in by_quarter(board.within(period), period):
-        duties_by_state = grouped_rows((duty.state(today), duty) for duty in duties)
-        sections.append((section_period, {state: duties_by_state[state] for state in DutyState}))
-    return sections
-
-
-class MissingPeriods(NamedTuple):
-    late_text: str
-    due_text: str
-
-
-@dataclass(frozen=True)
-class BranchRow:
-    """Missing meetings of a branch and its groups."""
-
-    unit_id: int
-    name: str
-    #: Path of the parent unit.
-    above: str
-    fields: dict[str, MissingPeriods]
-    is_reminded: bool = False
-
-
-def branch_rows(
-    board: DutyBoard, duties: Sequence[Duty], today: date, reminded: Collection[DutyKey] = ()
-) -> list[BranchRow]:
-    """Group these duties by branch, in the order of the tree."""
-    kinds = dict.fromkeys(board.name(duty.rule) for duty in duties)
-    branches = {duty.debtor.path: duty.debtor for duty in board.duties if not duty.debtor.is_group}
-    duties_by_branch = grouped_rows(
-        (parent_path(duty.debtor.path) if duty.debtor.is_group else duty.debtor.path, duty) for duty in duties
-    )
-    rows = []
-    for path, branch_duties in sorted(duties_by_branch.items()):
-        duties_by_kind = grouped_rows((board.name(duty.rule), duty) for duty in branch_duties)
-        fields = {kind: _missing_periods(duties_by_kind[kind], today) for kind in kinds}
-        is_reminded = all(duty.key in reminded for duty in branch_duties)
-        branch = branches.get(path, branch_duties[0].debtor)
-        rows.append(
-            BranchRow(
-                unit_id=branch.unit_id,
-                name=branch.name,
-                above=parent_path(path),
-                fields=fields,
-                is_reminded=is_reminded,
-            )
-        )
-    return rows
-
-
-def _missing_periods(duties: Sequence[Duty], today: date) -> MissingPeriods:
-    periods = dict.fromkeys(duty.period for duty in duties)
-    return MissingPeriods(
-        late_text=_periods_text([period for period in periods if period.until < today]),
-        due_text=_periods_text([period for period in periods if period.until >= today]),
-    )
-
-
-def _periods_text(periods: Sequence[Period]) -> str:
-    """Name the periods without their year; if there are many, return their number."""
-    return "、".join(period.label_in_year for period in periods) if len(periods) <= MOST_NAMED else f"{len(periods)} 次"
-
-
-def hidden_late_duties(unit: Unit, quarter: Period, today: date) -> list[Duty]:
-    """Return late duties that the board of this quarter does not show: older ones, and those of merged units."""
-    late = late_duties([unit.path], today)
-    return [duty for duty in late if duty.period.until < quarter.since or not duty.debtor.path.startswith(unit.path)]
 
 
 def _fields(
@@ -185,30 +94,65 @@ def _day_text(day: date, months: int) -> str:
     return f"{day.day}日" if months == 1 else f"{day.month}月{day.day}日"
 
 
-def by_unit_below(unit: Unit, duties: Iterable[Duty]) -> list[tuple[Unit, list[Duty]]]:
-    """Group duties by the child of this unit to which they belong, such as a village, in the order of the tree."""
-    relative_paths = ((duty.debtor.path.removeprefix(unit.path), duty) for duty in duties)
-    groups = grouped_rows((int(path.partition("/")[0] or unit.id), duty) for path, duty in relative_paths)
-    units = db.session.scalars(select(Unit).where(Unit.id.in_(groups)).order_by(Unit.path))
-    return [(unit_below, groups[unit_below.id]) for unit_below in units]
+def duty_sections(board: DutyBoard, period: Period, today: date) -> list[tuple[Period, dict[DutyState, list[Duty]]]]:
+    """Group the duties of a period by quarter, and those of each quarter by state."""
+    sections = []
+    for section_period, duties in by_quarter(board.within(period), period):
+        duties_by_state = grouped_rows((duty.state(today), duty) for duty in duties)
+        sections.append((section_period, {state: duties_by_state[state] for state in DutyState}))
+    return sections
 
 
-def names_below(unit: Unit) -> dict[str, str]:
-    """Map the paths of the children of a unit to their short names."""
-    return dict(db.session.execute(select(Unit.path, Unit.short_name).where(Unit.parent_id == unit.id)).all())
+class MissingPeriods(NamedTuple):
+    late_text: str
+    due_text: str
 
 
-def branches_not_enabled(unit: Unit) -> Sequence[str]:
-    """Return the names of branches whose duties have not begun: the unit, those below it, or the branch of a group."""
-    branches = select(Unit.short_name).where(
-        or_(is_inside([unit.path]), Unit.id == unit.parent_id),
-        Unit.form.in_(BRANCH_FORMS),
-        ~Unit.is_functional,
-        Unit.ended_on.is_(None),
-        Unit.enabled_on.is_(None),
+@dataclass(frozen=True)
+class BranchRow:
+    """Missing meetings of a branch and its groups."""
+
+    unit_id: int
+    name: str
+    parent_path: str
+    fields: dict[str, MissingPeriods]
+    is_reminded: bool
+
+
+def branch_rows(
+    board: DutyBoard, duties: Sequence[Duty], today: date, reminded: Collection[DutyKey] = ()
+) -> list[BranchRow]:
+    """Group these duties by branch, in the order of the tree."""
+    kinds = dict.fromkeys(board.name(duty.rule) for duty in duties)
+    branches = {duty.debtor.path: duty.debtor for duty in board.duties if not duty.debtor.is_group}
+    duties_by_branch = grouped_rows(
+        (parent_path(duty.debtor.path) if duty.debtor.is_group else duty.debtor.path, duty) for duty in duties
     )
-    return db.session.scalars(branches.order_by(Unit.path)).all()
+    rows = []
+    for path, branch_duties in sorted(duties_by_branch.items()):
+        duties_by_kind = grouped_rows((board.name(duty.rule), duty) for duty in branch_duties)
+        fields = {kind: _missing_periods(duties_by_kind[kind], today) for kind in kinds}
+        branch = branches.get(path, branch_duties[0].debtor)
+        rows.append(
+            BranchRow(
+                unit_id=branch.unit_id,
+                name=branch.name,
+                parent_path=parent_path(path),
+                fields=fields,
+                is_reminded=all(duty.key in reminded for duty in branch_duties),
+            )
+        )
+    return rows
 
 
-def is_branch_or_group(unit: Unit) -> bool:
-    return unit.form in (*BRANCH_FORMS, UnitForm.GROUP)
+def _missing_periods(duties: Sequence[Duty], today: date) -> MissingPeriods:
+    periods = dict.fromkeys(duty.period for duty in duties)
+    return MissingPeriods(
+        late_text=_periods_text([period for period in periods if period.until < today]),
+        due_text=_periods_text([period for period in periods if period.until >= today]),
+    )
+
+
+def _periods_text(periods: Sequence[Period]) -> str:
+    """Name the periods without their year; if there are many, return their number."""
+    return "、".join(period.label_in_year for period in periods) if len(periods) <= MOST_NAMED else f"{len(periods)} 次"

@@ -21,23 +21,26 @@ from xiqiao.meetings.documents.workbooks import duty_workbook
 from xiqiao.meetings.duties import DutyRule, Period, period_of
 from xiqiao.meetings.duty_actions import (
     remind_unit,
-    reminded_duties,
     take_reminder_back,
     unwaive_duty,
     urgent_duties,
     waive_duties,
 )
-from xiqiao.meetings.duty_queries import board_of, duty_of, find_duty_rule, lacking_duties, late_duties, year_of
-from xiqiao.meetings.duty_table import (
-    branch_board,
-    branch_rows,
+from xiqiao.meetings.duty_queries import (
+    board_of,
     branches_not_enabled,
     by_unit_below,
-    duty_sections,
+    duty_of,
+    find_duty_rule,
     hidden_late_duties,
     is_branch_or_group,
+    lacking_duties,
+    late_duties,
     names_below,
+    reminded_duties,
+    year_of,
 )
+from xiqiao.meetings.duty_table import branch_board, branch_rows, duty_sections
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import OPEN
 from xiqiao.meetings.views import own_units_page, unit_for
@@ -59,7 +62,7 @@ class BoardQuery(PageNumber):
         if self.year.data is None:
             return period_of(Rhythm.QUARTER, today)
         if self.quarter.data is None:
-            return period_of(Rhythm.YEAR, date(self.year.data, 1, 1))
+            return year_of(date(self.year.data, 1, 1))
         return period_of(Rhythm.QUARTER, date(self.year.data, self.quarter.data * 3, 1))
 
 

@@ -2,6 +2,8 @@
 
 A record that was begun from an event is linked to it. Other records are matched by unit, kind and day. The day must be
 equal for minutes in this system, and near for 简录 and imported records.
+
+One 简录 may thus match two near events. A 党小组's record matches no event of its branch.
 """
 
 from collections.abc import Collection
@@ -13,7 +15,6 @@ from sqlalchemy.orm import InstrumentedAttribute, joinedload, selectinload
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.event_actions import mark_unrecorded
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, Kind
 from xiqiao.core.authority import Person, may, person_here
 from xiqiao.core.clock import now
@@ -24,7 +25,7 @@ from xiqiao.meetings.creation import refuse_event
 from xiqiao.meetings.models import Meeting, Sitting, Source, sitting_to_kind
 from xiqiao.meetings.queries import LISTED, sibling_records, visible_meetings, without_void
 from xiqiao.meetings.settings import MOST_DAYS_FROM_EVENT
-from xiqiao.meetings.transitions import mark_event_held
+from xiqiao.meetings.transitions import mark_event_held, mark_event_unrecorded
 from xiqiao.organisation.models import Unit, UnitKind
 
 
@@ -57,7 +58,7 @@ def _records_without_link() -> Rows:
         Meeting.sitting.has(Sitting.event_id.is_(None)),
     )
     kind_keys = func.coalesce(keys, "").label("kind_keys")
-    return records.with_only_columns(Meeting.id, Meeting.unit_id, Meeting.day, Meeting.source, kind_keys)
+    return records.with_only_columns(Meeting.unit_id, Meeting.day, Meeting.source, kind_keys)
 
 
 @built_once
@@ -86,10 +87,6 @@ def _is_linked() -> ColumnElement[bool]:
     return linked_records.correlate(Event).exists()
 
 
-def _has_link(event: Event) -> bool:
-    return db.session.scalar(select(Event.id).where(Event.id == event.id, _is_linked())) is not None
-
-
 def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> None:
     """Link a record to its event. The text of the record does not change."""
     if meeting.sitting.event_id == event.id:
@@ -109,14 +106,15 @@ def unlink_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) ->
         return
     meeting.sitting.event_id = None
     db.session.flush()
-    if not _has_link(event):
-        mark_unrecorded(event, by=by, at=at)
+    mark_event_unrecorded(event.id, by=by, at=at)
     record("meeting.event_unnamed", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
 
 
 def records_to_choose(event: Event) -> list[Meeting] | None:
     """Return the records that could be linked to this event; None if the event needs no record now."""
-    if event.ends_at > now() or event.state not in PUBLISHED_STATES or _has_link(event):
+    if event.ends_at > now() or event.state not in PUBLISHED_STATES:
+        return None
+    if db.session.scalar(select(Event.id).where(Event.id == event.id, _is_linked())):
         return None
     records_nearby = without_void(select(Meeting)).where(
         Meeting.unit_id == event.unit_id,

@@ -129,7 +129,7 @@ def edit(meeting_id: int) -> Response:
     meeting = kept_meeting(meeting_id)
     if request.method != "POST":
         refuse_settled(meeting)
-        if meeting.source is Source.HERE:
+        if meeting.is_kept_here:
             return go("minutes.edit", meeting_id=meeting.id)
     stored_values = correction_values(meeting)
     form = RecordCorrectionForm(obj=stored_values)

@@ -70,7 +70,7 @@ def correct_entry(
 ) -> MeetingVersion:
     """Correct the facts of a record that is kept elsewhere, as a new version. Raises Outdated, RuleBroken."""
     refuse_settled(meeting)
-    if meeting.source is Source.HERE:
+    if meeting.is_kept_here:
         raise RuleBroken("这份记录写在本系统里，请在会议记录页更正。")
     meeting.check_version(drawn_from)
     refuse_outline(outline, at)

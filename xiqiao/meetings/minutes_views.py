@@ -26,7 +26,7 @@ from xiqiao.core.text import moment
 from xiqiao.meetings.absence_ticks import absences_answer, roll_ticks, ticked_marks, ticked_sheet
 from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason
-from xiqiao.meetings.attendance_views import attendance_answer, save_marks
+from xiqiao.meetings.attendance_forms import attendance_answer, save_marks
 from xiqiao.meetings.corrections import change_facts
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.forms import PLACE_LENGTH, NeededToFinalise, form_values, kinds_field, whole_outline_in

@@ -264,8 +264,6 @@ class _RecordRegister:
             present=present,
         )
         try:
-            if outline.present == 0:
-                raise RuleBroken("实到是 0 人，看来没有开成；开过的请改实到人数。")
             refuse_outline(outline, now())
         except RuleBroken as error:
             return RowOutcome(Action.CONFLICT, _name_of(row), row, reason=error.sentence)

@@ -230,7 +230,7 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
     meeting.void_reason = reason
     meeting.bump()
     close_uploads(meeting, "记录作废", by=by, at=at)
-    _mark_unrecorded(meeting, by=by, at=at)
+    mark_event_unrecorded(meeting.sitting.event_id, by=by, at=at)
     for task in meeting.tasks:
         if task.closed_on is None:
             end_task(task, "会议记录作废，不再办理。", by=by, at=at)
@@ -292,9 +292,8 @@ def mark_event_held(meeting: Meeting, by: Person | None, at: datetime) -> None:
         mark_held(event, by=by, at=at)
 
 
-def _mark_unrecorded(meeting: Meeting, by: Person | None, at: datetime) -> None:
-    """Mark the event of the record as lacking a record, unless another unit has a final one."""
-    event_id = meeting.sitting.event_id
+def mark_event_unrecorded(event_id: int | None, by: Person | None, at: datetime) -> None:
+    """Mark the event as lacking a record, unless a final one is linked to it."""
     if event_id is None:
         return
     other_records = select(Meeting.id).join(Meeting.sitting).where(Meeting.state.in_(SETTLED))

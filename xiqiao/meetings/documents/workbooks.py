@@ -13,8 +13,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.downloads import as_download
 from xiqiao.imports.exports import Sheet, Value, write_workbook
 from xiqiao.meetings.duties import Duty, DutyBoard, Period
-from xiqiao.meetings.duty_queries import board_of
-from xiqiao.meetings.duty_table import is_branch_or_group
+from xiqiao.meetings.duty_queries import board_of, is_branch_or_group
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.organisation.models import Unit
 
