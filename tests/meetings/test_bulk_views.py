@@ -31,9 +31,9 @@ def test_of_three_ticked_records_two_are_confirmed_and_the_one_that_changed_is_s
     assert "已确认 2 份记录" in answer
     assert "这份记录又改过" in answer
     assert "不同意。" in answer
-    assert f"seen-{keys[0]}" not in answer
     hebo.submit(answer, f"{MANY}/confirmation", status=303)
     assert states(keys) == [MeetingState.FINAL] * 3
+    assert in_db(lambda: loaded(keys[0]).versions[0].confirmation.name) == "CHAIR"
 
 
 def test_a_draft_is_not_archived_and_holds_up_no_other(visitor, hold, states):
@@ -43,7 +43,7 @@ def test_a_draft_is_not_archived_and_holds_up_no_other(visitor, hold, states):
     answer = feng.submit(page, f"{MANY}/archive", status=200, chosen=keys)
     assert "这份记录是“草稿”，“已定稿”的才能归档。" in answer
     assert "已归档 1 份记录" in answer
-    assert "没定稿的" in answer
+    assert [f"seen-{key}" in answer for key in keys] == [True, False]
     assert states(keys) == [MeetingState.DRAFT, MeetingState.ARCHIVED]
 
 

@@ -39,8 +39,7 @@ def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, town, 
     for _ in range(2):  # the second takes the place of the first
         zhou.fill_in(address, f"{address}/reminder")
     page = feng.open("/")
-    assert "已提醒" in page, "on the board of the branch"
-    assert "主题党日没有开" not in page, "which needs no line besides"
+    assert "周小敏已提醒" in page
     in_db(lambda: final("东一", today(), "party_day", state=MeetingState.DRAFT))
     for address_of_board in ("/", f"/units/{in_db(lambda: unit_named('东一').id)}"):
         board = feng.open(address_of_board).html.partition('class="board"')[2].partition("</table>")[0]

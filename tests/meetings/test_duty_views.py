@@ -77,11 +77,10 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     village, town, zhou = key_of(in_db, "樵东村"), key_of(in_db, "西樵镇"), visitor("zhou")
     page = visitor("wen").open(f"/duties/{village}?{QUARTER}")
     assert cells(page, "东一")["主题党日"] == "4月、5月、6月逾期"
-    assert cells(page, "东二")["主题党日"] == "4月、6月逾期"
     board = zhou.open(f"/duties/{town}?{QUARTER}")
     assert cells(board, "东二")["主题党日"] == "4月、6月逾期"
     assert ">樵东村</small>" in board
-    assert "不作排名" in board
+    assert f'href="/duties/{town}?year={BEFORE}&amp;quarter=3">下一季度' in board
     monkeypatch.setattr("xiqiao.meetings.duty_table.MOST_NAMED", 2)
     assert cells(zhou.open(f"/duties/{town}?{QUARTER}"), "东一")["主题党日"] == "3 次逾期"
     who = zhou.open(f"/duties/{village}/{MAY}")

@@ -27,7 +27,7 @@ def held(day, *kinds, unit=1, source=Source.BRIEF):
 @pytest.mark.parametrize(
     ("record", "is_its"),
     [
-        (held("06-05"), True),
+        (held("05-28"), False),
         (held("06-12"), True),
         (held("06-13"), False),
         (held("05-29", source=Source.WORKBOOK), True),

@@ -70,7 +70,7 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
         assert words in shown
     assert re.search(rf"补录</dt><dd[^>]*>{today().year}年{today().month}月{today().day}日 \d\d:\d\d", shown.html)
     again = feng.fill_in(path, status=422, **fields)
-    assert "已经有同类的记录：《支部党员大会》（已定稿，简录（纸质另存））" in again
+    assert f"东一{ON.year}年5月9日已经有同类的记录：《支部党员大会》（已定稿，简录（纸质另存））" in again
     another = feng.submit(again, path, status=303, **fields, is_another="y")
     assert another.location != answer.location
 
@@ -117,6 +117,7 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor):
         ({"kinds": "999999"}, "不在名单里"),
         ({"expected": "", "present": "4999"}, "不能多于应到"),
         ({"expected": "-1"}, "0 到 5000"),
+        ({"expected": "0"}, "不能多于应到"),
         ({"present": "13"}, "不能多于应到"),
         ({"present": "0"}, "没有开成"),
         ({"kept_at": " "}, "纸质记录在哪里"),
