@@ -60,16 +60,18 @@ def three(publish):
 def test_all_are_moved_and_back_again_as_if_nothing_had_happened(three, person):
     old_values, versions = [texts_of(event) for event in three], [event.version + 2 for event in three]
     uids, sequences = [event.uid for event in three], [event.sequence for event in three]
-    act = act_on(three)
+    three[0].day_off = DAY
+    act = act_on(three, day_off=str(DAY + timedelta(days=1)))
     assert {(event.day, event.state) for event in three} == {(DAY + timedelta(days=1), EventState.MOVED)}
     assert act.unit.short_name == "西樵镇"
     undo(act, person)
     restored = [loaded(event.id) for event in three]
     assert [texts_of(event) for event in restored] == old_values
+    assert [event.day_off for event in restored] == [DAY, None, None]
     assert {(event.state, event.reason) for event in restored} == {(EventState.PUBLISHED, "")}
     assert ([event.uid for event in restored], [event.version for event in restored]) == (uids, versions)
     assert [event.sequence for event in restored] == [number + 2 for number in sequences], "programs take the newer one"
-    assert (act.state, counts_of(act.id).undone) == (ActState.UNDONE, 3)
+    assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=3))
 
 
 def test_answers_for_the_old_day_count_again_and_those_for_the_other_do_not(three, person):
@@ -117,7 +119,7 @@ def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, person, monk
     db.session.commit()
     while run_next_job():
         pass
-    assert act.state is ActState.DONE
+    assert (act.state, counts_of(act.id)) == (ActState.DONE, ActCounts(done=2, left=1))
     assert all_of(act, ActEventState.LEFT) == [(three[1].id, f"已经另外改到{short_day(DAY + timedelta(days=9))}。")]
     assert loaded(three[2].id).day == DAY + timedelta(days=1)
     undo(act, person)

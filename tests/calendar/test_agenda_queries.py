@@ -202,7 +202,7 @@ def test_what_branches_plan_for_themselves_is_gathered_under_its_theme_where_it_
     question = criteria(person("zhou"), Scope.TOWN)
     assert titles(lines(question)) == [("义诊", 1), ("清塘", 2)]
     line = lines(question)[1]
-    alike = db.session.scalars(events_of_line(question, DAY, series_id=line.series_id, like=line.title_event_id))
+    alike = db.session.scalars(events_of_line(question, series_id=line.series_id, like=line.title_event_id))
     assert [event.unit.short_name for event in alike.unique()] == ["东一", "东二"]
     publish("东二", DAY, title="读书", starts="9:00", ends="10:00")
     assert titles(lines(question)) == [("读书", 1), ("义诊", 1), ("清塘", 2)]
@@ -214,7 +214,7 @@ def test_what_branches_plan_for_themselves_is_gathered_under_its_theme_where_it_
     repeat("西樵镇", units=["东一"], **once)
     publish("东一", DAY, theme="三会一课")
     publish("东一", DAY - timedelta(days=1), ends="40:00")
-    events = events_of_line(criteria(person("jie"), Scope.TOWN, theme_id=line.theme.id), DAY, series_id=None)
+    events = events_of_line(criteria(person("jie"), Scope.TOWN, theme_id=line.theme.id), series_id=None)
     assert [event.unit.short_name for event in db.session.scalars(events)] == ["樵西村", "西一", "东一", "东二", "东二"]
 
 

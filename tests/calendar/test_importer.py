@@ -131,7 +131,9 @@ def test_a_plan_that_was_published_is_taken_back_after_its_publication(take_in):
     batch = take_in([HEAD, TALK])
     confirmed(batch)
     events = db.session.execute(select(Event.id, Event.unit_id).where(Event.batch_id == batch.id)).all()
-    act = begin(ActKind.PUBLISH, [(key, unit_id) for key, unit_id in events], "计划", by=account("lin"), at=now())
+    act = begin(
+        ActKind.PUBLISH, [(key, unit_id) for key, unit_id in events], "计划", by=account("lin"), at=now(), asked={}
+    )
     (sentence,) = importers()["events"].why_not_undo(traces_of(batch))
     assert sentence == "1 项已经发布，请先在“一起办的”撤回发布。"
     take_back(act, by=account("lin"), at=now())

@@ -1,5 +1,6 @@
-"""Choice of the events of an act: by a line of the calendar, by a filter, or by ticks.
+"""Queries of 管理活动: the list of events to choose from, and the events chosen for an act or for printing.
 
+Events are chosen by a line of the calendar, by a filter, or by ticks.
 The choice is always in the URL, so that a page can be loaded again or sent to a colleague.
 """
 
@@ -53,21 +54,21 @@ class EventChoice(EventFilter):
     chosen = StringField("", default="")
 
 
-def kept_events() -> Select[Event]:
-    """Select the events that this person plans."""
+def plannable_events() -> Select[Event]:
+    """Select the events that this person may plan."""
     viewer = viewer_of(person_here())
     return select(Event).where(viewer.may_see(), viewer.keeps()).order_by(Event.day, Event.starts_at, Event.id)
 
 
-def kept_events_by_ids(event_ids: Iterable[int]) -> Select[Event]:
-    return kept_events().where(Event.id.in_(event_ids))
+def plannable_events_by_ids(event_ids: Iterable[int]) -> Select[Event]:
+    return plannable_events().where(Event.id.in_(event_ids))
 
 
 def listed_events(form: EventChoice) -> Select[Event]:
     """Select the events that fit the filter of the page."""
     if form.batch.data:  # all drafts of the plan, also past ones
-        return kept_events().where(Event.batch_id == form.batch.data, Event.state == EventState.DRAFT)
-    events = kept_events().where(Event.last_day >= (form.day.data or today()), Event.state != EventState.HELD)
+        return plannable_events().where(Event.batch_id == form.batch.data, Event.state == EventState.DRAFT)
+    events = plannable_events().where(Event.last_day >= (form.day.data or today()), Event.state != EventState.HELD)
     if form.until.data:
         events = events.where(Event.day <= form.until.data)
     for column, field in ((Event.theme_id, form.theme), (Event.place_id, form.place), (Event.series_id, form.series)):
@@ -125,14 +126,17 @@ def chosen_events(form: EventChoice) -> Select[Event]:
     if "unread_condition" in g:
         raise RuleBroken(f"{g.unread_condition}更正后再勾选。")
     if form.chosen.data:
-        return kept_events_by_ids(filter(None, map(id_of, form.chosen.data.split(","))))
+        return plannable_events_by_ids(filter(None, map(id_of, form.chosen.data.split(","))))
     if form.scope.data and form.day.data:
         line = CalendarQuery.read()
         day = form.day.data
         group = events_of_line(
-            line.criteria(viewer_of(person_here()), day, day), day, series_id=form.series.data, like=line.like.data
+            line.criteria(viewer_of(person_here()), day, day),
+            series_id=form.series.data,
+            like=line.like.data,
+            circle=line.circle.data,
         )
-        return kept_events().where(Event.id.in_(select(group.order_by(None).subquery().c.id)))
+        return plannable_events().where(Event.id.in_(select(group.order_by(None).subquery().c.id)))
     return listed_events(form)
 
 

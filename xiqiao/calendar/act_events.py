@@ -52,6 +52,7 @@ RESTORED_COLUMNS = (
     "told_ends_at",
     "is_own_way",
     "is_provisional",
+    "day_off",
 )
 
 
@@ -147,7 +148,7 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     """Restore an event as it was before the act, and tell people if it is published.
 
     Later changes of other columns stay, and are returned as a sentence. Raises RuleBroken for later changes of the
-    columns that the act changed.
+    columns that the act changed. The former place and lecturer come back even if they were booked meanwhile.
     """
     if event is None:
         deletion = remembered_act(_deletion(act, row.event_id), act.at)
@@ -165,6 +166,7 @@ def put_back(act: Act, row: ActEvent, event: Event | None, *, by: Person | None,
     if act.kind is ActKind.PUBLISH:
         take_back_event(event, by=by, at=at)
         return ""
+    # A start that had passed before the act is no obstacle: such an act was entered late, and may be corrected.
     starts = (event.starts_at, restored.get("starts_at", event.starts_at))
     if any(act.at < moment <= at for moment in starts):
         raise RuleBroken("已经开始或者过了日子。")

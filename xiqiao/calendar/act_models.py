@@ -35,7 +35,15 @@ class ActState(Labelled):
 
 
 class Act(Model):
-    """Act on many events. `asked` has its options, and `unit` is the lowest unit that contains all events."""
+    """Act on many events. `unit` is the lowest unit that contains all events.
+
+    `asked` has the options of the act. Its keys are stored, so they must not be renamed:
+
+    - All kinds: `told` has the facts for the message (`Selection.facts`), and `signed` its signature.
+    - MOVE: `by_days`; `day`, the former day if all events had the same; `day_off`, a new day confirmed as a holiday.
+    - PLACE: `place_id` and `place_words`; `where`, both as one text.
+    - END: `former`, the values of the series before the act; `closed`, its `until` after it.
+    """
 
     __tablename__ = "event_act"
     __table_args__ = (Index("ix_event_act_at", "at"),)
@@ -62,7 +70,7 @@ class Act(Model):
 
 
 class ActEventState(Labelled):
-    """State of one event in an act."""
+    """State of one event in an act. LEFT: the act did not change it. KEPT: the undo did not change it."""
 
     WAITING = "waiting", "还没办"
     DONE = "done", "已办"

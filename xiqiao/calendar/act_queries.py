@@ -1,10 +1,10 @@
 """Queries about acts on many events, and about the state of each event in them."""
 
 from collections.abc import Sequence
-from datetime import date
-from typing import Any, NamedTuple
+from datetime import date, datetime
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
@@ -20,7 +20,7 @@ from xiqiao.organisation.queries import ids_inside
 
 #: Most units that the page of an act names: all branches of a town. The others are counted.
 MOST_NAMED = 400
-#: `coalesce` keeps SQLite from using the index on these columns, which are empty for most events.
+# `coalesce` keeps SQLite from using the index on these columns, which are empty for most events.
 _without_place = func.coalesce(Event.place_id, 0) == 0
 _without_lecturer = func.coalesce(Event.lecturer_id, 0) == 0
 #: SQL: the event lost its place or lecturer by the act, and nobody has found another one yet.
@@ -56,9 +56,9 @@ def counts_of(act_id: int) -> ActCounts:
 
 
 def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
-    """Return the names of the units with events that follow the act, and of those with others; a unit may be in both.
+    """Return the names of the units where the act succeeded, and of those where it failed. A unit may be in both.
 
-    An event of an act that was undone follows it if it is as before.
+    Waiting events count as a success. After an undo, success means that the event is exactly as before the act.
     """
     is_as_wanted: ColumnElement[bool] = ActEvent.state.in_((ActEventState.DONE, ActEventState.WAITING))
     if act.state in (ActState.UNDOING, ActState.UNDONE):
@@ -66,12 +66,14 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
         is_as_wanted = or_(is_restored, ActEvent.why == STOPPED)
     unit_ids = select(ActEvent.unit_id).where(ActEvent.act_id == act.id)
     names = select(Unit.short_name).order_by(Unit.path)
-    followed = db.session.scalars(names.where(Unit.id.in_(unit_ids.where(is_as_wanted)))).all()
-    not_followed = db.session.scalars(names.where(Unit.id.in_(unit_ids.where(~is_as_wanted)))).all()
-    return followed, not_followed
+    succeeded, failed = (
+        db.session.scalars(names.where(Unit.id.in_(unit_ids.where(outcome)))).all()
+        for outcome in (is_as_wanted, ~is_as_wanted)
+    )
+    return succeeded, failed
 
 
-def acts_kept_by(person: Person) -> Select[Act]:
+def visible_acts(person: Person) -> Select[Act]:
     """Select the acts that the person may see and take back."""
     if holds_any(person, OFFICE):
         return select(Act)
@@ -90,7 +92,7 @@ def act_or_404(act_id: int) -> Act:
 
 
 @cached(Act)
-def last_act_of(account_id: int) -> Any:
+def last_act_of(account_id: int) -> Row[int, str, ActState, datetime] | None:
     """Return id, title, state and moment of the last act of an account; None if it has none."""
     acts = select(Act.id, Act.title, Act.state, Act.at).where(Act.by_id == account_id)
     return db.session.execute(acts.order_by(Act.id.desc()).limit(1)).first()

@@ -1,4 +1,4 @@
-"""Titles of acts, and the texts about them for group chats: 台风，1月11日 → 12日，304 个支部."""
+"""Descriptions of an act: a summary of its events (`Selection`), its title, and its text for group chats."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -29,28 +29,24 @@ def month_day(day: date) -> str:
 
 @dataclass(frozen=True)
 class Selection:
-    """Events of an act, and what all of them have in common ("" if they differ).
+    """Summary of the events of an act. Title, hours and place are "" unless all events have the same."""
 
-    `keys` has the id of each event and of its unit. `day` and `last` are the first and the last day. `is_known` is true
-    if at least one event is no draft.
-    """
-
-    keys: Sequence[tuple[int, int]]
-    day: date
-    last: date
+    event_and_unit_ids: Sequence[tuple[int, int]]
+    first_day: date
+    last_day: date
     title: str
     hours: str
     place_label: str
     units: str
     wants_reply: bool
-    is_known: bool = True
+    has_published: bool = True
 
     @property
     def days_text(self) -> str:
-        if self.day == self.last:
-            return month_day(self.day)
-        year = f"{self.last.year}年" if self.last.year != self.day.year else ""
-        return f"{month_day(self.day)}至{year}{month_day(self.last)}"
+        if self.first_day == self.last_day:
+            return month_day(self.first_day)
+        year = f"{self.last_day.year}年" if self.last_day.year != self.first_day.year else ""
+        return f"{month_day(self.first_day)}至{year}{month_day(self.last_day)}"
 
     @property
     def subject(self) -> str:
@@ -65,9 +61,9 @@ class Selection:
             "title": self.title,
             "hours": self.hours,
             "where": self.place_label,
-            "day": self.day.isoformat() if self.day == self.last else None,
+            "day": self.first_day.isoformat() if self.first_day == self.last_day else None,
             "wants_reply": self.wants_reply,
-            "is_known": self.is_known,
+            "is_known": self.has_published,
         }
 
 
@@ -80,9 +76,9 @@ def selection_of(events: Select[Event]) -> Selection | None:
     units = {event.unit_id: event.unit for event in selected}
     has_only_branches = all(unit.form in BRANCH_FORMS for unit in units.values())
     return Selection(
-        keys=[(event.id, event.unit_id) for event in selected],
-        day=selected[0].day,
-        last=max(event.last_day if event.has_open_day else event.day for event in selected),
+        event_and_unit_ids=[(event.id, event.unit_id) for event in selected],
+        first_day=selected[0].day,
+        last_day=max(event.last_day if event.has_open_day else event.day for event in selected),
         title=_common_value(event.title for event in selected),
         hours=_common_value(
             "全天" if event.is_whole_day else f"{clock_text(event.starts_at)}–{clock_text(event.ends_at)}"
@@ -93,7 +89,7 @@ def selection_of(events: Select[Event]) -> Selection | None:
             [unit.short_name for unit in units.values()], len(selected), has_only_branches=has_only_branches
         ),
         wants_reply=any(event.wants_reply for event in selected),
-        is_known=any(event.state is not EventState.DRAFT for event in selected),
+        has_published=any(event.state is not EventState.DRAFT for event in selected),
     )
 
 
@@ -116,8 +112,8 @@ def title_of(kind: ActKind, selection: Selection, reason: str, *, by_days: int, 
         return f"{reason_text}{selection.subject}换到{new_place}，{selection.units}"
     if kind is not ActKind.MOVE:
         return f"{reason_text}{kind.label}{selection.subject}，{selection.units}"
-    old_day = selection.day
-    if old_day != selection.last:
+    old_day = selection.first_day
+    if old_day != selection.last_day:
         shift = f"{'推迟' if by_days > 0 else '提前'} {abs(by_days)} 天"
         return f"{reason_text}{selection.days_text}{shift}，{selection.units}"
     new_day = old_day + timedelta(days=by_days)
@@ -153,7 +149,7 @@ def _unit_lines(act: Act, units: Sequence[str], unchanged_units: Sequence[str]) 
         yield f"单位：{'、'.join(units)}"
     elif units and act.unit.parent_id is not None:
         yield f"单位：{act.unit.short_name}的 {len(units)} 个单位"
-    if is_named:  # other units are not among the names
+    if is_named:  # a unit that is not named needs no exception
         unchanged_units = [name for name in unchanged_units if name in units]
     if unchanged_units:
         exceptions = [f"{name}的部分活动" if name in units else name for name in unchanged_units]
@@ -169,7 +165,7 @@ def _lines(act: Act, facts: dict[str, Any], *, is_undo: bool) -> list[str]:
         if is_undo:
             return [f"【照常举行】{title}照常举行"]
         return [f"【不再举行】{title}从{subject}起不再举行", reason_line]
-    if facts["day"] is None:
+    if facts["day"] is None:  # events on several days
         return []
     day = date.fromisoformat(facts["day"])
     hours = f" {facts['hours']}" if facts["hours"] else "，钟点不变"
@@ -177,7 +173,7 @@ def _lines(act: Act, facts: dict[str, Any], *, is_undo: bool) -> list[str]:
     place_line = f"地点：{facts['where']}" if facts["where"] else ""
     if act.kind is ActKind.PUBLISH:
         return [] if is_undo or not facts["title"] else [f"【活动通知】{subject}", time_line, place_line]
-    if not facts.get("is_known", True):
+    if not facts.get("is_known", True):  # only drafts
         return []
     if act.kind is ActKind.MOVE:
         place_line = place_line or "地点不变。"
@@ -192,6 +188,6 @@ def _lines(act: Act, facts: dict[str, Any], *, is_undo: bool) -> list[str]:
             return [f"【地点不换】{subject}仍在原来的地点举行", time_line, place_line]
         exception = "没有登记党群服务站的，仍在原来的地点。" if act.asked["place_id"] == OWN_HALL else ""
         return [f"【换地点】{subject}换地点", f"改到：{act.asked['where']}", exception, "时间不变。"]
-    if (act.kind is ActKind.RESTORE) is is_undo:
+    if act.kind is (ActKind.RESTORE if is_undo else ActKind.CANCEL):  # the events are cancelled now
         return [f"【取消】{subject}{'仍然' if is_undo else ''}取消", reason_line]
     return [f"【照常举行】{subject}照常举行", time_line, place_line]

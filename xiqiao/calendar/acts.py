@@ -1,7 +1,7 @@
 """Acts on many events: begun while the person waits, continued by the worker, and undone as a whole.
 
-Each transaction writes a portion of the events, so that nobody else waits long to write. An event that cannot follow
-stays as it is, with the reason, and the others go on.
+Each transaction writes a portion of the events, so that nobody else waits long to write. An event that cannot be
+changed stays as it is, with the reason, and the others go on.
 """
 
 from collections.abc import Iterable
@@ -50,19 +50,19 @@ def begin(
     by: Person | None,
     at: datetime,
     series: Series | None = None,
-    asked: dict[str, Any] | None = None,
+    asked: dict[str, Any],
 ) -> Act:
     """Store an act, and process its first portion.
 
-    `events` has pairs of event id and unit id. An act that ends a `series` may have none. `asked` has the options of
-    the act.
+    `events` has pairs of event id and unit id. An act that ends a `series` may have none. `Act` lists the keys
+    that each kind needs in `asked`.
     """
     keys = list(dict.fromkeys(events))
     act = Act(
         kind=kind,
         title=shortened(title, 200),
         reason=reason,
-        asked=asked or {},
+        asked=asked,
         unit_id=series.unit_id if series else _common_unit_id({unit_id for _, unit_id in keys}),
         series_id=series.id if series else None,
         at=at,
@@ -72,18 +72,18 @@ def begin(
     db.session.add(act)
     db.session.flush()
     record("event_act.begun", by=by, about=act.reference, count=len(keys))
-    defaults = {"act_id": act.id, "state": ActEventState.WAITING, "why": ""}
     if keys:
         db.session.execute(
-            insert(ActEvent), [defaults | {"event_id": event_id, "unit_id": unit_id} for event_id, unit_id in keys]
+            insert(ActEvent),
+            [{"act_id": act.id, "event_id": event_id, "unit_id": unit_id} for event_id, unit_id in keys],
         )
     _process_portion(act, by=by, at=at)
     return act
 
 
 def begin_on(
-    events: Select[Event],
     kind: ActKind,
+    events: Select[Event],
     reason: str = "",
     *,
     by: Account,
@@ -101,12 +101,12 @@ def begin_on(
     if selection is None:
         raise RuleBroken(f"没有能{kind.label}的活动。")
     if kind is ActKind.MOVE:
-        _refuse_move(events, selection.day, timedelta(days=by_days))
+        _refuse_move(events, selection.first_day, timedelta(days=by_days))
     new_place = _new_place(place_id, place_words) if kind is ActKind.PLACE else ""
     own_unit = db.session.get(Unit, by.unit_id or 0)
     return begin(
         kind,
-        selection.keys,
+        selection.event_and_unit_ids,
         title=title_of(kind, selection, reason, by_days=by_days, new_place=new_place),
         reason=reason,
         by=by,

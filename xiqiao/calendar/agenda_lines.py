@@ -43,6 +43,8 @@ class AgendaLine:
     event: Event | None = None
     count: int = 1
     series_id: int | None = None
+    #: Event whose title identifies a gathered line in links; None if its series or theme does.
+    title_event_id: int | None = None
     cancelled_count: int = 0
     is_provisional: bool = False
     has_open_day: bool = False
@@ -68,11 +70,6 @@ class AgendaLine:
     @property
     def place_label(self) -> str:
         return self.event.place_label if self.event else self.place or "地点各自定"
-
-    @property
-    def title_event_id(self) -> int | None:
-        """Return the event whose title identifies the line in links; None if its series or theme does."""
-        return None if self.series_id or self.title == self.theme.name else self.event_id
 
     def time_text(self, on: date | None = None) -> str:
         """Return the start of the line as shown on one of its days; for several events, the earliest start."""

@@ -141,10 +141,10 @@ def lines_up_to(criteria: AgendaCriteria, limit: int) -> tuple[list[AgendaLine],
 
 def matches(criteria: AgendaCriteria) -> ColumnElement[bool]:
     """SQL: the event meets the criteria, and the viewer may read it."""
-    return and_(_is_in_part(criteria), criteria.viewer.may_see())
+    return and_(_meets_criteria(criteria), criteria.viewer.may_see())
 
 
-def _is_in_part(criteria: AgendaCriteria) -> ColumnElement[bool]:
+def _meets_criteria(criteria: AgendaCriteria) -> ColumnElement[bool]:
     conditions = [
         Event.day.between(criteria.since - LONGEST_EVENT, criteria.until),
         Event.last_day >= criteria.since,
@@ -182,14 +182,18 @@ def is_outreach() -> ColumnElement[bool]:
     return kinds.where(event_to_kind.c.event_id == Event.id, Kind.key.in_((OUTREACH, THEMED))).exists()
 
 
-def _key_columns(criteria: AgendaCriteria) -> tuple[Label[Any], ...]:
-    is_wide = Event.layer.not_in(GATHERED_LAYERS.get(criteria.scope, ()))
-    circle = case(
+def _circle() -> ColumnElement[str]:
+    """SQL: the value of the event's `Circle`."""
+    return case(
         (Event.audience != Audience.INVITED, Circle.ALL.value),
         (is_outreach(), Circle.OUTREACH.value),
         else_=Circle.INVITED.value,
     )
-    values = (Event.day, Event.theme_id, _series_of_other_unit(), case((is_wide, Event.id)), circle)
+
+
+def _key_columns(criteria: AgendaCriteria) -> tuple[Label[Any], ...]:
+    is_wide = Event.layer.not_in(GATHERED_LAYERS.get(criteria.scope, ()))
+    values = (Event.day, Event.theme_id, _series_of_other_unit(), case((is_wide, Event.id)), _circle())
     return tuple(value.label(name) for value, name in zip(values, LINE_KEYS, strict=True))
 
 
@@ -278,7 +282,7 @@ def _events_to_group(criteria: AgendaCriteria) -> Subquery:
     events = (
         select(*columns, Event.place_words, Event.unit_id, has_open_day, place, *_key_columns(criteria))
         .outerjoin(Series, Event.series_id == Series.id)
-        .where(_is_in_part(criteria), may_read)
+        .where(_meets_criteria(criteria), may_read)
         .subquery()
         .c
     )
@@ -325,7 +329,7 @@ def _own_event_ids(criteria: AgendaCriteria) -> dict[tuple[Any, ...], int]:
 @built_once
 def _own_events_with_keys(criteria: AgendaCriteria) -> Rows:
     events = select(Event.id, Event.title, *_key_columns(criteria)).outerjoin(Series, Event.series_id == Series.id)
-    return events.where(_is_in_part(criteria), criteria.viewer.is_own()).order_by(
+    return events.where(_meets_criteria(criteria), criteria.viewer.is_own()).order_by(
         Event.starts_at.desc(), Event.id.desc()
     )
 
@@ -346,6 +350,7 @@ def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | N
         event_id=first_event.id,
         count=group.event_count,
         series_id=group.common_series_id,
+        title_event_id=first_event.id if group.own_title else None,
         cancelled_count=group.cancelled_count,
         is_provisional=bool(group.provisional),
         has_open_day=bool(group.has_open_day),
@@ -364,14 +369,17 @@ def _series_of_other_unit() -> ColumnElement[int | None]:
 
 
 def events_of_line(
-    criteria: AgendaCriteria, day: date, *, series_id: int | None, like: int | None = None
+    criteria: AgendaCriteria, *, series_id: int | None, like: int | None = None, circle: str = ""
 ) -> Select[Event]:
-    """Select the events of a gathered line by unit, the person's own first.
+    """Select the events of a gathered line on the day `criteria.since`, by unit, the person's own first.
 
-    If `like` is the id of an event, only events with the same title are selected.
+    If `like` is the id of an event, only events with the same title are selected. `circle` is the value of a `Circle`,
+    by default ALL. The day of a series is selected whole, whatever the circles of its events.
     """
     planned_series = _series_of_other_unit()
-    is_in_line = planned_series == series_id if series_id else planned_series.is_(None)
+    is_in_line = and_(planned_series.is_(None), _circle() == (circle or Circle.ALL.value))
+    if series_id:
+        is_in_line = planned_series == series_id
     if like is not None:
         sample = aliased(Event)
         is_in_line = and_(is_in_line, Event.title == select(sample.title).where(sample.id == like).scalar_subquery())
@@ -380,7 +388,10 @@ def events_of_line(
         .join(Unit, Event.unit_id == Unit.id)
         .outerjoin(Series, Event.series_id == Series.id)
         .where(
-            matches(criteria), Event.layer.in_(GATHERED_LAYERS.get(criteria.scope, ())), Event.day == day, is_in_line
+            matches(criteria),
+            Event.layer.in_(GATHERED_LAYERS.get(criteria.scope, ())),
+            Event.day == criteria.since,
+            is_in_line,
         )
         .options(*_RELATIONS)
         .order_by(case((criteria.viewer.is_participant, 0), else_=1), Unit.path)

@@ -5,7 +5,7 @@ from functools import cached_property
 from typing import Any
 
 from flask_login import current_user
-from wtforms import IntegerField, SelectField
+from wtforms import IntegerField, SelectField, StringField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.accounts.roles import OFFICE
@@ -33,6 +33,8 @@ class CalendarQuery(QueryForm):
     series = id_argument()
     #: Id of an event; only events with the same title are listed.
     like = id_argument()
+    #: Value of the `Circle` of a line that is not public.
+    circle = StringField(default="")
 
     @cached_property
     def chosen_scope(self) -> Scope:
@@ -40,7 +42,13 @@ class CalendarQuery(QueryForm):
 
     def link_arguments(self, **changes: Any) -> dict[str, Any]:
         """Return the query arguments for links to other views, with these changes."""
-        return {"scope": self.chosen_scope.value, "theme": self.theme.data, "like": self.like.data, **changes}
+        return {
+            "scope": self.chosen_scope.value,
+            "theme": self.theme.data,
+            "like": self.like.data,
+            "circle": self.circle.data or None,
+            **changes,
+        }
 
     def criteria(self, viewer: Viewer, since: date, until: date) -> AgendaCriteria:
         """Return the criteria for the lines between two days that the page shows."""

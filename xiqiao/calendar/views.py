@@ -188,6 +188,8 @@ def gathered(year: int, month: int, day: int) -> Response:
     form = CalendarQuery.read()
     viewer = viewer_of(current_user)
     on = day_or_404(year, month, day)
-    group = events_of_line(form.criteria(viewer, on, on), on, series_id=form.series.data, like=form.like.data)
+    group = events_of_line(
+        form.criteria(viewer, on, on), series_id=form.series.data, like=form.like.data, circle=form.circle.data
+    )
     events = first_rows(group, form.number.data)
     return page("calendar/gathered.html", on=on, listing=events, **common_context(form, viewer, on))

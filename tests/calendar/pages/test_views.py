@@ -7,7 +7,7 @@ from datetime import date, timedelta
 import pytest
 
 from tests.actions import cancel_event
-from tests.calendar.answers import enter
+from tests.calendar.answers import enter, member
 from tests.calendar.conftest import events_of
 from tests.calendar.pages.conftest import SOON, apart
 from xiqiao.calendar.models import Audience, Palette, Theme
@@ -86,18 +86,22 @@ def test_beside_a_month_stand_its_chosen_day_or_the_coming_ones(visitor, publish
 
 
 def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish):
-    """Two branches plan alike what no series holds together; a third has something else under the same theme."""
+    """Under one theme, two branches plan alike, a third something else, and three invite people."""
     day = date(2030, 3, 12)
-    for name, title in (("东一", "清塘"), ("东二", "清塘"), ("西一", "义诊")):
+    for name, title in (("东一", "主题党日"), ("东二", "主题党日"), ("西一", "义诊")):
         publish(name, day, title=title)
+        publish(
+            name, day, title="主题党日", starts="15:00", audience_kind=Audience.INVITED, invitees=[member("谭永福")]
+        )
+    db.session.commit()
     zhou = visitor("zhou")
-    assert "清塘 · 东一、东二" in zhou.open(f"/calendar?scope=town&day={day}")
-    month = zhou.open("/calendar/month/2030/3?scope=town")
-    line = re.search(r'href="(/calendar/day/2030/3/12[^"]+)"', month.html)[1].replace("&amp;", "&")
-    page = zhou.open(line)
-    assert ("东二" in page, "义诊" in page) == (True, False)
-    move = re.search(r'href="(/calendar/acts/new/move[^"]+)"', page.html)[1].replace("&amp;", "&")
-    assert "清塘，2 个" in zhou.open(move)
+    agenda = zhou.open(f"/calendar?scope=town&day={day}")
+    assert "主题党日 · 东一、东二" in agenda
+    for line, count in zip(re.findall(r'href="(/calendar/day/2030/3/12[^"]+)"', agenda.html), (2, 3), strict=True):
+        page = zhou.open(line.replace("&amp;", "&"))
+        assert page.html.count('data-label="活动"') == count
+        move = re.search(r'href="(/calendar/acts/new/move[^"]+)"', page.html)[1].replace("&amp;", "&")
+        assert f"主题党日，{count} 个" in zhou.open(move)
 
 
 def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor, publish):
