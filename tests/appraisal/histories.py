@@ -117,7 +117,7 @@ def correct(history, n):
     station = history.station(n)
     item = indicator(history.round_, "5")
     drawn_from = shared_marks(station.id)[item.id].number
-    correct_mark(station, item, str(n % 21), "查实", "纪要4号", drawn_from=drawn_from, **history.office)
+    correct_mark(station, item, str(n % 21), reason="查实", minute="纪要4号", drawn_from=drawn_from, **history.office)
 
 
 def recuse(history, n):

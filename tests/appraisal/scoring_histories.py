@@ -70,7 +70,9 @@ def collect(history, n):
     station = history.station(0)
     item = indicator(history.round_, "4")
     if there := shared_marks(station.id).get(item.id):
-        correct_mark(station, item, "9,1", "漏计一人", second_name="周小敏", drawn_from=there.number, **history.office)
+        correct_mark(
+            station, item, "9,1", reason="漏计一人", second_name="周小敏", drawn_from=there.number, **history.office
+        )
     else:
         collect_mark(station, item, "8,1", second_name="周小敏", **history.office)
 

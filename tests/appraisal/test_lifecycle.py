@@ -207,7 +207,7 @@ class TestWhatIsCollected:
                 collect_mark(station, wrong, "8,1", second_name="周小敏", **office(by))
         assert collect_mark(station, item, "8,1", second_name="周小敏", **common).points == Decimal("8.5")
         with refused("另一位采集人"):
-            correct_mark(station, item, "9,1", "漏计", second_name="林素芬", drawn_from=1, **common)
+            correct_mark(station, item, "9,1", reason="漏计", second_name="林素芬", drawn_from=1, **common)
         with refused("已由林素芬、周小敏录入。录错了的，请点“更正”"):
             collect_mark(station, item, "9,1", second_name="评委c", **common)
 

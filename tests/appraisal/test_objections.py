@@ -121,10 +121,10 @@ class TestAnObjection:
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
         objection = received("5")
         uphold(objection)
-        grounds = "漏计", "纪要5号", "周小敏"
+        grounds = {"reason": "漏计", "minute": "纪要5号", "second_name": "周小敏"}
         for number, entry in (("4", "9,1"), ("5", "19.99")):
             correct_mark(
-                objection.station, indicator(objection.round, number), entry, *grounds, drawn_from=1, **office()
+                objection.station, indicator(objection.round, number), entry, **grounds, drawn_from=1, **office()
             )
             assert has_correction(objection) is (number == "5")
 

@@ -27,7 +27,16 @@ MINUTE = "纪要〔2026〕5号"
 def lowered():
     """An upheld objection: nobody at 东一 was satisfied, so it has four stars and no more five."""
     round_, (first, *_) = announced({"东一": ["24"] * 5, "东二": ["15"] * 5, "西一": ["5"] * 5})
-    correct_mark(first, indicator(round_, "4"), "0,0", "答卷有假", MINUTE, "周小敏", drawn_from=1, **office())
+    correct_mark(
+        first,
+        indicator(round_, "4"),
+        "0,0",
+        reason="答卷有假",
+        minute=MINUTE,
+        second_name="周小敏",
+        drawn_from=1,
+        **office(),
+    )
     recompute(round_, "异议成立", **office())
     decide_star(first, 4, minute=MINUTE, **office())
     db.session.commit()

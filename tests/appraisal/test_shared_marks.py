@@ -32,8 +32,8 @@ from xiqiao.core.db import db
 MINUTE = "纪要〔2026〕5号"
 
 
-def correct(station, item, *said, login="lin", drawn_from=1):
-    return correct_mark(station, item, *said, drawn_from=drawn_from, **office(login))
+def correct(station, item, entry, login="lin"):
+    return correct_mark(station, item, entry, reason="记录齐全", drawn_from=1, **office(login))
 
 
 @pytest.fixture
@@ -105,9 +105,9 @@ class TestAFigure:
         round_, (station, *_) = scoring()
         recused(round_, station, "judge-b")
         with refused("回避"):
-            correct(station, indicator(round_, "5"), "20", "记录齐全", login="judge-b")
+            correct(station, indicator(round_, "5"), "20", login="judge-b")
         with refused("没有系统数据"):
-            correct(station, indicator(round_, "5"), "20", "记录齐全")
+            correct(station, indicator(round_, "5"), "20")
 
 
 class TestACollectedMark:
@@ -127,7 +127,7 @@ class TestACollectedMark:
     def test_is_settled_with_the_decision(self, context):
         round_, (first, *_) = concluded()
         with refused("现在不能打分"):
-            correct(first, indicator(round_, "4"), "9,1", "漏计一人", MINUTE, "周小敏")
+            correct(first, indicator(round_, "4"), "9,1")
         with refused("现在不能打分"):
             collect_mark(first, indicator(round_, "4"), "9,1", second_name="周小敏", **office())
 

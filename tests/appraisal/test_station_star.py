@@ -243,7 +243,16 @@ def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicat
 
 def corrected(station=1):
     item = indicator(loaded(1), "4")
-    correct_mark(loaded_station(station), item, "0,0", "答卷有假", "纪要5号", "周小敏", drawn_from=1, **office())
+    correct_mark(
+        loaded_station(station),
+        item,
+        "0,0",
+        reason="答卷有假",
+        minute="纪要5号",
+        second_name="周小敏",
+        drawn_from=1,
+        **office(),
+    )
 
 
 def computed_anew():

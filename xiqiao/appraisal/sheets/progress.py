@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, bindparam, or_, select
+from sqlalchemy import ColumnElement, Select, and_, or_, select
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.results.ledger import ASIDE
@@ -81,23 +81,19 @@ def incomplete_sheets(round_: Round) -> list[str]:
 
     This happens if 不适用 was withdrawn while the judge was recused, and the recusal was lifted later.
     """
-    unmarked = db.session.execute(_missing_marks_query(), {"round": round_.id})
-    titles = grouped_rows(((station, judge), title) for station, judge, title in unmarked)
-    return [
-        f"{judge.name}在{station}的评分表没有评“{'”、“'.join(missing)}”，请组长退回，由本人补评。"
-        for (station, judge), missing in titles.items()
-    ]
-
-
-def _missing_marks_query() -> Select[str, Judge, str]:
-    return (
-        items_to_mark(bindparam("round"))
+    unmarked = db.session.execute(
+        items_to_mark(round_.id)
         .with_only_columns(Station.name, Judge, Indicator.title)
         .join(ScoreSheet, ScoreSheet.station_id == Station.id)
         .join(ScoreSheet.judge)
         .where(Station.state == StationState.QUALIFIED, is_counted(), ~has_mark_of(Indicator.id))
         .order_by(Station.unit_path, Station.id, Judge.id, Indicator.position)
     )
+    titles = grouped_rows(((station, judge), title) for station, judge, title in unmarked)
+    return [
+        f"{judge.name}在{station}的评分表没有评“{'”、“'.join(missing)}”，请组长退回，由本人补评。"
+        for (station, judge), missing in titles.items()
+    ]
 
 
 def is_progress_of_judges() -> ColumnElement[bool]:

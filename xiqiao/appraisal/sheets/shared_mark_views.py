@@ -82,8 +82,8 @@ def station_to_collect(station_id: int) -> Station:
     return station
 
 
-@collecting.get("/stations/<int:station_id>/collecting", endpoint="show")
-def show_station(station_id: int) -> Response:
+@collecting.get("/stations/<int:station_id>/collecting")
+def show(station_id: int) -> Response:
     return collecting_page(station_to_collect(station_id), refused_forms={})
 
 
@@ -115,10 +115,15 @@ def save(station_id: int, indicator_id: int) -> Response:
     form = CollectForm(prefix=f"m{indicator_id}-")
 
     def store_mark() -> SharedMark:
-        entry = form.entry.data
-        second_name = form.second_name.data
-        note = form.note.data
-        return collect_mark(station, indicator, entry, second_name=second_name, note=note, by=current_user, at=now())
+        return collect_mark(
+            station,
+            indicator,
+            form.entry.data,
+            second_name=form.second_name.data,
+            note=form.note.data,
+            by=current_user,
+            at=now(),
+        )
 
     if form.accepts(store_mark):
         warning = survey_doubt(indicator, form.action_result.entry)
