@@ -86,8 +86,9 @@ class TestAPhotograph:
         submitted(round_[0], round_[1][0], A)
         again = take_back(sheet, **office(A))
         key = indicator(round_[0], "1").id
-        assert photographs_on(again.id)[key][0].file is photographs_on(sheet.id)[key][0].file
-        remove_photograph(again, indicator(round_[0], "1"), photographs_on(again.id)[key][0], by=account(A))
+        [copy] = photographs_on(again.id)[key]
+        assert (copy.key, copy.file) == (KEYS[0], photographs_on(sheet.id)[key][0].file)
+        remove_photograph(again, indicator(round_[0], "1"), copy, by=account(A))
         db.session.flush()
         assert (photographs_on(again.id), len(photographs_on(sheet.id)[key])) == ({}, 1)
 
@@ -137,6 +138,7 @@ class TestThePage:
         judge.fill_in(here, photograph=uploads(b"no picture", photograph()))
         page = judge.open(here)
         assert "IMG_0.jpg：这里只收照片" in page
+        assert "收到 1 张照片" in page
         assert len(page.document.all("img")) == 1
 
     def test_takes_one_off_while_the_sheet_is_open(self, visitor, here):

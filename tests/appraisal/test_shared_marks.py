@@ -69,7 +69,8 @@ class TestAFigure:
         for _ in range(2):
             lin.submit(page, f"{path}/figures", status=303)
         told = judge.open("/stations/1/collecting")
-        assert "十一月支委会" in told
+        for words in ("十一月支委会", "完成率 9/12", "15 分"):
+            assert words in told
         assert told.html.count("系统提取") == 2, "twice is once"
         correction = "/stations/1/collecting/5/correction"
         given = {"m5-entry": "20", "m5-reason": "纸质记录齐全"}

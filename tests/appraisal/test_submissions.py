@@ -18,6 +18,7 @@ class TestASheetThatIsGivenBackAfterTheClose:
         round_, (first, *_) = closed()
         sheet = effective_sheet(first, judge_of(round_, "judge-a"))
         again = reopen_sheet(sheet, "第 3 项看错了", **office())
+        assert (again.number, again.why_again, again.again_by_name) == (2, "第 3 项看错了", "林素芬")
         with refused("还有评分表没有提交：评委a"):
             compute_results(round_, "异议成立", **office())
         with refused("请先撤销退回"):

@@ -22,3 +22,4 @@ def test_what_has_begun_stays_unless_all_of_them_have(publish):
     for kind in (ActKind.CANCEL, ActKind.MOVE, ActKind.PLACE):
         assert {event.id for event in taken(kind, running, over, ahead)} == {ahead}, kind
         assert {event.id for event in taken(kind, running, over)} == {running, over}, f"{kind}, entered late"
+    assert taken(ActKind.RESTORE, ahead) == taken(ActKind.PUBLISH, ahead) == set()

@@ -61,6 +61,7 @@ def test_few_units_are_named_and_of_many_those_that_are_left_out(state):
 
 def test_nothing_is_sent_where_nothing_came_back_or_may_still_stay():
     assert sent([], ["东一"]) == sent(["东一"], [], ActState.UNDOING) == sent([], [], is_known=False) == ""
+    assert sent(["东一"], [], day=None) == "", "events on several days"
 
 
 def test_a_title_names_the_reason_the_days_and_the_units():
@@ -77,7 +78,7 @@ def test_a_title_names_the_reason_the_days_and_the_units():
 
 def test_days_of_two_years_are_told_apart():
     def when(day, last):
-        return Selection([], day, last, "", "", "", "", wants_reply=False).days_text
+        return Selection([], day, last, "每月5日党课", "", "", "", wants_reply=False).subject
 
-    assert when(date(2026, 12, 22), date(2027, 12, 21)) == "12月22日至2027年12月21日"
-    assert when(date(2027, 1, 5), date(2027, 1, 6)) == "1月5日至1月6日"
+    assert when(date(2026, 12, 22), date(2027, 12, 21)) == "12月22日至2027年12月21日党课"
+    assert when(date(2027, 1, 5), date(2027, 1, 6)) == "1月5日至1月6日党课"
