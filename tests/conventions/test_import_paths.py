@@ -50,6 +50,7 @@ def test_the_rules_are_found_where_they_were(module):
     found = import_module(f"xiqiao.{module}")
     for released in MODULES[module].split("; "):
         name, _, arguments = released.rstrip(")").partition("(")
+        assert hasattr(found, name), name
         known = signature(getattr(found, name)).parameters if arguments else {}
         assert set(filter(None, arguments.split(", "))) <= set(known)
         added = [each for key, each in known.items() if key not in arguments.split(", ")]

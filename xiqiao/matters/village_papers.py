@@ -16,7 +16,7 @@ from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.matters.holders import public_phone
 from xiqiao.matters.models import MOTIVES, NOTICE, Matter, MatterState, Step, Track
 from xiqiao.matters.notices import plan_text, without_spaces
-from xiqiao.matters.queries import ROW, public_phone
+from xiqiao.matters.queries import ROW
 from xiqiao.matters.settings import DECISION_LINES, MEETING_FORMS, PUBLIC_FORM
 from xiqiao.matters.step_days import raised_on
 from xiqiao.matters.steps import ROUND, decision_list, is_vote, last_round

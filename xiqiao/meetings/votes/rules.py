@@ -24,10 +24,12 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import UnitKind
 from xiqiao.rulebook.queries import in_force, setting_in_force
 
-#: Aliases for external programs, which import the three classes from this module.
+#: Aliases for external programs, which import these classes from this module.
 Majority = notation.Majority
 Quorum = notation.Quorum
+ShareKind = notation.ShareKind
 Threshold = notation.Threshold
+VotingRuleKind = notation.VotingRuleKind
 
 RESOLUTION = "voting.resolution"
 ADMISSION = "voting.admission"
