@@ -7,8 +7,8 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import select
 
 from xiqiao.audit.record import actor_name, record
+from xiqiao.calendar.catalogue import kinds
 from xiqiao.calendar.models import Event, EventState, Kind, Whose
-from xiqiao.calendar.queries import kinds
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
