@@ -76,7 +76,7 @@ class TestRecusals:
         db.session.add(Post(unit_id=west.id, member_id=member.id, since=today(), kind=PostKind.COMMITTEE_MEMBER))
         hours = {"weekday": 1, "starts_minute": 900, "ends_minute": 1110}
         words = {"place_words": "村委会", "content": "", "contact": "", "contact_phone": ""}
-        series = arrange(unit_named("樵园社区"), [member], **hours, **words, today=today(), **office())
+        series = arrange(unit_named("樵园社区"), [member], **hours, **words, drawn_from=0, today=today(), **office())
         day = timedelta(days=1)
         for series.since, series.until, count in (
             (today() - day, today() - day, 2),

@@ -23,8 +23,8 @@ from xiqiao.core.db import db
 from xiqiao.operations import backup_folder, command_lines, doctor, opening, schema, systemd
 from xiqiao.operations.backup import create_backup, find_backup, list_backups
 from xiqiao.operations.command_lines import DATA, command_line
-from xiqiao.operations.databases import BackupFault
 from xiqiao.operations.doctor import examine
+from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.opening import wait_for_database
 from xiqiao.operations.systemd import unit_file
 

@@ -8,7 +8,8 @@ from types import SimpleNamespace
 import pytest
 
 from xiqiao.operations import databases
-from xiqiao.operations.databases import BackupFault, client_path
+from xiqiao.operations.databases import client_path
+from xiqiao.operations.faults import BackupFault
 
 
 def server(version: int) -> object:

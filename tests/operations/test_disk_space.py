@@ -21,6 +21,7 @@ from xiqiao.files import store
 from xiqiao.operations import backup, databases
 from xiqiao.operations.backup import create_backup, delete_leftovers
 from xiqiao.operations.copy_lock import copying
+from xiqiao.operations.faults import cause_of
 from xiqiao.operations.opening import why_not_opened
 
 Disk = namedtuple("Disk", "total used free")
@@ -179,4 +180,4 @@ def test_a_database_that_a_full_disk_keeps_closed_is_not_taken_for_a_broken_one(
     assert "从备份恢复" in why_not_opened(settings, error)
     monkeypatch.setattr(databases.shutil, "disk_usage", lambda _: Disk(1 << 30, 1 << 30, 0))
     assert why_not_opened(settings, error).startswith("磁盘已满")
-    assert "磁盘已满" in databases.cause_of(error)
+    assert "磁盘已满" in cause_of(error)

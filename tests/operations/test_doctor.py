@@ -324,3 +324,10 @@ def test_an_empty_database_is_examined_too(engine):
 @pytest.mark.parametrize(("fsync", "level"), [("on", "good"), ("off", "bad")])
 def test_a_server_that_does_not_sync_is_a_fault(fsync, level):
     assert doctor.sync_finding(fsync).level == level
+
+
+def test_an_attachment_that_cannot_be_read_is_a_finding(run, attachment, settings):
+    path = settings.files_folder / attachment[:2] / attachment
+    path.unlink()
+    path.mkdir()  # unlike permissions, this also stops root
+    assert "1 个附件的内容变了或读不出" in run("doctor")[1]

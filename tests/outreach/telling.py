@@ -9,6 +9,7 @@ from xiqiao.calendar.series import Series
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.outreach.actions import arrange, begin_theme, write_visit
+from xiqiao.outreach.queries import arrangements
 
 HEARD = "晚班车下来没有路灯，张婶摔过一次。"
 
@@ -24,6 +25,7 @@ def arranged(village="樵东村", names=("陈立民",), on=None, **more):
         "content": "",
         "contact": "周小敏",
         "contact_phone": "13800001002",
+        "drawn_from": max((series.id for series in arrangements(unit(village))), default=0),
     } | more
     return arrange(
         unit(village), [member(name) for name in names], **values, by=account("zhou"), at=now(), today=on or today()

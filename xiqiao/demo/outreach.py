@@ -36,7 +36,7 @@ def make_outreach(people: dict[str, Account], at: datetime) -> None:
             "contact": row["contact"],
             "contact_phone": "",
         }
-        arrange(unit, [members[name] for name in names], **facts, by=office, at=at, today=today)
+        arrange(unit, [members[name] for name in names], **facts, drawn_from=0, by=office, at=at, today=today)
         name = f"{row['brand']}.jpg"
         photo = store_file(inspect(picture("square"), name), name, by=office, at=at) if row is villages[-1] else None
         save_brand(unit, brand=row["brand"], brand_text=row["text"], photo=photo, drawn_from=unit.version, by=office)

@@ -24,20 +24,11 @@ from xiqiao.file_owners import owner_fault
 from xiqiao.files.disk import PART, gone_afterwards, link_or_copy, sync_file, sync_folder
 from xiqiao.operations.backup_folder import claim_folder, folder_fault, note_other_disk, other_owner_fault
 from xiqiao.operations.copy_lock import copying, delete_unfinished
-from xiqiao.operations.databases import (
-    FAULTS,
-    BackupFault,
-    cause_of,
-    drop_scratch_databases,
-    dump,
-    engine_name,
-    octets_of_copy,
-    refuse_without_room,
-    settings,
-)
+from xiqiao.operations.databases import drop_scratch_databases, dump, engine_name, octets_of_copy
+from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, cause_of, refuse_without_room
 from xiqiao.operations.replacing import RESTORING
 from xiqiao.operations.schema import why_not_served
-from xiqiao.operations.settings import BACKUPS_KEPT
+from xiqiao.operations.settings import BACKUPS_KEPT, settings
 
 DIGEST_LENGTH = 64
 MANIFEST = "manifest.json"
@@ -90,10 +81,10 @@ def backup_folders() -> list[Path]:
 def load_backup(folder: Path) -> Backup | None:
     try:
         manifest = json.loads((folder / MANIFEST).read_text("utf-8"))
-        is_complete = manifest.keys() >= MANIFEST_KEYS and Backup(folder, manifest).made_at.tzinfo is not None
+        backup = Backup(folder, manifest)
+        return backup if manifest.keys() >= MANIFEST_KEYS and backup.made_at.tzinfo else None
     except (OSError, ValueError, AttributeError, TypeError):
         return None
-    return Backup(folder, manifest) if is_complete else None
 
 
 def create_backup() -> Backup:
@@ -101,14 +92,12 @@ def create_backup() -> Backup:
     root = settings().backups
     if why_not := folder_fault():
         raise BackupFault(f"没有备份：{why_not}")
-    try:
+    with as_backup_fault("备份"):
         root.mkdir(mode=0o700, parents=True, exist_ok=True)
         claim_folder()
         with copying(root, delete_leftovers), gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
             backup = write_backup(part)
         note_other_disk()
-    except FAULTS as error:
-        raise BackupFault(f"备份没有完成：{cause_of(error)}。") from error
     try:
         if why_not_served() is None:  # before an upgrade the log may have another schema
             record("backup.made", by=None, name=backup.name, octets=backup.octets)

@@ -1,11 +1,11 @@
-"""Checks that the configured backup folder exists, is mounted, and belongs to this installation."""
+"""The configured backup folder: mark it as ours, and check that it exists, is mounted and is still ours."""
 
 import hashlib
 from contextlib import suppress
 from pathlib import Path
 
 from xiqiao.file_owners import mkdir_command
-from xiqiao.operations.databases import settings
+from xiqiao.operations.settings import settings
 
 #: File beside the backups with the fingerprint of their installation.
 OWNER = "owner"

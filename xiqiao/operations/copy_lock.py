@@ -26,7 +26,10 @@ STALE_SECONDS = 2 * 86400
 
 @contextmanager
 def copying(root: Path, clean_up: Callable[[bool], None]) -> Iterator[None]:
-    """Call `clean_up(is_alone)` to delete the leftovers of crashes, then hold the shared lock for the block."""
+    """Call `clean_up(is_alone)` to delete the leftovers of crashes, then hold the shared lock for the block.
+
+    Within the block, SIGTERM and SIGHUP raise SystemExit.
+    """
     descriptor = None if fcntl is None else os.open(root, os.O_RDONLY)
     try:
         is_alone = descriptor is not None and try_lock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)

@@ -13,23 +13,19 @@ from typing import Any
 from urllib.parse import quote
 from zlib import crc32
 
-from flask import current_app
 from sqlalchemy import Connection, create_engine, func, inspect, select, table, text
 from sqlalchemy.engine import URL, Engine, make_url
 from sqlalchemy.exc import DatabaseError, DBAPIError
 from sqlalchemy.pool import NullPool
 
 from xiqiao.audit.queries import head
-from xiqiao.config import Settings
 from xiqiao.core.db import db
 from xiqiao.core.engine import sqlite_driver
-from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import reading
+from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.schema import revision_of
+from xiqiao.operations.settings import settings
 
-MEGABYTE = 1 << 20
-#: Bytes that must stay free during a copy, so that people can still save.
-RESERVE = 16 * MEGABYTE
 SQLITE_COPY = "database.sqlite3"
 POSTGRESQL_COPY = "database.dump"
 #: Folders of PostgreSQL's clients by major version, on Debian and on Red Hat.
@@ -37,49 +33,10 @@ CLIENTS = ("/usr/lib/postgresql/{}/bin", "/usr/pgsql-{}/bin")
 #: From this version on, pg_restore sends settings that older servers do not know.
 INCOMPATIBLE_CLIENT = 17
 TOOL_TIMEOUT_SECONDS = 6 * 3600
-#: Errors of the system and the database that copying may raise.
-FAULTS = (OSError, subprocess.SubprocessError, DBAPIError, Busy)
-
-
-class BackupFault(Exception):
-    """A backup cannot be made or used. The message is a Chinese sentence for the administrator."""
-
-
-def refuse_without_room(folder: Path, octets: int, purpose: str) -> None:
-    """Raise BackupFault if the disk of this folder lacks the room."""
-    free = shutil.disk_usage(folder).free
-    if octets + RESERVE > free:
-        raise BackupFault(
-            f"磁盘空间不够：{purpose}需要 {in_megabytes(octets + RESERVE)}，"
-            f"{folder} 所在的磁盘只剩 {in_megabytes(free)}。请先清理磁盘。"
-        )
-
-
-def is_full(folder: Path) -> bool:
-    """Return whether the disk is full. SQLite may report that only as `disk I/O error`."""
-    return shutil.disk_usage(folder).free < MEGABYTE
-
-
-def in_megabytes(octets: int) -> str:
-    return f"{octets / MEGABYTE:.0f} MB"
-
-
-def cause_of(error: Exception) -> str:
-    """Return the message of the system or the database, without the SQL."""
-    if isinstance(error, Busy):
-        return "别的程序一直在写数据库，请稍后再试"
-    if isinstance(error, DBAPIError) and is_full(settings().instance):
-        return f"{settings().instance} 所在的磁盘已满，请先清理"
-    return str(error.orig if isinstance(error, DBAPIError) else error)
-
-
-def settings() -> Settings:
-    configured: Settings = current_app.config["SETTINGS"]
-    return configured
 
 
 def engine_name() -> str:
-    return "sqlite" if settings().is_sqlite else "postgresql"
+    return db.engine.name
 
 
 def database_facts(connection: Connection) -> dict[str, Any]:
@@ -103,10 +60,11 @@ def octets_of_copy() -> int:
     """Return the bytes that a copy of the database needs. For PostgreSQL's compressed dump this is an estimate."""
     if settings().is_sqlite:
         with open_sqlite(settings().sqlite_path).connect() as connection:
-            pages = connection.exec_driver_sql("PRAGMA page_count").scalar_one()
-            free_pages = connection.exec_driver_sql("PRAGMA freelist_count").scalar_one()
-            page_size = connection.exec_driver_sql("PRAGMA page_size").scalar_one()
-        return int((pages - free_pages) * page_size)
+            used_size = (
+                "SELECT (page_count - freelist_count) * page_size"
+                " FROM pragma_page_count, pragma_freelist_count, pragma_page_size"
+            )
+            return int(connection.exec_driver_sql(used_size).scalar_one())
     with reading(), db.engine.connect() as connection:
         return int(connection.execute(text("SELECT pg_database_size(current_database()) / 2")).scalar_one())
 

@@ -25,7 +25,7 @@ from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File
 from xiqiao.jobs.channels import is_apprise_missing
-from xiqiao.jobs.worker import count_overdue_jobs, failed_jobs, is_working
+from xiqiao.jobs.worker import count_overdue_jobs, is_working
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.meetings.models import MeetingVersion
@@ -35,12 +35,18 @@ from xiqiao.operations.administrators import FIRST_ADMINISTRATORS
 from xiqiao.operations.backup import backups_fault, damaged_backups, list_backups
 from xiqiao.operations.backup_folder import folder_fault, is_on_our_disk
 from xiqiao.operations.command_lines import command_line
-from xiqiao.operations.databases import settings
 from xiqiao.operations.installation import Installation, is_other_key, key_changed_at
-from xiqiao.operations.job_status import dead_letters
+from xiqiao.operations.job_status import dead_letters, open_failures
 from xiqiao.operations.restore import is_intact
 from xiqiao.operations.schema import why_not_started
-from xiqiao.operations.settings import BACKUP_AGE, CERTIFICATE_ENDS, CERTIFICATE_WARNS, FREE_WANTED, KEY_IS_NEW
+from xiqiao.operations.settings import (
+    BACKUP_AGE,
+    CERTIFICATE_ENDS,
+    CERTIFICATE_WARNS,
+    FREE_WANTED,
+    KEY_IS_NEW,
+    settings,
+)
 
 #: SQLite 3.7.0–3.51.2 may corrupt a database in WAL mode with several connections; fixed in 3.51.3 (2026-03).
 FIXED_SQLITE = (3, 51, 3)
@@ -72,8 +78,7 @@ class DoctorFinding:
 
 def examine(*, quick: bool = False) -> list[DoctorFinding]:
     """Run all checks. A quick run skips those that read the whole database."""
-    checks_without_database = (_check_disk, _check_settings, _check_certificate, _check_backups)
-    findings = [finding for check in checks_without_database for finding in check()]
+    findings = [*_check_disk(), *_check_settings(), *_check_certificate(), *_check_backups()]  # these need no database
     schema_findings = _run_check(_check_schema)
     findings += schema_findings
     checks = [
@@ -190,9 +195,12 @@ def _check_messages() -> Iterator[DoctorFinding]:
         yield DoctorFinding(
             "warn", "通知渠道", "channel_urls 里有要用 apprise 的渠道（例如邮件），但没有安装它，通知发不出去。"
         )
-    letters = dead_letters()
-    example = f"例如“{letters[-1].subject}”（{letters[-1].fault}）" if letters else ""
-    fault = f"有 {len(letters)} 条没有发出或不知是否送达，{example}。请在系统状态页决定是否再发。" if letters else ""
+    fault = ""
+    if letters := dead_letters():
+        fault = (
+            f"有 {len(letters)} 条没有发出或不知是否送达，例如“{letters[-1].subject}”（{letters[-1].fault}）。"
+            "请在系统状态页决定是否再发。"
+        )
     yield check_result("待发通知", fault=fault, success="没有发不出去的。", level="warn")
 
 
@@ -295,7 +303,7 @@ def _check_worker() -> Iterator[DoctorFinding]:
         )
     else:
         yield DoctorFinding("warn", "后台任务", f"没有运行，导入、通知和夜间备份都会停下。{START_WORKER}")
-    if failures := db.session.scalars(failed_jobs()).all():
+    if failures := open_failures():
         yield DoctorFinding(
             "warn", "后台任务", f"有 {len(failures)} 个失败，例如：{failures[0].fault}。请在系统状态页处理。"
         )
@@ -339,9 +347,13 @@ def _check_chain() -> Iterator[DoctorFinding]:
 def _check_records() -> Iterator[DoctorFinding]:
     """Compare each final record with its own digest, one by one to save memory."""
     versions = select(MeetingVersion).order_by(MeetingVersion.id).execution_options(yield_per=50)
-    changed_versions = [version for version in db.session.scalars(versions) if not is_unchanged(version)]
-    example = f"记录 {changed_versions[0].meeting_id} 第 {changed_versions[0].number} 版" if changed_versions else ""
-    fault = f"有 {len(changed_versions)} 份与校验码不符，例如{example}。请从备份核对。" if changed_versions else ""
+    changed = [version for version in db.session.scalars(versions) if not is_unchanged(version)]
+    fault = ""
+    if changed:
+        fault = (
+            f"有 {len(changed)} 份与校验码不符，例如记录 {changed[0].meeting_id} 第 {changed[0].number} 版。"
+            "请从备份核对。"
+        )
     count = db.session.scalar(select(func.count(MeetingVersion.id)))
     yield check_result("会议定稿", fault=fault, success=f"共 {count} 份，都与校验码一致。")
 
@@ -368,7 +380,7 @@ def _check_files() -> Iterator[DoctorFinding]:
     stored_files = {path.name: path for path in settings().files_folder.glob("??/*")}
     missing_digests = sorted(expected - stored_files.keys())
     changed_digests = sorted(digest for digest in expected & stored_files.keys() if not is_intact(stored_files[digest]))
-    for digests, verb in ((missing_digests, "丢失"), (changed_digests, "变了")):
+    for digests, verb in ((missing_digests, "丢失"), (changed_digests, "变了或读不出")):
         if digests:
             yield DoctorFinding(
                 "bad", "附件", f"有 {len(digests)} 个附件的内容{verb}，例如 {digests[0][:12]}。请从备份恢复。"

@@ -74,7 +74,7 @@ def key_changed_at() -> datetime | None:
 
 
 def note_key() -> None:
-    """Log the present key, unless it was logged last."""
+    """Log the digest of the present key, unless it was logged last."""
     entries = _key_entries()
     if not entries or entries[-1].facts["digest"] != _key_digest():
         record("installation.key_noted", by=None, digest=_key_digest())

@@ -11,7 +11,7 @@ from xiqiao.config import BadSettings, Settings
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
 from xiqiao.file_owners import owner_fault
-from xiqiao.operations.databases import is_full
+from xiqiao.operations.faults import is_full
 
 #: Longest wait for the database. After a power cut PostgreSQL first replays its log.
 WAIT_SECONDS = 60

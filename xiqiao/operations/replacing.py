@@ -9,7 +9,9 @@ from sqlalchemy.engine import make_url
 from sqlalchemy.exc import DatabaseError
 
 from xiqiao.files.disk import gone_afterwards, link_or_copy, sync_file, sync_folder
-from xiqiao.operations.databases import SQLITE_COPY, BackupFault, administration_engine, settings
+from xiqiao.operations.databases import SQLITE_COPY, administration_engine
+from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.settings import settings
 
 #: Suffix of the copy that is about to replace the database.
 RESTORING = ".restoring"
@@ -30,10 +32,10 @@ def replace_sqlite(backup_folder: Path) -> str | None:
         shutil.copyfile(backup_folder / SQLITE_COPY, new_database)
         sync_file(new_database)
         if database.exists():
-            former_path = set_aside(database)
+            former_path = str(set_aside(database))
         new_database.replace(database)
     sync_folder(database.parent)
-    return str(former_path) if former_path else None
+    return former_path
 
 
 def set_aside(database: Path) -> Path:

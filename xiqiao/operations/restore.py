@@ -14,20 +14,11 @@ from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
 from xiqiao.files.store import path_of
 from xiqiao.operations.backup import Backup, contents, delete_leftovers, describe, octets_of
 from xiqiao.operations.copy_lock import copying
-from xiqiao.operations.databases import (
-    FAULTS,
-    SQLITE_COPY,
-    BackupFault,
-    cause_of,
-    database_facts,
-    engine_name,
-    refuse_if_in_use,
-    refuse_without_room,
-    restored_copy,
-    settings,
-)
+from xiqiao.operations.databases import SQLITE_COPY, database_facts, engine_name, refuse_if_in_use, restored_copy
+from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, refuse_without_room
 from xiqiao.operations.replacing import replace_database
 from xiqiao.operations.schema import is_older, why_not_fitting, why_not_served
+from xiqiao.operations.settings import settings
 
 #: Values of the manifest that a restored database must have, with their labels.
 COMPARED_FACTS = {"counts": "行数", "head": "审计链头", "revision": "数据库版本"}
@@ -71,15 +62,6 @@ def checked_copy(backup: Backup) -> Iterator[Engine]:
         yield copy
 
 
-@contextmanager
-def as_backup_fault(work: str) -> Iterator[None]:
-    """Turn errors of the system and the database into a BackupFault, which says that this work was not finished."""
-    try:
-        yield
-    except FAULTS as error:
-        raise BackupFault(f"{work}没有完成：{cause_of(error)}。") from error
-
-
 def restore(backup: Backup) -> str | None:
     """Check the backup, and replace the present data with it. Return where the former database is kept.
 
@@ -107,8 +89,11 @@ def restore(backup: Backup) -> str | None:
 
 
 def is_intact(attachment: Path) -> bool:
-    """Return whether the attachment exists and its content still has the digest that is its name."""
-    return attachment.exists() and describe(attachment)["sha256"] == attachment.name
+    """Return whether the attachment can be read and its content still has the digest that is its name."""
+    try:
+        return bool(describe(attachment)["sha256"] == attachment.name)
+    except OSError:
+        return False
 
 
 def restore_files(paths: list[Path]) -> None:

@@ -1,6 +1,10 @@
-"""Numbers and times of backups, of the doctor and of the page 系统状态."""
+"""The configuration, and numbers and times of backups, of the doctor and of the page 系统状态."""
 
 from datetime import timedelta
+
+from flask import current_app
+
+from xiqiao.config import Settings
 
 #: Number of backups that are kept, including those made by hand.
 BACKUPS_KEPT = 30
@@ -18,3 +22,8 @@ CERTIFICATE_ENDS = timedelta(days=7)
 BACKUP_AGE = timedelta(days=2)
 #: Time after a new key for which the doctor reminds people to issue cards again.
 KEY_IS_NEW = timedelta(days=30)
+
+
+def settings() -> Settings:
+    configured: Settings = current_app.config["SETTINGS"]
+    return configured

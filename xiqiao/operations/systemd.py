@@ -93,8 +93,7 @@ def refuse_second_installation() -> None:
 def unit_file(settings: Settings) -> str:
     # The leading dash lets the service start while the backup folder is missing.
     backups = shlex.quote(f"-{settings.backups}") if settings.backup_folder else ""
-    data = settings.instance
-    return SERVICE.format(user=USER, data=data, program=PROGRAM, host=_host(settings), backups=backups)
+    return SERVICE.format(user=USER, data=settings.instance, program=PROGRAM, host=_host(settings), backups=backups)
 
 
 def _host(settings: Settings) -> str:

@@ -55,12 +55,6 @@ def arrangement_of(series: Series | None) -> SimpleNamespace:
     )
 
 
-def refuse_stale_arrangement(series: Series | None, drawn_from: int | None) -> None:
-    """Raise Outdated if the village's team has changed since its form was loaded."""
-    if drawn_from != arrangement_of(series).version:
-        raise Outdated
-
-
 def _plan(
     kind_key: str, unit: Unit, team: list[Member], *, since: date, until: date, title: str = "", **details: Any
 ) -> Plan:
@@ -100,14 +94,20 @@ def arrange(
     content: str,
     contact: str,
     contact_phone: str,
+    drawn_from: int | None,
     by: Person,
     at: datetime,
     today: date,
 ) -> Series:
-    """Assign a team to the village from today, or from tomorrow if it replaces another. Raises RuleBroken."""
+    """Assign a team to the village from today, or from tomorrow if it replaces another. Raises RuleBroken.
+
+    Raises Outdated unless `drawn_from` is the id of the village's latest series, or 0 if it has none.
+    """
+    former_series = arrangements(unit)
+    if drawn_from != (former_series[-1].id if former_series else 0):
+        raise Outdated
     if ends_minute <= starts_minute:
         raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
-    former_series = arrangements(unit)
     since = max(today + ONE_DAY, former_series[-1].since) if former_series else today
     event_plan = _plan(
         OUTREACH,
@@ -164,8 +164,8 @@ def write_visit(
     visit: Visit | None,
     note: str,
     made_on: date,
-    is_apart: bool = False,
     *,
+    is_apart: bool = False,
     drawn_from: int | None,
     by: Person,
 ) -> Visit:

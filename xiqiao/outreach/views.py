@@ -31,7 +31,6 @@ from xiqiao.outreach.actions import (
     arrange,
     arrangement_of,
     begin_theme,
-    refuse_stale_arrangement,
     withdraw_note,
     write_visit,
 )
@@ -150,7 +149,6 @@ def plan_team(unit_id: int) -> Response:
     form = ArrangementForm.drawn(arrangement)
 
     def save() -> None:
-        refuse_stale_arrangement(series, drawn_from=form.version.data)
         arrange(
             unit,
             members_named(form.team.data, "team", series.invitees if series else []),
@@ -161,6 +159,7 @@ def plan_team(unit_id: int) -> Response:
             content=form.content.data,
             contact=form.contact.data,
             contact_phone=form.contact_phone.data,
+            drawn_from=form.version.data,
             by=current_user,
             at=now(),
             today=today(),

@@ -126,11 +126,12 @@ class Wording(RuleKind[str]):
     most: int = 40
 
     def parse(self, text: str) -> str:
-        if not text.strip():
+        text = text.strip()
+        if not text:
             raise ValueError("不能为空。")
-        if why_not := too_long(text.strip(), self.most):
+        if why_not := too_long(text, self.most):
             raise ValueError(why_not)
-        return text.strip()
+        return text
 
     def hint(self) -> str:
         return f"最多 {self.most} 个字"
@@ -188,9 +189,8 @@ class RuleTable(RuleKind[list[list[Any]]]):
 
     def _parse_row(self, number: int, line: str) -> list[Any]:
         cells = re.split(r"[\s,，]+", line.strip(), maxsplit=len(self.columns) - 1)
-        if len(cells) != len(self.columns):
-            names = "、".join(name for name, _ in self.columns)
-            raise ValueError(f"第 {number} 行应有 {len(self.columns)} 项：{names}。")
+        if len(cells) != len(self.columns) or "\t" in cells[-1]:  # a space in a pasted cell has shifted the others
+            raise ValueError(f"第 {number} 行应有 {len(self.columns)} 项。{self.hint()}。")
         row = []
         for cell, (name, kind) in zip(cells, self.columns, strict=True):
             try:
@@ -206,7 +206,8 @@ class RuleTable(RuleKind[list[list[Any]]]):
         return " ".join(kind.show(cell) for cell, (_, kind) in zip(row, self.columns, strict=True))
 
     def hint(self) -> str:
-        return "每行一条，各项以空格、逗号或制表符隔开：" + "、".join(name for name, _ in self.columns)
+        names = "、".join(name for name, _ in self.columns)
+        return f"每行一条，各项以空格、逗号或制表符隔开（只有最后一项里可以有空格）：{names}"
 
 
 @dataclass(frozen=True)
