@@ -44,6 +44,7 @@ def test_a_backup_holds_database_and_files_with_their_digests(run, app, attachme
         for name, facts in backup.manifest["contents"].items():
             content = (backup.folder / name).read_bytes()
             assert facts == {"sha256": hashlib.sha256(content).hexdigest(), "octets": len(content)}
+        assert backup.octets == (backup.folder / copy).stat().st_size + 22
         assert backup.manifest["counts"]["account"] == 15
         assert backup.manifest["head"]["seq"] == head().seq - 1  # the entry about the backup comes after it
     assert stat.S_IMODE(backup.folder.stat().st_mode) == 0o700

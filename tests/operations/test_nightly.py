@@ -78,7 +78,7 @@ def test_a_round_that_fails_is_tried_again_and_asks_for_one_next_night_only(cont
     states = list(db.session.scalars(select(Job.state).where(Job.kind == night.NIGHTLY).order_by(Job.id)))
     assert states == [JobState.FAILED, JobState.WAITING]
     assert "磁盘满了" in db.session.scalars(select(Job.fault).where(Job.state == JobState.FAILED)).one()
-    assert "夜间备份：磁盘满了" in db.session.scalars(select(Outbox.body)).one()
+    assert db.session.scalars(select(Outbox.body)).one().startswith("夜间备份：磁盘满了。程序会再试")
 
 
 def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(context, monkeypatch):
@@ -157,7 +157,9 @@ def test_sweeping_keeps_what_is_young_and_what_waits_for_a_person(context):
 
 
 def test_a_round_that_runs_again_tells_what_it_found_once(context, monkeypatch):
-    monkeypatch.setattr(night, "examine", lambda: [DoctorFinding("bad", "磁盘", "快满了。")])
+    monkeypatch.setattr(
+        night, "examine", lambda: [DoctorFinding(level, "磁盘", "快满了。") for level in ("bad", "warn")]
+    )
     for _ in range(2):
         night.nightly()
     assert db.session.scalars(select(Outbox.body)).all() == ["磁盘：快满了。"]

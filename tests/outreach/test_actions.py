@@ -41,6 +41,7 @@ def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(conte
     assert (next_series.since, next_series.rhythm.words()) == (today() + timedelta(days=1), "每周四")
     assert on_team(person, "chen")
     assert on_team(person, "jie")
+    assert (next_series.contact, next_series.contact_phone) == ("周小敏", "13800001002")
     later_on = (
         select(Event)
         .where(Event.series_id == next_series.id, Event.day > today() + timedelta(days=7))
@@ -53,7 +54,6 @@ def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(conte
 def test_who_left_the_team_reads_no_more(context, person):
     series = telling.arranged()
     db.session.flush()
-    assert on_team(person, "chen")
     series.since, series.until = date(2026, 1, 1), today() - timedelta(days=1)
     db.session.flush()
     assert not on_team(person, "chen")
@@ -67,6 +67,8 @@ def test_a_theme_needs_teams_and_reaches_all_of_them(context):
     db.session.flush()
     theme = telling.themed()
     assert {guest.name for guest in theme.invitees} == {"陈立民", "林素芬"}
+    assert (theme.day, theme.last_day, theme.content) == (today(), today() + timedelta(days=10), "上门讲三句话。")
+    assert telling.heard().purpose == "反诈宣传"
     for state, is_listed in ((EventState.HELD, True), (EventState.CANCELLED, False)):
         theme.state, theme.reason = state, "台风"
         db.session.flush()

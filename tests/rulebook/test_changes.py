@@ -67,6 +67,7 @@ def test_a_change_is_recorded_with_old_and_new(context):
     entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
     assert entry.act == "rule.changed"
     assert (entry.facts["old"], entry.facts["new"], entry.facts["source"]) == ("7 天", "10 天", "镇党建办〔2026〕5号")
+    assert (entry.facts["valid_from"], entry.facts["reason"]) == ("2026年7月1日", "来不及送达")
 
 
 def test_a_new_source_alone_is_a_change_and_the_same_once_more_is_refused(context):
@@ -99,7 +100,8 @@ def test_the_administrator_previews_and_then_changes(app, visitor):
     assert page.form(f"{PATH}/preview")["fields"]["value"] == "45"
     admin.submit(preview, f"{PATH}/change", status=303)
     with app.app_context():
-        assert in_force(IDLE_MINUTES) == 45
+        row = history(IDLE_MINUTES)[0]
+        assert (row.value, row.valid_from, row.source) == (45, today(), VALUES["source"])
     assert "老同志反映太短" in admin.open(PATH)
 
 
