@@ -84,7 +84,8 @@ def test_a_round_that_fails_is_tried_again_and_asks_for_one_next_night_only(cont
 def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(context, monkeypatch):
     monkeypatch.setattr(night, "recompute_deadlines", lambda: 1 / 0)
     for _ in range(2):
-        pytest.raises(ZeroDivisionError, night.nightly)
+        with pytest.raises(ZeroDivisionError):
+            night.nightly()
     assert len(list_backups()) == 1
     assert db.session.scalars(select(Outbox.body)).one().startswith("每日工作：没有完成。")
 
