@@ -11,6 +11,9 @@ from xiqiao.core.db import db
 from xiqiao.imports.batch_files import sheets_path
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import StagedRow
+from xiqiao.imports.raw_sheets import RawSheet
+from xiqiao.imports.tables import read_workbook
+from xiqiao.members.import_posts import PostsImporter
 
 
 @pytest.mark.parametrize(
@@ -76,3 +79,16 @@ def test_of_stars_by_year_only_the_unknown_column_is_asked_about(take_in, read_a
     assert open_questions(batch) == ["党群服务中心"]
     found = [row.cells for row in staged_rows(read_again(batch, {"党群服务中心": "name"}))]
     assert found == [{"name": name, "star": star, "year": 2023 + at} for at, star in enumerate((3, 4, 0))]
+
+
+def test_only_the_private_columns_of_a_roster_are_erased(take_in):
+    batch = take_in(book([["姓名（与身份证一致）", *HEAD[1:5], "地址"], [*HE[:5], "甲巷九十九号"]], "东二"))
+    stored = sheets_path(batch.id).read_text("utf-8")
+    assert HE[0] in stored
+    assert "九十九" not in stored
+
+
+def test_a_struck_row_is_left_out_of_a_table_with_a_column_for_each_post():
+    rows = [(1, False, ["党支部", "书记", "组织委员"]), (2, False, ["东一", "王明", "李亮"])]
+    sheet = RawSheet("班子", False, rows, [], [], is_cut=False, struck=[(2, 0), (2, 1), (2, 2)])
+    assert [row.is_sound for row in read_workbook([sheet], PostsImporter().columns, {}).rows] == [False, False]

@@ -48,7 +48,9 @@ def test_nothing_is_kept_of_an_address_on_two_columns(take_in):
     assert "九十九" not in sheets_path(batch.id).read_text("utf-8")
 
 
-@pytest.mark.parametrize("header", ["家庭住址", "住  址", "通讯地址", "现居住地", "居住地", "常住地址", "家庭详细地址"])
+@pytest.mark.parametrize(
+    "header", ["家庭住址", "住  址", "通讯地址", "现居住地", "居住地", "常住地址", "家庭详细地址", "户口地址"]
+)
 @pytest.mark.parametrize("other_headers", [["姓名", "性别"], ["甲", "乙"]])
 def test_no_address_is_stored_however_it_is_written(take_in, other_headers, header):
     batch = take_in(book([[*other_headers, header], ["陆阿金", "女", "现住址：樵东村三巷5号"]], "东二"))

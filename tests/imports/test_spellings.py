@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from tests.imports.books import book, on_disk
-from xiqiao.imports.cells import SERIAL_START
+from xiqiao.imports.date_cells import SERIAL_START
 from xiqiao.imports.importers import importers
 from xiqiao.imports.tables import read_workbook
 from xiqiao.imports.workbook import unpack

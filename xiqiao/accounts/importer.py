@@ -13,7 +13,7 @@ from xiqiao.accounts.models import LOGIN, Account, ActivationSlip, normal_login
 from xiqiao.accounts.queries import STATES
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.imports import cells
+from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.described import column_of
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records
@@ -116,7 +116,7 @@ class AccountsImporter(ModelImporter):
                hint="不填按姓名拼音", example="hexiuying"),
         column_of(Account, "phone", read=cells.lenient(cells.phone), is_telling=True, example="13800000000",
                   aliases=also("手机号 手机号码 联系电话 电话 联系方式")),
-        Column("birth", "出生年月", cells.birth, ("出生日期",), is_telling=True,
+        Column("birth", "出生年月", date_cells.birth, ("出生日期",), is_telling=True,
                hint="同名的人要填", example="1960-7"),
     )  # fmt: skip
 

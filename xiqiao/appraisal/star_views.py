@@ -29,8 +29,8 @@ from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.pages import go, go_to, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.core.paper import Paper
-from xiqiao.imports.downloads import papers_at, papers_page
 from xiqiao.imports.exports import Sheet, write_workbook
+from xiqiao.imports.paper_pages import papers_at, papers_page
 
 
 class YearFilter(QueryForm):

@@ -36,7 +36,7 @@ from xiqiao.core.fields import enum_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import ticked_ids
 from xiqiao.core.pages import go, page, say
-from xiqiao.imports.downloads import papers_at, papers_page
+from xiqiao.imports.paper_pages import papers_at, papers_page
 from xiqiao.members.models import Member
 from xiqiao.members.typed_names import members_named
 

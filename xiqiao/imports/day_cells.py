@@ -7,7 +7,8 @@ from typing import Any
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.dates import WEEKDAYS, PartialDate
 from xiqiao.core.times_of_day import MINUTES_PER_DAY, clock_of, minutes_of
-from xiqiao.imports.cells import Mended, Value, text_of, whole_date
+from xiqiao.imports.cells import Mended, Value, text_of
+from xiqiao.imports.date_cells import whole_date
 
 #: Separator between the start and the end of hours: 14:30-16:00, 上午9时至11时.
 UNTIL = re.compile(r"[-~—–−至到]+")

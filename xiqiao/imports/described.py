@@ -10,7 +10,7 @@ from sqlalchemy import Boolean, Date, Enum, Integer
 from xiqiao.audit.changes import Changes, log_text
 from xiqiao.core.db import Description, description_of
 from xiqiao.core.fields import whole_number
-from xiqiao.imports import cells
+from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import Column
 
 
@@ -32,7 +32,7 @@ def _reader_of(column_type: Any, description: Description) -> cells.Reader:
     if isinstance(column_type, Boolean):
         return cells.choice({label: value == "yes" for label, value in cells.yes_no.value_by_label.items()})
     if isinstance(column_type, Date):
-        return cells.whole_date
+        return date_cells.whole_date
     if isinstance(column_type, Integer):
         return lambda cell: _number(cell, description)
     return cells.text(column_type.length or description.most)

@@ -9,7 +9,8 @@ from typing import Any
 from openpyxl.utils import get_column_letter
 
 from xiqiao.imports.cells import shown_text
-from xiqiao.imports.columns import HEADER_WITHIN, Header, HeaderMatcher, plain_header, spaceless
+from xiqiao.imports.columns import HEADER_WITHIN, Header, plain_header, spaceless
+from xiqiao.imports.header_matcher import HeaderMatcher
 from xiqiao.imports.raw_sheets import RawSheet
 
 #: Answer to `header_question` for a sheet without a header.

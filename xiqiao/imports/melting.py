@@ -10,15 +10,8 @@ from dataclasses import replace
 from typing import Any
 
 from xiqiao.imports.cells import NOBODY, NOTHING, person_name, shown_text
-from xiqiao.imports.columns import (
-    HEADER_WITHIN,
-    UNIT,
-    WHICH_ONE,
-    Column,
-    HeaderMatcher,
-    plain_header,
-    spaceless,
-)
+from xiqiao.imports.columns import HEADER_WITHIN, UNIT, WHICH_ONE, Column, plain_header, spaceless
+from xiqiao.imports.header_matcher import HeaderMatcher
 from xiqiao.imports.header_rows import BESIDE_TITLE, find_header
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.unpacking import COLUMNS_MOST
@@ -88,12 +81,14 @@ def _melt_values(
         numbered = {index: text for index, text in unknown_headers.items() if WHICH_ONE.sub("", text) in names}
         if column.is_required and not column.is_listed and len(numbered) > 1:
             return _melt(sheet, header_row, numbered, header_column=None, cell_column=column)
-        values = {index: text for index, text in unknown_headers.items() if column.is_value(text)}
-        other_columns = headers.columns_of({index: (text,) for index, text in texts.items() if index not in values})
+        value_headers = {index: text for index, text in unknown_headers.items() if column.is_value(text)}
+        other_columns = headers.columns_of(
+            {index: (text,) for index, text in texts.items() if index not in value_headers}
+        )
         missing = headers.missing(other_columns.values())
         # The cells below the values belong to one of the other missing columns.
         candidates = [other for other in missing if other is not column and other.heading_pattern != UNIT]
-        recognised = _recognise_column(candidates, rows_below, values.keys())
+        recognised = _recognise_column(candidates, rows_below, value_headers.keys())
         # Without any of these signs, the headers only happen to look like values.
         is_of_this_list = other_columns or column.is_required or recognised
         if not is_of_this_list or not (candidates or column in missing):
@@ -101,8 +96,8 @@ def _melt_values(
         cell_column = recognised or next(iter(candidates), None)
         has_names = cell_column is not None and cell_column.read is person_name
         is_list_of_posts = bool(other_columns and column.suggestions and has_names)
-        if len(values) > 1 or (values and is_list_of_posts):
-            return _melt(sheet, header_row, values, header_column=column, cell_column=cell_column)
+        if len(value_headers) > 1 or (value_headers and is_list_of_posts):
+            return _melt(sheet, header_row, value_headers, header_column=column, cell_column=cell_column)
     return None
 
 
@@ -135,6 +130,7 @@ def _melt(
     first_indexes = {index: texts.index(text) for index, text in enumerate(texts) if text and texts.count(text) > 1}
     # A ticked meeting has no other name than its kind.
     ticks_take_header = cell_column and header_column and header_column.header_values
+    struck = {(number, index) for number, index in sheet.struck}
     rows = []
     for number, is_hidden, row_cells in sheet.rows:
         cells = _padded(row_cells, width)
@@ -147,7 +143,10 @@ def _melt(
             labels = [column.label if column else None for column in (cell_column, header_column)]
             rows.append((number, is_hidden, [*cells, *labels]))
         else:
-            for index, other_cells in _filled_values(cells, sorted(values), first_indexes):
+            filled = dict(_filled_values(cells, sorted(values), first_indexes))
+            if all((number, index) in struck for index in filled):
+                struck |= {(number, width), (number, width + 1)}
+            for index, other_cells in filled.items():
                 cell = cells[index]
                 if TICK.fullmatch(shown_text(cell)):
                     cell = values[index] if ticks_take_header else None
@@ -156,7 +155,7 @@ def _melt(
         (top, left, bottom, width + APPENDED_COLUMNS if left == 1 and right >= width else right)
         for top, left, bottom, right in sheet.merged
     ]
-    return replace(sheet, rows=rows, merged=merged)
+    return replace(sheet, rows=rows, merged=merged, struck=[*struck])
 
 
 def _filled_values(

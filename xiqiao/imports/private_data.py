@@ -7,7 +7,8 @@ from typing import Any
 from xiqiao.core import phones
 from xiqiao.core.characters import plain_signs
 from xiqiao.imports.cells import shown_text
-from xiqiao.imports.columns import HEADER_WITHIN, Header, HeaderMatcher, plain_header
+from xiqiao.imports.columns import HEADER_WITHIN, Header, plain_header
+from xiqiao.imports.header_matcher import HeaderMatcher
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import forbidden_word
 from xiqiao.imports.layout import UnreadLayout, unread_layout
@@ -32,6 +33,8 @@ def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
     header = find_header(sheet, headers)
     has_cards = unread_layout(sheet, header, headers) is UnreadLayout.CARDS
     forbidden_indexes = _forbidden_indexes(sheet, header)
+    if header and headers.is_of_members:  # in other lists, a bare 地址 may be that of a place or a video
+        forbidden_indexes |= {index for index, levels in header.levels.items() if "地址" in plain_header(levels[-1])}
 
     def cleaned_cell(number: int, index: int, cell: Any) -> Any:
         if has_cards:  # an address may be in any cell, so only the labels are kept

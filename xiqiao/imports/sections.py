@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 from xiqiao.imports.cells import shown_text
-from xiqiao.imports.columns import Column, Header, HeaderMatcher, spaceless
+from xiqiao.imports.columns import Column, Header, spaceless
+from xiqiao.imports.header_matcher import HeaderMatcher
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.remarks import LONGEST_NAME
 from xiqiao.imports.row_states import ROW_STATE

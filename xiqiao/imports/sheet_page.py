@@ -44,7 +44,7 @@ class SheetGrid(NamedTuple):
 def sheet_grids(form: AnswersForm, headings: Sequence[ColumnHeading]) -> list[SheetGrid]:
     """Return a grid for each sheet whose columns are asked about, or that has no header yet."""
     grids = []
-    for header_field, sheet in form.grids.items():
+    for header_field, sheet in form.sheets.items():
         fields = {
             heading.letter: (heading, form[f"column_{number}"])
             for number, heading in enumerate(headings)

@@ -8,17 +8,10 @@ from typing import Any
 from openpyxl.utils import get_column_letter
 
 from xiqiao.core.characters import plain_signs
-from xiqiao.imports.cells import NOTHING, SERIAL_TEXT, UNFILLED, Of1904, Value, shown_text
-from xiqiao.imports.columns import (
-    HEADER_WITHIN,
-    UNIT,
-    WHICH_ONE,
-    Column,
-    Header,
-    HeaderMatcher,
-    plain_header,
-    spaceless,
-)
+from xiqiao.imports.cells import NOTHING, UNFILLED, Value, shown_text
+from xiqiao.imports.columns import HEADER_WITHIN, UNIT, WHICH_ONE, Column, Header, plain_header, spaceless
+from xiqiao.imports.date_cells import SERIAL_TEXT, Of1904
+from xiqiao.imports.header_matcher import HeaderMatcher
 from xiqiao.imports.header_rows import find_header
 from xiqiao.imports.headings import LINE_NUMBER, ColumnHeading, Doubt, find_doubts, forbidden_word, heading_of
 from xiqiao.imports.layout import UnreadLayout, unread_layout
@@ -226,7 +219,7 @@ class SheetTable:
 
         columns_to_the_left = {first_index: column for first_index, column in columns.items() if first_index < index}
         for first_index, column in columns_to_the_left.items():
-            if self.headers.is_progress(column) and levels(first_index)[-1] == levels(index)[-1]:
+            if column.is_progress and levels(first_index)[-1] == levels(index)[-1]:
                 return first_index
         for first_index in columns_to_the_left:
             is_adjacent = {*range(first_index + 1, index)} <= {*self.joined_indexes.get(first_index, ())}
@@ -257,7 +250,7 @@ class SheetTable:
         if len(texts) < 2:
             return next((part for part in parts if part is not None), None)
         column = self.columns[index]
-        if self.headers.is_progress(column):  # there is a column for each quarter, and the latest counts
+        if column.is_progress:  # there is a column for each quarter, and the latest counts
             return texts[-1]
         if "起" in self.header_texts[index]:  # 起止时间 above the first and the last day
             return "至".join(texts)

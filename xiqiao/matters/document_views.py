@@ -13,7 +13,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import page
-from xiqiao.imports.downloads import as_download, papers_at, papers_page
+from xiqiao.imports.downloads import as_download
+from xiqiao.imports.paper_pages import papers_at, papers_page
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
 from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin

@@ -7,7 +7,7 @@ from typing import Any
 from xiqiao.calendar.plan_days import part_of_year
 from xiqiao.core.characters import plain_signs
 from xiqiao.core.dates import PartialDate
-from xiqiao.imports import cells
+from xiqiao.imports import cells, date_cells
 from xiqiao.imports.cells import Reader, lenient
 from xiqiao.matters.project_changes import COMPLETION
 from xiqiao.matters.typed_plans import FIRST_AMOUNT, MULTIPLIERS, amount_of, parse_milestone
@@ -32,7 +32,7 @@ def read_period(cell: Any) -> cells.Value:
     if isinstance(cell, dict) and cell.get("dayless"):
         return str(cell["d"])[: len("YYYY-MM")]  # a date cell that is formatted as a month
     is_number = type(cell) in (int, float) or re.fullmatch(r"\d{5}|\d{8}", str(cell))
-    return cells.partial_date(cell) if is_number else cells.text_of(cell) or None
+    return date_cells.partial_date(cell) if is_number else cells.text_of(cell) or None
 
 
 def money_below(header: str) -> Reader:

@@ -84,9 +84,9 @@ class ProjectsImporter(ModelImporter):
                label="里程碑"),
         column("progress", "状态 项目状态 进展 进展情况 目前进展 推进情况 是否完成 完成状态 形象进度 工程进度",
                "已完成",
-               label="进度", doubtful_headers="进[度展]"),
+               label="进度", doubtful_headers="进[度展]", is_progress=True),
         column("problem", "困难和问题 问题"),
-        column("result", "办理结果 工作成效 完成效果 备注", label="完成情况"),
+        column("result", "办理结果 工作成效 完成效果 备注", label="完成情况", is_progress=True),
         column("rating", "群众满意度 满意度", "满意", label="群众评价"),
     )  # fmt: skip
 

@@ -9,7 +9,7 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.pages import page
-from xiqiao.imports import downloads
+from xiqiao.imports import paper_pages
 from xiqiao.matters.project_papers import LIST_TITLE, bulletin, bulletin_author, list_paper, list_rows, list_workbook
 from xiqiao.matters.projects import ProjectState, projects_on, urgency
 from xiqiao.meetings.duties import Period, period_of
@@ -59,7 +59,7 @@ def _back_link(year: int) -> tuple[str, str]:
     return url_for("project.of_year", year=year), "重点项目"
 
 
-@downloads.papers_at(bp, "/<int:year>/list", "xlsx")
+@paper_pages.papers_at(bp, "/<int:year>/list", "xlsx")
 def print_list(year: int, form: str) -> Response:
     """Show the list of a year for printing, or send it as a workbook."""
     require("read_matters")
@@ -71,7 +71,7 @@ def print_list(year: int, form: str) -> Response:
         record_access("access.matters_exported", by=current_user, count=len(projects), filters=title)
         return list_workbook(title, rows, exported_by=current_user.name, on=today())
 
-    return downloads.papers_page(
+    return paper_pages.papers_page(
         form,
         title,
         papers=[list_paper(title, rows)],
@@ -82,7 +82,7 @@ def print_list(year: int, form: str) -> Response:
     )
 
 
-@downloads.papers_at(bp, "/<int:year>/<int:month>", "docx", file="/<int:year>/<int:month>/bulletin")
+@paper_pages.papers_at(bp, "/<int:year>/<int:month>", "docx", file="/<int:year>/<int:month>/bulletin")
 def month_bulletin(year: int, month: int, form: str) -> Response:
     """Show the bulletin of a month, as of its last day or today."""
     require("read_bulletin")
@@ -90,7 +90,7 @@ def month_bulletin(year: int, month: int, form: str) -> Response:
     on = min(period.until, today())
     projects, _ = projects_on(current_user, on)
     paper = bulletin(period, on=on, projects=projects, author=bulletin_author())
-    return downloads.papers_page(
+    return paper_pages.papers_page(
         form,
         paper.title,
         papers=[paper],

@@ -11,7 +11,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.imports import cells
+from xiqiao.imports import date_cells
 from xiqiao.imports.names import is_called, name_alone
 from xiqiao.imports.rows import Row
 from xiqiao.members.models import PRESENT, Fact, Member
@@ -89,9 +89,13 @@ def date_of(row: Row, key: str) -> PartialDate | None:
 @lru_cache(maxsize=20_000)  # thousands of rows share a few thousand days
 def parse_date(text: Any) -> PartialDate | None:
     """Parse a date of a row; None without one, or for a year alone (`year_alone`)."""
-    return PartialDate.parse(text) if isinstance(text, str) and text and not cells.YEAR_ALONE.fullmatch(text) else None
+    return (
+        PartialDate.parse(text)
+        if isinstance(text, str) and text and not date_cells.YEAR_ALONE.fullmatch(text)
+        else None
+    )
 
 
 def year_alone(text: Any) -> int | None:
     """Return the year of a date of which no more is known."""
-    return int(text) if isinstance(text, str) and cells.YEAR_ALONE.fullmatch(text) else None
+    return int(text) if isinstance(text, str) and date_cells.YEAR_ALONE.fullmatch(text) else None

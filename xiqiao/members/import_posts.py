@@ -11,7 +11,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.dates import PartialDate, eve
 from xiqiao.core.db import db, grouped_rows
 from xiqiao.core.text import day
-from xiqiao.imports import cells
+from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict, load_records, split_keys
 from xiqiao.imports.names import split_people
@@ -103,7 +103,7 @@ class PostRegister(PeopleRegister):
             return RowOutcome(Action.SAME, member.name, row, target_id=member.id)
         question = question_for_all("任职日期")
         date_text = (
-            row.values.get("since") or self.term_starts.get(unit.id) or cells.first_day(row.answers.get(question))
+            row.values.get("since") or self.term_starts.get(unit.id) or date_cells.first_day(row.answers.get(question))
         )
         if not date_text:
             return conflict(row, "没有填任职日期。", {question: []})
@@ -157,15 +157,15 @@ class PostsImporter(ListImporter):
         Column("group", "党小组", cells.text(100), also("所在党小组 所属党小组 小组 组别"),
                hint="党小组组长才填"),
         Column("name", "姓名", cells.person_name, is_required=True, example="何秀英", split=split_people),
-        Column("birth", "出生年月", cells.birth, ("出生日期",), is_telling=True,
+        Column("birth", "出生年月", date_cells.birth, ("出生日期",), is_telling=True,
                hint="同名的人要填", example="1960-7"),
         Column("phone", "手机", cells.lenient(cells.phone), PHONE_WORDS, is_telling=True,
                hint="和名册里一样的，也分得清同名的人"),
         Column("post", "职务", read_post, also("党内职务 任职"), is_required=True, is_telling=True,
                hint="几个职务以顿号隔开", example="书记", makes_row=True,
                separator=r"[、，,;；/／+\s]+|兼任?|暨", suggestions=tuple(kind.label for kind in PostKind)),
-        Column("since", "任职日期", cells.first_day, SINCE_WORDS, is_telling=True, example="2026-3-1", is_shared=True,
-               hint="不填的按本届当选的日期"),
+        Column("since", "任职日期", date_cells.first_day, SINCE_WORDS, is_telling=True, example="2026-3-1",
+               is_shared=True, hint="不填的按本届当选的日期"),
         Column("basis", "依据", cells.lenient(cells.text(200)), also("任职文号 文号"), example="西樵委〔2026〕12号"),
     )  # fmt: skip
 

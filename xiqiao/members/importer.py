@@ -10,8 +10,9 @@ from sqlalchemy import Select, delete, select
 
 from xiqiao.core.clock import local
 from xiqiao.core.db import db, grouped_rows
-from xiqiao.imports import cells
-from xiqiao.imports.columns import OTHER_PEOPLE, Column, also
+from xiqiao.imports import cells, date_cells
+from xiqiao.imports.columns import Column, also
+from xiqiao.imports.header_matcher import OTHER_PEOPLE
 from xiqiao.imports.importers import (
     KEYS_AT_ONCE,
     Action,
@@ -82,7 +83,7 @@ def standing_reader(header: str) -> cells.Reader:
 def read_confirmed(cell: Any) -> cells.Value:
     """Read the date; 预备, 未转正 and the like give None."""
     try:
-        return cells.date_or_year(cell)
+        return date_cells.date_or_year(cell)
     except ValueError as error:
         if isinstance(cell, str) and not re.search(r"\d", cell):
             if re.search(r"预备|未|待", cell):
@@ -103,7 +104,7 @@ class MembersImporter(ListImporter):
         Column("name", "姓名", cells.person_name, also("党员姓名 名字"), is_required=True, is_telling=True,
                example="何秀英"),
         Column("sex", SEX_LABEL, cells.choice(SEXES), is_required=True, is_telling=True, hint="男或女", example="女"),
-        Column("birth", "出生年月", cells.birth, also("出生日期 出生年月日 出生 生日"), is_telling=True,
+        Column("birth", "出生年月", date_cells.birth, also("出生日期 出生年月日 出生 生日"), is_telling=True,
                doubtful_headers=rf"^(?!.*({OTHER_PEOPLE.pattern}|地)).*(出生|生日)",
                hint="用来区分同名的人；只知道年月的写年月", example="1960-7"),
         Column("branch", "所在支部", cells.text(100), BRANCH_WORDS,
@@ -113,8 +114,8 @@ class MembersImporter(ListImporter):
                hint="还没有的党小组会问要不要一起设立", example="第一小组", heading_pattern="小组$"),
         Column("standing", "人员类别", read_standing, STANDING_WORDS, is_telling=True, reader_for=standing_reader,
                hint="用来和日期核对", example="正式党员", suggestions=("正式党员", "预备党员"),
-               heading_pattern="^(正式|预备)党员$"),
-        Column("joined", "入党日期", cells.date_or_year, JOINED_WORDS, is_telling=True, example="1985-7-1",
+               heading_pattern="^(正式|预备)党员$", is_membership=True),
+        Column("joined", "入党日期", date_cells.date_or_year, JOINED_WORDS, is_telling=True, example="1985-7-1",
                doubtful_headers=f"{OTHER_DATES}(入党|预备党员)"),
         Column("confirmed", "转正日期", read_confirmed, CONFIRMED_WORDS,
                is_telling=True, hint="预备党员、1969年4月至1977年8月入党的不填", example="1986-7-1",

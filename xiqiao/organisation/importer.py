@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
-from xiqiao.imports import cells
+from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.described import attributes_of, column_of
 from xiqiao.imports.importers import Confirmed, RowOutcome
@@ -61,12 +61,12 @@ class UnitsImporter(ModelImporter):
                hint="上级的简称或全称；全称里写着的可以不填", example="樵东村", heading_pattern=UNIT),
         column_of(Unit, "form", aliases=("党组织形式",), hint="不填按类别", example="党支部"),
         column_of(Unit, "is_functional", aliases=("是否功能型",), hint="是或否；只有小区党支部可以是", example="否"),
-        column_of(Unit, "founded_on", read=cells.lenient(cells.partial_date), aliases=("设立日期",),
+        column_of(Unit, "founded_on", read=cells.lenient(date_cells.partial_date), aliases=("设立日期",),
                   example="2020-7-1"),
         column_of(Unit, "enabled_on", hint="从这天起计任务", example="2026-1-1"),
         column_of(Unit, "phone", read=cells.lenient(cells.phone), hint="谁都看得到；不要填私人的",
                   example="0757-86880001"),
-        Column("elected_on", "当选日期", cells.lenient(cells.first_day),
+        Column("elected_on", "当选日期", cells.lenient(date_cells.first_day),
                also("本届当选日期 换届日期 最近换届日期 最近一次换届日期 上次换届日期 本届换届日期"
                     " 换届选举日期 选举日期 任期 本届任期 任期起止时间"),
                is_telling=True, hint="最近一次换届；还没有登记过的按它提醒下一次", example="2024-3-15"),

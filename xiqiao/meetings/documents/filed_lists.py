@@ -9,8 +9,8 @@ from flask_login import current_user
 from xiqiao.core.clock import today
 from xiqiao.core.paper import Note, Paper, Signatures, Table
 from xiqiao.core.text import day
-from xiqiao.imports.downloads import papers_page
 from xiqiao.imports.exports import Sheet, Value, write_workbook
+from xiqiao.imports.paper_pages import papers_page
 from xiqiao.meetings.documents.record_papers import sheet_title
 from xiqiao.meetings.models import Meeting, Source, Task
 from xiqiao.meetings.policy import is_from_criticism

@@ -5,8 +5,8 @@ from flask_login import current_user
 
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
-from xiqiao.imports.downloads import papers_at
 from xiqiao.imports.exports import Value
+from xiqiao.imports.paper_pages import papers_at
 from xiqiao.meetings.documents.filed_lists import RECTIFICATION, filed_page, rectifications
 from xiqiao.meetings.documents.views import back_to
 from xiqiao.meetings.documents.yearbook import records_of_year

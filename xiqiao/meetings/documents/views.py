@@ -24,7 +24,8 @@ from xiqiao.core.names import bare_name
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
 from xiqiao.core.text import moment
-from xiqiao.imports.downloads import as_download, papers_at, papers_page
+from xiqiao.imports.downloads import as_download
+from xiqiao.imports.paper_pages import papers_at, papers_page
 from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, grades_paper
 from xiqiao.meetings.documents.final_documents import final_document, final_version_with
 from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text

@@ -16,7 +16,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
 from xiqiao.core.word import word_of
 from xiqiao.files.store import send
-from xiqiao.imports.downloads import papers_at, papers_page
+from xiqiao.imports.paper_pages import papers_at, papers_page
 from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, archive_rows, filed_page
 from xiqiao.meetings.documents.yearbook import (
     count_records_of_year,
