@@ -1,6 +1,7 @@
 """The way of a matter: who holds it, until when, and what is refused. By the actions, on a database."""
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -157,7 +158,7 @@ def test_each_act_refuses_a_stale_version_and_counts_as_a_change_that_the_search
         (finish_step, lamp, answer, "己"), (skip_step, lamp, "庚"), (rate, lamp, Satisfaction.FAIRLY, "辛"),
         (take_back, lamp, "壬"), (propose, lamp, "癸"), (rename, lamp, "灯"), (rewrite, lamp, hand.id, "子"),
         (object_to_dropping, late, late, "丑"), (report_progress, planned(), "寅", None, "", today()),
-        (enter_votes, decision, decision.steps[0], Method.HANDS, Figures(5, 5, against=5), "卯", today()),
+        (partial(enter_votes, method=Method.HANDS, figures=Figures(5, 5, against=5), text="卯", on=today()), decision, decision.steps[0]),
         (post_notice, funded, funded.steps[3], "辰", "公开栏", today()),
     ):  # fmt: skip
         fresh = edit(load(matter.id), "lin")

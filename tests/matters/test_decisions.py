@@ -36,8 +36,8 @@ ALL_FOR = Figures(40, 30, in_favour=30)
 
 def voted(matter, figures, days_ago=0, method=Method.HANDS):
     """Enter a vote, and return whether it passed, and the matter."""
-    on = ago(days_ago)
-    verdict = enter_votes(matter, next_step(matter.steps), method, figures, "同意。", on, edit=edit(matter))
+    step, on = next_step(matter.steps), ago(days_ago)
+    verdict = enter_votes(matter, step, method=method, figures=figures, text="同意。", on=on, edit=edit(matter))
     return verdict.outcome is Outcome.PASSED, read_whole(matter)
 
 

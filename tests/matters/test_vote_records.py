@@ -10,6 +10,7 @@ from xiqiao.core.clock import now
 from xiqiao.matters.notices import without_spaces
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.steps import next_step
+from xiqiao.matters.vote_records import invalid_votes
 from xiqiao.matters.votes import recorded_votes
 from xiqiao.meetings.models import Confirmation
 from xiqiao.meetings.transitions import confirm, reopen, void
@@ -60,6 +61,7 @@ def test_nothing_goes_on_from_a_vote_whose_record_says_otherwise_by_now(happens)
     matter = taken_back(matter, "党员大会审议")
     assert (matter.stage, next_step(matter.steps).meeting_id) == ("党员大会审议", meeting.id)
     assert bool(recorded_votes(matter, next_step(matter.steps))) is (happens not in (voided, withdrawn))
+    assert not list(invalid_votes(voted(matter, ALL_FOR, 1)[1].steps)), "figures from paper count again"
 
 
 def test_the_matter_says_so_and_its_form_leaves_the_vote_blank(visitor, in_db):

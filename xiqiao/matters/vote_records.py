@@ -92,6 +92,7 @@ def _is_valid(step: Step, meeting: Meeting) -> bool:
     vote = vote_of(step)
     if vote is None:  # valid only if the figures were typed in, and not copied from a vote that is now deleted
         return meeting.state is not MeetingState.VOID and not step.details.get("vote")
+    # A step copies only votes under its own rule. Another vote may merely have the same subject as typed figures.
     is_changed = vote.decision_key == step.entry and _has_changed(step, vote)
     return meeting.is_settled and vote.outcome is Outcome.PASSED and not is_changed
 

@@ -52,12 +52,12 @@ def is_members_vote(step: Step, on: date) -> bool:
 def enter_votes(
     matter: Matter,
     step: Step,
+    *,
     method: Method,
     figures: voting.Figures,
     text: str,
     on: date,
     remark: str = "",
-    *,
     edit: Edit,
 ) -> voting.Verdict:
     """Count the votes by the rule of that day. If the vote fails, the step stays open.
@@ -71,6 +71,8 @@ def enter_votes(
     voting.refuse_figures(rule, figures, method)
     verdict = voting.decide(rule, figures, close=close_share(on))
     if verdict.outcome is Outcome.PASSED:
+        if step.meeting_id and db.session.get_one(Meeting, step.meeting_id).state is MeetingState.VOID:
+            step.meeting_id = None  # otherwise the void record would invalidate these figures too
         finish_step(
             matter,
             step,
