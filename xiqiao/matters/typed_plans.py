@@ -20,20 +20,20 @@ AMOUNT_ADVICE = "请写成 12.5万元 或 1000元。"
 LONGEST_NAME = 20
 DATE_SIGNS = "-—–−./。"
 #: Date and name of a milestone. All characters after the month that could belong to a date are read as its day, so
-#: 6月初 and 6月1日至30日 are refused as a whole. The name needs a space before it, except after 月, 日, 底 or 前.
+#: 6月初, 6月1日至30日 and 6月30日上报 are refused. Other words after the date, such as 左右, become part of the name.
 MILESTONE = re.compile(
     rf"""
     (?:(?P<year>\d{{4}})[{DATE_SIGNS}年])?
     (?P<month>\d\d?)(?:月[份末]?|[{DATE_SIGNS}](?=\d))
     (?P<day>[{DATE_SIGNS}\d一二三四五六七八九十月日号底初上中下旬至到~～]*+)
-    (?:[以之]?前(?![期往]))?+                      # “by”, unless 前 begins the name
-    (?:[\s,，、:：]++|(?<=[月份末日底前]))
-    (?![-—~～至到]\s*\d|[上中下]旬|[\s、])         # the date does not go on
-    (?!\d\d?月\d|[一二三四五六七八九十]+[日号]\s)  # no further day follows
+    (?:[以之]?前(?![期往]))?+              # “by”, unless 前 begins 前期 or 前往
+    (?>[\s,，、:：]+|(?<=[月份末日底前]))  # a separator, optional after these words; not after 号, as in 1号楼
     (?P<name>.+)
     """,
     re.VERBOSE,
 )
+#: Start of a name that really continues the date: 至7月5日, 上旬, 7月1日, 十五日.
+MORE_DATE = re.compile(r"[-—~～至到]\s*\d|[上中下]旬|\d\d?月\d|[一二三四五六七八九十]+[日号]\s")
 #: Whole date with spaces, as text from Word has it: 6 月 15 日.
 SPACED_DATE = re.compile(r"^(?:\d{4}\s*年\s*)?\d\d?\s*月\s*\d\d?\s*日")
 #: Year and month without a day, such as 2026.6.
@@ -59,7 +59,7 @@ def parse_milestone(line: str, today: date, default_year: int | None = None) -> 
     text = SPACED_DATE.sub(lambda spaced: "".join(spaced[0].split()), line)
     match = MILESTONE.fullmatch(YEAR_AND_MONTH.sub(r"\1年\2月", text))
     advice = f"“{line[:20]}”请写成：2026-6-30 完成设计（日期写一天；名称最多 {LONGEST_NAME} 个字）。"
-    if match is None or len(match["name"]) > LONGEST_NAME:
+    if match is None or len(match["name"]) > LONGEST_NAME or MORE_DATE.match(match["name"]):
         raise ValueError(advice)
     if not match["day"] and match["name"][0].isdigit():  # in “6月 1号楼封顶” the number may be a day
         raise ValueError(advice)
