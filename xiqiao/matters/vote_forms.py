@@ -13,8 +13,8 @@ from xiqiao.core.fields import DayField, choices, not_blank, text_field
 from xiqiao.core.forms import Form
 from xiqiao.matters.models import Matter, Step
 from xiqiao.matters.step_forms import StepForm
-from xiqiao.matters.vote_records import record_of
-from xiqiao.matters.votes import comparable_name, enter_votes, is_members_vote, recorded_votes, take_over_vote
+from xiqiao.matters.vote_records import comparable_name, record_of
+from xiqiao.matters.votes import enter_votes, is_members_vote, recorded_votes, take_over_vote
 from xiqiao.meetings.votes import voting
 from xiqiao.meetings.votes.fields import figure
 from xiqiao.meetings.votes.models import Outcome, Vote

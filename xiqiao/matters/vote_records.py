@@ -1,5 +1,6 @@
 """Votes that steps have copied from meeting records, and whether they still count."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
@@ -109,3 +110,8 @@ def refuse_after_invalid_vote(step: Step, steps: Iterable[Step]) -> None:
     for invalid_vote in invalid_votes(steps):
         if invalid_vote.step.position < step.position:
             raise RuleBroken(invalid_vote.reason)
+
+
+def comparable_name(text: str) -> str:
+    """Remove spaces and punctuation, so that names can be compared."""
+    return re.sub(r"\W", "", text)

@@ -4,20 +4,16 @@ Party members' votes are usually copied from the record, while villagers' and ho
 follow the same rules (docs/rules.md#votes). The next step can only be done once the vote has passed.
 """
 
-import re
-from dataclasses import dataclass
 from datetime import date, datetime
 
-from sqlalchemy import bindparam, select
-from sqlalchemy.orm import selectinload
+from sqlalchemy import select
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.catalogue import kind_of
-from xiqiao.core.authority import Person, person_here
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import at_minute, local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
-from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import shortened
 from xiqiao.matters.actions import (
     Edit,
@@ -29,11 +25,10 @@ from xiqiao.matters.actions import (
     store_change,
 )
 from xiqiao.matters.models import Matter, Step
-from xiqiao.matters.queries import visible_matters
-from xiqiao.matters.settings import LONGEST_WAIT_AFTER_VOTE, MEETING_MINUTE, VOTES
+from xiqiao.matters.settings import LONGEST_WAIT_AFTER_VOTE, MEETING_MINUTE
 from xiqiao.matters.step_days import refuse_day
 from xiqiao.matters.steps import MatterEvent, is_vote
-from xiqiao.matters.vote_records import copy_of, invalid_votes, record_of, taken_elsewhere
+from xiqiao.matters.vote_records import copy_of, record_of, taken_elsewhere
 from xiqiao.meetings.creation import Outline, start_record
 from xiqiao.meetings.minutes import add_item, refuse_fixed
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingState
@@ -101,48 +96,6 @@ def recorded_votes(matter: Matter, step: Step) -> list[Vote]:
     votes = db.session.scalars(query).all()
     used_elsewhere = taken_elsewhere(matter, votes)
     return [vote for vote in votes if vote.id not in used_elsewhere]
-
-
-@dataclass(frozen=True)
-class MatterAtMeeting:
-    """Matter on the page of the meeting that votes on it."""
-
-    matter: Matter
-    step: Step
-    #: True until the step has copied the vote.
-    is_waiting: bool
-    #: True until the meeting has recorded a vote on the matter.
-    is_asked: bool
-    #: Reason why a copied vote no longer counts; empty while it counts.
-    invalid_reason: str
-
-
-def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
-    """Return the matters that a meeting votes on, limited to those that the signed-in person may read."""
-    steps = db.session.execute(_steps_at_meeting(person_here()), {"meeting": meeting.id})
-    recorded_subjects = {(vote.decision_key, comparable_name(vote.subject)) for vote in meeting.votes}
-    matters = []
-    for matter, step in steps:
-        is_waiting = step.done_on is None
-        is_asked = is_waiting and (step.entry, comparable_name(matter.title)) not in recorded_subjects
-        invalid = [] if is_waiting or meeting.is_open else invalid_votes(matter.steps)
-        invalid_reason = next((vote.reason for vote in invalid if vote.step is step), "")
-        matters.append(
-            MatterAtMeeting(matter, step, is_waiting=is_waiting, is_asked=is_asked, invalid_reason=invalid_reason)
-        )
-    return matters
-
-
-@built_once
-def _steps_at_meeting(person: Person) -> Rows:
-    query = visible_matters(person).join(Step, Step.matter_id == Matter.id).add_columns(Step)
-    query = query.options(selectinload(Matter.steps))
-    return query.where(Step.meeting_id == bindparam("meeting"), Step.entry.in_(VOTES)).order_by(Step.id)
-
-
-def comparable_name(text: str) -> str:
-    """Remove spaces and punctuation, so that names can be compared."""
-    return re.sub(r"\W", "", text)
 
 
 def take_over_vote(matter: Matter, step: Step, vote: Vote, edit: Edit) -> None:

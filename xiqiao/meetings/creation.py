@@ -7,7 +7,6 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import select
 
 from xiqiao.audit.record import actor_name, record
-from xiqiao.calendar.catalogue import kinds
 from xiqiao.calendar.models import Event, EventState, Kind, Whose
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import local
@@ -17,7 +16,6 @@ from xiqiao.core.text import day
 from xiqiao.meetings.agenda import first_items
 from xiqiao.meetings.models import MINUTES, Meeting, MeetingState, Sitting
 from xiqiao.meetings.queries import record_text, records_like
-from xiqiao.meetings.reading.facts import day_in
 from xiqiao.meetings.rolls import attendance_lines, call_roll, groups_that_meet, invited_circle, mark_from_event
 from xiqiao.meetings.settings import OLDEST_MEETING
 from xiqiao.members.models import Post, PostKind
@@ -76,22 +74,6 @@ def can_start_at_once(event: Event, units: Sequence[Unit]) -> bool:
     if len(units) != 1 or not event.kinds or groups_that_meet(units, event.kinds):
         return False
     return not records_like(units[0], event.kinds, event.day)
-
-
-def meeting_day_in(text: str, since: date | None, today: date) -> date | None:
-    """Return the day of pasted minutes; today without any. A late entry takes a missing year from `since`."""
-    if since is None:
-        return day_in(text, today) if text else today
-    on = day_in(text, since)
-    if on and on.year < since.year:  # seen from 1 January, the nearest 12月20日 is a year too early
-        return day_in(text, date(since.year, 12, 31))
-    return on
-
-
-def kind_ids_in(text: str) -> list[int]:
-    """Read the kinds from a heading such as 东一支部党员大会会议记录."""
-    heading = text.strip().partition("\n")[0]
-    return [kind.id for kind in kinds() if kind.name in heading and heading.endswith("记录")]
 
 
 def start_record(outline: Outline, *, event: Event | None = None, by: Person | None, at: datetime) -> list[Meeting]:

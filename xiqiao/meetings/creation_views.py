@@ -24,14 +24,7 @@ from xiqiao.core.fields import ClockField, DayField, FormattedField, TicksField,
 from xiqiao.core.forms import Form
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.meetings.creation import (
-    can_start_at_once,
-    kind_ids_in,
-    meeting_day_in,
-    outline_of,
-    start_own_record,
-    start_record,
-)
+from xiqiao.meetings.creation import can_start_at_once, outline_of, start_own_record, start_record
 from xiqiao.meetings.event_records import readable_record
 from xiqiao.meetings.formatted_text import without_marks
 from xiqiao.meetings.forms import (
@@ -45,6 +38,7 @@ from xiqiao.meetings.forms import (
     whole_outline_in,
 )
 from xiqiao.meetings.models import MINUTES, Meeting
+from xiqiao.meetings.pasted_facts import kind_ids_in, meeting_day_in
 from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.proposals import paste_minutes
 from xiqiao.meetings.queries import units_at, units_by_ids, usual_place
