@@ -34,19 +34,21 @@ _LOSS = aliased(Fact)
 def committees(unit_ids: Select[int], days: Days) -> dict[int, list[Span]]:
     """Map branches to the days on which they had a committee."""
     committee_days = {unit_id: committee_spans(terms) for unit_id, terms in _seats(unit_ids, days).items()}
-    least_members = {month: in_force(COMMITTEE_FROM, month.since) for month in periods_between(Rhythm.MONTH, *days)}
+    minimum_by_month = {month: in_force(COMMITTEE_FROM, month.since) for month in periods_between(Rhythm.MONTH, *days)}
     full_members = _full_members(list(committee_days), days) if committee_days else {}
     for unit_id, spans in committee_days.items():
-        large_days = list(_days_with_enough_members(full_members.get(unit_id, ()), least_members))
-        committee_days[unit_id] = [part for span in spans for part in within(span, large_days)]
+        days_large_enough = list(_days_with_enough_members(full_members.get(unit_id, ()), minimum_by_month))
+        committee_days[unit_id] = [part for span in spans for part in within(span, days_large_enough)]
     return committee_days
 
 
-def _days_with_enough_members(member_spans: Sequence[Span], least_by_month: dict[Period, int]) -> Iterator[Span]:
+def _days_with_enough_members(member_spans: Sequence[Span], minimum_by_month: dict[Period, int]) -> Iterator[Span]:
     """Yield the days with as many full members as the rule of that month asks."""
-    months_by_least = grouped_rows((least, (month.since, month.until)) for month, least in least_by_month.items())
-    for least, months in months_by_least.items():
-        for span in crowded(member_spans, least):
+    months_by_minimum = grouped_rows(
+        (minimum, (month.since, month.until)) for month, minimum in minimum_by_month.items()
+    )
+    for minimum, months in months_by_minimum.items():
+        for span in crowded(member_spans, minimum):
             yield from within(span, months)
 
 
@@ -62,7 +64,7 @@ def _seats(unit_ids: Select[int] | Collection[int], days: Days) -> dict[int, lis
     `members.posts.why_not_in_office` is the same rule for one person. 留党察看 ends a post for good; a later election
     begins a new one.
     """
-    belongs = (
+    same_affiliation = (
         _AFFILIATION.member_id == Post.member_id,
         _AFFILIATION.unit_id == Post.unit_id,
         _AFFILIATION.kind == FactKind.AFFILIATION,
@@ -79,15 +81,13 @@ def _seats(unit_ids: Select[int] | Collection[int], days: Days) -> dict[int, lis
             Post.until,
             _AFFILIATION.since,
             _AFFILIATION.until,
-            _decided_on(_LOSS),
-            loss_until,
         )
-        .join(_AFFILIATION, and_(*belongs))
+        .join(_AFFILIATION, and_(*same_affiliation))
         .outerjoin(_LOSS, and_(_LOSS.member_id == Post.member_id, *without_vote))
         .where(Post.unit_id.in_(unit_ids), Post.kind.in_(COMMITTEE), *overlapping(Post, days))
     )
     seats: dict[int, list[tuple[int, Span]]] = defaultdict(list)
-    for row, interruptions in _with_interruptions(statement).items():
+    for row, interruptions in _with_interruptions(statement, loss_until).items():
         unit_id, member_id, post_since, post_until, member_since, member_until = row
         for span in within((post_since, post_until), [(member_since, member_until)]):
             seats[unit_id] += [(member_id, part) for part in without(span, interruptions)]
@@ -119,9 +119,10 @@ def committee_spans(terms: Iterable[tuple[int, Span]]) -> list[Span]:
     return crowded([part for spans in spans_by_member for part in crowded(spans, 1)], COMMITTEE_LEAST)
 
 
-def _with_interruptions(statement: Select[Any]) -> dict[tuple[Any, ...], list[Span]]:
-    """Group rows by all but their last two columns, which hold a span of interruption or NULL."""
-    spans_by_row = grouped_rows((tuple(row), (since, until)) for *row, since, until in db.session.execute(statement))
+def _with_interruptions(statement: Select[Any], loss_until: Any) -> dict[tuple[Any, ...], list[Span]]:
+    """Map each row of a statement that joins `_LOSS` to the spans of its losses, which end on `loss_until`."""
+    rows = db.session.execute(statement.add_columns(_decided_on(_LOSS), loss_until))
+    spans_by_row = grouped_rows((tuple(row), (since, until)) for *row, since, until in rows)
     return {row: [span for span in spans if span[0]] for row, spans in spans_by_row.items()}
 
 
@@ -139,7 +140,7 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
         .scalar_subquery()
     )
     # 组织关系 may continue in the register after a death, the loss of membership or 停止党籍.
-    is_ended = _LOSS.member_id == Fact.member_id, _LOSS.kind.in_(ENDED), _LOSS.superseded_at.is_(None)
+    membership_ended = _LOSS.member_id == Fact.member_id, _LOSS.kind.in_(ENDED), _LOSS.superseded_at.is_(None)
     statement = (
         select(
             Fact.id,
@@ -148,11 +149,9 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
             Fact.until,
             Member.party_age_from,
             approval_day,
-            _decided_on(_LOSS),
-            _LOSS.until,
         )
         .join(Member, Member.id == Fact.member_id)
-        .outerjoin(_LOSS, and_(*is_ended))
+        .outerjoin(_LOSS, and_(*membership_ended))
         .where(
             Fact.kind == FactKind.AFFILIATION,
             Fact.superseded_at.is_(None),
@@ -162,7 +161,7 @@ def _full_members(unit_ids: Collection[int], days: Days) -> dict[int, list[Span]
         )
     )
     spans: dict[int, list[Span]] = defaultdict(list)
-    for row, interruptions in _with_interruptions(statement).items():
+    for row, interruptions in _with_interruptions(statement, _LOSS.until).items():
         _, unit_id, since, until, party_age_from, approved_on = row
         since = max(since, party_age_from.first, approved_on or since)
         if until is None or since <= until:
