@@ -10,7 +10,7 @@ from docx.shared import Mm
 
 from xiqiao.core.paper import Signed
 from xiqiao.core.word import CENTER, WordFile, word_of
-from xiqiao.meetings.documents.summary_paper import minutes_paper
+from xiqiao.meetings.documents.summary_paper import DECIDED, minutes_paper
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.documents.topic_blocks import without_head
 from xiqiao.meetings.formatted_text import blocks_of
@@ -110,3 +110,9 @@ def test_without_a_seal_the_date_begins_two_characters_right_of_the_author():
 )
 def test_pasted_minutes_lose_their_head_and_no_line_of_their_text(head, line):
     assert [block.text for block in without_head(blocks_of(head + line), "温家兴\n冯月好")] == [line]
+
+
+def test_a_decision_is_found_after_any_list_mark_and_with_its_whole_list():
+    marked = [f"{mark}会议决定修路。" for mark in ("一、", "（一）", "• ", "1）")]
+    for text in (*marked, "会议决定：\n第一，修路。\n第二，修渠。", "会议决定：\n项目\t金额\n路\t100"):
+        assert DECIDED.findall(f"{text}\n但是张三不同意。") == [text]

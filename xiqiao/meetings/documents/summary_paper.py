@@ -15,12 +15,15 @@ from xiqiao.meetings.records import Record, RecordedAbsence, Topic
 
 #: List that is numbered 一、二、.
 CHINESE_LIST = r"\s*\n一、.*(?:\n+[二三四五六七八九十]+、.*)*"
-#: The next line, with the list items that follow it: 2. or （二） or 二是.
-OTHER_LIST = r"\s*\n.+(?:\n+[ 　]*(?:\d+[.．、）)]|[（(•①-⑳]|.是).*)*"
+#: Mark of a list item: 2. or （二） or • or 第二， or 二是.
+ITEM_MARK = r"\d+[.．、）)]|[（(]\w{1,3}[）)]|[•①-⑳]|第?[一二三四五六七八九十]+[，是]"
+#: The next line, with the list items, remarks in brackets or table rows that follow it.
+OTHER_LIST = rf"\s*\n.+(?:\n+[ 　]*(?:{ITEM_MARK}|[（(]|.*\t).*)*"
 #: Passage of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
 DECIDED = re.compile(
     rf"""
-    (?:(?<=[。\n])|^)[ 　]*(?:\d+[.．、][ ]?)?         # beginning of a sentence or list item
+    (?:(?<=[。\n])|^)[ 　]*                            # beginning of a sentence
+    (?:(?:{ITEM_MARK}|[一二三四五六七八九十]+、)[ ]?)?
     (?:经[^。，\n]*，)?
     (?:决议(?!草案)|(?<=研究，|讨论，)决定|
     (?:会议|支委会|党?支部|(?:支部)?(?:党员)?大会)(?:一致|研究|讨论)?(?:决定|同意|议定|明确))
