@@ -113,10 +113,13 @@ def test_a_record_of_two_kinds_follows_the_template_of_the_kind_that_is_chosen(v
 def test_bold_words_and_tables_keep_their_form_in_a_template():
     record = example_record("党课")
     record.agenda[0]["text"] = "先[粗]修[/粗]路\n\n[表格]\n甲｜乙\n[/表格]"
-    template = word("{%p for 项 in 议程 %}", "{{ 项.内容 }}", "{%p endfor %}")
+    record.agenda[0]["decision"] = "[表格]\n\t金额\n路\t100\n[/表格]"
+    template = word("{%p for 项 in 议程 %}", "{{ 项.内容 }}", "决议：{{ 项.决议 }}", "{%p endfor %}")
     document = Document(io.BytesIO(fill_template(template, record, "党课", mark="")))
     assert [run.text for run in document.paragraphs[0].runs if run.bold] == ["修"]
     assert [cell.text for cell in document.tables[0].rows[0].cells] == ["甲", "乙"]
+    assert [cell.text for cell in document.tables[1].rows[0].cells] == ["", "金额"]
+    assert document.tables[1]._tbl.getprevious().text == "决议："
     assert not any("[" in paragraph.text for paragraph in document.paragraphs)
 
 

@@ -61,9 +61,9 @@ class TemplateField:
 
 
 def _text(row: Content, name: str) -> str:
-    """Return a value as text, with each line as a paragraph."""
+    """Return a value as text, with each line as a paragraph. Tabs stay, because they separate cells."""
     text = "" if row[name] is None else str(row[name])
-    return NEW_PARAGRAPH.join(line.strip() for line in text.splitlines() if line.strip())
+    return NEW_PARAGRAPH.join(line.strip(" 　") for line in text.splitlines() if line.strip())
 
 
 def _figure(name: str) -> Callable[[SheetSource], str]:

@@ -12,12 +12,7 @@ from docx.text.run import Run as WordRun
 
 from xiqiao.core.paper import Grid
 from xiqiao.core.word import NO_PARENT, WIDTH, WordFile, new_element
-from xiqiao.meetings.formatted_text import (
-    BOLD,
-    TABLE,
-    TABLE_END,
-    blocks_of,
-)
+from xiqiao.meetings.formatted_text import BOLD, TABLE, TABLE_END, blocks_of
 
 #: Millimetres for a table inside a cell: its least width, and the margins of the cell.
 LEAST_NESTED_WIDTH = 40
@@ -29,7 +24,7 @@ def apply_marks(content: bytes) -> bytes:
     document = Document(io.BytesIO(content))
     body = document.element.body
     for element in list(body.iter(qn("w:p"))):
-        if _text(element) == TABLE:
+        if _text(element).endswith(TABLE):
             _replace_table(element)
     for element in list(body.iter(qn("w:r"))):
         _replace_bold(element)
@@ -39,25 +34,32 @@ def apply_marks(content: bytes) -> bytes:
 
 
 def _text(element: BaseOxmlElement) -> str:
-    return Paragraph(element, NO_PARENT).text.strip()
+    return Paragraph(element, NO_PARENT).text.strip(" ")
 
 
 def _replace_table(first: BaseOxmlElement) -> None:
-    """Replace the paragraphs from `first` to the end mark by a table. The last paragraph stays, empty."""
+    """Replace the paragraphs from `first` to the end mark by a table. The last paragraph stays, empty.
+
+    A label before the start mark, such as 决议：, stays above the table.
+    """
     lines = [first]
-    while _text(lines[-1]) != TABLE_END:
+    while _text(lines[-1]).strip() != TABLE_END:
         next_line = lines[-1].getnext()
         if next_line is None or next_line.tag != qn("w:p"):
             return
         lines.append(next_line)
-    grid = blocks_of("\n".join(map(_text, lines)))[0]
+    grid = blocks_of("\n".join([TABLE, *map(_text, lines[1:])]))[0]
     if not isinstance(grid, Grid):
         return
     file = WordFile()
     file.grid(grid, _width_of(first.getparent()))
     table = file.document.tables[0]._tbl
     next(table.tblPr.iterchildren(qn("w:tblLayout"), qn("w:tblLook"))).addprevious(_borders())  # the schema's order
-    first.addprevious(table)
+    first.addnext(table)
+    if _text(first).strip() != TABLE:
+        for label_run in Paragraph(lines.pop(0), NO_PARENT).runs:
+            if TABLE in label_run.text:
+                label_run.text = label_run.text.replace(TABLE, "")
     for line in lines[:-1]:
         line.getparent().remove(line)
     for run in lines[-1].findall(qn("w:r")):
