@@ -5,37 +5,21 @@ The yearbook is submitted outside the branch, so it never contains criticism, wh
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from datetime import date
 from itertools import compress
 from typing import NamedTuple
 
-from sqlalchemy import select
-
-from xiqiao.calendar.agenda_lines import year_plan
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
-from xiqiao.calendar.agenda_queries import lines as planned_lines
-from xiqiao.calendar.viewers import viewer_of_unit
-from xiqiao.core.db import db, grouped_rows
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.db import grouped_rows
 from xiqiao.core.paper import Block, Facts, Heading, Note, Paper, Signatures, Table, paragraph, text_of
 from xiqiao.core.text import day, numeral
 from xiqiao.imports.exports import Sheet, Value, write_workbook
 from xiqiao.meetings.documents.record_papers import facts_of, sheet_of
 from xiqiao.meetings.documents.topic_blocks import meeting_blocks
-from xiqiao.meetings.documents.yearbook import count_records_of_year, records_of_year
-from xiqiao.meetings.duty_queries import board_of, year_of
+from xiqiao.meetings.documents.yearbook_content import Entry, Yearbook
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.policy import is_from_criticism
-from xiqiao.meetings.records import Record, record_of
-from xiqiao.members.models import Member
-from xiqiao.members.post_queries import in_office
-from xiqiao.members.queries import groups_of
+from xiqiao.meetings.records import Record
 from xiqiao.members.roll_queries import roll
 from xiqiao.members.rolls import RollStanding, sentence, totals
-from xiqiao.organisation.models import BRANCH_FORMS, Unit
-from xiqiao.organisation.queries import unit_as_of
-from xiqiao.organisation.terms import present_term
 
 #: Width of a column that the workbook has and the paper leaves out.
 NOT_PRINTED = 0
@@ -45,48 +29,6 @@ MEETING_COLUMNS = {
     "应到": 12, "实到": 12, "应到会有表决权": NOT_PRINTED, "实到会有表决权": NOT_PRINTED, "缺席人员及原因": NOT_PRINTED,
     "主持人": 17, "记录人": NOT_PRINTED, "来源": NOT_PRINTED, "状态": NOT_PRINTED,
 }  # fmt: skip
-#: A finalised meeting and its record without criticism.
-Entry = tuple[Meeting, Record]
-
-
-class Yearbook:
-    """Data of the yearbook of a branch. Raises RuleBroken for any other kind of unit."""
-
-    def __init__(self, unit: Unit, year: int, today: date) -> None:
-        if unit.form not in BRANCH_FORMS:
-            raise RuleBroken("支部工作手册按党支部生成，请选择党支部。")
-        self.unit = unit
-        self.year = year
-        self.today = today
-        #: Posts and members are listed as of this day.
-        self.roll_day = min(date(year, 12, 31), today)
-        self.unit_name = unit_as_of(unit, self.roll_day).name
-        self.term = present_term(unit.id, self.roll_day)
-        self.posts = in_office(unit, self.roll_day)
-        self.roll_lines = [line for line in roll(unit, self.roll_day) if line.standing is not RollStanding.GONE]
-        query = select(Member).where(Member.id.in_([line.member_id for line in self.roll_lines]))
-        self.members = {member.id: member for member in db.session.scalars(query)}
-        self.groups = groups_of(unit.id)
-        plan_query = AgendaCriteria(
-            viewer_of_unit(unit), Scope.BRANCH, since=date(year, 1, 1), until=date(year, 12, 31)
-        )
-        self.plan = year_plan(planned_lines(plan_query), year)
-        settled_meetings = records_of_year(unit, year, only_settled=True)
-        numbers = numbers_of(settled_meetings)
-        self.entries = list[Entry]()
-        for meeting in settled_meetings:
-            content = record_of(meeting, reads_criticism=False).passed_on.content
-            self.entries.append((meeting, Record({**content, "number": numbers.get(meeting.id)})))
-        total, _ = count_records_of_year(unit, year)
-        self.open_count = total - len(settled_meetings)
-        self.board = board_of([unit.path], year_of(date(year, 1, 1)))
-
-    def by_kind(self) -> dict[str, list[Entry]]:
-        """Group the entries by kind, in the office's order. A record of two kinds is listed under both."""
-        entries = grouped_rows(
-            (name, (meeting, record)) for meeting, record in self.entries for name in record.kinds or ["没有类别"]
-        )
-        return {name: entries[name] for name in (*self.board.names.values(), *entries) if name in entries}
 
 
 class BookList(NamedTuple):
