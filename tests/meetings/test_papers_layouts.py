@@ -145,7 +145,7 @@ def test_each_paper_says_what_the_record_holds(draw, case):
 
 
 def test_one_name_is_voted_on_only_for_a_membership():
-    asked = (("甲", "接收"), ("甲", "选举"), ("甲乙", "接收"))
+    asked = (("甲", "接收"), ("甲", "选举预备人选"), ("甲乙", "接收"))
     titles = [ballot("东一", date(2026, 7, 1), [*names], subject).title for names, subject in asked]
     assert titles == ["表　决　票", "选　　票", "选　　票"]
 

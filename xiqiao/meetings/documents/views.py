@@ -4,11 +4,8 @@ The documents of a finalised record show its frozen version. Word files follow t
 one, and the built-in form otherwise.
 """
 
-import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from datetime import date
-from functools import partial
-from typing import NamedTuple
 
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
@@ -18,23 +15,20 @@ from wtforms.validators import Length, NumberRange, Optional, ValidationError
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import holds_any, may, require
-from xiqiao.core.clock import now
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.names import bare_name
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
-from xiqiao.core.text import moment
-from xiqiao.imports.downloads import as_download
+from xiqiao.imports.downloads import as_download, papers_at, papers_page
 from xiqiao.imports.paper_pages import papers_at, papers_page
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, assessment_sheet, grades_paper
+from xiqiao.meetings.documents.assessment_papers import assessment_sheet
 from xiqiao.meetings.documents.final_documents import final_document, final_version_with
+from xiqiao.meetings.documents.paper_catalogue import PAPERS, draft_line, word_links
 from xiqiao.meetings.documents.platform_fields import platform_fields, whole_text
-from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers, sign_in_sheet
-from xiqiao.meetings.documents.summary_paper import minutes_paper
+from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers
 from xiqiao.meetings.documents.template_fields import office_document
-from xiqiao.meetings.documents.templates import DocumentKind, template_for, templates_for
+from xiqiao.meetings.documents.templates import DocumentKind, template_for
 from xiqiao.meetings.documents.topic_blocks import vote_blocks, written_blocks
-from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, ballot_papers, election_ballot, papers_of_vote
+from xiqiao.meetings.documents.vote_papers import VOTE_PAPERS, ballot, election_ballot, papers_of_vote, typed_candidates
 from xiqiao.meetings.documents.workbooks import (
     MEETING_HEADERS,
     ROWS_MOST,
@@ -56,19 +50,6 @@ from xiqiao.organisation.queries import unit_as_of
 VOTE_ADDRESS = "/<int:meeting_id>/documents/votes/<int:vote_id>"
 
 
-class RecordPaper(NamedTuple):
-    """Paper that is offered for every record."""
-
-    name: str
-    #: Takes the record and the mark of a draft.
-    draw: Callable[[Record, str], Paper | list[Paper]]
-    advice: str = ""
-    #: Set if the office may upload a Word template for this paper.
-    document_kind: DocumentKind | None = None
-    #: Each access is logged, because the paper shows everybody's grade.
-    is_logged: bool = False
-
-
 class BallotQuery(QueryForm):
     """Names, seats and subject that are printed on a ballot."""
 
@@ -78,8 +59,7 @@ class BallotQuery(QueryForm):
 
     @property
     def candidates(self) -> list[str]:
-        lines = map(bare_name, (self.names.data or "").splitlines())  # or the 一 of 一、罗耀祥 would be a name
-        return list(filter(None, map(bare_name, re.split("[、，,;；]", "、".join(lines)))))
+        return typed_candidates(self.names.data or "")
 
     def validate_names(self, _field: TextAreaField) -> None:
         if len(self.candidates) > MOST_CANDIDATES:
@@ -90,40 +70,6 @@ class BallotQuery(QueryForm):
         if not self.candidates:
             return []
         return [ballot(unit, on, self.candidates, subject=self.subject.data, seats=self.seats.data)]
-
-
-#: Papers by the last part of their address.
-PAPERS = {
-    "record": RecordPaper("会议记录", record_papers, document_kind=DocumentKind.RECORD),
-    "minutes": RecordPaper("会议纪要", minutes_paper, document_kind=DocumentKind.MINUTES),
-    "sign-in": RecordPaper("签到表", sign_in_sheet, document_kind=DocumentKind.SIGN_IN),
-    "assessment": RecordPaper("空白测评表", assessment_paper, advice="每名到会党员一张，打印时在“份数”里填到会人数。"),
-    "ballot": RecordPaper(
-        "空白选票", ballot_papers, advice="打印时在“份数”里填有选举权的人数；一张纸印两张的填一半，沿虚线裁开。"
-    ),
-    "assessment-summary": RecordPaper("民主评议党员汇总表", grades_paper, is_logged=True),
-}
-
-
-def draft_line(meeting: Meeting) -> str:
-    """Return the mark on papers of a record that is not settled: its state, and who printed it when."""
-    return "" if meeting.is_settled else f"{meeting.state.label}，{moment(now())} {current_user.name}打印"
-
-
-def word_links(meeting: Meeting, *keys: str) -> Iterator[tuple[str, str]]:
-    """Yield label and address of each Word file of these `PAPERS`, the templates before the built-in form."""
-    templates = templates_for(meeting)
-    for key in keys:
-        paper = PAPERS[key]
-        url = partial(url_for, "meeting_document.paper", meeting_id=meeting.id, key=key, form="docx")
-        kinds = meeting.sitting.kinds if paper.document_kind is DocumentKind.RECORD else meeting.sitting.kinds[:1]
-        kinds_with_template = [kind for kind in kinds if (kind.id, paper.document_kind) in templates]
-        for kind in kinds_with_template:
-            yield f"{paper.name}（Word，{kind.name}的模板）", url(kind=kind.key)
-        if kinds_with_template:
-            yield f"{paper.name}（Word，通用格式）", f"{url()}?form=plain"  # `url_for` takes `form` for the file type
-        else:
-            yield f"{paper.name}（Word）", url()
 
 
 documents = Blueprint("meeting_document", __name__, url_prefix="/meetings")
@@ -215,22 +161,32 @@ def _log_grades_access(meeting: Meeting, record: Record) -> None:
         record_access("access.grades_exported", by=current_user, about=meeting.reference, count=len(record.assessments))
 
 
+def _template_or_frozen_file(meeting: Meeting, record: Record, document_kind: DocumentKind) -> Response | None:
+    """Send the Word file of the final version, or a filled template; None if the built-in form has to be drawn."""
+    is_plain = request.args.get("form") == "plain"  # in the query, `form` is the layout and not the file type
+    template = None if is_plain else template_for(meeting, document_kind, request.args.get("kind"))
+    if document_kind is DocumentKind.RECORD:
+        _log_grades_access(meeting, record)
+        if version := final_version_with(meeting, template):
+            return _frozen_word_file(meeting, version)
+    if template is None:
+        return None
+    content = office_document(template, record, draft_line(meeting))
+    return as_download(content, f"{record.file_name(document_kind.label)}.docx")
+
+
 @papers_at(documents, "/<int:meeting_id>/documents/<key>", "docx")
 def paper(meeting_id: int, key: str, form: str) -> Response:
     """Show one of `PAPERS`, or download it."""
     meeting = visible_meeting(meeting_id)
     record_paper = PAPERS.get(key) or abort(404)
     record = read_record(meeting)
-    file_name = record.file_name(record_paper.name)
-    if form and (document_kind := record_paper.document_kind):
-        is_plain = request.args.get("form") == "plain"  # in the query, `form` is the layout and not the file type
-        template = None if is_plain else template_for(meeting, document_kind, request.args.get("kind"))
-        if document_kind is DocumentKind.RECORD:
-            _log_grades_access(meeting, record)
-            if version := final_version_with(meeting, template):
-                return _frozen_word_file(meeting, version)
-        if template:
-            return as_download(office_document(template, record, draft_line(meeting)), f"{file_name}.docx")
+    if (
+        form
+        and record_paper.document_kind
+        and (download := _template_or_frozen_file(meeting, record, record_paper.document_kind))
+    ):
+        return download
     query = BallotQuery.read() if key == "ballot" else None
     ballots = query.ballots(record.unit, record.starts.date()) if query else []
     papers = ballots or record_paper.draw(record, draft_line(meeting))
@@ -241,7 +197,7 @@ def paper(meeting_id: int, key: str, form: str) -> Response:
         form,
         record_paper.name,
         papers if isinstance(papers, list) else [papers],
-        file_name=file_name,
+        file_name=record.file_name(record_paper.name),
         labels={"docx": f"{record_paper.name}（Word）"},
         back=back_to(meeting),
         advice=record_paper.advice,

@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from xiqiao.core.names import bare_name
 from xiqiao.core.paper import Block, Facts, Gap, Note, Paper, Run, Signatures, Signed, Table, Text, paragraph
 from xiqiao.core.text import day
 from xiqiao.meetings.documents.topic_blocks import candidates_table, opinions_on, result_sentence, tellers_of
@@ -23,7 +24,7 @@ SHORT_BALLOT = 6
 ROWS_TO_WRITE = 8
 UNSIGNED = "本票不署名。"
 #: Words in a typed subject that ask for a 表决票 instead of an election ballot.
-MEMBERSHIP_WORDS = re.compile("接收|转正|正式党员|预备")
+MEMBERSHIP_WORDS = re.compile("接收|转正|正式党员|预备(?!人选)")
 PROBATION_ENCLOSURES = ("中国共产党入党志愿书", "本人的书面转正申请", "预备期培养教育考察材料")
 
 
@@ -37,6 +38,12 @@ def ballot_papers(record: Record, _mark: str = "") -> list[Paper]:
         papers.append(election_ballot(record.unit, on, names, subject=vote["subject"], seats=vote["seats"]))
     papers += [_ballot_of_vote(record, vote) for vote in record.votes if vote.get("person_name")]
     return papers or [election_ballot(record.unit, on)]
+
+
+def typed_candidates(text: str) -> list[str]:
+    """Return the names in a typed list, without numbering and titles."""
+    lines = map(bare_name, text.splitlines())  # or the 一 of 一、罗耀祥 would be a name
+    return list(filter(None, map(bare_name, re.split("[、，,;；]", "、".join(lines)))))
 
 
 def ballot(unit: str, on: date, names: Sequence[str], subject: str = "", seats: int | None = None) -> Paper:

@@ -1,0 +1,66 @@
+"""Papers that every record offers, with the links to their Word files and the mark of a draft."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import NamedTuple
+
+from flask import url_for
+from flask_login import current_user
+
+from xiqiao.core.clock import now
+from xiqiao.core.paper import Paper
+from xiqiao.core.text import moment
+from xiqiao.meetings.documents.assessment_papers import assessment_paper, grades_paper
+from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
+from xiqiao.meetings.documents.summary_paper import minutes_paper
+from xiqiao.meetings.documents.templates import DocumentKind, templates_for
+from xiqiao.meetings.documents.vote_papers import ballot_papers
+from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.records import Record
+
+
+class RecordPaper(NamedTuple):
+    """Paper that is offered for every record."""
+
+    name: str
+    #: Takes the record and the mark of a draft.
+    draw: Callable[[Record, str], Paper | list[Paper]]
+    advice: str = ""
+    #: Set if the office may upload a Word template for this paper.
+    document_kind: DocumentKind | None = None
+    #: Each access is logged, because the paper shows everybody's grade.
+    is_logged: bool = False
+
+
+#: Papers by the last part of their address.
+PAPERS = {
+    "record": RecordPaper("会议记录", record_papers, document_kind=DocumentKind.RECORD),
+    "minutes": RecordPaper("会议纪要", minutes_paper, document_kind=DocumentKind.MINUTES),
+    "sign-in": RecordPaper("签到表", sign_in_sheet, document_kind=DocumentKind.SIGN_IN),
+    "assessment": RecordPaper("空白测评表", assessment_paper, advice="每名到会党员一张，打印时在“份数”里填到会人数。"),
+    "ballot": RecordPaper(
+        "空白选票", ballot_papers, advice="打印时在“份数”里填有选举权的人数；一张纸印两张的填一半，沿虚线裁开。"
+    ),
+    "assessment-summary": RecordPaper("民主评议党员汇总表", grades_paper, is_logged=True),
+}
+
+
+def draft_line(meeting: Meeting) -> str:
+    """Return the mark on papers of a record that is not settled: its state, and who printed it when."""
+    return "" if meeting.is_settled else f"{meeting.state.label}，{moment(now())} {current_user.name}打印"
+
+
+def word_links(meeting: Meeting, *keys: str) -> Iterator[tuple[str, str]]:
+    """Yield label and address of each Word file of these `PAPERS`, the templates before the built-in form."""
+    templates = templates_for(meeting)
+    for key in keys:
+        paper = PAPERS[key]
+        url = partial(url_for, "meeting_document.paper", meeting_id=meeting.id, key=key, form="docx")
+        kinds = meeting.sitting.kinds if paper.document_kind is DocumentKind.RECORD else meeting.sitting.kinds[:1]
+        kinds_with_template = [kind for kind in kinds if (kind.id, paper.document_kind) in templates]
+        for kind in kinds_with_template:
+            yield f"{paper.name}（Word，{kind.name}的模板）", url(kind=kind.key)
+        if kinds_with_template:
+            yield f"{paper.name}（Word，通用格式）", f"{url()}?form=plain"  # `url_for` takes `form` for the file type
+        else:
+            yield f"{paper.name}（Word）", url()
