@@ -56,7 +56,7 @@ SPELT = re.compile(
 
 
 class UnreadableDate(ValueError):
-    """Error for a text that is no date."""
+    """Error for a value that does not have the form of a `PartialDate`. An impossible date is a plain ValueError."""
 
 
 @dataclass(frozen=True)
@@ -116,7 +116,7 @@ class PartialDateColumn(TypeDecorator[PartialDate]):
     cache_ok = True
 
     def process_bind_param(self, value: PartialDate | None, dialect: Dialect) -> str | None:
-        return value.iso if value is not None else None
+        return value.iso if value else None
 
     def process_result_value(self, value: str | None, dialect: Dialect) -> PartialDate | None:
         return PartialDate(*map(int, value.split("-"))) if value else None
@@ -127,7 +127,8 @@ def parse_day(text: str, today: date, *, is_past: bool = False, is_planned: bool
 
     A missing month is the present one. A missing year is that of the nearest such day. With `is_planned`, days more
     than `NEARLY` ago are skipped. With `is_past`, the latest past day is taken, and a day within `NEARLY` ahead is
-    refused as ambiguous. Raises ValueError with a sentence.
+    refused as ambiguous. Neither flag affects 2月29日: it is in the leap year, if that is last, this or next year.
+    Spaces are ignored, between figures too. Raises ValueError with a sentence.
     """
     day_text = re.sub(r"\s|[以之]?前$", "", _plain_day(text))  # deadlines end in 前
     if day_text in NEAR:

@@ -109,13 +109,17 @@ def too_long(text: str, longest: int, limit: str = "") -> str:
 def prepare_field(field: Field) -> Field:
     """Refuse long texts of a field with a sentence instead of cutting them, and choose the keyboard of phones."""
     field.flags.maxlength = False  # a browser would cut a pasted text without a word
-    field.validators = [_with_excess(check) if isinstance(check, Length) else check for check in field.validators]
+    field.validators = [
+        _with_excess(check) if isinstance(check, Length) and check.min < 0 else check for check in field.validators
+    ]
     if (keys := keyboard_of(field)) and getattr(field.widget, "input_type", "") != "hidden":
         field.render_kw = {"inputmode": keys, **(field.render_kw or {})}
     return field
 
 
 def _with_excess(limit: Length) -> Any:
+    """Return a validator that says by how much a text is too long, for a limit without a minimum."""
+
     def check(_form: PlainForm, field: Field) -> None:
         if error := too_long(field.data or "", limit.max, limit.message or ""):
             raise ValidationError(error)
@@ -201,7 +205,8 @@ def label_of(attribute: Any) -> str:
 def field_of(attribute: Any, **attributes: Any) -> Field:
     """Return the field for a `described` column, with its label, limits and type.
 
-    The HTML `attributes` apply to texts and dates only.
+    A column of the type Integer or Text needs `most` in its description. The HTML `attributes` apply to texts and dates
+    only.
     """
     kind = attribute.type
     description = description_of(attribute.class_, attribute.key)
