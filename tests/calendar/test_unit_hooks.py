@@ -210,7 +210,7 @@ def test_a_unit_that_moves_takes_its_calendar_along(eastern, publish, person):
     move_unit(eastern, unit_named("樵西村"), since=today(), basis="批复", by=person("lin"))
     db.session.commit()
     keeps = {
-        login: db.session.scalar(select(Event.id).where(viewer_of(person(login)).keeps(), Event.id == event.id))
+        login: db.session.scalar(select(Event.id).where(viewer_of(person(login)).may_edit(), Event.id == event.id))
         for login in ("wen", "jie")
     }
     assert keeps == {"wen": None, "jie": event.id}

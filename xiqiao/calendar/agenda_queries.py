@@ -394,7 +394,7 @@ def events_of_line(
             is_in_line,
         )
         .options(*_RELATIONS)
-        .order_by(case((criteria.viewer.is_participant, 0), else_=1), Unit.path)
+        .order_by(case((criteria.viewer.participant_condition, 0), else_=1), Unit.path)
     )
 
 

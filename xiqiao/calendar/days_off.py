@@ -48,7 +48,7 @@ def events_on_days_off(year: int, viewer: Viewer) -> list[EventsOnDayOff]:
     days_off = {day for day in coming_days if is_holiday(day, days)}
     groups = grouped_rows(
         ((event.day if event.day in days_off else event.last_day, event.title, event.theme_id), event)
-        for event in db.session.scalars(_unconfirmed_events(days_off).where(viewer.keeps()))
+        for event in db.session.scalars(_unconfirmed_events(days_off).where(viewer.may_edit()))
         if event.last_day - event.day < CAMPAIGN_LENGTH  # campaigns run on through days off
     )
     return [EventsOnDayOff(group, next_working_day(day, days).day) for (day, _, _), group in groups.items()]

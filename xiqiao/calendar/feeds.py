@@ -134,7 +134,7 @@ def _is_in_feed(feed: Feed) -> ColumnElement[bool]:
     if feed.kind is FeedKind.PERSONAL:
         return _is_for_member(feed.account.member_id)
     if feed.kind is FeedKind.THEME:
-        concerns_reader = viewer_of_member(feed.account.member_id).is_participant
+        concerns_reader = viewer_of_member(feed.account.member_id).participant_condition
         is_selected = and_(Event.theme_id == feed.theme_id, or_(Event.layer == Layer.TOWN, concerns_reader))
     elif feed.kind is FeedKind.TOWN or feed.unit is None:
         is_selected = Event.layer == Layer.TOWN
@@ -155,7 +155,7 @@ def _is_for_member(member_id: int | None) -> ColumnElement[bool]:
         SignUp.is_still_valid(),
     )
     viewer = viewer_of_member(member_id)
-    return and_(viewer.is_participant, or_(Event.audience != Audience.OPEN, has_place, viewer.is_lecturer()))
+    return and_(viewer.participant_condition, or_(Event.audience != Audience.OPEN, has_place, viewer.is_lecturer()))
 
 
 def as_feed_event(event: Event, url: str = "") -> FeedEvent:

@@ -120,7 +120,7 @@ def _visible_event_by_id(template: Viewer) -> Select[Event]:
 def event_of_member(member_id: int, event_id: int) -> Event:
     """Return an event with all that its page shows; 404 unless the member is in its audience or is its lecturer."""
     viewer = viewer_of_member(member_id)
-    return one_or_404(visible_events(viewer).where(viewer.is_participant).options(*WHOLE_EVENT), event_id)
+    return one_or_404(visible_events(viewer).where(viewer.participant_condition).options(*WHOLE_EVENT), event_id)
 
 
 def poster_event(uid: str) -> Event | None:

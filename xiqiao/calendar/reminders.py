@@ -182,7 +182,9 @@ def changes_for(viewer: Viewer, since: datetime, until: datetime) -> Sequence[Ev
 @built_once
 def _changes(viewer: Viewer) -> Select[EventChange]:
     in_time = and_(EventChange.at > bindparam("since"), EventChange.at <= bindparam("until"))
-    is_relevant = and_(viewer.is_participant, or_(EventChange.what == Change.PUBLISHED, viewer.is_joined()))
+    is_relevant = and_(
+        viewer.participant_condition, or_(EventChange.what == Change.PUBLISHED, viewer.has_sign_up_if_needed())
+    )
     changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant)
     event = contains_eager(EventChange.event)
     loaded = changes.options(event.joinedload(Event.unit), event.joinedload(Event.theme))

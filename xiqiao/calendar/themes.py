@@ -1,4 +1,4 @@
-"""Themes and kinds of events, which the office keeps."""
+"""Actions that store themes and kinds of events. Their queries are in `catalogue.py`."""
 
 from typing import Any
 

@@ -33,7 +33,7 @@ class EventsOnUnits(UnitHooks):
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Give the unit's events from the day `on` to its successor.
+        """Give the unit's events that begin on the day `on` or later to its successor.
 
         If both units have an event for the same date of a series, the successor's event is kept, even if it is
         cancelled.

@@ -48,7 +48,10 @@ _AudienceUnit = aliased(EventUnit)
 
 @dataclass(frozen=True)
 class Viewer:
-    """Reader of the calendar."""
+    """Reader of the calendar.
+
+    Its methods return SQL conditions on `Event` for a query, and not bools.
+    """
 
     member_id: int | None
     #: The person's units and all units above them.
@@ -61,7 +64,10 @@ class Viewer:
 
     @property
     def template(self) -> "Viewer":
-        """Return a viewer with bind parameters instead of the person's ids, so that statements can be cached."""
+        """Return a viewer with bind parameters instead of the person's ids, so that statements can be cached.
+
+        It has no `branches` and `villages`. Run its statements with `parameters`.
+        """
         return _template(self.kept_paths)
 
     @property
@@ -78,7 +84,7 @@ class Viewer:
         return 0 if self.member_id is None else self.member_id  # no member has the id 0
 
     @cached_property
-    def is_participant(self) -> ColumnElement[bool]:
+    def participant_condition(self) -> ColumnElement[bool]:
         """SQL: the person is in the audience of the event, or is its lecturer.
 
         The subquery finds the few events that name the person or their units, so that the database skips all others.
@@ -103,10 +109,10 @@ class Viewer:
 
     def is_own(self) -> ColumnElement[bool]:
         """SQL: the event is listed under 我的."""
-        return and_(self.is_participant, self.is_joined())
+        return and_(self.participant_condition, self.has_sign_up_if_needed())
 
-    def is_joined(self) -> ColumnElement[bool]:
-        """SQL: false only for an event of a series with sign-up at which the person neither signed up nor lectures."""
+    def has_sign_up_if_needed(self) -> ColumnElement[bool]:
+        """SQL: the person signed up or lectures. Only events of a series with sign-up need that; all others pass."""
         has_signed_up = exists().where(
             SignUp.event_id == Event.id,
             SignUp.member_id == self._member_key,
@@ -144,7 +150,7 @@ class Viewer:
         invited = event_to_invitee.c
         return exists().where(invited.event_id == Event.id, invited.member_id == self._member_key)
 
-    def keeps(self) -> ColumnElement[bool]:
+    def may_edit(self) -> ColumnElement[bool]:
         """SQL: the person may edit the events of the event's unit."""
         if not self.kept_paths:
             return false()
@@ -152,7 +158,7 @@ class Viewer:
             return true()
         return Event.unit_id.in_(ids_inside(self.kept_paths))
 
-    def _keeps_a_holder(self) -> ColumnElement[bool]:
+    def _may_edit_for_a_holder(self) -> ColumnElement[bool]:
         """SQL: the person may edit the events of one of the event's holders."""
         if not self.kept_paths:
             return false()
@@ -166,9 +172,9 @@ class Viewer:
         is visible to everybody.
         """
         is_reader = or_(
-            Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._keeps_a_holder()
+            Event.audience != Audience.INVITED, self._is_invited(), self.is_lecturer(), self._may_edit_for_a_holder()
         )
-        return or_(and_(Event.state != EventState.DRAFT, is_reader), self.is_asked(), self.keeps())
+        return or_(and_(Event.state != EventState.DRAFT, is_reader), self.is_asked(), self.may_edit())
 
 
 @built_once
@@ -224,8 +230,9 @@ def _viewer_in(
         for path, kind in below_town
         if kind not in (UnitKind.VILLAGE, UnitKind.COMMUNITY)
     }
+    # The first level below the town is the village, unless it is a branch directly under the town.
     villages = {first_level_of(path) for path, _ in below_town} - branches
-    # A village that is a single branch is also the branch of its party groups.
+    # A village that is a single branch gets into `branches` by its party groups, and remains a village.
     villages |= {path for path, kind in below_town if kind in (UnitKind.VILLAGE, UnitKind.COMMUNITY)}
     return Viewer(
         member_id=member_id,

@@ -1,8 +1,8 @@
 """Access to views: rules for signed-in people, and marks for views that need no sign-in.
 
 A rule returns whether a person may do something, or the reason why not. Views call `require`, templates `may`, both
-with the name of a rule. `core.app` refuses the response of a view that called no rule. Anonymous users may only use
-views that are marked `public` or `outward`.
+with the name of a rule. `core.app` refuses the response of a view that did not call `require`. Anonymous users may
+only use views that are marked `public`, `by_code` or `outward`.
 """
 
 import sys

@@ -20,7 +20,7 @@ from xiqiao.core.transactions import is_reading
 
 P = ParamSpec("P")
 T = TypeVar("T")
-#: An UPDATE of the version alone goes along with a change of something else.
+#: Finds the table that a statement writes. It skips an UPDATE of the version alone, which accompanies another change.
 WRITE_STATEMENT = re.compile(r"(?:INSERT INTO|DELETE FROM|UPDATE(?! \w+ SET version=\S+ WHERE)) (\w+)")
 RENEW_STAMP = text(
     "INSERT INTO table_stamp (name, stamp) VALUES (:name, :stamp)"
@@ -63,7 +63,7 @@ def cached(*tables: Any) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Cache the results of a function until one of these tables changes. It may read no other tables.
 
     Arguments must be hashable. The result must be plain data that callers do not change, since ORM objects belong to
-    one request.
+    one request. ON DELETE CASCADE renews no stamp, so name the parent table too.
     """
     names = [getattr(table, "__table__", table).name for table in tables]
     watched.update(names)
