@@ -21,7 +21,7 @@ from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import ALGORITHM, NOTHING, Entry, canonical, hash_of
 from xiqiao.audit.queries import head
-from xiqiao.calendar.series import Repeat, RepeatRule
+from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.config import Settings, load_settings
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

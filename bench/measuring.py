@@ -21,7 +21,7 @@ from bench.serving import Server
 from xiqiao import create_app
 from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
-from xiqiao.calendar.feed_views import FeedKind, make_feed
+from xiqiao.calendar.feeds import FeedKind, make_feed
 from xiqiao.calendar.models import Event
 from xiqiao.config import Settings
 from xiqiao.core.clock import now

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from tests.cast import unit
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.computation import valid_set
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result
 from xiqiao.appraisal.results.published import latest_publication
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.stars import star_records

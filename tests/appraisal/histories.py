@@ -11,10 +11,11 @@ from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inappli
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
 from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment
-from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import Adjustment, AdjustmentKind, Objection, ObjectionState
 from xiqiao.appraisal.results.objections import ObjectionFacts, answer_objection, receive_objection
 from xiqiao.appraisal.results.published import unpublished_stars
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.results.review import decide_star, possible_stars
 from xiqiao.appraisal.results.sign_offs import confirm_sign_off, last_sign_off, prepare_sign_off, step_to_sign

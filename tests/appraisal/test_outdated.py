@@ -13,10 +13,10 @@ from tests.meetings.test_papers import words_of
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.blockers import decision_blockers
-from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.objections import ObjectionFacts, receive_objection
 from xiqiao.appraisal.results.published import amendments_of
-from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, outdated_condition, why_outdated
+from xiqiao.appraisal.results.queries import adjustments_of, ballots_of, outdated_condition, valid_set, why_outdated
 from xiqiao.appraisal.results.review import decide_as_computed, decide_star
 from xiqiao.appraisal.results.ties import record_votes
 from xiqiao.appraisal.rounds.stages import Stage

@@ -29,12 +29,13 @@ from tests.office_suite import counted
 from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.results.adjustments import make_adjustment
-from xiqiao.appraisal.results.computation import compute_results, recompute, valid_set
+from xiqiao.appraisal.results.computation import compute_results, recompute
 from xiqiao.appraisal.results.explanation import exact_text, steps_of_stations
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState, PublicationKind
 from xiqiao.appraisal.results.objections import ObjectionFacts, correct_answer, receive_objection
 from xiqiao.appraisal.results.publications import read_stored, star_blocks
 from xiqiao.appraisal.results.published import latest_publication, published_notice_end
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.result_lines import decided_stars
 from xiqiao.appraisal.results.result_papers import certificates_document
 from xiqiao.appraisal.results.review import decide_star

@@ -7,9 +7,10 @@ from tests.appraisal.rounds import FIGURES, account, at_hand, indicator, loaded,
 from tests.once import told_once
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.amendments import confirm_amendment, prepare_amendment, waiting_amendment
-from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import PublicationKind
 from xiqiao.appraisal.results.published import latest_publication, published_amendments, published_notice_end
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.sign_offs import sign_offs_of
 from xiqiao.appraisal.rounds.blockers import blockers

@@ -3,7 +3,8 @@
 from tests.appraisal.results import closed, concluded, decided
 from tests.appraisal.rounds import indicator, judge_of, office, refused, scoring, submitted
 from xiqiao.appraisal.inapplicable import apply_indicator_again, declare_inapplicable, why_not_apply_again
-from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
+from xiqiao.appraisal.results.computation import changes_between, compute_results
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.models import RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.recusals import settle_recusal

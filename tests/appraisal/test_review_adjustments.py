@@ -6,8 +6,9 @@ from functools import partial
 from tests.appraisal.results import adjustment, closed
 from tests.appraisal.rounds import LINES, indicator, loaded_station, office, refused, rubric_made
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
-from xiqiao.appraisal.results.computation import compute_results, valid_set
+from xiqiao.appraisal.results.computation import compute_results
 from xiqiao.appraisal.results.models import AdjustmentKind
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale

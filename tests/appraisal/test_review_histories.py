@@ -9,8 +9,8 @@ from tests.appraisal import histories, rounds
 from tests.appraisal.histories import ACTS, History
 from tests.appraisal.results import EQUAL, ONE_OF_FIVE, closed
 from xiqiao.appraisal.results import publications, result_papers, summary
-from xiqiao.appraisal.results.computation import compute_results, valid_set
-from xiqiao.appraisal.results.queries import why_outdated
+from xiqiao.appraisal.results.computation import compute_results
+from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.sign_offs import step_blockers
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core import clock

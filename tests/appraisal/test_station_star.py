@@ -20,7 +20,7 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from tests.appraisal.short import hand_in, last_round, short_round
-from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objections import (
     answer_objection,
@@ -32,6 +32,7 @@ from xiqiao.appraisal.results.objections import (
     whole_objections,
 )
 from xiqiao.appraisal.results.published import notice_in
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.second_looks import returned_sheets, sheets_to_return
 from xiqiao.appraisal.results.station_star import StationMarks, marks_of, reasons_of

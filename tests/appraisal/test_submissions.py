@@ -4,7 +4,8 @@ from decimal import Decimal
 
 from tests.appraisal.results import POINTS, closed, concluded, scored
 from tests.appraisal.rounds import indicator, judge_of, moved_to, office, recused, refused
-from xiqiao.appraisal.results.computation import changes_between, compute_results, valid_set
+from xiqiao.appraisal.results.computation import changes_between, compute_results
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage

@@ -23,9 +23,9 @@ from tests.appraisal.rounds import (
     planned,
     rubric_made,
 )
-from xiqiao.appraisal.results.computation import valid_set
 from xiqiao.appraisal.results.models import PublicationKind
 from xiqiao.appraisal.results.published import latest_publication
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_as_computed, decisions_of
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.rules import STARS

@@ -9,8 +9,8 @@ from tests.cast import account
 from xiqiao.calendar.holidays import HOLIDAYS, HolidayYear, known_days
 from xiqiao.calendar.working_days import add_working_days, festivals, is_working_day
 from xiqiao.core.clock import now
+from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.queries import last_row_id, setting_in_force
-from xiqiao.rulebook.views import change_rule
 
 #: Invented for these tests; the notice of 2027 is not out.
 NOTICE_2027 = """一、元旦：1月1日（周五）至3日（周日）放假，共3天。

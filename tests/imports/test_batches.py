@@ -20,7 +20,7 @@ from xiqiao.imports.importers import Action, RowOutcome, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.preview import lines_of
 from xiqiao.imports.settings import KEPT_DAYS
-from xiqiao.members.fact_changes import facts_of
+from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.models import Standing
 
 

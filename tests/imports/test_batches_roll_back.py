@@ -14,7 +14,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import KEYS_AT_ONCE, Confirmed, importers
 from xiqiao.members.affiliations import edit_member
-from xiqiao.members.fact_changes import facts_of
+from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member, PostKind
 from xiqiao.members.posts import take_post

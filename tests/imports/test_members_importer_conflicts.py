@@ -13,7 +13,7 @@ from xiqiao.core.db import db
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import WRITTEN, Action
 from xiqiao.members.affiliations import transfer_member
-from xiqiao.members.fact_changes import facts_of
+from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, contradictions
 from xiqiao.members.models import Sex
 

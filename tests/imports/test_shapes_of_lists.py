@@ -8,7 +8,8 @@ from tests.imports.books import across, book
 from tests.imports.conftest import import_all, outcome_of
 from tests.imports.staged import staged_rows
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.sentences import LEFT_OUT_SENTENCES

@@ -15,10 +15,11 @@ from xiqiao.core.db import db
 from xiqiao.home import views
 from xiqiao.meetings import desk
 from xiqiao.meetings import duty_views as board_pages
-from xiqiao.meetings.duties import Period, Rhythm
+from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_actions import urgent_duties
 from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.duty_queries import board_of
+from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Source
 from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.rulebook.actions import change_rule

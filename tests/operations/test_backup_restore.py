@@ -21,7 +21,8 @@ from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.files.store import path_of, put
 from xiqiao.operations import databases
-from xiqiao.operations.backup import BackupFault, create_backup, list_backups
+from xiqiao.operations.backup import create_backup, list_backups
+from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.restore import verify
 from xiqiao.operations.schema import known_revision
 

@@ -17,8 +17,9 @@ from xiqiao.core.db import db
 from xiqiao.jobs.models import Job, JobState, MessageState, Outbox
 from xiqiao.jobs.worker import queue_job, run_next_job
 from xiqiao.operations import nightly as night
-from xiqiao.operations.backup import BackupFault, list_backups
+from xiqiao.operations.backup import list_backups
 from xiqiao.operations.doctor import DoctorFinding
+from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.nightly import ensure_nightly, next_night, sweep
 
 NIGHTS = {

@@ -8,7 +8,7 @@ from xiqiao.imports.models import Batch
 from xiqiao.jobs.models import JobState
 from xiqiao.jobs.worker import _handlers, hold_lock, queue_job
 from xiqiao.operations.backup import create_backup
-from xiqiao.operations.views import JOB_NAMES
+from xiqiao.operations.job_status import JOB_NAMES
 
 
 def test_while_judges_score_it_shows_neither_for_both_grow_with_every_mark(visitor, in_db):

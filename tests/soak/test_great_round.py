@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from tests import engines
 from xiqiao.appraisal.models import Judge, Round
-from xiqiao.appraisal.results.computation import valid_set
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.core.clock import now

@@ -24,11 +24,12 @@ from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, text_field
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Form, ReasonForm, ask
 from xiqiao.core.ids import ticked_ids
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.pages import go, local_path, page, say
 from xiqiao.organisation.models import Unit

@@ -12,7 +12,8 @@ from xiqiao.accounts.actions import free_login
 from xiqiao.accounts.models import LOGIN, Account, ActivationSlip, normal_login
 from xiqiao.accounts.queries import STATES
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import UNIT, Column, also
 from xiqiao.imports.described import column_of

@@ -15,7 +15,8 @@ from xiqiao.accounts.roles import Role
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import is_ahead
-from xiqiao.core.db import NO_ID_REUSE, Model, Reference, Versioned, described
+from xiqiao.core.db import NO_ID_REUSE, Model, Reference, Versioned
+from xiqiao.core.descriptions import described
 from xiqiao.core.text import shortened
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.organisation.models import Named, Unit, UnitKind

@@ -15,8 +15,9 @@ from xiqiao.accounts.roles import LOCAL, Role
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 from xiqiao.members.dated_conditions import has_fact
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Member, Post, PostKind

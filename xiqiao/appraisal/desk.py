@@ -38,8 +38,9 @@ from xiqiao.appraisal.texts import short_title
 from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import start_of_day, today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo, register_todo_sources
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import first_names, one_or_many
 
 #: The office's next action in each stage, once no other work is open.

@@ -9,7 +9,8 @@ from sqlalchemy import select
 from xiqiao.appraisal.models import Evidence, PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.settings import LEAST_JUDGES
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 
 #: A spread of marks is reported if it exceeds this share of the indicator's points.
 LEAST_SPREAD = Fraction(1, 5)

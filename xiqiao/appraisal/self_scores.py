@@ -13,8 +13,9 @@ from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.station_moves import OPEN
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, may
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.lists import grouped_rows
 
 #: Points and note for an indicator. The points are None until they are filled in.
 SelfScore = tuple[Decimal | None, str]

@@ -13,7 +13,8 @@ from xiqiao.appraisal.settings import VALID_YEARS
 from xiqiao.appraisal.star_record import OVERDUE, TO_RECHECK, StarRecord, last_day
 from xiqiao.core.cache import cached
 from xiqiao.core.clock import local
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 from xiqiao.rulebook.models import RuleRow

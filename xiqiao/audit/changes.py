@@ -5,7 +5,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from xiqiao.core.db import description_of
+from xiqiao.core.descriptions import description_of
 from xiqiao.core.text import day
 
 #: Text in the log for an empty value.

@@ -17,7 +17,7 @@ from xiqiao.calendar.date_format import (
 )
 from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.working_days import days_between
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 
 
 class Circle(Enum):

@@ -13,7 +13,8 @@ from xiqiao.audit.record import record
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, may, person_here
-from xiqiao.core.db import NO_ID_REUSE, Model, db, described
+from xiqiao.core.db import NO_ID_REUSE, Model, db
+from xiqiao.core.descriptions import described
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
 from xiqiao.files.models import File

@@ -10,7 +10,8 @@ from xiqiao.calendar.models import OPEN_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.core.authority import person_here
 from xiqiao.core.clock import today
-from xiqiao.core.db import Reference, db, grouped_rows
+from xiqiao.core.db import Reference, db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.resources.models import Lecturer, Place
 
 #: Most bookings on the page of a place or a lecturer.

@@ -16,7 +16,8 @@ from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.calendar.working_days import days_between, is_holiday, next_working_day
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 
 
 @dataclass(frozen=True)

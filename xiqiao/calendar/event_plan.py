@@ -12,7 +12,7 @@ from xiqiao.calendar.models import Audience, Event, EventState, EventUnit, Kind,
 from xiqiao.calendar.settings import LONGEST_EVENT
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
-from xiqiao.core.db import labels_of
+from xiqiao.core.descriptions import labels_of
 from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind

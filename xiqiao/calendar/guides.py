@@ -12,7 +12,8 @@ from xiqiao.calendar.models import Event
 from xiqiao.calendar.settings import GUIDE_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.dates import eve
-from xiqiao.core.db import Model, Reference, Versioned, db, described
+from xiqiao.core.db import Model, Reference, Versioned, db
+from xiqiao.core.descriptions import described
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.statements import built_once
 

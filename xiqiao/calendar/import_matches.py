@@ -15,7 +15,8 @@ from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.settings import LONGEST_DELAY
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import shortened
 from xiqiao.imports.importers import Action, RowOutcome, conflict, split_keys
 

@@ -12,7 +12,8 @@ from xiqiao.calendar.agenda_queries import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, person_here
-from xiqiao.core.db import NO_ID_REUSE, Model, db, described
+from xiqiao.core.db import NO_ID_REUSE, Model, db
+from xiqiao.core.descriptions import described
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.statements import built_once
 from xiqiao.files.models import File

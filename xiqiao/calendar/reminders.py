@@ -29,7 +29,8 @@ from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_F
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import is_ahead, local, now, start_of_day
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.db import Base, db, grouped_rows
+from xiqiao.core.db import Base, db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.statements import Rows, built_once
 
 #: Limit of the query for changes, since ending a series makes many at once.

@@ -24,8 +24,9 @@ from xiqiao.calendar.models import (
 )
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.resources.models import Lecturer

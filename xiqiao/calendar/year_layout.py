@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.date_format import weekday
 from xiqiao.calendar.models import Layer
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 
 #: With more rows than this, rare events of villages and branches share one row for each theme.
 MOST_ROWS = 28

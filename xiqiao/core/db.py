@@ -1,19 +1,17 @@
-"""Base classes and column types of all models, the session `db`, and helpers for reading and ordering rows."""
+"""Base classes and column types of all models, and the session `db` with helpers for its transactions."""
 
 import enum
 import json
 import re
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, fields
 from datetime import UTC, datetime
 from operator import attrgetter
 from typing import Any, NamedTuple, TypeVar, cast
 
 from flask_sqlalchemy import SQLAlchemy
 from sqlalchemy import Column, DateTime, Dialect, Enum, ForeignKey, MetaData, Select, Table, Text
-from sqlalchemy.orm import DeclarativeBase, Mapped, MappedColumn, declared_attr, mapped_column
+from sqlalchemy.orm import DeclarativeBase, Mapped, declared_attr, mapped_column
 from sqlalchemy.types import TypeDecorator
 
 from xiqiao.core.exceptions import Outdated
@@ -33,42 +31,6 @@ class Reference(NamedTuple):
     kind: str
     id: int
     title: str
-
-
-@dataclass(frozen=True)
-class Description:
-    """Label and limits of a column, for forms, the log, pages and imports.
-
-    `if_empty` is the error for an empty field. `least` and `most` limit a number, and `most` also limits a text
-    whose column has no length. A date with `is_past` cannot be in the future.
-    """
-
-    label: str
-    hint: str = ""
-    if_empty: str = ""
-    least: int = 0
-    most: int = 0
-    is_past: bool = False
-
-
-def described(label: str, *arguments: Any, **options: Any) -> MappedColumn[Any]:
-    """Make a column with a `Description`. `options` go to the description, or else to `mapped_column`."""
-    description = {name: options.pop(name) for name in Description.__dataclass_fields__.keys() & options.keys()}
-    return mapped_column(*arguments, info={"description": Description(label, **description)}, **options)
-
-
-def description_of(model: Any, name: str) -> Description:
-    """Return the Description of an attribute. That of a relation is on its foreign key."""
-    columns = model.__table__.columns
-    column = columns[name] if name in columns else columns[f"{name}_id"]
-    return cast(Description, column.info["description"])
-
-
-def labels_of(model: Any, facts: type) -> dict[str, str]:
-    """Return the labels of those fields of a dataclass that are described columns of the model."""
-    columns = {column.key.removesuffix("_id") for column in model.__table__.columns if column.info}
-    names = [field.name for field in fields(facts) if field.name.removesuffix("_id") in columns]
-    return {name: description_of(model, name).label for name in names}
 
 
 class UtcDateTime(TypeDecorator[datetime]):
@@ -193,17 +155,6 @@ class Versioned:
         self.version += 1
 
 
-def move_row(rows: list[Any], moved_row: Any, step: int) -> None:
-    """Move a row up (-1) or down (1) in a list that is ordered by `position`."""
-    order = list(rows)
-    place = order.index(moved_row)
-    if 0 <= place + step < len(order):
-        order.insert(place + step, order.pop(place))
-        for position, row in enumerate(order, 1):
-            row.position = position
-        rows.sort(key=lambda row: row.position)
-
-
 db = SQLAlchemy(metadata=Base.metadata, disable_autonaming=True)
 
 
@@ -221,10 +172,10 @@ def reading_aside() -> Iterator[None]:
             db.session.rollback()
 
 
-def first_detached(statement: Select[T]) -> T | None:
-    """Return the first row, detached, without waiting in the writers' queue.
+def first_then_rollback(statement: Select[T]) -> T | None:
+    """Return the first row, detached, without waiting in the writers' queue. Unsaved changes are rolled back.
 
-    Unsaved changes of the session are rolled back. Read the row again before you change it.
+    Read the row again before you change it.
     """
     with reading():
         row: T | None = db.session.scalar(statement.limit(1))
@@ -242,11 +193,3 @@ def once_a_transaction(name: str, read: Callable[[], T]) -> T:
         value = read()  # which begins a transaction, if there was none
         session.info[name] = session.get_transaction(), value
     return cast(T, value)
-
-
-def grouped_rows(rows: Iterable[Any]) -> defaultdict[Any, list[Any]]:
-    """Group pairs: map each first value to the list of its second values."""
-    groups = defaultdict[Any, list[Any]](list)
-    for key, value in rows:
-        groups[key].append(value)
-    return groups

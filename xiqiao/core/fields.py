@@ -26,7 +26,8 @@ from wtforms.widgets import CheckboxInput, ListWidget, TextInput
 from xiqiao.core.characters import cleaned, plain_signs
 from xiqiao.core.clock import today
 from xiqiao.core.dates import PartialDate, PartialDateColumn, parse_day
-from xiqiao.core.db import Labelled, description_of
+from xiqiao.core.db import Labelled
+from xiqiao.core.descriptions import description_of
 from xiqiao.core.phones import is_miscounted, phone_digits
 from xiqiao.core.times_of_day import clock_of, parse_minutes
 

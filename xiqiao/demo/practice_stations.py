@@ -10,7 +10,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.practice import EVIDENCE_FIELDS, hand_in_practice, indicators_for_judges, prepare_sample
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.core.authority import Person
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 from xiqiao.demo.material import rows_of
 
 SAMPLES = {

@@ -22,8 +22,9 @@ from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day, today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, appraisal_todo, meeting_todo
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import first_names
 from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.matters.figures import answered_in_time

@@ -1,4 +1,4 @@
-"""Build list columns from model attributes that are `described` (core/db.py), and convert their values."""
+"""Build list columns from model attributes that are `described` (core/descriptions.py), and convert their values."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Boolean, Date, Enum, Integer
 
 from xiqiao.audit.changes import Changes, log_text
-from xiqiao.core.db import Description, description_of
+from xiqiao.core.descriptions import Description, description_of
 from xiqiao.core.fields import whole_number
 from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import Column

@@ -6,7 +6,8 @@ from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Select, Text, case, func, or_, select, type_coerce
 
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports.batches import staged_rows
 from xiqiao.imports.columns import spaceless
 from xiqiao.imports.exports import Sheet, write_workbook

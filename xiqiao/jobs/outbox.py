@@ -13,7 +13,7 @@ from functools import partial
 from sqlalchemy import exists, select, update
 
 from xiqiao.core.clock import local, next_at_hour, now
-from xiqiao.core.db import db, first_detached
+from xiqiao.core.db import db, first_then_rollback
 from xiqiao.jobs.channels import channels, digest_of, send
 from xiqiao.jobs.models import MessageState, Outbox
 from xiqiao.jobs.robots import NotSent, Unsure
@@ -62,7 +62,7 @@ def _next_message() -> Outbox | None:
     """Return the oldest message that is due, or that a crashed worker left in SENDING."""
     is_due = (Outbox.state == MessageState.WAITING) & (Outbox.due_at <= now())
     messages = select(Outbox).where((Outbox.state == MessageState.SENDING) | is_due)
-    return first_detached(messages.order_by(Outbox.due_at, Outbox.id))
+    return first_then_rollback(messages.order_by(Outbox.due_at, Outbox.id))
 
 
 def _mark_as_sending(message_id: int) -> bool:

@@ -12,7 +12,7 @@ from sqlalchemy import Select, delete, exists, func, select, update
 from sqlalchemy.orm import aliased
 
 from xiqiao.core.clock import now
-from xiqiao.core.db import db, first_detached
+from xiqiao.core.db import db, first_then_rollback
 from xiqiao.jobs.models import Job, JobState, Worker
 from xiqiao.jobs.outbox import send_next_message
 
@@ -101,7 +101,7 @@ def keep_lock(app: Flask, holder: str, stop: threading.Event) -> None:
 
 def hold_lock(holder: str, at: datetime) -> bool:
     """Take or keep the lock; return False while another worker has it."""
-    lock = first_detached(select(Worker))
+    lock = first_then_rollback(select(Worker))
     if lock is not None and _is_valid(lock, at):
         return lock.holder == holder
     lock = db.session.get(Worker, 1, populate_existing=True)  # read it again, now holding the write lock
@@ -151,7 +151,7 @@ def release_lock(holder: str) -> None:
 def run_next_job() -> bool:
     """Do the oldest due job and mark it, in one transaction. Return whether there was one."""
     due = select(Job).where(Job.state == JobState.WAITING, Job.due_at <= now())
-    row = first_detached(due.order_by(Job.due_at, Job.id))
+    row = first_then_rollback(due.order_by(Job.due_at, Job.id))
     if row is None:
         return False
     job_id = row.id

@@ -6,7 +6,8 @@ from sqlalchemy import Select, delete, select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.core.authority import Person, verdict
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.phones import without_phones
 from xiqiao.matters.models import Matter
 from xiqiao.matters.queries import visible_matters

@@ -11,9 +11,10 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.db import db, move_row
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
+from xiqiao.core.lists import move_row
 from xiqiao.core.taking_back import RememberedAct, remembered, take_back
 from xiqiao.files.models import File
 from xiqiao.files.store import digest_of, store_file

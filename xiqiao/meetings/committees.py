@@ -12,7 +12,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, and_, case, func, null, or_, select
 from sqlalchemy.orm import aliased
 
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import Span, crowded, within, without
 from xiqiao.meetings.duties import Period, periods_between
 from xiqiao.meetings.kind_table import Rhythm

@@ -8,7 +8,8 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, false, or_, select
 
 from xiqiao.calendar.models import Kind, Whose
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.meetings.attendance import counts, unmarked
 from xiqiao.meetings.committees import seated_on
 from xiqiao.meetings.duties import CountedRecord, Period, Rules, of_period

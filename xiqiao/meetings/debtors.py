@@ -6,7 +6,8 @@ from typing import Any
 
 from sqlalchemy import or_, select
 
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import Span, within
 from xiqiao.meetings.committees import Days, committees, overlapping
 from xiqiao.meetings.duties import Debtor

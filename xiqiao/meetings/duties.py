@@ -11,7 +11,8 @@ from datetime import date, timedelta
 from functools import cached_property
 
 from xiqiao.core.dates import later
-from xiqiao.core.db import Labelled, grouped_rows
+from xiqiao.core.db import Labelled
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import Span, within
 from xiqiao.core.text import day
 from xiqiao.meetings.kind_table import Debtors, Rhythm

@@ -7,8 +7,9 @@ from sqlalchemy import delete, select
 
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 from xiqiao.meetings.duties import Duty, DutyBoard, DutyState, Period
 from xiqiao.meetings.duty_models import DutyReminder, Waiver
 from xiqiao.meetings.kind_table import kind_names

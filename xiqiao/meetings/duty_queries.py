@@ -11,7 +11,8 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import BRANCH, LOCAL
 from xiqiao.calendar.models import Kind
 from xiqiao.core.cache import cached
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import day
 from xiqiao.meetings.committees import Days
 from xiqiao.meetings.counted_records import all_records_in, owed_records

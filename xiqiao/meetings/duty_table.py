@@ -8,7 +8,7 @@ from typing import NamedTuple
 from flask import url_for
 
 from xiqiao.core.dates import later
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 from xiqiao.meetings.duties import Duty, DutyBoard, DutyKey, DutyState, Period, by_quarter
 from xiqiao.meetings.duty_queries import reminded_duties
 from xiqiao.meetings.kind_table import Rhythm

@@ -8,8 +8,9 @@ from sqlalchemy import exists, select
 
 from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import Person, may, verdict
-from xiqiao.core.db import db, move_row
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.lists import move_row
 from xiqiao.meetings.agenda import new_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.policy import is_for_criticism

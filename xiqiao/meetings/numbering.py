@@ -8,7 +8,8 @@ from typing import Any
 from sqlalchemy import Row, and_, extract, func, or_, select
 
 from xiqiao.calendar.models import Kind
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.statements import Rows
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, sitting_to_kind
 

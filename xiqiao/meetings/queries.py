@@ -11,7 +11,8 @@ from sqlalchemy.orm.attributes import instance_state, set_committed_value
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.calendar.models import Kind
 from xiqiao.core.authority import Person, holds_any, person_here, require
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.lookups import bound_or_404, with_key
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import Rows, built_once

@@ -10,7 +10,7 @@ from flask import abort
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.core.authority import may
 from xiqiao.core.characters import EMOJI
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day, shortened
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks, without_marks

@@ -16,8 +16,9 @@ from xiqiao.calendar.models import Kind
 from xiqiao.core.authority import Person
 from xiqiao.core.characters import folded
 from xiqiao.core.clock import now, start_of_day
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import day
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, Column, also

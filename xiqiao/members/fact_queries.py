@@ -7,7 +7,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.core.dates import PartialDate
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports.importers import split_keys
 from xiqiao.members.facts import ON_ROLL, FactKind, valid_facts
 from xiqiao.members.models import Fact, Member, Standing

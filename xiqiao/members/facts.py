@@ -10,7 +10,8 @@ from itertools import pairwise
 from typing import NamedTuple, Protocol, TypeVar
 
 from xiqiao.core.dates import PartialDate
-from xiqiao.core.db import Labelled, grouped_rows
+from xiqiao.core.db import Labelled
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import within
 from xiqiao.core.text import day
 

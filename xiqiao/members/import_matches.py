@@ -11,7 +11,8 @@ from operator import attrgetter
 from typing import Any
 
 from xiqiao.core.characters import unspaced
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports.importers import Action, RowOutcome, conflict
 from xiqiao.imports.names import name_alone, remove_remarks
 from xiqiao.imports.rows import Row

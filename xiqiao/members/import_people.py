@@ -10,7 +10,8 @@ from sqlalchemy import Select, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.core.dates import PartialDate
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports import date_cells
 from xiqiao.imports.names import is_called, name_alone
 from xiqiao.imports.rows import Row

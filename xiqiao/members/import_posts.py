@@ -9,7 +9,8 @@ from sqlalchemy import Select, delete, select, update
 
 from xiqiao.core.authority import Person
 from xiqiao.core.dates import PartialDate, eve
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import day
 from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import UNIT, Column, also

@@ -9,7 +9,8 @@ from flask import url_for
 from sqlalchemy import Select, delete, select
 
 from xiqiao.core.clock import local
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports import cells, date_cells
 from xiqiao.imports.columns import Column, also
 from xiqiao.imports.header_matcher import OTHER_PEOPLE

@@ -6,7 +6,8 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text, text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from xiqiao.core.dates import PartialDate, PartialDateColumn
-from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned
+from xiqiao.core.descriptions import described
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.organisation.models import Named, Unit
 

@@ -8,7 +8,8 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
-from xiqiao.core.db import LARGEST_ID, db, grouped_rows
+from xiqiao.core.db import LARGEST_ID, db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paging import first_rows
 from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_by_member

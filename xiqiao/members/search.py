@@ -15,7 +15,8 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called, is_unit, parameters
 from xiqiao.core.search_words import spellings, words_of
 from xiqiao.core.statements import built_once

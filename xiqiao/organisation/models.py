@@ -5,7 +5,8 @@ from datetime import date
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String
 from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column, validates
 
-from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned
+from xiqiao.core.descriptions import described
 from xiqiao.core.names import pinyin_key, strokes_key
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import NAME_ORDER

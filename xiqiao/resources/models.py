@@ -7,7 +7,8 @@ from typing import Any
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String, Text
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described, link_table
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, link_table
+from xiqiao.core.descriptions import described
 from xiqiao.files.models import File
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Named, Unit

@@ -7,8 +7,9 @@ from typing import Any
 from xiqiao.audit.changes import NONE, apply_changes, log_text
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, move_row
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import move_row
 from xiqiao.resources.actions import renew_key
 from xiqiao.resources.models import Place, Route, Stop, attribute_labels
 

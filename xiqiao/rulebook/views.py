@@ -10,11 +10,11 @@ from wtforms.widgets import HiddenInput
 
 from xiqiao.core.authority import No, Person, Verdict, by_roles, require, rule
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import grouped_rows
 from xiqiao.core.exceptions import Outdated
 from xiqiao.core.fields import DayField, not_blank, text_field
 from xiqiao.core.filters import WordsForm
 from xiqiao.core.forms import Conflict, Form
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.pages import draft_saved, go, page, say
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.definitions import EVER, SYSTEM, Definition, definition_of, definitions

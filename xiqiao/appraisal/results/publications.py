@@ -31,7 +31,8 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import Deadline, add_working_days
 from xiqiao.core import clock, text
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block, Entries, Gap, Heading, ListEntry, Note, Paper, Run, Signatures, Signed, paragraph
 from xiqiao.core.word import word_of
 from xiqiao.files.models import File

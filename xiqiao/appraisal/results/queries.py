@@ -23,8 +23,9 @@ from xiqiao.appraisal.results.models import (
 )
 from xiqiao.appraisal.rounds.stages import REVIEWING
 from xiqiao.appraisal.sheets.models import ScoreSheet, SharedMark
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 
 #: A point in time, as a value or as an SQL expression.
 Since = datetime | SQLColumnExpression[datetime] | None

@@ -17,7 +17,7 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.rounds.rules import STARS, RoundRules, rules_from
 from xiqiao.appraisal.sheets.queries import judged_indicators
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 from xiqiao.imports.exports import Formula, Sheet, Value, write_workbook
 
 #: Lines of the ledger by their kind.

@@ -10,8 +10,9 @@ from xiqiao.appraisal.results.queries import ballots_of, refuse_outdated, valid_
 from xiqiao.appraisal.results.review import refuse_unreviewable, results_by_station
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,8 @@ from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.rounds.models import RecusalKind
 from xiqiao.calendar.models import OUTREACH, Kind
 from xiqiao.calendar.series import Series
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.members.models import Member, Post
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit, first_level_of

@@ -9,7 +9,8 @@ from sqlalchemy import select
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
 from xiqiao.appraisal.sheets.models import HANDED_IN, ScoreSheet
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 
 
 @dataclass(frozen=True)

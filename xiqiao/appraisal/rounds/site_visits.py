@@ -20,8 +20,9 @@ from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day, today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import shortened
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import town

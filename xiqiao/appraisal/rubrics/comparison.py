@@ -8,7 +8,7 @@ from xiqiao.appraisal.rubrics.columns import COLUMN_LABELS
 from xiqiao.appraisal.rubrics.data_sources import source_label
 from xiqiao.appraisal.rubrics.indicators import Scale, points_text, scale_texts
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 
 
 class FieldChange(NamedTuple):

@@ -12,8 +12,9 @@ from xiqiao.appraisal.sheets.queries import (
     stations_to_score,
 )
 from xiqiao.core.authority import may, person_here
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.lists import grouped_rows
 
 #: Browsers cannot reliably print more sheets at once.
 MOST_SHEETS = 150

@@ -19,7 +19,8 @@ from xiqiao.appraisal.sheets.sheet_lines import SheetLine, sheet_lines
 from xiqiao.appraisal.sheets.submissions import why_not_take_back
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.clock import local, now, today
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.text import brief_day
 from xiqiao.resources.models import Place
 

@@ -33,9 +33,10 @@ from xiqiao.appraisal.sheets.queries import (
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
-from xiqiao.core.db import LARGEST_ID, db, grouped_rows
+from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.ids import code_for
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.lookups import find_or_404, one_or_404
 from xiqiao.core.statements import Rows, built_once
 

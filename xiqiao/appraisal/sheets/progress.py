@@ -25,7 +25,8 @@ from xiqiao.appraisal.sheets.queries import (
 )
 from xiqiao.appraisal.sheets.shared_marks import shared_indicators, shared_lines
 from xiqiao.audit.models import Entry
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 from xiqiao.rulebook.queries import in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
 

@@ -29,8 +29,9 @@ from xiqiao.appraisal.texts import with_minute
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
+from xiqiao.core.lists import grouped_rows
 
 
 @dataclass(frozen=True)

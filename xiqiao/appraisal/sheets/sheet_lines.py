@@ -20,7 +20,8 @@ from xiqiao.appraisal.sheets.queries import (
     judged_indicators,
     stations_to_score,
 )
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 
 
 @dataclass(frozen=True)

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from xiqiao.core.db import grouped_rows
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block, Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import FULL_MEMBER, PROBATIONARY_MEMBER, Content

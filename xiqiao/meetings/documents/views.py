@@ -18,7 +18,7 @@ from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import page
 from xiqiao.core.paper import Paper
-from xiqiao.imports.downloads import as_download, papers_at, papers_page
+from xiqiao.imports.downloads import as_download
 from xiqiao.imports.paper_pages import papers_at, papers_page
 from xiqiao.meetings.documents.assessment_papers import assessment_sheet
 from xiqiao.meetings.documents.final_documents import final_document, final_version_with

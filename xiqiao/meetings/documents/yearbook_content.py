@@ -8,8 +8,9 @@ from xiqiao.calendar.agenda_lines import year_plan
 from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_queries import lines as planned_lines
 from xiqiao.calendar.viewers import viewer_of_unit
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.lists import grouped_rows
 from xiqiao.meetings.documents.yearbook import count_records_of_year, records_of_year
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import compress
 from typing import NamedTuple
 
-from xiqiao.core.db import grouped_rows
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block, Facts, Heading, Note, Paper, Signatures, Table, paragraph, text_of
 from xiqiao.core.text import day, numeral
 from xiqiao.imports.exports import Sheet, Value, write_workbook

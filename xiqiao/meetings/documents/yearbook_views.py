@@ -26,7 +26,8 @@ from xiqiao.meetings.documents.yearbook import (
     submit_yearbook,
     yearbook_name,
 )
-from xiqiao.meetings.documents.yearbook_papers import Yearbook, yearbook_paper, yearbook_workbook
+from xiqiao.meetings.documents.yearbook_content import Yearbook
+from xiqiao.meetings.documents.yearbook_papers import yearbook_paper, yearbook_workbook
 from xiqiao.meetings.views import own_units_page, unit_for
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import children
