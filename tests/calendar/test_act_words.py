@@ -3,10 +3,12 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
 from xiqiao.calendar.act_models import Act, ActKind, ActState
-from xiqiao.calendar.act_words import MOST_NAMED, Selection, message, title_of
+from xiqiao.calendar.act_words import MOST_NAMED, Selection, message, selection_of, title_of
 from xiqiao.calendar.date_format import short_day
+from xiqiao.calendar.models import Event
 from xiqiao.core.clock import start_of_day
 from xiqiao.organisation.models import Unit
 
@@ -82,3 +84,9 @@ def test_days_of_two_years_are_told_apart():
 
     assert when(date(2026, 12, 22), date(2027, 12, 21)) == "12月22日至2027年12月21日党课"
     assert when(date(2027, 1, 5), date(2027, 1, 6)) == "1月5日至1月6日党课"
+
+
+def test_a_message_claims_no_hours_that_the_events_do_not_have(publish):
+    assert "钟点不变" not in sent([], [], ActState.DONE, kind=ActKind.PUBLISH)
+    course = publish(ends="64:00")
+    assert selection_of(select(Event).where(Event.id == course.id)).hours == "14:30起，共 3 天"

@@ -201,10 +201,10 @@ def test_a_hall_that_is_taken_then_is_open_until_the_branch_finds_another(publis
     event = publish("东一", DAY)
     hall = hall_of(event.unit)
     event.place, event.place_words = hall, ""
-    publish("东二", DAY + timedelta(days=1), title="换届会", place=hall)
+    publish("东二", DAY + timedelta(days=1), title="党课（讲师待定）", place=hall)
     act = act_on([event])
     assert (loaded(event.id).place, act.state) == (None, ActState.DONE)
-    assert all_of(act, ActEventState.DONE) == [(event.id, f"地点待定：{hall.name}那时有“换届会”")]
+    assert all_of(act, ActEventState.DONE) == [(event.id, f"地点待定：{hall.name}那时有“党课（讲师待定）”")]
     for place_words, count in (("祠堂", 0), ("", 1)):
         loaded(event.id).place_words = place_words
         assert len(lacking_rows(act)) == count

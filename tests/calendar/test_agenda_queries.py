@@ -326,3 +326,12 @@ def test_the_plan_of_a_year_sends_nobody_to_another_place_or_hour(publish, perso
         [DAY + timedelta(days=7)],
         [DAY + timedelta(days=15)],
     ]
+
+
+def test_a_gathered_line_tells_only_the_time_and_place_that_all_its_events_have(publish, person):
+    for unit, online in (("东一", "腾讯会议"), ("东二", "")):
+        publish(unit, DAY, title="开放日", starts="0:00", ends="24:00", is_whole_day=True)
+        publish(unit, DAY, title="培训", ends="64:00", place_words="", online=online)
+    whole_day, course = lines(criteria(person("zhou"), Scope.TOWN))
+    assert (whole_day.time_text(), whole_day.hours_text()) == ("全天", "全天")
+    assert (course.hours_text(), course.place_label) == ("14:30至3月14日 周四 16:00", "地点各自定")

@@ -52,6 +52,8 @@ def test_what_our_own_feed_tells_comes_back():
     [
         (["UID:a", "DTSTART:20261125"], "标题和日期都要填"),
         (["UID:a", "SUMMARY:x"], "读不懂"),
+        (["SUMMARY:x", "DTSTART:00010101T000000Z"], "请在原日历里核对"),
+        (["SUMMARY:x", "DTSTART:20270105T140000", "DTEND:20270104T150000"], "结束日期早于"),
         (["DTSTART;TZID=Asia:20261125T150000"], "读不懂"),
         (["DTSTART;VALUE=DATE,X:20261125"], "读不懂"),
         (["UID:a", "SUMMARY:x", "DTSTART:20261325T150000"], "读不懂"),
@@ -73,6 +75,10 @@ def test_what_cannot_be_read_is_an_error_of_its_event(lines, sentence):
         (["DTSTART:20261125T070000Z", "DTEND:20261125T090000Z"], "2026-11-25 15:00 17:00"),
         (["DTSTART;TZID=China Standard Time:20261125T150000"], "2026-11-25 15:00"),
         (["DTSTART;TZID=Asia/Tokyo:20261125T150000"], "2026-11-25 14:00"),
+        (
+            ["DTSTART;TZID=Europe/London:20270327T120000", "DTEND;TZID=Europe/London:20270328T120000"],
+            "2027-03-27 20:00 2027-03-28 19:00",
+        ),
         (["DTSTART:20261125T233000", "DURATION:PT1H"], "2026-11-25 23:30 2026-11-26 00:30"),
         (["DTSTART;VALUE=DATE:20261125", "DTEND;VALUE=DATE:20261126"], "2026-11-25"),
         (["DTSTART:20261125T000000", "DURATION:PT2H"], "2026-11-25 00:00 02:00"),

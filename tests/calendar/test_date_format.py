@@ -30,6 +30,8 @@ def test_the_last_day_of_an_event_leaves_the_year_to_the_first(publish):
     assert near_day_text(event).count("年") == 1
     assert "年" not in time_text(event)
     assert time_text_on(event, event.last_day).startswith(f"{short_day(past)}开始，到")
+    until_midnight = publish("东一", past, ends="48:00")
+    assert time_text(until_midnight)[-5:] == time_text_on(until_midnight, event.last_day)[-5:] == "24:00"
 
 
 def test_an_open_day_is_told_by_the_time_in_which_it_can_be():

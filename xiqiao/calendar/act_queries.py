@@ -24,9 +24,10 @@ MOST_NAMED = 400
 _without_place = func.coalesce(Event.place_id, 0) == 0
 _without_lecturer = func.coalesce(Event.lecturer_id, 0) == 0
 #: SQL: the event lost its place or lecturer by the act, and nobody has found another one yet.
+#: The colon tells the outcome from a title that `why` quotes, such as 党课（讲师待定）.
 LACKS_RESOURCE = or_(
-    and_(ActEvent.why.contains(NO_PLACE), _without_place, Event.place_words == "", Event.online == ""),
-    and_(ActEvent.why.contains(NO_LECTURER), _without_lecturer),
+    and_(ActEvent.why.contains(f"{NO_PLACE}："), _without_place, Event.place_words == "", Event.online == ""),
+    and_(ActEvent.why.contains(f"{NO_LECTURER}："), _without_lecturer),
 )
 
 

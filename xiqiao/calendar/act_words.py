@@ -10,7 +10,7 @@ from sqlalchemy import Select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.act_models import Act, ActKind, ActState
-from xiqiao.calendar.date_format import clock_text, short_day
+from xiqiao.calendar.date_format import clock_text, last_evening, short_day
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -80,10 +80,7 @@ def selection_of(events: Select[Event]) -> Selection | None:
         first_day=selected[0].day,
         last_day=max(event.last_day if event.has_open_day else event.day for event in selected),
         title=_common_value(event.title for event in selected),
-        hours=_common_value(
-            "全天" if event.is_whole_day else f"{clock_text(event.starts_at)}–{clock_text(event.ends_at)}"
-            for event in selected
-        ),
+        hours=_common_value(map(_hours_text, selected)),
         place_label=_common_value(event.place_label for event in selected),
         units=_units_text(
             [unit.short_name for unit in units.values()], len(selected), has_only_branches=has_only_branches
@@ -91,6 +88,14 @@ def selection_of(events: Select[Event]) -> Selection | None:
         wants_reply=any(event.wants_reply for event in selected),
         has_published=any(event.state is not EventState.DRAFT for event in selected),
     )
+
+
+def _hours_text(event: Event) -> str:
+    """Return the time of an event without dates, so that it holds after a move: 14:30–16:00; 14:30起，共 3 天."""
+    days = (last_evening(event) - event.day).days + 1
+    if days > 1:
+        return f"{'' if event.is_whole_day else clock_text(event.starts_at)}起，共 {days} 天"
+    return "全天" if event.is_whole_day else f"{clock_text(event.starts_at)}–{clock_text(event.ends_at)}"
 
 
 def _common_value(values: Iterable[str]) -> str:
@@ -168,7 +173,8 @@ def _lines(act: Act, facts: dict[str, Any], *, is_undo: bool) -> list[str]:
     if facts["day"] is None:  # events on several days
         return []
     day = date.fromisoformat(facts["day"])
-    hours = f" {facts['hours']}" if facts["hours"] else "，钟点不变"
+    different_hours = "，钟点各不相同" if act.kind is ActKind.PUBLISH else "，钟点不变"
+    hours = f" {facts['hours']}" if facts["hours"] else different_hours
     time_line = f"时间：{short_day(day)}{hours}"
     place_line = f"地点：{facts['where']}" if facts["where"] else ""
     if act.kind is ActKind.PUBLISH:

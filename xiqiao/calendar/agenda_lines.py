@@ -51,6 +51,8 @@ class AgendaLine:
     #: End and place are set if they are the same for all events.
     ends_at: datetime | None = None
     place: str = ""
+    #: Common time of several events that last whole days or several days: 全天; 14:30至12月7日 周一 16:00.
+    long_time: str = ""
     #: An event of the line in which the viewer takes part.
     own_event: Event | None = None
     circle: Circle = Circle.ALL
@@ -64,7 +66,7 @@ class AgendaLine:
 
     @property
     def last_day(self) -> date:
-        """Return the last day under which the line is listed."""
+        """Return the last day under which the line is listed. Several events are listed under their first only."""
         return last_evening(self.event) if self.event else self.day
 
     @property
@@ -75,7 +77,7 @@ class AgendaLine:
         """Return the start of the line as shown on one of its days; for several events, the earliest start."""
         if self.event is not None:
             return start_text_on(self.event, on or self.day)
-        if self.has_open_day:
+        if self.has_open_day or self.long_time:
             return self.hours_text()
         return mark_provisional(clock_text(self.starts_at), self.is_provisional)
 
@@ -93,7 +95,7 @@ class AgendaLine:
         if self.has_open_day:
             return "日子待定"
         until = f"–{clock_text(self.ends_at)}" if self.ends_at else "起"
-        return mark_provisional(f"{clock_text(self.starts_at)}{until}", self.is_provisional)
+        return self.long_time or mark_provisional(f"{clock_text(self.starts_at)}{until}", self.is_provisional)
 
     @property
     def units_text(self) -> str:

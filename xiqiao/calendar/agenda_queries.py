@@ -13,6 +13,7 @@ from sqlalchemy import ColumnElement, Label, Row, Select, Subquery, and_, bindpa
 from sqlalchemy.orm import aliased, joinedload
 
 from xiqiao.calendar.agenda_lines import AgendaLine, Circle
+from xiqiao.calendar.date_format import last_evening, time_text
 from xiqiao.calendar.models import (
     OUTREACH,
     THEMED,
@@ -234,7 +235,7 @@ def _groups(criteria: AgendaCriteria) -> Rows:
     unit = Unit.path + "\t" + Unit.short_name + "\t" + village
     cancelled_unit = case((event.state == EventState.CANCELLED, unit))
     has_one_time = and_(_is_uniform(event.starts_at), _is_uniform(event.ends_at))
-    has_one_place = and_(_is_uniform(event.place_id), _is_uniform(event.place_words))
+    has_one_place = and_(_is_uniform(event.place_id), _is_uniform(event.place_words), _is_uniform(event.is_online))
     keys = [*(event[key] for key in LINE_KEYS), event.own_title]
     groups = (
         select(
@@ -278,9 +279,10 @@ def _events_to_group(criteria: AgendaCriteria) -> Subquery:
         may_read = and_(not_(_is_public()), criteria.viewer.may_see())
     columns = (Event.id, Event.starts_at, Event.ends_at, Event.state, Event.is_provisional, Event.title)
     place = func.coalesce(Event.place_id, 0).label("place_id")  # MIN and MAX would skip NULL
+    is_online = case((Event.online != "", 1), else_=0).label("is_online")
     has_open_day = Event.is_without_day().label("has_open_day")
     events = (
-        select(*columns, Event.place_words, Event.unit_id, has_open_day, place, *_key_columns(criteria))
+        select(*columns, Event.place_words, is_online, Event.unit_id, has_open_day, place, *_key_columns(criteria))
         .outerjoin(Series, Event.series_id == Series.id)
         .where(_meets_criteria(criteria), may_read)
         .subquery()
@@ -342,6 +344,7 @@ def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | N
         return replace(
             _line_of_event(first_event), series_id=group.common_series_id, own_event=own_event, circle=circle
         )
+    is_long = first_event.is_whole_day or last_evening(first_event) > first_event.day
     return AgendaLine(
         day=first_event.day,
         starts_at=group.starts_at,
@@ -355,6 +358,7 @@ def _line_of_group(group: Row[Any], events: Mapping[int, Event], own_id: int | N
         is_provisional=bool(group.provisional),
         has_open_day=bool(group.has_open_day),
         ends_at=group.ends_at,
+        long_time=time_text(first_event) if is_long and group.ends_at else "",
         place=first_event.place_label if group.has_one_place else "",
         own_event=own_event,
         circle=circle,

@@ -40,6 +40,11 @@ def _last_day_text(event: Event) -> str:
     return f"{event.last_day.month}月{event.last_day.day}日 {weekday(event.last_day)}"
 
 
+def _end_text(event: Event) -> str:
+    """Write the time at which an event ends on its last day. Midnight is 24:00 of that day."""
+    return clock_text(event.ends_at).replace("00:00", "24:00")
+
+
 def date_badge_label(day: date) -> str:
     """Return the label below the day number in a date badge: 周六 in the current month, else the month (1月)."""
     return weekday(day) if (day.year, day.month) == (today().year, today().month) else f"{day.month}月"
@@ -75,7 +80,7 @@ def time_text(event: Event) -> str:
     elif event.day == event.last_day:
         text = f"{clock_text(event.starts_at)}–{clock_text(event.ends_at)}"
     else:
-        text = f"{clock_text(event.starts_at)}至{_last_day_text(event)} {clock_text(event.ends_at)}"
+        text = f"{clock_text(event.starts_at)}至{_last_day_text(event)} {_end_text(event)}"
     return mark_provisional(text, event.is_provisional)
 
 
@@ -83,7 +88,7 @@ def time_text_on(event: Event, day: date) -> str:
     """Write the time of an event as shown on one of its days. On later days the text names the first day."""
     if day == event.day or event.has_open_day:
         return time_text(event)
-    until = "" if event.is_whole_day else f" {clock_text(event.ends_at)}"
+    until = "" if event.is_whole_day else f" {_end_text(event)}"
     return mark_provisional(f"{short_day(event.day)}开始，到{_last_day_text(event)}{until}", event.is_provisional)
 
 
