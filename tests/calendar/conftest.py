@@ -8,7 +8,7 @@ from tests.actions import plan_event, publish_event
 from tests.cast import account
 from tests.cast import unit as unit_named
 from xiqiao.calendar.act_models import ActKind
-from xiqiao.calendar.acts import begin
+from xiqiao.calendar.acts import store_act
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Audience, Event, EventUnit, Kind, Theme
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -123,7 +123,7 @@ def act_begun():
     event, by = published("东一"), account("feng")
     told = {"what": event.title, "title": event.title, "day": None, "hours": "", "where": "", "wants_reply": False}
     asked = {"place_id": 0, "place_words": "祠堂", "where": "祠堂", "told": told, "signed": "东一"}
-    return begin(ActKind.PLACE, [(event.id, event.unit_id)], "换到祠堂", by=by, at=now(), asked=asked)
+    return store_act(ActKind.PLACE, [(event.id, event.unit_id)], title="换到祠堂", by=by, at=now(), asked=asked)
 
 
 @pytest.fixture

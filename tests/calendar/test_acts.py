@@ -14,7 +14,7 @@ from xiqiao.calendar import acts
 from xiqiao.calendar.act_models import ActEventState, ActKind, ActState
 from xiqiao.calendar.act_queries import ActCounts, counts_of, lacking_events, lacking_rows, rows_of, units_by_outcome
 from xiqiao.calendar.act_words import OWN_HALL
-from xiqiao.calendar.acts import begin, take_back
+from xiqiao.calendar.acts import store_act, take_back
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.event_plan import plan_of, texts_of
@@ -38,8 +38,14 @@ def all_of(act, state):
 
 def act_on(events, kind=ActKind.MOVE, *, day=None, **asked):
     asked = {"by_days": 1, "day": day} | asked
-    new_act = begin(
-        kind, [(event.id, event.unit_id) for event in events], "台风", "台风", by=None, at=now(), asked=asked
+    new_act = store_act(
+        kind,
+        [(event.id, event.unit_id) for event in events],
+        title="台风",
+        reason="台风",
+        by=None,
+        at=now(),
+        asked=asked,
     )
     db.session.commit()
     return new_act

@@ -9,8 +9,9 @@ from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import enter, member
 from tests.calendar.conftest import at, loaded, unit_named
 from tests.cast import one
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope, scopes_for
 from xiqiao.calendar.agenda_lines import by_day, year_plan
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, events_of_line, lines, lines_up_to, scopes_for
+from xiqiao.calendar.agenda_queries import events_of_line, lines, lines_up_to
 from xiqiao.calendar.models import Audience, Event, SignUp, SignUpState, Theme
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule

@@ -12,7 +12,8 @@ from tests.cast import account, one
 from tests.turns import turn
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
-from xiqiao.calendar.agenda_queries import GATHERED_LAYERS, AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
+from xiqiao.calendar.agenda_queries import GATHERED_LAYERS, lines
 from xiqiao.calendar.models import OUTREACH, Audience, Event, EventState, Kind, event_to_kind
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.viewers import viewer_of

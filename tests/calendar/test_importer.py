@@ -17,7 +17,7 @@ from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.act_models import ActKind
-from xiqiao.calendar.acts import begin, take_back
+from xiqiao.calendar.acts import store_act, take_back
 from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import as_feed_event
@@ -131,8 +131,13 @@ def test_a_plan_that_was_published_is_taken_back_after_its_publication(take_in):
     batch = take_in([HEAD, TALK])
     confirmed(batch)
     events = db.session.execute(select(Event.id, Event.unit_id).where(Event.batch_id == batch.id)).all()
-    act = begin(
-        ActKind.PUBLISH, [(key, unit_id) for key, unit_id in events], "计划", by=account("lin"), at=now(), asked={}
+    act = store_act(
+        ActKind.PUBLISH,
+        [(key, unit_id) for key, unit_id in events],
+        title="计划",
+        by=account("lin"),
+        at=now(),
+        asked={},
     )
     (sentence,) = importers()["events"].why_not_undo(traces_of(batch))
     assert sentence == "1 项已经发布，请先在“一起办的”撤回发布。"

@@ -3,7 +3,8 @@
 import pytest
 from sqlalchemy import event
 
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
+from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.reminders import notices_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today

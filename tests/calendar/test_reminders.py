@@ -10,7 +10,7 @@ from tests.calendar.answers import answer, enter, excuse, leave
 from tests.calendar.conftest import at, loaded
 from tests.cast import member, one
 from xiqiao.calendar.act_models import ActKind
-from xiqiao.calendar.acts import begin
+from xiqiao.calendar.acts import store_act
 from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Event, EventChange, NoticeKind
 from xiqiao.calendar.reminders import choose_kinds, moves_and_cancellations, notices_for, reminder_state, see_all
@@ -91,7 +91,7 @@ def test_another_place_is_a_change_that_does_not_press(publish, draw_up, bell):
 def test_another_place_for_many_events_is_one_notice_with_the_day_of_the_first(publish, bell):
     events = [(event.id, event.unit_id) for event in (publish("东一", soon(days)) for days in (5, 4, 3))]
     asked = {"place_id": 0, "place_words": "祠堂", "where": "祠堂"}
-    begin(ActKind.PLACE, events, "换到祠堂", by=None, at=now(), asked=asked)
+    store_act(ActKind.PLACE, events, title="换到祠堂", by=None, at=now(), asked=asked)
     db.session.commit()
     (notice,) = bell()
     assert (notice.event.id, notice.count) == (events[2][0], 3)

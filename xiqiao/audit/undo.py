@@ -44,6 +44,7 @@ def own_act(act_id: int, by: Person) -> RememberedAct | None:
 
 
 def name_of(act: RememberedAct) -> str:
+    """Return the name that was given to `undoable`."""
     return act.about.rpartition(":")[2]
 
 

@@ -1,16 +1,15 @@
-"""The page 审计日志 for the auditor, and the response to a refused request."""
+"""The page 审计日志 for the auditor."""
 
-from flask import Blueprint, Flask, Response, request
+from flask import Blueprint, Response
 from flask_login import current_user
 from wtforms import IntegerField, SelectField, StringField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.audit.catalogue import CATALOGUE
 from xiqiao.audit.queries import filter_conditions, head, newest_entries, why_withheld
-from xiqiao.audit.record import LONGEST_TEXT, record_access
-from xiqiao.core.authority import Refused, by_roles, require
+from xiqiao.audit.record import record_access
+from xiqiao.core.authority import by_roles, require
 from xiqiao.core.db import LARGEST_ID
-from xiqiao.core.errors import error_response
 from xiqiao.core.fields import DayField, choices
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import page
@@ -47,11 +46,3 @@ def index() -> Response:
     )
     entries = first_rows(newest_entries(*conditions, before_number=form.before.data))
     return page("audit/index.html", form=form, entries=entries, head=head(), why_withheld=why_withheld())
-
-
-def init_refusals(app: Flask) -> None:
-    @app.errorhandler(Refused)
-    def answer_refusal(error: Refused) -> Response:
-        path = request.path[:LONGEST_TEXT]
-        record_access("access.refused", by=current_user, reason=error.reason, method=request.method, path=path)
-        return error_response(403, sentence=error.reason)

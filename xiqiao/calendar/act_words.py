@@ -10,7 +10,7 @@ from sqlalchemy import Select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.act_models import Act, ActKind, ActState
-from xiqiao.calendar.date_format import clock_text, last_evening, short_day
+from xiqiao.calendar.date_format import clock_text, last_evening, month_day, short_day
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
@@ -21,10 +21,6 @@ from xiqiao.organisation.models import BRANCH_FORMS
 OWN_HALL = -1
 #: Most units that a message names.
 MOST_NAMED = 12
-
-
-def month_day(day: date) -> str:
-    return f"{day.month}月{day.day}日"
 
 
 @dataclass(frozen=True)

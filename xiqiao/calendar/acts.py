@@ -41,12 +41,12 @@ PAUSE = 0.05
 CONTINUE = "calendar.act"
 
 
-def begin(
+def store_act(
     kind: ActKind,
     events: Iterable[tuple[int, int]],
+    *,
     title: str,
     reason: str = "",
-    *,
     by: Person | None,
     at: datetime,
     series: Series | None = None,
@@ -81,7 +81,7 @@ def begin(
     return act
 
 
-def begin_on(
+def begin_act(
     kind: ActKind,
     events: Select[Event],
     reason: str = "",
@@ -104,7 +104,7 @@ def begin_on(
         _refuse_move(events, selection.first_day, timedelta(days=by_days))
     new_place = _new_place(place_id, place_words) if kind is ActKind.PLACE else ""
     own_unit = db.session.get(Unit, by.unit_id or 0)
-    return begin(
+    return store_act(
         kind,
         selection.event_and_unit_ids,
         title=title_of(kind, selection, reason, by_days=by_days, new_place=new_place),

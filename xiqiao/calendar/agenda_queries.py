@@ -4,36 +4,37 @@ In the calendar of a village or the town, events of smaller units are gathered i
 个支部. These groups are the same for everybody and are cached; the viewer's own events are marked afterwards.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, Label, Row, Select, Subquery, and_, bindparam, case, func, not_, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
+from xiqiao.calendar.agenda_criteria import (
+    AgendaCriteria,
+    Scope,
+    is_outreach,
+    matches,
+    meets_criteria,
+)
 from xiqiao.calendar.agenda_lines import AgendaLine, Circle
 from xiqiao.calendar.date_format import last_evening, time_text
 from xiqiao.calendar.models import (
-    OUTREACH,
-    THEMED,
     Audience,
     Event,
     EventState,
     EventUnit,
     Kind,
     Layer,
-    Part,
     event_to_kind,
 )
 from xiqiao.calendar.series import Series
-from xiqiao.calendar.settings import LONGEST_EVENT
-from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.cache import cached
-from xiqiao.core.db import Labelled, db
+from xiqiao.core.db import db
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import ids_inside
 
 #: With more different titles than this on one day, all events of a theme share one line.
 MOST_SEPARATE_TITLES = 3
@@ -47,54 +48,7 @@ LINE_KEYS = ("day", "theme_id", "common_series_id", "single_event_id", "circle")
 _Parent = aliased(Unit)
 
 
-class Scope(Labelled):
-    MINE = "mine", "我的"
-    BRANCH = "branch", "支部"
-    VILLAGE = "village", "村（社区）"
-    TOWN = "town", "全镇"
-
-
 GATHERED_LAYERS = {Scope.VILLAGE: (Layer.BRANCH,), Scope.TOWN: (Layer.BRANCH, Layer.VILLAGE)}
-
-
-def home_paths(viewer: Viewer, scope: Scope) -> frozenset[str]:
-    """Return the paths of the person's branches or villages; none for the other scopes."""
-    return {Scope.BRANCH: viewer.branches, Scope.VILLAGE: viewer.villages}.get(scope, frozenset())
-
-
-@dataclass(frozen=True)
-class AgendaCriteria:
-    """Part of the calendar that a page shows."""
-
-    viewer: Viewer
-    scope: Scope
-    since: date
-    until: date
-    theme_id: int | None = None
-    #: Restricts the result to events that everybody may know about.
-    is_public: bool = False
-    #: If set, restricts the result to events for members of these units, other than the event `except_id`.
-    audience_paths: tuple[str, ...] = ()
-    except_id: int | None = None
-
-    @property
-    def template(self) -> "AgendaCriteria":
-        """Return the criteria with bind parameters for the person, to cache statements (`Viewer.template`)."""
-        return replace(self, viewer=self.viewer.template) if self.scope in (Scope.MINE, Scope.TOWN) else self
-
-    @property
-    def without_person(self) -> "AgendaCriteria":
-        """Return the criteria without personal details, so that viewers of the same units share a cache entry."""
-        paths = home_paths(self.viewer, self.scope)
-        is_public = self.is_public or not self.viewer.keeps_all
-        kept_paths = () if is_public else ("/",)
-        viewer = Viewer(member_id=None, unit_ids=frozenset(), branches=paths, villages=paths, kept_paths=kept_paths)
-        return replace(self, viewer=viewer, is_public=is_public)
-
-    @property
-    def for_everybody(self) -> "AgendaCriteria":
-        """Return the criteria restricted to public events. The scope 我的 stays as it is."""
-        return self if self.scope is Scope.MINE else replace(self, is_public=True)
 
 
 def lines(criteria: AgendaCriteria, limit: int | None = None) -> list[AgendaLine]:
@@ -140,47 +94,9 @@ def lines_up_to(criteria: AgendaCriteria, limit: int) -> tuple[list[AgendaLine],
     return [line for line in agenda if line.day <= last], min(criteria.until, last)
 
 
-def matches(criteria: AgendaCriteria) -> ColumnElement[bool]:
-    """SQL: the event meets the criteria, and the viewer may read it."""
-    return and_(_meets_criteria(criteria), criteria.viewer.may_see())
-
-
-def _meets_criteria(criteria: AgendaCriteria) -> ColumnElement[bool]:
-    conditions = [
-        Event.day.between(criteria.since - LONGEST_EVENT, criteria.until),
-        Event.last_day >= criteria.since,
-        Event.state != EventState.DRAFT,
-    ]
-    if criteria.theme_id is not None:
-        conditions.append(Event.theme_id == criteria.theme_id)
-    if criteria.scope is Scope.MINE:
-        conditions.append(criteria.viewer.is_own())
-    elif criteria.scope in (Scope.BRANCH, Scope.VILLAGE):
-        # Events by or for the person's branch, or the village and the units below it.
-        in_units = EventUnit.unit_id.in_(ids_inside(home_paths(criteria.viewer, criteria.scope)))
-        conditions.append(Event.id.in_(select(EventUnit.event_id).where(in_units)))
-    if criteria.audience_paths:
-        is_concerned = is_for_units(criteria.audience_paths)
-        conditions += [Event.audience != Audience.OPEN, is_concerned, Event.id.is_distinct_from(criteria.except_id)]
-    return and_(*conditions)
-
-
-def is_for_units(paths: Iterable[str]) -> ColumnElement[bool]:
-    """SQL: the audience of the event names one of these units, given by path, or a unit above or below it."""
-    units_above = {int(key) for path in paths for key in path.strip("/").split("/")}
-    names_unit = or_(EventUnit.unit_id.in_(units_above), EventUnit.unit_id.in_(ids_inside(paths)))
-    return Event.id.in_(select(EventUnit.event_id).where(EventUnit.part == Part.AUDIENCE, names_unit))
-
-
 def _is_public() -> ColumnElement[bool]:
     """SQL: everybody may know that the event takes place."""
     return or_(Event.audience != Audience.INVITED, is_outreach())
-
-
-def is_outreach() -> ColumnElement[bool]:
-    """SQL: the event is 直联, whose time and place everybody may know."""
-    kinds = select(event_to_kind.c.event_id).join(Kind, Kind.id == event_to_kind.c.kind_id)
-    return kinds.where(event_to_kind.c.event_id == Event.id, Kind.key.in_((OUTREACH, THEMED))).exists()
 
 
 def _circle() -> ColumnElement[str]:
@@ -284,7 +200,7 @@ def _events_to_group(criteria: AgendaCriteria) -> Subquery:
     events = (
         select(*columns, Event.place_words, is_online, Event.unit_id, has_open_day, place, *_key_columns(criteria))
         .outerjoin(Series, Event.series_id == Series.id)
-        .where(_meets_criteria(criteria), may_read)
+        .where(meets_criteria(criteria), may_read)
         .subquery()
         .c
     )
@@ -331,7 +247,7 @@ def _own_event_ids(criteria: AgendaCriteria) -> dict[tuple[Any, ...], int]:
 @built_once
 def _own_events_with_keys(criteria: AgendaCriteria) -> Rows:
     events = select(Event.id, Event.title, *_key_columns(criteria)).outerjoin(Series, Event.series_id == Series.id)
-    return events.where(_meets_criteria(criteria), criteria.viewer.is_own()).order_by(
+    return events.where(meets_criteria(criteria), criteria.viewer.is_own()).order_by(
         Event.starts_at.desc(), Event.id.desc()
     )
 
@@ -400,9 +316,3 @@ def events_of_line(
         .options(*_RELATIONS)
         .order_by(case((criteria.viewer.participant_condition, 0), else_=1), Unit.path)
     )
-
-
-def scopes_for(viewer: Viewer, usual: Scope) -> Sequence[Scope]:
-    """Return the scopes that the viewer can choose. The usual scope, 我的 or 全镇, comes first."""
-    scopes = [scope for scope in Scope if scope in (Scope.MINE, Scope.TOWN) or home_paths(viewer, scope)]
-    return scopes if usual is Scope.MINE else scopes[::-1]

@@ -95,7 +95,7 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
         "calendar/artwork_edit.html",
         form.status,
         form=form,
-        event=read_event(event_id),
+        event=read_event(event_id),  # read again, since a refusal rolls the transaction back
         artwork_id=artwork_id,
         file_name=file_name,
     )

@@ -9,7 +9,7 @@ from wtforms import IntegerField, SelectField, StringField
 from wtforms.validators import NumberRange, Optional
 
 from xiqiao.accounts.roles import OFFICE
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.forms import options_of
 from xiqiao.calendar.viewers import Viewer

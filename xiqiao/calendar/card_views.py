@@ -3,20 +3,17 @@
 Nobody is signed in here: the secret address alone identifies the reader. A revoked or unknown address gives 404.
 """
 
-from dataclasses import replace
-from datetime import timedelta
-
 from flask import Blueprint, Response, abort, request
 
 from xiqiao.accounts.cards import Card, card_of
 from xiqiao.calendar.agenda_lines import by_first_day
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
+from xiqiao.calendar.card_schedule import card_lines, replies_with_queues
 from xiqiao.calendar.event_plan import audience_text
-from xiqiao.calendar.models import Event, NoticeKind, card_signature
+from xiqiao.calendar.models import Event, card_signature
 from xiqiao.calendar.photographs import public_photographs
 from xiqiao.calendar.queries import event_of_member, poster_event
 from xiqiao.calendar.reminders import moves_and_cancellations
-from xiqiao.calendar.replies import own_replies, own_reply, queue_length
+from xiqiao.calendar.replies import own_reply
 from xiqiao.calendar.reply_forms import AnswerAct, AnswerForm, answer_form, store_answer
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward
@@ -24,9 +21,6 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.store import file_or_404, send
-
-DAYS_ON_CARD = 90
-EVENTS_ON_CARD = 30
 
 cards = Blueprint("announcement_schedule", __name__, url_prefix="/c/<code>")
 posters = Blueprint("announcement_poster", __name__)
@@ -40,28 +34,15 @@ def card_or_404(code: str) -> Card:
 @outward
 def show(code: str) -> Response:
     card = card_or_404(code)
-    since = today()
     viewer = viewer_of_member(card.member_id)
     changes = moves_and_cancellations(viewer, now())
-    # A cancelled event after tomorrow is listed only among the changes, not in the schedule.
-    tomorrow = since + timedelta(days=1)
-    cancelled_ids = {
-        notice.event.id for notice in changes if notice.kind is NoticeKind.CANCELLED and notice.day > tomorrow
-    }
-    criteria = AgendaCriteria(viewer, Scope.MINE, since=since, until=since + timedelta(days=DAYS_ON_CARD))
-    agenda = lines(criteria, limit=EVENTS_ON_CARD + len(cancelled_ids))
-    card_lines = [line for line in agenda if line.event_id not in cancelled_ids][:EVENTS_ON_CARD]
-    events = [line.event for line in card_lines if line.event]
-    own_answers = own_replies(events, card.member.id, now())
-    own_answers |= {
-        event.id: replace(own_answers[event.id], queue=queue_length(event)) for event in events if event.capacity
-    }
+    agenda = card_lines(viewer, changes)
     return page(
         "calendar/card.html",
         owner=card,
-        days=by_first_day(card_lines, since),
-        own=own_answers,
-        today=since,
+        days=by_first_day(agenda, today()),
+        own=replies_with_queues([line.event for line in agenda if line.event], card.member.id),
+        today=today(),
         changes=changes,
     )
 

@@ -25,9 +25,13 @@ def weekday(day: date) -> str:
     return f"周{WEEKDAYS[day.weekday()]}"
 
 
+def month_day(day: date) -> str:
+    return f"{day.month}月{day.day}日"
+
+
 def long_day_text(day: date) -> str:
     """Write a day as 2026年12月5日（周六）."""
-    return f"{day.year}年{day.month}月{day.day}日（{weekday(day)}）"
+    return f"{day.year}年{month_day(day)}（{weekday(day)}）"
 
 
 def short_day(day: date) -> str:
@@ -37,7 +41,7 @@ def short_day(day: date) -> str:
 
 def _last_day_text(event: Event) -> str:
     """Write the last day of an event without its year, as it follows the first day."""
-    return f"{event.last_day.month}月{event.last_day.day}日 {weekday(event.last_day)}"
+    return f"{month_day(event.last_day)} {weekday(event.last_day)}"
 
 
 def _end_text(event: Event) -> str:
@@ -65,7 +69,7 @@ def period_text(first: date, last: date) -> str:
     is_one_month = first.month == last.month
     if first.day == 1 and (last + ONE_DAY).day == 1:  # whole months
         return f"{first.month}月" if is_one_month else f"{first.month}月至{last.month}月"
-    return f"{first.month}月{first.day}日至{'' if is_one_month else f'{last.month}月'}{last.day}日"
+    return f"{month_day(first)}至{'' if is_one_month else f'{last.month}月'}{last.day}日"
 
 
 def time_text(event: Event) -> str:

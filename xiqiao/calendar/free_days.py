@@ -12,8 +12,9 @@ from typing import NamedTuple
 from sqlalchemy import bindparam, func, or_, select
 from sqlalchemy.orm import joinedload
 
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope, is_outreach
 from xiqiao.calendar.agenda_lines import Circle
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, is_outreach, lines
+from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.bookings import bookings
 from xiqiao.calendar.date_format import last_evening, time_text_on
 from xiqiao.calendar.day_signs import DaySign, signs_of

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, contains_eager, joinedload, mapped_column, re
 
 from xiqiao.audit.changes import apply_changes
 from xiqiao.audit.record import record
-from xiqiao.calendar.agenda_queries import AgendaCriteria, matches
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, matches
 from xiqiao.calendar.models import Event, EventUnit, Part
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person, person_here

@@ -7,7 +7,7 @@ from flask import url_for
 from sqlalchemy import ColumnElement, and_, case, false, or_, select, true
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
-from xiqiao.calendar.agenda_queries import is_outreach
+from xiqiao.calendar.agenda_criteria import is_outreach
 from xiqiao.calendar.date_format import period_text, weekday
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.viewers import Viewer

@@ -17,7 +17,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
 from xiqiao.calendar.act_models import Act, ActKind
 from xiqiao.calendar.act_queries import units_in_acts
-from xiqiao.calendar.acts import begin
+from xiqiao.calendar.acts import store_act
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import apply_plan, drop_events, tell_change
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
@@ -103,7 +103,7 @@ def end_series(series: Series, since: date, reason: str, *, by: Person, at: date
     _close(series, since)
     record("series.ended", by=by, about=series, since=day(since), events=len(events), reason=reason)
     title = f"{reason}，{short_day(since)}起结束“{series.title}”，{len(events)} 次"
-    return begin(
+    return store_act(
         ActKind.END,
         [(event.id, event.unit_id) for event in events],
         title=title,

@@ -8,15 +8,9 @@ from typing import Any
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
 
+from xiqiao.calendar.agenda_criteria import Scope, home_paths, scopes_for
 from xiqiao.calendar.agenda_lines import Circle, by_day, by_first_day, week_of
-from xiqiao.calendar.agenda_queries import (
-    Scope,
-    events_of_line,
-    home_paths,
-    lines,
-    lines_up_to,
-    scopes_for,
-)
+from xiqiao.calendar.agenda_queries import events_of_line, lines, lines_up_to
 from xiqiao.calendar.calendar_query import CalendarQuery, usual_scope
 from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.day_signs import WHOLE_WEEKS, signs_of

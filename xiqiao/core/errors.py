@@ -77,7 +77,7 @@ def text_for(status: int) -> ErrorText:
 
 
 def init_errors(app: Flask) -> None:
-    """Register a handler for each kind of error, except Refused (`audit.views`) and SignInNeeded (`accounts`)."""
+    """Register a handler for each kind of error, except Refused (`audit`) and SignInNeeded (`accounts`)."""
 
     @app.errorhandler(HTTPException)
     def http(error: HTTPException) -> Response:

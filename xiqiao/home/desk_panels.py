@@ -6,8 +6,9 @@ from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import OFFICE, READERS, Role
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_lines import AgendaLine
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.reminders import Notice, last_of_each_event
 from xiqiao.calendar.replies import OwnReply, own_replies
 from xiqiao.calendar.viewers import Viewer

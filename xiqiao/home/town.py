@@ -17,8 +17,9 @@ from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.texts import short_title
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_lines import AgendaLine
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope, lines
+from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local, start_of_day, today

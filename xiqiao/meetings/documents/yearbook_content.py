@@ -4,8 +4,8 @@ from datetime import date
 
 from sqlalchemy import select
 
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_lines import year_plan
-from xiqiao.calendar.agenda_queries import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_queries import lines as planned_lines
 from xiqiao.calendar.viewers import viewer_of_unit
 from xiqiao.core.db import db

@@ -1,0 +1,37 @@
+"""Events that a 个人卡 lists, and its holder's replies to them."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
+from xiqiao.calendar.agenda_lines import AgendaLine
+from xiqiao.calendar.agenda_queries import lines
+from xiqiao.calendar.models import Event, NoticeKind
+from xiqiao.calendar.reminders import Notice
+from xiqiao.calendar.replies import OwnReply, own_replies, queue_length
+from xiqiao.calendar.viewers import Viewer
+from xiqiao.core.clock import now, today
+
+DAYS_ON_CARD = 90
+EVENTS_ON_CARD = 30
+
+
+def card_lines(viewer: Viewer, changes: Iterable[Notice]) -> list[AgendaLine]:
+    """Return the lines of a card. An event after tomorrow that `changes` lists as cancelled is left out."""
+    since = today()
+    tomorrow = since + timedelta(days=1)
+    cancelled_ids = {
+        notice.event.id for notice in changes if notice.kind is NoticeKind.CANCELLED and notice.day > tomorrow
+    }
+    criteria = AgendaCriteria(viewer, Scope.MINE, since=since, until=since + timedelta(days=DAYS_ON_CARD))
+    agenda = lines(criteria, limit=EVENTS_ON_CARD + len(cancelled_ids))
+    return [line for line in agenda if line.event_id not in cancelled_ids][:EVENTS_ON_CARD]
+
+
+def replies_with_queues(events: Sequence[Event], member_id: int) -> dict[int, OwnReply]:
+    """Return the member's own reply to each event, with the queue where places are limited."""
+    replies = own_replies(events, member_id, now())
+    return replies | {
+        event.id: replace(replies[event.id], queue=queue_length(event)) for event in events if event.capacity
+    }
