@@ -50,6 +50,14 @@ def group_of(branch_, short="第一小组"):
     return create_unit(UnitKind.PARTY_GROUP, f"{branch_.short_name}{short}", short, branch_)
 
 
+def test_a_unit_does_not_end_before_its_last_lower_unit_left(office, end):
+    village = create_unit(UnitKind.VILLAGE, "新涌村党总支", "新涌村", unit("西樵镇"))
+    move(branch("新一", "新涌村"), unit("樵西村"), office)
+    with pytest.raises(RuleBroken, match="还有下级单位"):
+        end(village, on=ago(2))
+    end(village, on=ago(1))
+
+
 def test_a_unit_is_dissolved_when_nobody_and_nothing_is_left(office, end):
     new_branch = branch("西二", founded_on=date(2020, 1, 1))
     member, dead = member_of(new_branch), member_of(new_branch, "莫去世")

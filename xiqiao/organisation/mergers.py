@@ -2,6 +2,8 @@
 
 from datetime import date, datetime, timedelta
 
+from sqlalchemy import func, select
+
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
@@ -9,10 +11,10 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.taking_back import RETENTION, RememberedAct, remembered, remembered_act, take_back
 from xiqiao.core.text import day
-from xiqiao.organisation.models import BRANCH_FORMS, Ending, Unit, UnitForm, UnitKind
+from xiqiao.organisation.models import BRANCH_FORMS, Ending, Unit, UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import children, state_on, states_of
 from xiqiao.organisation.terms import terms_of
-from xiqiao.organisation.unit_hooks import HOOKS, obstacles_to_end
+from xiqiao.organisation.unit_hooks import HOOKS
 from xiqiao.organisation.units import is_taken, refuse_ended, set_parent
 
 
@@ -45,7 +47,7 @@ def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Pe
     if successor is None:
         count = len(children(unit))
         why_not = f"下面还有 {count} 个单位，请先撤销、合并或移走。" if count else ""
-        refuse("".join([why_not, *obstacles_to_end(unit, on)]))
+        refuse(why_not + "".join(hooks.why_not_end(unit, on) or "" for hooks in HOOKS.values()))
     else:
         refuse(why_not_merge(unit, successor), "successor_id")
         _hand_over(unit, successor, first_day=on + timedelta(days=1), basis=basis, by=by)
@@ -96,6 +98,9 @@ def _refuse_end(unit: Unit, on: date) -> None:
         raise RuleBroken("日期不能在今天以后，请到那一天再办理。", "on")
     if on < (changed_on := states_of(unit)[0].since):
         raise RuleBroken(f"日期早于上一次变更（{day(changed_on)}）。", "on")
+    last_day = db.session.scalar(select(func.max(UnitState.until)).where(UnitState.parent_id == unit.id))
+    if last_day and on < last_day:
+        raise RuleBroken(f"{day(last_day)}还有下级单位，请改用较晚的日期。", "on")
 
 
 def _act_key(unit: Unit) -> str:

@@ -27,8 +27,3 @@ HOOKS: dict[str, UnitHooks] = {}
 
 def register_unit_hooks(hooks: UnitHooks) -> None:
     HOOKS[type(hooks).__name__] = hooks
-
-
-def obstacles_to_end(unit: Unit, on: date) -> list[str]:
-    """Return the reasons of all features against ending the unit on that day."""
-    return [sentence for hooks in HOOKS.values() if (sentence := hooks.why_not_end(unit, on))]
