@@ -19,7 +19,8 @@ from xiqiao.core.db import NO_ID_REUSE, Model, Reference, Versioned
 from xiqiao.core.descriptions import described
 from xiqiao.core.text import shortened
 from xiqiao.members.models import PRESENT, Member, Standing
-from xiqiao.organisation.models import Named, Unit, UnitKind
+from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.named import Named
 
 #: Standings of the members of the town, and of guests who take part in its branches.
 HERE = (*PRESENT, Standing.GUEST)

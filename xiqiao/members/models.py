@@ -9,7 +9,8 @@ from xiqiao.core.dates import PartialDate, PartialDateColumn
 from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned
 from xiqiao.core.descriptions import described
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
-from xiqiao.organisation.models import Named, Unit
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.named import Named
 
 MONTH_HINT = "例如 1986-7-1；只知道年月的写 1986-7"
 

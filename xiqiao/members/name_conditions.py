@@ -10,7 +10,7 @@ from xiqiao.core.characters import DOTS, POINTS, unspaced
 from xiqiao.core.db import db
 from xiqiao.core.names import bare_name
 from xiqiao.members.models import Member
-from xiqiao.organisation.models import Named
+from xiqiao.organisation.named import Named
 
 SPACES = " \u3000"
 #: Code points that `unspaced` changes or deletes: spaces, capitals, dots, radicals, selectors and full-width forms.

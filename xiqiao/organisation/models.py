@@ -1,15 +1,12 @@
-"""Tables of units, of their former states and of their terms; and `Named`, the base of tables of people."""
+"""Tables of units, of their former states and of their terms."""
 
 from datetime import date
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, String
-from sqlalchemy.orm import InstrumentedAttribute, Mapped, mapped_column, validates
+from sqlalchemy.orm import Mapped, mapped_column
 
-from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned
+from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, described
 from xiqiao.core.descriptions import described
-from xiqiao.core.names import pinyin_key, strokes_key
-from xiqiao.rulebook.queries import in_force
-from xiqiao.rulebook.settings import NAME_ORDER
 
 #: First day of the first state of a unit without a 成立日期: the founding of the Party.
 BEGINNING = date(1921, 7, 1)
@@ -56,7 +53,7 @@ FORMS: dict[UnitKind, tuple[UnitForm, ...]] = {
 
 VILLAGES = (UnitKind.VILLAGE, UnitKind.COMMUNITY)
 
-#: The allowed parents of each kind. A group may be below any unit that has the form of a branch.
+#: The allowed parents of each kind, whatever their form. A group may be below any unit that has the form of a branch.
 PARENTS: dict[UnitKind, tuple[UnitKind, ...]] = {
     UnitKind.TOWN: (),
     UnitKind.PARTY_OFFICE: (UnitKind.TOWN,),
@@ -191,25 +188,6 @@ class UnitState(Model, Placed):
     since: Mapped[date]
     until: Mapped[date | None]
     basis: Mapped[str] = mapped_column(String(200))
-
-
-class Named:
-    """Base of members, accounts and lecturers: a name, with the keys by which lists are sorted."""
-
-    name: Mapped[str] = described("姓名", String(40), if_empty="请填写姓名。")
-    name_pinyin: Mapped[str] = mapped_column(String(120))
-    name_strokes: Mapped[str] = mapped_column(String(120))
-
-    @validates("name")
-    def _set_sort_keys(self, _key: str, name: str) -> str:
-        self.name_pinyin = pinyin_key(name)
-        self.name_strokes = strokes_key(name)
-        return name
-
-    @classmethod
-    def name_order(cls) -> InstrumentedAttribute[str]:
-        """Return the column to sort by: 姓氏笔画 or pinyin, as the office chose."""
-        return cls.name_pinyin if in_force(NAME_ORDER) == "pinyin" else cls.name_strokes
 
 
 class Term(Model):

@@ -11,7 +11,8 @@ from xiqiao.core.db import NO_ID_REUSE, Labelled, Model, Reference, Versioned, l
 from xiqiao.core.descriptions import described
 from xiqiao.files.models import File
 from xiqiao.members.models import Member
-from xiqiao.organisation.models import Named, Unit
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.named import Named
 from xiqiao.resources.journeys import Journey, distance_text, journey_of, minutes_text
 
 #: Labels of the resources, by `Reference.kind`.
