@@ -8,7 +8,7 @@ from sqlalchemy import func, or_, select
 from xiqiao.core.db import db
 from xiqiao.members.models import PRESENT, Member, Standing
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
-from xiqiao.organisation.queries import all_units, ids_inside
+from xiqiao.organisation.queries import ids_inside
 
 #: Headings of the overview, by the kind of the units directly below the town.
 SECTION_HEADINGS = {
@@ -31,8 +31,8 @@ class Tile(NamedTuple):
 def tiles_below(root: Unit) -> tuple[list[Any], dict[str, list[Tile]]]:
     """Return the town's offices, and the tiles of the other units by heading. Groups (党小组) are left out."""
     columns = Unit.id, Unit.path, Unit.parent_id, Unit.kind, Unit.form, Unit.short_name
-    current_units = all_units().where(Unit.kind != UnitKind.PARTY_GROUP, Unit.parent_id.is_not(None))
-    rows = db.session.execute(current_units.with_only_columns(*columns).order_by(None).order_by(Unit.id)).all()
+    current_units = select(*columns).where(Unit.ended_on.is_(None), Unit.kind != UnitKind.PARTY_GROUP)
+    rows = db.session.execute(current_units.order_by(Unit.id)).all()
     tiles = {row.path: Tile(row, []) for row in rows if row.parent_id == root.id}
     for row in rows:
         if row.parent_id != root.id and (tile := tiles.get(first_level_of(row.path))):

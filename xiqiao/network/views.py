@@ -14,7 +14,6 @@ from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.members.post_queries import posts_held, posts_to_come
 from xiqiao.network.dues import dues_of, terms_to_watch
 from xiqiao.network.units import standing_counts, tiles_below
-from xiqiao.organisation.models import BRANCH_FORMS
 from xiqiao.organisation.queries import (
     children,
     find_units,
@@ -67,9 +66,8 @@ def show(unit_id: int) -> Response:
     newest_term = latest_term(unit.id)
     counts = standing_counts(unit)
     quarter = period_of(Rhythm.QUARTER, today())
-    has_duties = unit.form in BRANCH_FORMS and not unit.is_functional and unit.ended_on is None
     duty_board = None
-    if has_duties and may("read_duties", unit):
+    if unit.is_branch and unit.ended_on is None and may("read_duties", unit):
         duty_board = branch_board(unit, board_of([unit.path], quarter), quarter=quarter, today=today())
     dues = []
     if may("keep_posts", unit):

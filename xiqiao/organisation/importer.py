@@ -84,8 +84,7 @@ class UnitsImporter(ModelImporter):
             }
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
-        register = UnitRegister(today)
-        return [*register.outcomes(register.with_parents([row for row in rows if row.is_sound]))]
+        return [*UnitRegister(today).outcomes([row for row in rows if row.is_sound])]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Unit:
         # A parent that the same import creates had no id when the plan was made.

@@ -104,24 +104,29 @@ class ListedUnits(UnitFinder):
         return self._title_units[titles]
 
     def _find_in_titles(self, titles: tuple[str, ...], fits: Fits) -> FoundUnits:
-        """Find the unit in title, sheet and file name; else return proposals or the question for a person."""
+        """Find the unit in title, sheet and file name. Of two units in one title, the first is taken."""
         title_unit = self.title_unit(titles)
         unclear_matches: list[FoundUnits] = []
         for text in titles:
-            names = [*names_in(text)]
-            words = names or [_without_list_words(part) for part in text.split()]
-            matches = [self.find(word, fits, below=title_unit) for word in words if word]
-            clear_matches = [match for match in matches if match.unit]
-            if names:  # they end like an organisation, and the longest known one wins
-                if clear_matches:
-                    return clear_matches[0]
+            if names := [*names_in(text)]:  # they end like an organisation, and the longest known one wins
+                matches = [self.find(name, fits, below=title_unit) for name in names]
+                if clear_match := next((match for match in matches if match.unit), None):
+                    return clear_match
                 unclear_matches += [match for match in matches if match.word.endswith("支部")]
                 if names[0].endswith("支部"):
                     break  # the branch is unknown, and the file name must not override the title
-            elif len({match.unit for match in clear_matches}) == 1:  # other words have to agree
-                return clear_matches[0]
-            else:
+            else:  # other words have to agree on one unit
+                words = map(_without_list_words, text.split())
+                matches = [self.find(word, fits, below=title_unit) for word in words if word]
+                clear_matches = [match for match in matches if match.unit]
+                if len({match.unit for match in clear_matches}) == 1:
+                    return clear_matches[0]
                 unclear_matches += [match for match in matches if not match.unit]
+        return self._fallback(titles, fits, unclear_matches)
+
+    def _fallback(self, titles: tuple[str, ...], fits: Fits, unclear_matches: list[FoundUnits]) -> FoundUnits:
+        """Return the unit of the title if it fits; else proposals, or the question for a person."""
+        title_unit = self.title_unit(titles)
         if title_unit is not None and fits(title_unit):
             return FoundUnits(title_unit.name, (title_unit,))
         if unclear_matches:

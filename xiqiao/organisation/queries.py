@@ -21,10 +21,6 @@ def all_units() -> Select[Unit]:
     return select(Unit).where(Unit.ended_on.is_(None)).order_by(Unit.path)
 
 
-def present_and_former_units() -> Select[Unit]:
-    return select(Unit)
-
-
 def unit_labels(fits: Callable[[Unit], bool]) -> list[tuple[int, str]]:
     """Return id and label of the present units that fit, in tree order: 樵东村 / 东一."""
     units = db.session.scalars(all_units()).all()
@@ -88,7 +84,7 @@ def successors_of(unit: Unit) -> list[Unit]:
 def village_names() -> dict[str, str]:
     """Map the path of each village and community, ended ones too, to its short name (see `first_level_of`)."""
     villages = select(Unit.path, Unit.short_name).where(Unit.kind.in_(VILLAGES))
-    return {row.path: row.short_name for row in db.session.execute(villages)}
+    return dict(db.session.execute(villages).all())
 
 
 def branches() -> Select[Unit]:
@@ -121,7 +117,7 @@ def children(unit: Unit) -> list[tuple[Unit, int]]:
     rows = db.session.execute(
         select(Unit, count).where(Unit.parent_id == unit.id, Unit.ended_on.is_(None)).order_by(Unit.kind, Unit.id)
     )
-    return [(child, number) for child, number in rows]
+    return list(rows)
 
 
 def former_children(unit: Unit) -> list[Unit]:

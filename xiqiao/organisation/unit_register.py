@@ -86,7 +86,7 @@ class UnitRegister(Register):
         A row without a parent cell takes its parent from its name, so shorter names come first. Rows whose parent stays
         unknown come last.
         """
-        open_rows = sorted(rows, key=lambda row: len(self.units.core(name_of(row))))
+        open_rows = sorted(self._with_parents(rows), key=lambda row: len(self.units.core(name_of(row))))
         while open_rows:
             without_parent = [row for row in open_rows if not row.values.get("parent")]
             with_known_parent = [
@@ -96,7 +96,7 @@ class UnitRegister(Register):
             open_rows = [row for row in open_rows if row not in next_rows]
             yield from map(self.outcome, next_rows)
 
-    def with_parents(self, rows: Sequence[Row]) -> list[Row]:
+    def _with_parents(self, rows: Sequence[Row]) -> list[Row]:
         """Return the rows, with an added row for each village that the list names only as a parent.
 
         A parent cell is emptied if it repeats the unit itself, or names a category such as 机关.
@@ -134,7 +134,7 @@ class UnitRegister(Register):
         )
 
     def outcome(self, row: Row) -> RowOutcome:
-        """Return whether the row creates, corrects or repeats a unit; else its conflict."""
+        """Normalise the dates and the form in the row, and return its outcome."""
         for key, label in (("founded_on", "成立日期"), ("elected_on", "当选日期")):
             if row.values.get(key):
                 first_day = _first_day(str(row.values[key]))
@@ -268,8 +268,8 @@ class UnitRegister(Register):
 
     def _first_election_day(self, row: Row, unit: Unit) -> str:
         """Return the election day to enter as the first term of the unit, or "" if none is to be entered."""
-        has_term = unit.id in self.ids_with_term or unit.kind is UnitKind.PARTY_GROUP
-        return "" if has_term else _cell_text(row, "elected_on")
+        is_skipped = unit.id in self.ids_with_term or unit.kind is UnitKind.PARTY_GROUP
+        return "" if is_skipped else _cell_text(row, "elected_on")
 
     def _update(self, row: Row, unit: Unit) -> RowOutcome:
         """Return the outcome of a row whose unit exists."""
@@ -298,7 +298,7 @@ class UnitRegister(Register):
         return len(name) >= len(unit.name) and (not PARTY.match(unit.name) or PARTY.match(name) is not None)
 
     def _why_not_save(self, unit: Unit, new: dict[str, Any]) -> str:
-        """Return the refusal that `create_unit` or `edit_unit` would raise for these values; "" without one."""
+        """Return a refusal of these names or this form, or "". Other rules are checked on import, and stop it whole."""
         if self.ids_by_full_name.get(new["name"], unit.id) != unit.id:
             return "已有单位使用这个全称。"
         siblings = (other for other in self.units.by_id.values() if other.parent_id == unit.parent_id)

@@ -170,7 +170,7 @@ def edit_unit(
         return
     unit.search_key = unit_search_key(unit.name, unit.short_name)
     _update_states(unit, since, basis)
-    # The first state may begin earlier but never later: rolls and figures ignore the days before it.
+    # The first state may begin earlier but never later, even on undo: rolls and figures ignore the days before it.
     first_state = states_of(unit)[-1]
     first_state.since = min(first_state.since, unit.founded_on or BEGINNING)
     unit.bump()

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
+from sqlalchemy import select
 from wtforms import BooleanField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
@@ -29,7 +30,7 @@ from xiqiao.core.pages import go, say
 from xiqiao.organisation.mergers import end_unit_with_undo, undo_ending, undoable_ending, why_not_merge
 from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
 from xiqiao.organisation.policy import kinds_to_found
-from xiqiao.organisation.queries import present_and_former_units, unit_labels
+from xiqiao.organisation.queries import unit_labels
 from xiqiao.organisation.units import create_unit, edit_unit, move_unit, refuse_ended
 
 BASIS_HINT = "批复或会议，例如：西樵委〔2026〕12号"
@@ -93,7 +94,7 @@ bp = Blueprint("unit", __name__, url_prefix="/units")
 
 def unit_or_404(unit_id: int) -> Unit:
     """Return any unit, ended ones too: everybody who is signed in may know its name."""
-    return one_or_404(present_and_former_units(), unit_id)
+    return one_or_404(select(Unit), unit_id)
 
 
 def editable_unit(unit_id: int) -> Unit:
