@@ -58,6 +58,11 @@ def test_what_is_not_understood_stops_the_start(instance, file, environment, sen
         load(instance, **environment)
 
 
+def test_the_public_folder_of_windows_is_no_setting(instance):
+    assert not load(instance, PUBLIC=r"C:\Users\Public").public
+    assert load(instance, PUBLIC=r"C:\Users\Public", XIQIAO_PUBLIC="1").public
+
+
 def test_no_secret_no_start(tmp_path):
     with pytest.raises(BadSettings, match="make run"):
         load(tmp_path)

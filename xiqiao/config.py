@@ -85,7 +85,7 @@ class Settings:
 
 def is_public() -> bool:
     """Return whether this process faces the open net. Raises BadSettings for a value other than 1 and 0."""
-    raw = os.environ.get("PUBLIC") or os.environ.get("XIQIAO_PUBLIC")
+    raw = _variable("public", os.environ)
     return bool(raw and _parse("public", "bool", raw))
 
 
@@ -102,13 +102,20 @@ def load_settings(environment: Mapping[str, str] = os.environ) -> Settings:
     del types["instance"], types["secret_key"]
     values = _values_of_file(instance / "config.toml", types)
     for name, kind in types.items():
-        raw = environment.get(SHORT_NAMES.get(name, "")) or environment.get(f"XIQIAO_{name.upper()}")
-        if raw:
+        if raw := _variable(name, environment):
             values[name] = _parse(name, kind, raw)
     url = values.get("database_url", "")
     if url and not url.startswith(("postgres://", "postgresql://", "postgresql+psycopg://")):
         raise BadSettings("DATABASE_URL 只支持 PostgreSQL，应以 postgresql:// 开头；使用 SQLite 时不要设置。")
     return Settings(instance=instance, secret_key=_secret_key(instance), **values)
+
+
+def _variable(name: str, environment: Mapping[str, str]) -> str | None:
+    """Return the text of a setting in the environment. Its short name comes first."""
+    text = environment.get(SHORT_NAMES.get(name, ""))
+    if not text or (name == "public" and "\\" in text):  # Windows itself sets PUBLIC, to a folder
+        return environment.get(f"XIQIAO_{name.upper()}")
+    return text
 
 
 def _values_of_file(config: Path, types: Mapping[str, str]) -> dict[str, Any]:
