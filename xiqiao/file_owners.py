@@ -10,26 +10,24 @@ BACKUP_ENTRIES = ("20??-??-??-??????", "20??-??-??-??????-[0-9]", ".part-*", "ow
 
 
 def owner_to_keep(instance: Path) -> os.stat_result | None:
-    """Return the owner of the instance, if this process runs as root and the instance belongs to somebody else."""
+    """Return the `stat` of the instance, for its user and group, if root runs the instance of another user."""
     if os.name == "nt" or os.geteuid() or not instance.exists():
         return None
     return instance.stat() if instance.stat().st_uid else None
 
 
-def return_to_owner(folder: Path, owner: os.stat_result) -> None:
-    """Give root's files in the instance or the backup folder to the owner, as `owner_to_keep` returned it.
-
-    A backup folder may be shared. If it holds other things, they and the folder itself are left alone.
-    """
-    if not folder.exists():
-        return
-    entries = {entry for pattern in BACKUP_ENTRIES for entry in folder.glob(pattern) if not entry.is_symlink()}
-    if os.path.samestat(folder.stat(), owner) or entries == set(folder.glob("*")):
-        entries = {folder}
-    for entry in entries:
-        for path in (entry, *entry.rglob("*")):
-            if not path.lstat().st_uid:
+def return_to_owner(top: Path, owner: os.stat_result) -> None:
+    """Give this path and everything below it to the owner, as far as it belongs to root."""
+    if top.exists():
+        for path in (top, *top.rglob("*")):
+            if path.lstat().st_uid == 0:
                 os.lchown(path, owner.st_uid, owner.st_gid)
+
+
+def own_backup_paths(folder: Path) -> set[Path]:
+    """Return the backup folder, or only this program's entries in it if it is shared with other things."""
+    entries = {entry for pattern in BACKUP_ENTRIES for entry in folder.glob(pattern) if not entry.is_symlink()}
+    return {folder} if entries == set(folder.glob("*")) else entries
 
 
 def user_name(number: int) -> str:
