@@ -3,7 +3,6 @@
 import http.client
 import os
 import re
-import runpy
 import shutil
 import signal
 import socket
@@ -142,7 +141,7 @@ def test_a_taken_port_is_said_so(monkeypatch):
         taken.listen()
         monkeypatch.setenv("PORT", str(taken.getsockname()[1]))
         monkeypatch.setenv("HOST", "127.0.0.1")
-        with pytest.raises(SystemExit, match="PORT=5001"):
+        with pytest.raises(SystemExit, match="PORT=5002"):
             launch.refuse_taken_port()
 
 
@@ -364,12 +363,16 @@ def test_outward_nothing_is_served_where_no_house_stands(new_instance, launched_
     assert before <= after <= before | {"xiqiao.sqlite3-wal", "xiqiao.sqlite3-shm"}
 
 
+def test_an_ipv6_address_is_printed_in_brackets():
+    assert launch.url_at("::1").startswith("http://[::1]:")
+
+
 def test_outward_is_said_by_1_or_0_and_has_a_port_of_its_own(new_instance, monkeypatch):
     monkeypatch.delenv("PORT", raising=False)
     for name in ("XIQIAO_PUBLIC", "PUBLIC"):
         for public, port in (("1", "5001"), ("0", "5000"), ("", "5000")):
             monkeypatch.setenv(name, public)
-            assert runpy.run_path(launch.__file__)["PORT"] == port
+            assert launch.port() == port
     monkeypatch.setenv("PUBLIC", "yes")
     monkeypatch.setenv("PORT", free_port())
     monkeypatch.setattr(signal, "signal", lambda *_: None)  # what a process does that is the program's alone
