@@ -11,7 +11,7 @@ from sqlalchemy import select, update
 
 from xiqiao.accounts.essential_roles import keeping_essential_roles
 from xiqiao.accounts.grant_queries import grants_lent_by
-from xiqiao.accounts.models import Account, ActivationSlip, digest
+from xiqiao.accounts.models import LOGIN, Account, ActivationSlip, digest, normal_login
 from xiqiao.accounts.queries import account_by_identifier, account_of_member
 from xiqiao.accounts.sessions import end_sessions
 from xiqiao.accounts.settings import SLIP_DAYS
@@ -48,8 +48,10 @@ def open_account(
 ) -> Account:
     """Open an account without a password. The default login is the name in pinyin.
 
-    Raises RuleBroken if another account has the login, the phone or the member.
+    Raises RuleBroken for a malformed login, or if another account has the login, the phone or the member.
     """
+    if login and not LOGIN.fullmatch(normal_login(login)):
+        raise RuleBroken("账号名以字母开头，只用字母、数字、点和横线，长 2 到 40 位。", "login")
     login = login or free_login(name, set(db.session.scalars(select(Account.login))))
     refuse_taken(login=login, phone=phone, member=member)
     account = Account(
