@@ -8,12 +8,13 @@ from sqlalchemy import update
 
 from tests.accounts.test_sign_in_views import sign_in
 from tests.cast import account, one
-from xiqiao.accounts.authentication import WRONG, next_step
+from xiqiao.accounts.authentication import WRONG, add_second_factor, next_step, use_one_time_code
 from xiqiao.accounts.models import FailedAttempt, Session
 from xiqiao.accounts.passwords import why_not_password
 from xiqiao.accounts.settings import DENGBAO_MODE
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.demo.township import PASSWORD
 from xiqiao.rulebook.actions import change_rule
 
@@ -78,3 +79,11 @@ def test_a_password_older_than_ninety_days_is_replaced_before_the_desk(dengbao, 
     fresh = "Osmanthus-terrace-9"
     assert person.submit(page, "/sign-in/new-password", password=fresh, repeated=fresh).location == "/rules"
     assert sign_in(visitor(), password=PASSWORD).status == 422
+
+
+def test_the_first_code_of_a_phone_that_runs_ahead_is_used_up(app, context):
+    secret, at = pyotp.random_base32(), now()
+    code = pyotp.TOTP(secret).at(at + timedelta(seconds=30))
+    add_second_factor(account("wu"), secret, code, at)
+    with app.test_request_context(), pytest.raises(RuleBroken, match="已用过"):
+        use_one_time_code(account("wu"), code, at)

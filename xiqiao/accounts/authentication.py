@@ -100,31 +100,38 @@ def next_step(account: Account, *, has_second_factor: bool, at: datetime) -> str
     return None
 
 
-def use_one_time_code(account: Account, code: str, at: datetime) -> None:
-    """Use up a code of the second factor. A failure is counted and logged. Raises RuleBroken, Throttled.
+def _interval_of(code: str, secret: str, at: datetime) -> int:
+    """Return the number of the TOTP interval that has this code; 0 for a wrong code.
 
     The codes before and after the present one are valid too, since the clock of a phone may be off.
     """
+    present = int(at.timestamp()) // TOTP_SECONDS
+    for interval in (present + 1, present, present - 1):
+        if pyotp.utils.strings_equal(code, pyotp.TOTP(secret).at(interval * TOTP_SECONDS)):
+            return interval
+    return 0
+
+
+def use_one_time_code(account: Account, code: str, at: datetime) -> None:
+    """Use up a code of the second factor. A failure is counted and logged. Raises RuleBroken, Throttled."""
     if is_throttled(account.login, account, at):
         raise Throttled
-    step = int(at.timestamp()) // TOTP_SECONDS
-    totp = pyotp.TOTP(account.totp_secret or "")
-    for candidate in (step, step - 1, step + 1):
-        if candidate > account.totp_last_step and pyotp.utils.strings_equal(code, totp.at(candidate * TOTP_SECONDS)):
-            account.totp_last_step = candidate
-            return
-    record_failure(account.login, account, reason="动态口令不对", at=at)
-    raise RuleBroken("动态口令不对或已用过，请用手机上最新的一组。", "code")
+    interval = _interval_of(code, account.totp_secret or "", at)
+    if interval <= account.totp_last_step:
+        record_failure(account.login, account, reason="动态口令不对", at=at)
+        raise RuleBroken("动态口令不对或已用过，请用手机上最新的一组。", "code")
+    account.totp_last_step = interval
 
 
 def add_second_factor(account: Account, secret: str, code: str, at: datetime) -> None:
     """Store a new second factor once its first code proves that the phone has it. Raises RuleBroken."""
     if account.totp_secret:
         raise RuleBroken("已经启用动态口令。换了手机的，请系统管理员重置。")
-    if not pyotp.TOTP(secret).verify(code, for_time=at, valid_window=1):
+    interval = _interval_of(code, secret, at)
+    if not interval:
         raise RuleBroken("动态口令不对，请等下一组数字再试。", "code")
     account.totp_secret = secret
-    account.totp_last_step = int(at.timestamp()) // TOTP_SECONDS
+    account.totp_last_step = interval
     record("account.second_factor_added", by=account, about=account.reference)
 
 
