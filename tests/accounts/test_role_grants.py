@@ -25,6 +25,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Ending, Unit
 
 
@@ -125,17 +126,22 @@ def test_a_lent_grant_works_for_its_days_and_ends_with_the_lenders(context):
 
 def test_what_cannot_be_lent_is_refused_with_a_sentence(context):
     lend(since=7)
+    account("gu").is_guest = True
+    member("麦小苗").standing = Standing.MOVED_OUT
     grant_of("wen").until = today() + timedelta(days=93)
     for values, sentence in [
         ({"until": 94}, "最晚只能委托到"),
         ({"since": -9999, "until": -9999}, "还没有这项权限"),
         ({"until": 93}, "三个月"),
+        ({"since": -2, "until": -1}, "已经过去"),
+        ({"to": "mai"}, "不能受委托"),
+        ({"to": "gu"}, "不能受委托"),
         ({"to": "ashen"}, "不能兼任"),
         ({}, "已经有这项授权"),
     ]:
         with pytest.raises(RuleBroken, match=sentence):
             lend(**values)
-    give("jie", Role.SECRETARY, "樵东村")
+    assert may_hold(give("jie", Role.SECRETARY, "樵东村")), "a loan does not exclude the role itself"
     assert [grant.since for grant in future_grants(account("jie").id)] == [today() + timedelta(days=7)]
     disable_account(account("wen"), "调离", drawn_from=1, by=None, at=now())
     assert future_grants(account("jie").id) == [], "a loan ends when its lender is disabled"

@@ -82,10 +82,14 @@ def delegate(
     """Lend one's own grant for some days (临时委托). Raises RuleBroken."""
     if receiver is None:
         raise RuleBroken("没有这个账号，请核对后再填。", "login")
+    if receiver.is_guest or is_shut_out(receiver, today()):
+        raise RuleBroken(f"{receiver.name}已经离开，或者只有评委条，不能受委托。", "login")
     if grant.delegated_from_id is not None:
         raise RuleBroken("受委托的权限不能再转委托。")
     if not grant.is_effective(since):
         raise RuleBroken("开始那天您还没有这项权限，或已经到期。", "since")
+    if until < today():
+        raise RuleBroken("结束日期已经过去。", "until")
     if grant.until and until > grant.until:
         raise RuleBroken(f"最晚只能委托到{day(grant.until)}。", "until")
     if (until - since).days > DELEGATION_DAYS:
@@ -115,7 +119,11 @@ def may_hold(grant: Grant) -> bool:
     """Return whether the holder of a grant could be given it now."""
     other_grants = open_grants(Grant.account_id == grant.account_id, Grant.id != grant.id)
     same_grants = [other for other in other_grants if other.role is grant.role and other.unit_id == grant.unit_id]
-    is_duplicate = bool(within((grant.since, grant.until), [(other.since, other.until) for other in same_grants]))
+    # As in `give_grant`, a borrowed role excludes only another loan.
+    spans = [
+        (other.since, other.until) for other in same_grants if grant.delegated_from_id or not other.delegated_from_id
+    ]
+    is_duplicate = within((grant.since, grant.until), spans)
     clash = why_not_together({other.role for other in other_grants}, grant.role, in_force(ADMIN_SPLIT))
     is_usable = grant.account.is_active and not is_shut_out(grant.account, today())
     return is_usable and not (grant.unit.ended_on or is_duplicate or clash)
