@@ -1,6 +1,7 @@
 """The preview of a list of accounts. Whole lists are tested in tests/imports."""
 
 from tests.accounts.test_essential_roles import disable
+from tests.batches import actions
 from tests.cast import account, one, unit
 from tests.members.people import enrol
 from tests.members.test_importer import previewed
@@ -8,6 +9,7 @@ from xiqiao.accounts.importer import AccountsImporter
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
 from xiqiao.imports.batches import confirm, traces_of
+from xiqiao.imports.importers import Action
 from xiqiao.imports.next_steps import next_steps
 
 ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
@@ -28,6 +30,8 @@ def test_imported_accounts_are_not_taken_back_once_activated(app, context):
     again = previewed("所属单位,姓名,出生年月\n东二,罗耀祥,1970-1\n东二,莫新,", "accounts")
     confirm(again, by=account("axi"), at=now())
     assert one(Account, name="罗耀祥", birth_month="1970-01").unit_id == unit("东二").id
+    enrol("莫新", short="东二")
+    assert actions(previewed("所属单位,姓名\n东二,莫新", "accounts")) == [Action.SAME]
     disable("feng")
     births = {row["login"]: row["birth"] for row in AccountsImporter().current_records(None, None)}
     assert (births["mei"], "feng" in births) == ("1931-01", False)

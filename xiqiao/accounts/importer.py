@@ -47,7 +47,7 @@ class AccountRegister(PeopleRegister):
         #: A login begins with a letter and a phone with a digit, so they never collide.
         self.accounts_by_identifier = dict[str, Account]()
         self.accounts_by_member_id = dict[int, Account]()
-        #: By unit, name and month of birth, for rows with neither a member nor an identifier.
+        #: By unit, name and month of birth, for rows with neither a phone nor a login.
         self.accounts_by_person = dict[tuple[int | None, str, str | None], Account]()
         for account in db.session.scalars(select(Account).order_by(Account.id)):
             self._add(account)
@@ -70,8 +70,10 @@ class AccountRegister(PeopleRegister):
         member = members[0] if len(members) == 1 else None
         account = self.accounts_by_member_id.get(member.id) if member else None
         account = account or self.accounts_by_identifier.get(phone) or self.accounts_by_identifier.get(login)
-        if not (members or phone or login):
-            account = self.accounts_by_person.get((unit.id, name, month))
+        namesake = self.accounts_by_person.get((unit.id, name, month))
+        # An account that was opened before its owner was in the roster is not linked to the member.
+        if namesake and not (account or phone or login or (members and namesake.member_id)):
+            account = namesake
         is_of_other_member = account and member and account.member_id not in (None, member.id)
         if account is not None and is_called(account.name, name) and not is_of_other_member:
             return RowOutcome(Action.SAME, name, row, target_id=account.id)
