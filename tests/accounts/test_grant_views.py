@@ -30,6 +30,9 @@ def test_a_role_is_given_to_all_who_are_ticked_or_to_none(in_db, visitor):
     assert 'value="slips"' not in list_page, "whoever gives roles hands out no slips"
     action = admin.submit(list_page, "/accounts/slips?state=bare", act="grant", chosen=keys).location
     assert "不能兼任" in admin.fill_in(f"{action}&accounts=5", role="recorder", reason="上报", status=422)
+    assert "没有勾选" in admin.post(
+        "/accounts/grants", role="judge", unit_id=0, since="今天", reason="上报", status=422
+    )
     for role in ("recorder", "judge"):
         admin.fill_in(action, role=role, reason="上报")
     admin.fill_in(f"/accounts/{keys[1]}/grants/new", role="recorder", unit_id="4", reason="代管", **DAYS)

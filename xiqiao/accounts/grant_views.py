@@ -6,32 +6,20 @@ from wtforms import SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.account_views import NO_CHOICE, account_or_404, back_to_account
-from xiqiao.accounts.grant_queries import WHOLE_GRANTS, grants_lent_by, open_grants
+from xiqiao.accounts.grant_queries import WHOLE_GRANTS, grants_lent_by
 from xiqiao.accounts.grants import default_unit, delegate, end_grant, give_grant
 from xiqiao.accounts.me_views import me
-from xiqiao.accounts.permissions import permission_lines
 from xiqiao.accounts.queries import account_by_identifier
-from xiqiao.accounts.role_differences import (
-    accept_difference,
-    all_differences,
-    grant_missing_roles,
-    heads_without_account,
-    open_questions,
-)
 from xiqiao.accounts.roles import Role
-from xiqiao.accounts.settings import MOST_UNFOLDED
-from xiqiao.audit.queries import head
-from xiqiao.audit.record import record
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, text_field
-from xiqiao.core.filters import WordsForm
+from xiqiao.core.exceptions import refuse
+from xiqiao.core.fields import DayField, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, ask
 from xiqiao.core.ids import ticked_ids
-from xiqiao.core.lists import grouped_rows
 from xiqiao.core.lookups import find_or_404, one_or_404
-from xiqiao.core.pages import go, local_path, page, say
+from xiqiao.core.pages import local_path
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import full_names
 
@@ -67,9 +55,11 @@ def give(account_id: int | None = None) -> Response:
     ticked_account_ids = ticked_ids("accounts")
     accounts = [account_or_404(key) for key in ([account_id] if account_id else ticked_account_ids)]
     names = "、".join(account.display_name for account in accounts)
+    none_ticked = "" if accounts else "没有勾选账号。请在账号名单里勾选。"
     form = GrantForm(since=today())
 
     def give_each() -> None:
+        refuse(none_ticked)
         for account in accounts:
             give_grant(
                 account,
@@ -92,7 +82,7 @@ def give(account_id: int | None = None) -> Response:
         submit="授权",
         intro=f"给{names}授权，村和支部的角色对所选单位及其下级有效，党建办的对全镇有效。对方下一次操作时生效。",
         form_url=url_for("grants.give", account_id=account_id, accounts=ticked_account_ids),
-        nothing=() if accounts else ["没有勾选账号。请在账号名单里勾选。"],
+        nothing=() if accounts else [none_ticked],
     )
 
 
@@ -154,76 +144,6 @@ def end_delegation(grant_id: int) -> Response:
         danger=True,
         intro=f"收回后，对方马上不能再以“{grant.title}”办理。",
     )
-
-
-@bp.route("/grants/review", methods=["GET", "POST"])
-def review() -> Response:
-    """Show the half-yearly review: all grants on a sheet to sign, and the differences between roles and posts."""
-    require("give_grant")
-    grants = open_grants()
-    if request.method == "POST":
-        record("grant.reviewed", by=current_user, count=len(grants))
-        say("已记录本次授权复核。")
-        return go("grants.review")
-    return page(
-        "accounts/review.html",
-        grants=grants,
-        differences=all_differences(),
-        heads=heads_without_account(),
-        most_unfolded=MOST_UNFOLDED,
-        log_head=head(),
-        today=today(),
-    )
-
-
-@bp.post("/grants/review/posts")
-def give_by_posts() -> Response:
-    """Give the role 书记 to the holders of the posts that the review page listed as lacking it."""
-    require("give_grant")
-    count = grant_missing_roles(request.form.get("posts", "").split(), by=current_user, at=now())
-    say(f"已给 {count} 名书记授权。")
-    return go("grants.review")
-
-
-class AcceptedDifferencesForm(Form):
-    keys = TicksField("不用改的", validators=[not_blank("请勾选不用改的。")])
-    reason = text_field("原因", 60, "请写明原因。", hint="例如：新书记到任前继续代办")
-
-
-@bp.route("/grants/review/accepted", methods=["GET", "POST"])
-def accept() -> Response:
-    """Accept differences between roles and posts. The choices whose key begins with `?key=` are ticked at first."""
-    require("give_grant")
-    questions = open_questions()
-    prefix = request.args.get("key")
-    form = AcceptedDifferencesForm(data={"keys": [key for key in questions if prefix and key.startswith(prefix)]})
-    form.keys.choices = choices((key, question.label) for key, question in questions.items())
-
-    def accept_ticked() -> None:
-        for key in form.keys.data:
-            question = questions[key]
-            accept_difference(
-                question.subject, cause=question.cause, why=question.why, reason=form.reason.data, by=current_user
-            )
-
-    return ask(
-        form,
-        accept_ticked,
-        "已记录。任职或授权再有变动时会重新提醒。",
-        (url_for("grants.review"), "授权复核表"),
-        heading="和任职不一致、不用改的授权",
-        submit="不用改",
-        nothing=() if questions else ["授权和任职已经一致。"],
-    )
-
-
-@bp.get("/permissions")
-def permissions() -> Response:
-    require("read_permissions")
-    form = WordsForm.read()
-    matches = [rule for rule in permission_lines() if form.fits(f"{rule.action} {rule.sentence}")]
-    features = grouped_rows((rule.feature, rule) for rule in matches)
-    return page("accounts/permissions.html", form=form, features=features, role_count=len(Role))
 
 
 def _next_path() -> str:

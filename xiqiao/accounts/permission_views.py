@@ -1,0 +1,20 @@
+"""Page 权限一览: every rule of authority as a sentence."""
+
+from flask import Response
+
+from xiqiao.accounts.grant_views import bp
+from xiqiao.accounts.permissions import permission_lines
+from xiqiao.accounts.roles import Role
+from xiqiao.core.authority import require
+from xiqiao.core.db import grouped_rows
+from xiqiao.core.filters import WordsForm
+from xiqiao.core.pages import page
+
+
+@bp.get("/permissions")
+def permissions() -> Response:
+    require("read_permissions")
+    form = WordsForm.read()
+    matches = [rule for rule in permission_lines() if form.fits(f"{rule.action} {rule.sentence}")]
+    features = grouped_rows((rule.feature, rule) for rule in matches)
+    return page("accounts/permissions.html", form=form, features=features, role_count=len(Role))
