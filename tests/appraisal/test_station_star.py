@@ -242,6 +242,20 @@ def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicat
     assert names(sheet for sheet in returned_sheets(second) if sheet.is_effective) == ["评委b"], "asked once more"
 
 
+def test_sheets_stay_out_only_for_an_objection_that_still_waits_for_them(context):
+    def submitted_after_dismissing(objection):
+        correct_answer(objection, ObjectionState.DISMISSED, "没有", "看错了", drawn_from=objection.version, **office())
+        return len(submitted_sheets(1))
+
+    announced()
+    first, second = upheld(1), upheld(1)
+    assert [submitted_after_dismissing(first), submitted_after_dismissing(second)] == [0, 5]
+    upheld(1)
+    for judge_id in range(1, 6):
+        hand_in_again(judge_id, "30")
+    assert submitted_after_dismissing(upheld(1)) == 5, "the earlier one has had its second look"
+
+
 def corrected(station=1):
     item = indicator(loaded(1), "4")
     correct_mark(

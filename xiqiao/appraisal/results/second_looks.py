@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.results.models import Objection, ResultSet
@@ -46,11 +46,13 @@ def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
 
 def returned_sheets(objection: Objection) -> Sequence[ScoreSheet]:
     """Return all sheets that were returned for the disputed mark since this objection was upheld, even if replaced."""
+    return db.session.scalars(_returned_for_mark(objection).where(SecondLook.at >= objection.recount_since)).all()
+
+
+def _returned_for_mark(objection: Objection) -> Select[ScoreSheet]:
+    """Select the sheets that were returned for the disputed mark, for this objection or any other."""
     query = whole_sheets().join(SecondLook, SecondLook.sheet_id == ScoreSheet.id)
-    query = query.where(
-        ScoreSheet.station_id == objection.station_id, SecondLook.indicator_id == objection.indicator_id
-    )
-    return db.session.scalars(query.where(SecondLook.at >= objection.recount_since)).all()
+    return query.where(ScoreSheet.station_id == objection.station_id, SecondLook.indicator_id == objection.indicator_id)
 
 
 def was_looked_at_again(objection: Objection, results: ResultSet) -> bool:
@@ -75,12 +77,15 @@ def return_sheets(objection: Objection, *, by: Person, at: datetime) -> None:
 def withdraw_returns(objection: Objection, *, by: Person, at: datetime) -> None:
     """Undo the return of sheets that have not been resubmitted, skipping any that `withdraw_reopening` refuses.
 
-    The sheets stay with their judges while another upheld objection disputes the same mark.
+    A sheet stays with its judge while another upheld objection to the same mark still waits for that judge.
     """
     same_mark = select(Objection).filter_by(station_id=objection.station_id, indicator_id=objection.indicator_id)
-    if any(other.recount_since and other is not objection for other in db.session.scalars(same_mark)):
-        return
-    for sheet in returned_sheets(objection):
-        if sheet.is_draft and sheet.is_effective:
+    resubmitted_by_objection = [
+        {sheet.judge_id for sheet in returned_sheets(other) if sheet.submitted_at}
+        for other in db.session.scalars(same_mark).all()
+        if other.recount_since and other is not objection
+    ]
+    for sheet in db.session.scalars(_returned_for_mark(objection).where(ScoreSheet.is_effective)).all():
+        if sheet.is_draft and all(sheet.judge_id in judge_ids for judge_ids in resubmitted_by_objection):
             with suppress(RuleBroken):
                 withdraw_reopening(sheet, "异议的答复更正了", by=by, at=at)
