@@ -68,8 +68,8 @@ class TestEqualStations:
         assert voted(round_, {first: 2, second: 3, third: 2}) == [(2, 4), (1, 5), (2, 4)]
         signs = [words for line in lines_of(valid_set(round_)) for words, _ in line.signs]
         assert signs == ["同分，按评审会表决分先后", "并列", "并列"]
-        assert tied_groups(round_)[-1].votes == {first: 5, second: 2}, "the last ballot on the two"
-        assert len(offered(round_)) == 2, "only votes to correct: no star hangs on who of the others is second"
+        assert tied_groups(round_)[-1].votes == {first: 2, second: 3, third: 2}, "the run-off is void"
+        assert len(offered(round_)) == 1, "only votes to correct: no star hangs on who of the others is second"
 
     @pytest.mark.parametrize("ties", [(), (Tie(TieStep.VOTE),)], ids=["without a vote", "after an equal vote"])
     def test_that_nothing_tells_apart_are_settled_by_decided_stars_with_a_reason(self, context, ties):

@@ -36,7 +36,10 @@ def tied_groups(round_: Round) -> list[TiedGroup]:
         return []
     placed = [result for result in results_by_station(round_).values() if result.place]
     undecided = grouped_rows((result.place, result.station_id) for result in placed if result.is_undecided)
-    ballots = {frozenset(votes): votes for votes in ballots_of(round_)}  # the last ballot on the same stations counts
+    ballots: dict[frozenset[int], dict[int, int]] = {}
+    for votes in ballots_of(round_):  # a repeated ballot replaces the earlier one and its run-offs
+        ballots = {ids: earlier for ids, earlier in ballots.items() if not ids.issubset(votes)}
+        ballots[frozenset(votes)] = votes
     groups = []
     for station_ids in dict.fromkeys([*map(frozenset, undecided.values()), *ballots]):
         tied = [result for result in placed if result.station_id in station_ids]
@@ -56,7 +59,7 @@ def tied_group(round_: Round, station_ids: Set[int]) -> TiedGroup:
 
 
 def record_votes(round_: Round, votes: Mapping[int, int], minute: str, *, by: Person, at: datetime) -> None:
-    """Record a ballot on a tie, with the votes by station id. It replaces earlier ballots. Raises RuleBroken."""
+    """Record a ballot on a tie, with the votes by station id. Raises RuleBroken."""
     refuse_unreviewable(round_)
     refuse_outdated(valid_set(round_))
     group = tied_group(round_, votes.keys())
