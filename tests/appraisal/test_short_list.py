@@ -105,8 +105,8 @@ def test_the_list_of_the_town_has_each_station_once_in_the_order_of_units_withou
 def test_it_was_signed_too_early(clerk, closed, in_db):
     old = clerk.open(closed)
     response = clerk.submit(old, f"{closed}/signing", status=422, met_on="2020-1-1")
-    assert "签字日期要在评分结束以后" in response, "beside the day, on the list"
-    with refused("今天以前"), in_db:
+    assert "签字日期要在" in response, "beside the day, on the list"
+    with refused("到今天之间"), in_db:
         sign_list(loaded(1), today() + timedelta(days=1), **office())
     clerk.submit(old, f"{closed}/signing", status=303)
     assert "又有变动" in clerk.submit(old, f"{closed}/signing", status=422), "an old page"
@@ -273,6 +273,10 @@ def test_a_star_that_is_changed_after_the_signing_asks_for_new_signatures(clerk,
     assert "重新签字" not in clerk.open(closed), "it is the same star"
     clerk.fill_in(f"{closed}/review/stars/{station}", star="4", reason="台账不实", minute="纪要3号")
     assert "重新签字" in clerk.open(closed)
+    with in_db:
+        last_round().stage_since -= timedelta(days=30)
+    before_the_first = str(today() - timedelta(days=1))
+    assert "签字日期要在" in clerk.fill_in(closed, f"{closed}/signing", status=422, met_on=before_the_first)
     clerk.fill_in(closed, f"{closed}/signing")
     assert "已签字，星级已生效" in clerk.open(closed)
 

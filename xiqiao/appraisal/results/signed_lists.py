@@ -40,8 +40,9 @@ def _note_signing(round_: Round, results: ResultSet, signed_on: date, *, by: Per
     if round_.signed_on and not has_outdated_signature(round_, results):
         raise RuleBroken(f"这份名单{day(round_.signed_on)}已经签好。")
     refuse("".join(star_blockers(round_, results)))
-    if signed_on < clock.local(round_.stage_since).date() or signed_on > clock.local(at).date():
-        raise RuleBroken("签字日期要在评分结束以后、今天以前。", "met_on")
+    earliest = round_.signed_on or clock.local(round_.stage_since).date()
+    if not earliest <= signed_on <= clock.local(at).date():
+        raise RuleBroken(f"签字日期要在{day(earliest)}到今天之间。", "met_on")
     round_.signed_on = signed_on
     round_.signed_by_name = by.name
     round_.signed_number = results.number
