@@ -92,6 +92,14 @@ def test_a_judge_without_an_account_is_written_there_with_the_unit(clerk, in_db)
     assert "何佩珊" in clerk.open(response.location)
 
 
+def test_buttons_that_stay_on_the_page_keep_typed_rules_and_refuse_a_long_name(clerk, in_db):
+    place = read(clerk)
+    fields = clerk.fill_in(place, status=200, act="category", applies="y", threshold_5="93").form(place)["fields"]
+    assert (fields["applies"], fields["threshold_5"]) == ("y", "93")
+    unit = str(in_db(lambda: place_of("西一").unit_id))
+    assert "最多 60 个字" in clerk.fill_in(place, status=422, act="place", place_name="站" * 61, place_unit=unit)
+
+
 def test_a_table_that_cannot_be_read_is_answered_beside_the_file(clerk):
     table = file_of(["姓名", "性别"], ["甲", "男"])
     assert "没有读到指标" in clerk.fill_in("/rounds/short", "/rounds/new", status=422, file=table)

@@ -42,8 +42,7 @@ class BeginPage:
         self.accounts = {account.id: account for account in appointable_accounts(self.proposal, today())}
         self.units = {str(unit.id): unit for unit in db.session.scalars(all_units())}
         # Links to /rounds/new?category= lead to a round with applications.
-        self.rule_defaults = form_values(self.proposal) | {"applies": "category" in request.args}
-        defaults = self.rule_defaults | last_choice(self.category)
+        defaults = form_values(self.proposal) | {"applies": "category" in request.args} | last_choice(self.category)
         defaults |= {"category": self.category, "judges_each": self.team_size}
         self.form: Any = table_form(BeginRoundForm, self.lines, data=defaults)
         self._offer_choices()
@@ -60,14 +59,13 @@ class BeginPage:
         elif act == "all":
             self.form.places.data = [*self.places]
         elif act == "category":
-            self.form.overwrite(self.rule_defaults | {"places": []})
-        elif act == "place":
+            self.form.overwrite({"title": self.proposal.title, "most": self.proposal.rules.most, "places": []})
+        elif act == "place" and self.form.place_name.validate(self.form):
             try:
                 self._add_place()
             except RuleBroken as error:
                 self.form.refuse(RuleBroken(error.sentence, "place_name"))
-                return self.response(self.form.status)
-        return self.response(200)
+        return self.response(self.form.status)
 
     def _add_place(self) -> None:
         """Register the place that the form names, and tick it."""
