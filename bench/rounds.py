@@ -16,8 +16,9 @@ from bench.bulk import add
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
-from xiqiao.appraisal.rounds.lifecycle import advance, plan_round
+from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.panel import appoint_judge
+from xiqiao.appraisal.rounds.planning import plan_round
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine

@@ -15,9 +15,10 @@ from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import Judge, PastStar, Round, Station, StationState
-from xiqiao.appraisal.rounds.lifecycle import advance, plan_round
+from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
 from xiqiao.appraisal.rounds.panel import appoint_judge
+from xiqiao.appraisal.rounds.planning import plan_round
 from xiqiao.appraisal.rounds.queries import recusals_of
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.rules import RoundRules, Star

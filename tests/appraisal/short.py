@@ -9,7 +9,8 @@ from tests.appraisal.rounds import account, judge_account, loaded, loaded_statio
 from tests.imports.books import book
 from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.rounds.lifecycle import Guest, begin_round, new_round
+from xiqiao.appraisal.rounds.beginning import Guest, begin_round
+from xiqiao.appraisal.rounds.planning import new_round
 from xiqiao.appraisal.rubrics.changes import lines_to_store
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
@@ -73,7 +74,9 @@ def short_round(*guests: Guest) -> Round:
     new.since = date(new.year, 1, 1)
     new.until = date(new.year, 12, 31)
     accounts = [account(login) for login in JUDGES]
-    round_ = begin_round(new, [place_of(unit) for unit in ("东一", "东二", "西一")], accounts, guests, **office())
+    round_ = begin_round(
+        new, places=[place_of(unit) for unit in ("东一", "东二", "西一")], accounts=accounts, guests=guests, **office()
+    )
     db.session.commit()
     return round_
 

@@ -7,8 +7,8 @@ import pytest
 from tests.appraisal.rounds import loaded, loaded_station, office, planned, scoring
 from tests.appraisal.short import hand_in, short_round
 from tests.cast import unit
+from xiqiao.appraisal.rounds.beginning import Guest
 from xiqiao.appraisal.rounds.judge_slips import code_of, slips_of
-from xiqiao.appraisal.rounds.lifecycle import Guest
 from xiqiao.appraisal.sheets.queries import effective_sheet
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.core.clock import now

@@ -20,7 +20,8 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from tests.appraisal.short import hand_in, last_round, short_round
-from xiqiao.appraisal.results.computation import recompute
+from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.indicator_lines import StationMarks, marks_of, reasons_of
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objections import (
     answer_objection,
@@ -35,7 +36,6 @@ from xiqiao.appraisal.results.published import notice_in
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.second_looks import returned_sheets, sheets_to_return
-from xiqiao.appraisal.results.station_star import StationMarks, marks_of, reasons_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet, submitted_sheets
@@ -244,6 +244,7 @@ def test_each_objection_asks_the_judges_who_count_at_its_station_for_its_indicat
 
 def test_sheets_stay_out_only_for_an_objection_that_still_waits_for_them(context):
     def submitted_after_dismissing(objection):
+        objection = db.session.scalars(whole_objections().where(Objection.id == objection.id)).one()
         correct_answer(objection, ObjectionState.DISMISSED, "没有", "看错了", drawn_from=objection.version, **office())
         return len(submitted_sheets(1))
 

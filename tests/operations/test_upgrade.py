@@ -25,8 +25,8 @@ from xiqiao import cli
 from xiqiao.accounts.cards import card_of, issue_card
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.appraisal.models import Judge
-from xiqiao.appraisal.rounds.lifecycle import new_round
 from xiqiao.appraisal.rounds.models import Recusal, RecusalKind, RecusalState
+from xiqiao.appraisal.rounds.planning import new_round
 from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category

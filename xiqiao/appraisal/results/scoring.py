@@ -136,7 +136,7 @@ class Compared(NamedTuple):
 
 @dataclass(frozen=True)
 class StationPlace:
-    """Place of a station."""
+    """Rank (名次) of a station, with the comparisons that led to it."""
 
     station: str
     place: int
@@ -322,6 +322,7 @@ def _give_stars(
 
 
 def reaches(score: Decimal, star: Star, rules: RoundRules) -> bool:
+    """Return whether the score meets the star's threshold. Any score does if the rules ask for none."""
     return not rules.asks_threshold or star.threshold is None or score >= star.threshold
 
 

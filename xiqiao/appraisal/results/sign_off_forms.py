@@ -1,4 +1,4 @@
-"""Forms of the review meeting, which refuse to sign or decide anything other than what their page showed."""
+"""Forms of the review meeting: signatures, which are refused if their page is stale, and votes on a tie."""
 
 from collections.abc import Callable
 from typing import Any

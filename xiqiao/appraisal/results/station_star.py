@@ -1,83 +1,21 @@
-"""星级由来 of one station: marks, reasons and objections for each indicator.
+"""星级由来 of one station: the star, results and computation that a reader may see."""
 
-Means leave out the dropped judges, so that they add up to the score. With fewer than `LEAST_JUDGES` judges no mean is
-shown, since it would reveal individual marks. For the same reason, the judges' remarks are sorted by text.
-"""
-
-import json
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from decimal import Decimal
-from fractions import Fraction
-from statistics import mean
+from collections.abc import Sequence
+from dataclasses import dataclass
 from types import SimpleNamespace
 
 from markupsafe import Markup
-from sqlalchemy import select
 
-from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.explanation import next_star_text, steps_of_stations
-from xiqiao.appraisal.results.ledger import lines_of_ledger
+from xiqiao.appraisal.results.indicator_lines import IndicatorLine, star_lines
 from xiqiao.appraisal.results.models import Objection, PublicationKind, Result, ResultSet
 from xiqiao.appraisal.results.publications import read_stored
 from xiqiao.appraisal.results.published import latest_publication, unpublished_stars
 from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.results.review import decisions_about, decisions_of, is_valid_for
-from xiqiao.appraisal.results.scoring import half_up
-from xiqiao.appraisal.results.second_looks import was_looked_at_again
 from xiqiao.appraisal.rounds.queries import round_for
-from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.settings import LEAST_JUDGES
-from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
-from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import db
-from xiqiao.core.lists import grouped_rows
-
-
-@dataclass(frozen=True)
-class StationMarks:
-    """Points at one station by indicator number: those shared by all judges, and those of each judge's letter."""
-
-    shared: Mapping[str, str]
-    sheets: Mapping[str, Mapping[str, str]]
-
-    def means(self, dropped: Sequence[str]) -> dict[str, Decimal]:
-        """Return the mean of each indicator without the dropped judges."""
-        means = {number: Decimal(points) for number, points in self.shared.items()}
-        sheets = [sheet for letter, sheet in self.sheets.items() if letter not in dropped]
-        if len(sheets) >= LEAST_JUDGES:
-            for number in set().union(*sheets) - means.keys():
-                means[number] = half_up(mean(Fraction(sheet[number]) for sheet in sheets if number in sheet))
-        return means
-
-
-def marks_of(results: ResultSet, station_id: int) -> StationMarks:
-    """Read the marks of a station from the ledger of the results."""
-    # Parsing the whole ledger is slow, so lines are filtered as text first. Its JSON has no spaces.
-    needle = f'"station":"{station_id}"'
-    lines = [json.loads(line) for line in lines_of_ledger(results.ledger) if needle in line]
-    return StationMarks(
-        shared={line["indicator"]: line["points"] for line in lines if line["line"] == "shared"},
-        sheets={line["judge"]: line["marks"] for line in lines if line["line"] == "sheet"},
-    )
-
-
-@dataclass(frozen=True)
-class IndicatorLine:
-    """Row of one indicator on the page."""
-
-    indicator: Indicator
-    mean: Decimal | None
-    reasons: Sequence[str]
-    #: Points by the judge's letter.
-    marks: Mapping[str, str]
-    #: The mean before an upheld objection, if it changed or judges reviewed their marks.
-    old_mean: Decimal | None = None
-    objections: Sequence[Objection] = ()
-
-    @property
-    def is_lower(self) -> bool:
-        return self.mean is not None and self.mean < self.indicator.most
 
 
 def readable_results(round_: Round, station: Station) -> ResultSet | None:
@@ -103,32 +41,6 @@ def departure_reason(station: Station, star: int | None) -> str:
     """Return the review meeting's reason for departing from the computed star; "" if it did not."""
     decision = next((decision for decision in decisions_about(station.id) if decision.decided_star == star), None)
     return decision.reason if decision and decision.decided_star != decision.computed_star else ""
-
-
-def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> Mapping[int, Sequence[str]]:
-    """Return the reasons that these judges had given when the results were computed, by indicator id.
-
-    If any judge deducted points, remarks beside full marks are omitted, since they would look like reasons for the
-    deduction.
-    """
-    if len(letters) < LEAST_JUDGES:
-        return {}
-    sheets = (
-        select(ScoreSheet.id, Judge.letter)
-        .join(Judge)
-        .where(
-            ScoreSheet.station_id == station_id,
-            Judge.letter.in_(letters),
-            ScoreSheet.submitted_at <= results.made_at,
-        )
-    )
-    last_sheets = {letter: sheet_id for sheet_id, letter in db.session.execute(sheets.order_by(ScoreSheet.number))}
-    marks = select(Mark.indicator_id, Mark.reason, Mark.points < Indicator.most).join(Indicator)
-    marks = marks.where(Mark.sheet_id.in_(last_sheets.values()), Mark.is_current, Mark.reason != "")
-    rows = db.session.execute(marks).all()
-    remarks = grouped_rows((indicator_id, reason) for indicator_id, reason, _ in rows)
-    deductions = grouped_rows((indicator_id, reason) for indicator_id, reason, is_lower in rows if is_lower)
-    return {indicator_id: sorted(set(reasons)) for indicator_id, reasons in (remarks | deductions).items()}
 
 
 @dataclass(frozen=True)
@@ -162,8 +74,12 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
     if results is None or result is None:
         return ExplainedStar(star=star, departure=departure_reason(station, star), results=results)
     publication = latest_publication(round_.id, PublicationKind.DERIVATION, station.id)
-    if not (publication or round_.signed_on or is_valid_for(decisions_of(round_.id).get(station.id), result)):
-        star = None  # only a signed or published star outlasts its decision
+    # New results can void a decided star. It is then hidden, unless it has already been signed or published.
+    is_announced = publication or round_.signed_on
+    if not is_announced and not is_valid_for(decisions_of(round_.id).get(station.id), result):
+        star = None
+    # The office sees the computation with names. Others see it only once it is published: as the published file if
+    # that shows these results, otherwise without names.
     steps = None
     published_steps = None
     if publication and publication.set_id == results.id and not may_read_all:
@@ -181,54 +97,3 @@ def explained_star(station: Station, objections: Sequence[Objection], *, may_rea
         steps=steps,
         published_steps=published_steps,
     )
-
-
-def star_lines(
-    result: Result, results: ResultSet, objections: Sequence[Objection], *, with_marks: bool
-) -> list[IndicatorLine]:
-    """Return the indicators that apply to the station, in the order of the table."""
-    objections_by_indicator = grouped_rows((objection.indicator_id, objection) for objection in objections)
-    dropped_judges = result.derivation["dropped"]
-    marks = marks_of(results, result.station_id)
-    means = marks.means(dropped_judges)
-    letters = [letter for letter in marks.sheets if letter not in dropped_judges]
-    reasons = reasons_of(results, result.station_id, letters)
-    sheets = marks.sheets if with_marks else {}
-    lines = []
-    for indicator in judged_indicators(result.station.round):
-        number = indicator.number
-        if number in result.derivation["inapplicable"]:
-            continue
-        line = IndicatorLine(
-            indicator=indicator,
-            mean=means.get(number),
-            reasons=reasons.get(indicator.id, []),
-            marks={letter: sheet[number] for letter, sheet in sheets.items() if number in sheet},
-            objections=objections_by_indicator.get(indicator.id, []),
-        )
-        lines.append(replace(line, old_mean=_old_mean(line, results, result.station_id)))
-    return lines
-
-
-def _old_mean(line: IndicatorLine, results: ResultSet, station_id: int) -> Decimal | None:
-    """Return the mean before the first upheld objection; None if it is unchanged and no judge reviewed a mark.
-
-    Objections that were upheld after these results were computed are ignored.
-    """
-    upheld_at = {
-        objection: objection.recount_since
-        for objection in line.objections
-        if objection.recount_since and objection.recount_since < results.made_at
-    }
-    if not upheld_at:
-        return None
-    query = select(ResultSet).where(ResultSet.round_id == results.round_id, ResultSet.made_at < min(upheld_at.values()))
-    old_results = db.session.scalar(query.order_by(ResultSet.number.desc()).limit(1))
-    if old_results is None:
-        return None
-    old_result = next(iter(results_of(old_results.id, station_id)), None)
-    dropped_judges = old_result.derivation["dropped"] if old_result else []
-    old_mean = marks_of(old_results, station_id).means(dropped_judges).get(line.indicator.number)
-    if old_mean == line.mean and not any(was_looked_at_again(objection, results) for objection in upheld_at):
-        return None
-    return old_mean

@@ -7,8 +7,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.rounds.lifecycle import free_title, new_round
 from xiqiao.appraisal.rounds.panel import BEFORE_SCORING
+from xiqiao.appraisal.rounds.planning import free_title, new_round
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.rounds.table_corrections import last_reworded_round
 from xiqiao.appraisal.rubrics.draft_lines import lines_of

@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.begin_defaults import last_choice, offered_places, proposed_round
 from xiqiao.appraisal.rounds.begin_form import WHOLE_PANEL, BeginRoundForm
-from xiqiao.appraisal.rounds.lifecycle import Guest, begin_round
+from xiqiao.appraisal.rounds.beginning import Guest, begin_round
 from xiqiao.appraisal.rounds.queries import appointable_accounts
 from xiqiao.appraisal.rounds.rules_form import form_values
 from xiqiao.appraisal.rounds.stages import Stage

@@ -34,12 +34,12 @@ REMEDIES = {
     "upheld": ("去更正", "objection.index"),
     "amendments": ("去更正", "publication_amendment.index"),
 }
-#: Sentence and button label for each stage, shown when nothing blocks the next one.
-READY = {
-    Stage.PREPARING: ("评定办法和指标表齐了，开始以后不再改", "开始申报"),
-    Stage.APPLYING: ("没有等镇初审的申报", "结束申报"),
-    Stage.SCREENING: ("参评站点和评委齐了", "开始评分"),
-    Stage.SCORING: ("评分表都交了", "结束评分，看星级"),
+#: Sentence and button label by the next stage, shown when nothing blocks it.
+READY: dict[Stage | None, tuple[str, str]] = {
+    Stage.APPLYING: ("评定办法和指标表齐了，开始以后不再改", "开始申报"),
+    Stage.SCREENING: ("没有等镇初审的申报", "结束申报"),
+    Stage.SCORING: ("参评站点和评委齐了", "开始评分"),
+    Stage.DELIBERATING: ("评分表都交了", "结束评分，看星级"),
 }
 
 
@@ -69,15 +69,14 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
 
 def _ready_step(round_: Round) -> DueStep:
     """Return the step that begins the next stage, once nothing blocks it."""
-    begins_scoring = round_.next_stage is Stage.SCORING
-    text, label = READY[Stage.SCREENING if begins_scoring else round_.stage]
+    text, label = READY[round_.next_stage]
     advance_button = act_on(round_, label, endpoint="round.move_on", version=round_.version)
     if round_.switches.scores and warnings(round_):
         override_button = act_on(
             round_, "仍然结束评分", endpoint="round.move_on", version=round_.version, is_confirmed="y"
         )
         return DueStep(text, [act_on(round_, "加评委", endpoint="panel.appoint"), override_button])
-    has_many_stations = begins_scoring and len(judged_stations(round_)) > MOST_STATIONS
+    has_many_stations = round_.next_stage is Stage.SCORING and len(judged_stations(round_)) > MOST_STATIONS
     if has_many_stations and round_.judges_each is None:
         return DueStep(text, [advance_button, act_on(round_, "先给评委分组", endpoint="team.show")])
     return DueStep(text, [advance_button])
@@ -99,7 +98,11 @@ def _blocked_step(round_: Round, reasons: Sequence[Blocker]) -> DueStep:
 
 
 def _reviewing_step(round_: Round) -> DueStep:
-    """Return the next step in 签字 and 公示."""
+    """Return the next step in 签字 and 公示.
+
+    Objections and outdated results come first, because they can change the stars and so void any signature. The
+    signatures follow, the most advanced state first, since a signed short round can still go on to a 公示.
+    """
     if may("read_objections") and (count := count_open_objections(round_)):
         return DueStep(f"{count} 件异议等答复", [act_on(round_, "去答复", endpoint="objection.index")])
     if not may("read_results", round_):
@@ -108,7 +111,8 @@ def _reviewing_step(round_: Round) -> DueStep:
     results = valid_set(round_)
     step = step_to_sign(round_)
     if results and (reason := why_outdated(results)):
-        return DueStep(f"{reason}星级有变化的，要重新签字。", [renewal(results)] if may("keep_review", round_) else [])
+        buttons = [recalculation_button(results)] if may("keep_review", round_) else []
+        return DueStep(f"{reason}星级有变化的，要重新签字。", buttons)
     if step and (sign_off := waiting_sign_off(round_, step)):
         return _confirmation_step(round_, step, sign_off)
     if step and not blockers(round_):
@@ -158,7 +162,7 @@ def _general_acts(round_: Round) -> Iterator[RoundAct]:
         yield act_on(round_, "看公示", endpoint="publication.show")
 
 
-def renewal(results: ResultSet) -> RoundAct:
+def recalculation_button(results: ResultSet) -> RoundAct:
     """Return the button for outdated results: a link to the missing sheets if there are any, else 重新计算."""
     round_ = round_for(results.round_id)
     if missing := progress_of(round_).missing:

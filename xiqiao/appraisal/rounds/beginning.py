@@ -1,0 +1,64 @@
+"""Begin a round in one act, with its judges, stations and teams."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import NamedTuple
+
+from xiqiao.accounts.models import Account
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.rounds.judge_slips import appoint_guest
+from xiqiao.appraisal.rounds.lifecycle import advance
+from xiqiao.appraisal.rounds.panel import appoint_judge
+from xiqiao.appraisal.rounds.planning import plan_round
+from xiqiao.appraisal.rounds.queries import judged_stations
+from xiqiao.appraisal.rounds.seats import understaffed_stations
+from xiqiao.appraisal.rounds.teams import assign_teams
+from xiqiao.appraisal.stations import admit_places
+from xiqiao.core.authority import Person
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text import first_names
+from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Place
+
+
+class Guest(NamedTuple):
+    """Judge without an account. Judges from the town government or from outside have no unit."""
+
+    name: str
+    unit: Unit | None
+
+
+def begin_round(
+    round_: Round,
+    *,
+    places: Sequence[Place],
+    accounts: Sequence[Account],
+    guests: Sequence[Guest],
+    only_prepares: bool = False,
+    judges_each: int | None = None,
+    by: Person,
+    at: datetime,
+) -> Round:
+    """Store a new round with its judges and, unless `only_prepares`, begin its first stage.
+
+    Only a short round uses `places` and `judges_each`. In other rounds the stations apply, and teams are formed
+    later.
+    """
+    round_.judges = []
+    plan_round(round_, by=by, at=at)
+    for account in accounts:
+        appoint_judge(round_, account, background="", is_chair=False, by=by, at=at)
+    for guest in guests:
+        appoint_guest(round_, guest.name, unit=guest.unit, by=by, at=at)
+    if round_.is_short:
+        admit_places(round_, places, by=by, at=at)
+    least = round_.rules.smallest_panel
+    if not only_prepares and (station_names := understaffed_stations(round_, least)):
+        raise RuleBroken(
+            f"{first_names(station_names)}除去本村（社区）的，评委不足 {least} 名。请再勾选别处的评委。", "judges"
+        )
+    if judges_each and round_.is_short:
+        assign_teams(round_, judged_stations(round_), judges_each=judges_each, by=by, at=at)
+    if not only_prepares:
+        advance(round_, drawn_from=round_.version, by=by, at=at)
+    return round_

@@ -1,0 +1,106 @@
+"""筹备: make and edit a round. Rules and rubric are fixed once it has opened."""
+
+import secrets
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import datetime
+from decimal import Decimal
+
+from sqlalchemy import select
+
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.rounds.rules import LEVELS, Basis, RoundRules, Star
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.settings import (
+    BONUS_CAP,
+    CAPS,
+    MALUS_CAP,
+    SMALLEST_PANEL,
+    STAGE_DAYS,
+    THRESHOLDS,
+    TRIM_FROM,
+    VETOES,
+)
+from xiqiao.audit.record import record
+from xiqiao.core.authority import Person
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.rulebook.queries import in_force
+
+
+def new_round(category: Category, year: int, label: str) -> Round:
+    """Return an unsaved round with the office's defaults. Its title ends with `label`."""
+    thresholds: list[int] = in_force(THRESHOLDS)
+    thresholds_by_level = zip(LEVELS, reversed(thresholds), strict=False)
+    rules = RoundRules(
+        stars=tuple(Star(level, Decimal(points)) for level, points in thresholds_by_level),
+        basis=Basis.THRESHOLD,
+        most=in_force(CAPS[category]) or None,
+        trim_from=in_force(TRIM_FROM),
+        smallest_panel=in_force(SMALLEST_PANEL),
+        bonus_cap=Decimal(in_force(BONUS_CAP)),
+        malus_cap=Decimal(in_force(MALUS_CAP)),
+    )
+    days = {stage: in_force(rule) for stage, rule in STAGE_DAYS.items()}
+    vetoes: list[str] = in_force(VETOES)
+    return Round(
+        title=f"{year}年{category.label}{label}",
+        category=category,
+        year=year,
+        rules=rules,
+        vetoes="\n".join(vetoes),
+        days=days,
+    )
+
+
+def free_title(title: str) -> str:
+    """Return the title or, if another round has it, the title with a number from 二 to 九, within 60 characters."""
+    used_titles = db.session.scalars(select(Round.title).where(Round.stage != Stage.STOPPED)).all()
+    numbered_titles = (f"{title[:55]}（第{number}轮）" for number in "二三四五六七八九")
+    return next((name for name in (title, *numbered_titles) if name not in used_titles), title)
+
+
+def plan_round(round_: Round, *, by: Person, at: datetime) -> Round:
+    """Store a new round in preparation. Raises RuleBroken."""
+    _refuse_faulty(round_)
+    round_.made_at = at
+    round_.stage_since = at
+    round_.made_by_name = by.name
+    round_.salt = secrets.token_hex(16)
+    db.session.add(round_)
+    db.session.flush()
+    record("round.planned", by=by, about=round_.reference, category=round_.category.label, year=round_.year)
+    return round_
+
+
+@contextmanager
+def editing_round(round_: Round, *, drawn_from: int | None, by: Person) -> Iterator[None]:
+    """Wrap changes to a round in preparation: check its version before the block, validate and log after it."""
+    round_.check_version(drawn_from)
+    if not round_.switches.sets_up:
+        raise RuleBroken(f"这一轮已进入“{round_.stage.label}”，评定办法和指标表不能再改。")
+    with db.session.no_autoflush:
+        yield
+        _refuse_faulty(round_)
+    if db.session.is_modified(round_):
+        record("round.edited", by=by, about=round_.reference)
+    round_.bump()
+
+
+def _refuse_faulty(round_: Round) -> None:
+    """Refuse a round with an impossible period, rubric or rules, or with the title of another one."""
+    rubric = round_.rubric
+    if round_.until < round_.since:
+        raise RuleBroken("考核期的结束早于开始。", "until")
+    if rubric is not None and rubric.category is not round_.category:
+        raise RuleBroken(f"这份指标表是评{rubric.category.label}的。", "rubric_id")
+    indicator_numbers = frozenset(indicator.number for indicator in rubric.indicators) if rubric else None
+    refuse("".join(round_.rules.why_not(indicator_numbers)))
+    refuse_used_title(round_)
+
+
+def refuse_used_title(round_: Round) -> None:
+    same_title = select(Round.id).where(Round.title == round_.title, Round.stage != Stage.STOPPED)
+    if db.session.scalar(same_title) not in (None, round_.id):
+        raise RuleBroken("已经有叫这个名字的一轮评定。", "title")
