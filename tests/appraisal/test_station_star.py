@@ -20,7 +20,7 @@ from tests.appraisal.rounds import (
     scoring,
 )
 from tests.appraisal.short import hand_in, last_round, short_round
-from xiqiao.appraisal.results.computation import recompute, valid_set
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.indicator_lines import StationMarks, marks_of, reasons_of
 from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.appraisal.results.objections import (

@@ -6,8 +6,8 @@ from xiqiao.accounts.grant_views import bp
 from xiqiao.accounts.permissions import permission_lines
 from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import require
-from xiqiao.core.db import grouped_rows
 from xiqiao.core.filters import WordsForm
+from xiqiao.core.lists import grouped_rows
 from xiqiao.core.pages import page
 
 

@@ -23,7 +23,8 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import judged_indicators
-from xiqiao.core.db import db, grouped_rows
+from xiqiao.core.db import db
+from xiqiao.core.lists import grouped_rows
 
 
 @dataclass(frozen=True)

@@ -24,16 +24,14 @@ def sign_list(round_: Round, met_on: date, minute: str = "", *, by: Person, at: 
     signatures.
     """
     results = valid_set(round_)
-    is_review = round_.stage is Stage.DELIBERATING
-    if results and is_review:
+    if results and round_.stage is Stage.DELIBERATING:
         refuse_outdated(results)
         if undecided := [line.result.station for line in lines_of(results) if line.decision is None]:
             decide_as_computed(round_, undecided, minute=minute or f"{day(met_on)}{SIGNED_LIST}", by=by, at=at)
-    is_only_signature = is_review and round_.is_short and not minute
-    if results and is_only_signature:
-        _note_signing(round_, results, met_on, by=by, at=at)
-    else:
-        prepare_sign_off(round_, minute=minute, met_on=met_on, by=by, at=at)
+        if round_.is_short and not minute:
+            _note_signing(round_, results, met_on, by=by, at=at)
+            return
+    prepare_sign_off(round_, minute=minute, met_on=met_on, by=by, at=at)
 
 
 def _note_signing(round_: Round, results: ResultSet, signed_on: date, *, by: Person, at: datetime) -> None:

@@ -51,17 +51,15 @@ def code_of(slip: JudgeSlip) -> str:
     return code_for(PURPOSE, slip.id, slip.nonce)
 
 
-def issue_slip(judge: Judge, *, by: Person, at: datetime) -> JudgeSlip:
+def issue_slip(judge: Judge, *, by: Person, at: datetime) -> None:
     """Issue a slip, which replaces the former one."""
     if not judge.account.is_guest:
         raise RuleBroken(f"{judge.name}用自己的账号登录，不用评委条。")
     refuse(why_expired(judge))
     _void_slips(judge, "换发新的", at=at)
-    slip = JudgeSlip(judge_id=judge.id, nonce=new_nonce(), issued_at=at, issued_by_name=by.name)
-    db.session.add(slip)
+    db.session.add(JudgeSlip(judge_id=judge.id, nonce=new_nonce(), issued_at=at, issued_by_name=by.name))
     db.session.flush()
     record("judge.slip_issued", by=by, about=judge.reference, round=judge.round.title)
-    return slip
 
 
 def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
