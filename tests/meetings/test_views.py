@@ -192,6 +192,8 @@ def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, 
     yearly = f"/meetings/new?unit={unit}&since={year}-01-01"
     begun = feng.submit(feng.open(yearly), yearly, status=303, text="组织生活会记录\n时间：12月20日晚上8点")
     assert f"{year}年12月20日" in feng.open(begun.location)
+    begun = feng.submit(feng.open(yearly), yearly, status=303, starts="19:30", text="党课记录\n12月21日，9:00散会。")
+    assert "19:30–21:00" in feng.open(begun.location), "the typed start says that it was evening"
 
 
 def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_db):

@@ -76,7 +76,7 @@ class StartForm(Form):
     def fill_in_from_text(self, since: date | None, default_place: str) -> None:
         """Fill empty fields from the pasted minutes."""
         text = without_marks(self.text.data or "")
-        facts = read_facts(Minutes(text, (), since or today()), meeting_start=None) or MeetingFacts("")
+        facts = read_facts(Minutes(text, (), since or today()), meeting_start=self.starts.data) or MeetingFacts("")
         for field, value in (
             (self.day, meeting_day_in(text, since, today())),
             (self.starts, facts.starts),
