@@ -88,7 +88,7 @@ def _table(text: str) -> list[Block]:
         if (row, column) in cells:
             continue
         across = 1 + _count_marks(JOINED_LEFT, texts[row][column + 1 :])
-        down = 1 + _count_marks(JOINED_ABOVE, [row_below[column] for row_below in texts[row + 1 :]])
+        down = 1 + _count_marks(JOINED_ABOVE, (texts[y][column] for y in range(row + 1, len(texts))))
         covered = list(product(range(row, row + down), range(column, column + across)))
         if any(texts[y][x] not in (JOINED_LEFT, JOINED_ABOVE) for y, x in covered[1:]):
             across = down = 1
