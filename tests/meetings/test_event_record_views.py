@@ -12,6 +12,7 @@ from tests.meetings.duties import bare, enable, final
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.event_records import is_record_of, link_event, records_to_choose, unlink_event
 from xiqiao.meetings.models import Meeting, Source
 
@@ -110,3 +111,5 @@ def test_an_event_is_held_while_a_final_record_is_linked(context, person):
         action(loaded(key), event, **acting)
         assert (event.state is EventState.HELD) is is_held, (action, key)
     assert records_to_choose(published("东一")) is None, "it is still to come"
+    with pytest.raises(RuleBroken, match="还没有开始"):
+        link_event(loaded(done), published("东一"), **acting)

@@ -53,7 +53,7 @@ def _records_without_link() -> Rows:
     of_record = sitting_to_kind.c.sitting_id == Meeting.sitting_id, sitting_to_kind.c.kind_id == Kind.id
     keys = select(func.aggregate_strings(Kind.key, ",")).where(*of_record).scalar_subquery()
     records = without_void(select(Meeting)).where(
-        _is_of_units(Meeting.unit_id),
+        is_of_units(Meeting.unit_id),
         Meeting.day >= bindparam("since"),
         Meeting.sitting.has(Sitting.event_id.is_(None)),
     )
@@ -65,7 +65,7 @@ def _records_without_link() -> Rows:
 def _events_without_link() -> Select[Event]:
     """Select the events that have taken place and are linked to no record."""
     events = select(Event).where(
-        _is_of_units(Event.unit_id),
+        is_of_units(Event.unit_id),
         Event.state.in_(PUBLISHED_STATES),
         Event.day > bindparam("since"),
         Event.ends_at <= bindparam("now"),
@@ -75,7 +75,7 @@ def _events_without_link() -> Select[Event]:
     return events.options(joinedload(Event.unit), selectinload(Event.kinds)).order_by(Event.starts_at, Event.id)
 
 
-def _is_of_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool]:
+def is_of_units(unit_id: InstrumentedAttribute[int]) -> ColumnElement[bool]:
     """SQL: the unit is in the parameter `units`, or is a 党小组 of such a unit. Groups have no recorders."""
     in_groups = Unit.kind == UnitKind.PARTY_GROUP, Unit.parent_id.in_(bindparam("units", expanding=True))
     return or_(unit_id.in_(bindparam("units", expanding=True)), unit_id.in_(select(Unit.id).where(*in_groups)))
@@ -94,6 +94,8 @@ def link_event(meeting: Meeting, event: Event, *, by: Person, at: datetime) -> N
     if meeting.sitting.event_id is not None:
         raise RuleBroken("这份记录已经是另一次活动的。")
     refuse_event(event, [unit_record.unit for unit_record in (meeting, *sibling_records(meeting))])
+    if event.starts_at > at:
+        raise RuleBroken("这次活动还没有开始。")
     meeting.sitting.event_id = event.id
     record("meeting.event_named", by=by, about=meeting, event=f"{short_day(event.day)} {event.title}")
     if meeting.is_settled:
