@@ -10,6 +10,8 @@ from tests.calendar.conftest import published, unit_named
 from tests.cast import account
 from tests.meetings.conftest import loaded, started
 from tests.meetings.duties import bare, begin, enable, final
+from xiqiao.accounts.models import Grant
+from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.home import views
@@ -205,3 +207,13 @@ def test_a_reopened_record_stands_there_with_its_reason_and_other_drafts_in_one_
     page = visitor("feng").open("/")
     assert (page.words.count("：人数抄错"), "2 份会议记录没有写完" in page) == (1, True)
     assert f"/meetings/{oldest}/minutes" in page
+
+
+def test_a_recorder_who_also_works_in_the_office_sees_what_her_branch_missed(in_db, on, visitor):
+    on(LAST)
+    with in_db:
+        given = {"since": today(), "reason": "借调", "given_by_name": "林", "given_at": now()}
+        db.session.add(Grant(account_id=account("feng").id, role=Role.CLERK, unit=unit_named("西樵镇"), **given))
+    page = visitor("feng").open("/")
+    assert "2 项应开会议没有记录" in page
+    assert "6月应开会议" in page

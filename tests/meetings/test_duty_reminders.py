@@ -9,6 +9,8 @@ from tests.meetings.duties import bare, enable, final
 from xiqiao.core.clock import today
 from xiqiao.meetings import duty_views as views
 from xiqiao.meetings.models import MeetingState
+from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.units import create_unit
 
 MONTH = f"{today().year}/{today().month}"
 
@@ -47,3 +49,12 @@ def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, town, 
     in_db(lambda: final("东一", today(), "party_day"))
     assert "已提醒" not in feng.open("/")
     assert "下面 2 个单位" in visitor("ashen").open("/log")
+
+
+def test_a_reminder_of_a_group_stands_on_the_desk_of_its_branch(visitor, town, in_db):
+    with in_db:
+        founded_on = today().replace(day=1)
+        create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit_named("东一"), founded_on=founded_on)
+    address = f"/duties/{town}/group_meeting/{MONTH}"
+    visitor("zhou").fill_in(address, f"{address}/reminder")
+    assert "周小敏已提醒" in visitor("feng").open("/")

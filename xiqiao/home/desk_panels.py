@@ -18,7 +18,7 @@ from xiqiao.home.town import duties_due, month_of
 from xiqiao.meetings.desk import owed_meetings
 from xiqiao.meetings.duties import period_of
 from xiqiao.meetings.duty_actions import urgent_duties
-from xiqiao.meetings.duty_queries import hidden_late_duties, only_branch
+from xiqiao.meetings.duty_queries import board_of, hidden_late_duties, only_branch
 from xiqiao.meetings.duty_table import branch_board, branch_rows
 from xiqiao.meetings.kind_table import Rhythm
 
@@ -93,7 +93,7 @@ def duty_values(account: Account, day: date) -> dict[str, Any]:
     village_board = None if branch or is_for_town else board
     quarter = period_of(Rhythm.QUARTER, day)
     return {
-        "owed": duties_due(month_of(day), board) if board and is_for_town else [],
+        "owed": duties_due(month_of(day), board_of(["/"], month_of(day))) if is_for_town else [],
         "below": branch_rows(village_board, urgent_duties(village_board, day), day) if village_board else None,
         "branch": branch_board(branch, board, quarter, day) if board and branch else None,
         "older_duties": hidden_late_duties(branch, quarter, day) if branch else [],

@@ -10,7 +10,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.grant_queries import units_looked_after
 from xiqiao.accounts.models import HERE, Account
 from xiqiao.accounts.queries import can_sign_in
-from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
+from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.calendar.date_format import near_day_text, short_day
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.models import Event
@@ -22,11 +22,10 @@ from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo, register_todo_s
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_names
 from xiqiao.meetings.documents.yearbook import branches_to_remind
-from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules, period_of
+from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules
 from xiqiao.meetings.duty_models import DutyReminder
 from xiqiao.meetings.duty_queries import asked_period, board_of, only_branch, served_paths
-from xiqiao.meetings.event_records import unrecorded_events
-from xiqiao.meetings.kind_table import Rhythm
+from xiqiao.meetings.event_records import is_of_units, unrecorded_events
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, Task, TaskOwner
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.meetings.queries import CRITICISM_MARKS, LISTED, NO_MEMBER
@@ -39,9 +38,7 @@ from xiqiao.rulebook.queries import in_force
 
 
 def owed_meetings(account: Account) -> DutyBoard | None:
-    """Return the duties of the units for which the person works; for the office only those of this month."""
-    if holds_any(account, (*OFFICE, *READERS)):
-        return board_of(["/"], period_of(Rhythm.MONTH, today()))
+    """Return the duties of the units for which the person works; None without such units."""
     paths = served_paths(account)
     return board_of(paths, asked_period(paths, today())) if paths else None
 
@@ -53,7 +50,8 @@ def _duty_lines(account: Account) -> Iterator[TodoItem]:
     lacking = [duty for duty in board.duties if duty.lacking] if board else []
     if not lacking:
         return
-    reminded_by = {reminder.key: reminder.by_name for reminder in db.session.scalars(_reminders(account))}
+    reminders = db.session.scalars(_reminders(), {"units": [*account.own_units(*LOCAL)]})
+    reminded_by = {reminder.key: reminder.by_name for reminder in reminders}
     on = today()
     if urgent := [duty for duty in lacking if duty.state(on) is DutyState.LATE or duty.key in reminded_by]:
         branch = only_branch(account)
@@ -180,8 +178,8 @@ def _records(*conditions: ColumnElement[bool]) -> Select[Meeting]:
 
 
 @built_once
-def _reminders(account: Person) -> Select[DutyReminder]:
-    return select(DutyReminder).where(DutyReminder.unit_id.in_(account.own_units(*LOCAL)))
+def _reminders() -> Select[DutyReminder]:
+    return select(DutyReminder).where(is_of_units(DutyReminder.unit_id))
 
 
 def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
