@@ -1,4 +1,4 @@
-"""Pages for 简录, for corrections of records that are kept elsewhere, and for 已录上级平台."""
+"""Pages for records that are kept elsewhere: enter a 简录, and correct it or an imported record."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -15,10 +15,8 @@ from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import minute_of, now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, DayField, not_blank, text_field
-from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import EditForm, Form
 from xiqiao.core.pages import go, page, say
-from xiqiao.core.paging import count_all, first_rows, ticked_rows
 from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.external_records import correct_entry, record_brief
 from xiqiao.meetings.forms import form_values, holding_units, kinds_field, offer_groups, outline_in, party_group_field
@@ -26,14 +24,11 @@ from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import expected_by_roll
-from xiqiao.meetings.upper_platform import finalised_records, set_platform_tick
 from xiqiao.meetings.views import units_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 
 PEOPLE_RANGE = NumberRange(0, 5000, "人数应在 0 到 5000 之间。")
-#: Most records that can be ticked at once.
-MOST_ON_PLATFORM = 500
 
 
 class BriefForm(Form):
@@ -150,36 +145,3 @@ def edit(meeting_id: int) -> Response:
         say("已更正，记录重新定稿。原来的一版保留，两版的差别看得到。")
         return go("meeting.show", meeting_id=meeting_id)
     return page("meetings/entry.html", form.status, form=form, meeting=kept_meeting(meeting_id))
-
-
-class ListQuery(QueryForm):
-    number = page_number()
-    ticked = BooleanField("已录的")
-
-
-platform = Blueprint("external_platform", __name__, url_prefix="/duties/platform")
-
-
-@platform.get("")
-def index() -> Response:
-    require("record_meetings")
-    form = ListQuery.read()
-    records = finalised_records(person_here(), is_ticked=form.ticked.data)
-    listing = first_rows(records, form.number.data)
-    count = count_all(records, listing, form.number.data)
-    return page("meetings/platform.html", form=form, listing=listing, count=count)
-
-
-@platform.post("")
-def tick() -> Response:
-    """Tick the chosen records as copied to the upper platform; with `act=undo` untick them."""
-    require("record_meetings")
-    is_undone = request.form.get("act") == "undo"
-    records = ticked_rows(finalised_records(person_here(), is_ticked=is_undone), Meeting.id, MOST_ON_PLATFORM)
-    if not records:
-        raise RuleBroken("没有勾选会议记录。")
-    for meeting in records:
-        require("keep_meeting", meeting)
-    count = set_platform_tick(records, by=current_user, ticked_at=None if is_undone else now())
-    say(f"已取消 {count} 份记录的勾选。" if is_undone else f"已勾选 {count} 份记录：已录上级平台。")
-    return go("external_platform.index", ticked="y" if is_undone else None)
