@@ -28,7 +28,8 @@ def test_a_time_of_day_is_read_as_people_type_it(text, clock):
 @pytest.mark.parametrize(
     ("start", "end", "clock"),
     [("晚上7点半", "9点", "21:00"), ("下午2:30", "4:00", "16:00"), ("上午 9点", "1点", "13:00"), ("19:30", "8:30", "08:30"),
-     ("晚上七点", "八点半", "20:30"), ("下午2点", "16:00", "16:00"), ("2:30pm", "4:00", "16:00"), ("明天", "9:00", "09:00")],
+     ("晚上七点", "八点半", "20:30"), ("下午2点", "16:00", "16:00"), ("2:30pm", "4:00", "16:00"), ("明天", "9:00", "09:00"),
+     ("2点半", "5:00", "17:00"), ("两点", "6点", "18:00")],
 )  # fmt: skip
 def test_an_end_is_in_the_half_of_the_day_of_its_start(start, end, clock):
     assert clock_of(parse_minutes(end, start)) == clock

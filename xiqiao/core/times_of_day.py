@@ -54,15 +54,13 @@ def minutes_of(text: str, start: str = "") -> int:
     clock = _clock(text)
     if clock is None:
         raise ValueError(UNREADABLE)
-    daytime = clock["daytime"] or clock["english"]
+    daytime = _daytime(clock)
     hours = int(clock["hour"])
     minutes = 30 if clock["half_past"] else int(clock["minute"] or clock["spoken"] or 0)
     if minutes > 59 or hours > 23:
         raise ValueError(UNREADABLE)
-    if not daytime and 1 <= hours <= 5 and "点" in text:
-        daytime = "下午"  # nobody calls a meeting for three in the night
     if not daytime and hours <= 12 and (start_clock := _clock(start)):
-        daytime = start_clock["daytime"] or start_clock["english"]
+        daytime = _daytime(start_clock)
     if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
         hours += 12
     if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
@@ -70,6 +68,12 @@ def minutes_of(text: str, start: str = "") -> int:
     if int(clock["second"] or 0) >= 30:  # rounded to the next minute
         minutes += 1
     return hours * 60 + minutes
+
+
+def _daytime(clock: re.Match[str]) -> str:
+    """Return the part of the day that a time names or implies: nobody calls a meeting for 3点 in the night."""
+    implied = "下午" if 1 <= int(clock["hour"]) <= 5 and "点" in clock[0] else ""
+    return clock["daytime"] or clock["english"] or implied
 
 
 def _clock(text: str) -> re.Match[str] | None:
