@@ -25,7 +25,7 @@ from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.config import Settings, load_settings
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.core.names import pinyin_key, strokes_key
+from xiqiao.core.name_keys import pinyin_key, strokes_key
 from xiqiao.demo import install
 from xiqiao.demo.calendar import CalendarMaker
 from xiqiao.home.suggestions import Suggestion

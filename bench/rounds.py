@@ -30,7 +30,7 @@ from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SheetState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.names import pinyin_key
+from xiqiao.core.name_keys import pinyin_key
 from xiqiao.demo.appraisal import entry_for, whole
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind

@@ -5,7 +5,8 @@ import time
 import pytest
 
 from tests.conftest import READ_AT_START
-from xiqiao.core.names import bare_name, is_among, pinyin_key, plain_name, registered_name, strokes_key
+from xiqiao.core.name_keys import pinyin_key, strokes_key
+from xiqiao.core.names import bare_name, is_among, plain_name, registered_name
 
 
 @pytest.mark.parametrize(

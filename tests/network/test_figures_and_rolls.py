@@ -11,7 +11,7 @@ from tests.network.counting import AGES, PARTY_AGES, D, figures
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.names import pinyin_key
+from xiqiao.core.name_keys import pinyin_key
 from xiqiao.members.derived_columns import update_derived_columns
 from xiqiao.members.fact_changes import new_fact, supersede
 from xiqiao.members.fact_queries import facts_by_member

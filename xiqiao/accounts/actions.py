@@ -20,7 +20,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.names import pinyin_key
+from xiqiao.core.name_keys import pinyin_key
 from xiqiao.core.text import day
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit

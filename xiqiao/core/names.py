@@ -1,21 +1,10 @@
-"""Read names of people from lists and chats, and compute the keys by which names are sorted."""
+"""Read names of people from lists and chats."""
 
 import re
 from collections.abc import Iterator
 
-from xiqiao.core.characters import HIDDEN, unspaced
+from xiqiao.core.characters import unspaced
 
-#: Pinyin of surnames that the dictionary reads as other words. Some have two characters.
-SURNAMES = {
-    "尉迟": "yu", "单于": "chan",
-    "单": "shan", "曾": "zeng", "仇": "qiu", "解": "xie", "区": "ou", "任": "ren", "朴": "piao", "查": "zha",
-    "翟": "zhai", "缪": "miao", "乐": "yue", "覃": "qin", "盖": "ge", "冼": "xian", "尉": "wei", "员": "yun",
-    "卜": "bu", "阚": "kan", "薄": "bo", "都": "du", "种": "chong", "召": "shao", "隗": "wei", "郇": "xun",
-    "洗": "xian", "藏": "zang", "祭": "zhai", "秘": "bi", "乜": "nie", "折": "she", "黑": "he", "佴": "nai",
-    "繁": "po", "句": "gou", "粘": "nian", "蔚": "yu",
-}  # fmt: skip
-#: Corrections of the dictionary of strokes. Of all characters of GB 2312 only this one is wrong.
-STROKES = {"范": 8}
 #: Signs around a name that was copied from a sentence or chat.
 SIGNS_AROUND = " \t\u3000,，、:：;；。@＠\"“”'‘’【】《》"
 #: Number before a name in a list.
@@ -58,8 +47,8 @@ def registered_name(text: str) -> str:
 def is_among(name: str, people: str) -> bool:
     """Return whether somebody is named in a line such as 罗 耀 祥、冯月好（东一）.
 
-    For people of the same name the note in brackets decides. A name that contains 和 is missed if another 和 joins it
-    to the next name, as in 王和平和李明.
+    For people of the same name the note in brackets decides. Two spaces always divide names, so a name that is
+    padded with two is missed. So is a name that contains 和 if another 和 joins it to the next, as in 王和平和李明.
     """
     wanted_name, wanted_note = _with_note(name)
     for person_name, person_note in map(_with_note, _names_in(people)):
@@ -84,39 +73,3 @@ def split_at_spaces(fragment: str) -> list[str]:
 def _with_note(name: str) -> tuple[str, str]:
     name_alone, _, note = bare_name(name).replace("(", "（").replace(")", "）").partition("（")
     return unspaced(name_alone), note
-
-
-def pinyin_key(name: str) -> str:
-    """Return the key for sorting by pinyin. Surnames have their own pronunciation."""
-    # Imported here, since it reads a dictionary of phrases, which would take a quarter of each start.
-    from pypinyin import Style, lazy_pinyin
-
-    name = HIDDEN.sub("", name)
-    syllables = lazy_pinyin(name, style=Style.NORMAL)
-    surname = next((part for part in (name[:2], name[:1]) if part in SURNAMES), "")
-    if surname:
-        syllables[0] = SURNAMES[surname]
-    # Padded with zeros, which both databases sort before letters in every collation, unlike spaces.
-    return "".join(syllable.ljust(6, "0") for syllable in syllables)[:120]
-
-
-def strokes_key(name: str) -> str:
-    """Return the key for sorting by 姓氏笔画: strokes of the surname, the surname, strokes of the other characters.
-
-    The surname itself is in the key so that two surnames with equal strokes do not interleave. Unknown characters
-    come last.
-    """
-    name = HIDDEN.sub("", name)  # such as the selector of a variant
-    given_name = "".join(f"{_strokes(character):02d}" for character in name[1:])
-    return f"{_strokes(name[0]):02d}{ord(name[0]):06x}{given_name}"[:120] if name else ""
-
-
-def _strokes(character: str) -> int:
-    from strokes import strokes  # as above: a dictionary of 15 MB
-
-    if character in STROKES:
-        return STROKES[character]
-    try:
-        return min(int(strokes(character)), 98) or 99
-    except (ValueError, KeyError, TypeError, IndexError):
-        return 99

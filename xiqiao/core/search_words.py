@@ -8,7 +8,7 @@ from datetime import date
 from xiqiao.core.characters import HAN, folded
 from xiqiao.core.clock import today
 from xiqiao.core.dates import parse_day
-from xiqiao.core.names import pinyin_key
+from xiqiao.core.name_keys import pinyin_key
 
 #: Limits of the typed text. The rest is ignored.
 MOST_WORDS = 5
