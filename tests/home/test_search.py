@@ -10,7 +10,8 @@ from tests.turns import by_turns
 from xiqiao.calendar.catalogue import kind_of
 from xiqiao.calendar.models import OUTREACH, Audience, EventState
 from xiqiao.core.db import db
-from xiqiao.core.search import Hit, parameters, search
+from xiqiao.core.search import Hit, search
+from xiqiao.core.search_conditions import parameters
 from xiqiao.core.transactions import reading
 from xiqiao.members.queries import visible_members
 from xiqiao.members.search import matching_members

@@ -8,7 +8,8 @@ from sqlalchemy import Select, or_
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import visible_accounts
 from xiqiao.core.authority import Person, verdict
-from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called
+from xiqiao.core.search import Hit, finds
+from xiqiao.core.search_conditions import find_rows, has_word, is_called
 from xiqiao.core.search_words import spellings
 
 

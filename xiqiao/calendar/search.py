@@ -13,7 +13,8 @@ from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import today
-from xiqiao.core.search import Hit, find_rows, finds, has_all_words, has_word, is_on, is_unit
+from xiqiao.core.search import Hit, finds
+from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_on, is_unit
 from xiqiao.core.search_words import day_called, day_pattern
 from xiqiao.core.text import brief_day
 from xiqiao.organisation.models import Unit

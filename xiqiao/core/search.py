@@ -5,25 +5,18 @@ its lists, so that nobody finds what they may not open.
 """
 
 import re
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import date
-from functools import lru_cache
 from operator import attrgetter
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from flask import url_for
-from sqlalchemy import Boolean, ColumnElement, String, and_, bindparam, cast, func, or_
-from sqlalchemy.orm import InstrumentedAttribute
 
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
-from xiqiao.core.clock import today
-from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.search_words import DAY, MOST_WORDS, day_pattern, is_letter, sound_of, unit_word, words_of
-from xiqiao.core.statements import built_once
+from xiqiao.core.search_words import DAY, MOST_WORDS, is_letter, sound_of, words_of
 
 T = TypeVar("T")
 #: Groups of results in their order. The group with the best result comes first.
@@ -35,8 +28,6 @@ HITS_SHOWN = 3
 HITS_READ = HITS_SHOWN + 1
 #: Groups whose results have proper names.
 NAME_GROUPS = ("单位", "人", "地点")
-#: Dates that are not searched in titles, since 1月 would also find 11月, and 2日 would find 12日.
-IN_OTHER_DAYS = re.compile(r"[12]月|\d[日号]")
 #: Words beside a name that are no part of it: 老温, 林主任.
 FORM_OF_ADDRESS = re.compile("^[老小阿](?=.$)|(?<=.)(副?主任|文书|干事|支书|评委|老师|同志|先生|女士|[姨叔伯哥姐])$")
 
@@ -140,77 +131,6 @@ class Catalogue(Generic[T]):
         for word in [f" {words[0]}"] if is_letter(words) else words:
             matching = [(item, text) for item, text in matching if word in text]
         return (item for item, _ in matching[:HITS_READ])
-
-
-#: Builder of a statement for a count of words and a person, from `has_word`, `is_unit`, `is_on`, `is_called`.
-BuildStatement = Callable[..., Any]  # a Select, whose type would name each column
-
-
-def find_rows(build: BuildStatement, words: Sequence[str], person: Person, *arguments: Hashable) -> Sequence[Any]:
-    """Return the first `HITS_READ` rows of the statement that `build` returns."""
-    statement = _first_rows(build, person, arguments, count=len(words), _today=today())
-    return db.session.execute(statement, parameters(words)).all()
-
-
-@built_once
-def _first_rows(
-    build: BuildStatement, person: Person, arguments: Sequence[Hashable], *, count: int, _today: date
-) -> Any:
-    """Build the statement of `find_rows`, once a day, since `build` may use the date."""
-    return build(count, person, *arguments).limit(HITS_READ)
-
-
-def parameters(words: Sequence[str]) -> dict[str, str | bool | None]:
-    """Return the parameters of `has_word`, `is_called`, `is_unit` and `is_on`."""
-    return _parameters(tuple(words), today())
-
-
-@lru_cache(maxsize=100)
-def _parameters(words: Sequence[str], _today: date) -> dict[str, str | bool | None]:
-    """Cache the parameters for a day, since 明天 is another date each day."""
-    values: dict[str, str | bool | None] = {}
-    wildcard = "" if is_letter(words) else "%"
-    for number, word in enumerate(words):
-        escaped = word.replace("/", "//").replace("%", "/%").replace("_", "/_")
-        day = day_pattern(word)
-        values[f"within{number}"] = None if day and IN_OTHER_DAYS.match(word) else f"{wildcard}{escaped}%"
-        # A syllable has six characters (`pinyin_key`): five wildcards lead from one initial to the next.
-        values[f"initials{number}"] = "_____".join(word) + "%" if word.isalpha() else ""
-        values[f"unit{number}"] = f"{wildcard}{unit_word(escaped)}%"
-        values[f"day{number}"] = day
-        values[f"is_latin{number}"] = word.isascii()
-    return values
-
-
-def has_word(number: int, *columns: ColumnElement[str] | InstrumentedAttribute[str]) -> ColumnElement[bool]:
-    """SQL: one of the columns contains the word of this number."""
-    return or_(*(column.like(bindparam(f"within{number}", type_=String()), escape="/") for column in columns))
-
-
-def has_all_words(count: int, *columns: ColumnElement[str] | InstrumentedAttribute[str]) -> ColumnElement[bool]:
-    """SQL: each of the first `count` words is in one of the columns."""
-    return and_(*(has_word(number, *columns) for number in range(count)))
-
-
-def is_unit(number: int, names: InstrumentedAttribute[str]) -> ColumnElement[bool]:
-    """SQL: the names of a unit contain the word of this number."""
-    return names.like(bindparam(f"unit{number}", type_=String()), escape="/")
-
-
-def is_on(number: int, *days: Any) -> ColumnElement[bool]:
-    """SQL: the word of this number is one of these days, or its month or year."""
-    day_pattern_of_word = bindparam(f"day{number}", type_=String())
-    return and_(day_pattern_of_word != "", or_(*(cast(day, String).like(day_pattern_of_word) for day in days)))
-
-
-def is_called(person: Any, number: int) -> ColumnElement[bool]:
-    """SQL: the name of a person (`Named`) or its pinyin contains the word, or the word is its initials.
-
-    `name_pinyin` has six characters a syllable, filled up with zeros.
-    """
-    initials = person.name_pinyin.like(bindparam(f"initials{number}", type_=String()))
-    spelt = or_(initials, has_word(number, func.replace(person.name_pinyin, "0", "")))
-    return or_(has_word(number, person.name), and_(bindparam(f"is_latin{number}", type_=Boolean()), spelt))
 
 
 #: Function that splits a word after the name of something: 东一党课 is 东一 and 党课.

@@ -11,7 +11,8 @@ from sqlalchemy import ColumnElement, Select, String, and_, case, cast, false, o
 
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.characters import folded
-from xiqiao.core.search import Hit, find_rows, finds, has_all_words, has_word, is_unit, parameters
+from xiqiao.core.search import Hit, finds
+from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_unit, parameters
 from xiqiao.matters.models import Matter, MatterState, Track, is_provisional_title
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
 from xiqiao.matters.reports import title_of

@@ -26,7 +26,8 @@ from xiqiao.calendar.models import Kind
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
 from xiqiao.core.paging import Page
-from xiqiao.core.search import CONTENT, HITS_READ, Hit, find_rows, finds, has_word, is_on, is_unit
+from xiqiao.core.search import CONTENT, HITS_READ, Hit, finds
+from xiqiao.core.search_conditions import find_rows, has_word, is_on, is_unit
 from xiqiao.core.search_words import day_pattern
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import brief_day

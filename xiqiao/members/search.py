@@ -17,7 +17,8 @@ from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
-from xiqiao.core.search import Hit, find_rows, finds, has_word, is_called, is_unit, parameters
+from xiqiao.core.search import Hit, finds
+from xiqiao.core.search_conditions import find_rows, has_word, is_called, is_unit, parameters
 from xiqiao.core.search_words import spellings, words_of
 from xiqiao.core.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
@@ -42,7 +43,7 @@ def split_posts(words: Sequence[str]) -> tuple[list[str], tuple[PostKind, ...]]:
 def _matches_words(word_count: int, kinds: Collection[PostKind]) -> ColumnElement[bool]:
     """SQL: each word matches the member's name or the unit. Unless a post is asked for, one must match the name.
 
-    The words themselves are bound later (`core.search.parameters`).
+    The words themselves are bound later (`search_conditions.parameters`).
     """
     in_name = [is_called(Member, number) for number in range(word_count)]
     in_either = [or_(condition, is_unit(number, Unit.search_key)) for number, condition in enumerate(in_name)]
