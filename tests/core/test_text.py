@@ -4,7 +4,8 @@ from datetime import UTC, date, datetime, timedelta
 from urllib.parse import unquote
 
 from xiqiao.core.clock import at_hour, minute_of, next_at_hour
-from xiqiao.core.text import brief_day, clock_time, day, first_names, is_loopback, moment, numeral, qr, shortened
+from xiqiao.core.qr_codes import is_loopback, qr
+from xiqiao.core.text import brief_day, clock_time, day, first_five, moment, numeral, shortened
 
 
 def test_moments_are_shown_on_the_townships_clock():
@@ -26,7 +27,7 @@ def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
     days = [brief_day(date(2026, 12, 1) + timedelta(days=days)) for days in (-335, -334, 99, 100)]
     assert brief_day(datetime(2026, 6, 30, 16, tzinfo=UTC)) == "7月1日"
     assert days == ["2025年12月31日", "1月1日", "3月10日", "2027年3月11日"]
-    assert [first_names(names) for names in ("12345", "123456")] == ["1、2、3、4、5", "1、2、3、4、5等"]
+    assert [first_five(names) for names in ("12345", "123456")] == ["1、2、3、4、5", "1、2、3、4、5等"]
 
 
 def test_what_is_cut_off_a_title_is_seen_to_be():

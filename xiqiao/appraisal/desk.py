@@ -41,7 +41,7 @@ from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo, register_todo_sources
 from xiqiao.core.lists import grouped_rows
-from xiqiao.core.text import first_names, one_or_many
+from xiqiao.core.text import first_five, one_or_many
 
 #: The office's next action in each stage, once no other work is open.
 NEXT_ACTIONS = {
@@ -172,7 +172,7 @@ def _star_items(account: Account) -> Iterator[TodoItem]:
 
 def _round_text(round_: Round, names: Sequence[str]) -> str:
     """Return the title of the round, followed by the names of the stations if there are several."""
-    return short_title(round_.title) + (f"：{first_names(names)}" if len(names) > 1 else "")
+    return short_title(round_.title) + (f"：{first_five(names)}" if len(names) > 1 else "")
 
 
 def _correction_items(_account: Account) -> Iterator[TodoItem]:

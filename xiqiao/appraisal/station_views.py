@@ -31,7 +31,7 @@ from xiqiao.core.fields import SometimesNeeded, TicksField, choices, not_blank, 
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 
 
 class EnterForm(Form):
@@ -90,7 +90,7 @@ def enter(round_id: int) -> Response:
         return [enter_station(round_, place, by=current_user, at=now()) for place in chosen_places]
 
     if form.accepts(enter_places):
-        names = first_names(station.name for station in form.action_result)
+        names = first_five(station.name for station in form.action_result)
         say(f"{names}已列入参评。" if is_direct else f"已建立{names}的申报，请填写自评。")
         if is_direct or len(form.action_result) > 1:
             return go("round.show", round_id=round_id)

@@ -14,7 +14,7 @@ from xiqiao.calendar.date_format import clock_text, last_evening, month_day, sho
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.organisation.models import BRANCH_FORMS
 
 #: The choice that stands for each unit's own hall.
@@ -138,7 +138,7 @@ def message(act: Act, units: Sequence[str], unchanged_units: Sequence[str], lack
         return ""
     lines += _unit_lines(act, units, unchanged_units)
     if lacking and not is_undo:
-        lines.append(f"{first_names(lacking)}的地点或讲师另行通知。")
+        lines.append(f"{first_five(lacking)}的地点或讲师另行通知。")
     at = act.undone_at if is_undo and act.undone_at else act.at
     return "\n".join([*lines, "", f"{act.asked['signed']}　{month_day(local(at).date())}"])
 

@@ -22,7 +22,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, calendar_todo, register_todo_sources
-from xiqiao.core.text import first_names, one_or_many
+from xiqiao.core.text import first_five, one_or_many
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.resources.models import Lecturer
@@ -121,7 +121,7 @@ def _event_source(
         events = db.session.scalars(query(account, today())).all()
         first = events[0]  # the desk calls this only if the query has a row
         titles = [event.title for event in events]
-        detail = near_day_text(first) if len(events) == 1 else first_names(dict.fromkeys(titles))
+        detail = near_day_text(first) if len(events) == 1 else first_five(dict.fromkeys(titles))
         url = url_for("event.show", event_id=first.id, _anchor=anchor)
         yield calendar_todo(
             one_or_many(titles, title_for_one, title_for_several), detail, action=action, url=url, due=due(first)

@@ -1,4 +1,4 @@
-"""Formatting for pages and sentences: days, moments, numbers, lists, and addresses as QR codes.
+"""Formatting for pages and sentences: days, moments, numbers and lists.
 
 `init_text` registers the functions that templates use as filters.
 """
@@ -6,14 +6,13 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, timedelta
-from urllib.parse import urlsplit
 
-import segno
 from borax.numbers import ChineseNumbers
 from flask import Flask
 
 from xiqiao.core import clock
 from xiqiao.core.phones import masked_phone, without_phones
+from xiqiao.core.qr_codes import is_loopback, qr
 from xiqiao.core.times_of_day import clock_of
 
 #: Time ahead within which days of the next year are written without the year.
@@ -45,20 +44,8 @@ def moment(value: datetime) -> str:
 
 
 def clock_time(value: datetime) -> str:
+    """Write the time of a moment with its seconds: 09:05:30."""
     return f"{clock.local(value):%H:%M:%S}"
-
-
-def qr(address: str) -> str:
-    """Return the QR code of an address as a data URI, so that no other server learns the address.
-
-    Its background is white, since some apps darken pages.
-    """
-    return segno.make(address, micro=False).svg_data_uri(scale=3, light="#fff")
-
-
-def is_loopback(address: str) -> bool:
-    """Return whether the address is a loopback one, which is useless in a QR code."""
-    return urlsplit(address).hostname in ("127.0.0.1", "localhost", "::1")
 
 
 def numeral(number: int) -> str:
@@ -71,7 +58,7 @@ def shortened(text: str, longest: int) -> str:
     return text if len(text) <= longest else f"{text[: longest - 1]}…"
 
 
-def first_names(names: Iterable[str]) -> str:
+def first_five(names: Iterable[str]) -> str:
     """Join the first five names, with 等 if there are more: 甲、乙、丙、丁、戊等."""
     all_names = list(names)
     return "、".join(all_names[:5]) + ("等" if len(all_names) > 5 else "")

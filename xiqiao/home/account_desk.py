@@ -18,7 +18,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
-from xiqiao.core.text import first_names, one_or_many
+from xiqiao.core.text import first_five, one_or_many
 from xiqiao.home.settings import ROLE_ENDS_WITHIN
 from xiqiao.jobs.worker import failed_jobs, is_working
 from xiqiao.members.models import Post, PostKind
@@ -108,7 +108,7 @@ def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
     may_open = account.holds("system_admin")
     if secretary_posts := heads_needing_account():
         title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
-        detail = first_names(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
+        detail = first_five(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
         url = url_for("account.new_for" if may_open else "grants.review")
         yield administration_todo(title, detail=detail, action="去开通" if may_open else "去查看", url=url)
 

@@ -15,7 +15,7 @@ from xiqiao.core.cache import cached
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, register_todo_sources
-from xiqiao.core.text import day, first_names, one_or_many
+from xiqiao.core.text import day, first_five, one_or_many
 from xiqiao.home.handover_models import Handover
 from xiqiao.home.handover_queries import open_handovers, undoable_handovers
 from xiqiao.members.models import Fact, Member, Post
@@ -100,7 +100,7 @@ def _difference_lines(account: Account) -> Iterator[TodoItem]:
         url = url_for("handover.new", account_id=lines[0].account_id) if lines else ""
     if lines:
         names = [line.name for line in lines]
-        detail = first_names(dict.fromkeys(names)) if len(names) > 1 else lines[0].why
+        detail = first_five(dict.fromkeys(names)) if len(names) > 1 else lines[0].why
         title = one_or_many(names, f"{{}}的{trouble}", f"{{}} 处{trouble}")
         yield administration_todo(title, detail=detail, action=action, url=url, due=today())
 

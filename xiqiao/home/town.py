@@ -26,7 +26,7 @@ from xiqiao.core.clock import local, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, appraisal_todo, meeting_todo
 from xiqiao.core.lists import grouped_rows
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.home.settings import TOWN_AHEAD
 from xiqiao.matters.figures import answered_in_time
 from xiqiao.meetings.duties import DutyBoard, Period, period_of
@@ -82,7 +82,7 @@ def task_items(day: date) -> Iterator[TodoItem]:
     for (is_rectification, is_late), dated_texts in groups.items():
         url = url_for("task.index", rectify="y" if is_rectification else None)
         state = f"{'整改任务' if is_rectification else '会议任务'}{'没办结' if is_late else '到期'}"
-        texts = first_names(dict.fromkeys(text for _, text in sorted(dated_texts)))
+        texts = first_five(dict.fromkeys(text for _, text in sorted(dated_texts)))
         is_named = len(dated_texts) == 1 and not is_rectification
         title = f"{state}：{texts}" if is_named else f"{len(dated_texts)} 项{state}"
         detail = "" if is_named or is_rectification else texts

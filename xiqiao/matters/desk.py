@@ -15,7 +15,7 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, matter_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.matters.deadlines import Lamp
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track
 from xiqiao.matters.queries import (
@@ -33,7 +33,7 @@ from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties import Period
 from xiqiao.rulebook.queries import in_force
 
-#: One more than `first_names` shows, so that it adds 等.
+#: One more than `first_five` shows, so that it adds 等.
 MOST_TITLES = 6
 
 
@@ -165,7 +165,7 @@ def _summary_item(query: Rows, *, measure_word: str, state_text: str, action: st
         return
     first = matters[0]
     titles = ["直接交镇的事项" if matter.is_direct else matter.title for matter in matters]
-    names = first_names(dict.fromkeys(titles))
+    names = first_five(dict.fromkeys(titles))
     title = f"{state_text}：{names}" if first.total == 1 else f"{first.total} {measure_word}{state_text}"
     yield matter_todo(title, names if first.total > 1 else "", action=action, url=url, due=first.day)
 

@@ -20,7 +20,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, meeting_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.meetings.documents.yearbook import branches_to_remind
 from xiqiao.meetings.duties import DutyBoard, DutyState, duty_rules
 from xiqiao.meetings.duty_models import DutyReminder
@@ -129,7 +129,7 @@ def _event_lines(events: Sequence[Event]) -> Iterator[TodoItem]:
         yield from lines
     else:
         title = f"{len(lines)} 次会议还没有记录"
-        detail = first_names(dict.fromkeys(event.title for event in events))
+        detail = first_five(dict.fromkeys(event.title for event in events))
         yield meeting_todo(
             title=title, detail=detail, action="看是哪些", url=lines[0].url, due=lines[0].due, sub_items=lines
         )
@@ -191,7 +191,7 @@ def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
         due = date(year + 1, 1, in_force(YEARBOOK_DAY))
         is_one = len(units) == 1
         url = url_for("yearbook.show", unit_id=units[0].id, year=year) if is_one else url_for("yearbook.index")
-        names = first_names(unit.short_name for unit in units)
+        names = first_five(unit.short_name for unit in units)
         yield meeting_todo(title=f"请报送{year}年支部工作手册", detail=names, action="去报送", url=url, due=due)
 
 

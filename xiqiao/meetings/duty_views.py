@@ -15,7 +15,7 @@ from xiqiao.core.filters import PageNumber
 from xiqiao.core.forms import ask, reason_form
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import slice_of
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.imports.downloads import as_download
 from xiqiao.meetings.documents.workbooks import duty_workbook
 from xiqiao.meetings.duties import DutyRule, Period, period_of
@@ -95,7 +95,7 @@ def show(unit_id: int) -> Response:
         period=period,
         today=today(),
         older_duties=hidden_late_duties(unit, period, today()) if is_present_quarter else [],
-        not_enabled=first_names(not_enabled),
+        not_enabled=first_five(not_enabled),
         period_links=period_links(period),
         period_query=query_of(period),
         **values,

@@ -17,7 +17,7 @@ from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.text import day, first_names
+from xiqiao.core.text import day, first_five
 from xiqiao.meetings.models import Confirmation, Meeting, MeetingState
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.meetings.votes.models import Outcome, Vote, names_elected
@@ -182,7 +182,7 @@ def _post_step(meeting: Meeting, name: str, kind: PostKind | None) -> RecordStep
 def _committee_step(meeting: Meeting, names: Sequence[str]) -> RecordStep:
     term = latest_term(meeting.unit_id)
     url = _form_url("keep_posts", "term.begin", meeting, name="、".join(names))
-    text = f"{first_names(names)}当选：报上级党组织备案。支部委员会换届的先登记，新一届支委会的名册才对"
+    text = f"{first_five(names)}当选：报上级党组织备案。支部委员会换届的先登记，新一届支委会的名册才对"
     return RecordStep(
         text,
         action="登记换届",

@@ -9,7 +9,7 @@ from xiqiao.calendar.models import Whose
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.authority import may
 from xiqiao.core.clock import local
-from xiqiao.core.text import first_names, moment, shortened
+from xiqiao.core.text import first_five, moment, shortened
 from xiqiao.meetings.attendance import Attendance, Presence
 from xiqiao.meetings.counted_records import shortfalls
 from xiqiao.meetings.minutes import mentions_criticism
@@ -81,7 +81,7 @@ def _missing_attendance(meeting: Meeting) -> Iterator[tuple[str, str]]:
 
 
 def _people_text(lines: list[Attendance]) -> str:
-    return f"{len(lines)} 人（{first_names(line.name for line in lines)}）"
+    return f"{len(lines)} 人（{first_five(line.name for line in lines)}）"
 
 
 def hints(meeting: Meeting) -> Iterator[str]:

@@ -13,7 +13,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo, register_todo_sources
 from xiqiao.core.statements import built_once
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.members.lists import on_probation, probations_ending
 from xiqiao.members.models import PRESENT, Member, Post, Standing, Visit
 from xiqiao.members.queries import posts_on, visible_members
@@ -34,7 +34,7 @@ def _visits_due(account: Person, until: date) -> Select[Visit]:
 def _visit_items(account: Person) -> Iterator[TodoItem]:
     visits = db.session.scalars(_visits_due(account, _notice_until(today()))).all()
     # The desk calls this only if `_visits_due` finds a row.
-    names = first_names(visit.member.name for visit in visits if visit.member)
+    names = first_five(visit.member.name for visit in visits if visit.member)
     url = url_for("visit.index", open_only="y")
     yield organisation_todo(
         f"{len(visits)} 次走访该去了", detail=names, action="去登记", url=url, due=visits[0].planned_for
@@ -54,7 +54,7 @@ def _probationers(account: Person, _on: date) -> Select[Member]:
 def _probation_items(account: Person) -> Iterator[TodoItem]:
     if probations := probations_ending(_probationers(account, today()), today()):
         title = f"{len(probations)} 名预备党员预备期将满或已满"
-        names = first_names(probation.member.name for probation in probations)
+        names = first_five(probation.member.name for probation in probations)
         detail = f"{names}：由支部党员大会讨论转正"
         yield organisation_todo(
             title, detail=detail, action="查看名单", url=url_for("lists.probation"), due=probations[0].ends

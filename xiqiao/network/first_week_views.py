@@ -8,7 +8,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import DayField, label_of, not_blank
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import go, page, say
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.network.first_week import inactive_accounts, proposed_first_day, setup_steps, units_to_enable
 from xiqiao.network.views import bp
 from xiqiao.organisation.models import Unit
@@ -39,7 +39,7 @@ def enable() -> Response:
         say(f"已填写 {len(units)} 个单位的启用日期。")
         return go("network.first_week")
     back = url_for("network.first_week"), "建档进度"
-    intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_names(unit.short_name for unit in units)}。"
+    intro = f"还没有启用日期的 {len(units)} 个单位一起填写：{first_five(unit.short_name for unit in units)}。"
     empty_message = [] if units else ["单位都填了启用日期。"]  # `ui/ask.html` shows it instead of the form
     return page(
         "ui/ask.html", form.status, form=form, heading="启用单位", intro=intro, back=back, nothing=empty_message

@@ -14,7 +14,7 @@ from xiqiao.appraisal.rounds.stages import Blocker
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import next_working_day
 from xiqiao.core.db import db
-from xiqiao.core.text import day, first_names
+from xiqiao.core.text import day, first_five
 
 
 def notice_blockers(round_: Round) -> Iterator[Blocker]:
@@ -32,10 +32,10 @@ def star_blockers(round_: Round, results: ResultSet) -> Iterator[Blocker]:
     """Yield blockers if some stars are undecided, or if more were awarded than the cap allows."""
     undecided = [line for line in lines_of(results) if line.decision is None]
     if tied := [line.name for line in undecided if line.result.is_undecided]:
-        sentence = f"{first_names(tied)}在名额边缘并列，要由评审会表决，或者逐个确定星级并写明理由。"
+        sentence = f"{first_five(tied)}在名额边缘并列，要由评审会表决，或者逐个确定星级并写明理由。"
         yield Blocker(sentence, "review")
     if undecided:
-        sentence = f"还有 {len(undecided)} 个站点没有确定星级：{first_names(line.name for line in undecided)}。"
+        sentence = f"还有 {len(undecided)} 个站点没有确定星级：{first_five(line.name for line in undecided)}。"
         yield Blocker(sentence, "review")
     # The computation respects the cap, but the meeting may award more stars than were computed.
     cap = round_.rules.most
@@ -48,7 +48,7 @@ def decision_blockers(round_: Round, today: date) -> Iterator[Blocker]:
     """Yield the blockers of the notice, and those for unpublished stars, the notice period and objections."""
     yield from notice_blockers(round_)
     if names := [star.station.name for star in unpublished_stars(round_)]:
-        yield Blocker(f"{first_names(names)}的星级和公布的不同，还没有发布更正公告。", "amendments")
+        yield Blocker(f"{first_five(names)}的星级和公布的不同，还没有发布更正公告。", "amendments")
     yield from _notice_period_blockers(round_, today)
     objections = db.session.scalars(objections_of(round_)).all()
     if open_count := sum(objection.is_open for objection in objections):

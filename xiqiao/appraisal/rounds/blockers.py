@@ -14,7 +14,7 @@ from xiqiao.appraisal.rounds.stages import Blocker, Stage
 from xiqiao.appraisal.sheets.progress import incomplete_sheets, progress_of
 from xiqiao.core import clock
 from xiqiao.core.db import db
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 
 
 def blockers(round_: Round, today: date | None = None) -> list[Blocker]:
@@ -36,10 +36,10 @@ def warnings(round_: Round) -> list[str]:
     if round_.stage is Stage.SCREENING:
         drafts = select(Station.name).where(Station.round_id == round_.id, Station.state == StationState.DRAFT)
         if names := db.session.scalars(drafts.order_by(Station.unit_path, Station.id)).all():
-            sentences.append(f"{first_names(names)}的申报还是草稿，评分开始以前没有提交的不参评。")
+            sentences.append(f"{first_five(names)}的申报还是草稿，评分开始以前没有提交的不参评。")
     least = round_.rules.smallest_panel
     if Stage.SCORING in (round_.stage, round_.next_stage) and (names := understaffed_stations(round_, least)):
-        sentences.append(f"{first_names(names)}的评委不足 {least} 名，不出分。可以聘请或者加派评委。")
+        sentences.append(f"{first_five(names)}的评委不足 {least} 名，不出分。可以聘请或者加派评委。")
     return sentences
 
 
@@ -68,7 +68,7 @@ def _scoring_blockers(round_: Round) -> Iterator[Blocker]:
     if len(judges) < round_.rules.smallest_panel:
         yield Blocker(f"评委有 {len(judges)} 人，至少要 {round_.rules.smallest_panel} 人。", part="panel")
     if round_.judges_each and (names := understaffed_stations(round_, round_.judges_each)):
-        shortage = f"{first_names(names)}的评委不足 {round_.judges_each} 名"
+        shortage = f"{first_five(names)}的评委不足 {round_.judges_each} 名"
         yield Blocker(f"分组以后站点、评委或回避有了变化，{shortage}，请重新分组。", part="teams")
     yield from _open_recusals(round_)
 

@@ -20,7 +20,7 @@ from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.clock import today
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 
 #: Label and endpoint of the button for each `Blocker.part` that is resolved on another page.
 REMEDIES = {
@@ -142,7 +142,7 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
     if to_decide := [line for line in undecided if is_public or line.result.is_undecided]:
         first_line = to_decide[0]
         url = url_for("review.decide", round_id=round_.id, station_id=first_line.result.station_id)
-        text = f"{first_names(line.name for line in to_decide)}要由评审会定星级"
+        text = f"{first_five(line.name for line in to_decide)}要由评审会定星级"
         return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
     if not is_public:
         return DueStep("打印名单，请评委签字")

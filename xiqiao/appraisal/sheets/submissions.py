@@ -31,7 +31,7 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.ids import new_nonce
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 
 
 def missing_on(sheet: ScoreSheet) -> tuple[list[Indicator], list[Indicator]]:
@@ -56,9 +56,9 @@ def submit_sheet(sheet: ScoreSheet, *, drawn_from: int | None, by: Person, at: d
     refuse_locked(sheet)
     unmarked, unexplained = missing_on(sheet)
     if unmarked:
-        raise RuleBroken(f"还有 {len(unmarked)} 项没评：{first_names(indicator.name for indicator in unmarked)}。")
+        raise RuleBroken(f"还有 {len(unmarked)} 项没评：{first_five(indicator.name for indicator in unmarked)}。")
     if unexplained:
-        names = first_names(indicator.name for indicator in unexplained)
+        names = first_five(indicator.name for indicator in unexplained)
         raise RuleBroken(f"扣分要写明原因，还有 {len(unexplained)} 项没写：{names}。")
     if drawn_from != sheet.version:
         raise RuleBroken("打开这一页以后分数又有改动。请核对下面的分数，再提交。")

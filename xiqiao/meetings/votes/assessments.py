@@ -11,7 +11,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.votes.models import TALLY_WORDS, Assessment, Grade
@@ -82,7 +82,7 @@ def tally_contradiction(meeting: Meeting) -> str:
     if not impossible_rows:
         return ""
     largest_total = max(sum(row.counts) for row in impossible_rows)
-    names = first_names(row.name for row in impossible_rows)
+    names = first_five(row.name for row in impossible_rows)
     return f"{names}的测评票有 {largest_total} 张，多于到会的 {rater_count} 人。请更正到会情况或者民主测评。"
 
 
@@ -94,7 +94,7 @@ def review_doubts(meeting: Meeting) -> Iterator[str]:
         yield "民主评议还没有登记测评票数和评定等次。"
         return
     if ungraded_names := [line.name for line, row in tallies_by_member(meeting) if row.grade is None]:
-        yield f"还有 {len(ungraded_names)} 名正式党员没有评定等次（{first_names(ungraded_names)}）。"
+        yield f"还有 {len(ungraded_names)} 名正式党员没有评定等次（{first_five(ungraded_names)}）。"
     if doubt := excellent_warning(meeting):
         yield doubt
 

@@ -6,7 +6,7 @@ from dataclasses import asdict, dataclass
 
 from xiqiao.audit.models import canonical
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.core.times_of_day import clock_of
 from xiqiao.meetings.attendance import Attendance
 from xiqiao.meetings.votes.notation import Body, VotingRule
@@ -44,7 +44,7 @@ def draw_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None)
     # Treating unmarked people as absent could wrongly fail the quorum.
     unmarked = [line.name for line in lines if line.presence is None and is_counted(line, rule)]
     if unmarked:
-        raise RuleBroken(f"还有 {len(unmarked)} 人没有登记到会情况（{first_names(unmarked)}），登记以后才能记录表决。")
+        raise RuleBroken(f"还有 {len(unmarked)} 人没有登记到会情况（{first_five(unmarked)}），登记以后才能记录表决。")
     present_ids = {line.member_id for line in lines if line.was_there_at(minute, counts_online=rule.counts_online)}
     expected_ids = {line.member_id for line in lines if line.is_expected}
     entitled = tuple((line.member_id, line.name) for line in lines if may_vote(line, rule))
@@ -74,7 +74,7 @@ def timed_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None
 def refuse_untimed(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> None:
     """Raise RuleBroken if the vote has no time and somebody came late or left early."""
     if minute is None and (names := late_and_early_people(lines, rule)):
-        raise RuleBroken(f"{first_names(names)}，请填写表决时间，到会人数按这一刻算。", "minute")
+        raise RuleBroken(f"{first_five(names)}，请填写表决时间，到会人数按这一刻算。", "minute")
 
 
 def late_and_early_people(lines: Sequence[Attendance], rule: VotingRule) -> list[str]:
