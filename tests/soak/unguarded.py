@@ -12,7 +12,8 @@ from sqlalchemy import event
 from xiqiao.calendar import replies as answering
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
-from xiqiao.core.transactions import ADVISORY_LOCK, WriteQueue
+from xiqiao.core.transactions import ADVISORY_LOCK
+from xiqiao.core.write_queue import WriteQueue
 
 #: SQLite's own transactions would refuse what the queue did not keep apart; without them each statement is an act.
 BEGINNINGS = ("BEGIN IMMEDIATE", "SAVEPOINT", "RELEASE")

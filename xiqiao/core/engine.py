@@ -1,10 +1,18 @@
-"""Driver, pool and transaction rules of the database engine."""
+"""Driver, pool and connection settings of the database engine."""
 
+from functools import cache
 from typing import Any
+
+from sqlalchemy import event
+from sqlalchemy.pool import PoolProxiedConnection, QueuePool
 
 from xiqiao.config import Settings
 from xiqiao.core.db import db
-from xiqiao.core.transactions import ReadWritePool, prepare_postgresql, prepare_sqlite
+from xiqiao.core.transactions import (
+    is_reading,
+    prepare_postgresql,
+    prepare_sqlite,
+)
 
 
 def engine_options(settings: Settings) -> dict[str, Any]:
@@ -28,5 +36,53 @@ def prepare_engine(settings: Settings) -> None:
     """Attach our transaction rules to the engine of the current application."""
     if settings.is_sqlite:
         prepare_sqlite(db.engine, settings.sqlite_path)
+        event.listen(db.engine, "connect", _configure_sqlite)
     else:
         prepare_postgresql(db.engine)
+
+
+def translate(text: str | None, characters: str, replacements: str) -> str | None:
+    """Implement PostgreSQL's translate(): replace each character, or drop it if it has no replacement."""
+    return text.translate(_table(characters, replacements)) if text is not None else None
+
+
+@cache
+def _table(characters: str, replacements: str) -> dict[int, int | None]:
+    return str.maketrans(characters[: len(replacements)], replacements, characters[len(replacements) :])
+
+
+def _configure_sqlite(dbapi_connection: Any, _record: Any) -> None:
+    for pragma in (
+        "journal_mode=WAL",
+        "synchronous=FULL",  # an answered request survives a power cut
+        "foreign_keys=ON",
+        "recursive_triggers=ON",  # INSERT OR REPLACE fires delete triggers
+        "trusted_schema=OFF",
+        "cache_size=-16000",
+        "journal_size_limit=67108864",
+    ):
+        dbapi_connection.execute(f"PRAGMA {pragma}")
+    dbapi_connection.create_function("translate", 3, translate, deterministic=True)
+
+
+class ReadWritePool(QueuePool):
+    """Pool with separate connections for readers and writers.
+
+    After a change of `query_only` SQLite prepares all statements of a connection anew, which takes a fifth of the time
+    of a page.
+    """
+
+    def __init__(self, creator: Any, **options: Any) -> None:
+        super().__init__(creator, **options)
+        self.readers = QueuePool(creator, **options)
+        self.readers.dispatch = self.dispatch
+
+    def connect(self) -> PoolProxiedConnection:
+        return self.readers.connect() if is_reading() else super().connect()
+
+    def checkedout(self) -> int:
+        return super().checkedout() + self.readers.checkedout()
+
+    def dispose(self) -> None:
+        super().dispose()
+        self.readers.dispose()

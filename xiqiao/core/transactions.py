@@ -6,26 +6,16 @@ write, one at a time, since SQLite has a single writer and the hash chain of the
 minute.
 """
 
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from functools import cache
 from pathlib import Path
-from threading import Lock
-from typing import IO, Any
+from typing import Any
 
 from sqlalchemy import Connection, Engine, event
 from sqlalchemy.orm import Session
-from sqlalchemy.pool import PoolProxiedConnection, QueuePool
 
-from xiqiao.core.exceptions import Busy
-
-try:
-    import fcntl
-except ImportError:  # Windows
-    fcntl = None  # type: ignore[assignment]  # the other branch is never taken there
-    import msvcrt
+from xiqiao.core.write_queue import WriteQueue
 
 WAIT_SECONDS = 5.0
 #: Number of the advisory lock that all writers take. Any constant will do.
@@ -37,7 +27,7 @@ _reading: ContextVar[bool] = ContextVar("reading", default=False)
 
 
 @contextmanager
-def reading(only: bool = True) -> Iterator[None]:
+def reading(*, only: bool = True) -> Iterator[None]:
     """Make transactions that begin within this block read-only. `only=False` allows writing again within it."""
     token = _reading.set(only)
     try:
@@ -67,111 +57,14 @@ def _patience(connection: Connection) -> float:
     return float(connection.get_execution_options().get("patience", WAIT_SECONDS))
 
 
-class WriteQueue:
-    """Queue of writers: a lock within the process, and a locked file between processes.
-
-    SQLite's own back-off is unfair: without this queue the slowest writer waits ten times longer.
-    """
-
-    def __init__(self, path: Path) -> None:
-        self.path = path
-        self.inside = Lock()
-
-    def join(self, patience: float) -> IO[bytes]:
-        """Wait for a turn, and return the locked file for `leave`. Raises Busy after `patience` seconds."""
-        deadline = time.monotonic() + patience
-        if not self.inside.acquire(timeout=patience):
-            raise Busy
-        try:
-            return self._lock_file(deadline)
-        except BaseException:
-            self.inside.release()
-            raise
-
-    def _lock_file(self, deadline: float) -> IO[bytes]:
-        file = self.path.open("ab")
-        while not _try_lock(file):
-            if time.monotonic() > deadline:
-                file.close()
-                raise Busy
-            time.sleep(0.001)
-        return file
-
-    def leave(self, file: IO[bytes]) -> None:
-        _unlock(file)
-        self.inside.release()
-
-
-def _try_lock(file: IO[bytes]) -> bool:
-    try:
-        if fcntl is not None:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        else:
-            file.seek(0)
-            msvcrt.locking(file.fileno(), msvcrt.LK_NBLCK, 1)
-    except OSError:
-        return False
-    return True
-
-
-def _unlock(file: IO[bytes]) -> None:
-    if fcntl is not None:
-        fcntl.flock(file, fcntl.LOCK_UN)  # closing alone would not do if a forked child has the file too
-    file.close()
-
-
-def translate(text: str | None, characters: str, replacements: str) -> str | None:
-    """Implement PostgreSQL's translate(): replace each character, or drop it if it has no replacement."""
-    return text.translate(_table(characters, replacements)) if text is not None else None
-
-
-@cache
-def _table(characters: str, replacements: str) -> dict[int, int | None]:
-    return str.maketrans(characters[: len(replacements)], replacements, characters[len(replacements) :])
-
-
-class ReadWritePool(QueuePool):
-    """Pool with separate connections for readers and writers.
-
-    After a change of `query_only` SQLite prepares all statements of a connection anew, which takes a fifth of the time
-    of a page.
-    """
-
-    def __init__(self, creator: Any, **options: Any) -> None:
-        super().__init__(creator, **options)
-        self.readers = QueuePool(creator, **options)
-        self.readers.dispatch = self.dispatch
-
-    def connect(self) -> PoolProxiedConnection:
-        return self.readers.connect() if is_reading() else super().connect()
-
-    def checkedout(self) -> int:
-        return super().checkedout() + self.readers.checkedout()
-
-    def dispose(self) -> None:
-        super().dispose()
-        self.readers.dispose()
-
-
 def prepare_sqlite(engine: Engine, path: Path) -> None:
-    """Set the pragmas of each connection, and begin transactions as described above."""
+    """Begin the transactions of this engine as described above."""
     queue = WriteQueue(path.with_name(path.name + ".queue"))
 
     @event.listens_for(engine, "connect")
     def connect(dbapi_connection: Any, _record: Any) -> None:
         dbapi_connection.isolation_level = None  # BEGIN is ours, see below
-        for pragma in (
-            "journal_mode=WAL",
-            "synchronous=FULL",  # an answered request survives a power cut
-            "foreign_keys=ON",
-            "recursive_triggers=ON",  # INSERT OR REPLACE fires delete triggers
-            f"busy_timeout={int(WAIT_SECONDS * 1000)}",
-            "trusted_schema=OFF",
-            "cache_size=-16000",
-            "journal_size_limit=67108864",
-        ):
-            dbapi_connection.execute(f"PRAGMA {pragma}")
-        dbapi_connection.create_function("translate", 3, translate, deterministic=True)
+        dbapi_connection.execute(f"PRAGMA busy_timeout={int(WAIT_SECONDS * 1000)}")
 
     @event.listens_for(engine, "begin")
     def begin(connection: Connection) -> None:
