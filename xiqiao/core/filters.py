@@ -31,6 +31,7 @@ class QueryForm(PlainForm):
 
     @classmethod
     def read(cls) -> Any:
+        """Return the filter of this request. The error of an invalid field is kept in `g.unread_condition`."""
         form = cls(request.args)
         form.validate()
         for field in form._fields.values():

@@ -82,7 +82,10 @@ def form_key() -> str:
 
 
 def replay_response() -> Response | None:
-    """Return the stored response of a repeated form, or None if the view must run. Raises RuleBroken."""
+    """Return the stored response of a repeated form, or None if the view must run. Raises RuleBroken.
+
+    It keeps the form in `g.sent_form` for `store_response`.
+    """
     key = request.form.get(FIELD)
     if not key:
         return None

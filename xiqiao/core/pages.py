@@ -62,7 +62,7 @@ def part(template: str, fallback: Response, status: int = 200, **context: Any) -
     """Return a part of a page, with the messages of `say`; without HTMX, return `fallback`."""
     if not wants_part():
         return fallback
-    g.part_of = destination_of(fallback).partition("#")[0]
+    g.part_of = destination_of(fallback).partition("#")[0]  # read by `destination_of`
     html = render_template(template, **context)
     if "_flashes" in session:
         html += render_template("errors/_notices_oob.html")

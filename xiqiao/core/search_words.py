@@ -34,7 +34,7 @@ def day_pattern(word: str) -> str:
 
 
 def day_called(word: str) -> date | None:
-    """Return the day that a word names: 28号, 12月28日, 明天. None for others, and for four bare figures."""
+    """Return the day that a word names: 28号, 12月28日, 明天. None for others, and for bare figures unless eight."""
     with suppress(ValueError):
         if not word.isdecimal() or len(word) == 8:
             return parse_day(word, today())
