@@ -52,7 +52,11 @@ def test_the_database_refuses_to_write_for_readers_on_any_connection(context):
     with reading(), db.engine.connect() as reader:
         assert is_reading()
         for is_reader in (True, False, True):
-            with reading(is_reader), reader.begin(), pytest.raises(OperationalError) if is_reader else nullcontext():
+            with (
+                reading(only=is_reader),
+                reader.begin(),
+                pytest.raises(OperationalError) if is_reader else nullcontext(),
+            ):
                 reader.execute(change)
 
 
@@ -60,5 +64,5 @@ def test_the_database_refuses_to_write_for_readers_on_any_connection(context):
 def test_postgresql_compiles_no_query(context):
     for is_reader in (True, False):
         db.session.rollback()
-        with reading(is_reader):
+        with reading(only=is_reader):
             assert db.session.scalar(text("SHOW jit")) == "off"

@@ -8,11 +8,7 @@ from sqlalchemy.pool import PoolProxiedConnection, QueuePool
 
 from xiqiao.config import Settings
 from xiqiao.core.db import db
-from xiqiao.core.transactions import (
-    is_reading,
-    prepare_postgresql,
-    prepare_sqlite,
-)
+from xiqiao.core.transactions import is_reading, prepare_postgresql, prepare_sqlite
 
 
 def engine_options(settings: Settings) -> dict[str, Any]:

@@ -17,9 +17,7 @@ from sqlalchemy.orm import InstrumentedAttribute
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.search import (
-    HITS_READ,
-)
+from xiqiao.core.search import HITS_READ
 from xiqiao.core.search_words import day_pattern, is_letter, unit_word
 from xiqiao.core.statements import built_once
 

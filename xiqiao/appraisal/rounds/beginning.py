@@ -16,7 +16,7 @@ from xiqiao.appraisal.rounds.teams import assign_teams
 from xiqiao.appraisal.stations import admit_places
 from xiqiao.core.authority import Person
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
@@ -55,7 +55,7 @@ def begin_round(
     least = round_.rules.smallest_panel
     if not only_prepares and (station_names := understaffed_stations(round_, least)):
         raise RuleBroken(
-            f"{first_names(station_names)}除去本村（社区）的，评委不足 {least} 名。请再勾选别处的评委。", "judges"
+            f"{first_five(station_names)}除去本村（社区）的，评委不足 {least} 名。请再勾选别处的评委。", "judges"
         )
     if judges_each and round_.is_short:
         assign_teams(round_, judged_stations(round_), judges_each=judges_each, by=by, at=at)
