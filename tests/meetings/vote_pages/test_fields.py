@@ -34,6 +34,8 @@ THREE = CandidateResult("罗耀祥", 35, 4, 1)
         ("罗耀祥：赞成35票，弃权5票", CandidateResult("罗耀祥", 35, None, 5)),
         ("罗耀祥 35票赞成，5票弃权", CandidateResult("罗耀祥", 35, None, 5)),
         ("李得 35", CandidateResult("李得", 35)),
+        ("王小得 35 4", CandidateResult("王小得", 35, 4)),
+        ("罗耀祥得 35 票", CandidateResult("罗耀祥", 35)),
         ("李得胜 35 4", CandidateResult("李得胜", 35, 4)),
         ("一丁 35", CandidateResult("一丁", 35)),
         ("李强（2组） 35", CandidateResult("李强（2组）", 35)),

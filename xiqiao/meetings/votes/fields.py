@@ -28,9 +28,11 @@ def _votes_pattern(label: str) -> str:
     return rf"{SEPARATORS}(?:{label})?票?数?{SEPARATORS}(?<!\d)(\d{{1,6}}) ?(?:票(?:{label})?|(?:{label})(?! ?\d))?"
 
 
+#: 得 before the votes: 罗耀祥得35票. In 王小得 35 and 李得35票 it belongs to the name.
+RECEIVED = r"(?<= )得|(?<=..)得(?![ ,，、:：]+\d++(?! ?票))"
 #: 罗耀祥 35 4 1; 罗耀祥：赞成35票，反对4票，弃权1票.
 CANDIDATE = re.compile(
-    rf"(.+?){SEPARATORS}(?:(?<=..)得)?{_votes_pattern('赞成|同意')}"
+    rf"(.+?){SEPARATORS}(?:{RECEIVED})?{_votes_pattern('赞成|同意')}"
     rf"(?:{_votes_pattern('反对|不赞成|不同意')})?(?:{_votes_pattern('弃权')})?[ ，；;。]*"
 )
 
