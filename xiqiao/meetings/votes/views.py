@@ -53,7 +53,7 @@ from xiqiao.meetings.votes.rules import (
 )
 from xiqiao.meetings.votes.voting import BALLOTS
 
-SUBJECT_LENGTH = Length(max=LONGEST_SUBJECT, message="最多 100 个字。")
+SUBJECT_LENGTH = Length(max=LONGEST_SUBJECT, message=f"最多 {LONGEST_SUBJECT} 个字。")
 #: A list separator, or a space between two Chinese names.
 SEVERAL_NAMES = re.compile(r"[、，,;；/]|[^\W\dA-Za-z]{2}\s+[^\W\dA-Za-z]{2}")
 #: Fields that describe the subject; the result can be computed without them.
@@ -82,7 +82,7 @@ class VoteForm(EditForm):
     person_name = text_field("接收谁", 40, "请填写姓名。")
     member_id = RadioField("谁转正", [not_blank("请选择是谁。")], coerce=int)
     is_early = BooleanField("会上确实表决了")
-    introducers = StringField("入党介绍人", [Length(max=40, message="最多 40 个字。")], render_kw={"list": "people"})
+    introducers = text_field("入党介绍人", 40, list="people")
     subject = StringField("表决事项", [not_blank("请写明表决的是什么。"), SUBJECT_LENGTH])
     item_id = SelectField("对应议题", coerce=int, default=NO_ITEM)
     method = RadioField("表决方法", [not_blank("请选择表决方法。")])
@@ -105,8 +105,8 @@ class VoteForm(EditForm):
         render_kw={"rows": 5},
         description="每人一行：姓名 赞成 反对 弃权；三项合计等于有效票",
     )
-    scrutineer = StringField("监票人", [Length(max=40, message="最多 40 个字。")])
-    teller = StringField("计票人", [Length(max=40, message="最多 40 个字。")])
+    scrutineer = text_field("监票人", 40)
+    teller = text_field("计票人", 40)
     dissent = TextAreaField(
         "不同意见", [Length(max=4000, message="最多 4000 个字。")], description="谁说了什么，如实记录"
     )
@@ -315,10 +315,8 @@ def _edit_vote(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None 
     return _vote_page(form, meeting, decision_rule, vote=vote_of(meeting, vote_id) if vote_id else None)
 
 
-def _vote_form(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None = None) -> VoteForm:
-    values = form_values(vote) if vote else _initial_values(meeting)
-    if vote is not None:
-        values["recounts"] = is_changed(vote, meeting)
+def _vote_form(meeting: Meeting, decision_rule: DecisionRule, vote: Vote | None) -> VoteForm:
+    values = form_values(vote) | {"recounts": is_changed(vote, meeting)} if vote else _initial_values(meeting)
     form = VoteForm(data=values)
     form.offer(meeting, decision_rule)
     if vote is None:
