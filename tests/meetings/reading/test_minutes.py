@@ -61,6 +61,19 @@ def test_ballots_belong_to_their_own_vote():
     assert [(vote.issued, vote.returned, vote.invalid) for vote in votes] == [(None, None, 0), (9, 8, 1)]
 
 
+@pytest.mark.parametrize("text", ["讨论修路，无废票；赞成6票。", "选举支委，无废票 温国雄5票，梁惠芳4票。"])
+def test_the_next_figure_is_not_that_of_spoilt_ballots(text):
+    assert [vote.invalid for vote in read(text).votes] == [0]
+
+
+@pytest.mark.parametrize(
+    "text", ["选举支委，温国雄5票（计票有错）。", "讨论接收冼嘉敏为预备党员，赞成3票。另有书面赞成2份。"]
+)
+def test_figures_with_an_addition_must_be_checked(text):
+    (vote,) = read(text).votes
+    assert vote.doubt
+
+
 @pytest.mark.parametrize("times", ["19:10-20:30", "19:30-21:00", "3-2会议室"])
 def test_a_span_of_time_is_not_the_day_of_the_meeting(times):
     assert day_in(f"时间：{times}，12月18日", HELD) == HELD
@@ -87,6 +100,8 @@ def test_a_deadline_is_read_whole(written, due_on):
         ("主持人：陈明记录人：李少芬", ["会 主持陈明 记录李少芬"]),
         ("潘丽萍请假，陈明也请假，其余都到会。", ["缺 潘丽萍=- 陈明=- 到会李少芬"]),
         ("潘丽萍请假，陈明腰痛请假，其余都到会。", []),
+        ("陈明因病请假（已按规定办手续）。其余都到会。", ["缺 到会李少芬、潘丽萍"]),
+        ("陈明主持。列席人员： 无", ["会 主持陈明"]),
     ],
 )
 def test_a_short_name_is_read_and_never_taken_as_present_by_mistake(text, wanted):
