@@ -33,6 +33,13 @@ def test_a_roster_is_previewed_and_confirmed(take_in, office):
     assert [fact.since for fact in facts_of(enrolled.id) if fact.unit_id] == [YEAR]
 
 
+def test_a_second_job_leaves_a_calendar_file_to_be_read_again(take_in):
+    event = "BEGIN:VEVENT\nUID:a\nDTSTART;VALUE=DATE:20270305\nSUMMARY:党课\nEND:VEVENT"
+    batch = read_now(take_in(f"BEGIN:VCALENDAR\n{event}\nEND:VCALENDAR\n".encode(), "events", name="计划.ics"))
+    staging.read_again(batch, {}, at=now())
+    assert read_now(batch).state is BatchState.READY
+
+
 def test_an_unsound_row_shows_that_somebody_is_not_missing(take_in):
     batch = take_in(only([["谭永福", "男", "不详", None, None, None]]))
     assert [title for title, action in outcome_of(batch) if action is Action.ABSENT] == ["苏雪梅"]

@@ -1,14 +1,17 @@
 """Sheets as clerks have them become rows; everything odd is said with sheet, row, cell and what to do."""
 
+from datetime import datetime
+
 import pytest
 from openpyxl.styles import Font
 
-from tests.imports.books import HE, HEAD, LU, book, on_disk
+from tests.imports.books import HE, HEAD, LU, across, book, on_disk
 from xiqiao.imports import sheet_table, unpacking
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.rows import FindingLevel
 from xiqiao.imports.tables import read_workbook
 from xiqiao.imports.workbook import unpack
+from xiqiao.members.import_posts import PostsImporter
 from xiqiao.members.importer import MembersImporter
 
 COLUMNS = MembersImporter.columns
@@ -43,6 +46,33 @@ def test_a_plain_list_is_read(read):
         "phone": "13900000001",
     }
     assert (rows[0].sheet, rows[0].number, findings) == ("东一", 2, [])
+
+
+def test_a_branch_ends_only_those_who_left_the_branch_before_it(read):
+    branches = [["东一党支部"], HE, ["东二党支部"], LU]
+    for sheet, lines, expected in [
+        ("已转出党员", [HEAD, *branches], [False, False]),
+        ("表", [["已转出党员名单"], HEAD, *branches], [False, False]),
+        ("表", [HEAD, ["二、已转出党员"], *branches], [False, False]),
+        ("表", [HEAD, ["东一党支部"], ["已转出党员"], HE, ["东二党支部"], LU], [False, True]),
+    ]:
+        assert [row.is_sound for row in read(lines, sheet=sheet)[0]] == expected, lines
+
+
+def test_a_long_remark_is_no_heading(read):
+    rows, _ = read([HEAD, ["东一党支部"], HE, ["请认真核对，" * 20], LU], arrange=across("A4:F4"))
+    assert [row.values["branch"] for row in rows] == ["东一党支部"] * 2
+
+
+def test_the_last_second_of_a_day_belongs_to_it(read):
+    rows, _ = read([HEAD, [*HE[:3], datetime(2005, 7, 1, 23, 59, 59)]])  # noqa: DTZ001
+    assert rows[0].values["joined"] == "2005-07-01"
+
+
+def test_one_person_with_two_posts_keeps_the_whole_phone(tmp_path):
+    content = book([["姓名", "职务", "手机"], ["陆阿金", "书记、组织委员", "0757/86881234"]])
+    tables = read_workbook(unpack(on_disk(content, tmp_path), "班子.xlsx"), PostsImporter.columns, {})
+    assert [row.values["phone"] for row in tables.rows] == ["075786881234"] * 2
 
 
 def test_a_wider_second_table_does_not_hide_the_first(read):

@@ -55,6 +55,7 @@ def test_what_programs_write_around_a_value_is_no_part_of_it():
         (b"\xff\x80\x81,\xfe\xff\xff", "编码读不出来"),
         (b'1,"' + b"x" * 200_000, "没有配对的引号"),
         (b'1,"x\n2,y\n', "没有配对的引号"),
+        (b'1,"x\n2,y\n3,"z"\n4,w\n', "没有配对的引号"),
     ],
 )
 def test_what_cannot_be_read_is_refused_in_words(content, word):

@@ -1,6 +1,5 @@
 """Sheet as it was read from a file, before any header is known."""
 
-import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice
@@ -9,8 +8,6 @@ from typing import Any
 from xiqiao.imports.cells import shown_text
 
 LONGEST_SAMPLE = 20
-#: Excel saves 1972.10 as 1972.1. Such a text is turned back into a number, so that its reader asks for the month.
-MONTH_AS_NUMBER = re.compile(r"(19|20)\d\d\.1", re.ASCII)
 
 
 @dataclass(frozen=True)

@@ -17,7 +17,7 @@ def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any
         cell = cells[index] if index < len(cells) else None
         if not isinstance(cell, str) or not (column.separator or column.split):
             continue
-        values = [*column.split(cell)] if column.split else _split_by(column, cell)
+        values = column.split(cell) if column.split else _split_by(column, cell)
         if len(values) == len(rows):  # pair them up, such as two posts with two names
             rows = [_with_cell(row, index, value) for row, value in zip(rows, values, strict=True)]
         elif len(rows) == 1 or column.year_above:
@@ -45,13 +45,14 @@ def _share_out_phones(table: SheetTable, number: int, cells: Sequence[Any], rows
     )
     for index, column in table.columns.items():
         cell = cells[index] if index < len(cells) else None
-        if column.separator or column.split or cell is None:
+        is_phone = column.key == "phone"
+        if column.separator or column.split or cell is None or (is_phone and len(names) < 2):
             continue
         parts = [part.strip() for part in re.split(r"[、，,;；/\n]", str(cell))]
-        if len(parts) == len(rows) and (column.key == "phone" or (is_split_by_lines and "\n" in str(cell))):
+        if len(parts) == len(rows) and (is_phone or (is_split_by_lines and "\n" in str(cell))):
             for row, part in zip(rows, parts, strict=True):
                 row[index] = part
-        elif column.key == "phone" and len(names) > 1:
+        elif is_phone:
             sentence = "几个人一个号码，看不出是谁的，没有读入。"
             table.note(WARNING, sentence, number=number, index=index, cell=shown_text(cell))
             for row in rows:

@@ -94,10 +94,12 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
             yield number, (matching[0], text)  # 东一党支部
             if matching[0] is unit_column:
                 current_unit = text
-        elif spans_table and may_be_unit:
+        elif not spans_table or not unit_column.can_read(f"{current_unit} {text}"):
+            continue  # a row, or a remark that is too long for a name
+        elif may_be_unit:
             yield number, (unit_column, text)  # 东一
             current_unit = text
-        elif current_unit and spans_table and number < last_data_row and not is_part_of_unit:
+        elif current_unit and number < last_data_row and not is_part_of_unit:
             yield number, (unit_column, f"{current_unit} {text}")
 
 

@@ -50,6 +50,8 @@ class SheetTable:
         self.state_headers = dict[int, str]()
         self.month_index: int | None = None
         self.doubts = dict[int, Doubt]()
+        #: Likely key of each doubtful column; "" if there is no proposal.
+        self.proposed_keys = list[str]()
         #: Required columns that the table does not have.
         self.missing = list[Column]()
         #: Values that the titles give to all rows, by column.
@@ -115,10 +117,9 @@ class SheetTable:
         self._read_titles()
         columns = self._columns_with_readers()
         self._classify_columns(columns)
-        proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
         for column in self.missing:
             can_be_asked = column.fixed_values or column.is_shared  # the user can give one value for all rows
-            if column.key in proposed_keys or not can_be_asked:
+            if column.key in self.proposed_keys or not can_be_asked:
                 self._refuse_header()
                 return
         self.columns = columns
@@ -141,10 +142,11 @@ class SheetTable:
         values = values_in_titles(titles, sheet=self.sheet.name, file=self.file, missing=missing)
         known_keys = {*values, *(column.key for column, _ in self.sections.values())}
         self.doubts = find_doubts(self.sheet, self.header, self.headers, known_keys=known_keys)
-        proposed_keys = {doubt.likely_key for doubt in self.doubts.values()}
-        if all(proposed_keys):  # a column without a proposal may hold the unit; otherwise the sheet's name is the unit
+        self.proposed_keys = [doubt.likely_key for doubt in self.doubts.values()]
+        # A column without a proposal may hold the unit; otherwise the sheet's name is the unit.
+        if all(self.proposed_keys):
             unit_keys = {column.key for column in missing if column.heading_pattern == UNIT}
-            unit_keys -= proposed_keys | values.keys()
+            unit_keys -= values.keys() | self.proposed_keys
             values |= dict.fromkeys(unit_keys, self.sheet.name)
             known_keys |= unit_keys
         self.title_values = values

@@ -7,7 +7,7 @@ from itertools import islice
 from pathlib import PurePath
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.raw_sheets import MONTH_AS_NUMBER, RawSheet
+from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.settings import MEGABYTE
 from xiqiao.imports.unpacking import COLUMNS_MOST, ROWS_MOST, text_cell
 
@@ -17,6 +17,9 @@ SEPARATORS = (",", "\t", ";")
 QUOTED = re.compile(r'"[^"]*"')
 #: Encodings of the formats “CSV UTF-8” and “CSV” of Chinese Excel. “Unicode text” is recognised by `UTF16`.
 ENCODINGS = ("utf-8-sig", "gb18030")
+UTF16 = (b"\xff\xfe", b"\xfe\xff")
+#: Excel saves 1972.10 as 1972.1. Such a text is turned back into a number, so that its reader asks for the month.
+MONTH_AS_NUMBER = re.compile(r"(19|20)\d\d\.1", re.ASCII)
 
 
 def is_plain_text(content: bytes) -> bool:
@@ -30,17 +33,20 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
         raise RuleBroken("文件超过 2 MB，请只保留表格再传。", "file")
     text = _decode(content)
     rows = []
+    position = 0
     try:
         lines = csv.reader(io.StringIO(text, newline=""), delimiter=_separator(text))
         for number, cells in enumerate(islice(lines, ROWS_MOST), 1):
-            if any(cell.strip() for cell in cells):
-                if "\n" in cells[-1].strip() and text.endswith(cells[-1]):
-                    raise csv.Error
-                texts = [cell.strip() for cell in cells[:COLUMNS_MOST]]
+            for cell in cells:
+                # An unclosed quotation mark swallows the next rows. `index` then fails to find the cell in quotes.
+                if "\n" in cell.strip():
+                    position = text.index('"{}"'.format(cell.replace('"', '""')), position)
+            texts = [cell.strip() for cell in cells[:COLUMNS_MOST]]
+            if any(texts):
                 values = [float(word) if MONTH_AS_NUMBER.fullmatch(word) else text_cell(word) for word in texts]
                 rows.append((number, False, values))
         is_cut = next(lines, None) is not None
-    except csv.Error as error:  # an unclosed quotation mark makes one cell of the rest
+    except (csv.Error, ValueError) as error:
         raise RuleBroken("文件里有没有配对的引号，读不下去。请用 Excel 或 WPS 另存为 .xlsx 再传。", "file") from error
     sheet_name = PurePath(name).stem[:31] or "表"
     return RawSheet(sheet_name, is_hidden=False, rows=rows, merged=[], hidden_columns=[], is_cut=is_cut)
@@ -67,6 +73,3 @@ def _decode(content: bytes) -> str:
         except UnicodeDecodeError:
             continue
     raise RuleBroken("文件的文字编码读不出来，请用 Excel 或 WPS 打开，检查没有乱码后另存为 .xlsx 再传。", "file")
-
-
-UTF16 = (b"\xff\xfe", b"\xfe\xff")

@@ -171,7 +171,7 @@ def _refuse_doctype(*_: Any) -> None:
 
 
 def unpack(path: str) -> list[dict[str, Any]]:
-    """Return the sheets of a file, each with the fields of `workbook.RawSheet`."""
+    """Return the sheets of a file, each with the fields of `raw_sheets.RawSheet`."""
     with Path(path).open("rb") as file:
         is_archive = file.read(2) == b"PK"  # not `is_zipfile`: Excel and WPS store a small ZIP inside an .xls
     if not is_archive:
@@ -252,9 +252,6 @@ def _unpack_xls(path: str) -> list[dict[str, Any]]:
     import xlrd
 
     book = xlrd.open_workbook(path, formatting_info=True, logfile=sys.stderr)
-    if book.nsheets > SHEETS_MOST:
-        raise Unreadable(TOO_MANY_SHEETS)
-
     return [_xls_sheet(book, sheet) for sheet in book.sheets()]
 
 
@@ -272,7 +269,6 @@ def _xls_sheet(book: Any, sheet: Any) -> dict[str, Any]:
         return bool(cell.value) if cell.ctype == xlrd.XL_CELL_BOOLEAN else _as_json(cell.value)
 
     hidden_rows = {number for number, row in sheet.rowinfo_map.items() if row.hidden}
-    hidden_columns = {index + 1 for index, column in sheet.colinfo_map.items() if column.hidden}
     merged = [(top + 1, left + 1, bottom, right) for top, bottom, left, right in sheet.merged_cells]
     numbers = range(min(sheet.nrows, ROWS_MOST))
     struck_styles = {number for number, style in enumerate(book.xf_list) if book.font_list[style.font_index].struck_out}
@@ -283,7 +279,7 @@ def _xls_sheet(book: Any, sheet: Any) -> dict[str, Any]:
             (number in hidden_rows, map(value, sheet.row(number)[:COLUMNS_MOST])) for number in numbers
         ),
         "merged": merged,
-        "hidden_columns": sorted(column for column in hidden_columns if column <= COLUMNS_MOST),
+        "hidden_columns": [index + 1 for index, column in sheet.colinfo_map.items() if column.hidden],
         "is_cut": sheet.nrows > ROWS_MOST,
         "is_of_1904": book.datemode == 1,
         "struck": [
@@ -351,9 +347,7 @@ class OpenDocument:
                 self.struck.add(name)
             if any(part.get("display") == "false" for part in style):
                 hidden_styles.add(name)
-        tables = [*_nearest(tree, "table")]
-        if len(tables) > SHEETS_MOST:
-            raise Unreadable(TOO_MANY_SHEETS)
+        tables = _nearest(tree, "table")
         self.sheets = [self._sheet(table, is_hidden=table.get("style-name") in hidden_styles) for table in tables]
 
     def _sheet(self, table: Element, *, is_hidden: bool) -> dict[str, Any]:
@@ -432,8 +426,6 @@ def _unpack_docx(archive: zipfile.ZipFile) -> list[dict[str, Any]]:
         titles = []
     if not sheets:
         raise Unreadable("这份 Word 文件里没有表格。请在 Word 里打成表格，每项一行；是图片的，请换原件。")
-    if len(sheets) > SHEETS_MOST:
-        raise Unreadable(TOO_MANY_SHEETS)
     for sheet in sheets:
         sheet["is_cut"] = len(sheet["rows"]) > ROWS_MOST
         sheet["rows"] = sheet["rows"][:ROWS_MOST]
@@ -523,7 +515,7 @@ def _as_json(value: Any) -> Any:
         return int(number) if number.is_integer() else number
     if isinstance(value, datetime):
         # Web systems export midnight 43 seconds early, because they use Shanghai's time zone of 1900.
-        if value.time() > time(23, 59):
+        if time(23, 59) < value.time() < time(23, 59, 59):  # 23:59:59 means the end of its own day
             return {"d": (value.date() + timedelta(days=1)).isoformat(), "was": f"{value:%Y-%m-%d %H:%M}"}
         day = {"d": value.date().isoformat()}
         rounded = value + timedelta(seconds=30)  # Excel counts in fractions of a day
@@ -561,6 +553,8 @@ def answer(path: str) -> dict[str, Any]:
     """Return the sheets of a file, or a sentence on why it cannot be read."""
     try:
         sheets = unpack(path)
+        if len(sheets) > SHEETS_MOST:
+            raise Unreadable(TOO_MANY_SHEETS)
         for sheet in sheets:
             sheet["merged"] = [area for area in sheet["merged"] if area[1] <= COLUMNS_MOST]
         return {"sheets": sheets}
