@@ -60,9 +60,10 @@ def test_a_route_comes_in_with_its_stops_in_order_and_goes_again(take_in, office
 
 
 def test_the_rows_of_a_route_may_differ_in_spelling_and_in_what_they_say(take_in, office):
-    rows = [["甲线（东）", "乡村振兴", "码头→书屋", 40], ["甲线(东)", None, "祠堂", *[None] * 6, "半日"]]
+    rows = [["甲线（东）", "乡村振兴", "码头→书屋", 40], ["甲线(东)", "红色岁月", "祠堂", *[None] * 6, "半日"]]
     batch = take_in(book([HEAD, *rows]), "routes")
     assert ["请核对" in row.changed for row in staged_rows(batch)] == [False, True, False]
+    assert staged_rows(batch)[2].changed["线路"][1] == "甲线（东）（乡村振兴），第 3 站", "the first theme counts"
     import_all(batch, office)
     assert (route("甲线（东）").search_words, route("甲线（东）").description) == ("码头 书屋 祠堂", "半日")
 

@@ -129,6 +129,7 @@ def test_a_place_that_a_route_passes_or_that_was_changed_since_is_not_taken_back
     [
         ("12.4国家宪法日宣讲；十九、二十大精神", "12.4国家宪法日宣讲\n十九、二十大精神"),
         ("1.2026年两会精神\n\n二、读懂党章", "2026年两会精神\n读懂党章"),
+        ("1.5万亩桑基鱼塘；2、5G和党建", "1.5万亩桑基鱼塘\n5G和党建"),
         (None, None),
     ],
 )

@@ -44,10 +44,13 @@ NUMBERED_TOPIC_HEADERS = tuple(f"{word}{number}" for word in ("课题", *TOPIC_H
 def topics(cell: Any) -> cells.Value:
     """Read topics that are separated by line breaks or semicolons.
 
-    A leading number is removed only if it equals the topic's position, so that 12.4国家宪法日 stays whole.
+    A leading number is removed only if it equals the topic's position and is no decimal: 1.5万亩 stays whole.
     """
     lines = filter(None, map(str.strip, BETWEEN_TOPICS.split(str(cells.paragraphs(2000)(cell) or ""))))
-    titles = [re.sub(rf"^({number}|{numeral(number)})\s*[.、．]\s*", "", line) for number, line in enumerate(lines, 1)]
+    titles = [
+        re.sub(rf"^({number}|{numeral(number)})\s*(、|[.．](?!\d\d?\D))\s*", "", line)
+        for number, line in enumerate(lines, 1)
+    ]
     longest_title = max(titles, key=len, default="")
     if error := too_long(longest_title, LONGEST_TOPIC, f"每个课题最多 {LONGEST_TOPIC} 个字，每行写一个。"):
         raise ValueError(error)
@@ -64,19 +67,19 @@ class _Lecturers(Register):
         self.seen: set[tuple[int, str]] = set()
 
     def outcome(self, row: Row) -> RowOutcome:
-        """Return the outcome of a row, after finding the lecturer's unit. Outside lecturers belong to the town.
-
-        If the unit cell holds more than a unit's name, such as 东一党支部书记, its text is added to the introduction.
-        It never replaces a stored introduction on its own.
-        """
         unit_text = str(row.values["unit"])
         match = self.units.find_for_row(row, unit_text)
         if row.chosen_unit(unit_text) != unit_text or match.unit:  # chosen in the preview, or named exactly
             return super().outcome(row)
-        units = (self.units.find(name).unit for name in names_in(unit_text))
-        unit = next(filter(None, units), None if match.similar else self.units.town_unit)
-        if unit is None:
-            return super().outcome(row)
+        for name in names_in(unit_text):  # 东一党支部书记
+            if unit := self.units.find(name).unit:
+                return self.outcome_with_post(unit, row, unit_text)
+        if self.units.town_unit and not match.similar:  # outside lecturers belong to the town
+            return self.outcome_with_post(self.units.town_unit, row, unit_text)
+        return super().outcome(row)
+
+    def outcome_with_post(self, unit: Unit, row: Row, unit_text: str) -> RowOutcome:
+        """Add the text of the unit cell to the introduction. On its own, it never replaces a stored one."""
         lecturer = self.lecturers.get((unit.id, str(row.values["name"])))
         if lecturer and lecturer.introduction and not row.values.get("introduction"):
             outcome = self.outcome_at(unit, row)

@@ -64,7 +64,7 @@ class _Routes(Register):
     def outcome(self, row: Row) -> RowOutcome:
         name = str(row.values["route"])
         name = self.first_spellings.setdefault(normalised_name(name), name)
-        theme = str(row.values.get("theme") or self.themes_by_route.get(name, ""))
+        theme = self.themes_by_route.get(name) or str(row.values.get("theme") or "")  # the first theme counts
         if normalised_name(name) in self.route_names:
             return RowOutcome(Action.SAME, row.title, row)
         question = f"“{theme or name}”是哪个主题？"
@@ -82,7 +82,10 @@ class _Routes(Register):
             return conflict(row, f"一条线路最多 {MOST_STOPS} 站。")
         places = self.places.find(str(row.values["name"]), unit=None)
         place = places[0] if len(places) == 1 else None
-        changes = {"线路": ("", f"{name}，第 {number} 站"), "阵地": ("", place.name if place else "不在名录里")}
+        changes = {
+            "线路": ("", f"{name}（{theme}），第 {number} 站"),
+            "阵地": ("", place.name if place else "不在名录里"),
+        }
         stop_values = {key: row.values[key] for key in attribute_labels(Stop) if row.values.get(key)}
         changes |= changes_between(Stop, {}, stop_values)
         if is_split and stop_values.keys() - {"name"}:
