@@ -6,7 +6,7 @@ from xiqiao.accounts.actions import issue_slip, open_account
 from xiqiao.accounts.authentication import is_open_to
 from xiqiao.accounts.grant_queries import effective_grants
 from xiqiao.accounts.grants import give_grant
-from xiqiao.accounts.models import Account
+from xiqiao.accounts.models import LOGIN, Account, normal_login
 from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import local
@@ -46,16 +46,16 @@ def _issue_slip_text(account: Account, reason: str, at: datetime) -> str:
 def rescue_slip(login: str, reason: str, at: datetime, role: Role | None = None) -> str:
     """Issue a slip to an account that is locked out, commit, and return the text of the slip.
 
-    A `role` is granted as well. If the login does not exist yet, an account is opened for that role.
+    A `role` is granted as well. If the login is valid but does not exist yet, an account is opened for that role.
     """
     reason = required_text(reason, "请写明原因。")
+    town_unit = town()
     account = account_by_identifier(login)
-    if account is None and role is not None:
-        account = open_account(login, role.label, unit=town(), by=None, at=at)
     if account is None:
-        raise RuleBroken(f"没有账号“{login}”。")
+        if role is None or not LOGIN.fullmatch(normal_login(login)):
+            raise RuleBroken(f"没有账号“{login}”。")
+        account = open_account(login, role.label, unit=town_unit, by=None, at=at)
     if role is not None and role not in {grant.role for grant in effective_grants(account.id, local(at).date())}:
-        town_unit = town()
         if town_unit is None:
             raise RuleBroken("还没有镇党委。请先启动一次本系统。")
         give_grant(account, role, town_unit, since=local(at).date(), until=None, reason=reason, by=None, at=at)
