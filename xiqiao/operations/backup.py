@@ -10,7 +10,7 @@ import json
 import os
 import shutil
 import tempfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 from itertools import chain, count
@@ -181,10 +181,10 @@ def copy_files(target: Path) -> None:
             link_or_copy(path, copy)
 
 
-def contents(folder: Path) -> Iterator[Path]:
-    """Yield all files below the folder except the manifest. Symbolic links are included: `verify` refuses them."""
+def contents(folder: Path) -> list[Path]:
+    """Return all files below the folder except the manifest. Symbolic links are included: `verify` refuses them."""
     paths = (path for path in folder.rglob("*") if path.is_symlink() or not path.is_dir())
-    yield from sorted(path for path in paths if path != folder / MANIFEST)
+    return sorted(path for path in paths if path != folder / MANIFEST)
 
 
 def describe(path: Path) -> dict[str, Any]:

@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import Select
 
 from xiqiao.core.db import db
+from xiqiao.core.text import first_names
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, also
 from xiqiao.imports.described import attributes_of, changes_between, column_of, values_of
@@ -19,7 +20,6 @@ from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 from xiqiao.resources.place_names import PlaceFinder
 from xiqiao.resources.queries import all_places
 
-MOST_UNITS_NAMED = 5
 ACCESS_WORDS = {kind.label: kind.value for kind in PlaceAccess} | {
     "对外开放": "open",
     "开放": "open",
@@ -29,7 +29,7 @@ ACCESS_WORDS = {kind.label: kind.value for kind in PlaceAccess} | {
 }
 
 
-def access_below(header: str) -> cells.Reader:
+def access_reader(header: str) -> cells.Reader:
     """Return the reader for this header. 是 means “booking” under 是否预约, but “open” under 是否开放."""
     if "预约" in header:
         answers = {"是": PlaceAccess.BOOKING.value, "否": PlaceAccess.OPEN.value}
@@ -50,7 +50,7 @@ class _PlaceRegister(Register):
         name = str(row.values["name"])
         places = self.places.find(name, unit)
         if len(places) > 1:
-            units = "、".join(place.unit.short_name for place in places[:MOST_UNITS_NAMED])
+            units = first_names(place.unit.short_name for place in places)
             return conflict(row, f"{unit.short_name}有 {len(places)} 处阵地叫“{name}”（{units}），请写明是哪个单位的。")
         place = places[0] if places else None
         kind_text = str(row.values.get("kind") or "")
@@ -117,7 +117,7 @@ class PlacesImporter(ResourcesImporter):
                   hint="", example="村委会大榕树往里 50 米，门口可停车"),
         column_of(Place, "opening_hours", aliases=also("服务时间"),
                   hint="", example="工作日 8:30–12:00、14:30–17:30"),
-        column_of(Place, "access", read=cells.lenient(cells.choice(ACCESS_WORDS)), reader_for=access_below,
+        column_of(Place, "access", read=cells.lenient(cells.choice(ACCESS_WORDS)), reader_for=access_reader,
                   aliases=also("是否预约 是否需要预约 是否对外开放 是否开放 对外开放"),
                   hint="对外开放、需要预约", example="需要预约"),
         column_of(Place, "capacity", aliases=also("可容纳人数 容纳"), example="60"),

@@ -1,4 +1,4 @@
-"""The office's settings: themes of routes, and audiences of lecturers."""
+"""Themes of routes, audiences of lecturers, and limits."""
 
 from datetime import timedelta
 

@@ -117,7 +117,7 @@ def _close(resource: Resource) -> Response:
     """Ask for the last day and the reason, and show the later uses of the resource."""
     form = ClosingForm.drawn(resource, data={"on": today()})
     since = (form.on.data or today()) + timedelta(days=1)
-    has_movable_plans = isinstance(resource, Place) and plans_with(resource.reference, since)
+    has_movable_plans = isinstance(resource, Place) and bool(plans_with(resource.reference, since))
     return ask(
         form,
         lambda: close(
