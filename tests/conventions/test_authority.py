@@ -28,7 +28,7 @@ from xiqiao.core.db import db
 from xiqiao.meetings.documents.yearbook import submit_yearbook
 from xiqiao.members.models import Member
 from xiqiao.members.visits import plan_visit
-from xiqiao.resources.actions import save_lesson
+from xiqiao.resources.lessons import save_lesson
 from xiqiao.resources.models import Lesson
 
 #: Answers to people who may: shown, done, or refused because of the empty form or the state of the record.
@@ -68,7 +68,16 @@ def furnish(app):
         begun()  # matter 2, a decision of 樵东村
         send_artwork(loaded_event(1), None, "诗", "月", "何炳坤", None, by=account("hebo"), at=now(), today=today())
         lesson, url = Lesson(version=0), "https://example.cn/"  # lesson 1
-        save_lesson(lesson, "读懂党章", "程晓岚", None, url, None, drawn_from=0, by=account("zhou"))
+        save_lesson(
+            lesson,
+            title="读懂党章",
+            speaker="程晓岚",
+            minutes=None,
+            address=url,
+            file=None,
+            drawn_from=0,
+            by=account("zhou"),
+        )
         arranged()  # the team of 樵东村, with chen
         heard()  # visit 2
         plan_visit(db.session.get_one(Member, 3), "春节前慰问", today(), by=account("feng"))  # visit 3

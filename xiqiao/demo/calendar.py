@@ -29,7 +29,7 @@ from xiqiao.files.uploads import Received, inspect
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import branches
-from xiqiao.resources.actions import save_lesson
+from xiqiao.resources.lessons import save_lesson
 from xiqiao.resources.models import Lecturer, Lesson, Place, Route
 
 

@@ -15,7 +15,7 @@ from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
 from xiqiao.imports.rows import Row
 from xiqiao.organisation.list_importer import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
-from xiqiao.resources.actions import save_lesson, web_address
+from xiqiao.resources.lessons import save_lesson, web_address
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
 

@@ -14,7 +14,7 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.files.attachments import inspect_upload, store_upload, upload_field
 from xiqiao.files.store import send
-from xiqiao.resources.actions import remove_lesson, save_lesson, web_address
+from xiqiao.resources.lessons import remove_lesson, save_lesson, web_address
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
 from xiqiao.resources.views import NO_AUTOCOMPLETE
@@ -55,7 +55,7 @@ def read_file(lesson_id: int) -> Response:
 def edit(lesson_id: int | None = None) -> Response:
     require("keep_lessons")
     received = inspect_upload()
-    lesson = one_or_404(all_lessons(), lesson_id) if lesson_id else Lesson(version=0)
+    lesson = Lesson(version=0) if lesson_id is None else one_or_404(all_lessons(), lesson_id)
     form = LessonForm.drawn(lesson)
     if form.accepts(
         lambda: save_lesson(
