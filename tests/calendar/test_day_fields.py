@@ -94,12 +94,15 @@ def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visit
         event = published("东一", DAY, title="读书会", place=db.session.scalar(select(Place)))
         hall, own = f"place_id={event.place_id}", f"unit={event.unit_id}"
         other, itself = f"unit={published('西一', DAY).unit_id}", f"event={event.id}"
+        long_event = published("东一", date(2030, 3, 14), starts="9:00", ends="15:00", place=event.place).id
     feng = visitor("feng")
     for asked, signs in (
         (f"starts=13:00&{hall}", ["地"]),
         (f"starts=12:30&{hall}&turn-to=2030-13", []),
         (f"{own}&{hall}", ["人", "地"]),
         (itself, []),
+        (f"starts=15:00&ends=01:00&{hall}", ["地"]),
+        (f"starts=9:00&ends=&event={long_event}&audience_units=", ["地"]),  # 改期 keeps the length
         (f"audience_units={10**20}", []),
         (other, []),  # not hers to plan for
     ):

@@ -80,9 +80,11 @@ def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
     """Return time, place, lecturer and audience of the form. Values without a field are taken from the event."""
     values = form.data
     starts = form.starts.data
+    length = (event.ends_at - event.starts_at).seconds // 60 if event else 0  # 改期 keeps it; whole days give 0
     minutes = (0, MINUTES_PER_DAY)
     if starts is not None:
-        minutes = (starts, values.get("ends") or min(starts + USUAL_MINUTES, MINUTES_PER_DAY))
+        ends = values.get("ends") or starts + (length or USUAL_MINUTES)
+        minutes = (starts, ends if ends > starts else MINUTES_PER_DAY)
     lecturer_id = values.get("lecturer_id", event and event.lecturer_id)
     if "topic" in form:
         lecturer_id = id_of((form.topic.data or "").partition(":")[0])

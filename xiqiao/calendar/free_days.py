@@ -111,7 +111,7 @@ class Clash(NamedTuple):
 
 def days_to_choose(search: DaySearch, viewer: Viewer, since: date, until: date) -> list[DayChoice]:
     """Return the days from `since` to `until`, both included, with the clashes that the viewer may know about."""
-    notices = known_days()
+    days = known_days()
     clashes = defaultdict[tuple[date, str], list[str]](list)
     last_clashes: dict[date, Clash] = {}
     # Bookings come last, so that their mark is the one that a cell shows.
@@ -126,7 +126,7 @@ def days_to_choose(search: DaySearch, viewer: Viewer, since: date, until: date) 
     for day, sign in signs_of(since, until).items():
         facts = [DayFact("休", f"{sign.notice_name}放假")] if sign.is_holiday else []
         facts += [_fact(subject, clashes[day, subject]) for subject, is_asked in subjects.items() if is_asked]
-        choice = DayChoice(day, sign, is_worked=is_working_day(day, notices), facts=facts)
+        choice = DayChoice(day, sign, is_worked=is_working_day(day, days), facts=facts)
         if last := last_clashes.get(day):
             choice = replace(choice, is_full=last.subject != PEOPLE, mark=last.mark, palette=last.palette)
         choices.append(choice)
