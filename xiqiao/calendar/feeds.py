@@ -112,7 +112,8 @@ def events_in(feed: Feed, today: date) -> list[Event]:
     events = (
         select(Event)
         .where(
-            Event.day.between(today - timedelta(days=DAYS_BACK), today + timedelta(days=DAYS_AHEAD)),
+            Event.last_day >= today - timedelta(days=DAYS_BACK),
+            Event.day <= today + timedelta(days=DAYS_AHEAD),
             Event.state != EventState.DRAFT,
             _is_in_feed(feed),
         )

@@ -152,3 +152,8 @@ def test_a_large_feed_costs_few_statements(client, address, in_db, statements):
     with statements() as seen:
         read(client, address)
     assert len(seen) <= 12, seen
+
+
+def test_a_long_event_stays_until_two_months_after_its_end(client, address, in_db):
+    in_db(lambda: published(title="反诈宣传", day=today() - timedelta(days=90), ends_at=at(today())))
+    assert parsed(client, address, "反诈宣传")
