@@ -27,6 +27,7 @@ from xiqiao.calendar.queries import changes_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.resources.models import Lecturer, Place
 
 DAY = date(2026, 12, 5)
 
@@ -49,6 +50,7 @@ def acts_of(event):
         ({"capacity": 30}, "只有自愿报名的活动可以限名额"),
         ({"reply_until": at(DAY, "15:00"), "day": DAY}, "回复截止应在活动开始以前"),
         ({"artworks_until": DAY + timedelta(days=1)}, "收作品最晚到活动最后一天"),
+        ({"ends": "24:00", "artworks_until": DAY + timedelta(days=1)}, "收作品最晚到活动最后一天"),
     ],
 )
 def test_what_no_event_can_be_is_refused_with_a_sentence(draw_up, more, sentence):
@@ -295,3 +297,20 @@ def test_the_audience_in_words(draw_up):
         "自愿报名（全镇）": draw_up("西樵镇", audience_kind=Audience.OPEN),
     }.items():
         assert audience_text(plan_event(plan)) == text
+
+
+def test_an_edit_that_fixes_the_day_says_that_it_was_open(publish, draw_up):
+    event = publish(day=DAY, starts="0:00", ends="72:00", is_whole_day=True)
+    event.is_provisional = True
+    edit_event(event, draw_up(day=DAY), reason="", drawn_from=event.version)
+    assert changes_of(event.id)[0].sentence.startswith("时间：2026年12月5日至7日（日子待定） → ")
+    assert not event.has_open_day
+
+
+def test_another_place_or_lecturer_of_the_same_name_is_a_change(publish):
+    for name, model in (("place", Place), ("lecturer", Lecturer)):
+        first, namesake = db.session.scalars(select(model).order_by(model.id).limit(2)).unique()
+        namesake.name = first.name
+        event = publish(**{name: first})
+        edit_event(event, replace(plan_of(event), **{name: namesake}), reason="", drawn_from=event.version)
+        assert "event.edited" in acts_of(event), name

@@ -5,7 +5,7 @@ The office sets the hour of the digest and the kinds of notices that are sent.
 """
 
 from collections.abc import Sequence
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from zlib import crc32
 
 from sqlalchemy import ColumnElement, select
@@ -27,6 +27,7 @@ from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.reminders import NOTICE_KINDS, change_sentence, merged_changes
 from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
 from xiqiao.core.clock import at_hour, local, next_at_hour, now, start_of_day
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.jobs.channels import has_channel
 from xiqiao.jobs.outbox import next_sending_time, queue_message
@@ -122,9 +123,9 @@ def send_digest() -> None:
 
 def digest_text(today: date, at: datetime) -> str:
     """Return tomorrow's events and yesterday's changes as text; "" if there are none."""
-    tomorrow = today + timedelta(days=1)
+    tomorrow = today + ONE_DAY
     events = _event_lines(tomorrow) if is_sent_out(NoticeKind.TOMORROW) else []
-    of_yesterday = (EventChange.at >= start_of_day(today - timedelta(days=1)), EventChange.at < start_of_day(today))
+    of_yesterday = (EventChange.at >= start_of_day(today - ONE_DAY), EventChange.at < start_of_day(today))
     changes = [
         _change_line(change, count)
         for change, count in _changes(*of_yesterday)

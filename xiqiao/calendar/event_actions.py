@@ -85,31 +85,33 @@ def edit_event(
     event.check_version(drawn_from)
     refuse_settled(event)
     refuse_outside(event, plan.starts_at)
-    had_open_day = event.has_open_day
-    if (plan.starts_at, plan.ends_at) != (event.starts_at, event.ends_at):
-        _update_series_flags(event, plan.starts_at, plan.ends_at)
-    if changes := apply_plan(event, plan, reason=reason, by=by, at=at, had_open_day=had_open_day):
+    if changes := apply_plan(event, plan, reason=reason, by=by, at=at, is_by_hand=True):
         record("event.edited", by=by, about=event, changes=changes)
 
 
 def apply_plan(
-    event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, had_open_day: bool = False
+    event: Event, plan: Plan, *, reason: str, by: Person | None, at: datetime, is_by_hand: bool = False
 ) -> dict[str, tuple[str, str]]:
     """Write the plan into the event and announce the changes. Return them as label → (old, new).
 
-    A new time of a published event is a 改期 and needs a reason, unless the event had no fixed day (`had_open_day`).
+    A new time of a published event is a 改期 and needs a reason, unless the event had no fixed day.
     """
     refuse_plan(plan)
     _refuse_for_sign_ups(event, plan)
     old_hours = event.hours
     was_whole_day = event.is_whole_day
-    old_invitees = set(event.invitees)
+    had_open_day = event.has_open_day
+    old_rows = _rows_of(event)
     old_texts = texts_of(event)
     fill_event(event, plan)
+    if is_by_hand and event.hours != old_hours:
+        _update_series_flags(event)
     new_texts = texts_of(event)
-    changes = {name: (text, new_texts[name]) for name, text in old_texts.items() if text != new_texts[name]}
-    if set(event.invitees) != old_invitees:  # the text has only their number, which may be the same
-        changes["audience"] = (old_texts["audience"], new_texts["audience"])
+    changes = {
+        name: (text, new_texts[name])
+        for name, text in old_texts.items()
+        if text != new_texts[name] or old_rows.get(name) != _rows_of(event).get(name)
+    }
     if not changes:
         return {}
     is_moved = (old_hours, was_whole_day) != (event.hours, event.is_whole_day) and not had_open_day
@@ -123,6 +125,11 @@ def apply_plan(
         _announce_edit(event, change, changes=changes, old_hours=old_hours, reason=reason, by=by, at=at)
     promote(event, at)
     return {LABELS[name]: texts for name, texts in changes.items()}
+
+
+def _rows_of(event: Event) -> dict[str, object]:
+    """Return the values that can change while their text stays the same."""
+    return {"audience": set(event.invitees), "place": event.place, "lecturer": event.lecturer}
 
 
 def _announce_edit(
@@ -228,8 +235,8 @@ def move_event(
     old_time = event_time_text(event)
     event.reply_until = moved_deadline(event, starts_at)
     has_hours = minute_of(starts_at) or minute_of(ends_at)
-    _update_series_flags(event, starts_at, ends_at)
     set_times(event, starts_at, ends_at, is_whole_day=event.is_whole_day and not has_hours)
+    _update_series_flags(event)
     event.artworks_until = event.artworks_until and min(event.artworks_until, event.last_day)
     _touch(event, at)
     if event.state is not EventState.DRAFT:
@@ -372,7 +379,7 @@ def refuse_outside(event: Event, starts_at: datetime) -> None:
         raise RuleBroken(f"请选{window}之间的日子；要改到别的时间，请与安排的单位商量。", "day")
 
 
-def _update_series_flags(event: Event, starts_at: datetime, ends_at: datetime) -> None:
+def _update_series_flags(event: Event) -> None:
     """Set `is_own_way` and `is_provisional` for a new time, by comparing it with the time that the series gives."""
     event.is_own_way = False
     event.is_provisional = False
@@ -381,7 +388,7 @@ def _update_series_flags(event: Event, starts_at: datetime, ends_at: datetime) -
     without_units = [lazyload("*")]  # there may be hundreds
     series = db.session.get_one(Series, event.series_id, options=without_units)
     actual = series.schedule.actual_date(event.nominal)
-    event.is_own_way = series.hours_on(actual.day) != (starts_at, ends_at)
+    event.is_own_way = series.hours_on(actual.day) != (event.starts_at, event.ends_at)
     event.is_provisional = actual.is_provisional and not event.is_own_way
 
 

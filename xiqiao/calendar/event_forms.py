@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import Any
 
 from wtforms import BooleanField, HiddenField
@@ -67,8 +67,6 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
 
     def missing_answers(self) -> Iterator[RuleBroken]:
         """Yield missing values and contradictions, so that the page shows all errors at once."""
-        if self.event is not None and self.event.has_open_day:
-            self._fix_open_day(self.event)
         for error in super().missing_answers():
             if error.field != "starts" or not self.is_whole_day.data:
                 yield error
@@ -83,8 +81,8 @@ class EventForm(PlannedForm, DayForm, DayQuestionsForm):
         if not any(field.errors for field in times) and (self.starts.data is not None or self.is_whole_day.data):
             yield from refusals(lambda: span_from(self))
 
-    def _fix_open_day(self, event: Event) -> None:
-        """Turn an event without a fixed day into a normal one, if the person entered a day or a start time."""
+    def fix_open_day(self, event: Event) -> None:
+        """Clear 全天 and 最后一天 of an event without a fixed day, as far as the entered day and start replace them."""
         if self.starts.data is not None:
             self.is_whole_day.data = False
         is_set = self.starts.data is not None or self.day.data != event.day
@@ -163,7 +161,7 @@ def span_from(form: EventForm) -> tuple[datetime, datetime]:
     if last_day < day:
         raise RuleBroken("最后一天早于日期。", "last_day")
     if form.is_whole_day.data:
-        return start_of_day(day), start_of_day(last_day + timedelta(days=1))
+        return start_of_day(day), start_of_day(last_day + ONE_DAY)
     starts = form.starts.data
     ends = form.ends.data
     if form.event is not None and last_day == day:
@@ -199,7 +197,7 @@ def _reply_deadline(form: EventForm, starts_at: datetime) -> datetime | None:
     is_asked = form.wants_reply.data or form.audience.data is Audience.OPEN
     if not (is_asked and last_day):
         return None
-    return starts_at if last_day == local(starts_at).date() else start_of_day(last_day + timedelta(days=1))
+    return starts_at if last_day == local(starts_at).date() else start_of_day(last_day + ONE_DAY)
 
 
 def form_values(event: Event) -> dict[str, Any]:

@@ -218,7 +218,7 @@ def refuse_plan(plan: Plan) -> None:
             raise RuleBroken(f"{unit.short_name}已经撤销或并入其他组织。", "audience_units")
     if plan.reply_until is not None and plan.reply_until > plan.starts_at:
         raise RuleBroken("回复截止应在活动开始以前。", "reply_until")
-    if plan.artworks_until is not None and plan.artworks_until > local(plan.ends_at).date():
+    if plan.artworks_until is not None and plan.artworks_until > last_day_until(plan.ends_at):
         sentence = "收作品最晚到活动最后一天；收得更久的，把活动定在公布作品的那天。"
         raise RuleBroken(sentence, "artworks_until")
 

@@ -44,7 +44,6 @@ from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.members.models import Member
-from xiqiao.organisation.views import unit_or_404
 from xiqiao.resources.models import Route
 from xiqiao.resources.uses import Use
 
@@ -121,9 +120,7 @@ def new() -> Response:
         say("已存为草稿。核对后点“发布”，大家才看得到。")
         return go("event.show", event_id=form.action_result.id)
     picker = picker_of(form, unit)
-    return page(
-        "calendar/event_edit.html", form.status, form=form, unit=unit_or_404(unit.id), event=None, picker=picker
-    )
+    return page("calendar/event_edit.html", form.status, form=form, unit=unit, event=None, picker=picker)
 
 
 @bp.route("/<int:event_id>/edit", methods=["GET", "POST"])
@@ -132,6 +129,8 @@ def edit(event_id: int) -> Response:
     values = SimpleNamespace(**form_values(event))
     form = EventForm.drawn(values)
     fill_event_choices(form, event.unit, event)
+    if event.has_open_day and form.is_submitted():
+        form.fix_open_day(event)
     if not is_month_turned() and form.accepts(lambda: _save(form, event), values):
         say("已保存。")
         return go("event.show", event_id=event.id)
