@@ -61,7 +61,7 @@ def hours(cell: Any) -> Value:
     if len(ends) > 2 or isinstance(cell, int | float | bool):
         raise ValueError(UNREADABLE_HOURS)
     if len(ends) == 2 and ends[0][-1:].isdigit() and ":" not in text:  # 上午9-11时
-        ends[0] += "时"
+        ends[0] += "点" if "点" in text else "时"
     start = minutes_of(ends[0])
     if len(ends) == 1:
         return _clock_text(start)

@@ -15,6 +15,7 @@ from sqlalchemy.orm import aliased
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.spans import Span, crowded, within, without
+from xiqiao.core.statements import Rows
 from xiqiao.meetings.duties import Period, periods_between
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.members.dated_conditions import is_full
@@ -120,7 +121,7 @@ def committee_spans(terms: Iterable[tuple[int, Span]]) -> list[Span]:
     return crowded([part for spans in spans_by_member for part in crowded(spans, 1)], COMMITTEE_LEAST)
 
 
-def _with_interruptions(statement: Select[Any], loss_until: Any) -> dict[tuple[Any, ...], list[Span]]:
+def _with_interruptions(statement: Rows, loss_until: Any) -> dict[tuple[Any, ...], list[Span]]:
     """Map each row of a statement that joins `_LOSS` to the spans of its losses, which end on `loss_until`."""
     rows = db.session.execute(statement.add_columns(_decided_on(_LOSS), loss_until))
     spans_by_row = grouped_rows((tuple(row), (since, until)) for *row, since, until in rows)

@@ -6,7 +6,7 @@ from typing import Any
 from sqlalchemy import Select
 
 from xiqiao.core.db import db
-from xiqiao.core.text import first_names
+from xiqiao.core.text import first_five
 from xiqiao.imports import cells
 from xiqiao.imports.columns import UNIT, also
 from xiqiao.imports.described import attributes_of, changes_between, column_of, values_of
@@ -50,7 +50,7 @@ class _PlaceRegister(Register):
         name = str(row.values["name"])
         places = self.places.find(name, unit)
         if len(places) > 1:
-            units = first_names(place.unit.short_name for place in places)
+            units = first_five(place.unit.short_name for place in places)
             return conflict(row, f"{unit.short_name}有 {len(places)} 处阵地叫“{name}”（{units}），请写明是哪个单位的。")
         place = places[0] if places else None
         kind_text = str(row.values.get("kind") or "")
