@@ -54,6 +54,8 @@ def test_a_list_comes_in_once_and_is_corrected_by_the_next(take_in):
     assert staged_rows(again)[1].changed["2025年"] == ["三星", "二星"]
     confirmed(again)
     assert [(each.star, each.source) for each in db.session.scalars(past_stars_in(2025))] == [(4, EAST[3]), (2, "更正")]
+    confirmed(take_in([*EAST[:2], "五星", None]))
+    assert [past.source for past in past_stars_of(east)] == ["导入往年星级（第 3 批）"]
 
 
 def test_a_title_or_a_file_decides_on_the_year(take_in):
@@ -126,9 +128,10 @@ def test_a_year_with_a_round_of_its_own_is_left_out_unless_the_round_was_stopped
 def test_a_star_is_read_in_any_spelling():
     words = ["五星", "5星级", "４", 3, "★★★☆☆", "两星", "三 星", "无", "不评星", "未评上星级", None]
     assert [*map(read_star, words)] == [5, 5, 4, 3, 3, 2, 3, 0, 0, 0, None]
+    assert read_star("五星级党群服务站（拟）") == 5
 
 
-@pytest.mark.parametrize("word", ["六星", "优秀", "4.5星", "星", "★★★★★★", "☆☆☆☆"])
+@pytest.mark.parametrize("word", ["六星", "优秀", "4.5星", "星", "★★★★★★", "☆☆☆☆", "四星(2024)五星(2025)"])
 def test_what_is_no_star_is_refused_in_words(word):
     with pytest.raises(ValueError, match="一星到五星"):
         read_star(word)

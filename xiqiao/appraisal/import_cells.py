@@ -57,7 +57,7 @@ def read_star(cell: Any) -> cells.Value:
 
     A remark in brackets at the end is ignored.
     """
-    text = re.sub(rf"\s|\(.*\)$|{STATIONS_SUFFIX}$", "", plain_signs(cells.text_of(cell)))
+    text = re.sub(rf"\s|{STATIONS_SUFFIX}\s*(\([^()]*\))?$", "", plain_signs(cells.text_of(cell)))
     if not text:
         return None
     if re.fullmatch(rf"[★☆⭐]{{1,{HIGHEST_STAR}}}", text) and text.strip("☆"):  # ☆☆☆ may mean three or none

@@ -58,7 +58,8 @@ class PastStarRegister(PlaceRegister):
         if old is None:
             plan = {"place_id": place.id, "year": year, "star": star, "source": source}
             return RowOutcome(Action.NEW, place.name, row, changes={label: ("", STARS[star])}, plan=plan)
-        source = source or old.source
+        # The old source does not prove another star, so `correct` then names the import.
+        source = source or (old.source if star == old.star else "")
         changes = changed_values({label: STARS[old.star], "依据": old.source}, {label: STARS[star], "依据": source})
         if not changes:
             return RowOutcome(Action.SAME, place.name, row, target_id=old.id)
@@ -130,5 +131,5 @@ class StarHistoryImporter(ModelImporter):
 
     def correct(self, instance: PastStar, values: dict[str, Any], confirmed: Confirmed) -> None:
         instance.star = values["star"]
-        instance.source = values["source"]
+        instance.source = values["source"] or confirmed.basis
         instance.bump()
