@@ -9,7 +9,8 @@ from tests.accounts.test_role_grants import give, grant_of
 from tests.cast import account, one, unit
 from tests.home.test_desk_registers import member
 from tests.members.people import enter
-from xiqiao.accounts.role_differences import accept_difference, differences, heads_without_account
+from xiqiao.accounts.role_differences import differences, heads_without_account
+from xiqiao.accounts.role_review import ReviewQuestion, accept_difference, open_questions
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
@@ -105,7 +106,7 @@ def test_who_stands_in_until_an_election_is_not_asked_to_stop(context):
     elect("罗耀祥", "东一")
     assert found_differences()[key] == "现任书记是罗耀祥"
     with pytest.raises(RuleBroken, match="不能核对自己"):
-        accept_difference(grant_of("wen"), "", "", "代办", by=account("wen"))
+        accept_difference(ReviewQuestion("", grant_of("wen"), cause="", why=""), reason="代办", by=account("wen"))
 
 
 def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_db):
@@ -127,7 +128,7 @@ def test_the_security_administrator_puts_each_right_with_one_press(visitor, in_d
 
 def accepted(key):
     (difference,) = [difference for difference in differences() if key_of(difference) == key]
-    accept_difference(difference.subject, difference.cause, difference.why, "到任前继续代办", by=account("aan"))
+    accept_difference(open_questions()[difference.key], reason="到任前继续代办", by=account("aan"))
 
 
 def elected_lately():

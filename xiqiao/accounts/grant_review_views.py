@@ -5,13 +5,8 @@ from flask_login import current_user
 
 from xiqiao.accounts.grant_queries import open_grants
 from xiqiao.accounts.grant_views import bp
-from xiqiao.accounts.role_differences import (
-    accept_difference,
-    all_differences,
-    grant_missing_roles,
-    heads_without_account,
-    open_questions,
-)
+from xiqiao.accounts.role_differences import all_differences, heads_without_account
+from xiqiao.accounts.role_review import accept_difference, grant_missing_roles, open_questions
 from xiqiao.accounts.settings import MOST_UNFOLDED
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record
@@ -19,6 +14,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.fields import TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ask
+from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
 
 
@@ -46,7 +42,8 @@ def review() -> Response:
 def give_by_posts() -> Response:
     """Give the role 书记 to the holders of the posts that the review page listed as lacking it."""
     require("give_grant")
-    count = grant_missing_roles(request.form.get("posts", "").split(), by=current_user, at=now())
+    post_ids = [post_id for text in request.form.get("posts", "").split() if (post_id := id_of(text))]
+    count = grant_missing_roles(post_ids, by=current_user, at=now())
     say(f"已给 {count} 名书记授权。")
     return go("grants.review")
 
@@ -67,10 +64,7 @@ def accept() -> Response:
 
     def accept_ticked() -> None:
         for key in form.keys.data:
-            question = questions[key]
-            accept_difference(
-                question.subject, cause=question.cause, why=question.why, reason=form.reason.data, by=current_user
-            )
+            accept_difference(questions[key], reason=form.reason.data, by=current_user)
 
     return ask(
         form,

@@ -1,22 +1,17 @@
 """Differences between roles and the register of posts, and the 书记 who have no account."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from typing import NamedTuple
 
 from sqlalchemy import and_, exists, or_, select
 from sqlalchemy.orm import contains_eager, defaultload, joinedload
 
 from xiqiao.accounts.grant_queries import open_grants_on
-from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.models import HERE, Account, Grant
 from xiqiao.accounts.roles import LOCAL, Role
-from xiqiao.audit.record import record
-from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lists import grouped_rows
 from xiqiao.members.dated_conditions import has_fact
 from xiqiao.members.facts import FactKind
@@ -112,7 +107,7 @@ def _may_act_for(member: Member | None, unit: Unit) -> bool:
 
 def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -> Iterator[RoleDifference]:
     """Yield the roles that do not fit the register."""
-    punished_ids = set(db.session.scalars(select(Member.id).where(has_fact(today(), FactKind.DISCIPLINARY_PROBATION))))
+    probation_ids = set(db.session.scalars(select(Member.id).where(has_fact(today(), FactKind.DISCIPLINARY_PROBATION))))
     outside_ids = [grant.id for grant in grants if not _may_act_for(grant.account.member, grant.unit)]
     moved_ids = _grants_of_moved(outside_ids)
     former_ids = _grants_of_former_heads()
@@ -127,7 +122,7 @@ def _roles_without_post(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
             return GrantMismatch(member.standing.value, member.standing.label)
         if grant.role.value not in LOCAL:
             return None
-        if member.id in punished_ids:
+        if member.id in probation_ids:
             return GrantMismatch("probation", "受留党察看处分")
         if grant.id in moved_ids:
             branch_name = member.branch.short_name if member.branch else "别处"
@@ -178,38 +173,6 @@ def _posts_without_role(grants: Sequence[Grant], heads: dict[int, list[Post]]) -
             yield RoleDifference(account, Role.SECRETARY, post, cause="no-role", why=why)
 
 
-def accept_difference(subject: Grant | Post, cause: str, why: str, reason: str, *, by: Person) -> None:
-    """Accept a difference, so that it is no longer reported. Raises RuleBroken if it concerns the person `by`."""
-    if isinstance(subject, Grant):
-        is_own = subject.account_id == by.id
-        role = subject.role.label
-        subject.accepted_state = cause
-    else:
-        is_own = subject.member_id == by.member_id
-        role = subject.kind.label
-    if is_own:
-        raise RuleBroken("不能核对自己的授权，请另一位安全管理员办理。")
-    subject.accepted = reason
-    record("grant.accepted", by=by, about=subject, role=role, unit=subject.unit.short_name, why=why, reason=reason)
-
-
-def grant_missing_roles(post_ids: Collection[str], *, by: Person, at: datetime) -> int:
-    """Give the role 书记 to the holders of these posts who still lack it. Return their number."""
-    missing = [difference for difference in differences() if difference.post and str(difference.post.id) in post_ids]
-    for difference in missing:
-        give_grant(
-            difference.account,
-            difference.role,
-            difference.unit,
-            since=today(),
-            until=None,
-            reason=difference.basis,
-            by=by,
-            at=at,
-        )
-    return len(missing)
-
-
 def heads_without_account() -> list[Post]:
     """Return the present and future posts of 书记 whose holders have no account."""
     posts = (
@@ -230,26 +193,3 @@ def heads_without_account() -> list[Post]:
 def heads_needing_account() -> list[Post]:
     """Return the posts of `heads_without_account`, except those that were accepted as they are."""
     return [post for post in heads_without_account() if not post.accepted]
-
-
-class ReviewQuestion(NamedTuple):
-    """Choice in the form that accepts differences: a `RoleDifference`, or a 书记 without an account."""
-
-    label: str
-    subject: Grant | Post
-    cause: str
-    why: str
-
-
-def open_questions() -> dict[str, ReviewQuestion]:
-    """Return the choices that are not accepted yet, by their keys in the form."""
-    questions = {}
-    for difference in differences():
-        label = f"{difference.account.name}，{difference.role.label}（{difference.unit.short_name}）：{difference.why}"
-        questions[difference.key] = ReviewQuestion(
-            label, difference.subject, cause=difference.cause, why=difference.why
-        )
-    for post in heads_needing_account():
-        label = f"{post.member.name}，书记（{post.unit.short_name}）：不能登录"
-        questions[f"head-{post.id}"] = ReviewQuestion(label, post, cause="no-account", why="不能登录")
-    return questions
