@@ -175,7 +175,8 @@ class Account(Model, Named, Versioned, UserMixin):  # type: ignore[misc]  # User
 
     def own_units(self, *roles: str) -> set[int]:
         """Return the ids of the units at which the account has one of these roles."""
-        return {grant.unit_id for grant in self.effective if grant.role.value in roles}
+        asked_roles = {Role(role) for role in roles}
+        return {grant.unit_id for grant in self.effective if grant.role in asked_roles}
 
     @property
     def rights(self) -> tuple[Any, ...]:

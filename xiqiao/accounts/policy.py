@@ -58,7 +58,7 @@ def may_issue_slip(person: Person, account: Account) -> Verdict:
     """制发激活条（重置密码）：系统管理员；支部文书只为本支部的党员制发。不能给自己制发。"""
     if person.id == account.id:
         return No("不能给自己制发激活条，请找系统管理员。")
-    if account.disabled_at is not None:
+    if not account.is_active:
         return No("账号已停用，请先恢复。")
     if person.holds("system_admin"):
         return True

@@ -24,6 +24,8 @@ class Role(Labelled):
     AUDIT_ADMIN = "audit_admin", "审计管理员"
 
 
+# Groups of stored values, as rules take them: `role.value in OFFICE`.
+
 #: The party-building office, which keeps the registers of the whole town.
 OFFICE = ("clerk", "manager")
 #: Roles that check the office's work, and may read all of it.
@@ -36,6 +38,9 @@ BRANCH = ("secretary", "recorder")
 HEADS = ("secretary", "village_reviewer")
 #: All roles that count at one unit and everything below it.
 LOCAL = ("secretary", "recorder", "village_reviewer")
+
+# Sets of `Role`, for comparing grants: `role in ADMINISTRATORS`.
+
 #: 三员.
 ADMINISTRATORS = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN})
 #: Roles that must always have a holder (`essential_roles`).

@@ -135,20 +135,20 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
     unit_paths = tuple(account.reach(*LOCAL))
     for round_ in db.session.scalars(rounds_with_news(account, today())).all():
         round_title = short_title(round_.title)
-        until = planned_end(round_)
+        due = planned_end(round_)
         if round_.stage is Stage.APPLYING:
             names = [place.name for place in places_to_enter(round_) if place.unit.path.startswith(unit_paths)]
             if names:
                 subject = one_or_many(names, "{}可以申报", "{} 个站点可以申报")
                 url = url_for("station.enter", round_id=round_.id)
-                yield appraisal_todo(subject, detail=_round_text(round_, names), action="去申报", url=url, due=until)
+                yield appraisal_todo(subject, detail=_round_text(round_, names), action="去申报", url=url, due=due)
         elif round_.stage is not Stage.NOTICE:
             url = url_for("round.show", round_id=round_.id)
             yield appraisal_todo("星级评好了", detail=round_title, action="看星级", url=url)
-        elif until and until >= today():
-            detail = f"{round_title}。有异议的在{short_day(until)}前提出"
+        elif due and due >= today():
+            detail = f"{round_title}。有异议的在{short_day(due)}前提出"
             url = url_for("publication.show", round_id=round_.id)
-            yield appraisal_todo("星级正在公示", detail=detail, action="去查看", url=url, due=until)
+            yield appraisal_todo("星级正在公示", detail=detail, action="去查看", url=url, due=due)
 
 
 def _star_items(account: Account) -> Iterator[TodoItem]:
