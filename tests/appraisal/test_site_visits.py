@@ -8,7 +8,14 @@ from tests.appraisal.rounds import account, judge_of, loaded, office, planned, r
 from tests.appraisal.test_teams import divided
 from xiqiao.appraisal.rounds.panel import dismiss_judge, judges_for, members_for, reinstate_judge
 from xiqiao.appraisal.rounds.queries import teams_of
-from xiqiao.appraisal.rounds.site_visits import cancel_day, days_of, own_visits, plan_visit_day, unplanned_stations
+from xiqiao.appraisal.rounds.site_visits import (
+    cancel_day,
+    days_of,
+    own_visits,
+    plan_visit_day,
+    postpone_days,
+    unplanned_stations,
+)
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.calendar.event_actions import cancel_event
 from xiqiao.calendar.models import EventState
@@ -57,6 +64,8 @@ class TestADay:
         assert not own_visits(account("judge-b").id)
         with refused("不能安排实地评分"):
             day_planned(round_, [first])
+        with refused("不能安排实地评分"):
+            postpone_days([day], 1, "暴雨", drawn_from=day.event.version, **office())
         round_.stage = Stage.SCORING
         day.event.day -= timedelta(days=1)
         assert not own_visits(account("judge-b").id)

@@ -106,6 +106,8 @@ def postpone_days(
     days: Sequence[VisitDay], by_days: int, reason: str, *, drawn_from: int | None, by: Person, at: datetime
 ) -> None:
     """Postpone these days by the same number of days. `drawn_from` is the version of the first day's event."""
+    round_ = days[0].round
+    refuse(round_.why_not("不能安排实地评分", unless=round_.stage in VISITING))
     days[0].event.check_version(drawn_from)
     delay = timedelta(days=by_days)
     for day in days:
@@ -115,7 +117,7 @@ def postpone_days(
         move_event(event, starts_at=event.starts_at + delay, ends_at=event.ends_at + delay, reason=reason, by=by, at=at)
         if event.state is EventState.DRAFT:  # drafts send no messages; judges read the reason on their pages
             event.reason = reason
-    record("tour.put_off", by=by, about=days[0].round.reference, count=len(days), days=by_days, reason=reason)
+    record("tour.put_off", by=by, about=round_.reference, count=len(days), days=by_days, reason=reason)
 
 
 def cancel_day(day: VisitDay, reason: str, *, by: Person, at: datetime) -> None:
