@@ -156,3 +156,8 @@ def test_figures_are_counted_until_today(context, monkeypatch):
     monkeypatch.setattr("xiqiao.appraisal.sheets.shared_marks.sources", lambda: {source.key: source})
     changed_figures(round_, now())
     assert days == [today()]
+
+
+def test_drawn_system_data_are_named_as_a_reason_why_the_table_is_locked(visitor, in_db):
+    in_db(scoring)
+    assert "提取了系统数据" in visitor("lin").open("/rounds/1/table")

@@ -22,14 +22,14 @@ FIGURES = re.compile(r"\d+(?:\.\d+)?|[半一二两三四五六七八九十]+(?=�
 
 
 def why_not_change_figures(round_: Round) -> str | None:
-    """Return a refusal if marks, self-scores or samples already depend on the figures of the table."""
+    """Return a refusal if marks, self-scores or samples depend on the figures. Drawn 系统数据 count as marks."""
     if refusal := why_not_reword(round_):
         return refusal
     stations = select(Station.id).where(Station.round_id == round_.id)
     uses = [exists().where(table.station_id.in_(stations)) for table in (SharedMark, SelfMark, Inapplicable)]
     uses.append(exists().where(Sample.round_id == round_.id))
     if is_marked(round_) or db.session.scalar(select(or_(*uses))):
-        return "已经有人按这份表评分，只能改错字。"
+        return "这份表已经用来评分或者提取系统数据，只能改错字。"
     return None
 
 
@@ -67,7 +67,7 @@ def correct_words(round_: Round, wording: Mapping[int, tuple[str, str]], *, draw
         title, text = wording[indicator.id]
         for field, old_text, new_text in (("title", indicator.title, title), ("text", indicator.text, text)):
             if FIGURES.findall(old_text) != FIGURES.findall(new_text):
-                raise RuleBroken("已经有人评分，这里的数字不能再改。", f"{field}_{indicator.position}")
+                raise RuleBroken("这份表已经在用，这里的数字不能再改。", f"{field}_{indicator.position}")
             if old_text != new_text:
                 changes.append(f"“{old_text}”改为“{new_text}”")
     if changes:
