@@ -11,10 +11,10 @@ from tests.once import told_once
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.rounds.beginning import Guest, begin_round
 from xiqiao.appraisal.rounds.planning import new_round
-from xiqiao.appraisal.rubrics.changes import lines_to_store
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Category, Indicator
+from xiqiao.appraisal.rubrics.versions import lines_to_store
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark

@@ -7,15 +7,16 @@ import pytest
 from flask import request
 
 from tests.appraisal.rounds import LINES, rubric_made
-from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form, with_points
+from xiqiao.appraisal.rubrics.changes import changed_lines, table_form, with_points
 from xiqiao.appraisal.rubrics.comparison import difference
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.rubrics.versions import indicator_of, table_faults, table_warnings
+from xiqiao.appraisal.rubrics.versions import indicator_of, lines_to_store, table_faults, table_warnings
 from xiqiao.config import ROOT
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
 
 SOURCES = {"test.rate": "三会一课完成率"}
@@ -121,3 +122,19 @@ def test_a_line_without_weight_gets_none_when_the_table_is_scaled():
     ).lines
     assert [line.weight for line in lines_to_store(lines, is_scaled=True)] == [40, 60, 0, None]
     assert lines_to_store(lines[2:], is_scaled=True)[0].weight == 0
+
+
+def test_scaled_weights_follow_corrected_points_and_written_weights_do_not(app):
+    def weights(lines):
+        with app.test_request_context(method="POST", data={"most_2": "20"}):
+            return [line.weight for line in changed_lines(table_form(Form, lines), lines)]
+
+    head = "一级指标,二级指标,评分标准,分值,权重\n"
+    mistyped = read_text(f"{head}甲,门牌,每处扣1分,200,\n甲,值班,每处扣1分,30,\n").lines
+    assert weights(lines_to_store(mistyped, is_scaled=True)) == [40, 60]
+    assert weights(read_text(f"{head}甲,门牌,每处扣1分,200,70\n甲,值班,每处扣1分,30,30\n").lines) == [70, 30]
+
+
+def test_two_figures_in_a_cell_of_points_are_not_joined():
+    with pytest.raises(RuleBroken):
+        read_text('一级指标,二级指标,分值\n甲,门牌,"5\n5"\n')

@@ -12,10 +12,10 @@ from xiqiao.appraisal.rounds.beginning import Guest, begin_round
 from xiqiao.appraisal.rounds.queries import appointable_accounts
 from xiqiao.appraisal.rounds.rules_form import form_values
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_context, table_form, with_points
+from xiqiao.appraisal.rubrics.changes import changed_lines, table_context, table_form, with_points
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.rubrics.versions import make_rubric
+from xiqiao.appraisal.rubrics.versions import lines_to_store, make_rubric
 from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today

@@ -14,9 +14,10 @@ from xiqiao.appraisal.rounds.table_corrections import (
     why_not_change_figures,
     why_not_reword,
 )
-from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_form
+from xiqiao.appraisal.rubrics.changes import changed_lines, table_form
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
 from xiqiao.appraisal.rubrics.models import RubricVersion
+from xiqiao.appraisal.rubrics.versions import lines_to_store
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.forms import EditForm

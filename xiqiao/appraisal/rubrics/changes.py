@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from fractions import Fraction
 from types import SimpleNamespace
 from typing import Any
 
@@ -11,11 +10,10 @@ from wtforms import BooleanField, RadioField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.appraisal.forms import checked_by
-from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind, Scale, points_from, points_text
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, points_from, points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
-from xiqiao.appraisal.rubrics.versions import weight_of
+from xiqiao.appraisal.rubrics.versions import rescaled, weight_of
 from xiqiao.appraisal.rubrics.wording import PROPOSED_STEP, PROPOSED_TIERS
 from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import Form
@@ -91,8 +89,10 @@ def _points_field(label: str) -> StringField:
 
 
 def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Return the lines updated with the values of a valid form."""
-    return [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in lines]
+    """Return the lines updated from a valid form. Weights that were scaled from the points are scaled again."""
+    new_lines = [_changed_line(form, line) if f"kind_{line.row}" in form else line for line in lines]
+    was_scaled = any(line.weight for line in lines) and rescaled(lines) == list(lines)
+    return rescaled(new_lines) if was_scaled else new_lines
 
 
 def _changed_line(form: Form, line: DraftLine) -> DraftLine:
@@ -135,24 +135,6 @@ def _with_cap(scale: Scale, cap: str) -> Scale:
     """Return the scale with the typed limit of deductions, which counts only if it is below the full points."""
     most_off = points_from(cap) if cap else None
     return replace(scale, cap=most_off if most_off and most_off < scale.most else None)
-
-
-def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[DraftLine]:
-    """Return the lines ready for storing, with their weights scaled to 100 if `is_scaled`."""
-    return [line.as_stored for line in (scaled_to_full_weight(lines) if is_scaled else lines)]
-
-
-def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Scale the weights to 100. The points that judges give stay as they are."""
-    weight = weight_of(lines)
-    if not weight or weight == FULL_WEIGHT:
-        return list(lines)
-    judged = [line for line in lines if line.kind not in ADJUSTMENT_KINDS]
-    shares = {line.row: Fraction(weight_of([line]) * FULL_WEIGHT) / Fraction(weight) for line in judged}
-    weights = {row: half_up(share) for row, share in shares.items()}
-    largest = max(judged, key=lambda line: weight_of([line]))
-    weights[largest.row] += FULL_WEIGHT - sum(weights.values())  # the rounding error
-    return [replace(line, weight=weights.get(line.row, line.weight)) for line in lines]
 
 
 def table_context(form: Form, lines: Sequence[DraftLine]) -> SimpleNamespace:

@@ -77,7 +77,7 @@ def _read_people(cell: Any) -> cells.Value:
 
 def _read_full_points(cell: Any) -> cells.Value:
     """Read 分值, keeping any sign. A range such as 0-50分 gives "50", a dash "0", and an empty cell ""."""
-    entry = re.sub(r"\s|^0分?[-~至到](?=\d)", "", plain_signs(cells.text_of(cell)))
+    entry = re.sub(r"^0分?[-~至到](?=\d)", "", plain_signs(cells.text_of(cell)))
     if entry in cells.NOTHING:
         return "0"
     sign = entry[:1] if entry[:1] in "+-" else ""

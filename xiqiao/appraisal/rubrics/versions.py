@@ -3,9 +3,12 @@
 import json
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
+from fractions import Fraction
 
+from xiqiao.appraisal.results.scoring import half_up
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import (
     ADJUSTMENT_KINDS,
@@ -104,3 +107,26 @@ def table_warnings(lines: Sequence[DraftLine]) -> Iterator[str]:
     system_weight = weight_of([line for line in lines if line.kind is IndicatorKind.AUTO])
     if system_weight > MOST_AUTO:
         yield f"系统数据占 {points_text(system_weight)} 分，超过 {points_text(MOST_AUTO)} 分。评定不应主要靠系统数据。"
+
+
+def lines_to_store(lines: Sequence[DraftLine], *, is_scaled: bool) -> list[DraftLine]:
+    """Return the lines ready for storing, with their weights scaled to 100 if `is_scaled`."""
+    return [line.as_stored for line in (scaled_to_full_weight(lines) if is_scaled else lines)]
+
+
+def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
+    """Scale the weights to 100. The points that judges give stay as they are."""
+    weight = weight_of(lines)
+    if not weight or weight == FULL_WEIGHT:
+        return list(lines)
+    judged = [line for line in lines if line.kind not in ADJUSTMENT_KINDS]
+    shares = {line.row: Fraction(weight_of([line]) * FULL_WEIGHT) / Fraction(weight) for line in judged}
+    weights = {row: half_up(share) for row, share in shares.items()}
+    largest = max(judged, key=lambda line: weight_of([line]))
+    weights[largest.row] += FULL_WEIGHT - sum(weights.values())  # the rounding error
+    return [replace(line, weight=weights.get(line.row, line.weight)) for line in lines]
+
+
+def rescaled(lines: Sequence[DraftLine]) -> list[DraftLine]:
+    """Return the lines with weights that are their points, scaled to 100."""
+    return scaled_to_full_weight([replace(line, weight=None) for line in lines])

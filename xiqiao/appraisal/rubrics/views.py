@@ -6,14 +6,14 @@ from flask_wtf.file import FileField, FileRequired
 from wtforms import RadioField, SelectField
 
 from xiqiao.appraisal.rounds.queries import rubrics_of, uses_of_rubrics
-from xiqiao.appraisal.rubrics.changes import changed_lines, lines_to_store, table_context, table_form, with_points
+from xiqiao.appraisal.rubrics.changes import changed_lines, table_context, table_form, with_points
 from xiqiao.appraisal.rubrics.columns import COLUMNS
 from xiqiao.appraisal.rubrics.comparison import difference, measures_text
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, discard_draft, finish_draft, newest_drafts, store_draft
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
 from xiqiao.appraisal.rubrics.uploads import read_upload
-from xiqiao.appraisal.rubrics.versions import table_warnings, weight_of
+from xiqiao.appraisal.rubrics.versions import lines_to_store, table_warnings, weight_of
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
