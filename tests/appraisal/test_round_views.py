@@ -21,7 +21,7 @@ from tests.appraisal.rounds import (
     submitted,
 )
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.rounds import next_steps, round_page
+from xiqiao.appraisal.rounds import next_steps, review_part, round_page
 from xiqiao.appraisal.rounds.begin_defaults import year_to_judge
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.rules import Basis, Star, Tie, TieStep
@@ -130,7 +130,7 @@ class TestPlanning:
             ({"basis": "quota", "most": "100"}, "每个星级都要写明名额"),
             ({"basis": "nonsense"}, ""),
             ({"quota_5": "-1"}, "请填 0 到 1000 之间的整数。"),
-            ({"trim_from": "3", "smallest_panel": "4"}, "并且不少于最少评委数"),
+            ({"trim_from": "3", "smallest_panel": "4"}, "并且不少于“最少评委数”"),
             ({"tie_1": "indicators", "numbers_1": ""}, "要写明比较哪几项"),
             ({"days_notice": "0"}, "请填 1 到 250 之间的整数。"),
             ({"vetoes": "字" * 101}, "第 1 行最多 100 个字。"),
@@ -261,7 +261,7 @@ class TestMovingOn:
     def test_out_of_the_notice_is_offered_once_it_has_ended(self, lin, in_db, monkeypatch):
         in_db(announced)
         assert '/rounds/1/signing"' not in lin.open("/rounds/1")
-        for module in (next_steps, round_page):
+        for module in (next_steps, review_part, round_page):
             monkeypatch.setattr(module, "today", lambda: today() + timedelta(days=30))
         page = lin.open("/rounds/1")
         assert ("公示期满" in page, '/rounds/1/signing"' in page) == (True, True)

@@ -2,7 +2,8 @@
 
 from datetime import date
 
-from xiqiao.appraisal.rounds.stages import ORDER, Stage, time_line
+from xiqiao.appraisal.rounds.schedule import time_line
+from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.calendar.working_days import Arranged, Days
 
 MONDAY = date(2026, 3, 2)

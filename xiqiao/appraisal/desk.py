@@ -185,19 +185,24 @@ def _correction_items(_account: Account) -> Iterator[TodoItem]:
 def _round_items(_account: Account) -> Iterator[TodoItem]:
     """Yield the next task of the office in each running round."""
     for work in running_rounds():
-        round_ = work.Round
+        round_ = work.round
         due = planned_end(round_)
         url = url_for("round.show", round_id=round_.id)
         item = partial(appraisal_todo, detail=short_title(round_.title), url=url, due=due)
         is_notice_open = round_.stage is Stage.NOTICE and due and due >= today()
         is_waiting_for_others = round_.stage is Stage.APPLYING or is_notice_open
-        if work.objections:
+        if work.open_objections:
             objections_url = url_for("objection.index", round_id=round_.id)
-            yield item(f"{work.objections} 件异议等答复", action="去答复", url=objections_url, due=work.first_due)
-        elif work.to_screen:
-            yield item(f"{work.to_screen} 个站点的申报等镇初审", action="去初审")
-        elif work.sheets:
-            yield item(f"{work.sheets} 张评分表没有交", action="看谁还没交")
+            yield item(
+                f"{work.open_objections} 件异议等答复",
+                action="去答复",
+                url=objections_url,
+                due=work.first_objection_due,
+            )
+        elif work.stations_to_screen:
+            yield item(f"{work.stations_to_screen} 个站点的申报等镇初审", action="去初审")
+        elif work.owed_sheets:
+            yield item(f"{work.owed_sheets} 张评分表没有交", action="看谁还没交")
         elif work.is_outdated:
             yield item("结果不是最新的，要重新计算", action="去计算")
         elif not (is_waiting_for_others or work.is_signed):

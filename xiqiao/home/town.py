@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
 
 from flask import url_for
 from sqlalchemy import extract, func, select
@@ -13,6 +12,7 @@ from sqlalchemy import extract, func, select
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import Publication, PublicationKind
 from xiqiao.appraisal.results.published import stars_in_notice
+from xiqiao.appraisal.rounds.queries import RunningRound
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import Stage
@@ -50,19 +50,19 @@ def overdue_and_soon(items: Iterable[TodoItem], day: date) -> tuple[list[TodoIte
     return overdue, due_soon
 
 
-def round_items(running: Iterable[Any], day: date) -> Iterator[TodoItem]:
+def round_items(running: Iterable[RunningRound], day: date) -> Iterator[TodoItem]:
     """Yield open objections, and running rounds whose stage should be over. The page lists the other rounds below."""
     for line in running:
-        round_ = line.Round
+        round_ = line.round
         until = planned_end(round_)
         name = short_title(round_.title)
-        if line.objections:
+        if line.open_objections:
             yield appraisal_todo(
-                f"{line.objections} 件异议待答复",
+                f"{line.open_objections} 件异议待答复",
                 detail=name,
                 action="看异议",
                 url=url_for("objection.index", round_id=round_.id),
-                due=line.first_due,
+                due=line.first_objection_due,
             )
         elif until and until < day and not line.is_signed:
             yield appraisal_todo(

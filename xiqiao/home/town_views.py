@@ -68,7 +68,7 @@ def town_page(month: Period, own_tasks: Sequence[TodoItem] = (), **context: Any)
         soon=soon,
         decided=sorted(decided, key=lambda item: item.due or date.min, reverse=True),
         rounds=[
-            (line.Round, ORDER.index(line.Round.stage), planned_end(line.Round))
+            (line.round, ORDER.index(line.round.stage), planned_end(line.round))
             for line in running
             if not line.is_signed
         ],

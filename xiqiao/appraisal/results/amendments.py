@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.results.blockers import notice_blockers
+from xiqiao.appraisal.results.blockers import Blocker, notice_blockers
 from xiqiao.appraisal.results.models import AmendedStar, Amendment
 from xiqiao.appraisal.results.publications import (
     end_of_notice,
@@ -23,7 +23,7 @@ from xiqiao.appraisal.results.published import amendments_of, notice_in, unpubli
 from xiqiao.appraisal.results.queries import required_set
 from xiqiao.appraisal.results.sign_offs import sign_first, sign_second
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.rounds.stages import Blocker, Stage
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.audit.record import record
 from xiqiao.core import clock, text

@@ -10,11 +10,27 @@ from xiqiao.appraisal.results.published import last_objection_day, notice_in, un
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.result_lines import lines_of
 from xiqiao.appraisal.results.review import decisions_of
-from xiqiao.appraisal.rounds.stages import Blocker
 from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import next_working_day
 from xiqiao.core.db import db
 from xiqiao.core.text import day, first_five
+
+
+class Blocker(str):
+    """Sentence that says why the next stage cannot begin."""
+
+    #: Key of the page that resolves the blocker; see `next_steps.REMEDIES`.
+    part: str
+
+    def __new__(cls, sentence: str, part: str) -> "Blocker":
+        blocker = super().__new__(cls, sentence)
+        blocker.part = part
+        return blocker
+
+    @property
+    def subject(self) -> str:
+        """Return the sentence up to its colon, without the details."""
+        return self.partition("：")[0].removesuffix("。")
 
 
 def notice_blockers(round_: Round) -> Iterator[Blocker]:

@@ -6,11 +6,12 @@ from datetime import date
 from sqlalchemy import exists, func, select
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
+from xiqiao.appraisal.results.blockers import Blocker
 from xiqiao.appraisal.results.sign_offs import signing_blockers, step_blockers, step_to_sign
 from xiqiao.appraisal.rounds.models import Recusal
 from xiqiao.appraisal.rounds.queries import is_undecided_recusal
 from xiqiao.appraisal.rounds.seats import understaffed_stations
-from xiqiao.appraisal.rounds.stages import Blocker, Stage
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.progress import incomplete_sheets, progress_of
 from xiqiao.core import clock
 from xiqiao.core.db import db

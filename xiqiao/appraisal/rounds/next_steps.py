@@ -6,6 +6,7 @@ from typing import NamedTuple
 from flask import url_for
 
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.results.blockers import Blocker
 from xiqiao.appraisal.results.models import ResultSet, SignOff
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.result_lines import lines_of
@@ -15,7 +16,7 @@ from xiqiao.appraisal.rounds.blockers import blockers, warnings
 from xiqiao.appraisal.rounds.judge_slips import slips_of
 from xiqiao.appraisal.rounds.queries import count_open_objections, judged_stations, own_judge, round_for
 from xiqiao.appraisal.rounds.round_acts import RoundAct, act_on
-from xiqiao.appraisal.rounds.stages import REVIEWING, Blocker, Stage
+from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.core.authority import may, person_here

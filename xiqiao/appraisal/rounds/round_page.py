@@ -6,28 +6,17 @@ from typing import Any
 from flask import Response
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.explanation import next_star_text
-from xiqiao.appraisal.results.models import ResultSet
-from xiqiao.appraisal.results.publications import notice_paper, phone_warnings
-from xiqiao.appraisal.results.queries import adjustments_of, valid_set, why_outdated
-from xiqiao.appraisal.results.result_papers import lines_by_station, signed_list
-from xiqiao.appraisal.results.review import SIGNED_LIST, latest_minute
-from xiqiao.appraisal.results.sign_off_forms import SignForm, votes_form
-from xiqiao.appraisal.results.sign_offs import form_seal, sign_offs_of, step_blockers, step_to_sign, waiting_sign_off
-from xiqiao.appraisal.results.signed_lists import has_outdated_signature
+from xiqiao.appraisal.results.sign_off_forms import SignForm
 from xiqiao.appraisal.results.station_star import public_stars
-from xiqiao.appraisal.results.ties import tied_groups
 from xiqiao.appraisal.rounds.blockers import warnings
 from xiqiao.appraisal.rounds.next_steps import next_step
+from xiqiao.appraisal.rounds.review_part import default_minute, review_values
 from xiqiao.appraisal.rounds.round_acts import rare_acts
 from xiqiao.appraisal.rounds.schedule import steps_of
-from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
 from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.self_scores import self_totals
 from xiqiao.appraisal.settings import OWED_SOON
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
-from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.station_moves import is_waiting_for_me
 from xiqiao.appraisal.stations import LONGEST_OPINION, visible_stations_in
 from xiqiao.core.authority import may
@@ -52,7 +41,7 @@ def round_page(
 ) -> Response:
     """Show the round. A view whose form was refused passes that form, so that the page shows its errors."""
     opinion = opinion or OpinionForm(formdata=None)
-    signing = signing or SignForm(data={"met_on": today(), "minute": _default_minute(round_)}, formdata=None)
+    signing = signing or SignForm(data={"met_on": today(), "minute": default_minute(round_)}, formdata=None)
     votes = votes or {}
     shows_progress = round_.switches.scores and may("read_progress", round_)
     shows_results = may("read_results", round_)
@@ -64,7 +53,7 @@ def round_page(
     if shows_progress:
         details |= _progress_values(round_)
     elif shows_results:
-        details |= _review_values(round_, signing, vote_forms=votes)
+        details |= review_values(round_, signing, vote_forms=votes)
     return page(
         "appraisal/round.html",
         max(form.status for form in (opinion, signing, *votes.values())),
@@ -109,54 +98,4 @@ def _progress_values(round_: Round) -> dict[str, Any]:
         "grid": grid_of(round_, progress),
         "until": until,
         "is_due_soon": until and until.day <= today() + OWED_SOON,
-    }
-
-
-def _default_minute(round_: Round) -> str:
-    """Return the number of the review meeting's latest minutes, if the signature leads to a 公示."""
-    is_before_notice = round_.stage is Stage.DELIBERATING and not round_.is_short
-    return latest_minute(round_) if is_before_notice else ""
-
-
-def _review_values(round_: Round, form: SignForm, vote_forms: Mapping[frozenset[int], Form]) -> dict[str, Any]:
-    """Return the template values for the list of stars and for the work of the review meeting."""
-    results = valid_set(round_)
-    if results is None:
-        return {}
-    step = step_to_sign(round_)
-    is_current = not why_outdated(results)
-    is_review = round_.stage is Stage.DELIBERATING
-    may_keep = bool(step and may("keep_review", round_))
-    minute = latest_minute(round_)
-    ties = tied_groups(round_) if may_keep and is_current else []
-    return {
-        "results": results,
-        "lines": [(line, next_star_text(line.result.derivation, round_.rules)) for line in lines_by_station(results)],
-        "may_keep": may_keep,
-        "is_review": is_review,
-        "can_sign": may_keep and is_current and (is_review or not step_blockers(round_, today())),
-        "ties": [(group, vote_forms.get(group.station_ids) or votes_form(group, minute)) for group in ties],
-        "unjudged_lines": [line for line in indicators_of(round_) if line.kind in ADJUSTMENT_KINDS]
-        if is_review
-        else [],
-        "adjustments": adjustments_of(round_.id),
-        "adjustment_minute": SIGNED_LIST,
-        "paper": signed_list(round_, results) if is_review and is_current else None,
-        **_signature_values(round_, results, form),
-    }
-
-
-def _signature_values(round_: Round, results: ResultSet, form: SignForm) -> dict[str, Any]:
-    """Return the template values for signing the list, and for checking a first signature."""
-    step = step_to_sign(round_)
-    sign_off = waiting_sign_off(round_, step) if step else None
-    has_valid_signature = round_.is_signed and not has_outdated_signature(round_, results)
-    form.seal.data = form_seal(round_)
-    form.minute.flags.required = not (round_.is_short and round_.stage is Stage.DELIBERATING)
-    return {
-        "form": form,
-        "is_signed": has_valid_signature or sign_off is not None,
-        "to_publish": notice_paper(round_, today(), step) if step and sign_off else None,
-        "sign_offs": sign_offs_of(round_.id),
-        "warnings": list(phone_warnings(step)) if step and (sign_off or not round_.is_short) else [],
     }

@@ -1,14 +1,28 @@
 """Schedule of a round: the stages that its page lists, and their planned last days."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
 from datetime import date
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.published import published_notice_end
-from xiqiao.appraisal.rounds.stages import ORDER, RoundStep, Stage, time_line
+from xiqiao.appraisal.rounds.stages import (
+    ORDER,
+    Stage,
+)
 from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import Days, Deadline, add_working_days
 from xiqiao.core import clock
+
+
+@dataclass(frozen=True)
+class RoundStep:
+    """Stage of a round with its planned last day, which is None for past and unplanned stages."""
+
+    stage: Stage
+    until: Deadline | None = None
+    is_late: bool = False
 
 
 def steps_of(round_: Round) -> list[RoundStep]:
@@ -41,3 +55,33 @@ def planned_end(round_: Round) -> date | None:
     """Return the planned last day of the present stage, if there is one."""
     step = next(step for step in _planned_steps(round_) if step.stage is round_.stage)
     return step.until.day if step.until else None
+
+
+def time_line(
+    stage: Stage,
+    *,
+    since: date,
+    lengths: Mapping[Stage, int],
+    days: Days,
+    today: date,
+    published_end: date | None = None,
+) -> Iterator[RoundStep]:
+    """Yield all stages with their planned last days, given that the current `stage` began on `since`.
+
+    The `lengths` are in working days. A `published_end` replaces the computed end of the current stage, because a
+    published date must not move when holidays change.
+    """
+    if stage is Stage.STOPPED:
+        yield RoundStep(stage)
+        return
+    position = ORDER.index(stage)
+    yield from map(RoundStep, ORDER[:position])
+    start: date | None = since
+    for planned_stage in ORDER[position:]:
+        is_current = planned_stage is stage
+        length = lengths.get(planned_stage)
+        until = add_working_days(start, length, days) if start and length else None
+        if is_current and published_end:
+            until = Deadline(published_end, is_provisional=False, reason="")
+        yield RoundStep(planned_stage, until, is_late=is_current and until is not None and until.day < today)
+        start = max(until.day, today) if until else None

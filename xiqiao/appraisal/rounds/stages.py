@@ -1,11 +1,8 @@
-"""Stages of a round, what each of them allows, and their planned days."""
+"""Stages of a round, and what each of them allows."""
 
-from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from datetime import date
 from itertools import pairwise
 
-from xiqiao.calendar.working_days import Days, Deadline, add_working_days
 from xiqiao.core.db import Labelled
 
 
@@ -79,59 +76,3 @@ FINISHED = (Stage.DECIDED, Stage.STOPPED)
 ORDER = (
     Stage.PREPARING, Stage.APPLYING, Stage.SCREENING, Stage.SCORING, Stage.DELIBERATING, Stage.NOTICE, Stage.DECIDED,
 )  # fmt: skip
-
-
-class Blocker(str):
-    """Sentence that says why the next stage cannot begin."""
-
-    #: Key of the page that resolves the blocker; see `next_steps.REMEDIES`.
-    part: str
-
-    def __new__(cls, sentence: str, part: str) -> "Blocker":
-        blocker = super().__new__(cls, sentence)
-        blocker.part = part
-        return blocker
-
-    @property
-    def subject(self) -> str:
-        """Return the sentence up to its colon, without the details."""
-        return self.partition("：")[0].removesuffix("。")
-
-
-@dataclass(frozen=True)
-class RoundStep:
-    """Stage of a round with its planned last day, which is None for past and unplanned stages."""
-
-    stage: Stage
-    until: Deadline | None = None
-    is_late: bool = False
-
-
-def time_line(
-    stage: Stage,
-    *,
-    since: date,
-    lengths: Mapping[Stage, int],
-    days: Days,
-    today: date,
-    published_end: date | None = None,
-) -> Iterator[RoundStep]:
-    """Yield all stages with their planned last days, given that the current `stage` began on `since`.
-
-    The `lengths` are in working days. A `published_end` replaces the computed end of the current stage, because a
-    published date must not move when holidays change.
-    """
-    if stage is Stage.STOPPED:
-        yield RoundStep(stage)
-        return
-    position = ORDER.index(stage)
-    yield from map(RoundStep, ORDER[:position])
-    start: date | None = since
-    for planned_stage in ORDER[position:]:
-        is_current = planned_stage is stage
-        length = lengths.get(planned_stage)
-        until = add_working_days(start, length, days) if start and length else None
-        if is_current and published_end:
-            until = Deadline(published_end, is_provisional=False, reason="")
-        yield RoundStep(planned_stage, until, is_late=is_current and until is not None and until.day < today)
-        start = max(until.day, today) if until else None
