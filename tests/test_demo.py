@@ -83,7 +83,9 @@ def test_a_round_is_told_in_each_stage(context):
     people = {account.login: account for account in db.session.scalars(select(Account))}
     make_rounds(people, start_of_day(date(today().year, 1, 3)))
     assert [add_work(now()), add_work(now())] == [True, False], "the second start finds it"
-    assert 0 < len(late_duties([unit("东一").path], today())) < 10, "as an office that began the month before"
+    late = late_duties([unit("东一").path], today())
+    assert len(late) < 10, "as an office that began the month before"
+    assert late or today().day < 20, "early in a month there is still time to enter the last one"
     rounds = {round_.stage: round_ for round_ in db.session.scalars(select(Round).where(~Round.is_short))}
     assert set(rounds) == set(ORDER)
     results = valid_set(rounds[Stage.DELIBERATING])

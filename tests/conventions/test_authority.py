@@ -81,7 +81,8 @@ def furnish(app):
         arranged()  # the team of 樵东村, with chen
         heard()  # visit 2
         plan_visit(db.session.get_one(Member, 3), "春节前慰问", today(), by=account("feng"))  # visit 3
-        submit_yearbook(unit_named("东一"), today().year, b"book", by=account("feng"), at=now())
+        for year in (today().year - 1, today().year):  # in January the page opens the former year
+            submit_yearbook(unit_named("东一"), year, b"book", by=account("feng"), at=now())
         act_begun()  # act 1, of feng on an event of 东一
         handover_sent()  # handover 1, of feng to mai
         db.session.commit()

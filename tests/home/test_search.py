@@ -12,6 +12,7 @@ from xiqiao.calendar.models import OUTREACH, Audience, EventState
 from xiqiao.core.db import db
 from xiqiao.core.search import Hit, search
 from xiqiao.core.search_conditions import parameters
+from xiqiao.core.text import brief_day
 from xiqiao.core.transactions import reading
 from xiqiao.members.queries import visible_members
 from xiqiao.members.search import matching_members
@@ -175,7 +176,7 @@ def test_a_day_finds_its_events_and_records_and_its_page(app, person):
             of_day = found(person("lin"), words)
             assert title in of_day["活动"], words
             assert title[:2] in words or heading in of_day["会议"], words
-            assert title[:2] in words or f"{word}的日程" in of_day["页面"], words
+            assert title[:2] in words or f"{brief_day(day)}的日程" in of_day["页面"], words
             assert "会议" not in found(person("jie"), words), "a record of another village"
 
 

@@ -98,7 +98,7 @@ def test_a_clerk_reports_for_a_caller_who_stays_unknown_to_others(visitor, in_db
 
 
 def test_the_clerk_of_a_branch_without_groups_reports_for_a_caller(visitor, in_db, monkeypatch):
-    monkeypatch.setattr("xiqiao.matters.begin_views.units_to_record_for", lambda _: [unit("东一")])
+    monkeypatch.setattr("xiqiao.matters.own_units.units_to_record_for", lambda _: [unit("东一")])
     visitor("feng").fill_in("/matters/new", text="井盖松了", name="佘赛花")
     assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")
 

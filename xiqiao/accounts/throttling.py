@@ -22,7 +22,7 @@ from xiqiao.accounts.settings import (
 )
 from xiqiao.audit.record import record_access
 from xiqiao.core.app import afterwards
-from xiqiao.core.clock import CLOCK_TOLERANCE
+from xiqiao.core.dates import CLOCK_TOLERANCE
 from xiqiao.core.db import db
 from xiqiao.rulebook.queries import in_force
 

@@ -27,8 +27,8 @@ from xiqiao.calendar.models import (
 )
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
 from xiqiao.calendar.viewers import Viewer
-from xiqiao.core.clock import is_ahead, local, now, start_of_day
-from xiqiao.core.dates import ONE_DAY
+from xiqiao.core.clock import local, now, start_of_day
+from xiqiao.core.dates import ONE_DAY, is_ahead
 from xiqiao.core.db import Base, db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.statements import Rows, built_once

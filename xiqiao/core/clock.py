@@ -4,8 +4,6 @@ from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
-#: Clocks are corrected by seconds all the time; a larger difference is a wrong clock.
-CLOCK_TOLERANCE = timedelta(minutes=5)
 
 
 def now() -> datetime:
@@ -47,8 +45,3 @@ def next_at_hour(at: datetime, hour: int) -> datetime:
     """Return the next moment after `at` at which it is this hour in the township."""
     moment = at_hour(local(at).date(), hour)
     return moment if moment > at else moment + timedelta(days=1)
-
-
-def is_ahead(moment: datetime, at: datetime) -> bool:
-    """Return whether a stored moment is later than `at`, which shows that the clock was wrong once."""
-    return moment - at > CLOCK_TOLERANCE

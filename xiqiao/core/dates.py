@@ -8,7 +8,7 @@ import re
 from calendar import monthrange
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from sqlalchemy import Dialect, String
 from sqlalchemy.types import TypeDecorator
@@ -222,3 +222,12 @@ def later(start: date, *, years: int = 0, months: int = 0) -> date:
 def eve(on: date) -> date:
     """Return the day before. Decisions up to that day count at a meeting on `on`."""
     return on - ONE_DAY
+
+
+#: Clocks are corrected by seconds all the time; a larger difference is a wrong clock.
+CLOCK_TOLERANCE = timedelta(minutes=5)
+
+
+def is_ahead(moment: datetime, at: datetime) -> bool:
+    """Return whether a stored moment is later than `at`, which shows that the clock was wrong once."""
+    return moment - at > CLOCK_TOLERANCE

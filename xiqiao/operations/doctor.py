@@ -20,7 +20,8 @@ from xiqiao.accounts.essential_roles import RoleUse, own_grants, use_of, vacanci
 from xiqiao.accounts.roles import ADMINISTRATORS
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault, head
-from xiqiao.core.clock import is_ahead, local, now
+from xiqiao.core.clock import local, now
+from xiqiao.core.dates import is_ahead
 from xiqiao.core.db import db
 from xiqiao.file_owners import owner_fault
 from xiqiao.files.models import File
