@@ -19,7 +19,8 @@ from xiqiao.files.uploads import MARKED, Received, inspect
 from xiqiao.meetings.attachments import add_files, remove_file
 from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import MeetingVersion
-from xiqiao.meetings.records import Record, without_criticism
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.redaction import without_criticism
 from xiqiao.meetings.snapshot import content_in, digest_of, is_unchanged
 from xiqiao.meetings.version_differences import differences
 
@@ -193,6 +194,15 @@ def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(v
     for status in (303, 409):
         wen.post(f"{record}/checking", status=status, act="undo")
     assert "已与纸质记录核对" not in feng.open(record)
+
+
+def test_removing_an_item_clears_the_check(visitor, in_db):
+    key = in_db(lambda: ready("东一", headings=["学习"]).id)
+    item_id = in_db(lambda: loaded(key).sitting.items[0].id)
+    feng = visitor("feng")
+    feng.post(f"/meetings/{key}/checking")
+    feng.post(f"/meetings/{key}/items/{item_id}/removal")
+    assert "已与纸质记录核对" not in feng.open(f"/meetings/{key}")
 
 
 def test_removing_a_file_clears_the_check_and_putting_it_back_restores_it(visitor, in_db):

@@ -4,7 +4,8 @@ from datetime import date
 
 from tests.meetings.ready import finalised
 from xiqiao.meetings.models import Confirmation, Task
-from xiqiao.meetings.records import Record, headings_in
+from xiqiao.meetings.pasted_headings import headings_in
+from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import FORMATTED, content_in
 
 
@@ -17,10 +18,11 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
         "东一党群服务站；线上：微信",
     )
     assert record.confirmation.endswith("日），系统登记")
-    record.observers = ["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长"]
+    record.observers = ["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长："]
     assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
-    for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章"):
+    for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章", "19:30的党课"):
         assert headings_in(f"一、{heading}，大家同意。") == [heading]
+    assert headings_in("一、会议时间:19:30") == []
     assert record.blocks("[粗]好[/粗]")[0].text == "好"
     assert [row.depth for row in record.blocks("　1. 甲\n　　• 乙")[0].rows] == [0, 1]
     for text, state, given, followed in (

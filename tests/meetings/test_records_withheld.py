@@ -10,7 +10,7 @@ from tests.meetings.votes import polled, voters
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.queries import sibling_records
-from xiqiao.meetings.records import without_criticism
+from xiqiao.meetings.redaction import without_criticism
 from xiqiao.meetings.snapshot import content_in, content_of
 from xiqiao.meetings.tasks import outcome_text
 from xiqiao.meetings.votes.deciding import take_vote

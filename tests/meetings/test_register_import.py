@@ -20,7 +20,7 @@ from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting, Source
-from xiqiao.meetings.register_import import RegisterImporter
+from xiqiao.meetings.register_import import RegisterImporter, expected_reader
 from xiqiao.meetings.transitions import finalise_entered
 from xiqiao.meetings.upper_platform import set_platform_tick
 
@@ -115,6 +115,19 @@ def test_a_line_that_cannot_be_says_why(take_in, changed, words):
     batch = take_in([changed.get(place, cell) for place, cell in enumerate(ASSEMBLY)])
     assert [action for _, action in outcomes(batch)] == [Action.CONFLICT]
     assert words in shown(batch)
+
+
+def test_a_kind_that_the_stored_record_lacks_is_named(take_in):
+    confirmed(take_in([*ASSEMBLY[:2], "党员大会", *ASSEMBLY[3:]]))
+    assert "缺少类别党课" in shown(take_in(ASSEMBLY))
+
+
+def test_two_figures_in_one_cell_are_not_guessed():
+    read = expected_reader("应到/实到")
+    assert read("应到人数12，实到10") == "12/10"
+    for cell in ("实到10人，应到12人", "12.5"):
+        with pytest.raises(ValueError, match="整数"):
+            read(cell)
 
 
 def test_of_a_meeting_of_several_days_the_first_counts(take_in):

@@ -19,7 +19,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
-from xiqiao.meetings.records import WITHHELD, Record, without_criticism
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.redaction import WITHHELD, without_criticism
 from xiqiao.meetings.snapshot import content_in, is_unchanged
 from xiqiao.meetings.version_differences import differences
 from xiqiao.operations.doctor import examine

@@ -41,7 +41,7 @@ from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.pasted_facts import kind_ids_in, meeting_day_in
 from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.proposals import paste_minutes
-from xiqiao.meetings.queries import units_at, units_by_ids, usual_place
+from xiqiao.meetings.queries import existing_units_at, units_even_if_ended, usual_place
 from xiqiao.meetings.reading.facts import MeetingFacts, read_facts
 from xiqiao.meetings.reading.text import Minutes
 from xiqiao.meetings.views import bp, recorded_event, units_page
@@ -132,21 +132,21 @@ def new() -> Response:
         form.fill_in_from_text(since, default_place=usual_place(units[0]) if units else "")
     else:
         if not units and "choose" not in request.args:  # the link 换单位 lists all units
-            units = list(units_at(current_user.reach(*LOCAL)))
+            units = list(existing_units_at(current_user.reach(*LOCAL)))
         if len(units) != 1 and event is None:
             all_units = units_to_plan_for(viewer_of(current_user))
             back = url_for("meeting.index"), "会议记录"
             return units_page(heading="记录哪个单位的会议", units=all_units, endpoint="meeting.new", back=back)
         form = StartForm(data=initial_values(units, event))
     offer_units(form, units or units_to_plan_for(viewer_of(current_user)), current_user)
-    offer_groups(form, units_by_ids(form.units.data or ()))
+    offer_groups(form, units_even_if_ended(form.units.data or ()))
     if form.accepts(lambda: _begin(form, event)):
         return show_new_record(form.action_result)
     return page("meetings/new.html", form.status, form=form, units=units, event=event, since=since)
 
 
 def _begin(form: StartForm, event: Event | None) -> Meeting:
-    units = holding_units(form, units_by_ids(form.units.data or ()))
+    units = holding_units(form, units_even_if_ended(form.units.data or ()))
     outline = replace(whole_outline_in(form, units), headings=[MINUTES])
     meeting = start_own_record(outline, is_another=form.is_another.data, event=event, by=current_user, at=now())
     if form.text.data:

@@ -13,6 +13,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.lists import move_row
 from xiqiao.meetings.agenda import new_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
+from xiqiao.meetings.paper_check import clear_check
 from xiqiao.meetings.policy import is_for_criticism
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.settings import WRITING_SPELL
@@ -111,3 +112,4 @@ def remove_item(meeting: Meeting, item: AgendaItem, *, by: Person | None) -> Non
         raise RuleBroken("这项议题下有任务或表决，不能删除。")
     record("meeting.item_removed", by=by, about=meeting, item=item.title)
     meeting.sitting.items.remove(item)
+    clear_check(meeting)

@@ -24,7 +24,7 @@ def clear_check(meeting: Meeting) -> None:
 
 
 def is_changed_since_check(meeting: Meeting) -> bool:
-    """Return whether text or files changed after the comparison with the paper."""
+    """Return whether text or files changed after the check. Removals leave no time, so they `clear_check`."""
     checked_at = meeting.checked_at
     if checked_at is None:
         return False

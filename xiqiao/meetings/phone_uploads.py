@@ -43,13 +43,13 @@ def find_access(code: str, *, device: str, at: datetime) -> PhoneAccess | None:
     return PhoneAccess(upload=upload, meeting=meeting, issuer=issuer)
 
 
-def _open_uploads(meeting: Meeting) -> Sequence[PhoneUpload]:
+def _unclosed_uploads(meeting: Meeting) -> Sequence[PhoneUpload]:
     uploads = select(PhoneUpload).where(PhoneUpload.meeting_id == meeting.id, PhoneUpload.closed_at.is_(None))
     return db.session.scalars(uploads).all()
 
 
 def valid_upload(meeting: Meeting, at: datetime) -> PhoneUpload | None:
-    return next((upload for upload in _open_uploads(meeting) if upload.is_valid(at)), None)
+    return next((upload for upload in _unclosed_uploads(meeting) if upload.is_valid(at)), None)
 
 
 def open_upload(meeting: Meeting, *, by: Person, at: datetime) -> PhoneUpload:
@@ -68,7 +68,7 @@ def open_upload(meeting: Meeting, *, by: Person, at: datetime) -> PhoneUpload:
 
 def close_uploads(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> None:
     """Make all codes of this record void."""
-    for upload in _open_uploads(meeting):
+    for upload in _unclosed_uploads(meeting):
         upload.closed_at = at
         upload.closed_because = reason
         record("meeting.phone_closed", by=by, about=meeting, reason=reason)

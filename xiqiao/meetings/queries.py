@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
+from flask import abort
 from sqlalchemy import ColumnElement, Select, bindparam, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.attributes import instance_state, set_committed_value
@@ -17,7 +18,16 @@ from xiqiao.core.lookups import bound_or_404, with_key
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.meetings.attendance import Attendance
-from xiqiao.meetings.models import SETTLED, AgendaItem, Meeting, MeetingState, RecordFile, Sitting, Task
+from xiqiao.meetings.models import (
+    SETTLED,
+    AgendaItem,
+    Meeting,
+    MeetingState,
+    MeetingVersion,
+    RecordFile,
+    Sitting,
+    Task,
+)
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units, ids_inside
@@ -222,12 +232,12 @@ def usual_place(unit: Unit) -> str:
     return db.session.scalar(last_record.with_only_columns(Sitting.place)) or ""
 
 
-def units_by_ids(unit_ids: Collection[int]) -> Sequence[Unit]:
+def units_even_if_ended(unit_ids: Collection[int]) -> Sequence[Unit]:
     """Return these units in the order of the tree; also ended ones, since their meetings may be entered late."""
     return db.session.scalars(select(Unit).where(Unit.id.in_(unit_ids)).order_by(Unit.path)).all()
 
 
-def units_at(paths: Collection[str]) -> Sequence[Unit]:
+def existing_units_at(paths: Collection[str]) -> Sequence[Unit]:
     return db.session.scalars(all_units().where(Unit.path.in_(paths))).all()
 
 
@@ -237,8 +247,12 @@ def visible_with_relations(person: Person, meeting_ids: Collection[int]) -> list
     return list(db.session.scalars(records).unique())[::-1]
 
 
-def own_units(person: Person) -> Sequence[Unit]:
+def units_of_roles(person: Person) -> Sequence[Unit]:
     """Return the units at which a person holds a role. For the office and its readers this is the town."""
     is_of_town = holds_any(person, (*OFFICE, *READERS))
     is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
     return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
+
+
+def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
+    return next((version for version in meeting.versions if version.number == number), None) or abort(404)

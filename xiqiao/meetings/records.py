@@ -5,27 +5,26 @@ from datetime import date, datetime
 from itertools import chain
 from typing import NamedTuple
 
-from flask import abort
-
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.core.authority import may
-from xiqiao.core.characters import EMOJI
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block
-from xiqiao.core.text import day, shortened
-from xiqiao.meetings.formatted_text import blocks_of, plain_blocks, without_marks
-from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
+from xiqiao.core.text import day
+from xiqiao.meetings.formatted_text import blocks_of, plain_blocks
+from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.numbering import numbers_of
-from xiqiao.meetings.policy import CRITICISM_KINDS
+from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.reading.text import deadline_in
+from xiqiao.meetings.redaction import (
+    LEFT_OUT,
+    without_criticism,
+)
 from xiqiao.meetings.snapshot import (
-    DONE,
     FORMATTED,
     FULL_MEMBER,
     IN_THE_ROOM,
     KEPT_HERE,
     OUTCOMES,
-    UNDONE,
     UNEXCUSED,
     Content,
     content_in,
@@ -35,24 +34,6 @@ from xiqiao.meetings.snapshot import (
 )
 from xiqiao.meetings.votes.models import TALLIES
 from xiqiao.meetings.votes.voting import result_label
-
-WITHHELD = "（批评与自我批评的内容只给本支部和党建办查看）"
-#: Placeholder on papers that leave the branch. It is used even if their author may read the criticism.
-LEFT_OUT = "（批评与自我批评的内容不写入本件）"
-WITHHELD_FILE = "（只给本支部和党建办查看）"
-_NUMBER = "[一二三四五六七八九十]{1,3}"
-#: Heading in pasted minutes: 一、修水渠, 【议题二】修水渠.
-HEADING = re.compile(
-    rf"^[{EMOJI}\ufe0f 　]*(?:{_NUMBER}、|【?议题(?:{_NUMBER}|\d{{1,2}})[】：:、 　])[ 　]*(.+)$", re.MULTILINE
-)
-#: Punctuation outside a title in 《》.
-HEADING_END = re.compile(r"(?<!第一议题)(?:[。；;：:，]|,(?!\d))(?![^《]*》)")
-#: Headings that belong to the layout of minutes and name no 议题.
-FORMAL_HEADING = re.compile(
-    "(要办|待办)的事项?|任务(落实|安排|分工)|其他(事项)?|表决(情况|结果)?"
-    "|(会议)?(时间|地点|名称|主持人?|记录人?|议题|议程|内容|记录)"
-    "|(参加|参会|到会|出席|缺席|请假|列席)(人员|情况|人数)?"
-)
 
 
 class RecordedAbsence(NamedTuple):
@@ -194,7 +175,7 @@ class Record:
     def guests(self) -> list[tuple[str, str]]:
         """Return the name of each guest with the rest of the line (单位、职务)."""
         lines = (re.sub("^([^、，,；;（(]+)[（(](.*?)[）)]", r"\1 \2 ", line) for line in self.observers)
-        parts = (re.split(r"(?<=..)[、，,；;\s]+", line, maxsplit=1) for line in lines)  # 王 明 is one name
+        parts = (re.split(r"(?<=..)[、，,；;：:\s]+", line, maxsplit=1) for line in lines)  # keeps 王 明, not 王 小 明
         return [(name, "".join(details).strip()) for name, *details in parts]
 
     def blocks(self, text: str) -> list[Block]:
@@ -272,12 +253,6 @@ def attendance_text(expected: int | None, present: int | None) -> str:
     return "，".join(f"{label} {count} 人" for label, count in figures if count is not None)
 
 
-def headings_in(text: str) -> list[str]:
-    """Return the numbered headings of pasted minutes, without formal ones such as 会议时间."""
-    headings = (HEADING_END.split(line)[0].strip() for line in HEADING.findall(without_marks(text)))
-    return [shortened(heading, 100) for heading in headings if heading and not FORMAL_HEADING.fullmatch(heading)]
-
-
 def _subjects_in(minutes: Topic) -> list[str]:
     """Return the headings of pasted minutes, and the subjects of votes that they do not name."""
     headings = headings_in(minutes.item["text"]) if minutes.item else []
@@ -294,45 +269,6 @@ def record_of(meeting: Meeting, *, reads_criticism: bool) -> Record:
     if meeting.is_open and not content["number"]:  # the paper to sign shows the number that 定稿 will give
         content["number"] = numbers_of([meeting]).get(meeting.id)
     return Record(content if reads_criticism else without_criticism(content))
-
-
-def without_criticism(content: Content, placeholder: str = WITHHELD) -> Content:
-    """Remove criticism, and everything that may reveal it, for readers outside the branch."""
-    blanks = {"text": placeholder, "points": "", "decision": ""}
-    agenda = [_without_outcomes(item | blanks if item["is_criticism"] else item) for item in content["agenda"]]
-    hidden_item_ids: set[int | None] = {item["id"] for item in agenda if item["is_criticism"]}
-    if _is_for_criticism(content):
-        hidden_item_ids.add(None)  # votes and tasks without an item are criticism too
-    tasks = [{**task, "problem": ""} if task["item_id"] in hidden_item_ids else task for task in content["tasks"]]
-    votes = [{**vote, "dissent": ""} if vote["item_id"] in hidden_item_ids else vote for vote in content["votes"]]
-    files = content["files"]
-    if has_restricted_files(content):
-        files = [
-            {**file, "name": f"第 {number} 个附件{WITHHELD_FILE}", "words": None}
-            for number, file in enumerate(files, 1)
-        ]
-    return {**content, "agenda": agenda, "votes": votes, "tasks": tasks, "files": files}
-
-
-def has_restricted_files(content: Content) -> bool:
-    """Return whether only readers of criticism may see the files (`policy.has_criticism`)."""
-    return _is_for_criticism(content) or any(item["is_criticism"] for item in content["agenda"])
-
-
-def _is_for_criticism(content: Content) -> bool:
-    return any(kind["key"] in CRITICISM_KINDS for kind in content["kinds"])
-
-
-def _without_outcomes(item: Content) -> Content:
-    """Hide the outcomes of earlier tasks that come from criticism.
-
-    The first two layouts do not say where a task comes from, so all their outcomes are hidden.
-    """
-    followed = [
-        {**task, "state": DONE} if task.get("is_criticism", True) and task["state"] not in ("", UNDONE) else task
-        for task in item["followed"]
-    ]
-    return {**item, "followed": followed}
 
 
 def _result_text(vote: Content) -> str:
@@ -352,15 +288,6 @@ def _absence_text(line: Content) -> str:
     if line["made_up_on"]:
         text += f"；{day(date.fromisoformat(line['made_up_on']))}补课：{line['made_up_how']}"
     return text
-
-
-def readable_content(content: Content, meeting: Meeting) -> Content:
-    """Return the content, without criticism if the current person may not read it."""
-    return content if may("read_criticism", meeting) else without_criticism(content)
-
-
-def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
-    return next((version for version in meeting.versions if version.number == number), None) or abort(404)
 
 
 def read_record(meeting: Meeting) -> Record:

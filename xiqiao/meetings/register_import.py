@@ -64,7 +64,7 @@ def expected_reader(header: str) -> cells.Reader:
         return cells.lenient(read_people)
 
     def read(cell: Any) -> cells.Value:
-        match = re.fullmatch(r"\D{0,3}(\d+)\D+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
+        match = re.fullmatch(r"[^\d实]{0,5}(\d+)[^\d.]+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
         return f"{read_people(match[1])}/{read_people(match[2])}" if match else read_people(cell)
 
     return cells.lenient(read)
@@ -271,7 +271,7 @@ class _RecordRegister:
         keys = [(unit.id, on, kind.id) for kind in row_kinds]
         same_records = list(dict.fromkeys(record for key in keys for record in self.stored_records.get(key, ())))
         if same_records:
-            return self._existing_outcome(row, outline.title, same_records)
+            return self._existing_outcome(row, outline, same_records)
         if self.earlier_lines.intersection(keys):
             reason = "同一张表里前面已有这个单位同一天同类的会，没有导入。"
             return RowOutcome(Action.CONFLICT, outline.title, row, reason=reason)
@@ -301,16 +301,18 @@ class _RecordRegister:
         changes = {label: ("", str(value)) for label, value in values.items() if value not in (None, "")}
         return RowOutcome(Action.NEW, outline.title, row, changes=changes, plan=plan)
 
-    def _existing_outcome(self, row: Row, title: str, records: Sequence[Meeting]) -> RowOutcome:
+    def _existing_outcome(self, row: Row, outline: Outline, records: Sequence[Meeting]) -> RowOutcome:
         """Tick existing records as 已录上级平台 if the line comes from there; else change nothing."""
         to_tick = [record for record in records if record.source is not Source.PLATFORM and not record.on_platform_at]
         if to_tick and self.source is Source.PLATFORM:
             changes = {"勾选已录上级平台": ("", "、".join(map(record_text, to_tick)))}
             plan = {"ticked": [record.id for record in to_tick]}
-            return RowOutcome(Action.UPDATE, title, row, target_id=records[0].id, changes=changes, plan=plan)
-        return RowOutcome(
-            Action.SAME, title, row, target_id=records[0].id, reason=f"系统里已有：{record_text(records[0])}"
-        )
+            return RowOutcome(Action.UPDATE, outline.title, row, target_id=records[0].id, changes=changes, plan=plan)
+        reason = f"系统里已有：{record_text(records[0])}"
+        stored_kinds = {kind for record in records for kind in record.sitting.kinds}
+        if missing_kinds := [kind.name for kind in outline.kinds if kind not in stored_kinds]:
+            reason += f"，缺少类别{'、'.join(missing_kinds)}，请在那份记录里补上"
+        return RowOutcome(Action.SAME, outline.title, row, target_id=records[0].id, reason=reason)
 
     def _kinds(self, row: Row) -> tuple[list[Kind], list[str]]:
         """Return the kinds that a line names or that the person chose for it, and the words that remain unknown."""

@@ -19,7 +19,8 @@ from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.template_fields import office_document
 from xiqiao.meetings.documents.templates import DocumentKind, Template, templates_at
 from xiqiao.meetings.models import Meeting, MeetingVersion
-from xiqiao.meetings.records import Record, without_criticism
+from xiqiao.meetings.records import Record
+from xiqiao.meetings.redaction import without_criticism
 from xiqiao.meetings.snapshot import content_in
 
 
