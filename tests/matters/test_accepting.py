@@ -4,10 +4,11 @@ from datetime import date
 
 import pytest
 
-from tests.matters.telling import LINE, accepted, begun, done, edit, load, refusal, reported, unit
+from tests.matters.telling import LINE, accepted, begun, done, edit, load, rated, refusal, reported, unit
 from xiqiao.core.clock import today
-from xiqiao.matters.accepting import rename
-from xiqiao.matters.models import NO_LIMIT, Matter
+from xiqiao.matters.accepting import rename, send_back
+from xiqiao.matters.models import NO_LIMIT, Matter, Satisfaction
+from xiqiao.matters.steps import steps_now
 from xiqiao.matters.wording import proposed_title, text_for_others
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -72,3 +73,9 @@ def test_a_line_is_mended_and_of_a_decision_the_former_words_stay():
 def test_a_typed_title_is_never_taken_for_a_provisional_one():
     assert "日期" in refusal(accepted, reported(), title="路灯不亮，12月22日")
     assert begun(title="召开村民大会，3月5日").has_title
+
+
+def test_a_report_sent_back_in_its_second_round_is_handed_over_once():
+    matter = rated(done(accepted(reported(), unit("樵西村")), by="lin"), Satisfaction.DISSATISFIED, by="lin")
+    send_back(matter, "不归我们管", edit(matter, "lin"))
+    assert [step.name for step in steps_now(matter.steps)] == ["交办", "办理", "答复"]

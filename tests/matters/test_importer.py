@@ -100,7 +100,7 @@ def test_money_below_its_heading():
     assert read("25万元（镇财政 18 万元），已用3万元") == "250000.00\t镇财政 18 万元\t30000.00"
     assert (read("无"), money_below("资金（元）")("25")) == (None, "25.00\t\t")
     assert money_below("投资（亿元）")("1.2") == "120000000.00\t\t"
-    for cell in ("12,5", "12 5万", "12万5千", "3万-5万", "很多"):
+    for cell in ("12,5", "12 5万", "12万5千", "3万-5万", "20万元+5万元", "很多"):
         with pytest.raises(ValueError, match="读不出金额"):
             read(cell)
 
@@ -141,7 +141,9 @@ def test_periods_without_days_and_the_year_of_a_list():
     assert quarter.changed["主要内容与举措"][1] == "节点：10月 完工", "it is after the last day"
     assert parse_period("2025年第三季度", 2026, today()) == (date(2025, 7, 1), date(2025, 9, 30))
     assert parse_period("3-11月", 2026, today()) == (date(2026, 3, 1), date(2026, 11, 30))
-    assert [parse_period(text, 2026, today()) for text in ("明年年底", "2026年3月起")] == [None, None]
+    assert parse_period("11月至3月", 2026, today()) == (date(2025, 11, 1), date(2026, 3, 31))
+    for text in ("明年年底", "2026年3月起", "2026年3月至2026年2月"):
+        assert parse_period(text, 2026, today()) is None, text
     assert "请核对" in unread.changed
     assert long.changed["完成时限"][1] == f"{YEAR + 2}年12月31日"
     assert [ProjectsImporter().likely_year(date(2026, month, 1)) for month in (3, 4)] == [2025, 2026]
@@ -192,3 +194,11 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
 )
 def test_the_end_of_a_period_takes_its_year_from_the_start(text, last):
     assert parse_period(read_period(text), year=2026, today=date(2026, 5, 1))[1] == last
+
+
+def test_milestones_run_into_the_next_year_and_each_has_its_own_tick():
+    row = ["路灯", "樵东村", f"{YEAR}年11月至{YEAR + 1}年6月", "12.20 验收✓\n3.30 验收"]
+    confirmed(take_in(book([["项目名称", "责任单位", "完成时限", "里程碑"], row])))
+    milestones = project_snapshot(projects()[0], today(), today()).milestones
+    first = date(YEAR, 12, 20)
+    assert [(step.until, step.done_on) for step in milestones] == [(first, first), (date(YEAR + 1, 3, 30), None)]

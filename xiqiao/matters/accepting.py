@@ -73,7 +73,8 @@ def send_back(matter: Matter, text: str, edit: Edit) -> None:
     if any(step.entry == MatterEvent.RETURN.value for step in matter.steps):
         raise RuleBroken("这件事已经退回过一次，不能再退。职责有争议的，请党建办协调。")
     add_event(matter, MatterEvent.RETURN, text=text, edit=edit)
-    matter.steps.append(open_copy(handover, handover.position))
+    if not any(step.entry == HAND for step in steps_now(matter.steps)):  # a new round has its own 交办
+        matter.steps.append(open_copy(handover, handover.position))
     matter.holder = holder_at(handover, matter)
     store_change(matter)
     db.session.flush()

@@ -76,12 +76,16 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
         if len(parts) > 1:
             since = PartialDate.parse(year_prefix + parts[0]).first
         until = _last_day(parts[-1], since.year, today)
-        if until < since and not year_prefix:  # 2026年11月至3月 ends in the next year
+        if len(parts) == 1:
+            return min(since, until), until
+        if until < since and year_prefix:  # 11月至3月 ends in the year of the list
+            since = PartialDate.parse(f"{year - 1}年{parts[0]}").first
+        elif until < since:  # 2026年11月至3月 ends in the next year
             until = _last_day(parts[-1], since.year + 1, today)
     except ValueError:
         season = part_of_year(year_prefix + text)  # such as 第三季度 or 春节前
         return (min(date(year, 1, 1), season[0]), season[1]) if season else None
-    return min(since, until), until
+    return (since, until) if since <= until else None
 
 
 def _last_day(text: str, default_year: int, today: date) -> date:
@@ -92,17 +96,20 @@ def _last_day(text: str, default_year: int, today: date) -> date:
     return last_day
 
 
-def parse_milestones(text: str, until: date, year: int, today: date) -> tuple[list[tuple[str, str]], str]:
-    """Return the ISO day and the name of each milestone, and the unparsed text.
+def parse_milestones(text: str, *, since: date, until: date, year: int, today: date) -> list[tuple[str, str, bool]]:
+    """Return the ISO day and the name of each milestone, and whether it has a ✓.
 
-    If any line is invalid or ends after `until`, there are no milestones, and the whole text is returned as a note.
+    If any line is invalid or ends after `until`, there are no milestones.
     """
-    try:
-        milestones = [
-            parse_milestone(line.strip("✓ "), today, year) for line in re.split(r"[\n；;]", text) if line.strip()
-        ]
-    except ValueError:
-        milestones = []
-    if not milestones or max(on for on, _ in milestones) > until:
-        return [], f"节点：{text}" if text else ""
-    return [(on.isoformat(), name) for on, name in milestones], ""
+    milestones = []
+    for line in filter(str.strip, re.split(r"[\n；;]", text)):
+        try:
+            on, name = parse_milestone(line.strip("✓ "), today, year)
+            if on < since and year < until.year:  # the project runs into the next year
+                on, name = parse_milestone(line.strip("✓ "), today, year + 1)
+        except ValueError:
+            return []
+        if on > until:
+            return []
+        milestones.append((on.isoformat(), name, "✓" in line))
+    return milestones

@@ -128,11 +128,12 @@ class ProjectsImporter(ModelImporter):
             by=confirmed.by,
             at=confirmed.at,
         )
+        reached = [(date.fromisoformat(on), name) for on, name, is_reached in plan["milestones"] if is_reached]
         while (step := next_step(project.steps)) and (
-            plan["is_done"] or project.responsible is None or f" {step.name}✓" in plan.get("milestone_text", "")
+            plan["is_done"] or project.responsible is None or (step.until, step.name) in reached
         ):
             _enter_step(project, step, plan=plan, confirmed=confirmed)
-        if progress_text := plan.get("told"):
+        if progress_text := plan.get("progress_text"):
             sheet = sheet_now(project)
             edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
             report_progress(project, text=progress_text, spent=sheet.spent, problem=sheet.problem, on=today, edit=edit)
@@ -150,7 +151,7 @@ def _enter_step(project: Matter, step: Step, plan: Mapping[str, Any], confirmed:
     today = local(confirmed.at).date()
     edit = Edit(by=confirmed.by, at=confirmed.at, drawn_from=project.version)
     if step.entry == MILESTONES:
-        milestones = [(date.fromisoformat(on), name) for on, name in plan["milestones"]]
+        milestones = [(date.fromisoformat(on), name) for on, name, _ in plan["milestones"]]
         plan_project(
             project,
             project.unit,
@@ -187,7 +188,10 @@ def _download_row(snapshot: ProjectSnapshot) -> dict[str, str | None]:
 
 
 def is_on_list_of(year: int) -> ColumnElement[bool]:
-    """Return the condition for projects of that year, and for unfinished ones of former years."""
+    """Return the condition for projects of that year, and for unfinished ones of former years.
+
+    Names recur from year to year, so a project that ended before that year is imported as new each time.
+    """
     ran_that_year = or_(Matter.ended_on.is_(None), Matter.ended_on >= date(year, 1, 1))
     return or_(Matter.year == year, and_(Matter.year < year, ran_that_year))
 
@@ -234,7 +238,8 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
 
 def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today: date) -> dict[str, Any]:
     """Return the JSON values that `ProjectsImporter.enter` needs. `texts` has the row's cells by column key."""
-    milestones, unparsed_milestones = parse_milestones(texts["milestones"], until=last, year=year, today=today)
+    milestones = parse_milestones(texts["milestones"], since=first, until=last, year=year, today=today)
+    unparsed_milestones = f"节点：{texts['milestones']}" if texts["milestones"] and not milestones else ""
     is_done = is_finished(texts["progress"] or texts["result"])
     progress = [] if is_done else [texts["progress"], texts["result"]]
     planned, source, spent = (texts["planned"] or "\t\t").split("\t")
@@ -243,7 +248,6 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
         "unit": re.sub(r"\s*\n\s*", "、", texts["unit"]),  # kept as written: it may name a town department
         "is_done": is_done,
         "milestones": milestones,
-        "milestone_text": texts["milestones"],
         "planned": planned,
         "source": texts["source"] or source,
         "spent": texts["spent"].partition("\t")[0] or spent,
@@ -251,5 +255,5 @@ def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today
         "ends_on": last.isoformat(),
         "brought": texts["brought"] or f"{year}年清单",
         "measures": "\n".join(filter(None, (texts["measures"], unparsed_milestones))),
-        "told": "；".join(filter(None, progress)),
+        "progress_text": "；".join(filter(None, progress)),
     }

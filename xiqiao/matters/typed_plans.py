@@ -15,7 +15,7 @@ AMOUNT = re.compile(
     r"\s*(?P<yuan>元|块)?(?:整|正|左右)?"
 )
 #: Amount at the start of a text, unless another number follows it, as in 12,5 or 12万5千 or 3万-5万.
-FIRST_AMOUNT = re.compile(rf"(?>{AMOUNT.pattern})(?![-~至.,\s]*\d)")
+FIRST_AMOUNT = re.compile(rf"(?>{AMOUNT.pattern})(?![-+~至.,\s]*\d)")
 AMOUNT_ADVICE = "请写成 12.5万元 或 1000元。"
 LONGEST_NAME = 20
 DATE_SIGNS = "-—–−./。"
