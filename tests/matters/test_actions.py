@@ -25,7 +25,7 @@ from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day
 from xiqiao.matters.accepting import accept, hand_over, rename, send_back
-from xiqiao.matters.actions import add_note, extend, finish_step, skip_step
+from xiqiao.matters.actions import finish_step
 from xiqiao.matters.acts import ACTS
 from xiqiao.matters.closing import drop, object_to_dropping, rate, reopen
 from xiqiao.matters.joining import join, separate
@@ -35,6 +35,7 @@ from xiqiao.matters.project_changes import propose, report_progress
 from xiqiao.matters.reports import title_of
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.matters.settings import DECISION_LINES, STEP_TABLE, TRACK_STEPS
+from xiqiao.matters.step_acts import add_note, extend, skip_step
 from xiqiao.matters.steps import is_vote, next_step, steps_now
 from xiqiao.matters.taking_back import rewrite, take_back
 from xiqiao.matters.votes import enter_votes

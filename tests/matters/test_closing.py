@@ -5,9 +5,10 @@ import pytest
 from tests.matters.telling import ago, answered, dropped, edit, load, rated, refusal, reported, unit
 from tests.matters.test_figures import objected
 from xiqiao.core.clock import now, today
-from xiqiao.matters.actions import finish_step, update_open_matters
+from xiqiao.matters.actions import finish_step
 from xiqiao.matters.closing import reopen
 from xiqiao.matters.models import MatterState, Satisfaction
+from xiqiao.matters.nightly import update_open_matters
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.steps import steps_now
 

@@ -13,12 +13,12 @@ from tests.once import told_once
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.text import day
-from xiqiao.matters.actions import skip_step
 from xiqiao.matters.closing import add_round
 from xiqiao.matters.figures import complete_decisions
 from xiqiao.matters.models import MatterState, Track
 from xiqiao.matters.notices import end_notice, notice_text, post_notice
 from xiqiao.matters.queries import read_whole
+from xiqiao.matters.step_acts import skip_step
 from xiqiao.matters.step_forms import NoticeForm
 from xiqiao.matters.steps import next_step
 from xiqiao.matters.village_papers import form_papers, notice_paper, publisher

@@ -10,10 +10,10 @@ from sqlalchemy import func, select, update
 from tests.matters.telling import accepted, account, ago, begun, done, edit, enter, load, reported
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.matters.actions import add_note
 from xiqiao.matters.models import Matter, MatterOrigin, Report
 from xiqiao.matters.settings import PUBLIC_FORM
 from xiqiao.matters.stations import station_code
+from xiqiao.matters.step_acts import add_note
 from xiqiao.resources.models import Place
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.models import RuleRow

@@ -6,10 +6,10 @@ from sqlalchemy import delete, update
 from tests.matters.telling import LINE, accepted, answered, edit, load, reported
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.actions import add_note
 from xiqiao.matters.closing import rate
 from xiqiao.matters.models import Matter, Satisfaction
 from xiqiao.matters.search_index import index_rows, matter_differences
+from xiqiao.matters.step_acts import add_note
 from xiqiao.matters.taking_back import take_back
 from xiqiao.meetings.search_index import SearchRow
 

@@ -9,9 +9,11 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
 from xiqiao.matters.accepting import hand_over, send_back
-from xiqiao.matters.actions import extend, finish_step, update_open_matters
+from xiqiao.matters.actions import finish_step
 from xiqiao.matters.models import Track
+from xiqiao.matters.nightly import update_open_matters
 from xiqiao.matters.notices import post_notice
+from xiqiao.matters.step_acts import extend
 from xiqiao.matters.steps import next_step, steps_now
 from xiqiao.matters.votes import begin_record
 from xiqiao.meetings.votes.voting import Figures

@@ -23,12 +23,13 @@ from tests.once import told_once
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.core.clock import now, today
 from xiqiao.core.text import day
-from xiqiao.matters.actions import Edit, add_note, finish_step, skip_step
+from xiqiao.matters.actions import Edit, finish_step
 from xiqiao.matters.closing import rate, reopen
 from xiqiao.matters.joining import join
 from xiqiao.matters.models import MatterState, Satisfaction, Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.queries import read_whole
+from xiqiao.matters.step_acts import add_note, skip_step
 from xiqiao.matters.step_days import first_day, proposed_day
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.steps import next_step

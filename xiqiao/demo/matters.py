@@ -14,12 +14,13 @@ from xiqiao.demo.material import rows_of
 from xiqiao.demo.meetings import AFTERNOON, EVENING, LAST_ITEM, RecordMaker
 from xiqiao.demo.township import enrol, progress
 from xiqiao.matters.accepting import accept
-from xiqiao.matters.actions import Edit, add_note, begin_matter, finish_step
+from xiqiao.matters.actions import Edit, begin_matter, finish_step
 from xiqiao.matters.closing import rate
 from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction, Step, Track
 from xiqiao.matters.notices import end_notice, post_notice
 from xiqiao.matters.project_changes import plan_project, propose, report_progress
 from xiqiao.matters.reports import report_matter
+from xiqiao.matters.step_acts import add_note
 from xiqiao.matters.steps import decision_list, next_step
 from xiqiao.matters.votes import enter_votes, recorded_votes, take_over_vote
 from xiqiao.meetings.models import Task

@@ -1,4 +1,4 @@
-"""Begin a matter, do its steps, and extend its deadline.
+"""Begin a matter, and do its steps.
 
 After each change of the steps, `update_state` stores the next step's name, unit and deadline on the matter. Other
 events, such as notes, are stored as finished steps, so that one list has the whole history.
@@ -11,7 +11,6 @@ from datetime import date, datetime
 from typing import Any, TypedDict, Unpack
 
 from sqlalchemy import func, select
-from sqlalchemy.orm import selectinload
 
 from xiqiao.audit.record import record
 from xiqiao.calendar.holidays import known_days
@@ -20,13 +19,12 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import day
-from xiqiao.matters.deadlines import answer_due_on, counted_day, days_given, deadline_of, next_deadline_start
-from xiqiao.matters.holders import successor_of, village_of, working_unit_name
+from xiqiao.matters.deadlines import answer_due_on, counted_day, deadline_of, next_deadline_start
+from xiqiao.matters.holders import return_direct_to_town, successor_of, unit_for, working_unit_name
 from xiqiao.matters.models import (
     NO_LIMIT,
     NOTHING,
     NOTICE,
-    RATING,
     Level,
     Matter,
     MatterOrigin,
@@ -36,7 +34,6 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.queries import ROW
 from xiqiao.matters.search_index import index_matter
 from xiqiao.matters.settings import NOTICE_DAYS
 from xiqiao.matters.step_days import refuse_day, refuse_turn
@@ -50,8 +47,7 @@ from xiqiao.matters.steps import (
     steps_now,
     steps_of,
 )
-from xiqiao.organisation.models import Unit, first_level_of
-from xiqiao.organisation.queries import town
+from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.queries import in_force
 
 
@@ -171,48 +167,6 @@ def update_state(matter: Matter, since: date, at: datetime) -> None:
     matter.holder = unit_for(matter, step.level)
 
 
-def return_direct_to_town(matter: Matter, future_unit: Unit | None = None) -> None:
-    """Give a direct report back to the town if a merger has put its holder in the village that may not see it.
-
-    Pass `future_unit` while the matter's unit is being merged and its successor is not stored yet.
-    """
-    village = first_level_of((future_unit or successor_of(matter.unit)).path)
-    if matter.is_direct and village and first_level_of(matter.holder.path) == village:
-        matter.holder = town() or matter.holder
-
-
-def unit_for(matter: Matter, level: Level) -> Unit:
-    """Return the unit that does the steps of this level.
-
-    A direct report stays with the town until the town hands it over. If a report was handed to another village, that
-    village also calls the reporter.
-    """
-    if level is Level.HOLDER:
-        return matter.responsible or matter.holder
-    if matter.is_direct or level is Level.TOWN:
-        return town() or matter.unit
-    if level is Level.UNIT:
-        return matter.unit
-    return village_of(matter.holder if first_level_of(matter.holder.path) else matter.unit)
-
-
-def update_open_matters(at: datetime) -> None:
-    """Do the nightly update of open matters.
-
-    It applies newly announced holidays to deadlines, closes reports that nobody has rated in time, and returns direct
-    reports to the town where necessary.
-    """
-    query = select(Matter).where(Matter.state == MatterState.OPEN, Matter.due_on != NO_LIMIT)
-    for matter in db.session.scalars(query.options(*ROW, selectinload(Matter.steps))).all():
-        return_direct_to_town(matter)
-        step = next_step(matter.steps)
-        if step is not None and step.entry == RATING and matter.due_on < local(at).date():
-            edit = Edit(by=None, at=at, drawn_from=matter.version)
-            finish_step(matter, step, text="期满没有评价", is_skipped=True, edit=edit)
-        else:
-            update_deadline(matter)
-
-
 def store_change(matter: Matter) -> None:
     """Increment the version of a changed matter, and update the search index."""
     matter.bump()
@@ -328,47 +282,11 @@ def add_event(
     return step
 
 
-def add_note(matter: Matter, text: str, edit: Edit) -> None:
-    """Add a note to an open matter. A dropped matter takes notes too, to record the call to its reporter."""
-    if matter.state is not MatterState.DROPPED:
-        refuse_closed(matter)
-    add_event(matter, MatterEvent.NOTE, text=text, edit=edit)
-    index_matter(matter)
-    record("matter.noted", by=edit.by, about=matter)
-
-
-def skip_step(matter: Matter, text: str, edit: Edit) -> None:
-    """Skip the next step with a reason, unless it is mandatory. Raises Outdated, RuleBroken."""
-    refuse_stale_edit(matter, edit)
-    step = steps_now(matter.steps)[-1]
-    if step.skipping is Skipping.NO:
-        raise RuleBroken(f"“{step.name}”是必经的步骤，不能跳过。")
-    finish_step(matter, step, text=text, is_skipped=True, edit=edit)
-
-
 def open_copy(step: Step, position: int) -> Step:
     """Return a copy of the step without its result."""
     return Step(
         position=position, name=step.name, level=step.level, entry=step.entry, skipping=step.skipping, days=step.days
     )
-
-
-def extend(matter: Matter, days: int, text: str, edit: Edit) -> None:
-    """Extend a running deadline (延期): once per step, by at most its original length. Raises Outdated, RuleBroken."""
-    refuse_stale_edit(matter, edit)
-    step = steps_now(matter.steps)[-1]
-    longest = days_given(matter.steps)
-    if not local(edit.at).date() <= matter.due_on < NO_LIMIT:
-        raise RuleBroken("只能在期限以前延期；已经过了的，请尽快办理，并说明情况。")
-    if step.more_days or step.until is not None:
-        raise RuleBroken("这一步已经延过期，或日期是事先定好的，不能再延。")
-    if not 0 < days <= longest:
-        raise RuleBroken(f"最多延 {longest} 个工作日，和原来的期限一样长。", "days")
-    step.more_days = days
-    update_deadline(matter)
-    add_event(matter, MatterEvent.EXTENSION, text=text, edit=edit, sentence=f"延到{day(matter.due_on)}")
-    store_change(matter)
-    record("matter.extended", by=edit.by, about=matter, until=day(matter.due_on), reason=text)
 
 
 def update_deadline(matter: Matter) -> None:

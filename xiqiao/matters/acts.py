@@ -9,7 +9,7 @@ from flask_login import current_user
 from xiqiao.accounts.roles import OFFICE
 from xiqiao.core.authority import holds_any, may
 from xiqiao.core.clock import today
-from xiqiao.matters import act_forms, actions, closing, joining, taking_back
+from xiqiao.matters import act_forms, closing, joining, step_acts, taking_back
 from xiqiao.matters import project_changes as changes
 from xiqiao.matters.accepting import is_handover, rename, send_back
 from xiqiao.matters.models import ANSWER, NO_LIMIT, Matter, MatterState, Skipping, Track
@@ -101,7 +101,7 @@ ACTS = {
         label="登记进展",
         intro="记一笔办到哪里了，步骤和期限不变。",
         form=act_forms.MatterNoteForm,
-        do=lambda matter, form: actions.add_note(matter, text=form.text.data, edit=form.edit),
+        do=lambda matter, form: step_acts.add_note(matter, text=form.text.data, edit=form.edit),
         is_possible=lambda matter: matter.state in (MatterState.OPEN, MatterState.DROPPED) and not _is_planned(matter),
     ),
     "taking-back": MatterAct(
@@ -125,7 +125,7 @@ ACTS = {
         label="延期",
         intro="在期限以前申请，每一步只能延一次；反映人在回执上看得到新的期限。",
         form=act_forms.ExtensionForm,
-        do=lambda matter, form: actions.extend(matter, days=form.days.data, text=form.text.data, edit=form.edit),
+        do=lambda matter, form: step_acts.extend(matter, days=form.days.data, text=form.text.data, edit=form.edit),
         is_possible=_can_extend,
     ),
     "return": MatterAct(
@@ -139,7 +139,7 @@ ACTS = {
         label="跳过这一步",
         intro="写明为什么不办这一步，接着办下一步。",
         form=act_forms.MatterReasonForm,
-        do=lambda matter, form: actions.skip_step(matter, text=form.text.data, edit=form.edit),
+        do=lambda matter, form: step_acts.skip_step(matter, text=form.text.data, edit=form.edit),
         is_possible=_can_skip,
     ),
     "wording": MatterAct(

@@ -7,12 +7,9 @@ from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, once_a_transaction
-from xiqiao.matters.models import (
-    Matter,
-    Step,
-)
+from xiqiao.matters.models import Level, Matter, Step
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
-from xiqiao.organisation.queries import all_units, ids_inside
+from xiqiao.organisation.queries import all_units, ids_inside, town
 
 
 def successor_of(unit: Unit) -> Unit:
@@ -62,3 +59,28 @@ def village_of(unit: Unit) -> Unit:
 
 def villages() -> Select[Unit]:
     return all_units().where(Unit.kind.in_((UnitKind.VILLAGE, UnitKind.COMMUNITY)))
+
+
+def return_direct_to_town(matter: Matter, future_unit: Unit | None = None) -> None:
+    """Give a direct report back to the town if a merger has put its holder in the village that may not see it.
+
+    Pass `future_unit` while the matter's unit is being merged and its successor is not stored yet.
+    """
+    village = first_level_of((future_unit or successor_of(matter.unit)).path)
+    if matter.is_direct and village and first_level_of(matter.holder.path) == village:
+        matter.holder = town() or matter.holder
+
+
+def unit_for(matter: Matter, level: Level) -> Unit:
+    """Return the unit that does the steps of this level.
+
+    A direct report stays with the town until the town hands it over. If a report was handed to another village, that
+    village also calls the reporter.
+    """
+    if level is Level.HOLDER:
+        return matter.responsible or matter.holder
+    if matter.is_direct or level is Level.TOWN:
+        return town() or matter.unit
+    if level is Level.UNIT:
+        return matter.unit
+    return village_of(matter.holder if first_level_of(matter.holder.path) else matter.unit)

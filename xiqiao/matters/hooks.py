@@ -8,7 +8,7 @@ from sqlalchemy import func, or_, select, update
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
-from xiqiao.matters.actions import return_direct_to_town
+from xiqiao.matters.holders import return_direct_to_town
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.matters.queries import ROW, visible_matters
 from xiqiao.matters.tasks import linkable_matters
