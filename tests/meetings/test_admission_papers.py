@@ -14,7 +14,7 @@ from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.models import Method, Vote
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, early_text, subject_on
-from xiqiao.members.fact_queries import end_of_probation
+from xiqiao.members.probation import end_of_probation
 
 
 def decided(key, name, *, against=0, introducers=""):

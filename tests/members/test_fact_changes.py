@@ -12,12 +12,13 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.affiliations import assign_group, edit_member, transfer_member
 from xiqiao.members.fact_changes import copy_of, correct_fact, new_fact, withdraw_fact
-from xiqiao.members.fact_queries import date_warnings, facts_of
+from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope
 from xiqiao.members.models import PostKind, Standing
 from xiqiao.members.post_queries import posts_of
 from xiqiao.members.posts import take_post
+from xiqiao.members.probation import date_warnings
 from xiqiao.members.roll_queries import roll
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit, UnitKind

@@ -14,10 +14,9 @@ from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.core.text import day as words_of
 from xiqiao.members import transfer_views
-from xiqiao.members.fact_changes import refuse_odd_probation
-from xiqiao.members.fact_queries import usual_confirmation
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.members.models import Fact, Member, Standing
+from xiqiao.members.probation import refuse_odd_probation, usual_confirmation
 
 OF_HEBO = f"/members/{HEBO}"
 TRANSFER = f"/members/{SHUGEN}/transfer"

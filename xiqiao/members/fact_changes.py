@@ -11,12 +11,11 @@ from typing import Any
 from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.clock import local
-from xiqiao.core.dates import eve, later
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day, shortened
 from xiqiao.members.derived_columns import update_derived_columns
-from xiqiao.members.fact_queries import end_of_probation, facts_of, is_recently_confirmed, parents_of
+from xiqiao.members.fact_queries import facts_of, parents_of
 from xiqiao.members.facts import (
     FactKind,
     contradictions,
@@ -27,7 +26,7 @@ from xiqiao.members.facts import (
     why_worse,
 )
 from xiqiao.members.models import Fact, Member
-from xiqiao.members.party_age import probation_ends
+from xiqiao.members.probation import is_recently_confirmed
 from xiqiao.organisation.models import Unit, UnitKind
 
 #: For each kind of fact that has a unit: the test of that unit, and the sentence if the test fails.
@@ -184,28 +183,6 @@ def add_fact(member: Member, fact: Fact, *, by: Person | None, at: datetime) -> 
         basis=fact.basis or "—",
     )
     return fact
-
-
-def refuse_odd_probation(member: Member, fact: Fact, corrected: Fact | None = None) -> None:
-    """Refuse an early 转正, and 延长预备期 by less than half a year, more than a year, or a second time.
-
-    Old personal files do contain such dates, so the form lets the user override this check
-    (党章第七条、发展党员工作细则; 待办公室核对). `corrected` is the fact that `fact` replaces.
-    """
-    doubt = ""
-    probation_end = end_of_probation(member)
-    if fact.kind is FactKind.CONFIRMED and probation_end and fact.since < probation_end.replace(day=1):
-        doubt = f"{member.name}的预备期到{day(probation_end)}才满。"
-    elif fact.kind is FactKind.PROBATION_EXTENDED and fact.until:
-        first_end = probation_ends(member.joined, extended_until=None) or fact.since
-        earliest = eve(later(first_end, months=6))
-        latest = later(first_end, years=1)
-        if any(extension is not corrected for extension in valid_facts(facts_of(member.id), fact.kind)):
-            doubt = "预备期已经延长过，只能延长一次。"
-        elif not earliest <= fact.until <= latest:
-            doubt = f"预备期只能延长半年到一年，到{day(earliest)}至{day(latest)}之间。"
-    if doubt:
-        raise RuleBroken(f"{doubt}请核对日期；档案上确实是这样的，请勾选后再保存。", "is_sure")
 
 
 def refuse_fact(fact: Fact, today: date) -> None:

@@ -13,10 +13,11 @@ from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, split_keys
 from xiqiao.members.derived_columns import update_derived_columns
 from xiqiao.members.fact_changes import copy_of
-from xiqiao.members.fact_queries import facts_by_member, is_recently_confirmed
+from xiqiao.members.fact_queries import facts_by_member
 from xiqiao.members.facts import FactKind, contradictions, why_worse
 from xiqiao.members.import_people import parse_date
 from xiqiao.members.models import Fact, Member, Sex
+from xiqiao.members.probation import is_recently_confirmed
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.units import create_unit
 

@@ -9,9 +9,10 @@ from xiqiao.accounts.roles import LOCAL, OFFICE
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.members.dated_conditions import has_fact, is_in_party, is_years_ago
-from xiqiao.members.fact_queries import end_of_probation, facts_by_member
+from xiqiao.members.fact_queries import facts_by_member
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PRESENT, Member, Standing
+from xiqiao.members.probation import end_of_probation
 from xiqiao.members.queries import is_at, name_order, visible_members
 from xiqiao.members.search import matching_members
 from xiqiao.members.settings import MEDAL_YEARS, PROBATION_NOTICE

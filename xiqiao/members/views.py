@@ -24,13 +24,14 @@ from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.core.phones import has_id_number
 from xiqiao.members.affiliations import edit_member, enrol_member
-from xiqiao.members.fact_queries import date_warnings, facts_of, needs_confirmation_date, standing_text
+from xiqiao.members.fact_queries import facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.lists import filtered_members
 from xiqiao.members.models import Member, Standing
 from xiqiao.members.party_age import party_age_text
 from xiqiao.members.post_queries import posts_of
 from xiqiao.members.post_views import DecisionQuery, NameSearch
+from xiqiao.members.probation import date_warnings, needs_confirmation_date
 from xiqiao.members.queries import groups_of, visible_members
 from xiqiao.members.rolls import punishment_text
 from xiqiao.organisation.models import Unit

@@ -19,8 +19,8 @@ from xiqiao.meetings.rolls import invited_circle
 from xiqiao.meetings.votes import notation
 from xiqiao.meetings.votes.notation import Body, VotingRule, parse_rule
 from xiqiao.meetings.votes.settings import CLOSE_SHARE, DECISIONS
-from xiqiao.members.fact_queries import end_of_probation
 from xiqiao.members.models import Member
+from xiqiao.members.probation import end_of_probation
 from xiqiao.organisation.models import UnitKind
 from xiqiao.rulebook.queries import in_force, setting_in_force
 
