@@ -313,3 +313,11 @@ def test_who_left_the_town_by_mistake_is_not_taken_off_the_register():
     transfer(member, None, 5, "顺德")
     take_back(member, K.AFFILIATION)
     assert is_expected("西一", member)
+
+
+def test_a_branch_does_not_correct_the_start_of_a_stay_at_another_branch(person):
+    member = enrol("莫转来")
+    transfer(member, "东一", 5)
+    former_stay = standing(member, K.AFFILIATION)[0]
+    correction = copy_of(former_stay, since=ago(99), until=former_stay.until, by=None, at=now())
+    refused("请党建办办理", correct_fact, member, former_stay, correction, "登记错了", by=person("feng"), at=now())

@@ -81,6 +81,7 @@ def test_a_date_is_corrected_to_a_month_which_the_form_then_shows(visitor, store
 def test_only_the_office_rewrites_where_somebody_belonged(visitor, stored):
     path = f"{OF_HEBO}/facts/{fact_id(stored, 'affiliation')}/correct"
     visitor("feng").fill_in(path, unit_id=str(OTHER), reason="x", status=422)
+    assert "请党建办办理" in visitor("feng").fill_in(path, until="2025-12-30", reason="x", status=422)
     assert member(stored, HEBO).branch_id == BRANCH
     visitor("lin").fill_in(path, unit_id=str(OTHER), reason="登记时选错了支部")
     assert member(stored, HEBO).branch_id == OTHER

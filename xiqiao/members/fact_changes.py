@@ -11,6 +11,7 @@ from typing import Any
 from xiqiao.audit.record import actor_name, record
 from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.clock import local
+from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day, shortened
@@ -211,14 +212,21 @@ def refuse_unless_office(by: Person | None, field: str | None = None) -> None:
 
 def correct_fact(member: Member, fact: Fact, correction: Fact, reason: str, *, by: Person, at: datetime) -> Fact:
     """Replace a fact by its correction. The correction inherits the texts that no form edits."""
-    if fact.kind is FactKind.AFFILIATION and correction.unit_id != fact.unit_id:
-        refuse_unless_office(by, "unit_id")
+    if fact.kind is FactKind.AFFILIATION and _needs_office(member, fact, correction, year=local(at).year):
+        refuse_unless_office(by)
     correction.consent = fact.consent
     correction.approval = fact.approval
     correction.left_basis = fact.left_basis if correction.until else ""
     refuse_fact(correction, local(at).date())
     _replace(member, fact, correction=correction, reason=reason, by=by, at=at)
     return correction
+
+
+def _needs_office(member: Member, fact: Fact, correction: Fact, *, year: int) -> bool:
+    """Return whether a correction changes the branch, the start at a former branch, or a departure before `year`."""
+    if correction.unit_id != fact.unit_id or (fact.unit_id != member.branch_id and correction.since != fact.since):
+        return True
+    return correction.until != fact.until and (correction.until or date.max) < eve(date(year, 1, 1))
 
 
 def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: datetime) -> None:
