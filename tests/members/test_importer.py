@@ -12,6 +12,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm, roll_back, traces_of
 from xiqiao.imports.columns import also
+from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.facts import FactKind
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS
@@ -36,6 +37,8 @@ ROSTER = """所在支部,姓名,性别,出生年月,入党日期,转正日期,�
 东一,莫兄弟（大）,女,,,,13900000008,, | '手机': ['无'
 东一,莫同名,女,1980-01,,,,, | 有几个同名的人
 东一,莫当年,女,1980-01,2005-7-1,2005,,, | 转正日期怎么算
+东一,莫来年,女,1980-01,2005-7-1,2099,,, | '类别': ['', '预备党员']
+东一,罗耀祥,男,,2099-1-1,,,, | 在今天以后
 东一,莫颠倒,女,1980-01,2005-7-1,2004-7-1,,, | 早于入党日期"""
 GROUPS = """所在支部,姓名,党小组,出生年月,人员类别
 东一,何炳坤,第一小组,1948-03, | '党小组': ['第二小组', '第一小组']
@@ -58,6 +61,7 @@ POSTS = """单位,党小组,姓名,职务,任职日期,依据
 东二,,苏雪梅,委员,2026-5-31 | 苏雪梅在这段时间任委员
 东二,,谭永福,副书记,2100-1-1 | 在今天以后
 东一,,区文杰,副书记,2026-12-1 | 组织关系不在这个支部
+东一,第一小组,区文杰,组长,2026-12-1 | 组织关系不在这个支部
 东一,,麦小苗,副书记,{today} | 预备党员没有
 第一小组,,温家兴,书记,2026-12-1 | 没有“书记”这个职务"""
 
@@ -75,7 +79,10 @@ def previewed(table, kind):
 def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     for name in ("莫同名（大）", "莫同名（小）", "莫兄弟（大）", "莫兄弟（小）"):
         enrol(name, short="东一", birth="1980-01")
-    previewed(ROSTER, "members")
+    rows = staged_rows(previewed(ROSTER, "members"))
+    absent_ids = {row.target_id for row in rows if row.action is Action.ABSENT}
+    assert member("冯月好").id in absent_ids
+    assert absent_ids.isdisjoint(member(name).id for name in ("罗耀祥", "莫同名（大）"))
 
 
 def test_the_question_about_a_likely_member_names_unknown_dates_in_words(context):

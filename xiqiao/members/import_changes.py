@@ -145,8 +145,9 @@ def _estimated_confirmation(row: Row, joined: PartialDate | None, on: date) -> P
     """
     if row.values.get("standing") == "probationary" or (joined and not period_of(joined).has_probation):
         return None
-    if (year := year_alone(row.values.get("confirmed"))) and year <= on.year:
-        return PartialDate(year, joined.month if joined and year <= joined.year + 1 else 1)
+    if year := year_alone(row.values.get("confirmed")):
+        month = PartialDate(year, joined.month if joined and year <= joined.year + 1 else 1)
+        return month if month.first <= on else None
     earliest_joined = latest_joined = joined
     if joined is None and (year := year_alone(row.values.get("joined"))):
         earliest_joined = PartialDate(year, 1)

@@ -83,18 +83,25 @@ class Roster(NameRegister[KnownMember]):
                 return conflict(row, "没有写是哪个支部，请补上。")
             return conflict(row, match.why_not("支部"), match.asks)
         self.branch_ids.add(branch.id)
-        if date_of(row, "birth") is None and _place_and_name(row) in self.names_with_birth:
-            return conflict(row, "名册里这个支部还有同名的人，分不清是谁，请补上出生年月。")
-        for key, label in DATES.items():
-            value = date_of(row, key)
-            if value is not None and value.first > self.today:
-                return conflict(row, f"{label}在今天以后，请核对。")
-        if _name_and_birth(row) in self.earlier_names:
-            return conflict(row, "名册里这个人出现了两次，只看前面的一行。是两个人的，请补上出生年月。")
+        if reason := self._why_refused(row):
+            self.mentioned_ids.update(member.id for member in self.namesakes(row) if member.branch_id == branch.id)
+            return conflict(row, reason)
         self.earlier_names.add(_name_and_birth(row))
         group, asks = self._group(row, branch)
         outcome = self._match(row, branch, group)
         return replace(outcome, asks=asks) if asks else outcome
+
+    def _why_refused(self, row: Row) -> str:
+        """Return why a row is refused whoever it means; "" if it can be matched."""
+        if date_of(row, "birth") is None and _place_and_name(row) in self.names_with_birth:
+            return "名册里这个支部还有同名的人，分不清是谁，请补上出生年月。"
+        for key, label in DATES.items():
+            value = date_of(row, key)
+            if value is not None and value.first > self.today:
+                return f"{label}在今天以后，请核对。"
+        if _name_and_birth(row) in self.earlier_names:
+            return "名册里这个人出现了两次，只看前面的一行。是两个人的，请补上出生年月。"
+        return ""
 
     def _group(self, row: Row, branch: Unit) -> tuple[Unit | None, dict[str, list[str]]]:
         """Return the group of a row, and the question whether to found it if it is unknown."""
@@ -159,8 +166,9 @@ class Roster(NameRegister[KnownMember]):
         name = str(row.values["name"])
         in_branch = [member for member in namesakes if member.branch_id == branch.id and member.standing in PRESENT]
         in_branch = [member for member in in_branch if unspaced(member.name) == unspaced(name)] or in_branch
-        has_exact_match = date_of(row, "birth") is not None and any(member.birth for member in namesakes)
-        if len(in_branch) > 1 or (in_branch and in_branch[0].birth is None and has_exact_match):
+        has_namesake_by_birth = date_of(row, "birth") is not None and any(member.birth for member in namesakes)
+        if len(in_branch) > 1 or (in_branch and in_branch[0].birth is None and has_namesake_by_birth):
+            self.mentioned_ids.update(member.id for member in in_branch)
             return conflict(row, "系统里有几个同名的人，分不清是哪一个，请核对出生年月。")
         if in_branch:
             return self._match_once(row, branch, group, member=in_branch[0])

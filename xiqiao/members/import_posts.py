@@ -119,11 +119,12 @@ class PostRegister(PeopleRegister):
         if predecessor and (len(conflicting) > 1 or not _can_replace(predecessor, since)):
             return conflict(row, f"{predecessor.member.name}在这段时间任{kind.label}，请先登记免职，或核对任职日期。")
         title = f"{unit.short_name}{kind.label}"
+        branch = unit
         if is_group(unit):  # 东一第一党小组组长
             branch = self.units.by_id[unit.parent_id or 0]
             title = f"{branch.short_name}{unit.short_name}{kind.label.removeprefix('党小组')}"
         changes = {"职务": ("", title), "任职日期": ("", day(since))}
-        if unit.is_branch and not is_member_of(member, unit):
+        if branch.is_branch and not is_member_of(member, branch):
             changes[DOUBT] = ("", "组织关系不在这个支部，请核对。")
         if predecessor:
             posts.remove(predecessor)
