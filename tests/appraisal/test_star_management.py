@@ -10,6 +10,7 @@ from tests.appraisal.rounds import account, add_past_star, loaded, loaded_statio
 from tests.appraisal.short import hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal import star_views as star_management
 from xiqiao.appraisal.models import ChangeKind, Station
+from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.signed_lists import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
 from xiqiao.appraisal.star_changes import change_star, confirm_change, present_record
@@ -48,6 +49,17 @@ def signs(station, day):
 
 
 class TestAStar:
+    def test_follows_its_signed_list_also_after_a_check(self, context):
+        short_round()
+        hand_in()
+        round_ = loaded(last_round().id)
+        advance(round_, drawn_from=round_.version, **office())
+        sign_list(round_, today(), **office())
+        station = loaded_station(stations_of(round_)[0])
+        change_star(station, ChangeKind.SPOT_CHECK, today(), "抽查合格", drawn_from=1, **office())
+        decide_star(station, 3, reason="异议成立", minute=MINUTE, **office())
+        assert present_record(station).star == 3
+
     def test_is_changed_only_in_the_order_of_time(self, context):
         _, (first, *_) = concluded()
         for kind, more, sentence in (

@@ -5,7 +5,7 @@ from datetime import date, datetime
 
 from xiqiao.appraisal.models import ChangeKind, StarChange, Station
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.star_record import StarRecord
+from xiqiao.appraisal.star_record import LEVEL_CHANGES, StarRecord
 from xiqiao.appraisal.stars import star_records
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
@@ -14,8 +14,6 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.text import day
 
-#: Changes of the star level. They need the minutes of a meeting and the confirmation of a second person.
-LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.REMOVAL, ChangeKind.CORRECTION)
 #: Changes for which a person chooses the new level.
 CHOSEN_LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION)
 

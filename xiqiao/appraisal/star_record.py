@@ -12,6 +12,8 @@ from xiqiao.core.dates import later
 
 TO_RECHECK = "待年度复核"
 OVERDUE = "整改已逾期"
+#: Changes of the star level. They need the minutes of a meeting and the confirmation of a second person.
+LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.REMOVAL, ChangeKind.CORRECTION)
 #: Changes that begin or end a rectification.
 RECTIFICATION_CHANGES = (ChangeKind.RECTIFY, ChangeKind.RECTIFIED, ChangeKind.DOWNGRADE, ChangeKind.REMOVAL)
 
@@ -61,7 +63,9 @@ class StarRecord:
 
     @property
     def star(self) -> int:
-        return self.valid_changes[-1].star if self.valid_changes else self.decision.decided_star
+        """Return the present level. Checks do not set it, since a signed list may be changed after them."""
+        levels = [change.star for change in self.valid_changes if change.kind in LEVEL_CHANGES]
+        return levels[-1] if levels else self.decision.decided_star
 
     def is_held(self, today: date) -> bool:
         """Return whether the place has a star that has not expired, and is still in use."""

@@ -11,15 +11,9 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.appraisal.models import ChangeKind, StarChange
 from xiqiao.appraisal.rounds.queries import station_for
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.star_changes import (
-    CHOSEN_LEVEL_CHANGES,
-    LEVEL_CHANGES,
-    change_star,
-    confirm_change,
-    present_record,
-)
+from xiqiao.appraisal.star_changes import CHOSEN_LEVEL_CHANGES, change_star, confirm_change, present_record
 from xiqiao.appraisal.star_list import past_stars_in, past_years, present_stars, town_table
-from xiqiao.appraisal.star_record import StarRecord
+from xiqiao.appraisal.star_record import LEVEL_CHANGES, StarRecord
 from xiqiao.appraisal.stars import past_stars_of, star_records
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
