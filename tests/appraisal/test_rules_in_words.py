@@ -81,3 +81,7 @@ def test_what_was_entered_says_whether_it_was_taken_off():
     three, kind = Scale(Decimal(3)), IndicatorKind
     given = (("0.50", kind.DEDUCT), ("0.0", kind.DEDUCT), ("3", kind.COUNT), ("B", kind.TIER))
     assert [entry_text(entry, three, each) for entry, each in given] == ["扣 0.5", "不扣", "3 次", "B"]
+
+
+def test_pasted_vetoes_get_no_second_punctuation():
+    assert said("发生事故；\n弄虚作假。").endswith("发生事故；弄虚作假。")

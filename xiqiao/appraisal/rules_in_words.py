@@ -25,7 +25,7 @@ def rule_sections(rules: RoundRules, vetoes: str) -> dict[str, Sequence[str]]:
         "星级": list(_star_sentences(rules)),
         "并列": list(_tie_sentences(rules)),
     }
-    veto_reasons = [reason for reason in vetoes.splitlines() if reason.strip()]
+    veto_reasons = [reason.rstrip("；。") for reason in vetoes.splitlines() if reason.strip()]
     if veto_reasons:
         sentences = [*(f"{reason}；" for reason in veto_reasons[:-1]), f"{veto_reasons[-1]}。"]
         sections["一票否决"] = ["有下列情形之一的，由评审会议认定，本年不评星级：", *sentences]
