@@ -7,7 +7,8 @@ from tests.once import told_once
 from xiqiao.appraisal.models import Station, StationState
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.self_scores import save_self_marks
-from xiqiao.appraisal.stations import enter_station, whole_stations
+from xiqiao.appraisal.station_queries import whole_stations
+from xiqiao.appraisal.stations import enter_station
 from xiqiao.core.db import db
 
 VETOES = "发生安全生产责任事故\n班子成员受党纪处分"

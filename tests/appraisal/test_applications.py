@@ -28,7 +28,8 @@ from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
 from xiqiao.appraisal.self_scores import applicable_indicators, headings_of, self_totals, write_note
-from xiqiao.appraisal.stations import move_many, move_station, visible_stations
+from xiqiao.appraisal.station_queries import visible_stations
+from xiqiao.appraisal.stations import move_many, move_station
 from xiqiao.core.db import db
 
 
@@ -80,10 +81,10 @@ class TestSelfScores:
 
 def test_many_pass_with_one_opinion_as_far_as_the_person_may(context):
     _, (first, second) = applying("东一", "东二", state=StationState.APPLIED)
-    said = move_many([first], is_pass=True, opinion="材料齐全", **office("liang"))
-    assert (said, first.state) == ("1 个站点已通过，报镇初审。", StationState.REVIEWED)
-    said = move_many([first, second], is_pass=True, opinion="同意", **office())
-    assert (said, first.state, second.state) == ("2 个站点已通过，参评。", *[StationState.QUALIFIED] * 2)
+    move = move_many([first], is_pass=True, opinion="材料齐全", **office("liang"))
+    assert (move.label, first.state) == ("通过，报镇初审", StationState.REVIEWED)
+    move = move_many([first, second], is_pass=True, opinion="同意", **office())
+    assert (move.label, first.state, second.state) == ("通过，参评", *[StationState.QUALIFIED] * 2)
     steps = db.session.scalars(select(StationStep).where(StationStep.opinion != ""))
     assert [(step.opinion, step.by_name[0]) for step in steps] == [("材料齐全", "梁"), *[("同意", "林")] * 3]
 

@@ -32,7 +32,8 @@ from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
-from xiqiao.appraisal.stations import enter_station, move_station, places_to_enter
+from xiqiao.appraisal.station_queries import places_to_enter
+from xiqiao.appraisal.stations import enter_station, move_station
 from xiqiao.calendar.date_format import short_day
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

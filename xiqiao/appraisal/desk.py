@@ -33,7 +33,7 @@ from xiqiao.appraisal.rounds.site_visits import own_visits
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.stars import reminder_counts, star_records, unconfirmed_changes
-from xiqiao.appraisal.stations import places_to_enter
+from xiqiao.appraisal.station_queries import places_to_enter
 from xiqiao.appraisal.texts import short_title
 from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.core.authority import verdict

@@ -16,14 +16,8 @@ from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.self_scores import headings_of, may_fill_in
 from xiqiao.appraisal.sheets.marks import indicator_of
 from xiqiao.appraisal.station_moves import moves_from, moves_now
-from xiqiao.appraisal.stations import (
-    LONGEST_OPINION,
-    admit_places,
-    enter_station,
-    move_station,
-    places_to_enter,
-    whole_stations,
-)
+from xiqiao.appraisal.station_queries import places_to_enter, whole_stations
+from xiqiao.appraisal.stations import LONGEST_OPINION, admit_places, enter_station, move_station
 from xiqiao.core.authority import may, person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken

@@ -30,7 +30,7 @@ from xiqiao.appraisal.results.sign_off_forms import SignOffForm
 from xiqiao.appraisal.results.sign_offs import signing_blockers, waiting_sign_off
 from xiqiao.appraisal.rounds.queries import round_for
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.stations import own_stations
+from xiqiao.appraisal.station_queries import own_stations
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today

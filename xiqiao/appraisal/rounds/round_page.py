@@ -18,7 +18,8 @@ from xiqiao.appraisal.self_scores import self_totals
 from xiqiao.appraisal.settings import OWED_SOON
 from xiqiao.appraisal.sheets.progress import grid_of, progress_of
 from xiqiao.appraisal.station_moves import is_waiting_for_me
-from xiqiao.appraisal.stations import LONGEST_OPINION, visible_stations_in
+from xiqiao.appraisal.station_queries import visible_stations_in
+from xiqiao.appraisal.stations import LONGEST_OPINION
 from xiqiao.core.authority import may
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
