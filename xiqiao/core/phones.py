@@ -39,18 +39,18 @@ def without_phones(text: str) -> str:
 
 def _masked(pattern: re.Pattern[str], mask: Callable[[str], str], text: str) -> str:
     # From the end, since a mask changes the positions after it.
-    for match in reversed([*pattern.finditer(_plain_in_place(text))]):
+    for match in reversed([*pattern.finditer(plain_in_place(text))]):
         text = text[: match.start()] + mask(match[0]) + text[match.end() :]
     return text
 
 
-def _plain_in_place(text: str) -> str:
+def plain_in_place(text: str) -> str:
     """Write figures and signs in ASCII. Unlike `plain_signs` it keeps the length, and so the positions of matches."""
     return DASHES.sub(lambda dashes: "-" * len(dashes[0]), text.translate(HALF_WIDTH | BETWEEN_FIGURES))
 
 
 def has_id_number(text: str) -> bool:
-    return ID_NUMBER.search(_plain_in_place(text)) is not None
+    return ID_NUMBER.search(plain_in_place(text)) is not None
 
 
 def phone_digits(text: str) -> str:
