@@ -179,3 +179,8 @@ def test_any_text_is_read_or_refused_with_a_sentence(text):
         said, found = str(error), {}
     assert said == "" or said.endswith("。")
     assert all(0 < len(name) <= 20 for _, name in found.values())
+
+
+def test_a_heading_does_not_name_the_days_of_another_festival():
+    days = read_notice("劳动节：5月1日至5日放假。\n10月1日至7日放假。10月9日上班。", 2027).days
+    assert {name for day, (_, name) in days.items() if day.month == 10} == {"国庆节", "国庆节调休"}

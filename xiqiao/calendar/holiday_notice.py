@@ -192,8 +192,9 @@ class NoticeReading:
         self.days[day] = (kind, name)
 
     def _festivals_of_section(self) -> list[str]:
-        """Return the festivals of the section, or those within its days off."""
-        return self.section_names or [name for day in self.last_days_off for name in festivals(day.year).get(day, ())]
+        """Return the festivals of the heading; or those within the days off, if the heading names none of them."""
+        names = [name for day in self.last_days_off for name in festivals(day.year).get(day, ())]
+        return names if names and set(names).isdisjoint(self.section_names) else self.section_names
 
     def _name_of(self, day: date) -> str:
         """Return the festival of the day itself, else the main one of the section."""
