@@ -55,6 +55,7 @@ def test_a_second_workbook_changes_and_adds_and_takes_nothing_away(take_in):
     confirmed(batch)
     assert [row[0] for row in in_force(HOLIDAYS.of(2027))] == ["2027-01-01", "2027-01-02", "2027-01-03", "2027-01-31"]
     assert in_force(HOLIDAYS.of(2027))[1] == ["2027-01-02", "work", "元旦调休"]
+    assert outcomes(take_in([["2027-1-1", "休", None, None]]))[0][1] is Action.SAME, "an empty cell keeps the name"
 
 
 @pytest.mark.parametrize(

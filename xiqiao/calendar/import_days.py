@@ -70,7 +70,8 @@ class DaysImporter(ListImporter):
         if {(iso_day, OFF), (iso_day, WORK)} <= listed:
             return conflict(row, "这一天既写了放假又写了上班，请核对。")
         old_text = entries.get(iso_day, "")
-        if old_text == new_text:
+        keeps_name = not row.values.get("name") and old_text.startswith(KIND_LABELS[kind])
+        if old_text == new_text or keeps_name:
             return RowOutcome(Action.SAME, title, row)
         plan = {"year": year, "row": [iso_day, kind, name], "source": row.values.get("source")}
         changes = {"安排": (old_text, new_text)}
