@@ -105,6 +105,15 @@ def test_the_same_plan_again_changes_nothing_and_a_mended_one_updates_its_drafts
     assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
 
 
+def test_an_update_keeps_the_theme_and_kind_that_its_row_does_not_name(take_in):
+    confirmed(take_in([HEAD, [*TALK[:5], "游红色西樵、党课", *TALK[6:]]]))
+    confirmed(take_in([HEAD, [*TALK[:5], "", *TALK[6:8], "组织办", TALK[9]]]))
+    talk = event_called("专题学习会")
+    assert (talk.contact, talk.theme.name, talk.kinds[0].name) == ("组织办", "游红色西樵", "党课")
+    (row,) = staged_rows(take_in([HEAD, [*TALK[:5], "支委会", *TALK[6:8], "", TALK[9]]]))
+    assert row.changed == {"类别": ["党课", "支委会"]}
+
+
 @pytest.mark.parametrize("action", ["publish", "move"])
 def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batch_back(take_in, action):
     batch = take_in([HEAD, TALK])

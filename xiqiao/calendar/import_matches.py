@@ -117,7 +117,7 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     """Compare a row with its existing event. If there is no such event, return `outcome` unchanged.
 
     Only a draft that nobody changed by hand is updated: its `changed_at` is one of the `import_times`.
-    The kind, and a theme that the row does not name, are not compared, since they may be guesses. An update sets them.
+    The event keeps its theme and kind unless the row names others, since the values of `outcome` may be guesses.
     """
     if event is None or outcome.row is None:
         return outcome
@@ -129,9 +129,12 @@ def compare_with_event(outcome: RowOutcome, event: Event | None, import_times: s
     if any(old[key] != plan[key] for key in ("starts_at", "ends_at", "is_provisional")):
         _, new_time = outcome.changes[TIME]
         changes = {TIME: (event_time_text(event), new_time)} | changes
-    _, theme_name = outcome.changes["主题"]
-    if theme_name != event.theme.name and theme_name in str(outcome.row.values.get("theme")):
-        changes["主题"] = (event.theme.name, theme_name)
+    for key, label, old_name in (("theme_id", "主题", event.theme.name), ("kind_id", "类别", event.kinds[0].name)):
+        _, new_name = outcome.changes[label]
+        if new_name != old_name and new_name in str(outcome.row.values.get("theme")):
+            changes[label] = (old_name, new_name)
+        else:
+            plan[key] = old[key]
     if not changes:
         drop_findings(outcome.row, TIME)
         return RowOutcome(Action.SAME, event.title, outcome.row, target_id=event.id)
