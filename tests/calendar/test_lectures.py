@@ -317,3 +317,15 @@ def test_each_who_keeps_the_event_answers_only_for_lecturers_without_an_account(
         hebo = account("hebo")
         hebo.disabled_at, hebo.disabled_reason = now(), "停用"
     jie.post(lecture_path(event, "acceptance"), status=303)
+
+
+def test_a_chosen_unit_listens_even_if_a_guest_is_named(visitor, in_db):
+    village_id = in_db(lambda: one(Unit, short_name="樵西村").id)
+    event = ask(visitor("zhou"), unit_id=village_id, guest="西樵中学", place_words="礼堂")
+    assert in_db(lambda: audience_text(loaded(int(event.rsplit("/")[-1])))) == "樵西村党员"
+
+
+def test_changing_an_online_request_keeps_its_place(visitor, in_db):
+    event = asked(in_db, online="腾讯会议", place_words="祠堂")
+    visitor("jie").fill_in(lecture_path(event, "edit"), contact="区文杰")
+    assert in_db(lambda: loaded(int(event.rsplit("/")[-1])).place_label) == "祠堂，线上"

@@ -1,6 +1,6 @@
 """Pages of 五个走进: request a lecture, and accept or decline the request."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
@@ -36,7 +36,6 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import holds_any, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ClockField, choices, field_of, not_blank, text_field
 from xiqiao.core.forms import reason_form
 from xiqiao.core.ids import id_of
@@ -63,10 +62,6 @@ class LectureForm(DayForm):
     content = text_field("说明", 500, hint="讲师和听课的人都看得到，例如：初二学生 120 人；有投影", rows=3)
     contact = PlannedForm.contact
     contact_phone = PlannedForm.contact_phone
-
-    def missing_answers(self) -> Iterator[RuleBroken]:
-        if "guest" in self and not self.unit_id.data and not self.guest.data:
-            yield RuleBroken("请写明是哪个单位请的。", "guest")
 
     def fill_choices(self, lecturers: Iterable[Lecturer], units: Sequence[Unit], *, is_for_guests: bool) -> None:
         """Fill the choices. A topic is identified by its text, as its position may change while the page is open."""
@@ -157,13 +152,14 @@ def _initial_values(units: Sequence[Unit]) -> dict[str, Any]:
 
 def _values_of(event: Event) -> dict[str, Any]:
     """Return the values of the form for an earlier request."""
-    values = form_values(event) | {"topic": f"{event.lecturer_id}:{event.title}", "place_words": event.place_label}
+    place = event.place_label.removesuffix("线上").rstrip("，") if event.online else event.place_label
+    values = form_values(event) | {"topic": f"{event.lecturer_id}:{event.title}", "place_words": place}
     if event.ends_at - event.starts_at == timedelta(minutes=USUAL_MINUTES):
         values["ends"] = None  # the end then follows a new start
     return values
 
 
-def asked_event(event_id: int) -> Event:
+def _asked_event(event_id: int) -> Event:
     event = calendar.event_for("answer_lecture", event_id)
     refuse_answer_to_old_time(event)
     return event
@@ -171,14 +167,14 @@ def asked_event(event_id: int) -> Event:
 
 @bp.post("/<int:event_id>/acceptance")
 def accept(event_id: int) -> Response:
-    accept_lecture(asked_event(event_id), by=current_user, at=now())
+    accept_lecture(_asked_event(event_id), by=current_user, at=now())
     say("已答应，排进日历了。")
     return go("event.show", event_id=event_id)
 
 
 @bp.post("/<int:event_id>/refusal")
 def decline(event_id: int) -> Response:
-    event = asked_event(event_id)
+    event = _asked_event(event_id)
     form = reason_form(longest=100)
     if form.accepts(lambda: decline_lecture(event, reason=form.reason.data, by=current_user)):
         say("已告诉请课的单位。")

@@ -48,7 +48,7 @@ def blank_lecture(unit: Unit | None, *, guest: str, starts_at: datetime, ends_at
         kinds=[kind_of("party_lecture")],
         guest=guest,
         audience=Audience.UNITS,
-        audience_units=[] if guest else [holder],
+        audience_units=[unit] if unit else [],
         starts_at=starts_at,
         ends_at=ends_at,
     )
