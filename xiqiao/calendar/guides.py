@@ -121,7 +121,10 @@ def withdraw_guide(guide: MonthlyGuide, *, by: Person) -> None:
 
 
 def take_guide(event: Event, guide: MonthlyGuide | None, *, by: Person, at: datetime) -> None:
-    """Append the text of the guide to the content of the event. Raises RuleBroken if that was done before."""
+    """Append the text of the guide to the content of the event. Raises RuleBroken if that was done before.
+
+    The text is never cut. If the content becomes too long, the event's form asks to shorten it at the next edit.
+    """
     refuse_settled(event)
     if guide is None or guide.published_at is None:
         raise RuleBroken("这个月的指引还没有发布。")
