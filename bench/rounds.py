@@ -26,8 +26,8 @@ from xiqiao.appraisal.rubrics.entry_points import points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale
 from xiqiao.appraisal.rubrics.models import Category, Indicator, RubricVersion
 from xiqiao.appraisal.rubrics.versions import make_rubric
-from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.tokens import token_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.name_keys import pinyin_key

@@ -14,9 +14,9 @@ from bench.serving import Server
 from xiqiao import create_app
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Judge, Round
-from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.appraisal.sheets.queries import judged_indicators
+from xiqiao.appraisal.sheets.tokens import token_of
 from xiqiao.config import Settings
 from xiqiao.core.db import db
 

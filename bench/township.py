@@ -31,9 +31,9 @@ from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
-from xiqiao.appraisal.sheets.marks import token_of
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import judged_indicators, last_mark
+from xiqiao.appraisal.sheets.tokens import token_of
 from xiqiao.config import load_settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db

@@ -11,8 +11,10 @@ from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
 from xiqiao.appraisal.rubrics.indicators import Scale, SurveyAnswer
 from xiqiao.appraisal.rubrics.versions import indicator_of
-from xiqiao.appraisal.sheets.cards import IndicatorCard, choices_of, suggested_reasons, survey_doubt
+from xiqiao.appraisal.sheets.cards import IndicatorCard, choices_of
 from xiqiao.appraisal.sheets.marks import MarkEntry
+from xiqiao.appraisal.sheets.reasons import suggested_reasons
+from xiqiao.appraisal.sheets.shared_marks import survey_doubt
 
 
 def item(kind, scale, **more):
@@ -104,6 +106,7 @@ HALF = Scale(Decimal(5), per=Decimal("0.5"))
         ("抽 4 次记录:应到实到、缺席原因、决议、表决齐全;每缺一要素扣 0.5", ["缺应到实到", "缺决议", "缺表决"]),
         ("门牌规范醒目、党徽使用规范;缺失 0 分", []),
         ("议事、学习、接待", []),
+        ("设有门牌、等级牌、意见箱的，每缺一项扣1分", ["缺门牌", "缺等级牌", "缺意见箱"]),
         ("门牌、党员先锋岗位、党员志愿服务队;缺一项扣 1", ["缺门牌", "缺党员先锋岗位"]),
     ],
 )

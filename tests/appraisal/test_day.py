@@ -14,9 +14,9 @@ from xiqiao.appraisal.rounds.site_visits import days_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.day_lines import day_lines
 from xiqiao.appraisal.sheets.day_views import CACHE_HEADER, CACHE_SECONDS
-from xiqiao.appraisal.sheets.marks import token_for
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import current_marks
+from xiqiao.appraisal.sheets.tokens import token_for
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 

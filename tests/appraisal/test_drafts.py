@@ -116,12 +116,19 @@ def test_lines_with_the_same_title_are_compared_each_with_its_own():
     assert list(difference(old, table("3", "4")).changed.values()) == [[("序号", "1", "3")], [("序号", "2", "4")]]
 
 
+def test_criteria_tell_an_indicator_from_a_line_for_signatures():
+    lines = read_text("一级指标,二级指标,分值,评分标准\n阵地,标识,5,\n,记录签名齐全,,酌情打分\n,考评人签名：,,\n").lines
+    assert [line.title for line in lines] == ["标识", "记录签名齐全"]
+
+
 def test_a_line_without_weight_gets_none_when_the_table_is_scaled():
     lines = read_text(
         "一级指标,二级指标,分值,权重\n阵地,标识,10,20\n阵地,场地,10,30\n阵地,台账,5,0\n加分项,获奖,5,\n"
     ).lines
     assert [line.weight for line in lines_to_store(lines, is_scaled=True)] == [40, 60, 0, None]
     assert lines_to_store(lines[2:], is_scaled=True)[0].weight == 0
+    without_rows = [replace(line, row=0) for line in lines[:2]]
+    assert [line.weight for line in lines_to_store(without_rows, is_scaled=True)] == [40, 60]
 
 
 def test_scaled_weights_follow_corrected_points_and_written_weights_do_not(app):

@@ -42,6 +42,6 @@ def test_it_may_go_on_in_another_table_and_be_signed_in_a_third():
 def test_a_soft_line_break_stands_between_two_numbers():
     """Text that was pasted from a web page: 不少于3↓0.5分/次 is not 30.5分/次."""
     text = "每季度活动不少于3\n0.5分/次，最多40分"  # python-docx writes \n as a soft break
-    rows = [["服务群众", "活动开展", text, "40", ""], ["服务群众", text, "", "60", ""]]
+    rows = [["服务群众", "活动开展", text, "40", ""], ["服务群众", text, "", "40", ""]]
     first, second = read_rubric(word_file([HEAD, *rows]), "考评表.docx", {}).lines
     assert (first.text, first.scale.per, second.scale.per) == (text, Decimal("0.5"), Decimal("0.5"))

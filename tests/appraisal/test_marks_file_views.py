@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from sqlalchemy import select
 
 from tests.appraisal.rounds import scoring
-from xiqiao.appraisal.sheets.marks import token_for
 from xiqiao.appraisal.sheets.marks_file import FORMAT, read_queue
 from xiqiao.appraisal.sheets.models import Mark
+from xiqiao.appraisal.sheets.tokens import token_for
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 
@@ -57,7 +57,9 @@ def test_each_line_is_saved_as_if_it_had_been_sent(app, judge):
 
 
 def test_a_sheet_that_was_only_begun_on_the_phone_is_begun_by_the_file(app, in_db, judge):
-    answer = brought(judge, [line(judge, "3", "20", station=2, token=in_db(lambda: token_for(1, 2)))])
+    answer = brought(
+        judge, [line(judge, "3", "20", station=2, token=in_db(lambda: token_for(judge_id=1, station_id=2)))]
+    )
     assert "已保存" in answer
     assert saved(app) == {3: "20"}
 

@@ -5,7 +5,7 @@ from sqlalchemy import select
 from tests.appraisal.results import closed
 from tests.appraisal.rounds import filled, scoring
 from xiqiao.appraisal.results.models import Decision
-from xiqiao.appraisal.sheets.marks import token_of
+from xiqiao.appraisal.sheets.tokens import token_of
 from xiqiao.core.db import db
 
 

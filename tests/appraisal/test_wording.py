@@ -4,9 +4,11 @@ from decimal import Decimal
 
 import pytest
 
+from xiqiao.appraisal.rubrics.draft_lines import marking_text
+from xiqiao.appraisal.rubrics.full_points import points_in, without_points
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
 from xiqiao.appraisal.rubrics.indicators import Scale, Tier, answers_text, points_text
-from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wording, without_points
+from xiqiao.appraisal.rubrics.wording import read_wording
 
 
 @pytest.mark.parametrize(
@@ -21,6 +23,7 @@ from xiqiao.appraisal.rubrics.wording import marking_text, points_in, read_wordi
         (8, "每缺一项扣1分，每次最多扣2分", "1", None),
         (8, "每缺一项扣1分，每项扣分不超过2分", "1", None),
         (8, "每缺一项扣1分，本项最多扣4分", "1", "4"),
+        (5, "每缺一项扣0.5分，扣完3分为止", "0.5", "3"),
         (6, "缺一项扣一分，未更新的扣两分，扣完为止", "1", None),
         (6, "每处扣半分", "0.5", None),
         (6, "每发现一处扣1-2分，扣完为止", "1", None),
@@ -91,6 +94,7 @@ OPEN = ("怎么给分？", ["评委打 0 到 1 分", "做到给 1 分，没做�
             for text in ("随机访问5名群众。", "环境十分整洁", "", "未公示扣10分", "每次得2分", "每次迟到1分钟")
         ),
         ("好1分，较好1分，差0.5分", None, OPEN),
+        ("每场得0.1分，最多得0.5分", None, OPEN),
         ("看现场", K.DEDUCT, ("每处扣几分？", ["0.5 分", "1 分"])),
         ("随机访3人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
         ("随机访20人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
@@ -132,6 +136,9 @@ def test_the_table_itself_says_the_kind():
         ("1.标识醒目。(2分)", 2),
         ("功能齐全（满分 6 分）", 6),
         ("分值：3分，缺一项扣1分", 3),
+        ("本项共10分，其中制度分值4分，记录分值6分", 10),
+        ("满分10分，每缺一项扣1分，合计10分扣完为止", 10),
+        ("制度满分5分；台账满分5分", 10),
         ("每处扣1分", None),
         ("每处扣1分，每项扣分不超过2分", None),
         ("配合工作十五分", None),

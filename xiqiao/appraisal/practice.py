@@ -12,9 +12,8 @@ from sqlalchemy.orm import joinedload, selectinload
 from xiqiao.appraisal.models import Evidence, Judge, PracticeMark, PracticeSheet, Round, Sample
 from xiqiao.appraisal.rubrics.entry_points import normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.entries import check_entries
-from xiqiao.appraisal.sheets.marks import MarkEntry, points_for
+from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, points_for
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person

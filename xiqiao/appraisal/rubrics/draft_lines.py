@@ -13,14 +13,13 @@ from xiqiao.appraisal.rubrics.indicators import (
     Gathering,
     IndicatorKind,
     Scale,
+    figures_text,
     points_text,
     scale_as_plain,
     scale_from,
 )
-from xiqiao.appraisal.rubrics.models import (
-    RubricVersion,
-)
-from xiqiao.appraisal.rubrics.wording import WordingReading, marking_text, read_wording
+from xiqiao.appraisal.rubrics.models import RubricVersion
+from xiqiao.appraisal.rubrics.wording import WordingReading, read_wording
 
 
 @dataclass(frozen=True)
@@ -55,7 +54,7 @@ class DraftLine:
     @property
     def marking_text(self) -> str:
         """Describe for judges how the line is marked."""
-        text = "没说清" if self.is_unclear else marking_text(self.kind, self.scale)
+        text = "没说清" if self.kind is None or self.is_unclear else marking_text(self.kind, self.scale)
         return f"{text}。评委不打，签字前登记" if self.kind in ADJUSTMENT_KINDS else text
 
     @property
@@ -123,3 +122,23 @@ def lines_of(rubric: RubricVersion) -> list[DraftLine]:
         )
         for indicator in rubric.indicators
     ]
+
+
+def marking_text(kind: IndicatorKind, scale: Scale) -> str:
+    """Describe for judges how a line is marked."""
+    most = points_text(scale.most)
+    per = points_text(scale.per or Decimal(0))
+    match kind:
+        case IndicatorKind.DEDUCT:
+            return f"每处扣 {per}" + (f"，最多 {points_text(scale.most_off)}" if scale.cap else "")
+        case IndicatorKind.COUNT | IndicatorKind.BONUS | IndicatorKind.MALUS:
+            return f"每次 {per}，最多 {most}"
+        case IndicatorKind.MANUAL:
+            return f"只打 {figures_text(scale.allowed)} 分" if scale.only else f"打 0 到 {most} 分"
+        case IndicatorKind.YESNO:
+            return f"做到 {most}，没做到 0"
+        case IndicatorKind.TIER:
+            return "、".join(tier.label for tier in scale.tiers)
+        case IndicatorKind.SURVEY:
+            return f"问 {scale.people} 人"
+    return kind.label

@@ -11,13 +11,8 @@ from sqlalchemy import Select, String, Text, select
 from sqlalchemy.orm import Mapped, mapped_column
 
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine, line_as_plain, line_from
-from xiqiao.appraisal.rubrics.models import (
-    Category,
-    RubricVersion,
-)
-from xiqiao.appraisal.rubrics.versions import (
-    make_rubric,
-)
+from xiqiao.appraisal.rubrics.models import Category, RubricVersion
+from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Model, Reference, Versioned, db

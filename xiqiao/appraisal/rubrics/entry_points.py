@@ -32,7 +32,7 @@ def points_of(kind: IndicatorKind, scale: Scale, entry: str) -> Decimal:
             if entry not in shares:
                 raise ValueError(f"请选择{'、'.join(tier.label for tier in scale.tiers)}中的一档。")
             return half_up(Fraction(scale.most) * shares[entry] / 100)
-        case IndicatorKind.DEDUCT:  # the entry is the deduction, not the result
+        case IndicatorKind.DEDUCT:  # the entry is the deduction, which may add up to more than the full points
             deduction = decimal_of(entry)
             if scale.cap and deduction > scale.cap:
                 raise ValueError(f"最多扣 {points_text(scale.cap)} 分。")

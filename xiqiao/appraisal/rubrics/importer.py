@@ -1,6 +1,6 @@
 """Read a rubric from the office's Excel or Word file: find its table, its columns and its name.
 
-`table_reading.py` turns the rows into indicators. If any cell cannot be read, nothing is imported.
+`table_reading.py` turns the rows into indicators. If an indicator cannot be read, nothing is imported.
 """
 
 import re
@@ -11,9 +11,9 @@ from pathlib import Path
 
 from xiqiao.appraisal.rubrics.columns import COLUMNS, COLUMNS_WITH_DEDUCTIONS, LAYOUTS_WITHOUT_POINTS, has_deductions
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
+from xiqiao.appraisal.rubrics.full_points import points_in, without_points
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.table_reading import LONGEST_TITLE, TableReading, finding_text
-from xiqiao.appraisal.rubrics.wording import points_in, without_points
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import shortened
 from xiqiao.imports.cells import shown_text

@@ -9,7 +9,7 @@ from itertools import takewhile
 from xiqiao.appraisal.rubrics.columns import KIND_WORDS
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, Gathering, IndicatorKind, scale_as_written
-from xiqiao.appraisal.rubrics.wording import has_deduction
+from xiqiao.appraisal.rubrics.wording import has_criteria
 from xiqiao.core.text import shortened
 from xiqiao.imports.columns import plain_header, spaceless
 from xiqiao.imports.rows import FindingLevel, Row, RowFinding
@@ -67,7 +67,7 @@ class TableReading:
 
     def _is_remark(self, row: Row) -> bool:
         """Return whether the row is a total, a signature line, or a remark."""
-        if not row.values.get("most") and has_deduction(str(row.values.get("text") or "")):
+        if not row.values.get("most") and has_criteria(str(row.values.get("text") or "")):
             return False  # criteria such as 没有签字的扣2分 mention signatures too
         first_cell = spaceless(next((str(value) for value in row.values.values() if value), ""))
         if not first_cell or (not row.values.get("most") and SIGNATURE.search(first_cell)):
@@ -98,7 +98,10 @@ class TableReading:
         return title if is_alone and SECTION.match(title) else ""
 
     def _is_heading(self, row: Row, *, rows_below: Sequence[Row]) -> bool:
-        """Return whether the row is the name of a section, alone or with the sum of its points."""
+        """Return whether the row is the name of a section, alone or with the sum of its points.
+
+        The sum is not imported, so it does not matter if it cannot be read.
+        """
         if self._title(row) or _filled_columns(row) - {"number", "heading", "most", "second"}:
             return False
         subheading = row.values.get("second")

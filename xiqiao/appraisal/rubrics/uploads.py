@@ -56,7 +56,7 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
     except RuleBroken as error:
         if isinstance(error, UnknownColumns) and any(heading.is_doubtful for heading in error.headings):
             headings = error.headings
-            form = columns_form(form_class, store_upload(error, name), headings)
+            form = columns_form(form_class, _store_sheets(error, name), headings)
         form.refuse(error)
     return RubricUpload(form, headings=headings)
 
@@ -83,7 +83,7 @@ def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
     return RubricUpload(form, headings=headings)
 
 
-def store_upload(error: UnknownColumns, name: str) -> str:
+def _store_sheets(error: UnknownColumns, name: str) -> str:
     """Store the parsed sheets in the imports' staging folder, whose cleanup removes them. Return their key."""
     upload = {"name": name, "sheets": [vars(sheet) for sheet in error.sheets], "headings": error.headings}
     content = json.dumps(upload, ensure_ascii=False)

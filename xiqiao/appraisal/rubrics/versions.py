@@ -119,12 +119,11 @@ def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
     weight = weight_of(lines)
     if not weight or weight == FULL_WEIGHT:
         return list(lines)
-    judged = [line for line in lines if line.kind not in ADJUSTMENT_KINDS]
-    shares = {line.row: Fraction(weight_of([line]) * FULL_WEIGHT) / Fraction(weight) for line in judged}
-    weights = {row: half_up(share) for row, share in shares.items()}
-    largest = max(judged, key=lambda line: weight_of([line]))
-    weights[largest.row] += FULL_WEIGHT - sum(weights.values())  # the rounding error
-    return [replace(line, weight=weights.get(line.row, line.weight)) for line in lines]
+    judged = {index: weight_of([line]) for index, line in enumerate(lines) if line.kind not in ADJUSTMENT_KINDS}
+    weights = {index: half_up(Fraction(part * FULL_WEIGHT) / Fraction(weight)) for index, part in judged.items()}
+    largest = max(judged, key=lambda index: judged[index])
+    weights[largest] += FULL_WEIGHT - sum(weights.values())  # the rounding error
+    return [replace(line, weight=weights.get(index, line.weight)) for index, line in enumerate(lines)]
 
 
 def rescaled(lines: Sequence[DraftLine]) -> list[DraftLine]:

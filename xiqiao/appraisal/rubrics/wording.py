@@ -23,7 +23,6 @@ from xiqiao.appraisal.rubrics.indicators import (
     Scale,
     SurveyAnswer,
     Tier,
-    figures_text,
     points_text,
 )
 
@@ -75,21 +74,10 @@ LEADING_QUESTION = re.compile(r".*\((?=[^)]+$)")
 #: Clause with a grade that gives nothing: 没有的不得分.
 ZERO_GRADE = re.compile(r"(.{1,40}?)[的则]*不[得给计记]分")
 LETTER_GRADES = re.compile(r"A[^A-Z]{0,8}B[^A-Z]{0,8}C")
-#: Points of the whole line (共10分), and points after each of its parts: (2分) or ，2分.
-WHOLE_POINTS = re.compile(rf"(?:满分|总分|分值|标准分|共计?|合计)(?:为|:)?{NUM}分")
+#: Points after each part of a line: (2分) or ，2分.
 PART_POINTS = re.compile(rf"\(计?{NUM}分\)|(?<=,){NUM}分(?=[,;]|$)")
 #: Text showing that the preceding figure is a total: the colon in 班子(20分): ①在岗(10分)②分工(10分).
 PARTS_FOLLOW = re.compile(r":|[,;]?\(?1\D")
-#: Points without any keyword: 配合工作10分.
-BARE_POINTS = re.compile(rf"{NUM}分(?!以|及)")
-#: A lower grade, which shows that the figures are alternatives and must not be added: 卫生好得14分，一般得8分.
-LOWER_GRADE = re.compile(rf"(?:^|[^\u4e00-\u9fff])(?:良好?|中|一般|较?差|不?合格|否)[的可得计给(,]*{NUM}")
-#: Text that does not belong to a title.
-AROUND_TITLE = re.compile(
-    r"^\s*[(（]?\d{1,2}(?:[)）、]|[.．](?!\d{1,2}(?!\d)))\s*"  # the number in a list, but not 12. of 12.4国家宪法日
-    r"|\s*[(（][^()（）扣减每]*\d+(\.\d+)?\s*分[)）]"  # points in brackets, but not criteria
-    r"|[。；;.]\s*(?=[(（]|$)"
-)
 
 
 @dataclass(frozen=True)
@@ -169,72 +157,22 @@ def people_in(criteria: str) -> int:
     return int(match[1]) if match else PROPOSED_PEOPLE
 
 
-def points_in(text: str) -> Decimal | None:
-    """Find the full points in the text of a line. Return None if they are ambiguous.
-
-    An explicit total (共10分) or the sum of the parts is preferred. Otherwise the only figure counts, or the highest
-    figure if the text lists grades or a limit.
-    """
-    criteria = normalised(text)
-    is_graded = LOWER_GRADE.search(criteria)
-    if figures := [_figure(match) for match in WHOLE_POINTS.finditer(criteria)] or _parts(criteria):
-        points = max(figures) if is_graded else sum(figures, Decimal(0))
-        return points or None
-    is_limited = AWARD_LIMIT.search(criteria)
-    for pattern in (CAP, DEDUCTION, PER_OCCURRENCE):
-        criteria = pattern.sub("\0", criteria)
-    figures = [_figure(match) for match in BARE_POINTS.finditer(criteria)]
-    return max(figures, default=None) if is_graded or is_limited or len(figures) == 1 else None
-
-
-def _parts(criteria: str) -> list[Decimal]:
+def points_of_parts(criteria: str) -> list[Decimal]:
     """Return the points of each part of a line, leaving out a leading total."""
     matches = [*PART_POINTS.finditer(criteria)]
-    figures = [_figure(match) for match in matches]
+    figures = [figure_of(match) for match in matches]
     if figures and figures[0] * 2 == sum(figures) and PARTS_FOLLOW.match(criteria, matches[0].end()):
         return figures[1:]
     return figures
 
 
-def has_deduction(text: str) -> bool:
-    """Return whether the text takes points off: 扣2分, 不得分."""
+def has_criteria(text: str) -> bool:
+    """Return whether the text takes points off or leaves them to the judge: 扣2分, 不得分, 酌情打分."""
     criteria = normalised(text)
-    return bool(DEDUCTION.search(criteria) or TOTAL_LOSS.search(criteria))
+    return any(pattern.search(criteria) for pattern in (DEDUCTION, TOTAL_LOSS, DISCRETION))
 
 
-def without_points(title: str) -> str:
-    """Strip numbering and points from a title: 1.标识醒目。(2分) becomes 标识醒目.
-
-    A title with points for several parts is kept whole, because judges need them.
-    """
-    if len(PART_POINTS.findall(normalised(title))) > 1:
-        return title
-    return AROUND_TITLE.sub("", title)
-
-
-def marking_text(kind: IndicatorKind | None, scale: Scale) -> str:
-    """Describe for judges how a line is marked."""
-    most = points_text(scale.most)
-    per = points_text(scale.per or Decimal(0))
-    match kind:
-        case None:
-            return "没说清"
-        case IndicatorKind.DEDUCT:
-            return f"每处扣 {per}" + (f"，最多 {points_text(scale.most_off)}" if scale.cap else "")
-        case IndicatorKind.COUNT | IndicatorKind.BONUS | IndicatorKind.MALUS:
-            return f"每次 {per}，最多 {most}"
-        case IndicatorKind.MANUAL:
-            return f"只打 {figures_text(scale.allowed)} 分" if scale.only else f"打 0 到 {most} 分"
-        case IndicatorKind.YESNO:
-            return f"做到 {most}，没做到 0"
-        case IndicatorKind.TIER:
-            return "、".join(tier.label for tier in scale.tiers)
-        case IndicatorKind.SURVEY:
-            return f"问 {scale.people} 人"
-    return kind.label
-
-
-def _figure(match: re.Match[str]) -> Decimal:
+def figure_of(match: re.Match[str]) -> Decimal:
     return _decimal(next(part for part in match.groups() if part))
 
 
@@ -259,6 +197,7 @@ def _read_survey(criteria: str, scale: Scale, _kind: IndicatorKind | None) -> Ma
 
 def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每缺一项扣1分，最多扣4分."""
+    criteria = re.sub(r"扣完(?=\d)", "扣满", criteria)  # 扣完3分为止 is a limit too
     caps = CAP.finditer(criteria)
     criteria = CAP.sub("\0", criteria)
     figures: list[Decimal] = []
@@ -270,7 +209,7 @@ def _read_deductions(criteria: str, scale: Scale, kind: IndicatorKind | None) ->
             figures.append(_decimal(end_of_range))
     if not any(figures) or max(figures) > scale.most or not (per := _common_step(figures)):
         return None
-    cap = next((cap for cap in map(_figure, caps) if max(figures) <= cap < scale.most), None)
+    cap = next((cap for cap in map(figure_of, caps) if max(figures) <= cap < scale.most), None)
     may_lose_all = TOTAL_LOSS.search(DEDUCTION.sub("\0", criteria))
     return kind or IndicatorKind.DEDUCT, replace(scale, per=per, cap=None if may_lose_all else cap)
 
@@ -286,7 +225,7 @@ def _read_grades(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Mar
             grades.append(GradedPoints(match[1], low=low, high=high))
     figures = [grade.high for grade in grades]
     are_alternatives = len(grades) > 1 and max(figures) == scale.most and len(set(figures)) == len(grades)
-    for parts in (_parts(criteria), [] if are_alternatives else figures):
+    for parts in (points_of_parts(criteria), [] if are_alternatives else figures):
         if len(parts) > 1 and sum(parts) == scale.most and kind is not IndicatorKind.TIER:
             return IndicatorKind.MANUAL, replace(scale, step=_common_step([Decimal(1), *parts]))
     return _marking_by_grades(scale, grades) if are_alternatives else None
@@ -312,9 +251,11 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
 
 def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每开展一场得0.5分，最多得4分."""
+    if kind is None and 0 < sum(map(figure_of, AWARD_LIMIT.finditer(criteria))) < scale.most:
+        return None  # a count has no limit other than the full points, so the page must ask
     criteria = AWARD_LIMIT.sub("\0", criteria)
     pattern = BONUS if kind is IndicatorKind.BONUS and not PER_OCCURRENCE.search(criteria) else PER_OCCURRENCE
-    figures = [_figure(match) for match in pattern.finditer(criteria)]
+    figures = [figure_of(match) for match in pattern.finditer(criteria)]
     if not any(figures) or max(figures) > scale.most:
         return None
     return kind or IndicatorKind.COUNT, replace(scale, per=_common_step(figures))

@@ -1,6 +1,5 @@
 """Score sheet as cards, one for each indicator, with its control and its mark."""
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -15,17 +14,14 @@ from xiqiao.appraisal.results.scoring import half_up, total_of
 from xiqiao.appraisal.rubrics.entry_points import figures_in, normal_entry, points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator, item_of
-from xiqiao.appraisal.sheets.marks import MarkEntry, is_reason_missing
+from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, is_reason_missing
 from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SharedMark
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators, last_marks, shared_marks
+from xiqiao.appraisal.sheets.reasons import suggested_reasons
 from xiqiao.core.db import db
 
 #: An indicator with more possible answers gets a text field instead of buttons.
 MOST_BUTTONS = 11
-#: Longer parts of an enumeration are phrases, not names of things.
-LONGEST_ITEM = 6
-#: Text that closes an enumeration: 等, 三项, 齐全.
-AFTER_LAST_ITEM = re.compile(r"([一二两三四五六七八九十\d]+[项个类]|等|齐全).*")
 
 
 @dataclass(frozen=True)
@@ -35,24 +31,6 @@ class MarkChoice:
     entry: str
     label: str
     points: Decimal
-
-
-@dataclass(frozen=True)
-class MarkRefusal:
-    """Reason why an entry was not saved. After a conflict, `saved_mark` is the mark that was saved elsewhere."""
-
-    sentence: str
-    saved_mark: Mark | None = None
-
-
-def suggested_reasons(indicator: Indicator) -> list[str]:
-    """Suggest reasons for a deduction, such as 缺议事 and 缺学习 if the criteria list 议事、学习、接待."""
-    if indicator.kind is not IndicatorKind.DEDUCT or "缺" not in indicator.text:
-        return []
-    clauses = re.split(r"[;；:：。,，\n]+", indicator.text)
-    enumeration = next((clause for clause in clauses if clause.count("、") > 1), "")
-    items = [AFTER_LAST_ITEM.sub("", item.strip()) for item in enumeration.split("、")]
-    return [f"缺{item}" for item in items if 0 < len(item) <= LONGEST_ITEM and not item.startswith("缺")]
 
 
 @dataclass(frozen=True)
@@ -224,19 +202,3 @@ def tally(cards: Sequence[IndicatorCard]) -> dict[str, Any]:
     asked_cards = [card for card in cards if card.is_asked]
     done = sum(card.mark is not None for card in asked_cards)
     return {"cards": cards, "done": done, "asked": len(asked_cards), "reached": points_so_far(cards)}
-
-
-def survey_doubt(indicator: Indicator, entry: str) -> str:
-    """Return a warning if a survey has fewer answers than respondents, otherwise "".
-
-    A shortfall is normal if the survey has no answer worth zero points, since such respondents cannot be entered.
-    """
-    scale = indicator.scale
-    if scale.people is None or all(answer.points for answer in scale.answers):
-        return ""
-    answer_count = sum(map(int, normal_entry(entry).split(",")))
-    return (
-        f"一共访问 {scale.people} 人，填写的只有 {answer_count} 人，填错了的请更正。"
-        if answer_count < scale.people
-        else ""
-    )

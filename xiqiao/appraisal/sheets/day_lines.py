@@ -12,11 +12,12 @@ from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.rounds.site_visits import own_visits
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.cards import IndicatorCard, stretch_of
-from xiqiao.appraisal.sheets.marks import MarkEntry, token_for, token_of
+from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.models import Photograph, SharedMark
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators, own_judges, reopened_ids
 from xiqiao.appraisal.sheets.sheet_lines import SheetLine, sheet_lines
 from xiqiao.appraisal.sheets.submissions import why_not_take_back
+from xiqiao.appraisal.sheets.tokens import token_for, token_of
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.clock import local, now, today
 from xiqiao.core.db import db

@@ -13,10 +13,11 @@ from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.settings import REASON_PHRASES
 from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.day_lines import day_lines, handed_in_text
-from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_locked, refuse_other_sheet, token_of
+from xiqiao.appraisal.sheets.marks import MarkEntry, refuse_locked
 from xiqiao.appraisal.sheets.own_sheets import is_closed_for_marks, own_sheet, refusal_response
 from xiqiao.appraisal.sheets.sheet_lines import marks_on_open_sheets
 from xiqiao.appraisal.sheets.submissions import has_mark_versions, submit_sheet, take_back, why_not_take_back
+from xiqiao.appraisal.sheets.tokens import refuse_other_sheet, token_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken

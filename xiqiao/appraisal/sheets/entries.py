@@ -11,9 +11,9 @@ from werkzeug.datastructures import MultiDict
 from xiqiao.appraisal.forms import join_figures
 from xiqiao.appraisal.rubrics.entry_points import normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.marks import (
     MarkEntry,
+    MarkRefusal,
     add_versions,
     indicator_of,
     is_reason_missing,

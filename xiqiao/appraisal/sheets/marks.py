@@ -2,8 +2,6 @@
 
 Each change of a mark is stored as a new version, and must name the version that it is based on. If two devices change
 the same version, the second is refused as outdated. A request that is sent twice is stored once.
-
-Pages identify a sheet by a token (`token_of`), since its id would reveal how many sheets there are.
 """
 
 import hashlib
@@ -33,12 +31,10 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import LARGEST_ID, db
 from xiqiao.core.exceptions import Outdated, RuleBroken, refuse
 from xiqiao.core.fields import too_long
-from xiqiao.core.ids import code_for, is_proved, new_nonce
+from xiqiao.core.ids import new_nonce
 from xiqiao.core.lookups import with_key
 
 LONGEST_REASON = 300
-#: Distinguishes the tokens of sheets from other signed codes (core/ids.py).
-PURPOSE = "score-sheet"
 INDICATOR_BY_KEY = with_key(select(Indicator))
 
 
@@ -194,25 +190,6 @@ def is_reason_missing(indicator: Indicator, points: Decimal, reason: str) -> boo
     return needs_reason and points < indicator.most and not reason
 
 
-def token_of(sheet: ScoreSheet) -> str:
-    """Return the token of this sheet. A replacement sheet has a different token."""
-    return token_for(judge_id=sheet.judge_id, station_id=sheet.station_id, number=sheet.number)
-
-
-def token_for(judge_id: int, station_id: int, number: int = 1) -> str:
-    """Return the token of a sheet that may not exist yet, since phones begin sheets offline."""
-    # The signed code starts with the judge's id, which is cut off here and restored by `refuse_other_sheet`.
-    return code_for(PURPOSE, judge_id, f"{station_id}/{number}").partition("-")[2]
-
-
-def refuse_other_sheet(sheet: ScoreSheet, token: str) -> None:
-    """Refuse marks from a page of another sheet."""
-    # Older releases made tokens from the sheet's id and nonce. Phones and files may still hold those.
-    proofs = ((sheet.judge_id, f"{sheet.station_id}/{sheet.number}"), (sheet.id, sheet.nonce))
-    if not any(is_proved(f"{key}-{token}", PURPOSE, key=key, nonce=nonce) for key, nonce in proofs):
-        raise RuleBroken("这些分数不是从您现在的这张评分表上填的，没有保存。请打开评分表核对后重新填写。")
-
-
 def indicator_of(indicator_id: int) -> Indicator:
     indicator = (
         db.session.scalars(INDICATOR_BY_KEY, {"key": indicator_id}).first() if indicator_id <= LARGEST_ID else None
@@ -220,3 +197,11 @@ def indicator_of(indicator_id: int) -> Indicator:
     if indicator is None:
         raise RuleBroken("这项指标不在这一轮的指标表里。")
     return indicator
+
+
+@dataclass(frozen=True)
+class MarkRefusal:
+    """Reason why an entry was not saved. After a conflict, `saved_mark` is the mark that was saved elsewhere."""
+
+    sentence: str
+    saved_mark: Mark | None = None

@@ -9,9 +9,10 @@ from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.sheets.entries import save_entries, with_present_ids
-from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, refuse_other_sheet, token_for
+from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, own_effective_sheet, own_seat
+from xiqiao.appraisal.sheets.tokens import refuse_other_sheet, token_for
 from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
@@ -70,7 +71,7 @@ class ImportedMark:
     refusal: str = ""
 
 
-def import_marks(file_bytes: bytes, *, by: Account, at: datetime) -> Iterator[ImportedMark]:
+def import_marks(file_bytes: bytes, *, by: Account, at: datetime) -> list[ImportedMark]:
     """Save the marks of the file, sheet by sheet. If a mark occurs several times, the last one counts."""
     public_id, queue = read_queue(file_bytes)
     if public_id != by.public_id:
@@ -80,8 +81,10 @@ def import_marks(file_bytes: bytes, *, by: Account, at: datetime) -> Iterator[Im
     sheets = defaultdict[tuple[int, str], dict[int, MarkEntry]](dict)
     for mark in queue:
         sheets[mark.station_id, mark.token][mark.indicator_id] = mark.mark_entry
+    reports = list[ImportedMark]()
     for (station_id, token), entries in sheets.items():
-        yield from _save_sheet(station_id, token, entries, by=by, at=at)
+        reports += _save_sheet(station_id, token, entries, by=by, at=at)
+    return reports
 
 
 def _save_sheet(

@@ -4,7 +4,7 @@ from flask import Blueprint, Response, current_app, make_response
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
-from xiqiao.appraisal.sheets.marks_file import ImportedMark, import_marks
+from xiqiao.appraisal.sheets.marks_file import import_marks
 from xiqiao.core.authority import public, require
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
@@ -23,8 +23,8 @@ def upload() -> Response:
     """Import a file of marks. Each mark is saved or refused separately."""
     require("list_rounds")
     form = QueueForm()
-    reports = list[ImportedMark]()
-    form.accepts(lambda: reports.extend(import_marks(form.file.data.read(), by=current_user, at=now())))
+    is_imported = form.accepts(lambda: import_marks(form.file.data.read(), by=current_user, at=now()))
+    reports = form.action_result if is_imported else []
     return page("appraisal/import_marks.html", form.status, form=form, reports=reports)
 
 

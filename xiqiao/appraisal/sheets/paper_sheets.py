@@ -18,9 +18,8 @@ from sqlalchemy.orm import selectinload
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.rubrics.entry_points import figures_in, normal_entry
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.cards import MarkRefusal
 from xiqiao.appraisal.sheets.entries import check_entries, save_entries
-from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, log_digest, why_closed
+from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal, begin_sheet, log_digest, why_closed
 from xiqiao.appraisal.sheets.models import Mark, MarkOrigin, PaperEntry, PaperMark, ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import (
     current_marks,

@@ -7,9 +7,9 @@ from flask_login import current_user
 
 from xiqiao.appraisal.rounds.queries import judged_stations, round_for
 from xiqiao.appraisal.sheets.blank_sheets import blank_sheets, judges_to_print
-from xiqiao.appraisal.sheets.cards import IndicatorCard, MarkRefusal
+from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.entries import read_entries, with_present_ids
-from xiqiao.appraisal.sheets.marks import MarkEntry
+from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.appraisal.sheets.paper_sheets import (
     PaperSheet,
     code_of,

@@ -9,7 +9,7 @@ from flask_login import current_user
 from xiqiao.appraisal.forms import EntryField, minute_field
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.rounds.queries import round_for
-from xiqiao.appraisal.sheets.cards import IndicatorCard, survey_doubt
+from xiqiao.appraisal.sheets.cards import IndicatorCard
 from xiqiao.appraisal.sheets.marks import MarkEntry, indicator_of
 from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.sheets.queries import stations_with_panel
@@ -22,6 +22,7 @@ from xiqiao.appraisal.sheets.shared_marks import (
     other_collectors,
     shared_items,
     shared_lines,
+    survey_doubt,
 )
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today

@@ -295,3 +295,19 @@ def draw_anew(round_: Round, *, by: Person, at: datetime) -> int:
     figures = changed_figures(round_, at)
     _store_figures(round_, figures, by)
     return len(figures)
+
+
+def survey_doubt(indicator: Indicator, entry: str) -> str:
+    """Return a warning if a survey has fewer answers than respondents, otherwise "".
+
+    A shortfall is normal if the survey has no answer worth zero points, since such respondents cannot be entered.
+    """
+    scale = indicator.scale
+    if scale.people is None or all(answer.points for answer in scale.answers):
+        return ""
+    answer_count = sum(map(int, normal_entry(entry).split(",")))
+    return (
+        f"一共访问 {scale.people} 人，填写的只有 {answer_count} 人，填错了的请更正。"
+        if answer_count < scale.people
+        else ""
+    )
