@@ -51,6 +51,15 @@ def test_another_team_comes_from_tomorrow_on_and_both_may_write_until_then(conte
     assert {guest.name for event in events for guest in event.invitees} == {"林素芬", "区文杰"}
 
 
+@pytest.mark.parametrize("days_left", [0, 30])
+def test_a_later_end_stays_and_a_team_that_ends_today_gets_a_successor(context, days_left):
+    last_day = today() + timedelta(days=days_left)
+    telling.arranged().until = last_day
+    db.session.flush()
+    series = telling.arranged(names=["林素芬"])
+    assert (series.since, series.until) == (today() + timedelta(days=1), last_day if days_left else None)
+
+
 def test_who_left_the_team_reads_no_more(context, person):
     series = telling.arranged()
     db.session.flush()
@@ -69,6 +78,10 @@ def test_a_theme_needs_teams_and_reaches_all_of_them(context):
     assert {guest.name for guest in theme.invitees} == {"陈立民", "林素芬"}
     assert (theme.day, theme.last_day, theme.content) == (today(), today() + timedelta(days=10), "上门讲三句话。")
     assert telling.heard().purpose == "反诈宣传"
+    town = theme.unit
+    theme.unit = telling.unit("樵西村")
+    assert telling.heard().purpose == "驻点直联", "another village's own event"
+    theme.unit = town
     for state, is_listed in ((EventState.HELD, True), (EventState.CANCELLED, False)):
         theme.state, theme.reason = state, "台风"
         db.session.flush()

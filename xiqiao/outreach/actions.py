@@ -101,14 +101,16 @@ def arrange(
 ) -> Series:
     """Assign a team to the village from today, or from tomorrow if it replaces another. Raises RuleBroken.
 
+    If the visits of the replaced team were to end on a later day, that end stays.
     Raises Outdated unless `drawn_from` is the id of the village's latest series, or 0 if it has none.
     """
-    former_series = arrangements(unit)
-    if drawn_from != (former_series[-1].id if former_series else 0):
+    latest = next(reversed(arrangements(unit)), None)
+    if drawn_from != (latest.id if latest else 0):
         raise Outdated
     if ends_minute <= starts_minute:
         raise RuleBroken("结束时间应在开始时间之后。", "ends_minute")
-    since = max(today + ONE_DAY, former_series[-1].since) if former_series else today
+    since = max(today + ONE_DAY, latest.since) if latest else today
+    replaced = latest if latest and latest.until != today else None  # a series that ends today has nothing to replace
     event_plan = _plan(
         OUTREACH,
         unit,
@@ -125,14 +127,13 @@ def arrange(
         RepeatRule(Repeat.WEEKLY, weekday=weekday),
         shift=Shift.LATER,
         since=since,
-        until=None,
+        until=replaced.until if replaced else None,
         starts_minute=starts_minute,
         ends_minute=ends_minute,
         units=[unit],
     )
-    if former_series:
-        reason = "驻点安排有调整"
-        return change_following(former_series[-1], since, replacement=series, reason=reason, by=by, at=at, today=today)
+    if replaced:
+        return change_following(replaced, since, replacement=series, reason="驻点安排有调整", by=by, at=at, today=today)
     return plan_series(series, by=by, at=at, today=today)
 
 

@@ -15,7 +15,7 @@ from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.queries import ROW
 from xiqiao.members.models import Member, Visit
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import ids_inside
 
 
@@ -63,11 +63,12 @@ def matters_of(visits: Iterable[Visit]) -> dict[int | None, Matter]:
 
 
 def themed_events() -> Select[Event]:
-    """Select the published 主题直联, the newest first."""
+    """Select the published 主题直联 of the town, the newest first. A village's own event is no campaign."""
+    is_of_town = Event.unit.has(Unit.kind.in_((UnitKind.TOWN, UnitKind.PARTY_OFFICE)))
     is_published = Event.state.not_in((EventState.DRAFT, EventState.CANCELLED))
     return (
         select(Event)
-        .where(Event.kinds.any(Kind.key == THEMED), is_published)
+        .where(Event.kinds.any(Kind.key == THEMED), is_of_town, is_published)
         .order_by(Event.day.desc(), Event.id.desc())
     )
 
