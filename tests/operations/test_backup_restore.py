@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 import stat
+from dataclasses import replace
 
 import pytest
 from click.testing import CliRunner
@@ -23,6 +24,7 @@ from xiqiao.files.store import path_of, put
 from xiqiao.operations import databases
 from xiqiao.operations.backup import create_backup, list_backups
 from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.replacing import replace_sqlite
 from xiqiao.operations.restore import verify
 from xiqiao.operations.schema import known_revision
 
@@ -181,3 +183,18 @@ def test_what_a_command_writes_can_be_read_by_its_user_alone(app, settings, monk
         os.umask(former_umask)
     paths = settings.sqlite_path, backup.folder / "manifest.json", backup.folder / databases.SQLITE_COPY
     assert {path.name: stat.S_IMODE(path.stat().st_mode) for path in paths} == {path.name: 0o600 for path in paths}
+
+
+def test_the_log_of_a_missing_sqlite_file_does_not_stay_beside_the_restored_one(tmp_path, settings, monkeypatch):
+    monkeypatch.setattr("xiqiao.operations.replacing.settings", lambda: replace(settings, instance=tmp_path))
+    (tmp_path / databases.SQLITE_COPY).write_text("restored")
+    log = tmp_path / "xiqiao.sqlite3-wal"
+    log.write_text("left by a crash")
+    assert replace_sqlite(tmp_path) is None
+    assert not log.exists()
+
+
+def test_a_sqlite_file_is_opened_whatever_signs_its_name_has(tmp_path):
+    path = tmp_path / "备份 a%20b?c"
+    databases.open_sqlite(path).connect().close()
+    assert path.exists()

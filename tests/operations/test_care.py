@@ -208,6 +208,7 @@ def test_a_certificate_is_asked_for_before_it_ends(house, monkeypatch):
 def test_the_service_is_reached_by_the_network_or_by_the_proxy_alone(house):
     alone = load_settings()
     assert "HOST=0.0.0.0\n" in unit_file(alone)
+    assert '/bin/xiqiao" run' in unit_file(alone), "the folder of the program may have a space"
     behind = unit_file(replace(alone, https=True, backup_folder="/mnt/My Passport"))
     assert "HOST=127.0.0.1\n" in behind
     assert f"ReadWritePaths={house} '-/mnt/My Passport'\n" in behind

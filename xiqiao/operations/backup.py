@@ -25,7 +25,7 @@ from xiqiao.file_owners import owner_fault
 from xiqiao.files.disk import PART, gone_afterwards, link_or_copy, sync_file, sync_folder
 from xiqiao.operations.backup_folder import claim_folder, folder_fault, note_other_disk, other_owner_fault
 from xiqiao.operations.copy_lock import copying, delete_unfinished
-from xiqiao.operations.databases import drop_scratch_databases, dump, engine_name, octets_of_copy
+from xiqiao.operations.databases import drop_scratch_databases, dump, octets_of_copy
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, cause_of, refuse_without_room
 from xiqiao.operations.replacing import RESTORING
 from xiqiao.operations.schema import why_not_served
@@ -117,7 +117,7 @@ def write_backup(part: Path) -> Backup:
     files = settings().files_folder
     copied_files = () if is_linkable(files, part) else files.glob("??/*")
     refuse_without_room(part.parent, octets_of_copy() + octets_of(copied_files), "备份")
-    manifest = {"made_at": now().isoformat(), "engine": engine_name(), **dump(part)}
+    manifest = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
     copy_files(part / "files")  # after the dump, so that every row has its file
     manifest["contents"] = {path.relative_to(part).as_posix(): describe(path) for path in contents(part)}
     (part / MANIFEST).write_text(json.dumps(manifest, ensure_ascii=False, indent=1), "utf-8")

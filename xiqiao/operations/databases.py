@@ -35,8 +35,8 @@ INCOMPATIBLE_CLIENT = 17
 TOOL_TIMEOUT_SECONDS = 6 * 3600
 
 
-def engine_name() -> str:
-    return db.engine.name
+def database_url() -> URL:
+    return make_url(settings().sqlalchemy_url)
 
 
 def database_facts(connection: Connection) -> dict[str, Any]:
@@ -113,7 +113,7 @@ def client_path(tool: str, connection: Connection) -> str:
 
 def run_postgres_tool(program: str, *arguments: str, database: str | None = None) -> None:
     """Run pg_dump or pg_restore. The password goes into the environment: everybody can read command lines."""
-    url = make_url(settings().sqlalchemy_url)
+    url = database_url()
     password = url.password or url.query.get("password")
     # `URL.set(password=None)` would keep the password, since it treats None as "unchanged".
     safe_url = url._replace(drivername="postgresql", password=None, database=database or url.database)
@@ -136,14 +136,15 @@ def run_postgres_tool(program: str, *arguments: str, database: str | None = None
         raise BackupFault(f"{Path(program).name} 失败：{process.stderr.strip()[:300]}")
 
 
-def open_sqlite(path: Path) -> Engine:
+def open_sqlite(path: Path, **uri_options: str) -> Engine:
     """Open a SQLite file without the transaction rules of the application."""
-    return create_engine(f"sqlite:///{path}", poolclass=NullPool, **sqlite_driver())
+    url = URL.create("sqlite", database=f"file:{quote(str(path))}", query={"uri": "true", **uri_options})
+    return create_engine(url, poolclass=NullPool, **sqlite_driver())
 
 
 def administration_engine() -> Engine:
     """Connect to the database `postgres`, since the application's own may be missing or about to be renamed."""
-    url = make_url(settings().sqlalchemy_url).set(database="postgres")
+    url = database_url().set(database="postgres")
     return create_engine(url, isolation_level="AUTOCOMMIT", poolclass=NullPool)
 
 
@@ -151,13 +152,11 @@ def administration_engine() -> Engine:
 def restored_copy(backup_folder: Path) -> Iterator[Engine]:
     """Open the database of a backup. A SQLite file is opened read-only, and a dump goes into a scratch database."""
     if settings().is_sqlite:
-        file_uri = f"file:{quote(str(backup_folder / SQLITE_COPY))}"
-        url = URL.create("sqlite", database=file_uri, query={"uri": "true", "immutable": "1"})
-        yield create_engine(url, poolclass=NullPool, **sqlite_driver())
+        yield open_sqlite(backup_folder / SQLITE_COPY, immutable="1")
         return
     name = restore_dump(backup_folder)
     try:
-        yield create_engine(make_url(settings().sqlalchemy_url).set(database=name), poolclass=NullPool)
+        yield create_engine(database_url().set(database=name), poolclass=NullPool)
     finally:
         drop_database(name)
 
@@ -182,7 +181,7 @@ def restore_dump(backup_folder: Path) -> str:
 
 def scratch_prefix() -> str:
     """Return the prefix of our scratch databases. Other installations may use the same server."""
-    name = make_url(settings().sqlalchemy_url).database or ""
+    name = database_url().database or ""
     return f"xiqiao_drill_{crc32(name.encode()):08x}_"
 
 
@@ -213,8 +212,7 @@ def refuse_if_in_use() -> None:
                 "SELECT count(*) FROM pg_stat_activity WHERE datname = :name AND pid <> pg_backend_pid()"
                 " AND backend_type = 'client backend'"  # without PostgreSQL's own processes
             )
-            name = make_url(settings().sqlalchemy_url).database
-            is_in_use = bool(connection.execute(sessions, {"name": name}).scalar())
+            is_in_use = bool(connection.execute(sessions, {"name": database_url().database}).scalar())
     if is_in_use:
         raise BackupFault("数据库正在使用。请先停止服务和后台任务（以及其他连着它的程序），然后再试。")
 

@@ -62,7 +62,10 @@ def _key_entries() -> Sequence[Entry]:
 
 
 def is_other_key() -> bool:
-    """Return whether cards, feeds and printed codes were issued under another key, so that they open nothing."""
+    """Return whether cards, feeds and printed codes were issued under another key, so that they open nothing.
+
+    The first key counts as ours too: it was lost, replaced, and then found again.
+    """
     entries = _key_entries()
     return bool(entries) and _key_digest() not in (entries[0].facts["digest"], entries[-1].facts["digest"])
 

@@ -5,11 +5,10 @@ import shutil
 from pathlib import Path
 
 from sqlalchemy import Engine, text
-from sqlalchemy.engine import make_url
 from sqlalchemy.exc import DatabaseError
 
 from xiqiao.files.disk import gone_afterwards, link_or_copy, sync_file, sync_folder
-from xiqiao.operations.databases import SQLITE_COPY, administration_engine
+from xiqiao.operations.databases import SQLITE_COPY, administration_engine, database_url
 from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.settings import settings
 
@@ -27,30 +26,34 @@ def replace_database(backup_folder: Path, copy: Engine) -> str | None:
 
 def replace_sqlite(backup_folder: Path) -> str | None:
     database = settings().sqlite_path
-    former_path = None
     with gone_afterwards(database.with_name(database.name + RESTORING)) as new_database:
         shutil.copyfile(backup_folder / SQLITE_COPY, new_database)
         sync_file(new_database)
-        if database.exists():
-            former_path = str(set_aside(database))
+        former_path = set_aside(database)
         new_database.replace(database)
     sync_folder(database.parent)
     return former_path
 
 
-def set_aside(database: Path) -> Path:
-    """Link a SQLite database to a new path, move its -wal and -shm files there, and return the path."""
+def set_aside(database: Path) -> str | None:
+    """Link a SQLite database to a new path, and return that path; None if the database is missing.
+
+    Its -wal and -shm files are moved in either case: SQLite would apply them to the restored database, and corrupt it.
+    """
     former_path = database.with_name(f"{database.name}.before-restore-{secrets.token_hex(4)}")
-    link_or_copy(database, former_path)
-    for suffix in ("-wal", "-shm"):  # they remain only beside a damaged database
+    kept_path = None
+    if database.exists():
+        link_or_copy(database, former_path)
+        kept_path = str(former_path)
+    for suffix in ("-wal", "-shm"):  # they remain only after a crash
         side_file = database.with_name(database.name + suffix)
         if side_file.exists():
             side_file.rename(former_path.with_name(former_path.name + suffix))
-    return former_path
+    return kept_path
 
 
 def replace_postgresql(new_database: str) -> str | None:
-    name = make_url(settings().sqlalchemy_url).database
+    name = database_url().database
     former_name = f"{name}_before_restore_{secrets.token_hex(4)}"
     try:
         engine = administration_engine().execution_options(isolation_level="READ COMMITTED")

@@ -14,7 +14,7 @@ from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
 from xiqiao.files.store import path_of
 from xiqiao.operations.backup import Backup, contents, delete_leftovers, describe, octets_of
 from xiqiao.operations.copy_lock import copying
-from xiqiao.operations.databases import SQLITE_COPY, database_facts, engine_name, refuse_if_in_use, restored_copy
+from xiqiao.operations.databases import SQLITE_COPY, database_facts, refuse_if_in_use, restored_copy
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, refuse_without_room
 from xiqiao.operations.replacing import replace_database
 from xiqiao.operations.schema import is_older, why_not_fitting, why_not_served
@@ -50,7 +50,7 @@ def drill(backup: Backup) -> dict[str, int]:
 @contextmanager
 def checked_copy(backup: Backup) -> Iterator[Engine]:
     """Restore into a scratch database, which exists within this context. Raises BackupFault if anything differs."""
-    if backup.manifest["engine"] != engine_name():
+    if backup.manifest["engine"] != db.engine.name:
         raise BackupFault("这份备份来自另一种数据库，在这里不能恢复。")
     verify(backup)
     with copying(backup.folder.parent, delete_leftovers), restored_copy(backup.folder) as copy:

@@ -34,7 +34,7 @@ After=network.target postgresql.service
 [Service]
 User={user}
 Environment=XIQIAO_INSTANCE={data} HOST={host}
-ExecStart={program} run --no-demo
+ExecStart="{program}" run --no-demo
 Restart=on-failure
 RestartSec=10
 KillMode=mixed

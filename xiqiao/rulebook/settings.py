@@ -1,7 +1,5 @@
 """Rules of the whole office, which belong to no single feature: wording, order of names."""
 
-from dataclasses import dataclass
-
 from xiqiao.rulebook.definitions import Choice, First, Wording, declare
 
 HABITS = "办公习惯和用语"
@@ -10,7 +8,7 @@ CAMPAIGN_WORDS = ("创建", "示范", "授牌")
 
 
 def campaign_doubts(text: str, text_name: str = "名称") -> list[str]:
-    """Return a warning if the text has words that a township may not use without a basis. It names the field."""
+    """Return a warning if the text has words that a township may not use without a basis."""
     quoted_words = "、".join(f"“{word}”" for word in CAMPAIGN_WORDS if word in text)
     if not quoted_words:
         return []
@@ -20,7 +18,6 @@ def campaign_doubts(text: str, text_name: str = "名称") -> list[str]:
     ]
 
 
-@dataclass(frozen=True)
 class AppraisalWords(Wording):
     """Wording for the name of the appraisal, which warns of campaign words."""
 
