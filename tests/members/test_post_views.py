@@ -40,7 +40,7 @@ def test_a_secretary_leaves_another_takes_the_post_and_mistakes_are_taken_back(v
     person, yesterday = visitor("lin"), str(today() - timedelta(days=1))
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == "secretary"))
     values, leaving = {"kind": "secretary", "since": str(today())}, f"/posts/{key}/end"
-    assert "温家兴在这段时间任书记，请先登记免职。" in take(person, status=422, **values)
+    assert "温家兴在这段时间任书记，请先登记或更正免职。" in take(person, status=422, **values)
     assert "免职日期早于任职日期" in person.fill_in(leaving, until="2026-2-28", basis="换届", status=422)
     for last_day in (str(today()), yesterday):  # the first was a slip
         person.fill_in(leaving, until=last_day, basis="换届")

@@ -4,10 +4,13 @@ from datetime import date, timedelta
 
 from sqlalchemy import func, select
 
+from tests.cast import member, unit
 from tests.members.conftest import BRANCH
-from tests.members.people import enrol
+from tests.members.people import enrol, enter
 from xiqiao.core.clock import today
+from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
+from xiqiao.members.post_queries import proposed_committee
 from xiqiao.organisation.models import Term
 
 PATH = f"/units/{BRANCH}/term"
@@ -57,7 +60,7 @@ def test_what_cannot_be_is_said_beside_its_field_and_nothing_is_written(visitor,
     old_committee, person = committee(stored, today()), visitor("lin")
     for names, sentence in [
         ({"secretary": "王大明"}, "没有认出来：王大明（名册里没有）。"),
-        ({"secretary": "温家兴、黄国权"}, "温家兴在这段时间任书记，请先登记免职。"),
+        ({"secretary": "温家兴、黄国权"}, "温家兴在这段时间任书记，请先登记或更正免职。"),
         ({"committee_member": "麦小苗"}, "预备党员没有表决权"),
         ({"began_on": "2026-3-1"}, "当选日期应在上一届"),
     ]:
@@ -88,6 +91,20 @@ def test_who_was_elected_by_a_record_is_filled_in(visitor):
     fields = page.form(PATH)["fields"]
     assert [fields[kind.value] for kind in COMMITTEE] == ["温家兴", "", "", "李丽华", "", "黄国权"]
     assert (fields["began_on"], fields["basis"]) == ("2026-12-18", "党员大会")
+
+
+def test_a_holder_whom_the_minutes_name_with_the_birth_keeps_the_post(context):
+    names = proposed_committee(unit("东一"), member("温家兴").display_name)
+    assert (names["secretary"], names["committee_member"]) == ("温家兴", "")
+
+
+def test_a_post_that_ended_by_itself_does_not_go_on_in_the_new_term(in_db, visitor, stored):
+    in_db(lambda: enter(member("温家兴"), FactKind.DISCIPLINARY_PROBATION, "2026-03-05", "2026-04-05"))
+    in_db(lambda: enter(member("罗耀祥"), FactKind.DIED, "2026-04-05"))
+    lin = visitor("lin")
+    assert "罗耀祥已去世" in elect(lin, status=422, organisation_officer="罗耀祥")
+    elect(lin, secretary="温家兴")
+    assert committee(stored, today()) == {("书记", "温家兴", today()), ("宣传委员", "李丽华", BEFORE)}
 
 
 def test_a_party_group_has_no_committee_to_fill_in(visitor):

@@ -126,12 +126,12 @@ def proposed_committee(unit: Unit, elected: str) -> dict[str, str]:
     `elected` has the names from the minutes, joined by 、. Those who hold a post today keep it, and the others become
     委员. If `elected` is empty, today's committee is proposed.
     """
-    present_posts = posts_held(unit.id, today())
+    posts = in_office(unit, today())
+    holders = {name: post.member for post in posts for name in (post.member.name, post.member.display_name)}
     elected_names = elected.split("、") if elected else []
     if elected_names:
-        present_posts = [post for post in present_posts if post.member.name in elected_names]
-    names = {kind: names_of(post.member for post in present_posts if post.kind is kind) for kind in COMMITTEE}
-    present_names = {post.member.name for post in present_posts}
-    new_names = [name for name in elected_names if name not in present_names]
+        posts = [post for post in posts if post.member in map(holders.get, elected_names)]
+    names = {kind: names_of(post.member for post in posts if post.kind is kind) for kind in COMMITTEE}
+    new_names = [name for name in elected_names if name not in holders]
     names[PostKind.COMMITTEE_MEMBER] = "\n".join(filter(None, [names[PostKind.COMMITTEE_MEMBER], *new_names]))
     return {kind.value: people.replace("\n", "、") for kind, people in names.items()}

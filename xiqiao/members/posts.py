@@ -15,7 +15,7 @@ from xiqiao.core.text import day
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.leaving import withdraw_handovers
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind, Standing
-from xiqiao.members.post_queries import WHOLE_POSTS, posts_held
+from xiqiao.members.post_queries import WHOLE_POSTS, posts_held, why_not_in_office
 from xiqiao.members.queries import is_eligible
 from xiqiao.members.rolls import why_no_vote
 from xiqiao.members.typed_names import members_named
@@ -25,8 +25,6 @@ from xiqiao.organisation.units import refuse_ended
 
 #: Posts that one person at a time holds in a unit.
 SINGLE = (PostKind.SECRETARY, PostKind.GROUP_LEADER)
-#: Posts of the committee other than plain 委员.
-OFFICERS = tuple(kind for kind in COMMITTEE if kind is not PostKind.COMMITTEE_MEMBER)
 
 
 def post_kinds_for(unit: Unit) -> list[PostKind]:
@@ -50,7 +48,7 @@ def take_post(member: Member, unit: Unit, kind: PostKind, *, since: date, basis:
         if other_post.member_id == member.id:
             raise RuleBroken(f"{member.name}在这段时间已经任{kind.label}。", "member_id")
         if kind in SINGLE:
-            raise RuleBroken(f"{other_post.member.name}在这段时间任{kind.label}，请先登记免职。", "kind")
+            raise RuleBroken(f"{other_post.member.name}在这段时间任{kind.label}，请先登记或更正免职。", "kind")
     post = Post(unit=unit, member=member, kind=kind, since=since, basis=basis)
     db.session.add(post)
     record("post.taken", by=by, about=post, post=post.title, since=day(since), basis=basis)
@@ -130,20 +128,26 @@ def replace_committee(
     unit: Unit, elected: Mapping[PostKind, Collection[Member]], *, began_on: date, basis: str, by: Person
 ) -> None:
     """End the posts of members who were not chosen again, and begin those of the new ones. Raises RuleBroken."""
-    officers = {member for kind, people in elected.items() if kind in OFFICERS for member in people}
+    officers = {
+        member for kind, people in elected.items() if kind is not PostKind.COMMITTEE_MEMBER for member in people
+    }
     present_posts = posts_held(unit.id, max(today(), eve(began_on)))
     for post in present_posts:
         if post.until and post.until > began_on:  # overwriting it would lose the day when the term is withdrawn
             raise RuleBroken(f"{post.member.name}的免职日期在当选以后，请先更正或撤回。", "began_on")
+    # A post that ended by itself, as by 留党察看, does not go on: its holder is elected anew, or refused.
+    lapsed = why_not_in_office(unit, [post for post in present_posts if post.since < began_on], began_on)
     for kind, people in elected.items():
         # An approval often names the 书记 among the 委员 too. Such a person gets only the higher post.
-        members = {*people} if kind in OFFICERS else {*people} - officers
+        members = {*people} - officers if kind is PostKind.COMMITTEE_MEMBER else {*people}
         held_posts = [post for post in present_posts if post.kind is kind and post.until is None]
         try:
             for post in held_posts:
-                if post.member not in members:
+                if post.member in members and post.member_id not in lapsed:
+                    members.remove(post.member)
+                else:
                     leave_post(post, until=eve(began_on), basis=basis, by=by)
-            for member in members.difference(post.member for post in held_posts):
+            for member in members:
                 take_post(member, unit, kind=kind, since=began_on, basis=basis, by=by)
         except RuleBroken as broken:
             raise RuleBroken(broken.sentence, kind.value) from broken
