@@ -15,10 +15,10 @@ from xiqiao.members.name_conditions import comparable, has_name
 
 HAN = "[\u4e00-\u9fff]"
 #: Separators of names: 陈立民、何秀英, or 陈立民 何秀英 as in a chat.
-BETWEEN_NAMES = re.compile(rf"[、，,；;@\n]|(?<={HAN})[。.](?=\s|$)|(?<={HAN}{HAN})[^\S\n]+(?={HAN}{HAN})")
+BETWEEN_NAMES = re.compile(rf"[、，,；;@\n]|(?<={HAN})[。.](?=\s|$)|(?<={HAN}{HAN}|\d\d|生）)[^\S\n]+(?={HAN}{HAN})")
 #: Heading of a 接龙 from a group chat, up to its first numbered line, such as 1. 麦小苗.
-HEADING = re.compile(r"^\s*#?\s*接龙.*?(?=(?<!\d)1\s*[.．、])", re.DOTALL)
-NUMBERED = re.compile(r"(?:^|(?<=[\s、，,；;]))[(（]?\d{1,3}\s*[.．。、)）:：](?!\d)")
+HEADING = re.compile(r"^\s*#?\s*接龙.*?(?=(?<!\d)1\s*[.．、](?!\d))", re.DOTALL)
+LIST_NUMBER = re.compile(r"(?:^|(?<=[\s、，,；;]))[(（]?\d{1,3}\s*[.．。、)）:：](?!\d)")
 REMARK = re.compile(r"[(（][^()（）\d]*[)）]|同志")
 WIDE_BRACKETS = str.maketrans("()", "（）")
 #: A name with its month of birth: 黄国权 1980-05, or 黄国权（1980-05生） as `Member.display_name` has it.
@@ -43,8 +43,8 @@ def members_named(
         text, count = re.subn(f"(?<!{HAN}){name}", "\n", text)
         if count:
             members.append(member)
-    errors = list[str]()
-    text = NUMBERED.sub("\n", REMARK.sub(" ", HEADING.sub("", text)))
+    errors = []
+    text = LIST_NUMBER.sub("\n", REMARK.sub(" ", HEADING.sub("", text)))
     for line in dict.fromkeys(filter(None, map(str.strip, BETWEEN_NAMES.split(text)))):
         people = list(_people_named(line, is_candidate))
         if len(people) == 1:
