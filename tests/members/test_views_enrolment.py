@@ -115,3 +115,8 @@ def test_who_was_entered_by_mistake_is_taken_back_and_may_return(visitor, stored
     transfer = f"/members/{new_member.id}/transfer"
     person.fill_in(transfer, to_id=str(BRANCH), since="今天", basis="核对过")
     assert "陆阿金" in person.open(f"/members?unit={BRANCH}")
+
+
+def test_nobody_is_on_probation_who_joined_when_there_was_none(visitor):
+    values = {"name": "梁新", "sex": "male", "joined": "1972-5-1", "is_probationary": "y", "basis": "批复"}
+    assert "没有预备期" in visitor("feng").fill_in("/members/enrol/4", status=422, **values)

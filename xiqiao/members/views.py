@@ -28,7 +28,7 @@ from xiqiao.members.fact_queries import facts_of, standing_text
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.lists import filtered_members
 from xiqiao.members.models import Member, Standing
-from xiqiao.members.party_age import party_age_text
+from xiqiao.members.party_age import party_age_start, party_age_text
 from xiqiao.members.post_queries import posts_of
 from xiqiao.members.post_views import DecisionQuery, NameSearch
 from xiqiao.members.probation import date_warnings, needs_confirmation_date
@@ -79,8 +79,8 @@ class EnrolForm(PersonForm):
     note = field_of(Member.note)  # redeclared to make it the last field
 
     def missing_answers(self) -> Iterator[RuleBroken]:
-        if self.is_probationary.data and self.confirmed.data:
-            yield RuleBroken("预备党员不填转正日期。", "confirmed")
+        if self.is_probationary.data and party_age_start(self.joined.data, self.confirmed.data):
+            yield RuleBroken("预备党员不填转正日期。1969年4月至1977年8月入党的没有预备期。", "confirmed")
         is_full_here = self.kind.data is FactKind.AFFILIATION and not self.is_probationary.data
         if is_full_here and needs_confirmation_date(
             joined=self.joined.data, confirmed=self.confirmed.data, today=today()
