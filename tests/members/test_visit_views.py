@@ -99,6 +99,7 @@ def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stor
     assert "不能在今天以后" in write(feng, made_on=str(today() + timedelta(days=1)), status=422)
     assert "不收身份证号" in write(feng, "440605199001011234", status=422)
     assert "请写短一些" in write(feng, made_by="梁" * 93, status=422)
+    assert "请换个写法" in write(feng, "2026年7月1日，家属补充：卧床", status=422)
     write(feng, made_by="梁" * 92)
 
 

@@ -28,7 +28,6 @@ from xiqiao.rulebook.queries import in_force
 LONGEST_MADE_BY = 100
 NONE_TICKED = "请勾选还没有登记的。"
 #: Marker of an addition to a note. Stored notes are recognised by this text alone, so do not reword it.
-#: A line that the writer begins with a day, a name and this marker passes for an addition too.
 ADDED = "补充："
 ADDITION = re.compile(rf"^\d+年\d+月\d+日，[^，。\n]+{ADDED}", re.MULTILINE)
 
@@ -55,15 +54,14 @@ def plan_visits(members: Iterable[Member], *, purpose: str, planned_for: date, b
 
 
 def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_from: int | None, by: Person) -> None:
-    """Enter a visit as made, or correct its entry. The note is not logged.
-
-    Raises Outdated for a stale form, and RuleBroken for a future day or if somebody else wrote the note.
-    """
+    """Enter a visit as made, or correct its entry. The note is not logged. Raises Outdated or RuleBroken."""
     visit.check_version(drawn_from)
     if not is_writer(visit, by):
         raise RuleBroken(f"这是{visit.made_by}写的，您可以补充，不能改动。")
     if made_on > today():
         raise RuleBroken("走访日期不能在今天以后。", "made_on")
+    if ADDITION.search(note):
+        raise RuleBroken("“某日，某人补充：”是别人补充的格式，请换个写法。", "note")
     if not is_named(by, made_by):
         made_by = f"{made_by}（登记：{by.name}）"
         if len(made_by) > LONGEST_MADE_BY:
@@ -172,7 +170,7 @@ def members_to_visit(members: Select[Member], on: date, selection: str = "") -> 
     return (
         members.where(Member.standing.in_(PRESENT), conditions.get(selection, or_(is_old, is_senior)))
         .order_by(None)
-        .order_by(case((is_visited, 1), else_=0), *name_order())
+        .order_by(is_visited, *name_order())
     )
 
 
