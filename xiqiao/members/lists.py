@@ -40,7 +40,7 @@ def filtered_members(person: Person, unit: Unit | None, *, query: str = "", stan
 
 
 def units_to_choose(person: Person, chosen_id: int) -> dict[int, Unit]:
-    """Return the units for the filter of a list, by id: the chosen one, its children, and those of the person's own."""
+    """Return the units for a filter, by id: the chosen one, and the children of it and of the person's units."""
     unit_id = chosen_id if 0 < chosen_id <= LARGEST_ID else 0
     if holds_any(person, OFFICE):
         is_top = Unit.parent_id.is_(None)

@@ -32,7 +32,7 @@ class MembersOnUnits(UnitHooks):
         return f"{day(since)}或以后还有 {count} 名党员的组织关系在这里，请先办理转接。" if count else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Move the members of `unit` to `successor` from `on`, with their visits; posts of the unit end."""
+        """Move the members of `unit` to `successor` from `on`, and the teams' visits; its posts end."""
         at = now()
         reason = f"{unit.name}并入{successor.name}：{basis}"
         for member in _members_at(unit, on, PLACING):
