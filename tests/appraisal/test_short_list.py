@@ -12,8 +12,7 @@ from openpyxl import load_workbook
 from tests.appraisal.rounds import judge_account, loaded, loaded_station, office, place_of, refused
 from tests.appraisal.short import chosen, hand_in, last_round, short_round, stations_of
 from xiqiao.appraisal.results.computation import recompute
-from xiqiao.appraisal.results.objections import last_day_to_object
-from xiqiao.appraisal.results.published import published_notice_end
+from xiqiao.appraisal.results.published import last_day_to_object, published_notice_end
 from xiqiao.appraisal.results.signed_lists import sign_list, take_back_signing
 from xiqiao.appraisal.rounds.panel import dismiss_judge
 from xiqiao.appraisal.rounds.rules import Star
@@ -23,6 +22,8 @@ from xiqiao.appraisal.sheets.paper_sheets import code_of
 from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, indicators_to_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.appraisal.stars import present_records
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
@@ -266,6 +267,15 @@ def test_a_mark_that_changes_afterwards_makes_the_list_void_until_it_is_signed_a
     assert sorted(in_db(lambda: [record.star for record in present_records()])) == [4, 5, 5]
 
 
+def test_objections_to_a_signed_list_last_as_long_as_the_notice_of_its_round(clerk, closed, in_db):
+    with in_db:
+        last_round().days = {Stage.NOTICE: 10}
+    clerk.fill_in(closed, f"{closed}/signing")
+    with in_db:
+        station = loaded_station(stations_of(last_round())[0])
+        assert last_day_to_object(station) == add_working_days(today(), 10, known_days()).day
+
+
 def test_a_star_that_is_changed_after_the_signing_asks_for_new_signatures(clerk, closed, in_db):
     clerk.fill_in(closed, f"{closed}/signing")
     station = in_db(lambda: stations_of(last_round())[0])
@@ -289,7 +299,7 @@ def test_a_veto_asks_for_new_signatures_even_if_the_computed_star_stays(clerk, c
     clerk.fill_in(f"{closed}/review/stars/{station}", star="5", reason="示范点", minute="纪要3号")
     clerk.fill_in(closed, f"{closed}/signing")
     address = f"{closed}/review/adjustments/new"
-    clerk.fill_in(f"{address}?kind=veto", address, station_id=str(station), reason="安全事故")
+    clerk.fill_in(f"{address}?kind=veto&station_id={station}", address, reason="安全事故")
     assert "重新签字" in clerk.open(closed)
 
 

@@ -23,15 +23,8 @@ from tests.appraisal.short import hand_in, last_round, short_round
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.indicator_lines import StationMarks, marks_of, reasons_of
 from xiqiao.appraisal.results.models import Objection, ObjectionState
-from xiqiao.appraisal.results.objections import (
-    answer_objection,
-    correct_answer,
-    is_to_correct,
-    note_answers_read,
-    object_for_station,
-    upheld_objections,
-    whole_objections,
-)
+from xiqiao.appraisal.results.objection_queries import is_to_correct, upheld_objections, whole_objections
+from xiqiao.appraisal.results.objections import answer_objection, correct_answer, note_answers_read, object_for_station
 from xiqiao.appraisal.results.published import notice_in
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_star

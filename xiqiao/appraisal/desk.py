@@ -18,7 +18,7 @@ from xiqiao.appraisal.desk_queries import (
 )
 from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.results.models import SignOff
-from xiqiao.appraisal.results.objections import (
+from xiqiao.appraisal.results.objection_queries import (
     address_of,
     answered_objections,
     objections_to_correct,

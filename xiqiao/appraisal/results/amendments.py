@@ -11,7 +11,6 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.blockers import Blocker, notice_blockers
 from xiqiao.appraisal.results.models import AmendedStar, Amendment
 from xiqiao.appraisal.results.publications import (
-    end_of_notice,
     letter_paper,
     notice_documents,
     result_documents,
@@ -19,7 +18,7 @@ from xiqiao.appraisal.results.publications import (
     store_document,
     store_documents,
 )
-from xiqiao.appraisal.results.published import amendments_of, notice_in, unpublished_stars
+from xiqiao.appraisal.results.published import amendments_of, end_of_notice, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import required_set
 from xiqiao.appraisal.results.sign_offs import sign_first, sign_second
 from xiqiao.appraisal.rounds.rules import STARS

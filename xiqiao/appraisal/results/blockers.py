@@ -5,7 +5,7 @@ from datetime import date
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import ResultSet
-from xiqiao.appraisal.results.objections import is_to_correct, objections_of
+from xiqiao.appraisal.results.objection_queries import is_to_correct, objections_of
 from xiqiao.appraisal.results.published import last_objection_day, notice_in, unpublished_stars
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.results.result_lines import lines_of

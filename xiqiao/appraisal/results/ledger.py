@@ -1,4 +1,6 @@
-"""Input and results of a computation as plain values, and the ledger from which anyone can recompute them.
+"""Computation of a whole round from plain values, and the ledger from which anyone can repeat it.
+
+`outcomes_of` turns a `Case` into scores, places and stars, without the database. `ledger_of` writes both down.
 
 The ledger is downloaded as `round.jsonl` and checked by `tools/recount.py`. Each line is a JSON object whose key `line`
 names its kind: round, indicator, station, shared, sheet, aside, extra, ballot or result. Points are decimal strings,

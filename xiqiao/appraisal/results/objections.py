@@ -1,21 +1,18 @@
 """异议: receive, answer and correct objections. The stars cannot become final while one is unanswered."""
 
-from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from flask import url_for
-from sqlalchemy import Select, select, update
-from sqlalchemy.orm import Session, joinedload
+from sqlalchemy import select, update
+from sqlalchemy.orm import Session
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.results.models import Objection, ObjectionState, ResultSet
-from xiqiao.appraisal.results.published import periods_of
-from xiqiao.appraisal.results.queries import has_correction
-from xiqiao.appraisal.results.second_looks import is_for_second_look, return_sheets, sheets_to_return, withdraw_returns
-from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
+from xiqiao.appraisal.results.models import Objection, ObjectionState
+from xiqiao.appraisal.results.objection_queries import objections_about
+from xiqiao.appraisal.results.published import is_open_to_objections, objection_periods
+from xiqiao.appraisal.results.second_looks import return_sheets, withdraw_returns
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.settings import REPLY_DAYS, STAGE_DAYS
+from xiqiao.appraisal.settings import REPLY_DAYS
 from xiqiao.audit.changes import changed_values
 from xiqiao.audit.record import record
 from xiqiao.calendar.holidays import known_days
@@ -27,30 +24,6 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.phones import masked_phone
 from xiqiao.core.text import day
 from xiqiao.rulebook.queries import in_force
-
-
-def is_open_to_objections(round_: Round) -> bool:
-    """Return whether objections are received: during the notice, or after the signing of a short round."""
-    return round_.switches.takes_objections or round_.is_signed
-
-
-def objection_periods(round_: Round, station: Station) -> Sequence[tuple[date, date]]:
-    """Return the periods for objections to this station, each as first and last day.
-
-    If the list of a short round is signed again, only the period from the new signature counts.
-    """
-    if round_.signed_on and round_.is_signed:
-        days = in_force(STAGE_DAYS[Stage.NOTICE], round_.signed_on)
-        return [(round_.signed_on, add_working_days(round_.signed_on, days, known_days()).day)]
-    return list(periods_of(round_.id, station.id))
-
-
-def last_day_to_object(station: Station) -> date | None:
-    """Return the last day for objections; None once it is over."""
-    if not is_open_to_objections(station.round):
-        return None
-    periods = objection_periods(station.round, station)
-    return max((until for first, until in periods if first <= clock.today() <= until), default=None)
 
 
 @dataclass(frozen=True)
@@ -145,7 +118,7 @@ def answer_objection(
         raise RuleBroken("这件异议已经办结。" if is_withdrawn else "这件异议已经答复。")
     objection.replied_on = clock.local(at).date()
     objection.replied_by_name = by.name
-    _store_answer(objection, state, reply, changes_results, by, at)
+    _store_answer(objection, state, reply, changes_results=changes_results, by=by, at=at)
     if is_withdrawn:
         record("objection.withdrawn", by=by, about=objection, note=objection.reply)
     else:
@@ -208,7 +181,7 @@ def correct_answer(
         raise RuleBroken("这件异议还没有答复。")
     refuse(objection.round.why_not("答复不能再改", unless=is_open_to_objections(objection.round)))
     old_answer = _answer_for_log(objection)
-    _store_answer(objection, state, reply, changes_results, by, at)
+    _store_answer(objection, state, reply, changes_results=changes_results, by=by, at=at)
     if changes := changed_values(old_answer, _answer_for_log(objection)):
         objection.corrected_on = clock.local(at).date()
         objection.read_at = None  # the objector has only read the former answer
@@ -216,7 +189,7 @@ def correct_answer(
 
 
 def _store_answer(
-    objection: Objection, state: ObjectionState, reply: str, changes_results: bool, by: Person, at: datetime
+    objection: Objection, state: ObjectionState, reply: str, *, changes_results: bool, by: Person, at: datetime
 ) -> None:
     """Store the answer, and return the sheets or undo their return. Only an upheld objection changes results."""
     if changes_results and state is ObjectionState.UPHELD:
@@ -235,83 +208,6 @@ def _answer_for_log(objection: Objection) -> dict[str, str]:
     return {"结论": objection.state.label, "答复": objection.reply, "重新计算": recount}
 
 
-def whole_objections() -> Select[Objection]:
-    """Select objections in the order of their registration, with the related rows that pages show."""
-    station = joinedload(Objection.station).joinedload(Station.unit)
-    panel = joinedload(Objection.round).selectinload(Round.judges)
-    return select(Objection).options(station, joinedload(Objection.indicator), panel).order_by(Objection.id)
-
-
-def objections_of(round_: Round) -> Select[Objection]:
-    return whole_objections().where(Objection.round_id == round_.id)
-
-
-def objections_about(station_id: int, *, with_registered: bool = False) -> Select[Objection]:
-    """Select the objections made on the station's page, and optionally those that the office registered."""
-    query = whole_objections().where(Objection.station_id == station_id)
-    return query if with_registered else query.where(Objection.objector_id.is_not(None))
-
-
-def own_objections(station_id: int, account_id: int) -> Select[Objection]:
-    """Select the objections that this person made on the page of the station."""
-    return objections_about(station_id).where(Objection.objector_id == account_id)
-
-
-def unread_answers(account_id: int) -> Sequence[Objection]:
-    """Return this objector's answered objections whose answer or recomputed results are still unread."""
-    query = answered_objections(account_id).options(joinedload(Objection.station), joinedload(Objection.indicator))
-    return [
-        objection
-        for objection in db.session.scalars(query.order_by(Objection.id))
-        if objection.read_at is None or _has_new_results(objection)
-    ]
-
-
-def answered_objections(account_id: int) -> Select[Objection]:
-    is_answered = Objection.state.not_in((ObjectionState.WITHDRAWN, ObjectionState.OPEN))
-    return select(Objection).where(Objection.objector_id == account_id, is_answered)
-
-
-def _has_new_results(objection: Objection) -> bool:
-    """Return whether the results were recomputed after the objector read the answer."""
-    if objection.recount_since is None:
-        return False
-    query = select(ResultSet.id).where(
-        ResultSet.round_id == objection.round_id, ResultSet.settled_at > objection.read_at
-    )
-    return db.session.scalars(query.limit(1)).first() is not None
-
-
 def note_answers_read(session: Session, *, station_id: int, account_id: int, at: datetime) -> None:
     answered = update(Objection).where(Objection.station_id == station_id, Objection.objector_id == account_id)
     session.execute(answered.where(Objection.state != ObjectionState.OPEN).values(read_at=at))
-
-
-def upheld_objections() -> Select[Objection]:
-    """Select upheld objections that change results of rounds under review."""
-    query = whole_objections().join(Objection.round)
-    return query.where(
-        Objection.state == ObjectionState.UPHELD, Objection.recount_since.is_not(None), Round.stage.in_(REVIEWING)
-    )
-
-
-def upheld_objections_of(round_: Round) -> Select[Objection]:
-    return upheld_objections().where(Objection.round_id == round_.id)
-
-
-def is_to_correct(objection: Objection) -> bool:
-    """Return whether an upheld objection still waits for the office to correct a mark or to return sheets."""
-    if objection.recount_since is None or not objection.round.switches.corrects:
-        return False
-    if is_for_second_look(objection):
-        return bool(sheets_to_return(objection))
-    return not has_correction(objection)
-
-
-def objections_to_correct() -> Iterator[Objection]:
-    return filter(is_to_correct, db.session.scalars(upheld_objections()).all())
-
-
-def address_of(objection: Objection) -> str:
-    """Return the address of an objection, on the page of the station's star."""
-    return url_for("station_star.show", station_id=objection.station_id, _anchor=f"objection-{objection.id}")

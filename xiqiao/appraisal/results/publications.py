@@ -18,6 +18,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.models import Publication, PublicationKind, ResultSet
+from xiqiao.appraisal.results.published import end_of_notice, notice_days
 from xiqiao.appraisal.results.queries import required_set
 from xiqiao.appraisal.results.result_lines import DecidedStar, decided_stars
 from xiqiao.appraisal.results.result_papers import certificates_document, result_document
@@ -25,10 +26,8 @@ from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.results.summary import summary_document
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.settings import CONTACT, STAGE_DAYS
+from xiqiao.appraisal.settings import CONTACT
 from xiqiao.audit.record import record
-from xiqiao.calendar.holidays import known_days
-from xiqiao.calendar.working_days import Deadline, add_working_days
 from xiqiao.core import clock, text
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -91,16 +90,6 @@ def store_document(document: Rendered, *, by: Person, at: datetime) -> File:
     mime = MIMES[document.name.rpartition(".")[2]]
     inspected = Inspected(document.content, mime, thumbnail=None, warning=None)
     return store_file(inspected, document.name, by=by, at=at)
-
-
-def notice_days(round_: Round, day: date) -> int:
-    """Return how many working days the notice of this round lasts."""
-    return round_.days.get(Stage.NOTICE) or in_force(STAGE_DAYS[Stage.NOTICE], day)
-
-
-def end_of_notice(round_: Round, day: date) -> Deadline:
-    """Return the last day of a 公示 that is published on the given day."""
-    return add_working_days(day, notice_days(round_, day), known_days())
 
 
 def publish(round_: Round, *, by: Person, at: datetime) -> None:

@@ -14,8 +14,12 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Decision, Publication, PublicationKind
 from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.settings import STAGE_DAYS
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import Deadline, add_working_days
 from xiqiao.core import clock
 from xiqiao.core.db import db
+from xiqiao.rulebook.queries import in_force
 
 
 def latest_publication(
@@ -105,3 +109,36 @@ def last_objection_day(round_id: int) -> date | None:
 
 def published_notice_end(round_id: int) -> date | None:
     return next((until for _, until in periods_of(round_id)), None)
+
+
+def notice_days(round_: Round, day: date) -> int:
+    """Return how many working days the notice of this round lasts."""
+    return round_.days.get(Stage.NOTICE) or in_force(STAGE_DAYS[Stage.NOTICE], day)
+
+
+def end_of_notice(round_: Round, day: date) -> Deadline:
+    """Return the last day of a 公示 that is published on the given day."""
+    return add_working_days(day, notice_days(round_, day), known_days())
+
+
+def is_open_to_objections(round_: Round) -> bool:
+    """Return whether objections are received: during the notice, or after the signing of a short round."""
+    return round_.switches.takes_objections or round_.is_signed
+
+
+def objection_periods(round_: Round, station: Station) -> Sequence[tuple[date, date]]:
+    """Return the periods for objections to this station, each as first and last day.
+
+    A short round has one period, as long as its 公示 would be, from the latest signing of its list.
+    """
+    if round_.signed_on and round_.is_signed:
+        return [(round_.signed_on, end_of_notice(round_, round_.signed_on).day)]
+    return list(periods_of(round_.id, station.id))
+
+
+def last_day_to_object(station: Station) -> date | None:
+    """Return the last day for objections; None once it is over."""
+    if not is_open_to_objections(station.round):
+        return None
+    periods = objection_periods(station.round, station)
+    return max((until for first, until in periods if first <= clock.today() <= until), default=None)

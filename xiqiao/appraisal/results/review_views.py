@@ -61,7 +61,10 @@ def adjustment_form(
 ) -> AdjustmentForm:
     minute = latest_minute(round_) or (SIGNED_LIST if round_.stage is Stage.DELIBERATING else "")
     indicator_id = request.args.get("indicator_id", NO_INDICATOR, type=int)
-    form = AdjustmentForm(data={"kind": kind.value, "minute": minute, "indicator_id": indicator_id})
+    station_id = request.args.get("station_id", type=int)
+    form = AdjustmentForm(
+        data={"kind": kind.value, "minute": minute, "station_id": station_id, "indicator_id": indicator_id}
+    )
     offer_choices(form, station_id=stations)
     labels = {indicator.id: _label_with_points(indicator) for indicator in indicators.values()}
     form.indicator_id.choices = choices([(NO_INDICATOR, "不对应"), *labels.items()])
