@@ -5,7 +5,8 @@ from sqlalchemy import select
 from tests.cast import member
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Answer, Arrival, Reply, SignUp
-from xiqiao.calendar.replies import reply, sign_up, withdraw
+from xiqiao.calendar.replies import reply
+from xiqiao.calendar.sign_ups import sign_up, withdraw
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.models import Member

@@ -21,7 +21,8 @@ from xiqiao.calendar.event_plan import plan_of, texts_of
 from xiqiao.calendar.models import Answer, Audience, EventState
 from xiqiao.calendar.participants import expected_people
 from xiqiao.calendar.queries import changes_of, hall_of
-from xiqiao.calendar.replies import sign_ups, summary_of
+from xiqiao.calendar.replies import summary_of
+from xiqiao.calendar.sign_ups import sign_ups_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
@@ -102,7 +103,7 @@ def test_a_place_is_for_one_day_and_the_queue_of_the_old_day_is_as_it_was(publis
     enter(event, "李丽华")
     assert states(event)["李丽华"] == "confirmed", "who cannot come on the new day is not in the way"
     undo(act, person)
-    assert [row.state.value for row in sign_ups(loaded(event.id))] == ["confirmed", "waiting"]
+    assert [row.state.value for row in sign_ups_of(loaded(event.id))] == ["confirmed", "waiting"]
 
 
 def test_dates_of_a_series_belong_to_it_again(repeat, person):

@@ -25,7 +25,7 @@ from xiqiao.calendar.ical import render_feed
 from xiqiao.calendar.importer import drafts_to_publish, lines_of_plan
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
-from xiqiao.calendar.series_upkeep import wrong_labels
+from xiqiao.calendar.series_upkeep import provisional_corrections
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -402,7 +402,7 @@ def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it(
     confirmed(batch)
     grave, doctors = event_called("清明祭英烈"), event_called("义诊")
     assert (grave.is_provisional, doctors.is_whole_day, doctors.content) == (True, True, "时间：14:30-16:00")
-    over = [grave.id in wrong_labels(date(2027, 4, day))[False] for day in (7, 8)]
+    over = [grave.id in provisional_corrections(date(2027, 4, day))[False] for day in (7, 8)]
     assert over == [False, True], "any day until the last may be meant"
 
     again = take_in(OPEN)

@@ -4,7 +4,7 @@ from collections import defaultdict
 
 import pytest
 
-from xiqiao.calendar.plan_times import settle_day, times_of
+from xiqiao.calendar.plan_times import normalise_row, times_of
 
 MAY = "2027-05-01..2027-05-31"
 THREE_DAYS = "2027-05-05/2027-05-07"
@@ -32,22 +32,24 @@ THREE_DAYS = "2027-05-05/2027-05-07"
         ({"day": THREE_DAYS, "end": "7日"}, "day", THREE_DAYS),
         ({"day": "2027-05-05", "start": "5月5日下午3点"}, "start", "15:00"),
         ({"start": "待定"}, "content", "时间：待定"),
+        ({"start": "上午", "end": "待定"}, "content", "时间：上午，待定"),
+        ({"day": f"{MAY}\t5月前完成", "start": "09:00"}, "content", "时间：5月前完成，09:00"),
     ],
 )
 def test_columns_complete_each_other(row, key, text):
     texts = defaultdict(str, {"day": MAY} | row)
-    settle_day(texts)
+    normalise_row(texts)
     assert texts[key] == text
 
 
 @pytest.mark.parametrize(("key", "text"), [("start", "4月30日"), ("end", "4月30日"), ("start", "6月1日")])
 def test_a_day_outside_the_month_is_refused(key, text):
     with pytest.raises(ValueError, match=r"不一样|早于"):
-        settle_day(defaultdict(str, {"day": MAY, key: text}))
+        normalise_row(defaultdict(str, {"day": MAY, key: text}))
 
 
 def test_two_last_days_and_a_day_that_does_not_exist_are_refused():
     with pytest.raises(ValueError, match="不一样"):
         times_of({"title": "培训", "day": THREE_DAYS, "start": "09:00", "end": "2027-05-09 17:00"})
     with pytest.raises(ValueError, match="没有这一天"):
-        settle_day(defaultdict(str, day=MAY, title="32日", theme="支委会"))
+        normalise_row(defaultdict(str, day=MAY, title="32日", theme="支委会"))

@@ -14,7 +14,7 @@ from xiqiao.accounts.cards import issue_card
 from xiqiao.calendar import desk as desk_calendar
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Event, EventState, NoticeKind
-from xiqiao.calendar.reminders import reminder_state
+from xiqiao.calendar.reminder_state import reminder_state
 from xiqiao.core import clock
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

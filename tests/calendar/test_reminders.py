@@ -13,9 +13,10 @@ from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act
 from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Event, EventChange, NoticeKind
-from xiqiao.calendar.reminders import choose_kinds, moves_and_cancellations, notices_for, reminder_state, see_all
-from xiqiao.calendar.replies import queued_event_ids
+from xiqiao.calendar.reminder_state import choose_kinds, reminder_state, see_all
+from xiqiao.calendar.reminders import moves_and_cancellations, notices_for
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
+from xiqiao.calendar.sign_ups import queued_event_ids
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db

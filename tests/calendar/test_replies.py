@@ -10,8 +10,9 @@ from tests.calendar.answers import acts_of, answer, excuse, member, replies
 from tests.calendar.conftest import at, unit_named
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Answer, Audience
+from xiqiao.calendar.own_replies import own_reply
 from xiqiao.calendar.participants import expected_people
-from xiqiao.calendar.replies import may_answer, own_reply
+from xiqiao.calendar.replies import may_answer
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -11,7 +11,8 @@ from tests.actions import cancel_event, edit_event
 from tests.calendar.answers import acts_of, enter, leave, member, states
 from tests.calendar.conftest import at
 from xiqiao.calendar.models import Audience
-from xiqiao.calendar.replies import own_reply, promote, sign_up_of, sign_up_text, sign_ups
+from xiqiao.calendar.own_replies import own_reply, sign_up_text
+from xiqiao.calendar.sign_ups import promote, sign_up_of, sign_ups_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -83,7 +84,7 @@ def test_who_comes_back_asks_anew_at_the_end_of_the_queue_and_a_second_tap_chang
     assert list(states(full)) == ["李丽华", "黄国权", "郭美玲", "罗耀祥"]
     assert states(full)["罗耀祥"] == "waiting"
     leave(full, "李丽华")
-    assert [row.member.name for row in sign_ups(full)] == ["黄国权", "郭美玲", "罗耀祥", "李丽华"]
+    assert [row.member.name for row in sign_ups_of(full)] == ["黄国权", "郭美玲", "罗耀祥", "李丽华"]
 
 
 def test_a_freed_place_goes_to_the_queue_and_not_to_whoever_comes_just_then(full):
@@ -160,7 +161,7 @@ def test_never_more_than_the_places_and_nobody_waits_beside_a_free_one(activity,
                 pass
         else:
             (enter if what == "enter" else leave)(event, value)
-        limit, asked = event.capacity, sign_ups(event)
+        limit, asked = event.capacity, sign_ups_of(event)
         having = [row for row in asked if row.state.value == "confirmed"]
         waiting = [row.number for row in asked if row.state.value == "waiting"]
         assert limit is None or len(having) <= limit

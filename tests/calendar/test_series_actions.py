@@ -13,17 +13,17 @@ from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Audience, Change, Event, EventChange, EventState, Part, Theme
 from xiqiao.calendar.queries import hall_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.series import Series, dates_ahead, days_ahead, preview_of
+from xiqiao.calendar.series import Series, checked_dates, days_ahead, preview_of
 from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.series_upkeep import (
     DUPLICATE_REASON,
     MOVE_REASON,
-    days_after_notice,
+    days_after_holiday_notice,
     due_series,
     extend_series,
+    provisional_corrections,
     realign,
-    relabel,
-    wrong_labels,
+    set_provisional,
 )
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import now
@@ -51,7 +51,7 @@ def days_of(events):
     ],
 )
 def test_the_fifth_is_put_off_brought_forward_or_kept_around_weekends_and_guoqing(draw_series, shift, days):
-    dates = dates_ahead(draw_series(shift=shift, until=YEAR_END), AUGUST)
+    dates = checked_dates(draw_series(shift=shift, until=YEAR_END), AUGUST)
     assert " ".join(each.actual.day.isoformat() for each in dates) == days
     assert all(each.nominal.day == 5 for each in dates)
 
@@ -59,14 +59,14 @@ def test_the_fifth_is_put_off_brought_forward_or_kept_around_weekends_and_guoqin
 def test_what_a_holiday_moves_into_the_next_week_gives_way_to_the_date_of_that_week(draw_series):
     """The Tuesday of the Spring Festival would be held on the Monday after it, a day before the next one."""
     weekly = draw_series(rhythm=RepeatRule(Repeat.WEEKLY, weekday=1), since=date(2028, 1, 17), until=date(2028, 2, 9))
-    dates = [each.actual.day.isoformat() for each in dates_ahead(weekly, AUGUST)]
+    dates = [each.actual.day.isoformat() for each in checked_dates(weekly, AUGUST)]
     assert dates == ["2028-01-18", "2028-02-01", "2028-02-08"]
     weekly = draw_series(rhythm=THURSDAYS, since=date(2026, 9, 28), until=date(2026, 10, 16))
-    assert [each.actual.day.day for each in dates_ahead(weekly, AUGUST)] == [8, 15], "two on one day are one"
+    assert [each.actual.day.day for each in checked_dates(weekly, AUGUST)] == [8, 15], "two on one day are one"
     saturdays = draw_series(
         rhythm=RepeatRule(Repeat.WEEKLY, weekday=5), since=date(2026, 11, 1), until=date(2026, 11, 15)
     )
-    assert [each.actual.day.day for each in dates_ahead(saturdays, AUGUST)] == [9, 16], "moved each week, one a week"
+    assert [each.actual.day.day for each in checked_dates(saturdays, AUGUST)] == [9, 16], "moved each week, one a week"
 
 
 # -- planning
@@ -236,7 +236,7 @@ def late_notice(repeat):
 def misplaced_in(series, today=AUGUST):
     """Only those of this series: the demonstration has others."""
     own = {event.id for event in events_of(series)}
-    return {key: day for key, day in days_after_notice(today).items() if key in own}
+    return {key: day for key, day in days_after_holiday_notice(today).items() if key in own}
 
 
 def test_a_notice_moves_what_was_provisional_and_says_so(late_notice):
@@ -260,8 +260,8 @@ def provisional(series):
 
 
 def label():
-    for is_provisional, events in wrong_labels(AUGUST).items():
-        relabel(events, is_provisional=is_provisional, at=now())
+    for is_provisional, events in provisional_corrections(AUGUST).items():
+        set_provisional(events, is_provisional=is_provisional, at=now())
 
 
 def test_days_that_hang_on_a_notice_are_provisional_until_it_is_in(repeat):
@@ -271,10 +271,10 @@ def test_days_that_hang_on_a_notice_are_provisional_until_it_is_in(repeat):
     assert event_time_text(january) == "2027年1月5日（周二）14:30–16:00（暂定）"
     enter(2027, SPRING_2027)
     assert provisional(series)  # until the night has moved what the notice moves
-    realign(days_after_notice(AUGUST), AUGUST, now())
+    realign(days_after_holiday_notice(AUGUST), AUGUST, now())
     label()
     assert provisional(series) == []
-    assert wrong_labels(AUGUST) == {False: [], True: []}
+    assert provisional_corrections(AUGUST) == {False: [], True: []}
 
 
 def test_a_day_that_was_chosen_by_hand_or_has_passed_is_certain(repeat):
@@ -284,7 +284,9 @@ def test_a_day_that_was_chosen_by_hand_or_has_passed_is_certain(repeat):
     move_event(january, january.starts_at + later_day, january.ends_at + later_day, "借不到会议室")
     label()
     assert "2027-01-05" not in provisional(series)
-    assert [event.nominal for event in events_of(series) if event.id in wrong_labels(date(2027, 3, 5))[False]] == [
+    assert [
+        event.nominal for event in events_of(series) if event.id in provisional_corrections(date(2027, 3, 5))[False]
+    ] == [
         date(2027, 2, 5),
         date(2027, 3, 5),
     ]

@@ -10,8 +10,7 @@ from tests.actions import cancel_event, edit_event, move_event
 from tests.calendar.answers import answer, enter
 from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, loaded
 from xiqiao.audit.models import Entry
-from xiqiao.calendar import acts
-from xiqiao.calendar import series_actions as actions
+from xiqiao.calendar import acts, series_rewriting
 from xiqiao.calendar.act_queries import counts_of
 from xiqiao.calendar.acts import take_back
 from xiqiao.calendar.event_actions import discard_draft
@@ -19,7 +18,8 @@ from xiqiao.calendar.event_plan import texts_of
 from xiqiao.calendar.models import Audience, Change, EventChange, EventState
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series
-from xiqiao.calendar.series_actions import change_following, end_series, units_waiting
+from xiqiao.calendar.series_actions import change_following, end_series
+from xiqiao.calendar.series_rewriting import units_waiting
 from xiqiao.calendar.series_upkeep import due_series
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.db import db
@@ -269,8 +269,8 @@ def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat,
 
 
 def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change, person, monkeypatch):
-    monkeypatch.setattr(actions, "BATCH_SIZE", 1)
-    monkeypatch.setattr(actions, "today", lambda: AUGUST)
+    monkeypatch.setattr(series_rewriting, "BATCH_SIZE", 1)
+    monkeypatch.setattr(series_rewriting, "today", lambda: AUGUST)
     series = repeat("樵东村", units=["东一", "东二"], until=YEAR_END, wants_reply=True)
     assert (units_waiting(series), {event.unit.short_name for event in events_of(series)}) == (1, {"东一"})
     with pytest.raises(RuleBroken, match="还没有全部办完"):
@@ -294,8 +294,8 @@ def test_an_event_that_refuses_the_change_does_not_stop_the_worker(repeat, chang
     both = {"units": ["东二", "东一"]}
     series = repeat("樵东村", until=YEAR_END, audience_kind=Audience.OPEN, **both)
     enter(events_of(series, "东一")[2], "罗耀祥", at=at(AUGUST))
-    monkeypatch.setattr(actions, "BATCH_SIZE", 1)
-    monkeypatch.setattr(actions, "today", lambda: AUGUST)
+    monkeypatch.setattr(series_rewriting, "BATCH_SIZE", 1)
+    monkeypatch.setattr(series_rewriting, "today", lambda: AUGUST)
     following = change(series, "樵东村", **both)
     run_next_job()
     assert [event.audience for event in events_of(following, "东一")] == [Audience.OPEN, Audience.UNITS]

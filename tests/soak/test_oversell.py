@@ -19,9 +19,9 @@ from tests.visitor import Visitor
 from xiqiao.accounts.cards import issue_card
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault
-from xiqiao.calendar import replies as answering
+from xiqiao.calendar import sign_ups as answering
 from xiqiao.calendar.models import Audience, SignUp
-from xiqiao.calendar.replies import count_taken
+from xiqiao.calendar.sign_ups import count_taken
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from sqlalchemy import event
 
-from xiqiao.calendar import replies as answering
+from xiqiao.calendar import sign_ups as answering
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.core.transactions import ADVISORY_LOCK

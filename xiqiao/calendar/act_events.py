@@ -30,8 +30,8 @@ from xiqiao.calendar.event_actions import (
 from xiqiao.calendar.event_plan import plan_of, publication_errors, set_times, unavailable_resources
 from xiqiao.calendar.models import Audience, Change, Event, EventState
 from xiqiao.calendar.queries import hall_of
-from xiqiao.calendar.replies import promote
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
+from xiqiao.calendar.sign_ups import promote
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse_all

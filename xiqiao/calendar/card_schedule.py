@@ -8,8 +8,9 @@ from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.agenda_queries import lines
 from xiqiao.calendar.models import Event, NoticeKind
+from xiqiao.calendar.own_replies import OwnReply, own_replies
 from xiqiao.calendar.reminders import Notice
-from xiqiao.calendar.replies import OwnReply, own_replies, queue_length
+from xiqiao.calendar.sign_ups import queue_length
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import now, today
 

@@ -10,10 +10,10 @@ from xiqiao.calendar.agenda_lines import by_first_day
 from xiqiao.calendar.card_schedule import card_lines, replies_with_queues
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import Event, card_signature
+from xiqiao.calendar.own_replies import own_reply
 from xiqiao.calendar.photographs import public_photographs
 from xiqiao.calendar.queries import event_of_member, poster_event
 from xiqiao.calendar.reminders import moves_and_cancellations
-from xiqiao.calendar.replies import own_reply
 from xiqiao.calendar.reply_forms import AnswerAct, AnswerForm, answer_form, store_answer
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.authority import outward

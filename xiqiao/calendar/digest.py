@@ -11,20 +11,11 @@ from zlib import crc32
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import contains_eager
 
+from xiqiao.calendar.announced_changes import NOTICE_KINDS, change_sentence, merged_changes
 from xiqiao.calendar.date_format import short_day, time_text
 from xiqiao.calendar.event_plan import audience_text
-from xiqiao.calendar.models import (
-    PUBLISHED_STATES,
-    Audience,
-    Change,
-    Event,
-    EventChange,
-    EventState,
-    Layer,
-    NoticeKind,
-)
+from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Change, Event, EventChange, EventState, Layer, NoticeKind
 from xiqiao.calendar.queries import WHOLE_EVENTS
-from xiqiao.calendar.reminders import NOTICE_KINDS, change_sentence, merged_changes
 from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
 from xiqiao.core.clock import at_hour, local, next_at_hour, now, start_of_day
 from xiqiao.core.dates import ONE_DAY

@@ -41,9 +41,9 @@ from xiqiao.calendar.models import (
     SignUp,
 )
 from xiqiao.calendar.queries import place_called, planner_of
-from xiqiao.calendar.replies import count_taken, promote, waiting_list
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.settings import REVOCABLE_FOR
+from xiqiao.calendar.sign_ups import count_taken, promote, waiting_list
 from xiqiao.core.authority import Person, may
 from xiqiao.core.clock import local, minute_of
 from xiqiao.core.db import db

@@ -29,9 +29,10 @@ from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.forms import blank_values
 from xiqiao.calendar.guides import published_guide
 from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.own_replies import own_reply
 from xiqiao.calendar.photographs import photographs_of
 from xiqiao.calendar.queries import changes_of, editable_event, planner_of, read_event, visible_event
-from xiqiao.calendar.replies import excuse_of_lecturer, own_reply
+from xiqiao.calendar.replies import excuse_of_lecturer
 from xiqiao.calendar.reply_forms import AnswerForm
 from xiqiao.calendar.unit_choice import choice_of_unit, unit_to_plan_for
 from xiqiao.calendar.viewers import viewer_of

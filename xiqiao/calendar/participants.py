@@ -12,8 +12,8 @@ from sqlalchemy.orm import joinedload
 from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.models import Arrival, Audience, Event, Part, SignUpState, Whose
 from xiqiao.calendar.policy import concerned_paths
-from xiqiao.calendar.replies import sign_ups
 from xiqiao.calendar.sign_in_sheet import sign_in_paper
+from xiqiao.calendar.sign_ups import sign_ups_of
 from xiqiao.core.authority import may, person_here
 from xiqiao.core.db import db
 from xiqiao.core.paper import Paper
@@ -49,7 +49,7 @@ def members_by_ids(member_ids: Iterable[int], *conditions: ColumnElement[bool]) 
 def listed_people(event: Event) -> list[Member]:
     """Return the people on the sign-in sheet: the expected ones, or those with a place."""
     if event.audience is Audience.OPEN:
-        return members_by_ids(row.member_id for row in sign_ups(event) if row.state is SignUpState.CONFIRMED)
+        return members_by_ids(row.member_id for row in sign_ups_of(event) if row.state is SignUpState.CONFIRMED)
     return expected_people(event)
 
 

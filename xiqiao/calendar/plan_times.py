@@ -28,7 +28,7 @@ class EventTimes(NamedTuple):
 
 
 def hours_or_words(cell: Any) -> Value:
-    """Read a time such as 9:00, with its day if the cell has one. Other text is left for `settle_day`."""
+    """Read a time such as 9:00, with its day if the cell has one. Other text is left for `normalise_row`."""
     try:
         has_day = isinstance(cell, dict) or DAY_AND_REST.match(plain_signs(text_of(cell)))
         return day_and_hours(cell) if has_day else hours(cell)
@@ -39,29 +39,25 @@ def hours_or_words(cell: Any) -> Value:
         raise
 
 
-def settle_day(texts: dict[str, str]) -> None:
-    """Normalise the day and time columns in `texts`, which has the cells of a row by column key.
+def normalise_row(texts: dict[str, str]) -> None:
+    """Normalise the day, time and title columns in `texts`, which has the cells of a row by column key.
 
     Many plans have only a month in the day column, and the exact day in the time column. Text that cannot be read is
     added to the content. Raises ValueError if the columns contradict each other.
     """
     _name_by_kind(texts)
-    for key, read_date in (("start", _read_start_date), ("end", _read_end_date)):
-        cell_text = texts[key]
-        if CLOCK.fullmatch(cell_text) or (key == "end" and END_WITH_DAY.fullmatch(cell_text)):
-            continue
-        texts[key] = ""
-        cell_days = _parse_days(cell_text, first_day=texts["day"])
-        if not (cell_days and read_date(texts, cell_days)):
-            texts["day"] = f"{texts['day'].partition(OWN_WORDS)[0]}{OWN_WORDS}{cell_text}"
-    texts["day"], _, unread_words = texts["day"].partition(OWN_WORDS)
-    hours_text = "-".join(filter(None, (texts["start"], texts["end"])))
-    if ONE_OF in texts["day"] and hours_text:  # without a fixed day, the time is kept only as a remark
-        unread_words = unread_words or hours_text
+    remarks = []
+    if not CLOCK.fullmatch(texts["start"]):
+        remarks.append(_read_start_date(texts))
+    if not CLOCK.fullmatch(texts["end"]) and not END_WITH_DAY.fullmatch(texts["end"]):
+        remarks.append(_read_end_date(texts))
+    texts["day"], _, day_remark = texts["day"].partition(OWN_WORDS)
+    if ONE_OF in texts["day"]:  # without a fixed day, the time is kept only as a remark
+        remarks.append("-".join(filter(None, (texts["start"], texts["end"]))))
         texts["start"] = ""
         texts["end"] = ""
-    if unread_words:
-        texts["content"] = f"时间：{unread_words}\n{texts['content']}".strip()
+    if remark := "，".join(filter(None, dict.fromkeys([day_remark, *remarks]))):
+        texts["content"] = f"时间：{remark}\n{texts['content']}".strip()
 
 
 def _name_by_kind(texts: dict[str, str]) -> None:
@@ -74,37 +70,45 @@ def _name_by_kind(texts: dict[str, str]) -> None:
     texts["title"] = (day and day[2]) or texts["theme"]
 
 
-def _read_start_date(texts: dict[str, str], cell_days: str) -> bool:
-    """Narrow an open day by the start column, or take the hours of a fixed day. Return whether the cell was used."""
+def _read_start_date(texts: dict[str, str]) -> str:
+    """Narrow an open day by the start column, or take the hours of a fixed day. Return the cell if it was not used."""
+    cell = texts["start"]
+    texts["start"] = ""
+    cell_days = _parse_days(cell, first_day=texts["day"])
     first, last = ends_of(texts["day"])
     cell_first, cell_last = ends_of(cell_days)
+    if not cell_days or (cell_last and ONE_OF not in texts["day"]):
+        return cell
     if ONE_OF in texts["day"] and first <= cell_first <= last:
         texts["day"] = cell_days
-    elif ONE_OF not in texts["day"] and cell_last:
-        return False
     elif cell_first == first:
         texts["start"] = cell_days.partition(" ")[2]
     else:
         raise ValueError("两列写的日子不一样，请核对。")
-    return True
+    return ""
 
 
-def _read_end_date(texts: dict[str, str], cell_days: str) -> bool:
-    """Take the last day from the end column, unless the day column has fixed it. Return whether the cell was used."""
+def _read_end_date(texts: dict[str, str]) -> str:
+    """Take the last day from the end column, unless the day column has fixed it. Return the cell if it was not used."""
+    cell = texts["end"]
+    texts["end"] = ""
+    cell_days = _parse_days(cell, first_day=texts["day"])
+    if not cell_days:
+        return cell
     first, last = ends_of(texts["day"])
     cell_first, cell_last = ends_of(cell_days)
     until = cell_last or cell_first
     if until < first:
         raise ValueError("结束日期早于开始日期。")
     if (last and ONE_OF not in texts["day"]) or date.fromisoformat(until) - date.fromisoformat(first) > LONGEST_EVENT:
-        return False
+        return cell
     if not last:  # the day column has one fixed day
         texts["last_day"] = until
     elif cell_last and first <= cell_first:  # the cell has a period of its own
         texts["day"] = cell_days
     else:  # the cell is a deadline
         texts["day"] = f"{first}{ONE_OF}{until}"
-    return True
+    return ""
 
 
 def _parse_days(text: str, first_day: str) -> str:

@@ -8,7 +8,8 @@ from flask import Blueprint, Response, request, session
 from flask_login import current_user
 
 from xiqiao.calendar.models import NoticeKind
-from xiqiao.calendar.reminders import Notice, choose_kinds, notices_for, reminder_state, see_all
+from xiqiao.calendar.reminder_state import choose_kinds, reminder_state, see_all
+from xiqiao.calendar.reminders import Notice, notices_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now

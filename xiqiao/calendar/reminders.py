@@ -1,17 +1,16 @@
-"""提醒: the calendar's notices for one person, which of them are new, and the kinds that the person turned off.
+"""提醒: the calendar's notices for one person.
 
 Notices are not stored. They are computed when a page is opened, with a fixed number of queries.
 """
 
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from sqlalchemy import BindParameter, ForeignKey, Select, and_, bindparam, delete, exists, func, or_, select
-from sqlalchemy.orm import Mapped, aliased, contains_eager, joinedload, mapped_column
+from sqlalchemy import BindParameter, and_, bindparam, exists, func, or_, select
+from sqlalchemy.orm import aliased, joinedload
 
-from xiqiao.accounts.models import Account
+from xiqiao.calendar.announced_changes import NOTICE_KINDS, change_sentence, changes_for, merged_changes
 from xiqiao.calendar.date_format import clock_text, event_time_text, short_day
 from xiqiao.calendar.models import (
     PUBLISHED_STATES,
@@ -25,79 +24,17 @@ from xiqiao.calendar.models import (
     SignUp,
     SignUpState,
 )
+from xiqiao.calendar.reminder_state import reminder_state
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD, NEWS_KEPT, PRESSING_FOR, REPLY_AHEAD
 from xiqiao.calendar.viewers import Viewer
-from xiqiao.core.clock import local, now, start_of_day
-from xiqiao.core.dates import ONE_DAY, is_ahead
-from xiqiao.core.db import Base, db
+from xiqiao.core.clock import local, start_of_day
+from xiqiao.core.dates import ONE_DAY
+from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.statements import Rows, built_once
 
-#: Limit of the query for changes, since ending a series makes many at once.
-MOST_CHANGES = 300
-NOTICE_KINDS = {
-    Change.PUBLISHED: NoticeKind.PUBLISHED,
-    Change.MOVED: NoticeKind.CHANGED,
-    Change.EDITED: NoticeKind.CHANGED,
-    Change.RESTORED: NoticeKind.CHANGED,
-    Change.CANCELLED: NoticeKind.CANCELLED,
-}
 #: Headings that differ from the label of the change.
 HEADINGS = {Change.PUBLISHED: "新活动", Change.CANCELLED: "已取消", Change.MOVED: "已改期"}
-#: Warnings for people who have no place at tomorrow's event.
-WAITING_WARNING = "您还在候补，没有名额就不用来，轮到时会告诉您。"
-SIGN_UP_AGAIN = "时间改过，原来报的名不算了，要来的请再报一次。"
-
-
-class ReminderSeen(Base):
-    """Moment up to which a person has seen all notices."""
-
-    __tablename__ = "bell_seen"
-
-    account_id: Mapped[int] = mapped_column(ForeignKey("account.id"), primary_key=True)
-    seen_at: Mapped[datetime]
-
-
-class ReminderOff(Base):
-    """Kind of notice that a person turned off."""
-
-    __tablename__ = "bell_off"
-
-    account_id: Mapped[int] = mapped_column(ForeignKey("account.id"), primary_key=True)
-    kind: Mapped[NoticeKind] = mapped_column(primary_key=True)
-
-
-def reminder_state(account_id: int) -> tuple[datetime | None, set[NoticeKind]]:
-    """Return the moment up to which the person has seen all notices, and the kinds that they turned off."""
-    rows = db.session.execute(_seen_and_off(), {"account": account_id}).all()
-    kinds_off = {kind for _, kind in rows if kind}
-    seen_at = rows[0][0] if rows else None
-    if seen_at and is_ahead(seen_at, now()):  # stored while the clock was wrong; it would hide new notices
-        return None, kinds_off
-    return seen_at, kinds_off
-
-
-@built_once
-def _seen_and_off() -> Rows:
-    return (
-        select(ReminderSeen.seen_at, ReminderOff.kind)
-        .select_from(Account)
-        .outerjoin(ReminderSeen, ReminderSeen.account_id == Account.id)
-        .outerjoin(ReminderOff, ReminderOff.account_id == Account.id)
-        .where(Account.id == bindparam("account"))
-    )
-
-
-def see_all(account_id: int, until: datetime) -> None:
-    """Mark all notices up to a moment as seen. This is not logged, since what somebody reads is private."""
-    seen_at, _ = reminder_state(account_id)
-    db.session.merge(ReminderSeen(account_id=account_id, seen_at=max(seen_at or until, until)))
-
-
-def choose_kinds(account_id: int, kinds: Iterable[NoticeKind]) -> None:
-    """Turn on these kinds of notices, and turn off all others."""
-    db.session.execute(delete(ReminderOff).where(ReminderOff.account_id == account_id))
-    db.session.add_all(ReminderOff(account_id=account_id, kind=kind) for kind in set(NoticeKind) - set(kinds))
 
 
 @dataclass(frozen=True)
@@ -169,66 +106,6 @@ def _sort_key(notice: Notice) -> tuple[int, float]:
     return (0 if notice.is_pressing else rank, -notice.at.timestamp())
 
 
-# -- announced changes
-
-
-def changes_for(viewer: Viewer, since: datetime, until: datetime) -> Sequence[EventChange]:
-    """Return the announced changes of this person's events, the newest first.
-
-    In a series with sign-up, people who did not sign up get only the publication.
-    """
-    return db.session.scalars(_changes(viewer.template), {**viewer.parameters, "since": since, "until": until}).all()
-
-
-@built_once
-def _changes(viewer: Viewer) -> Select[EventChange]:
-    in_time = and_(EventChange.at > bindparam("since"), EventChange.at <= bindparam("until"))
-    is_relevant = and_(
-        viewer.participant_condition, or_(EventChange.what == Change.PUBLISHED, viewer.has_sign_up_if_needed())
-    )
-    changes = select(EventChange).join(EventChange.event).where(in_time, is_relevant)
-    event = contains_eager(EventChange.event)
-    loaded = changes.options(event.joinedload(Event.unit), event.joinedload(Event.theme))
-    return loaded.order_by(EventChange.id.desc()).limit(MOST_CHANGES)
-
-
-def merged_changes(changes: Iterable[EventChange], at: datetime | None = None) -> list[tuple[EventChange, int]]:
-    """Merge changes, given newest first. Return those that still matter, each with its number of events.
-
-    A cancellation or restoration replaces all earlier changes of its event, and any change replaces the publication.
-    Changes made together to a series, or to the events of one unit, are represented by the change of the earliest
-    event. If `at` is given, changes of events that are over by then are dropped.
-    """
-    replaced_ids = set[int]()
-    changed_ids = set[int]()
-    groups = defaultdict[object, list[EventChange]](list)
-    for change in changes:
-        event = change.event
-        if event.id not in replaced_ids and not (change.what is Change.PUBLISHED and event.id in changed_ids):
-            groups[_merge_key(change), change.what, change.at].append(change)
-        changed_ids.add(event.id)
-        if change.what in (Change.CANCELLED, Change.RESTORED):
-            replaced_ids.add(event.id)
-    merged = []
-    for group in groups.values():
-        to_come = [change for change in group if at is None or _is_to_come(change, at)]
-        if to_come:
-            merged.append((min(to_come, key=lambda change: change.event.starts_at), len(to_come)))
-    return merged
-
-
-def _merge_key(change: EventChange) -> tuple[str, int]:
-    event = change.event
-    if event.series_id:
-        return "series", event.series_id
-    return ("unit", event.unit_id) if change.what in (Change.PUBLISHED, Change.EDITED) else ("event", event.id)
-
-
-def _is_to_come(change: EventChange, at: datetime) -> bool:
-    """Return whether the event, or the day from which it was moved, is still to come."""
-    return change.event.ends_at > at or (change.old_day is not None and change.old_day >= local(at).date())
-
-
 def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
     today = local(at).date()
     days = (first.old_day or first.event.day, first.event.day)
@@ -244,26 +121,14 @@ def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
     )
 
 
-def change_sentence(first: EventChange, count: int) -> str:
-    """Return the sentence of a change, with the number of events if it represents several."""
-    if count == 1:
-        return first.sentence
-    verb = "发布" if first.what is Change.PUBLISHED else "改"
-    count_text = f"同系列共 {count} 次" if first.event.series_id else f"一起{verb}的共 {count} 项，日程里都有"
-    return f"{first.sentence}（{count_text}）"
-
-
-# -- reminders of events to come
-
-
 def _coming_event_notices(viewer: Viewer, at: datetime) -> Iterator[Notice]:
     """Yield tomorrow's events, replies that are soon due, promotions from the queue, and requests for a lecture."""
     today = local(at).date()
     days = {"today": today, "tomorrow": today + ONE_DAY}
     moments = {"at": at, "ahead": at + REPLY_AHEAD, "lately": at - NEWS_KEPT}
     rows = db.session.execute(_coming_events(viewer.template), {**viewer.parameters, **days, **moments})
-    for event, reply, sign_up, is_reply_due, had_place in rows:
-        time_and_place = f"{event_time_text(event)}，{event.place_text}。"
+    for event, reply, sign_up, is_reply_due, has_signed_up in rows:
+        time_and_place = _time_and_place_text(event)
         if event.asked_at is not None:
             detail = f"{event.guest or event.unit.short_name}请您讲课，{time_and_place}请答复能不能来。"
             yield Notice(NoticeKind.REPLY, heading="请您讲课", event=event, detail=detail, at=event.asked_at)
@@ -275,15 +140,24 @@ def _coming_event_notices(viewer: Viewer, at: datetime) -> Iterator[Notice]:
             yield _reply_notice(event)
         is_excused = reply is not None and reply.answer is Answer.EXCUSED
         if event.day == days["tomorrow"] and not event.has_open_day and not is_excused:
-            is_waiting = sign_up is not None and sign_up.state is SignUpState.WAITING
-            warning = SIGN_UP_AGAIN if had_place and sign_up is None else ""
-            yield Notice(
-                NoticeKind.TOMORROW,
-                heading="明天（候补）" if is_waiting else "明天",
-                event=event,
-                detail=(WAITING_WARNING if is_waiting else warning) + time_and_place,
-                at=max(start_of_day(today), event.published_at or at),
-            )
+            yield _tomorrow_notice(event, sign_up, has_signed_up=has_signed_up, at=at)
+
+
+def _tomorrow_notice(event: Event, sign_up: SignUp | None, *, has_signed_up: bool, at: datetime) -> Notice:
+    """Return 明天, with a warning for a person who is in the queue, or whose sign-up was for an earlier time."""
+    heading = "明天"
+    detail = _time_and_place_text(event)
+    if sign_up is None and has_signed_up:
+        detail = f"时间改过，原来报的名不算了，要来的请再报一次。{detail}"
+    elif sign_up is not None and sign_up.state is SignUpState.WAITING:
+        heading = "明天（候补）"
+        detail = f"您还在候补，没有名额就不用来，轮到时会告诉您。{detail}"
+    since = max(start_of_day(local(at).date()), event.published_at or at)
+    return Notice(NoticeKind.TOMORROW, heading=heading, event=event, detail=detail, at=since)
+
+
+def _time_and_place_text(event: Event) -> str:
+    return f"{event_time_text(event)}，{event.place_text}。"
 
 
 @built_once
@@ -296,7 +170,7 @@ def _coming_events(viewer: Viewer) -> Rows:
     )
     current_sign_up = aliased(SignUp)  # aliases, since `is_own` has a subquery on the table itself
     any_sign_up = aliased(SignUp)
-    had_place = exists().where(
+    has_signed_up = exists().where(
         any_sign_up.event_id == Event.id, any_sign_up.member_id == member, any_sign_up.state != SignUpState.WITHDRAWN
     )
     promoted = select(SignUp.event_id).where(
@@ -306,7 +180,7 @@ def _coming_events(viewer: Viewer) -> Rows:
     is_soon = and_(or_(Event.day == bindparam("tomorrow"), wants_reply), viewer.is_own())
     is_relevant = and_(Event.state.in_(PUBLISHED_STATES), or_(Event.id.in_(promoted), is_soon))
     return (
-        select(Event, Reply, current_sign_up, and_(viewer.is_audience(), wants_reply), had_place)
+        select(Event, Reply, current_sign_up, and_(viewer.is_audience(), wants_reply), has_signed_up)
         .outerjoin(Reply, and_(Reply.event_id == Event.id, Reply.member_id == member, Reply.is_still_valid()))
         .outerjoin(
             current_sign_up,

@@ -4,7 +4,7 @@ from typing import Literal
 
 from flask import request
 
-from xiqiao.calendar import replies
+from xiqiao.calendar import replies, sign_ups
 from xiqiao.calendar.date_format import near_day_text
 from xiqiao.calendar.models import Answer, Event, EventState, SignUp, SignUpState
 from xiqiao.core.authority import Person
@@ -41,8 +41,8 @@ def store_answer(
         replies.reply(event, member, answer, reason=form.reason.data, by=by, by_name=by_name, at=now())
         return f"已回复：{answer.label}。"
     if act == "sign-up":
-        return sign_up_confirmation(replies.sign_up(event, member, by=by, by_name=by_name, at=now()))
-    replies.withdraw(event, member, by=by, by_name=by_name, at=now())
+        return sign_up_confirmation(sign_ups.sign_up(event, member, by=by, by_name=by_name, at=now()))
+    sign_ups.withdraw(event, member, by=by, by_name=by_name, at=now())
     return "已退出报名。"
 
 

@@ -7,7 +7,7 @@ from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 
 from xiqiao.audit.record import record
-from xiqiao.calendar import replies
+from xiqiao.calendar import replies, sign_ups
 from xiqiao.calendar.arrivals import arrive, arrive_at_door, door_code, is_door_code, undo_arrival
 from xiqiao.calendar.date_format import event_time_text
 from xiqiao.calendar.event_views import event_page, link_to
@@ -106,7 +106,7 @@ def replies_page(
 
 
 def sign_ups_page(event: Event, form: NamesForm) -> Response:
-    all_rows = replies.sign_ups(event)
+    all_rows = sign_ups.sign_ups_of(event)
     own_members = people_on_own_lists((row.member for row in all_rows), event)
     return page(
         "calendar/sign_ups.html",
@@ -114,8 +114,8 @@ def sign_ups_page(event: Event, form: NamesForm) -> Response:
         event=event,
         form=form,
         rows=[row for row in all_rows if row.member in own_members],
-        queue=replies.waiting_list(event.id),
-        taken_count=replies.count_taken(event.id),
+        queue=sign_ups.waiting_list(event.id),
+        taken_count=sign_ups.count_taken(event.id),
         is_over=event.starts_at <= now(),
     )
 
@@ -132,7 +132,7 @@ def enter_others(event_id: int) -> Response:
         if len(people_on_own_lists(people, event)) < len(people):
             raise RuleBroken("只能代本单位的党员报名。", "names")
         return [
-            (member, replies.sign_up(event, member, by=current_user, at=now(), is_on_behalf=True)) for member in people
+            (member, sign_ups.sign_up(event, member, by=current_user, at=now(), is_on_behalf=True)) for member in people
         ]
 
     if not form.accepts(enter_all):
@@ -147,12 +147,12 @@ def take_out(event_id: int, member_id: int) -> Response:
     """Withdraw somebody who telephoned that they will not come."""
     event = event_with_own_lists(event_id)
     refuse_answer_to_old_time(event)
-    if replies.sign_up_of(event.id, member_id) is None:
+    if sign_ups.sign_up_of(event.id, member_id) is None:
         raise RuleBroken("这个人没有报名。")
     member = db.session.get_one(Member, member_id)
     if not people_on_own_lists([member], event):
         abort(404)
-    replies.withdraw(event, member, by=current_user, at=now())
+    sign_ups.withdraw(event, member, by=current_user, at=now())
     say(f"已代{member.name}退出报名。")
     return go("reply.index", event_id=event_id)
 
@@ -210,7 +210,7 @@ def answer_for(event_id: int) -> Response:
 def move_up(event_id: int) -> Response:
     """Promote people from the queue again. Usually this happens without a button."""
     event = editable_event(event_id)
-    promoted = replies.promote(event, now())
+    promoted = sign_ups.promote(event, now())
     say(f"递补了 {len(promoted)} 人。" if promoted else "没有人可以递补：没有空出名额，没有人候补，或者活动已经开始。")
     return go("reply.index", event_id=event.id)
 

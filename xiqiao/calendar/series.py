@@ -151,7 +151,7 @@ def occurrences(series: Series, since: date, until: date) -> Iterator[Occurrence
             yield Occurrence(nominal, actual)
 
 
-def dates_ahead(series: Series, today: date) -> list[Occurrence]:
+def checked_dates(series: Series, today: date) -> list[Occurrence]:
     """Return the dates up to the planning horizon. Raises RuleBroken if the series is invalid."""
     if series.until is not None and series.until < series.since:
         raise RuleBroken("结束日期早于开始日期。", "until")
@@ -188,7 +188,7 @@ class SeriesPreview:
 
 def preview_of(series: Series, today: date, *, replaced: Series | None = None) -> SeriesPreview:
     """Return the preview of an unsaved series, ignoring the events of the series that it replaces."""
-    dates = dates_ahead(series, today)
+    dates = checked_dates(series, today)
     days = [occurrence.actual.day for occurrence in dates]
     is_monthly = series.repeat in (Repeat.MONTHLY_DAY, Repeat.MONTHLY_WEEKDAY)
     is_in_months = Event.day.between(days[0].replace(day=1), last_day_of(days[-1].year, days[-1].month))

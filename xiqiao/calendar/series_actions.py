@@ -1,45 +1,22 @@
-"""Actions on a series: plan it, change it from a date on, and end it. `series_upkeep` extends it as time passes.
+"""Actions on a series: plan it, change it from a date on, and end it. `series_upkeep` extends it as time passes."""
 
-A change keeps the existing events, since they are in people's calendars: the first old event moves to the first new
-date, and so on. Values that were changed by hand are kept. A cancelled or held event, or a draft that its unit deleted,
-uses up one of the new dates, so that it does not come back on another day.
-
-The request writes the events of the first units. A job writes the others in batches, to keep the write lock short.
-"""
-
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from datetime import date, datetime
 
 from sqlalchemy import select
 
-from xiqiao.accounts.models import Account
 from xiqiao.audit.record import record
 from xiqiao.calendar.act_models import Act, ActKind
-from xiqiao.calendar.act_queries import units_in_acts
 from xiqiao.calendar.acts import store_act
-from xiqiao.calendar.date_format import event_time_text, short_day
-from xiqiao.calendar.event_actions import apply_plan, drop_events, tell_change
-from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
-from xiqiao.calendar.queries import WHOLE_EVENTS
-from xiqiao.calendar.recurrence import Occurrence
-from xiqiao.calendar.series import Series, add_series, dates_ahead, occurrences
-from xiqiao.calendar.series_events import new_series_event, plan_on, publish_with_series, set_window, with_own_changes
-from xiqiao.calendar.settings import MONTHS_AHEAD
+from xiqiao.calendar.date_format import short_day
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.series import Series, add_series, checked_dates
+from xiqiao.calendar.series_rewriting import Rewriting, is_to_come, units_waiting
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, required_text
 from xiqiao.core.taking_back import to_json_value
 from xiqiao.core.text import day
-from xiqiao.jobs.models import Job, JobState
-from xiqiao.jobs.worker import job, queue_job
-from xiqiao.organisation.models import Unit
-
-REWRITE = "calendar.series"
-#: Most events that one transaction writes, which takes about a second.
-BATCH_SIZE = 240
 
 
 def plan_series(series: Series, *, by: Person | None, at: datetime, today: date, at_once: bool = False) -> Series:
@@ -47,9 +24,9 @@ def plan_series(series: Series, *, by: Person | None, at: datetime, today: date,
 
     With `at_once`, the events of all units are written now instead of by a job; the demo data needs that.
     """
-    dates = dates_ahead(series, today)
+    dates = checked_dates(series, today)
     add_series(series, by=by, at=at, today=today)
-    rewriting = _Rewriting(series=series, since=series.since, planned_until=series.since, by=by, at=at, today=today)
+    rewriting = Rewriting(series=series, since=series.since, by=by, at=at, today=today)
     rewriting.rewrite_units([unit.id for unit in series.units], at_once=at_once)
     record(
         "series.planned",
@@ -72,13 +49,13 @@ def change_following(
     _refuse_change(series, since, reason=reason, today=today)
     replacement.since = max(replacement.since, since)
     replacement.continues_id = series.id
-    dates_ahead(replacement, today)
+    checked_dates(replacement, today)  # refuses an invalid series
     add_series(replacement, by=by, at=at, today=today)
-    rewriting = _Rewriting(
+    rewriting = Rewriting(
         series=replacement,
         old_series=series,
         since=since,
-        planned_until=series.planned_until,
+        old_planned_until=series.planned_until,
         reason=reason,
         by=by,
         at=at,
@@ -134,149 +111,3 @@ def _close(series: Series, since: date) -> None:
     series.until = since - ONE_DAY
     series.planned_until = min(series.planned_until, series.until)
     series.bump()
-
-
-def is_to_come(event: Event, today: date) -> bool:
-    """Return whether the event is neither cancelled nor held, and after today."""
-    return event.state in OPEN_STATES and event.day > today
-
-
-@dataclass(frozen=True)
-class _Rewriting:
-    """Replacement of the events of `old_series` by those of `series` from `since` on, unit by unit."""
-
-    #: None only in jobs that an earlier release queued to end a series.
-    series: Series | None
-    since: date
-    #: Last day for which `old_series` had events.
-    planned_until: date
-    by: Person | None
-    at: datetime
-    today: date
-    old_series: Series | None = None
-    reason: str = ""
-    #: False in a job, where nobody could read a refusal: an event that refuses the change then stays as it is.
-    is_strict: bool = True
-
-    def rewrite_units(self, unit_ids: Sequence[int], *, at_once: bool = False) -> None:
-        """Plan the first of these units now. A job continues with the others."""
-        series = self.series
-        dates = list(occurrences(series, series.since, series.planned_until)) if series else []
-        count = len(unit_ids) if at_once else max(1, BATCH_SIZE // max(len(dates), MONTHS_AHEAD))
-        old_events = self._old_events(unit_ids[:count])
-        units = {unit.id: unit for unit in series.holders} if series else {}
-        for unit_id in unit_ids[:count]:
-            if series and unit_id in units:
-                self._move_all(series, units[unit_id], dates=dates, events=old_events.get(unit_id, []))
-            else:
-                self._drop_all(old_events.get(unit_id, []))
-        if later_ids := unit_ids[count:]:
-            queue_job(
-                REWRITE,
-                self.at,
-                series_id=series.id if series else None,
-                former_id=self.old_series.id if self.old_series else None,
-                since=self.since.isoformat(),
-                planned_until=self.planned_until.isoformat(),
-                reason=self.reason,
-                by_id=self.by.id if self.by else None,
-                unit_ids=list(later_ids),
-            )
-
-    def _old_events(self, unit_ids: Sequence[int]) -> dict[int, list[Event | None]]:
-        """Return each unit's events in the order of the old dates. None marks a date whose draft was deleted."""
-        old = self.old_series
-        if old is None:
-            return {}
-        by_date: dict[int, dict[date, Event]] = {unit.id: {} for unit in old.units if unit.id in unit_ids}
-        events = select(Event).where(
-            Event.series_id == old.id, Event.nominal >= self.since, Event.unit_id.in_(unit_ids)
-        )
-        for event in db.session.scalars(events.options(*WHOLE_EVENTS)).unique():
-            by_date.setdefault(event.unit_id, {})[event.nominal or event.day] = event
-        dates = {occurrence.nominal for occurrence in occurrences(old, max(old.since, self.since), self.planned_until)}
-        return {
-            unit_id: [events_by_date.get(nominal) for nominal in sorted(dates | events_by_date.keys())]
-            for unit_id, events_by_date in by_date.items()
-        }
-
-    def _move_all(self, series: Series, unit: Unit, dates: Sequence[Occurrence], events: list[Event | None]) -> None:
-        """Move the unit's events to the new dates, in order. Missing ones are made, and surplus ones dropped."""
-        unannounced_events = []
-        for event, occurrence in zip(events, dates, strict=False):
-            if event is None:
-                continue
-            if event.state is EventState.DRAFT:
-                unannounced_events.append(event)
-            self._move(event, occurrence, series)
-        for occurrence in dates[len(events) :]:
-            event = new_series_event(series, unit, occurrence, by=self.by, at=self.at, is_strict=self.is_strict)
-            db.session.add(event)
-            unannounced_events.append(event)
-        self._drop_all(events[len(dates) :])
-        if published := [event for event in unannounced_events if event.state is not EventState.DRAFT]:
-            # One notice for each unit, with its first date.
-            sentence = f"{series.rhythm.words()}，共 {len(published)} 次，第一次{event_time_text(published[0])}。"
-            tell_change(published[0], Change.PUBLISHED, sentence, by=self.by, at=self.at)
-
-    def _move(self, event: Event, occurrence: Occurrence, series: Series) -> None:
-        """Move an event to a new date of the series, and publish a draft if the series is published."""
-        event.series_id = series.id
-        event.nominal = occurrence.nominal
-        if self.old_series is None or not is_to_come(event, self.today):
-            return
-        actual = occurrence.actual
-        event.is_provisional = actual.is_provisional and not event.is_own_way
-        old_plan = plan_on(self.old_series, event.unit, event.day)
-        new_plan = with_own_changes(plan_on(series, event.unit, actual.day), event, old_plan=old_plan)
-        try:
-            with db.session.begin_nested():
-                apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at)
-                set_window(event, actual.day, series.window_days)
-                if event.state is EventState.DRAFT and series.is_published:
-                    publish_with_series(event, self.at)
-        except RuleBroken:
-            if self.is_strict:
-                raise
-
-    def _drop_all(self, events: Iterable[Event | None]) -> None:
-        """Drop surplus events, except those that were moved by hand to a day before `since`."""
-        to_drop = [
-            event
-            for event in events
-            if event and is_to_come(event, self.today) and not (event.is_own_way and event.day < self.since)
-        ]
-        drop_events(to_drop, self.reason, by=self.by, at=self.at)
-
-
-@job(REWRITE)
-def rewrite_units(
-    series_id: int | None,
-    former_id: int | None,
-    since: str,
-    planned_until: str,
-    reason: str,
-    by_id: int | None,
-    unit_ids: list[int],
-) -> None:
-    """Apply a change of a series to further units, in a job."""
-    rewriting = _Rewriting(
-        series=db.session.get_one(Series, series_id) if series_id else None,
-        old_series=db.session.get_one(Series, former_id) if former_id else None,
-        since=date.fromisoformat(since),
-        planned_until=date.fromisoformat(planned_until),
-        reason=reason,
-        by=db.session.get(Account, by_id) if by_id else None,
-        at=now(),
-        today=today(),
-        is_strict=False,
-    )
-    rewriting.rewrite_units(unit_ids)
-
-
-def units_waiting(series: Series) -> int:
-    """Count the units whose events the worker still has to write for this series."""
-    queue = select(Job.arguments).where(Job.kind == REWRITE, Job.state == JobState.WAITING)
-    calls = db.session.scalars(queue)
-    to_rewrite = sum(len(call["unit_ids"]) for call in calls if series.id in (call["series_id"], call["former_id"]))
-    return to_rewrite + units_in_acts(series)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import MAXYEAR, date, datetime, timedelta
 from itertools import chain, groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Row, and_, or_, select, update
 
@@ -13,10 +13,9 @@ from xiqiao.calendar.models import OPEN_STATES, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.recurrence import Schedule
 from xiqiao.calendar.series import Series, occurrences, planning_horizon
-from xiqiao.calendar.series_actions import is_to_come
 from xiqiao.calendar.series_events import new_series_event, set_window
+from xiqiao.calendar.series_rewriting import is_to_come
 from xiqiao.calendar.settings import MONTHS_AHEAD, MOST_PLANNED_PER_NIGHT
-from xiqiao.calendar.working_days import Deadline
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
@@ -27,6 +26,18 @@ MOVE_REASON = "节假日安排公布后按系列的规则调整"
 DUPLICATE_REASON = "节假日安排公布后与本系列的另一次在同一天或者同一周"
 #: Most events that are moved in one transaction.
 BATCH_SIZE = 100
+
+
+class _ComingEvent(NamedTuple):
+    """Stored values of an event, and those that its series gives it with the current holidays."""
+
+    id: int
+    day: date
+    is_provisional: bool
+    #: Equals `day` for an event that was held, or moved by hand.
+    series_day: date
+    should_be_provisional: bool = False
+    is_second_in_week: bool = False
 
 
 def due_series(today: date) -> list[int]:
@@ -57,63 +68,54 @@ def extend_series(series: Series, today: date, at: datetime) -> int:
     return len(events)
 
 
-def days_after_notice(today: date) -> dict[int, date | None]:
+def days_after_holiday_notice(today: date) -> dict[int, date | None]:
     """Return the new day of each event that the current notices of holidays move, by event id.
 
     The value is None for an event that has to be dropped, because its unit has another event of the series on the new
     day or, in a weekly series, in that week.
     """
     new_days = dict[int, date | None]()
-    days = known_days()
-    for dates in _coming_events(today):
-        to_move = [
-            (event, actual.day) for event, actual in dates if actual and actual.day != event.day and actual.day > today
-        ]
-        taken_days = {event.day for event, _ in dates} - {event.day for event, _ in to_move}
-        for event, new_day in to_move:
-            schedule = Schedule(event.repeat, event.shift, days)
-            is_duplicate = new_day in taken_days or schedule.is_second_in_week(event.nominal, new_day)
-            new_days[event.id] = None if is_duplicate else new_day
-            taken_days.add(new_day)
+    for events in _coming_events(today):
+        to_move = [event for event in events if event.series_day != event.day and event.series_day > today]
+        taken_days = {event.day for event in events} - {event.day for event in to_move}
+        for event in to_move:
+            is_duplicate = event.series_day in taken_days or event.is_second_in_week
+            new_days[event.id] = None if is_duplicate else event.series_day
+            taken_days.add(event.series_day)
     return new_days
 
 
-def _coming_events(today: date) -> Iterator[list[tuple[Row[Any], Deadline | None]]]:
-    """Yield the coming events of each series and unit, each with the day that the series now gives it.
-
-    That day is None for an event that was held, or moved by hand.
-    """
-    days = known_days()
+def _coming_events(today: date) -> Iterator[list[_ComingEvent]]:
+    """Yield the coming events of each series and unit."""
+    holidays = known_days()
     follows_series = and_(Event.is_own_way.is_(False), Event.state.in_(OPEN_STATES)).label("follows_series")
-    columns: list[Any] = [
-        Event.series_id,
-        Event.unit_id,
-        Event.id,
-        Event.nominal,
-        Event.day,
-        follows_series,
-        Event.is_provisional,
-        Series.repeat,
-        Series.shift,
-    ]
+    columns: list[Any] = [Event.series_id, Event.unit_id, Event.id, Event.nominal, Event.day, Event.is_provisional]
     rows = db.session.execute(
-        select(*columns)
+        select(*columns, follows_series, Series.repeat, Series.shift)
         .join_from(Event, Series)
         .where(Event.day > today, Event.state != EventState.CANCELLED)
         .order_by(Event.series_id, Event.unit_id, Event.nominal)
     )
-    for _, events in groupby(rows, key=lambda event: (event.series_id, event.unit_id)):
-        yield [
-            (
-                event,
-                Schedule(event.repeat, event.shift, days).actual_date(event.nominal) if event.follows_series else None,
-            )
-            for event in events
-        ]
+    for _, rows_of_unit in groupby(rows, key=lambda row: (row.series_id, row.unit_id)):
+        yield [_coming_event(row, Schedule(row.repeat, row.shift, holidays)) for row in rows_of_unit]
+
+
+def _coming_event(row: Row[Any], schedule: Schedule) -> _ComingEvent:
+    if not row.follows_series:
+        return _ComingEvent(row.id, row.day, row.is_provisional, series_day=row.day)
+    actual = schedule.actual_date(row.nominal)
+    return _ComingEvent(
+        row.id,
+        row.day,
+        row.is_provisional,
+        series_day=actual.day,
+        should_be_provisional=actual.is_provisional,
+        is_second_in_week=schedule.is_second_in_week(row.nominal, actual.day),
+    )
 
 
 def realign(new_days: Mapping[int, date | None], today: date, at: datetime) -> int:
-    """Move events to the days from `days_after_notice`, or drop them, and tell people. Return their number."""
+    """Move or drop events as `days_after_holiday_notice` says, and tell people. Return their number."""
     rows = select(Event, Series).join_from(Event, Series).where(Event.id.in_(new_days))
     count = 0
     for event, series in db.session.execute(rows.options(*WHOLE_EVENTS).order_by(Event.id)).unique().all():
@@ -131,19 +133,18 @@ def realign(new_days: Mapping[int, date | None], today: date, at: datetime) -> i
     return count
 
 
-def wrong_labels(today: date) -> dict[bool, list[int]]:
+def provisional_corrections(today: date) -> dict[bool, list[int]]:
     """Return the ids of the events whose `is_provisional` is wrong, keyed by its correct value."""
     is_past = or_(Event.last_day < today, and_(Event.series_id.is_not(None), Event.day <= today))
     past = select(Event.id).where(Event.is_provisional, is_past)
-    labels: dict[bool, list[int]] = {False: list(db.session.scalars(past)), True: []}
-    for event, actual in chain.from_iterable(_coming_events(today)):
-        is_provisional = actual is not None and actual.is_provisional
-        if is_provisional is not event.is_provisional:
-            labels[is_provisional].append(event.id)
-    return labels
+    corrections: dict[bool, list[int]] = {False: list(db.session.scalars(past)), True: []}
+    for event in chain.from_iterable(_coming_events(today)):
+        if event.should_be_provisional is not event.is_provisional:
+            corrections[event.should_be_provisional].append(event.id)
+    return corrections
 
 
-def relabel(event_ids: Sequence[int], *, is_provisional: bool, at: datetime) -> None:
+def set_provisional(event_ids: Sequence[int], *, is_provisional: bool, at: datetime) -> None:
     """Mark events as provisional or not. Nobody is told, since the day stays."""
     db.session.execute(
         update(Event).where(Event.id.in_(event_ids)).values(is_provisional=is_provisional, changed_at=at)
@@ -155,12 +156,12 @@ def keep_up() -> None:
     """Find the necessary changes without the write lock, and then write them in batches."""
     with reading():
         due = due_series(today())
-        new_days = list(days_after_notice(today()).items())
-        labels = wrong_labels(today())
+        new_days = list(days_after_holiday_notice(today()).items())
+        corrections = provisional_corrections(today())
         db.session.rollback()
-    for is_provisional, event_ids in labels.items():
+    for is_provisional, event_ids in corrections.items():
         for start in range(0, len(event_ids), BATCH_SIZE):
-            relabel(event_ids[start : start + BATCH_SIZE], is_provisional=is_provisional, at=now())
+            set_provisional(event_ids[start : start + BATCH_SIZE], is_provisional=is_provisional, at=now())
             db.session.commit()
     for series_id in due:
         extend_series(db.session.get_one(Series, series_id), today(), now())

@@ -21,7 +21,7 @@ from xiqiao.calendar.queries import units_at
 from xiqiao.calendar.recurrence import last_day_of
 from xiqiao.calendar.reminder_views import count_unseen
 from xiqiao.calendar.reminders import notices_for
-from xiqiao.calendar.replies import queued_event_ids
+from xiqiao.calendar.sign_ups import queued_event_ids
 from xiqiao.calendar.viewers import Viewer, viewer_of
 from xiqiao.calendar.year_layout import plan_rows
 from xiqiao.core.authority import require

@@ -17,9 +17,10 @@ from xiqiao.calendar.models import Answer, Audience, Event, Kind, Theme
 from xiqiao.calendar.photographs import add_photographs, describe_photograph, photographs_of
 from xiqiao.calendar.queries import WHOLE_EVENTS, place_called
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.replies import reply, sign_up
+from xiqiao.calendar.replies import reply
 from xiqiao.calendar.series import new_series
 from xiqiao.calendar.series_actions import plan_series
+from xiqiao.calendar.sign_ups import sign_up
 from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import at_minute, local, minute_of
 from xiqiao.core.dates import later

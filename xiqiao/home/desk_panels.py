@@ -9,8 +9,8 @@ from xiqiao.accounts.roles import OFFICE, READERS, Role
 from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_lines import AgendaLine
 from xiqiao.calendar.agenda_queries import lines
+from xiqiao.calendar.own_replies import OwnReply, own_replies
 from xiqiao.calendar.reminders import Notice, last_of_each_event
-from xiqiao.calendar.replies import OwnReply, own_replies
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import holds_any
 from xiqiao.core.clock import local

@@ -78,6 +78,12 @@ def test_a_village_plans_for_all_its_branches_in_each_rhythm(visitor, ids):
         assert text in wen.fill_in(path, status=200, repeat=repeat, **values), repeat
 
 
+def test_another_end_beyond_the_listed_dates_is_previewed_again(visitor, ids):
+    feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"
+    first = feng.fill_in(path, status=200, **series_said(ids, repeat="weekly", weekday=3))
+    feng.submit(first, path, status=200, until="2027-06-30", kinds=ids["kinds"], units=[ids["east"]])
+
+
 def test_other_dates_than_those_that_were_seen_are_shown_again(visitor, ids):
     feng, path = visitor("feng"), f"/calendar/series/new?unit={ids['east']}"
     first = feng.fill_in(path, status=200, **series_said(ids))
@@ -101,6 +107,7 @@ def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
         ({"on_day": "32"}, "应在 1 到 31 之间"),
         ({"repeat": "quarterly", "month": "4"}, "请填写几月（1 到 3）"),
         ({"repeat": "yearly", "month": ""}, "请填写几月（1 到 12）"),
+        ({"repeat": "lunar", "month": "1", "on_day": "31"}, "农历一个月最多 30 天"),
         ({"repeat": "daily"}, "每月学习"),
     ]:
         answer = feng.submit(page, path, status=422, **series_said(ids, **more))
@@ -132,7 +139,7 @@ def test_this_and_following_shows_its_dates_and_goes_on_as_another_series(visito
 
 
 def test_the_form_of_a_change_holds_the_series_as_it_is_also_for_many_branches(visitor, repeat, monkeypatch):
-    monkeypatch.setattr("xiqiao.calendar.series_views.MOST_NAMED", 1)
+    monkeypatch.setattr("xiqiao.calendar.series_forms.MOST_NAMED", 1)
     rhythm = RepeatRule(Repeat.MONTHLY_WEEKDAY, week=3, weekday=2)
     span = {"since": today() + timedelta(days=9), "on": today(), "until": today() + timedelta(days=70)}
     series = repeat("樵东村", units=["东一", "东二"], rhythm=rhythm, shift=Shift.EARLIER, **span)
