@@ -32,7 +32,7 @@ from xiqiao.matters.joining import join, separate
 from xiqiao.matters.models import NO_LIMIT, Satisfaction, Track
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.project_changes import propose, report_progress
-from xiqiao.matters.reports import title_of
+from xiqiao.matters.report_titles import title_of
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.matters.settings import DECISION_LINES, STEP_TABLE, TRACK_STEPS
 from xiqiao.matters.step_acts import add_note, extend, skip_step
@@ -136,6 +136,7 @@ def test_a_vote_on_people_is_not_offered_but_a_stored_one_still_opens(key, label
         ("！井盖松了\n很危险", "井盖松了"),
         ("？？", "？？"),
         ("1、校门口没地方停车\n2、饭太硬", "校门口没地方停车"),
+        ("一、二队的路灯不亮", "一、二队的路灯不亮"),
         ("1.5米高的墙要倒了", "1.5米高的墙要倒了"),
     ],
 )

@@ -6,9 +6,10 @@ from tests.organisation.conftest import BASIS
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.queries import of_units, visible_matters
+from xiqiao.matters.queries import visible_matters
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import of_units
 
 TABLE = """
                            chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai

@@ -112,3 +112,14 @@ def test_a_moved_milestone_counts_from_today_and_the_past_stays():
     assert [step.name for step in project.steps if step.is_skipped] == ["完成设计"]
     paper = bulletin(period_of(Rhythm.MONTH, today()), today(), [project_snapshot(project, today(), today())], "党建办")
     assert "没有登记" in str(paper), "what was moved was not reached"
+
+
+def test_the_default_milestone_moves_with_the_last_day_and_none_is_stored_twice():
+    project = planned(milestones=())
+    plan(project, [(soon(100), "完成")], last=130)
+    assert project.due_on == soon(130)
+    plan(project, [(soon(20), "设计")] * 2)
+    assert [step.name for step in steps_to_do(project.steps)] == ["设计"]
+    plan(project, [])
+    assert (project.stage, project.due_on) == ("完成", soon(100)), "a milestone that was moved was not reached"
+    assert "十年" in refusal(report_progress, project, "", None, "", ago(9000), edit(project))

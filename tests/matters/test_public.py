@@ -7,7 +7,7 @@ import pytest
 from PIL import Image
 from sqlalchemy import func, select, update
 
-from tests.matters.telling import accepted, account, ago, begun, done, edit, enter, load, reported
+from tests.matters.telling import accepted, account, ago, begun, done, edit, enter, load, reported, unit
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterOrigin, Report
@@ -197,3 +197,22 @@ def test_on_the_open_net_it_works_without_the_house(app, visitor, in_db, station
     assert "西樵镇，待受理" in villager.open(sent.location)
     villager.open("/matters/1", status=404)
     assert in_db(lambda: load(1).origin) is MatterOrigin.STATION
+
+
+def test_a_rating_does_not_count_for_an_answer_that_was_given_since(visitor, in_db, matter):
+    in_db(lambda: done(accepted(load(matter))).id)
+    receipt, villager, wen = f"/m/{in_db(lambda: load(matter).report.receipt)}", visitor(), visitor("wen")
+    old = villager.open(receipt)
+    wen.fill_in(f"/matters/{matter}/taking-back", text="写错了")
+    enter(wen, matter, text="办不了。")
+    refused = villager.submit(old, f"{receipt}/rating", status=422, satisfaction="dissatisfied", text="还是不亮")
+    assert "办不了。" in refused
+    villager.submit(refused, f"{receipt}/rating", status=303, satisfaction="dissatisfied")
+
+
+def test_only_who_may_see_the_files_of_a_report_changes_them(visitor, in_db, matter):
+    in_db(lambda: accepted(load(matter), unit("东一")).id)
+    assert "添加或去掉附件" in visitor("feng").open(f"/matters/{matter}")
+    wen = visitor("wen")
+    assert "添加或去掉附件" not in wen.open(f"/matters/{matter}")
+    wen.post(f"/matters/{matter}/files/1/removal", status=403)

@@ -8,11 +8,12 @@ from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import MatterOrigin
-from xiqiao.matters.queries import of_units, visible_matters
+from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.reports import report_matter
 from xiqiao.matters.search import matters_called, own_reports, with_words
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import of_units
 
 pytestmark = pytest.mark.both_engines
 

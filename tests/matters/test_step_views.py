@@ -147,7 +147,7 @@ def test_a_wrong_answer_is_taken_back_by_who_gave_it(visitor, in_db):
     assert "给反映人的答复" in page
     assert "下水道通了。" not in visitor().open(f"/m/{receipt}")
     too_late = villager.submit(answered, f"/m/{receipt}/rating", status=422, satisfaction="satisfied")
-    assert "还没有答复，或者已经评价过了。" in too_late, "who rates it on an old page reads why nothing came of it"
+    assert "有人在您打开页面之后改过" in too_late, "who rates it on an old page reads why nothing came of it"
 
 
 def test_a_report_that_belongs_to_another_village_is_given_to_it_with_its_reporter(visitor, in_db, matter):

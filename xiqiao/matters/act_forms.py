@@ -12,7 +12,7 @@ from xiqiao.core.phones import without_phones
 from xiqiao.core.text import brief_day, shortened
 from xiqiao.matters.joining import joinable_to
 from xiqiao.matters.models import Matter, Step, Track
-from xiqiao.matters.reports import display_title
+from xiqiao.matters.report_titles import display_title
 from xiqiao.matters.step_days import first_day
 from xiqiao.matters.step_forms import READ_BY, StepForm
 from xiqiao.matters.steps import MatterEvent, is_vote

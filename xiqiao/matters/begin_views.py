@@ -16,6 +16,7 @@ from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import begin_matter
 from xiqiao.matters.joining import join_public_report
 from xiqiao.matters.models import MOTIVES, Matter, MatterOrigin, Track
+from xiqiao.matters.open_reports import open_reports_near
 from xiqiao.matters.own_units import (
     NO_UNITS,
     STAFF_TRACKS,
@@ -25,7 +26,6 @@ from xiqiao.matters.own_units import (
     units_to_report_for,
 )
 from xiqiao.matters.report_forms import SignedInReportForm, add_photographs, inspect_photographs, photograph_values
-from xiqiao.matters.reports import open_reports_near
 from xiqiao.matters.settings import DECIDED_BY, ELSEWHERE
 from xiqiao.matters.step_days import day_error
 from xiqiao.matters.step_forms import day_done

@@ -4,11 +4,23 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from xiqiao.calendar.working_days import Days, Deadline, add_working_days, working_days_between
+from xiqiao.calendar.holidays import known_days
+from xiqiao.calendar.working_days import Days, Deadline, add_working_days, previous_working_day, working_days_between
+from xiqiao.core.clock import today
 from xiqiao.core.db import Labelled
-from xiqiao.matters.models import ACCEPT, ANSWER, NO_LIMIT, NOTICE, Matter, Skipping, Step
+from xiqiao.matters.models import (
+    ACCEPT,
+    ANSWER,
+    NO_LIMIT,
+    NOTICE,
+    Matter,
+    Skipping,
+    Step,
+)
+from xiqiao.matters.settings import SOON_DAYS
 from xiqiao.matters.step_days import first_day, steps_of_track
 from xiqiao.matters.steps import EVENTS, steps_now
+from xiqiao.rulebook.queries import in_force
 
 
 def counted_day(step: Step, on: date) -> date:
@@ -101,3 +113,15 @@ class Clock:
         if matter.due_on < self.today:
             return f"逾期 {max(-days_left, 1)} 个工作日"
         return f"还有 {days_left} 个工作日" if days_left else f"{matter.due_on.month}月{matter.due_on.day}日到期"
+
+
+def clock() -> Clock:
+    days = known_days()
+    return Clock(today=today(), soon=add_working_days(today(), in_force(SOON_DAYS), days).day, days=days)
+
+
+def working_days_before(day: date, count: int) -> date:
+    days = known_days()
+    for _ in range(count):
+        day = previous_working_day(day, days).day
+    return day

@@ -16,18 +16,11 @@ from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, matter_todo, register_todo_sources
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.core.text import first_five
-from xiqiao.matters.deadlines import Lamp
+from xiqiao.matters.deadlines import Lamp, working_days_before
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track
-from xiqiao.matters.queries import (
-    handled_as,
-    has_complaint,
-    has_open_step,
-    is_held_by,
-    is_to_do,
-    needs_call,
-    working_days_before,
-)
-from xiqiao.matters.reports import reports_to_check, reports_with_news, title_of
+from xiqiao.matters.queries import handled_as, has_complaint, has_open_step, is_held_by, is_to_do, needs_call
+from xiqiao.matters.receipts import reports_to_check, reports_with_news
+from xiqiao.matters.report_titles import title_of
 from xiqiao.matters.settings import OFFICE_AFTER, REMINDER_TIME
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties import Period

@@ -15,11 +15,12 @@ from xiqiao.core.outward import outward_url
 from xiqiao.core.pages import page
 from xiqiao.imports.downloads import as_download
 from xiqiao.imports.paper_pages import papers_at, papers_page
+from xiqiao.matters.deadlines import clock
 from xiqiao.matters.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
 from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin
 from xiqiao.matters.project_views import month_or_404
-from xiqiao.matters.queries import ROW, WHOLE, clock, public_decisions, visible_matter
+from xiqiao.matters.queries import ROW, WHOLE, public_decisions, visible_matter
 from xiqiao.matters.settings import DECIDED_BY, DECISION_LIST, PUBLIC_FORM, VOTES
 from xiqiao.matters.stations import station_code, stations_of
 from xiqiao.matters.steps import decision_list, last_round

@@ -9,7 +9,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db, once_a_transaction
 from xiqiao.matters.models import Level, Matter, Step
 from xiqiao.organisation.models import Unit, UnitKind, first_level_of
-from xiqiao.organisation.queries import all_units, ids_inside, town
+from xiqiao.organisation.queries import all_units, children, ids_inside, town
 
 
 def successor_of(unit: Unit) -> Unit:
@@ -59,6 +59,14 @@ def village_of(unit: Unit) -> Unit:
 
 def villages() -> Select[Unit]:
     return all_units().where(Unit.kind.in_((UnitKind.VILLAGE, UnitKind.COMMUNITY)))
+
+
+def units_to_hand_to(matter: Matter) -> list[Unit]:
+    """Return the holder's direct subunits and all villages, if they have staff, and the town."""
+    units = dict.fromkeys([*(unit for unit, _ in children(matter.holder)), *db.session.scalars(villages())])
+    staffed_ids = set(db.session.scalars(units_with_staff(today())))
+    staffed_units = [unit for unit in units if unit.id in staffed_ids and not matter.is_hidden_from(unit)]
+    return [unit for unit in (*staffed_units, town()) if unit and unit != matter.holder]
 
 
 def return_direct_to_town(matter: Matter, future_unit: Unit | None = None) -> None:

@@ -16,8 +16,8 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.actions import Edit, add_event, refuse_stale_edit, update_state
 from xiqiao.matters.closing import start_after_pause
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Track
+from xiqiao.matters.open_reports import find_open_report_near, in_village_of
 from xiqiao.matters.queries import ROW, joined_into, read_whole, visible_matter, visible_matters
-from xiqiao.matters.reports import find_open_report_near, in_village_of
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.search_terms import tokens
 

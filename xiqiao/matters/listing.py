@@ -10,11 +10,12 @@ from xiqiao.core.fields import choices, of_enum
 from xiqiao.core.filters import PageNumber
 from xiqiao.imports.exports import Value
 from xiqiao.matters import queries
-from xiqiao.matters.deadlines import Lamp
+from xiqiao.matters.deadlines import Lamp, clock
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.search import with_words
 from xiqiao.matters.settings import THEMES
 from xiqiao.matters.step_days import raised_on
+from xiqiao.organisation.queries import of_units
 from xiqiao.rulebook.queries import in_force
 
 #: Choice of a filter that excludes nothing.
@@ -44,15 +45,15 @@ def filtered_matters(form: MatterFilter) -> Select[Matter]:
     if form.state.data != "all":
         matters = matters.where(Matter.state == MatterState(form.state.data))
     if form.lamp.data:
-        matters = matters.where(queries.has_lamp(Lamp(form.lamp.data), queries.clock()))
+        matters = matters.where(queries.has_lamp(Lamp(form.lamp.data), clock()))
     if form.track.data:
         matters = matters.where(Matter.track == Track(form.track.data))
     if form.theme.data:
         matters = matters.where(Matter.theme == form.theme.data)
     if form.unit.data:
-        matters = matters.where(queries.of_units(Matter.unit_id, form.unit.data))
+        matters = matters.where(of_units(Matter.unit_id, form.unit.data))
     if form.holder.data:
-        matters = matters.where(queries.of_units(Matter.holder_id, form.holder.data))
+        matters = matters.where(of_units(Matter.holder_id, form.holder.data))
     if form.mine.data:
         matters = matters.where(queries.is_held_by(current_user, today()))
     if form.words.data:

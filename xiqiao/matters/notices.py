@@ -1,5 +1,7 @@
 """公开: post a notice for some days, and enter people's opinions on it."""
 
+import re
+from dataclasses import replace
 from datetime import date
 
 from xiqiao.audit.record import record
@@ -15,6 +17,9 @@ from xiqiao.matters.models import Matter, Step
 from xiqiao.matters.settings import MEETING_FORMS
 from xiqiao.matters.step_days import refuse_day
 from xiqiao.matters.steps import is_vote
+
+#: Marks the line of `Step.remark` that says why a notice came down early.
+ENDED_EARLY = "提前结束："
 
 
 def post_notice(matter: Matter, step: Step, text: str, place: str, on: date, edit: Edit) -> None:
@@ -41,8 +46,21 @@ def end_notice(matter: Matter, step: Step, remark: str, reason: str = "", *, edi
     on = min(step.until, local(edit.at).date())
     if on < step.until:
         reason = required_text(reason, f"公开到{day(step.until)}才满，提前结束的请写明原因。")
-        remark = f"{remark}\n{day(on)}提前结束：{reason}"
+        remark = f"{remark}\n{day(on)}{ENDED_EARLY}{reason}"
     finish_step(matter, step, text=step.text, on=on, remark=remark, edit=edit)
+
+
+def end_notice_if_over(matter: Matter, step: Step, remark: str, edit: Edit) -> None:
+    """Finish a notice that was just entered, if its days are over. Before that, a `remark` is refused."""
+    if step.until is not None and step.until <= local(edit.at).date():
+        end_notice(matter, step, remark or "无", edit=replace(edit, drawn_from=matter.version))
+    elif remark:
+        raise RuleBroken("还在公开，期满后再登记收到的意见。", "remark")
+
+
+def typed_remark(step: Step) -> str:
+    """Return the remark without the line that `end_notice` may have added."""
+    return re.sub(rf"\n\S+{ENDED_EARLY}.*", "", step.remark)
 
 
 def plan_text(matter: Matter, decision: str) -> str:
@@ -52,7 +70,7 @@ def plan_text(matter: Matter, decision: str) -> str:
 
 
 def without_spaces(sentence: str) -> str:
-    """Remove the spaces around figures, which printed papers do not have: 应到45人."""
+    """Remove all spaces, as printed papers have none around figures: 应到45人."""
     return sentence.replace(" ", "")
 
 

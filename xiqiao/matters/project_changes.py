@@ -10,7 +10,7 @@ from xiqiao.audit.record import record
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.text import day
 from xiqiao.matters.actions import (
     Edit,
@@ -27,6 +27,7 @@ from xiqiao.matters.holders import working_unit_name
 from xiqiao.matters.models import MILESTONES, TEXT, Level, Matter, Skipping, Step, Track
 from xiqiao.matters.projects import LABELS, ProjectSheet, money, sheet_now, sheet_on
 from xiqiao.matters.queries import visible_matters
+from xiqiao.matters.step_days import day_error
 from xiqiao.matters.steps import MatterEvent, is_milestone, next_step
 from xiqiao.organisation.models import Unit
 
@@ -89,9 +90,14 @@ def plan_project(
     """Store the plan of a project (定责). A later change needs a `reason`, and replaces the open milestones.
 
     `facts` maps fields of `ProjectSheet` to their values, and must have `starts_on` and `ends_on`. A plan without
-    milestones gets a single one, 完成, on its last day. Raises Outdated, RuleBroken.
+    milestones gets a single one, 完成, on its last day, and it moves with that day. Raises Outdated, RuleBroken.
     """
+    sheet = sheet_now(project)
     ends_on = facts["ends_on"]
+    milestones = sorted(set(milestones))
+    has_reached_one = any(is_milestone(step) and step.done_on and not step.is_skipped for step in project.steps)
+    if milestones == [(sheet.ends_on, COMPLETION)] or not (milestones or has_reached_one):
+        milestones = [(ends_on, COMPLETION)]
     _refuse_wrong_days(milestones, starts_on=facts["starts_on"], ends_on=ends_on)
     refuse_stale_edit(project, edit)
     step = next_step(project.steps)
@@ -100,17 +106,15 @@ def plan_project(
     if not reason and not is_first_plan:
         raise RuleBroken("请写明为什么调整。", "reason")
     # The sheet names the responsible unit, unless the facts name a town department, which is not a `Unit`.
-    if unit != project.responsible and facts.get("unit") in (None, sheet_now(project).unit):
+    if unit != project.responsible and facts.get("unit") in (None, sheet.unit):
         facts = {**facts, "unit": unit.short_name}
-    new_facts, changes = _changed_facts(sheet_now(project), facts)
-    if not milestones and not any(is_milestone(other) and other.done_on for other in project.steps):
-        milestones = [(ends_on, COMPLETION)]
+    new_facts, changes = _changed_facts(sheet, facts)
     _move_milestones(project, milestones, reason=reason, on=on, edit=edit)
     project.responsible = unit
     if theme is not None:
         project.theme = theme
     if step is not None and is_first_plan:
-        text = "\n".join(f"{day(until)}　{name}" for until, name in sorted(milestones))
+        text = "\n".join(f"{day(until)}　{name}" for until, name in milestones)
         finish_step(project, step, text=text, on=on, sentence=reason, facts=facts_as_json(new_facts), edit=edit)
     else:
         add_event(project, MatterEvent.PLANNED, text=reason, edit=edit, sentence=changes, facts=new_facts)
@@ -150,7 +154,7 @@ def _move_milestones(project: Matter, milestones: Milestones, reason: str, on: d
             since=on,
             until=until,
         )
-        for until, name in sorted(milestones)
+        for until, name in milestones
         if (until, name) not in open_milestones
     ]
     db.session.flush()
@@ -178,8 +182,7 @@ def report_progress(
 ) -> None:
     """Store progress, costs and problems of a project on a day. Raises Outdated, RuleBroken."""
     refuse_stale_edit(project, edit)
-    if on > local(edit.at).date():
-        raise RuleBroken("日期不能在今天以后。", "on")
+    refuse(day_error(on, local(edit.at).date()), "on")
     # Unchanged facts are stored too, so that a report entered later for an earlier day does not replace them.
     facts = {"spent": spent, "problem": problem}
     _, changes = _changed_facts(sheet_on(project, on), facts)

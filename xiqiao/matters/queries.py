@@ -4,22 +4,17 @@ from collections.abc import Iterable
 from datetime import date
 
 from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, true
-from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload, selectinload
+from sqlalchemy.orm import aliased, joinedload, selectinload
 
 from xiqiao.accounts.grant_queries import units_looked_after
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
-from xiqiao.calendar.holidays import known_days
-from xiqiao.calendar.working_days import add_working_days, previous_working_day
 from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
-from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import built_once
 from xiqiao.matters.deadlines import Clock, Lamp
-from xiqiao.matters.holders import (
-    ids_in_village,
-)
+from xiqiao.matters.holders import ids_in_village
 from xiqiao.matters.models import (
     ACCEPT,
     ANSWER,
@@ -32,11 +27,9 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.settings import SOON_DAYS
 from xiqiao.meetings.models import Meeting
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import handed_to, ids_inside, is_above, merged_into
-from xiqiao.rulebook.queries import in_force
 
 #: Loader options for a row of a list.
 ROW = (joinedload(Matter.unit), joinedload(Matter.holder), joinedload(Matter.responsible))
@@ -49,11 +42,6 @@ WHOLE = (
     joinedload(Matter.files),
     selectinload(Matter.steps).joinedload(Step.meeting).joinedload(Meeting.sitting),
 )
-
-
-def clock() -> Clock:
-    days = known_days()
-    return Clock(today=today(), soon=add_working_days(today(), in_force(SOON_DAYS), days).day, days=days)
 
 
 @built_once
@@ -108,7 +96,7 @@ def is_to_do() -> ColumnElement[bool]:
 
 
 def has_complaint() -> ColumnElement[bool]:
-    """Return the condition that a reporter said 不满意 or 还是要办, and has no new answer yet."""
+    """Return the condition that a rating or evaluation is 不满意, or a reporter objected, with no answer since."""
     complaint = aliased(Step)
     answer = aliased(Step)
     is_complaint = or_(complaint.satisfaction == Satisfaction.DISSATISFIED, complaint.is_objection)
@@ -135,25 +123,10 @@ def needs_call() -> ColumnElement[bool]:
     return exists().where(Report.matter_id == reported.id, is_answered_here, has_to_be_called).correlate(Matter)
 
 
-def working_days_before(day: date, count: int) -> date:
-    days = known_days()
-    for _ in range(count):
-        day = previous_working_day(day, days).day
-    return day
-
-
 def reported_by(person: Person) -> Select[Matter]:
     """Select the reports of this person, the newest first."""
     reports = select(Matter).join(Report, Report.matter_id == Matter.id).where(Report.account_id == person.id)
     return reports.options(joinedload(Matter.report), joinedload(Matter.holder)).order_by(Matter.id.desc())
-
-
-def of_units(column: InstrumentedAttribute[int] | InstrumentedAttribute[int | None], words: str) -> ColumnElement[bool]:
-    """Return the condition that the column holds a unit with these words in its name, or a unit below it."""
-    named_unit = aliased(Unit)
-    inner_unit = aliased(Unit)
-    unit_ids = select(inner_unit.id).join(named_unit, inner_unit.path.startswith(named_unit.path))
-    return column.in_(unit_ids.where(names_have(named_unit.search_key, words), named_unit.ended_on.is_(None)))
 
 
 def has_lamp(lamp: Lamp, deadline_clock: Clock) -> ColumnElement[bool]:

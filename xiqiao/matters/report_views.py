@@ -4,6 +4,8 @@ A receipt is a URL with a secret code. Its page shows the state of the report an
 404, and so does the form until the office enables it.
 """
 
+from types import SimpleNamespace
+
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
@@ -16,7 +18,9 @@ from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.actions import Edit
 from xiqiao.matters.closing import can_object, is_rateable, object_to_dropping, rate
 from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction
+from xiqiao.matters.open_reports import open_reports_at
 from xiqiao.matters.queries import handled_as
+from xiqiao.matters.receipts import find_by_receipt, progress_values
 from xiqiao.matters.report_forms import (
     MatterObjectionForm,
     PublicReportForm,
@@ -24,7 +28,7 @@ from xiqiao.matters.report_forms import (
     inspect_photographs,
     photograph_values,
 )
-from xiqiao.matters.reports import find_by_receipt, open_reports_at, progress_values, reporter_account
+from xiqiao.matters.reports import reporter_account
 from xiqiao.matters.settings import ELSEWHERE, PUBLIC_FORM
 from xiqiao.matters.stations import find_station
 from xiqiao.matters.step_forms import RatingForm
@@ -88,11 +92,14 @@ def report_and_handled_matter(code: str) -> tuple[Matter, Matter]:
 @receipts.post("/rating", endpoint="give_rating")
 @outward
 def show(code: str) -> Response:
-    """Show the state of a report, and take the reporter's rating, or the objection to a matter that was dropped."""
+    """Show the state of a report, and take the reporter's rating, or the objection to a matter that was dropped.
+
+    A rating that arrives after the matter was dropped is not kept; the page asks for an objection instead.
+    """
     own_matter, matter = report_and_handled_matter(code)
     by = current_user if current_user.is_authenticated else reporter_account(own_matter)
-    form: Form = MatterObjectionForm() if can_object(matter) else RatingForm()
-    edit = Edit(by=by, at=now(), drawn_from=matter.version)
+    form: Form = MatterObjectionForm() if can_object(matter) else RatingForm(version=matter.version)
+    edit = Edit(by=by, at=now(), drawn_from=form.data.get("version") or matter.version)
 
     def save() -> None:
         if isinstance(form, RatingForm):
@@ -100,7 +107,8 @@ def show(code: str) -> Response:
         else:
             object_to_dropping(own_matter, matter, objection=form.objection.data, edit=edit)
 
-    if form.accepts(save):
+    # An edit conflict compares the version alone, since the text of the matter may be another reporter's.
+    if form.accepts(save, SimpleNamespace(version=matter.version)):
         is_satisfied = "satisfaction" in form and form.satisfaction.data is not Satisfaction.DISSATISFIED
         say("谢谢，已经记下。" if is_satisfied else "已经记下，会接着办。")
         return go("report_receipt.show", code=code)

@@ -15,7 +15,7 @@ from xiqiao.core.search import Hit, finds
 from xiqiao.core.search_conditions import find_rows, has_all_words, has_word, is_unit, parameters
 from xiqiao.matters.models import Matter, MatterState, Track, is_provisional_title
 from xiqiao.matters.queries import may_read_reporter_condition, reported_by, visible_matters
-from xiqiao.matters.reports import title_of
+from xiqiao.matters.report_titles import title_of
 from xiqiao.matters.search_index import with_terms
 from xiqiao.matters.wording import known_object
 from xiqiao.meetings.search_terms import terms_of

@@ -40,7 +40,7 @@ def index_rows(matter: Matter) -> list[str]:
 
 
 def index_all_matters() -> int:
-    """Index all matters anew, and return their number."""
+    """Index all matters anew, commit, and return their number."""
     matters = db.session.scalars(select(Matter).options(selectinload(Matter.steps))).all()
     for matter in matters:
         index_matter(matter)

@@ -56,7 +56,7 @@ def refuse_turn(matter: Matter, step: Step) -> None:
 def refuse_day(matter: Matter, step: Step, on: date, today: date) -> None:
     """Raise RuleBroken if the step is out of order, or its day does not fit between its neighbours.
 
-    Milestones may be done in any order.
+    Milestones may be done in any order, and before the day on which the plan was entered.
     """
     refuse_turn(matter, step)
     refuse(day_error(on, today), "on")
@@ -67,8 +67,8 @@ def refuse_day(matter: Matter, step: Step, on: date, today: date) -> None:
 def order_error(matter: Matter, step: Step, on: date) -> str:
     """Return the reason why the day is before the previous step or after the following one, or ""."""
     previous, following = neighbours(matter, step)
-    is_backdated = matter.begun_on < matter.since  # somebody entered a proposal date in the past
-    if previous is None and is_backdated and on < matter.begun_on:
+    # The first step may be earlier than the matter only while the deadline still counts from the matter's first day.
+    if previous is None and matter.begun_on < matter.since and on < matter.begun_on:
         return f"日期早于提出日期{day(matter.begun_on)}。提出日期写错的，登记“不再办理”，重新登记。"
     if previous and previous.done_on and on < previous.done_on:
         return f"日期早于上一步“{previous.name}”的{day(previous.done_on)}。"

@@ -1,6 +1,5 @@
 """Choose the form of a step, and fill it with defaults."""
 
-import re
 from typing import Any
 
 from sqlalchemy import select
@@ -8,6 +7,7 @@ from sqlalchemy import select
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import ACCEPT, ANSWER, EVALUATION, HAND, MILESTONES, NOTICE, RATING, SELECTION, Matter, Step
+from xiqiao.matters.notices import typed_remark
 from xiqiao.matters.project_forms import EvaluationForm, MilestoneForm, PlanForm, SelectionForm
 from xiqiao.matters.reports import readable_reports
 from xiqiao.matters.step_days import proposed_day, taken_back_copy
@@ -62,9 +62,9 @@ def fill_defaults(form: StepForm, matter: Matter, step: Step) -> None:
     if similar_step := last_similar_step(matter, step):
         fill_fields(form, entitled=similar_step.expected, where=similar_step.notice_place)
     old_step = taken_back_copy(matter, step)
-    # A step that was taken back supplies its old texts and attendance. Ratings and vote counts must be entered again.
+    # A step that was taken back supplies its old texts and attendance. Ratings, votes and plans are entered again.
     if old_step and step.entry != RATING and not old_step.details.get("was_skipped"):
-        remark = re.sub(r"\n\S+提前结束：.*", "", old_step.remark)  # `end_notice` added this line
+        remark = typed_remark(old_step)
         fill_fields(form, text=old_step.text, remark=remark, entitled=old_step.expected, present=old_step.present)
     if is_vote(step) and "text" in form and not form.text.data:
         texts = [vote.text for vote in last_round(matter.steps) if is_vote(vote) and vote.done_on and vote.text]

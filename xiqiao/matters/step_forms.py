@@ -1,16 +1,13 @@
 """Forms for the steps of a matter. Forms for votes and projects are in `vote_forms` and `project_forms`."""
 
-from dataclasses import replace
 from types import SimpleNamespace
 from typing import Any, Self
 
 from flask_login import current_user
 from wtforms import BooleanField, SelectField
 
-from xiqiao.accounts.grant_queries import units_with_staff
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, DayField, ReadBy, ReadByFew, choices, enum_field, not_blank, text_field
 from xiqiao.core.forms import EditForm
 from xiqiao.core.phones import without_phones
@@ -18,14 +15,13 @@ from xiqiao.core.text import day
 from xiqiao.matters.accepting import accept, hand_over
 from xiqiao.matters.actions import Edit, finish_step
 from xiqiao.matters.closing import rate
-from xiqiao.matters.holders import villages
+from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.models import NOTICE, Matter, Satisfaction, Step
-from xiqiao.matters.notices import end_notice, notice_text, post_notice
+from xiqiao.matters.notices import end_notice, end_notice_if_over, notice_text, post_notice
 from xiqiao.matters.settings import THEMES
 from xiqiao.matters.steps import last_round
 from xiqiao.matters.wording import proposed_title
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import children, town
 from xiqiao.rulebook.queries import in_force
 
 #: Hint for the field that chooses a holder.
@@ -90,16 +86,8 @@ class HandForm(StepForm):
 
     @classmethod
     def for_matter(cls, matter: Matter) -> Self:
-        """Offer the holder's direct subunits and all villages, if they have staff, and the town."""
         form = super().for_matter(matter)
-        town_unit = town()
-        units = dict.fromkeys([*(unit for unit, _ in children(matter.holder)), *db.session.scalars(villages())])
-        candidates = [unit for unit in units if unit != matter.holder and not matter.is_hidden_from(unit)]
-        staffed_ids = set(db.session.scalars(units_with_staff(today())))
-        staffed_units = [unit for unit in candidates if unit.id in staffed_ids]
-        if town_unit and town_unit != matter.holder:
-            staffed_units.append(town_unit)
-        form.to.choices = choices((unit.id, unit.short_name) for unit in staffed_units)
+        form.to.choices = choices((unit.id, unit.short_name) for unit in units_to_hand_to(matter))
         return form
 
     def enter(self, matter: Matter, step: Step) -> None:
@@ -169,13 +157,8 @@ class NoticeForm(StepForm):
             on=self.on.data,
             edit=self.edit,
         )
-        if step.until is not None and step.until <= today():  # the notice is entered after it has ended
-            remark = self.remark.data or "无"
-            end_notice(matter, step, remark, edit=replace(self.edit, drawn_from=matter.version))
-            return None
-        if self.remark.data:
-            raise RuleBroken("还在公开，期满后再登记收到的意见。", "remark")
-        return "已登记贴出。期满后回来登记收到的意见。"
+        end_notice_if_over(matter, step, remark=self.remark.data, edit=self.edit)
+        return None if step.done_on else "已登记贴出。期满后回来登记收到的意见。"
 
 
 class NoticeEndForm(StepForm):

@@ -11,15 +11,17 @@ from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.files.attachments import Carrier, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
-from xiqiao.matters.deadlines import deadline_of
+from xiqiao.matters.deadlines import clock, deadline_of
 from xiqiao.matters.holders import acting_unit
 from xiqiao.matters.joining import similar_reports
 from xiqiao.matters.models import Matter, Step, Track
 from xiqiao.matters.project_changes import linked_matter
 from xiqiao.matters.project_papers import sheet_facts
 from xiqiao.matters.projects import project_snapshot
-from xiqiao.matters.queries import clock, joined_into, visible_matter
-from xiqiao.matters.reports import display_title, progress_values, readable_reports
+from xiqiao.matters.queries import joined_into, visible_matter
+from xiqiao.matters.receipts import progress_values
+from xiqiao.matters.report_titles import display_title
+from xiqiao.matters.reports import readable_reports
 from xiqiao.matters.step_days import proposed_day, raised_on
 from xiqiao.matters.step_defaults import form_for
 from xiqiao.matters.step_forms import StepForm
@@ -182,6 +184,12 @@ def matter_with_files(matter_id: int) -> Matter:
     return matter if may("read_matter_files", matter) else abort(404)
 
 
+def handled_matter_with_files(matter_id: int) -> Matter:
+    matter = handled_matter(matter_id)
+    require("read_matter_files", matter)
+    return matter
+
+
 bp.add_app_template_global(display_title)
 serve_files(
     bp,
@@ -189,7 +197,7 @@ serve_files(
     Carrier(
         "matter",
         page="matter_step.show",
-        find_editable=handled_matter,
+        find_editable=handled_matter_with_files,
         find_readable=matter_with_files,
         most_files=MOST_ATTACHMENTS,
         refusal_if_full=f"一件事最多 {MOST_ATTACHMENTS} 个附件。",

@@ -19,6 +19,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import brief_day, day
 from xiqiao.matters.actions import Edit, add_event, facts_as_json, open_copy, store_change, update_state
+from xiqiao.matters.deadlines import working_days_before
 from xiqiao.matters.holders import holder_at, working_unit_name
 from xiqiao.matters.models import (
     ACCEPT,
@@ -36,7 +37,6 @@ from xiqiao.matters.models import (
     Step,
     Track,
 )
-from xiqiao.matters.queries import working_days_before
 from xiqiao.matters.step_days import first_day
 from xiqiao.matters.steps import (
     EVENT_POSITION,

@@ -11,10 +11,12 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
 from xiqiao.matters import queries
+from xiqiao.matters.deadlines import clock
 from xiqiao.matters.listing import MatterFilter, filtered_matters
 from xiqiao.matters.own_units import find_branch, tracks_to_begin
 from xiqiao.matters.projects import public_projects
-from xiqiao.matters.reports import reports_with_news, title_of
+from xiqiao.matters.receipts import reports_with_news
+from xiqiao.matters.report_titles import title_of
 from xiqiao.meetings.policy import units_to_record_for
 
 MOST_OWN_REPORTS = 20
@@ -55,7 +57,7 @@ def index() -> Response:
         months=[this_month, eve(this_month)] if staff_units else [],
         title_of=title_of,
         track_to_begin=next((track for track in tracks if track.value == form.track.data), None),
-        clock=queries.clock(),
+        clock=clock(),
         filter_arguments=form.filter_arguments(),
     )
 

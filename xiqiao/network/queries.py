@@ -9,11 +9,10 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.roles import LOCAL
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
-from xiqiao.matters.queries import of_units
 from xiqiao.members.models import PRESENT, Member, Post
 from xiqiao.members.queries import posts_on
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units
+from xiqiao.organisation.queries import all_units, of_units
 
 
 def brand_cards(only_id: int | None) -> Select[Unit]:

@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, String, case, false, func, or_, select, type_coerce
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from xiqiao.core.db import db
 from xiqiao.core.search_keys import names_have
@@ -166,3 +166,11 @@ def states_below(unit: Unit, on: date) -> list[UnitState]:
 def unit_ids_below(unit: Unit, on: date) -> Sequence[int]:
     """Return the ids of the unit and all below it on that day."""
     return [state.unit_id for state in states_below(unit, on)] or [unit.id]
+
+
+def of_units(column: InstrumentedAttribute[int] | InstrumentedAttribute[int | None], words: str) -> ColumnElement[bool]:
+    """Return the condition that the column holds a unit with these words in its name, or a unit below it."""
+    named_unit = aliased(Unit)
+    inner_unit = aliased(Unit)
+    unit_ids = select(inner_unit.id).join(named_unit, inner_unit.path.startswith(named_unit.path))
+    return column.in_(unit_ids.where(names_have(named_unit.search_key, words), named_unit.ended_on.is_(None)))
