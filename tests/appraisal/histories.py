@@ -26,8 +26,7 @@ from xiqiao.appraisal.rounds.recusals import settle_recusal
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
-from xiqiao.appraisal.sheets.progress import sheets_of
-from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, shared_marks
+from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet, shared_marks, sheets_of
 from xiqiao.appraisal.sheets.shared_marks import correct_mark
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
 from xiqiao.core import clock

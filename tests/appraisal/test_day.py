@@ -7,8 +7,20 @@ from datetime import timedelta
 
 import pytest
 
-from tests.appraisal.rounds import FIGURES, account, at_hand, filled, loaded, loaded_station, recused, scoring
+from tests.appraisal.rounds import (
+    FIGURES,
+    account,
+    at_hand,
+    filled,
+    indicator,
+    loaded,
+    loaded_station,
+    office,
+    recused,
+    scoring,
+)
 from tests.appraisal.test_site_visits import day_planned
+from xiqiao.appraisal.inapplicable import declare_inapplicable
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.site_visits import days_of
 from xiqiao.appraisal.rounds.stages import Stage
@@ -47,6 +59,22 @@ def send(judge, number, entry, drawn=0):
 
 def hand_in(judge, seen):
     return judge.post("/sheets/day/1/submission", token=token(judge), seen=json.dumps(seen))
+
+
+def test_an_invalid_first_mark_is_refused_as_json(visitor, in_db):
+    judge = visitor(A)
+    answer = judge.post("/sheets/1/marks/3", entry="20", reason="长" * 301, token=token(judge))
+    assert answer.status == 422
+    assert "最多 300" in answer.response.json["refusal"]
+    assert in_db(lambda: db.session.get(ScoreSheet, 1)) is None
+
+
+def test_the_comparison_leaves_out_a_mark_that_no_longer_applies(visitor, in_db):
+    with in_db:
+        round_, (station,) = at_hand(1, [1])
+        filled(round_, station, A, FULL)
+        declare_inapplicable(station, indicator(round_, "2"), "租用场地", **office())
+    assert "20 25 20 65" in visitor(A).open("/sheets/rounds/1/comparison").words
 
 
 def test_all_stations_stand_in_one_page_with_the_indicators_once(visitor):

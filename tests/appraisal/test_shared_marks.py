@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from sqlalchemy.orm.attributes import set_committed_value
 
 from tests.appraisal.results import closed, concluded
 from tests.appraisal.rounds import (
@@ -22,10 +23,12 @@ from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.rounds.panel import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.data_sources import DataSource
+from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import indicators_to_mark
-from xiqiao.appraisal.sheets.shared_marks import changed_figures, collect_mark, correct_mark, other_collectors
+from xiqiao.appraisal.sheets.shared_marks import collect_mark, correct_mark, other_collectors
+from xiqiao.appraisal.sheets.system_figures import changed_figures
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
@@ -125,6 +128,14 @@ class TestACollectedMark:
         in_db(lambda: db.session.add(Inapplicable(station_id=1, indicator_id=4, reason="新站", by_name="林", at=now())))
         assert "满意度" not in visitor("lin").open("/stations/1/collecting")
 
+    def test_keeps_to_the_steps_of_its_scale_when_corrected(self, context):
+        round_, (station, *_) = scoring()
+        item = indicator(round_, "3")
+        set_committed_value(item, "gathering", Gathering.COLLECTED)
+        collect_mark(station, item, "3", second_name="周小敏", **office())
+        with refused("0.5 分一档"):
+            correct_mark(station, item, "3.37", reason="录错了", second_name="周小敏", drawn_from=1, **office())
+
     def test_is_settled_with_the_decision(self, context):
         round_, (first, *_) = concluded()
         with refused("现在不能打分"):
@@ -153,7 +164,7 @@ def test_figures_are_counted_until_today(context, monkeypatch):
     round_, _ = scoring(until=today() + timedelta(days=9))
     days = []
     source = DataSource("test.rate", "", lambda units, since, until: days.append(until) or {})
-    monkeypatch.setattr("xiqiao.appraisal.sheets.shared_marks.sources", lambda: {source.key: source})
+    monkeypatch.setattr("xiqiao.appraisal.sheets.system_figures.sources", lambda: {source.key: source})
     changed_figures(round_, now())
     assert days == [today()]
 

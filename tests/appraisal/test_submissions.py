@@ -11,7 +11,8 @@ from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet
-from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, versions_of, withdraw_reopening
+from xiqiao.appraisal.sheets.sheet_versions import versions_of
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, submit_sheet, withdraw_reopening
 
 
 class TestASheetThatIsGivenBackAfterTheClose:
@@ -45,6 +46,15 @@ class TestASheetThatIsGivenBackAfterTheClose:
         assert compute_results(round_, "核对", **office()).digest == valid_set(round_).digest
         with refused("还没有再提交"):
             withdraw_reopening(again, "再撤", **office())
+
+    def test_is_compared_with_the_submitted_one_and_not_with_an_abandoned_draft(self, context):
+        round_, (first, *_) = closed()
+        sheet = effective_sheet(first, judge_of(round_, "judge-a"))
+        for _ in range(2):
+            again = reopen_sheet(sheet, "第 3 项看错了", **office())
+            enter_mark(again, indicator(round_, "3"), MarkEntry("26", "", 1), **office("judge-a"))
+            withdraw_reopening(again, "评委住院", **office())
+        assert [(old.entry, new.entry) for _, old, new in versions_of(sheet)[2].changes] == [("30", "26")]
 
     def test_is_not_given_back_once_stars_are_decided(self, context):
         round_, (first, *_) = concluded()

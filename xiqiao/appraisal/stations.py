@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from xiqiao.appraisal.models import Round, Station, StationState, StationStep
 from xiqiao.appraisal.rounds.recusals import propose_recusals
-from xiqiao.appraisal.sheets.shared_marks import draw_figures
+from xiqiao.appraisal.sheets.system_figures import draw_figures
 from xiqiao.appraisal.station_moves import PASSES, Move, moves_from
 from xiqiao.audit.record import record
 from xiqiao.core.authority import Person, verdict

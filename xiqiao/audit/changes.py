@@ -39,7 +39,7 @@ def changed_values(old_values: Mapping[str, Any], new_values: Mapping[str, Any])
 
 
 def log_text(value: Any) -> str:
-    """Return a value as the log prints it."""
+    """Return a value as the log prints it. A datetime is printed without its time."""
     if value is None or value == "" or value == ():
         return NONE
     if isinstance(value, bool):

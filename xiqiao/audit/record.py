@@ -33,8 +33,8 @@ def actor_name(by: Person | None) -> str:
 def record(act: str, *, by: Person | None, about: Any = None, unit_path: str = NOTHING, **facts: Any) -> None:
     """Append an entry to the log in the current transaction.
 
-    The subject `about` is a Reference, or a row that has `reference` and either `unit_path` or `unit`. The facts must
-    have exactly the keys that the catalogue lists for the act.
+    The subject `about` is a Reference, or a row that has `reference` and either `unit_path` or `unit`. Only a Reference
+    uses the argument `unit_path`. The facts must have exactly the keys that the catalogue lists for the act.
     """
     record_each(act, [facts], by=by, about=about, unit_path=unit_path)
 

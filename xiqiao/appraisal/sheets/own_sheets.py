@@ -1,18 +1,15 @@
 """Access of the signed-in judge to their sheets, for the pages that fill them in."""
 
 from flask import Response, abort, jsonify, make_response
-from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.sheets.marks import begin_sheet, refuse_locked, why_closed
 from xiqiao.appraisal.sheets.models import ScoreSheet
-from xiqiao.appraisal.sheets.queries import own_effective_sheet, own_judges, why_not_score
+from xiqiao.appraisal.sheets.queries import own_effective_sheet, own_judges, own_seat, why_not_score
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refusal_of
-from xiqiao.core.lookups import one_or_404
 
 
 def judge_or_404(round_id: int) -> Judge:
@@ -25,9 +22,9 @@ def judge_or_404(round_id: int) -> Judge:
 
 def judge_at(station_id: int) -> tuple[Judge, Station]:
     """Return this person's seat as a judge of the station's round, and the station."""
-    query = select(Station).join(Judge, Judge.round_id == Station.round_id).options(joinedload(Station.round))
-    station = one_or_404(query.where(Judge.account_id == person_here().id), station_id)
-    return judge_or_404(station.round_id), station
+    judge, station = own_seat(person_here().id, station_id) or abort(404)
+    require("score_as", judge)
+    return judge, station
 
 
 def own_sheet(station_id: int, *, begins: bool = False) -> ScoreSheet:

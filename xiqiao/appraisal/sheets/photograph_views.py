@@ -36,7 +36,7 @@ def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str],
         indicator=indicator,
         most_photographs=in_force(MOST_PHOTOGRAPHS),
         largest_photograph=f"{LARGEST_PHOTOGRAPH // MEGABYTE} MB",
-        photographs=photographs_on(sheet.id).get(indicator.id, []),
+        photographs=photographs_on(sheet.id)[indicator.id],
         faults=faults,
         why_not=refusal_of(refuse_unmarkable, sheet, indicator),
     )
@@ -110,7 +110,7 @@ def send(station_id: int, indicator_id: int, photograph_key: str) -> Response:
 
 
 def photograph_or_404(sheet: ScoreSheet, indicator_id: int, key: str) -> Photograph:
-    candidates = photographs_on(sheet.id).get(indicator_id, [])
+    candidates = photographs_on(sheet.id)[indicator_id]
     return next((photograph for photograph in candidates if photograph.key == key), None) or abort(404)
 
 

@@ -25,7 +25,7 @@ def add_photograph(
     sheet: ScoreSheet, indicator: Indicator, image: Inspected, key: str, *, by: Person, at: datetime
 ) -> Photograph:
     """Add a photograph to a mark. Repeating a request with the same key returns the stored photograph."""
-    photographs = photographs_on(sheet.id).get(indicator.id, [])
+    photographs = photographs_on(sheet.id)[indicator.id]
     for photograph in photographs:
         if photograph.key == key:
             return photograph

@@ -5,15 +5,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select
+from sqlalchemy import select
 
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.results.ledger import ASIDE
 from xiqiao.appraisal.rounds.queries import exclusion_reasons, judged_stations, teams_of
-from xiqiao.appraisal.rounds.stages import SCORING
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.paper_sheets import sheets_under_way
 from xiqiao.appraisal.sheets.queries import (
     has_mark_of,
@@ -21,14 +20,10 @@ from xiqiao.appraisal.sheets.queries import (
     is_handed_in,
     is_to_score,
     items_to_mark,
-    whole_sheets,
 )
 from xiqiao.appraisal.sheets.shared_marks import shared_indicators, shared_lines
-from xiqiao.audit.models import Entry
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
-from xiqiao.rulebook.queries import in_force
-from xiqiao.rulebook.settings import APPRAISAL_LABEL
 
 #: Judges who owe sheets, each with the stations.
 Owed = list[tuple[Judge, list[Station]]]
@@ -66,17 +61,6 @@ def progress_of(round_: Round) -> Progress:
     )
 
 
-def sheets_of(round_: Round) -> Select[ScoreSheet]:
-    return whole_sheets().join(ScoreSheet.judge).where(Judge.round_id == round_.id)
-
-
-def handed_in_sheets(round_: Round) -> Select[ScoreSheet]:
-    """Select the sheets that were submitted at some time, the reopened ones first."""
-    is_submitted = ScoreSheet.state == SheetState.SUBMITTED
-    query = sheets_of(round_).where(ScoreSheet.is_effective, or_(is_submitted, ScoreSheet.number > 1))
-    return query.order_by(is_submitted, ScoreSheet.submitted_at.desc(), ScoreSheet.id.desc())
-
-
 def incomplete_sheets(round_: Round) -> list[str]:
     """Return a message for each submitted sheet that counts but lacks a mark.
 
@@ -95,25 +79,6 @@ def incomplete_sheets(round_: Round) -> list[str]:
         f"{judge.name}在{station}的评分表没有评“{'”、“'.join(missing)}”，请组长退回，由本人补评。"
         for (station, judge), missing in titles.items()
     ]
-
-
-def is_progress_of_judges() -> ColumnElement[bool]:
-    """Build the SQL condition that a log Entry is about a sheet of a round that is being scored.
-
-    The log hides these entries until scoring has closed.
-    """
-    stations = select(Station.id).join(Station.round).where(Round.stage.in_(SCORING))
-    sheets = select(ScoreSheet.id).where(ScoreSheet.station_id.in_(stations))
-    return or_(
-        and_(Entry.ref_kind == "score_sheet", Entry.ref_id.in_(sheets)),
-        and_(Entry.ref_kind == "station", Entry.act.startswith("paper_sheet."), Entry.ref_id.in_(stations)),
-    )
-
-
-def progress_explained() -> str:
-    """Return the log's note on why entries are missing while judges score."""
-    label = in_force(APPRAISAL_LABEL)
-    return f"{label}正在评分的轮次，评委打分、交表的记录在评分结束后显示，所以编号会有间断。"
 
 
 class GridCell(NamedTuple):

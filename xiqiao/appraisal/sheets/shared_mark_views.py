@@ -15,15 +15,14 @@ from xiqiao.appraisal.sheets.models import SharedMark
 from xiqiao.appraisal.sheets.queries import stations_with_panel
 from xiqiao.appraisal.sheets.shared_marks import (
     SharedItem,
-    changed_figures,
     collect_mark,
     correct_mark,
-    draw_anew,
     other_collectors,
     shared_items,
     shared_lines,
     survey_doubt,
 )
+from xiqiao.appraisal.sheets.system_figures import changed_figures, draw_anew
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken

@@ -61,7 +61,7 @@ def sheet_lines(judge: Judge) -> list[SheetLine]:
 
 def points_by_heading(judge: Judge) -> tuple[list[str], list[tuple[SheetLine, list[str]]]]:
     """Return the rubric's headings and, for each station, the judge's own points under each heading."""
-    sheets = [(line, current_marks(line.sheet.id) if line.sheet else {}) for line in sheet_lines(judge)]
+    sheets = [(line, _applicable_marks(line)) for line in sheet_lines(judge)]
     marked_ids = {indicator_id for _, marks in sheets for indicator_id in marks}
     indicators = [indicator for indicator in judged_indicators(judge.round) if indicator.id in marked_ids]
     indicators_by_heading = {
@@ -70,6 +70,12 @@ def points_by_heading(judge: Judge) -> tuple[list[str], list[tuple[SheetLine, li
     }
     rows = [(line, [_sum_text(group, marks) for group in indicators_by_heading.values()]) for line, marks in sheets]
     return list(indicators_by_heading), rows
+
+
+def _applicable_marks(line: SheetLine) -> dict[int, Mark]:
+    """Return the marks by indicator id, without those of indicators that were declared 不适用 afterwards."""
+    marks = current_marks(line.sheet.id) if line.sheet else {}
+    return {indicator_id: mark for indicator_id, mark in marks.items() if indicator_id not in line.station.inapplicable}
 
 
 def _sum_text(indicators: Sequence[Indicator], marks: dict[int, Mark]) -> str:

@@ -5,9 +5,7 @@ withdraws the return, the former sheet counts again.
 """
 
 import json
-from dataclasses import dataclass
 from datetime import datetime
-from typing import NamedTuple
 
 from sqlalchemy import Select, select
 
@@ -18,7 +16,6 @@ from xiqiao.appraisal.sheets.models import TAKEN_BACK, Mark, Photograph, ScoreSh
 from xiqiao.appraisal.sheets.queries import (
     current_marks,
     indicators_to_mark,
-    judged_indicators,
     last_marks,
     photographs_on,
     refuse_typist,
@@ -84,9 +81,7 @@ def take_back(sheet: ScoreSheet, *, by: Person, at: datetime) -> ScoreSheet:
     """Replace the judge's own sheet by a new draft with all its marks."""
     refuse(why_not_take_back(sheet, at))
     replacement = _replace(sheet, TAKEN_BACK, by=by, at=at)
-    record(
-        "sheet.taken_back", by=by, about=replacement.reference, unit_path=sheet.station.unit_path, number=sheet.number
-    )
+    record("sheet.taken_back", by=by, about=replacement, number=sheet.number)
     return replacement
 
 
@@ -105,14 +100,7 @@ def reopen_sheet(
     replacement = _replace(sheet, reason, by=by, at=at)
     if only:
         db.session.add(SecondLook(sheet_id=replacement.id, indicator_id=only.id, at=at))
-    record(
-        "sheet.reopened",
-        by=by,
-        about=replacement.reference,
-        unit_path=sheet.station.unit_path,
-        judge=sheet.judge.name,
-        reason=replacement.why_again,
-    )
+    record("sheet.reopened", by=by, about=replacement, judge=sheet.judge.name, reason=replacement.why_again)
     return replacement
 
 
@@ -195,49 +183,6 @@ def _replace(sheet: ScoreSheet, reason: str, *, by: Person, at: datetime) -> Sco
             db.session.add(copied_photograph)
     db.session.flush()
     return replacement
-
-
-class MarkChange(NamedTuple):
-    indicator: Indicator
-    old: Mark | None
-    new: Mark | None
-
-
-@dataclass(frozen=True)
-class SheetVersion:
-    """Sheet with its photographs, and the marks that differ from the previous sheet."""
-
-    sheet: ScoreSheet
-    changes: list[MarkChange]
-    photographs: list[tuple[Indicator, Photograph]]
-
-
-def versions_of(sheet: ScoreSheet) -> list[SheetVersion]:
-    """Return all sheets of this judge for the station in their order."""
-    query = select(ScoreSheet).where(ScoreSheet.judge_id == sheet.judge_id, ScoreSheet.station_id == sheet.station_id)
-    indicators = judged_indicators(sheet.station.round)
-    versions = list[SheetVersion]()
-    old_marks = dict[int, Mark]()
-    for version in db.session.scalars(query.order_by(ScoreSheet.number)).all():
-        marks = current_marks(version.id)
-        photographs = photographs_on(version.id)
-        changes = []
-        if versions:  # the first sheet has nothing to be compared with
-            pairs = (
-                MarkChange(indicator, old=old_marks.get(indicator.id), new=marks.get(indicator.id))
-                for indicator in indicators
-            )
-            changes = [pair for pair in pairs if _content_of(pair.old) != _content_of(pair.new)]
-        shown_photographs = [
-            (indicator, photograph) for indicator in indicators for photograph in photographs[indicator.id]
-        ]
-        versions.append(SheetVersion(version, changes=changes, photographs=shown_photographs))
-        old_marks = marks
-    return versions
-
-
-def _content_of(mark: Mark | None) -> tuple[str, str] | None:
-    return (mark.entry, mark.reason) if mark else None
 
 
 def has_mark_versions(sheet: ScoreSheet, versions_json: str) -> bool:
