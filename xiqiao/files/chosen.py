@@ -5,13 +5,13 @@ They wait in a folder for a day. The form refers to each by a receipt: a random 
 
 import re
 import secrets
+from contextlib import suppress
 from datetime import datetime, timedelta
 from pathlib import Path
 
 from flask import Response, current_app, jsonify, make_response, request
 
 from xiqiao.core.clock import now
-from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.uploads import MARKED, SECRECY, Inspected, Received, clean_file_name, inspect_uploads, sniff
 
 RETENTION = timedelta(days=1)
@@ -38,7 +38,7 @@ def keep_chosen(field: str) -> Response:
     sweep_chosen(now())
     folder = waiting_folder()
     if sum(1 for _ in folder.iterdir()) >= 2 * MOST_KEPT:
-        raise RuleBroken("现在收不下照片，请过一会儿再试。")
+        return make_response({"refusal": "现在收不下照片，请过一会儿再试。"}, 422)
     code = secrets.token_urlsafe(16)
     (folder / f"{code}.small").write_bytes(upload.inspected.thumbnail or b"")
     (folder / code).write_bytes(upload.inspected.content)
@@ -60,20 +60,22 @@ def _load_waiting(receipt: str) -> Received:
     code, _, file_name = receipt.partition(" ")
     name = clean_file_name(file_name)
     path = waiting_folder() / code
-    if not CODE.fullmatch(code) or not path.exists():
+    thumbnail_path = waiting_folder() / f"{code}.small"
+    if not (CODE.fullmatch(code) and path.exists() and thumbnail_path.exists()):
         return Received(name, inspected=None, fault="时间太久，没有留住。")
     content = path.read_bytes()
     inspected = Inspected(
         content,
         mime=sniff(content),
-        thumbnail=path.with_name(f"{code}.small").read_bytes(),
+        thumbnail=thumbnail_path.read_bytes(),
         warning=MARKED if SECRECY.search(name) else None,
     )
     return Received(name, inspected)
 
 
 def sweep_chosen(at: datetime) -> None:
-    """Delete the photographs whose form has not arrived within a day."""
+    """Delete the photographs that are older than a day."""
     for path in waiting_folder().iterdir():
-        if path.stat().st_mtime < (at - RETENTION).timestamp():
-            path.unlink(missing_ok=True)
+        with suppress(FileNotFoundError):  # another upload may sweep at the same time
+            if path.stat().st_mtime < (at - RETENTION).timestamp():
+                path.unlink()
