@@ -26,7 +26,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.fields import text_field
 from xiqiao.core.forms import EditForm, ask
 from xiqiao.core.pages import go, page, say
-from xiqiao.files.attachments import Carrier, serve_files
+from xiqiao.files.attachments import AttachmentViews, serve_files
 
 
 def self_marks_form(indicators: Sequence[Indicator], stored_values: SimpleNamespace) -> EditForm:
@@ -106,14 +106,14 @@ def note(station_id: int) -> Response:
     )
 
 
-documents = Carrier(
+documents = AttachmentViews(
     kind="station",
-    page="station.show",
+    endpoint="station.show",
     find_editable=editable_station,
     find_readable=station_or_404,
     most_files=MOST_FILES,
     refusal_if_full=f"一个站点最多 {MOST_FILES} 份材料。",
-    word="材料",
-    refuse=refuse_settled_application,
+    noun="材料",
+    refuse_change=refuse_settled_application,
 )
 serve_files(applications, "/files", documents)

@@ -36,7 +36,7 @@ from xiqiao.core.fields import choices, text_field
 from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
-from xiqiao.files.attachments import Carrier, serve_files
+from xiqiao.files.attachments import AttachmentViews, serve_files
 
 ENTRY_HINTS = {
     IndicatorKind.DEDUCT: "填扣掉的分数，不扣填 0",
@@ -129,16 +129,16 @@ def copy(round_id: int) -> Response:
     return go("practice_sample.edit", sample_id=sample.id)
 
 
-photographs = Carrier(
+photographs = AttachmentViews(
     kind="sample",
-    page="practice_sample.edit",
+    endpoint="practice_sample.edit",
     find_editable=editable_sample,
     find_readable=partial(sample_for, "read_practice"),
     most_files=MOST_SAMPLE_FILES,
     refusal_if_full=f"一个样例最多 {MOST_SAMPLE_FILES} 张照片。",
-    word="照片",
+    noun="照片",
     only_images=True,
-    refuse=lambda sample: refuse_outside_practice(sample.round),
+    refuse_change=lambda sample: refuse_outside_practice(sample.round),
     template="appraisal/_sample_files.html",
 )
 serve_files(samples, "/samples/<int:sample_id>/files", photographs)

@@ -25,8 +25,8 @@ from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
-from xiqiao.files.attachments import inspect_upload, store_upload, upload_field
 from xiqiao.files.store import send
+from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
 
 ARTWORKS_URL = "/events/<int:event_id>/artworks"
 

@@ -43,7 +43,7 @@ from xiqiao.core.exceptions import refuse_all
 from xiqiao.core.forms import Form, ask
 from xiqiao.core.ids import id_of
 from xiqiao.core.pages import go, page, say
-from xiqiao.files.attachments import Carrier, serve_files
+from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.members.models import Member
 from xiqiao.resources.models import Route
 from xiqiao.resources.uses import Use
@@ -242,9 +242,9 @@ def discard(event_id: int) -> Response:
     return go("calendar.index")
 
 
-attachments = Carrier(
+attachments = AttachmentViews(
     kind="event",
-    page="event.show",
+    endpoint="event.show",
     find_editable=editable_event,
     find_readable=read_event,
     most_files=10,

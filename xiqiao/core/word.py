@@ -64,7 +64,7 @@ NO_PARENT: Any = None
 
 
 def word_of(papers: Sequence[blocks.Paper]) -> bytes:
-    """Return one file, in which each paper begins on a page of its own; several copies of one stand on one page."""
+    """Return one file for one or more papers. Each begins a page of its own; copies of one paper share a page."""
     sheet = _sheet_for(papers)
     file = WordFile(sheet)
     if sheet is not SLIPS:

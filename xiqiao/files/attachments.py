@@ -1,4 +1,4 @@
-"""Attachments (附件) for any feature: the routes that add, send and remove files, and the file field of a form.
+"""Attachments (附件) for any feature: the routes that add, send and remove files.
 
 Meeting records and score sheets have their own routes, since their files are ordered or come from another device.
 """
@@ -9,65 +9,34 @@ from typing import Any
 
 from flask import Blueprint, Response, request
 from flask_login import current_user
-from flask_wtf.file import FileField
 
 from xiqiao.audit.models import NOTHING
 from xiqiao.audit.record import record
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import go, part, say, wants_part
-from xiqiao.files.models import File
-from xiqiao.files.settings import LARGEST_IN_WORDS, SUFFIXES
 from xiqiao.files.store import digest_of, file_or_404, send, store_file
 from xiqiao.files.uploads import Received, inspect_uploads
 
 
-def upload_field(label: str, hint: str) -> FileField:
-    """Make an optional field for one file. The form must name it `upload`."""
-    accept = ",".join((*SUFFIXES, ".docx", ".xlsx"))
-    return FileField(
-        label,
-        description=f"{hint}，{LARGEST_IN_WORDS} 以内；不要上传涉密内容",
-        render_kw={"accept": accept, "data-behaviour": "smaller-photographs"},
-    )
-
-
-def inspect_upload(*, only_images: bool = False) -> list[Received]:
-    """Check the file of the field `upload`, if any. This ends the transaction, so call it before loading rows."""
-    uploads = request.files.getlist("upload")
-    return inspect_uploads(uploads, limit=1, only_images=only_images) if uploads else []
-
-
-def store_upload(received: list[Received]) -> File | None:
-    """Store the file from `inspect_upload`, if there is one. Raises RuleBroken if it was refused."""
-    if not received:
-        return None
-    upload = received[-1]  # if several were sent, the last item is the refusal
-    if upload.inspected is None:
-        raise RuleBroken(f"{upload.fault}其他内容都还在；文件请重新选，或不选直接提交。", "upload")
-    if upload.inspected.warning:
-        say(upload.inspected.warning, "warning")
-    return store_file(upload.inspected, upload.name, by=current_user, at=now())
-
-
 @dataclass(frozen=True)
-class Carrier:
+class AttachmentViews:
     """Views for the attachments of one model, whose instances (the owners) have the relation `files`."""
 
     #: Prefix of the acts in the log, such as `event` for `event.file_added`.
     kind: str
     #: Endpoint of the owner's page.
-    page: str
+    endpoint: str
     #: Both finders take the arguments of the URL, check authority, and return the owner.
     find_editable: Callable[..., Any]
     find_readable: Callable[..., Any]
     most_files: int
     refusal_if_full: str
     #: The noun for these files in messages.
-    word: str = "附件"
+    noun: str = "附件"
     only_images: bool = False
     #: Raises RuleBroken if the files of this owner cannot be changed now.
-    refuse: Callable[[Any], None] = lambda owner: None
+    refuse_change: Callable[[Any], None] = lambda owner: None
     #: Part that lists the files after an upload by HTMX.
     template: str = "files/_list.html"
 
@@ -81,18 +50,18 @@ class Carrier:
         if not received:
             raise RuleBroken(f"请选择{'照片' if self.only_images else '文件'}。")
         owner = self.find_editable(**url_arguments)  # again, since `inspect_uploads` ended the transaction
-        self.refuse(owner)
+        self.refuse_change(owner)
         count_before = len(owner.files)
         warnings = self._store_new(received, owner)
         if wants_part():  # the script uploads one file per request
             context = {"thing": owner, "feature": request.blueprint, "where": url_arguments, "warnings": warnings}
             status = 201 if len(owner.files) > count_before else 200
-            return part(self.template, go(self.page, **url_arguments), status=status, **context)
+            return part(self.template, go(self.endpoint, **url_arguments), status=status, **context)
         for warning in warnings:
             say(warning, "warning")
         if not warnings:
-            say(f"已添加{self.word}：{'、'.join(upload.name for upload in received)}。")
-        return go(self.page, **url_arguments)
+            say(f"已添加{self.noun}：{'、'.join(upload.name for upload in received)}。")
+        return go(self.endpoint, **url_arguments)
 
     def _store_new(self, received: list[Received], owner: Any) -> list[str]:
         """Store the files that the owner does not have yet; return their warnings."""
@@ -119,19 +88,19 @@ class Carrier:
         """Remove a file from its owner. The content stays on the disk, since other rows may share it."""
         owner = self.find_editable(**url_arguments)
         file = file_or_404(owner.files, file_code)
-        self.refuse(owner)
+        self.refuse_change(owner)
         owner.files.remove(file)
         self._record(f"{self.kind}.file_removed", owner, file.name)
-        say(f"已去掉{self.word}：{file.name}。")
-        return go(self.page, **url_arguments)
+        say(f"已去掉{self.noun}：{file.name}。")
+        return go(self.endpoint, **url_arguments)
 
     def _record(self, act: str, owner: Any, name: str) -> None:
         unit_path = getattr(owner, "unit_path", NOTHING)
         record(act, by=current_user, about=owner.reference, unit_path=unit_path, file=name)
 
 
-def serve_files(bp: Blueprint, path: str, carrier: Carrier) -> None:
+def serve_files(bp: Blueprint, path: str, views: AttachmentViews) -> None:
     """Add the routes `add_file`, `read_file` and `remove_file` to a blueprint, below this path."""
-    bp.add_url_rule(path, "add_file", carrier.add, methods=["POST"])
-    bp.add_url_rule(f"{path}/<file_code>", "read_file", carrier.read)
-    bp.add_url_rule(f"{path}/<file_code>/removal", "remove_file", carrier.remove, methods=["POST"])
+    bp.add_url_rule(path, "add_file", views.add, methods=["POST"])
+    bp.add_url_rule(f"{path}/<file_code>", "read_file", views.read)
+    bp.add_url_rule(f"{path}/<file_code>/removal", "remove_file", views.remove, methods=["POST"])

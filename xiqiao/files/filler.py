@@ -37,6 +37,7 @@ TAGS = {"Assign": "set", "AssignBlock": "set", "CallBlock": "call", "FilterBlock
 #: Elements of a Word file that hold text.
 TEXT_HOLDERS = {qn(f"w:{name}") for name in ("t", "instrText", "delText", "delInstrText", "fldData")}
 WORD_NAMESPACE = qn("w:")
+#: Characters that XML cannot hold. U+0007 stays, since docxtpl turns it into a new paragraph.
 UNPRINTABLE = re.compile("[\x00-\x06\x08\x0b-\x0d\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 #: docxtpl quotes about this many lines before the line of a syntax error.
 QUOTED_LINES_BEFORE = 4

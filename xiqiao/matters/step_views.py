@@ -9,7 +9,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import Outdated, RuleBroken
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import go, page, say
-from xiqiao.files.attachments import Carrier, serve_files
+from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.matters.acts import ACTS, acts_for
 from xiqiao.matters.deadlines import clock, deadline_of
 from xiqiao.matters.holders import acting_unit
@@ -194,9 +194,9 @@ bp.add_app_template_global(display_title)
 serve_files(
     bp,
     "/files",
-    Carrier(
+    AttachmentViews(
         "matter",
-        page="matter_step.show",
+        endpoint="matter_step.show",
         find_editable=handled_matter_with_files,
         find_readable=matter_with_files,
         most_files=MOST_ATTACHMENTS,

@@ -15,9 +15,9 @@ from xiqiao.core.forms import EditForm, Form, ask
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
-from xiqiao.files.attachments import inspect_upload, store_upload
 from xiqiao.files.models import File
 from xiqiao.files.store import send
+from xiqiao.files.upload_field import inspect_upload, store_upload
 from xiqiao.members.models import Member
 from xiqiao.members.queries import visible_members
 from xiqiao.network.actions import save_brand, save_pledge

@@ -13,7 +13,7 @@ from xiqiao.core.fields import ChosenField, choices, field_of, label_of, of_enum
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import page
 from xiqiao.core.paging import first_rows
-from xiqiao.files.attachments import Carrier, serve_files
+from xiqiao.files.attachments import AttachmentViews, serve_files
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import offer_units
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
@@ -119,14 +119,14 @@ def edit(place_id: int | None = None) -> Response:
 
 
 serve_closing(bp, "/<int:place_id>", editable_place)
-photographs = Carrier(
+photographs = AttachmentViews(
     kind="place",
-    page="place.show",
+    endpoint="place.show",
     find_editable=editable_place,
     find_readable=read_place,
     most_files=MOST_PHOTOGRAPHS,
     refusal_if_full=f"一处阵地最多 {MOST_PHOTOGRAPHS} 张照片。",
-    word="照片",
+    noun="照片",
     only_images=True,
     template="resources/_photographs.html",
 )
