@@ -6,6 +6,7 @@ import os
 import secrets
 import tempfile
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -23,7 +24,7 @@ from xiqiao.audit.models import ALGORITHM, NOTHING, Entry, canonical, hash_of
 from xiqiao.audit.queries import head
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.config import Settings, load_settings
-from xiqiao.core.clock import now
+from xiqiao.core.clock import at_minute, now
 from xiqiao.core.db import db
 from xiqiao.core.name_keys import pinyin_key, strokes_key
 from xiqiao.demo import install
@@ -31,7 +32,7 @@ from xiqiao.demo.calendar import CalendarMaker
 from xiqiao.home.suggestions import Suggestion
 from xiqiao.launch import prepare_instance
 from xiqiao.operations.schema import migrate
-from xiqiao.organisation.queries import branches, town
+from xiqiao.organisation.queries import branches
 
 #: Rows at scale 1.
 ACCOUNTS, ENTRIES, SUGGESTIONS = 300, 20_000, 300
@@ -49,7 +50,7 @@ def installation(scale: int, database_url: str = "", *, is_filled: bool = True) 
     settings = load_settings({"XIQIAO_INSTANCE": str(instance), "DATABASE_URL": database_url})
     with create_app(settings).app_context():
         migrate()
-        install(True, now(), scale if os.environ.get("TOWNSHIPS", "1") != "0" else 0)
+        install(now(), size=scale if os.environ.get("TOWNSHIPS", "1") != "0" else 0)
         if scale and is_filled:
             fill(scale)
         db.engine.dispose()
@@ -76,18 +77,16 @@ def fill(scale: int) -> None:
 
 def fill_calendar(scale: int) -> None:
     """Add a meeting of every branch each quarter: with party days 6,000 events for each township."""
-    top, held_by = town(), list(db.session.scalars(branches()))
+    held_by = list(db.session.scalars(branches()))
     year = CalendarMaker({"zhou": db.session.scalars(select(Account).where(Account.login == "zhou")).one()}, now())
     since = year.today.replace(day=1)
-    sample = year.plan(
-        top,
-        "季度党员大会",
-        "三会一课",
-        "members_meeting",
-        since,
-        "19:30",
-        place_words="各支部党群服务站",
-        wants_reply=True,
+    sample = replace(
+        year.plan("每月5日主题党日", since),
+        title="季度党员大会",
+        theme=year.themes["三会一课"],
+        kinds=[year.kinds["members_meeting"]],
+        starts_at=at_minute(since, 19 * 60 + 30),
+        ends_at=at_minute(since, 21 * 60 + 30),
     )
     for number in range(min(scale, len(held_by))):
         year.repeat(sample, RepeatRule(Repeat.QUARTERLY, day=15, month=1), since, held_by[number::scale])

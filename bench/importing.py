@@ -33,7 +33,7 @@ from xiqiao.config import ROOT, Settings
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.transactions import WAIT_SECONDS, own_transaction
-from xiqiao.demo.township import invent
+from xiqiao.demo.random_township import invent_member
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 
@@ -73,7 +73,7 @@ def invented(settings: Settings, count: int) -> list[tuple[dict[str, Any], str]]
         ).all()
         db.session.remove()
         db.engine.dispose()
-    return [(invent(chance, taken, today()), branches[number % len(branches)]) for number in range(count)]
+    return [(invent_member(chance, taken, today()), branches[number % len(branches)]) for number in range(count)]
 
 
 def workbook(people: list[tuple[dict[str, Any], str]], *, changed: bool = False) -> bytes:

@@ -31,7 +31,7 @@ from xiqiao.appraisal.sheets.tokens import token_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.name_keys import pinyin_key
-from xiqiao.demo.appraisal import entry_for, whole
+from xiqiao.demo.round_maker import entry_for, reload_round
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place, PlaceAccess, PlaceKind
 
@@ -151,7 +151,7 @@ def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None
         rules=RULES,
         rubric=rubric,
     )
-    round_ = whole(plan_round(planned, by=office, at=now()))
+    round_ = reload_round(plan_round(planned, by=office, at=now()))
     for number, judge in enumerate(judges):
         appoint_judge(round_, judge, background="", is_chair=number == 0, by=office, at=now())
     add(
@@ -176,7 +176,7 @@ def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None
     fill_sheets(stations, round_.judges[: size.drafts], SheetState.DRAFT, rubric.indicators)
     fill_sheets(stations, round_.judges[size.drafts :], SheetState.SUBMITTED, rubric.indicators)
     if not size.drafts:
-        advance(whole(round_), drawn_from=round_.version, by=office, at=now())
+        advance(reload_round(round_), drawn_from=round_.version, by=office, at=now())
 
 
 def rubric_of(length: int, by: Account) -> RubricVersion:
@@ -228,14 +228,14 @@ def fill_sheets(
 def marks(sheet: int, number: int, indicators: Sequence[Indicator]) -> Iterator[dict[str, Any]]:
     """Yield the marks of a sheet, different for each sheet."""
     for position, indicator in enumerate(indicators):
-        entry, reason = entry_for(indicator, (number * 7 + position * number) % 4, position)
+        mark = entry_for(indicator, (number * 7 + position * number) % 4, position)
         yield {
             "sheet_id": sheet,
             "indicator_id": indicator.id,
             "number": 1,
-            "entry": entry,
-            "reason": reason,
-            "points": points_of(indicator.kind, indicator.scale, entry),
+            "entry": mark.entry,
+            "reason": mark.reason,
+            "points": points_of(indicator.kind, indicator.scale, mark.entry),
             "by_name": "评委",
             "at": now(),
         }

@@ -193,7 +193,7 @@ def built(settings: Settings) -> Settings:
     app = test_app(settings)
     with app.app_context():
         migrate()
-        install(True, now())
+        install(now())
         db.session.get_one(Installation, 1).created_at = now().replace(2000)  # tests tell of years gone by
         db.session.commit()
         db.engine.dispose()

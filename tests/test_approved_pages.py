@@ -52,7 +52,7 @@ def demonstration():
         with engines.running(engines.new_settings()) as app:
             with app.app_context():
                 migrate()
-                install(True, clock.now(), 0)
+                install(clock.now(), size=0)
                 db.engine.dispose()
             yield app
 

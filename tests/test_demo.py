@@ -21,7 +21,8 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.demo import add_work
 from xiqiao.demo.appraisal import make_rounds
-from xiqiao.demo.township import CAST, Builder, bring_in
+from xiqiao.demo.random_township import TownshipMaker
+from xiqiao.demo.township import CAST, open_cast_account
 from xiqiao.meetings.duty_queries import late_duties
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import contradictions
@@ -50,7 +51,7 @@ def test_what_happens_to_somebody_fits_a_life_in_which_confirmation_came_lately(
     def before(count):
         return PartialDate.of(today() - timedelta(days=count))
 
-    builder = Builder(Fixed(fate, days), "", now())
+    builder = TownshipMaker(Fixed(fate, days), "", now())
     branches = db.session.scalars(select(Unit).where(Unit.short_name.in_(["东一", "东二"])).order_by(Unit.id)).all()
     builder.branches = list(branches)
     life = {
@@ -70,7 +71,7 @@ def test_roles_of_the_cast_begin_with_the_year_of_the_township(context):
     character = replace(CAST[-1], login="another", phone=None)
     new_year = date(today().year + 1, 1, 1)
     units = {name: unit(name) for name in (character.unit, character.role_at)}
-    account = bring_in(character, units, start_of_day(new_year))
+    account = open_cast_account(character, units, start_of_day(new_year))
     assert db.session.scalar(select(Grant.since).where(Grant.account_id == account.id)) == new_year
 
 

@@ -24,7 +24,7 @@ from xiqiao.core.outward import outward_paths
 from xiqiao.file_owners import mkdir_command, owner_fault
 from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.command_lines import refuse_to_serve_as_root
-from xiqiao.operations.installation import Installation, is_demo, is_other_key, note_key
+from xiqiao.operations.installation import Installation, add_installation, is_demo, is_other_key, note_key
 from xiqiao.operations.opening import explain_database_errors, wait_for_database
 from xiqiao.operations.schema import migrate, stored_revision, why_not_started
 from xiqiao.operations.systemd import own_address
@@ -129,8 +129,6 @@ def prepare_database(app: Intranet) -> None:
 
 def make_database(app: Intranet) -> None:
     """Make the database if there is none. Raises BadSettings for one that does not fit the program."""
-    from xiqiao.demo import install
-
     with app.app_context():
         if stored_revision() is None:
             if is_demo_wanted():
@@ -143,8 +141,13 @@ def make_database(app: Intranet) -> None:
             raise BadSettings(why_not)
         if db.session.get(Installation, 1) is None:  # also after an interrupted first start
             show_progress()
-            install(is_demo_wanted(), now(), demo_size())
-            if not is_demo_wanted():
+            if is_demo_wanted():
+                from xiqiao.demo import install
+
+                install(now(), size=demo_size())
+            else:
+                add_installation(demo=False, at=now())
+                db.session.commit()
                 print("\n三位管理员和党建办的一次性激活条（只显示这一次，请分别交给四个人）：")
                 print("\n".join(first_slips(now())))
         if is_other_key():
@@ -213,7 +216,7 @@ def demo_size() -> int | None:
 
 def show_progress() -> None:
     """Print the steps of making the database on one line."""
-    from xiqiao.demo.township import progress
+    from xiqiao.demo.material import progress
 
     print("正在建立数据库", end="", flush=True)
     handler = logging.StreamHandler(sys.stdout)

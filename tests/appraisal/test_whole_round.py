@@ -35,14 +35,15 @@ from xiqiao.appraisal.rubrics.drafts import finish_draft, store_draft
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion
-from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
+from xiqiao.appraisal.sheets.marks import begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, judged_indicators
 from xiqiao.appraisal.sheets.shared_marks import collect_mark
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.config import ROOT
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo.appraisal import TABLES, answered_draft, entry_for, rules_for
+from xiqiao.demo.appraisal import rules_for
+from xiqiao.demo.round_maker import RUBRICS_FOLDER, answered_draft, entry_for
 from xiqiao.files.store import path_of
 
 #: All other rounds of these tests are told on SQLite.
@@ -55,7 +56,7 @@ def workbook() -> bytes:
     """The office's table as it comes: a title above, then the rows."""
     workbook = Workbook()
     workbook.active.append(["党群服务站评分表（试行）"])
-    for row in csv.reader((TABLES / "station.csv").read_text("utf-8-sig").splitlines()):
+    for row in csv.reader((RUBRICS_FOLDER / "station.csv").read_text("utf-8-sig").splitlines()):
         workbook.active.append(row)
     file = io.BytesIO()
     workbook.save(file)
@@ -118,6 +119,6 @@ def test_a_round_from_the_workbook_to_the_list_of_plaques(context, tmp_path):
 def score(round_, station, login, strictness):
     sheet = begin_sheet(station, judge_of(round_, login), at=now())
     for number, indicator in enumerate(indicators_to_mark(station.id)):
-        entry, reason = entry_for(indicator, strictness if number % 3 else 0, number)
-        enter_mark(sheet, indicator, MarkEntry(entry, reason), **office(login))
+        mark = entry_for(indicator, strictness if number % 3 else 0, number)
+        enter_mark(sheet, indicator, mark, **office(login))
     submit_sheet(sheet, drawn_from=sheet.version, **office(login))

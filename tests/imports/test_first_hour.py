@@ -16,7 +16,6 @@ from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.demo import install
 from xiqiao.imports.models import Batch
 from xiqiao.imports.staging import read_batch
 from xiqiao.meetings.models import Meeting
@@ -24,6 +23,7 @@ from xiqiao.members.models import Post
 from xiqiao.members.roll_queries import roll
 from xiqiao.members.rolls import RollStanding
 from xiqiao.operations.administrators import first_slips
+from xiqiao.operations.installation import add_installation
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
@@ -79,7 +79,8 @@ def begun():
     app = engines.test_app(settings)
     with app.app_context():
         migrate()
-        install(False, now())
+        add_installation(demo=False, at=now())
+        db.session.commit()
         first_slips(now())
         clerk, made = open_account("zhou", "周小敏", unit=town(), by=None, at=now()), {"until": None, "by": None}
         give_grant(clerk, Role.CLERK, town(), since=today(), reason="分工", at=now(), **made)

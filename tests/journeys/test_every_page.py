@@ -215,7 +215,7 @@ def records_told(house):
     """The years of the demonstration, and in them a record in each state; the last election is open again."""
     with house.app.app_context():
         people = {account.login: account for account in db.session.scalars(select(Account))}
-        make_meetings(people, now(), size=None)
+        make_meetings(people, now())
         db.session.commit()
         records = db.session.scalars(with_relations(select(Meeting)).order_by(Meeting.id)).unique().all()
         archive(next(each for each in records if each.state is MeetingState.FINAL), by=people["feng"], at=now())

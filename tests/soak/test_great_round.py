@@ -26,7 +26,7 @@ def test_is_told_in_the_verbs_of_everybody_and_recounted(engine, request, tmp_pa
         pytest.skip("the whole township is told under make soak")
     with engines.running(engines.empty(engine)) as app, app.app_context():
         migrate()
-        install(True, now(), 1)
+        install(now(), size=1)
         round_ = db.session.scalars(select(Round).where(Round.stage == Stage.DECIDED)).one()
         judges = select(func.count()).where(Judge.round_id == round_.id)
         indicators = select(func.count()).where(Indicator.rubric_id == round_.rubric_id)

@@ -17,7 +17,7 @@ from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
-from xiqiao.demo.township import invent
+from xiqiao.demo.random_township import invent_member
 from xiqiao.imports.batch_files import folder
 from xiqiao.imports.batches import confirm, receive
 from xiqiao.imports.importers import importers
@@ -73,7 +73,7 @@ def write(key: int) -> None:
 
 def life_of(chance: random.Random, taken: set[tuple[str, str]]) -> dict[str, object]:
     dates = {"joined": PartialDate(2015, 7, 1), "confirmed": PartialDate(2016, 7, 1)}
-    return {**invent(chance, taken, today()), **dates, "phone": None}
+    return {**invent_member(chance, taken, today()), **dates, "phone": None}
 
 
 def read() -> None:

@@ -6,52 +6,54 @@ from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round
-from xiqiao.audit.record import record
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.demo.appraisal import make_rounds
-from xiqiao.demo.calendar import add_pictures, make_learning, make_year
+from xiqiao.demo.calendar import add_pictures, call_for_artworks, make_lessons, make_year, request_lecture
+from xiqiao.demo.cast_members import make_members
+from xiqiao.demo.material import progress
 from xiqiao.demo.matters import make_matters
-from xiqiao.demo.meetings import make_meetings
+from xiqiao.demo.meetings import RecordHistory, make_meetings
 from xiqiao.demo.outreach import make_outreach
+from xiqiao.demo.random_township import make_township
 from xiqiao.demo.resources import make_resources
-from xiqiao.demo.township import CAST, PASSWORD, build, make_members, make_township, progress
+from xiqiao.demo.township import CAST, PASSWORD, make_cast
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.search_index import indexed_at_once
-from xiqiao.operations.installation import Installation
+from xiqiao.operations.installation import add_installation
 
 __all__ = ["CAST", "PASSWORD", "add_work", "install"]
 
 
-def install(demo: bool, at: datetime, size: int | None = None) -> None:
-    """Store the first row of a new database, add the demonstration if `demo` is set, and commit.
+def install(at: datetime, *, size: int | None = None) -> None:
+    """Fill a new database with the demonstration, and commit.
 
-    With `size` None the demonstration has no meetings, matters or rounds, which `add_work` adds later. With 0 it has a
-    few. Any higher size adds that many townships, each with about 300 branches and 6,000 members.
+    `size` is the option SIZE of `make run`. Without it, `add_work` adds meetings, matters and rounds later. With it
+    they are made at once, after that many townships of about 300 branches and 6,000 members each.
     """
-    db.session.add(Installation(id=1, demo=demo, created_at=at))
-    record("installation.made", by=None, kind="演示" if demo else "正式")
-    if demo:
-        progress.info("单位和人员")
-        people = build(at)
-        make_members(people, at)
-        progress.info("阵地和线路")
-        make_resources(people, local(at).date())
-        for number in range(size or 0):
-            make_township(number, at)
-        progress.info("日历")
-        make_year(people, at)
-        if size is not None:
-            _make_work(people, at, size)
-            make_rounds(people, at, size)
+    add_installation(demo=True, at=at)
+    progress.info("单位和人员")
+    people = make_cast(at)
+    make_members(people, at)
+    progress.info("阵地和线路")
+    make_resources(people, local(at).date())
+    for number in range(size or 0):
+        make_township(number, at)
+    progress.info("日历")
+    make_year(people, at)
+    if size is not None:
+        _make_work(people, at, RecordHistory.YEARS if size else RecordHistory.FEW_WEEKS)
+        make_rounds(people, at, size)
     db.session.commit()
 
 
-def _make_work(people: dict[str, Account], at: datetime, size: int | None = None) -> None:
+def _make_work(people: dict[str, Account], at: datetime, history: RecordHistory) -> None:
     add_pictures(people, at)
     with indexed_at_once():
-        make_meetings(people, at, size)
-        make_learning(people, at)
+        make_meetings(people, at, history)
+        make_lessons(people)
+        request_lecture(people, at)
+        call_for_artworks(people, at)
         make_matters(people, at)
     make_outreach(people, at)
 
@@ -64,7 +66,7 @@ def add_work(at: datetime) -> bool:
     people = {account.login: account for account in db.session.scalars(select(Account))}
     lacks_work = db.session.scalar(select(Meeting.id).limit(1)) is None
     if lacks_work:
-        _make_work(people, at)
+        _make_work(people, at, RecordHistory.HALF_A_YEAR)
         db.session.commit()
     lacks_rounds = db.session.scalar(select(Round.id).limit(1)) is None
     if lacks_rounds:

@@ -1,5 +1,6 @@
 """Calendar of the demonstration: the activities of one year around today."""
 
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -35,7 +36,7 @@ from xiqiao.resources.models import Lecturer, Lesson, Place, Route
 
 
 class CalendarMaker:
-    """Maker of activities and series. `plan` fills in the usual values."""
+    """Maker of activities and series."""
 
     def __init__(self, people: dict[str, Account], at: datetime) -> None:
         self.people = people
@@ -53,48 +54,34 @@ class CalendarMaker:
         """Return a member of the cast. They were stored first; a township may have others of the same name."""
         return db.session.scalars(select(Member).where(Member.name == name).order_by(Member.id).limit(1)).one()
 
-    def plan(
-        self,
-        unit: Unit,
-        title: str,
-        theme: str,
-        kinds: str,
-        day: date,
-        starts: str,
-        hours: float = 2,
-        **overrides: object,
-    ) -> Plan:
-        """Return a plan with usual values. `kinds` holds keys separated by spaces, and `starts` a time such as 9:30."""
-        hour, minute = map(int, starts.split(":"))
-        starts_at = at_minute(day, 60 * hour + minute)
-        defaults: dict[str, Any] = {
-            "title": title,
-            "theme": self.themes[theme],
-            "unit": unit,
-            "kinds": [self.kinds[key] for key in kinds.split()],
-            "audience": Audience.UNITS,
-            "audience_units": [unit],
-            "starts_at": starts_at,
-            "ends_at": starts_at + timedelta(hours=hours),
-            "contact": "党建办",
-        }
-        if "place" not in overrides:
-            place_name = str(overrides.get("place_words", ""))
-            overrides["place"], overrides["place_words"] = place_called(place_name)
-        return Plan(**defaults | overrides)
-
-    def plan_from_table(self, title: str, day: date, **overrides: Any) -> Plan:
+    def plan(self, title: str, day: date) -> Plan:
         """Return the plan for an activity of the table `events`, on that day."""
-        row: dict[str, Any] = self.rows_by_title[title] | overrides
-        row |= {
-            "unit": self.unit(row["unit"]),
-            "hours": float(row["hours"]),
-            "wants_reply": bool(row.get("wants_reply")),
-        }
-        return self.plan(day=day, audience=Audience(row.pop("audience", "units")), **row)
+        row = self.rows_by_title[title]
+        unit = self.unit(row["unit"])
+        hour, minute = map(int, row["starts"].split(":"))
+        starts_at = at_minute(day, 60 * hour + minute)
+        place, place_words = place_called(row.get("place_words", ""))
+        return Plan(
+            title=title,
+            theme=self.themes[row["theme"]],
+            unit=unit,
+            kinds=[self.kinds[key] for key in row["kinds"].split()],
+            audience=Audience(row.get("audience", "units")),
+            audience_units=[unit],
+            starts_at=starts_at,
+            ends_at=starts_at + timedelta(hours=float(row["hours"])),
+            place=place,
+            place_words=place_words,
+            content=row.get("content", ""),
+            teaching=row.get("teaching", ""),
+            contact=row.get("contact", "党建办"),
+            contact_phone=row.get("contact_phone", ""),
+            wants_reply="wants_reply" in row,
+        )
 
-    def publish(self, title: str, day: date, **overrides: Any) -> Event:
-        event = plan_event(self.plan_from_table(title, day, **overrides), by=self.office, at=self.at)
+    def publish(self, title: str, day: date, **changes: Any) -> Event:
+        """Publish an activity of the table. `changes` are fields of `Plan`."""
+        event = plan_event(replace(self.plan(title, day), **changes), by=self.office, at=self.at)
         publish_event(event, by=self.office, at=self.at)
         return event
 
@@ -107,7 +94,8 @@ class CalendarMaker:
         *,
         shift: Shift = Shift.LATER,
         until: date | None = None,
-        **overrides: Any,
+        window_days: int = 0,
+        is_published: bool = True,
     ) -> None:
         starts_minute = minute_of(template_plan.starts_at)
         minutes = int((template_plan.ends_at - template_plan.starts_at).total_seconds() // 60)
@@ -120,7 +108,8 @@ class CalendarMaker:
             starts_minute=starts_minute,
             ends_minute=starts_minute + minutes,
             units=units,
-            **overrides,
+            window_days=window_days,
+            is_published=is_published,
         )
         plan_series(series, by=self.office, at=self.at, today=self.today, at_once=True)
 
@@ -147,11 +136,11 @@ def make_town_events(maker: CalendarMaker) -> None:
         sign_up(walk, maker.member(name), by=None, by_name=name, at=maker.at)
     first_of_march = date(year, 3, 1)
     new_year = date(year, 1, 1)
-    song = maker.plan_from_table("每周红歌", first_of_march)
+    song = maker.plan("每周红歌", first_of_march)
     maker.repeat(song, RepeatRule(Repeat.WEEKLY, weekday=3), since=first_of_march, units=[town_unit], shift=Shift.KEEP)
     lecturer = db.session.scalar(select(Lecturer).order_by(Lecturer.id))
     school = db.session.scalar(select(Place).where(Place.kind == "party_school"))
-    lecture = maker.plan_from_table("宣讲“五个走进”：走进村（社区）", new_year, lecturer=lecturer, place=school)
+    lecture = replace(maker.plan("宣讲“五个走进”：走进村（社区）", new_year), lecturer=lecturer, place=school)
     maker.repeat(lecture, RepeatRule(Repeat.QUARTERLY, day=18, month=2), since=new_year, units=[town_unit])
 
 
@@ -162,7 +151,7 @@ BRANCHES_AT_ONCE = 320
 def plan_party_days(maker: CalendarMaker) -> None:
     """Plan 每月5日主题党日 for every branch of the township, from two months ago on."""
     since = later(maker.today.replace(day=1), months=-2)
-    template_plan = maker.plan_from_table("每月5日主题党日", since)
+    template_plan = maker.plan("每月5日主题党日", since)
     all_branches = list(db.session.scalars(branches()))
     for start in range(0, len(all_branches), BRANCHES_AT_ONCE):
         some_branches = all_branches[start : start + BRANCHES_AT_ONCE]
@@ -170,7 +159,10 @@ def plan_party_days(maker: CalendarMaker) -> None:
 
 
 def make_branch_events(maker: CalendarMaker) -> None:
-    """Make the next weeks of one branch: a meeting to reply to, one that was moved, and a cancelled one."""
+    """Make the next weeks of one branch: a meeting to reply to, one that was moved, and a cancelled one.
+
+    The branch also gets a series in draft, and one member a personal card.
+    """
     today = maker.today
     meeting = maker.publish("第四季度党员大会和党课", today + timedelta(days=6))
     reply(meeting, maker.member("罗耀祥"), Answer.ATTEND, reason="", by=None, by_name="罗耀祥", at=maker.at)
@@ -189,7 +181,7 @@ def make_branch_events(maker: CalendarMaker) -> None:
     cancel_event(cancelled, "台风橙色预警", by=maker.people["liang"], at=maker.at)
     maker.publish("支委会", today + timedelta(days=4))
     maker.repeat(
-        maker.plan_from_table("支部书记讲党课", today),
+        maker.plan("支部书记讲党课", today),
         RepeatRule(Repeat.QUARTERLY, day=20, month=3),
         since=today,
         units=[maker.unit("东一"), maker.unit("东二")],
@@ -240,7 +232,7 @@ LESSONS = (
 COUPLET = "桑基鱼塘，一水护田将绿绕\n樵山云路，百年初心向日开"
 
 
-def make_learning(people: dict[str, Account], at: datetime) -> None:
+def make_lessons(people: dict[str, Account]) -> None:
     for title, speaker, minutes, address in LESSONS:
         save_lesson(
             Lesson(version=0),
@@ -252,10 +244,18 @@ def make_learning(people: dict[str, Account], at: datetime) -> None:
             drawn_from=0,
             by=people["zhou"],
         )
+
+
+def request_lecture(people: dict[str, Account], at: datetime) -> None:
     maker = CalendarMaker(people, at)
     lecturer = db.session.scalars(select(Lecturer).where(Lecturer.name == "何炳坤")).one()
-    plan = maker.plan_from_table("村里的变化我看见", maker.today + timedelta(days=16), lecturer=lecturer)
+    plan = replace(maker.plan("村里的变化我看见", maker.today + timedelta(days=16)), lecturer=lecturer)
     ask_lecturer(plan, drawn_from=None, by=people["jie"], at=at)
+
+
+def call_for_artworks(people: dict[str, Account], at: datetime) -> None:
+    """Publish a 作品征集 with one chosen artwork."""
+    maker = CalendarMaker(people, at)
     until = maker.today + timedelta(days=17)
     event = maker.publish("樵山诗联征集和朗诵会", until + timedelta(days=7), artworks_until=until)
     artwork = send_artwork(

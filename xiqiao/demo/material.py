@@ -1,6 +1,7 @@
-"""Tables and pictures of the demonstration. All people in them are invented."""
+"""Tables, pictures and progress log of the demonstration. All people in them are invented."""
 
 import csv
+from logging import getLogger
 from pathlib import Path
 
 FOLDER = Path(__file__).parent
@@ -16,3 +17,7 @@ def rows_of(table: str) -> list[dict[str, str]]:
 def picture(name: str) -> bytes:
     """Return a drawing of a place as JPEG."""
     return (FOLDER / "pictures" / f"{name}.jpg").read_bytes()
+
+
+#: Logger for progress, which `make run` prints, since a township takes minutes.
+progress = getLogger(__name__)

@@ -4,15 +4,13 @@ from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import select
-
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import at_hour, local
-from xiqiao.core.db import db
-from xiqiao.demo.material import rows_of
-from xiqiao.demo.meetings import AFTERNOON, EVENING, LAST_ITEM, RecordMaker
-from xiqiao.demo.township import enrol, progress
+from xiqiao.demo.cast_members import enrol
+from xiqiao.demo.material import progress, rows_of
+from xiqiao.demo.record_maker import AFTERNOON, EVENING, LAST_ITEM, RecordMaker
+from xiqiao.demo.township import units_by_short_name
 from xiqiao.matters.accepting import accept
 from xiqiao.matters.actions import Edit, begin_matter, finish_step
 from xiqiao.matters.closing import rate
@@ -36,7 +34,7 @@ PARK = "把五八工业区的旧厂房改造成科创园：统一收回、统一
 
 def make_matters(people: dict[str, Account], at: datetime) -> None:
     progress.info("办事")
-    units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
+    units = units_by_short_name()
     create_branches(units, at)
     make_bus_stop(MatterMaker(people["zhou"], at, days_ago=60), units["樵乐社区"])
     make_park(MatterMaker(people["zhou"], at, days_ago=120), units["山根社区"])
@@ -183,7 +181,7 @@ def hold_members_meeting(maker: MatterMaker, matter: Matter, day_number: int) ->
     records.attend(meeting, absence_rate=0)
     records.write(meeting, "逐条讨论改造方案。", decision="同意把方案提交居民代表会议。")
     step = current_step(matter)
-    records.vote(meeting, matter.title, decision=step.entry)
+    records.vote(meeting, matter.title, decision_key=step.entry)
     records.finish(meeting)
     take_over_vote(matter, step, recorded_votes(matter, step)[0], edit=maker.edit_on(matter, day_number + 1))
 
@@ -268,7 +266,7 @@ def make_car_park(maker: MatterMaker, units: dict[str, Unit]) -> None:
 
 
 def make_open_matters(people: dict[str, Account], unit: Unit, at: datetime) -> None:
-    """Report three matters at the service station: one is new, one is handed to the branch, and one is late."""
+    """Report four matters: one is new, one is handed to the branch, one is late, and one waits for its rating."""
 
     def report(text: str, place: str, days_ago: int) -> Matter:
         reported_at = at - timedelta(days=days_ago)
@@ -286,12 +284,6 @@ def make_open_matters(people: dict[str, Account], unit: Unit, at: datetime) -> N
     accept(
         manhole, manhole.steps[0], to=None, theme="安全", title="村心篮球场的井盖松了", edit=edit(manhole, days_ago=15)
     )
-    make_answered_matter(people, unit, at)
-    propose(drain, "几个经济社下雨都淹，要整条沟一起改", edit=edit(drain, days_ago=0))
-
-
-def make_answered_matter(people: dict[str, Account], unit: Unit, at: datetime) -> None:
-    """Make a matter that a member reported from their account, and that waits for their rating."""
     reporter = people["hebo"]
     matter = report_matter(
         unit,
@@ -302,7 +294,10 @@ def make_answered_matter(people: dict[str, Account], unit: Unit, at: datetime) -
         by=reporter,
         at=at - timedelta(days=4),
     )
-    acceptance = Edit(by=people["wen"], at=at - timedelta(days=3), drawn_from=matter.version)
-    accept(matter, matter.steps[0], to=None, theme="养老", title="东一服务站门口的台阶太高", edit=acceptance)
-    answer = Edit(by=people["wen"], at=at - timedelta(days=1), drawn_from=matter.version)
-    finish_step(matter, current_step(matter), text="加了一级矮台阶和扶手，轮椅走侧门的坡道。", edit=answer)
+    accept(
+        matter, matter.steps[0], to=None, theme="养老", title="东一服务站门口的台阶太高", edit=edit(matter, days_ago=3)
+    )
+    finish_step(
+        matter, current_step(matter), text="加了一级矮台阶和扶手，轮椅走侧门的坡道。", edit=edit(matter, days_ago=1)
+    )
+    propose(drain, "几个经济社下雨都淹，要整条沟一起改", edit=edit(drain, days_ago=0))

@@ -1,171 +1,32 @@
 """Meetings of the demonstration: full records of some branches, and 简录 of branches that write on paper.
 
-`RecordMaker` enters each record with the actions of the application, on the day after the meeting. The records include
-rare cases: an election, 民主评议, a joint meeting, a failed vote and a void record.
+The records include rare cases: an election, 民主评议, a joint meeting, a failed vote and a void record.
 """
 
-import random
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
-from typing import Any
-
-from sqlalchemy import select
+from enum import Enum, auto
 
 from xiqiao.accounts.models import Account
 from xiqiao.calendar.catalogue import default_title
-from xiqiao.calendar.models import Kind
-from xiqiao.core.clock import at_minute, local, start_of_day
+from xiqiao.core.clock import local, start_of_day
 from xiqiao.core.db import db
-from xiqiao.demo.material import rows_of
-from xiqiao.demo.township import progress
-from xiqiao.meetings.attendance import AbsenceReason, Attendance, Presence, counts
-from xiqiao.meetings.attendance_actions import AttendanceMark, mark_attendance
-from xiqiao.meetings.creation import Outline, start_record
+from xiqiao.demo.material import progress, rows_of
+from xiqiao.demo.record_maker import AFTERNOON, EVENING, FIRST_OF_TWO, LAST_ITEM, RecordMaker
+from xiqiao.demo.township import units_by_short_name
+from xiqiao.meetings.attendance import counts
+from xiqiao.meetings.creation import Outline
 from xiqiao.meetings.external_records import record_brief
-from xiqiao.meetings.minutes import add_item, write_item
+from xiqiao.meetings.minutes import add_item
 from xiqiao.meetings.models import Confirmation, Meeting, Task
 from xiqiao.meetings.queries import load_meeting
 from xiqiao.meetings.tasks import close_task, give_task
-from xiqiao.meetings.transitions import archive, ask_confirmation, confirm, reopen, void
+from xiqiao.meetings.transitions import ask_confirmation, confirm, reopen, void
 from xiqiao.meetings.votes.assessments import count_raters, fingerprint, members_to_grade, save_assessment
 from xiqiao.meetings.votes.deciding import take_vote
 from xiqiao.meetings.votes.models import Assessment, Candidate, Grade, Method, Vote
-from xiqiao.members.rolls import RollStanding
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import branches
-
-#: Name of an old and ill member, who is absent from most meetings.
-BEDRIDDEN = "关树根"
-REASONS = ((AbsenceReason.WORK_AWAY, "在外地务工"), (AbsenceReason.ILLNESS, "看病"), (AbsenceReason.DUTY, "村里值班"))
-#: Positions in an agenda. They count from its end, since it begins with the open items of earlier meetings.
-LAST_ITEM = -1
-FIRST_OF_TWO = -2
-
-
-class RecordMaker:
-    """Maker of the records of one branch. The recorder enters them, and the chair signs on paper."""
-
-    def __init__(self, recorder: Account, unit: Unit, at: datetime) -> None:
-        self.recorder = recorder
-        self.unit = unit
-        self.at = at
-        self.kinds = {kind.key: kind for kind in db.session.scalars(select(Kind))}
-        self.rng = random.Random(unit.short_name)
-
-    def begin(
-        self,
-        title: str,
-        *,
-        kinds: str,
-        day: date,
-        starts_minute: int,
-        headings: Sequence[str],
-        other_units: Sequence[Unit] = (),
-        duration: timedelta = timedelta(minutes=100),
-    ) -> list[Meeting]:
-        """Begin a record for each unit of a meeting. `kinds` holds keys separated by spaces."""
-        starts_at = at_minute(day, starts_minute)
-        outline = Outline(
-            title=title,
-            kinds=[self.kinds[key] for key in kinds.split()],
-            units=[self.unit, *other_units],
-            starts_at=starts_at,
-            ends_at=starts_at + duration,
-            place=f"{self.unit.short_name}党群服务站二楼",
-            headings=headings,
-        )
-        meetings = start_record(outline, by=self.recorder, at=self.day_after(day))
-        return [self.assign_leaders(load_meeting(meeting.id)) for meeting in meetings]
-
-    def assign_leaders(self, meeting: Meeting) -> Meeting:
-        """Give the meeting a chair and a recorder from its roll, if it has none."""
-        full_members = [
-            line for line in meeting.attendance if line.standing is RollStanding.FULL and line.name != BEDRIDDEN
-        ]
-        if not meeting.chair_name:
-            meeting.chair_id = full_members[0].member_id
-            meeting.chair_name = full_members[0].name
-        if meeting.recorder_id is None:
-            writer = next(
-                line
-                for line in [*full_members[1:], full_members[0]]
-                if line.name != meeting.chair_name or len(full_members) == 1
-            )
-            meeting.recorder_id = writer.member_id
-            meeting.recorder_name = writer.name
-        return meeting
-
-    def day_after(self, day: date) -> datetime:
-        return min(self.at, start_of_day(day) + timedelta(days=1, hours=10))
-
-    def attend(self, meeting: Meeting, *, absence_rate: float = 0.12) -> None:
-        """Mark the attendance, with each member absent at this rate."""
-        marks = [self.attendance_mark(meeting, line, absence_rate) for line in meeting.attendance if line.is_expected]
-        mark_attendance(meeting, marks, by=self.recorder, at=self.day_after(meeting.day))
-
-    def attendance_mark(self, meeting: Meeting, line: Attendance, absence_rate: float) -> AttendanceMark:
-        if absence_rate and line.name == BEDRIDDEN:
-            return AttendanceMark(
-                line.member_id, Presence.ABSENT, absence=AbsenceReason.AGE, note="卧床，会后由支委上门传达"
-            )
-        if line.name in (meeting.chair_name, meeting.recorder_name) or self.rng.random() >= absence_rate:
-            return AttendanceMark(line.member_id, Presence.PRESENT)
-        return AttendanceMark(line.member_id, Presence.ABSENT, *self.rng.choice(REASONS))
-
-    def write(self, meeting: Meeting, text: str, *, position: int = LAST_ITEM, **other_fields: Any) -> None:
-        """Write the item at this position of the agenda."""
-        item = meeting.sitting.items[position]
-        write_item(
-            meeting,
-            item,
-            {"text": text, **other_fields},
-            drawn_from=item.version,
-            by=self.recorder,
-            at=self.day_after(meeting.day),
-        )
-
-    def speakers(self, meeting: Meeting) -> list[str]:
-        """Return the names of the people present, the chair last, repeated so that a small branch has enough."""
-        names = [line.name for line in meeting.attendance if line.was_there and line.name != meeting.chair_name]
-        return [*names, meeting.chair_name] * 2
-
-    def vote(
-        self,
-        meeting: Meeting,
-        subject: str,
-        *,
-        item_id: int | None = None,
-        against: int = 0,
-        decision: str = "voting.resolution",
-    ) -> None:
-        """Record a show of hands in which everybody else votes in favour."""
-        voters = counts(meeting.attendance).entitled_present
-        vote = Vote(
-            decision_key=decision,
-            subject=subject,
-            method=Method.HANDS,
-            item_id=item_id,
-            in_favour=voters - against,
-            against=against,
-        )
-        take_vote(meeting, vote, by=self.recorder)
-
-    def finish(self, meeting: Meeting, *, must_reload: bool = True) -> Meeting:
-        """Confirm a record that the chair signed on paper, and archive it if it is over a year old.
-
-        The record has to be reloaded if votes or tasks were added since it was read.
-        """
-        meeting = load_meeting(meeting.id) if must_reload else meeting
-        at = self.day_after(meeting.day)
-        confirm(meeting, Confirmation.PAPER, signed_on=local(at).date(), by=self.recorder, at=at)
-        if local(self.at).date() - meeting.day > timedelta(days=365):
-            archive(meeting, by=self.recorder, at=at)
-        return meeting
-
-
-#: Usual times of meetings, in minutes since midnight.
-EVENING = 19 * 60 + 30
-AFTERNOON = 14 * 60 + 30
 
 
 def hold_election(maker: RecordMaker, day: date) -> None:
@@ -388,26 +249,29 @@ def hold_regular_meetings(maker: RecordMaker, since: date, election: date | None
     return records
 
 
-def make_meetings(people: dict[str, Account], at: datetime, size: int | None) -> None:
-    """Make the records of 东一, and 简录 of the cast's other branches.
+class RecordHistory(Enum):
+    """How far the full records go back."""
 
-    东一 gets a few records with `size` 0, half a year with None, and three years in a township.
-    """
+    FEW_WEEKS = auto()
+    HALF_A_YEAR = auto()
+    YEARS = auto()
+
+
+def make_meetings(people: dict[str, Account], at: datetime, history: RecordHistory = RecordHistory.HALF_A_YEAR) -> None:
+    """Make the records of 东一 and of the sampled branches, and 简录 of the cast's other branches."""
     today = local(at).date()
-    units = {
-        unit.short_name: unit for unit in db.session.scalars(select(Unit).where(Unit.short_name.in_(CAST_BRANCHES)))
-    }
+    units = units_by_short_name()
     maker = RecordMaker(people["feng"], units["东一"], at)
-    if size == 0:
+    if history is RecordHistory.FEW_WEEKS:
         hold_members_meeting(maker, today - timedelta(days=20), closes_task=False)
     else:
-        since = date(today.year - YEARS + 1, 1, 1) if size else today - HALF_A_YEAR
+        since = date(today.year - YEARS + 1, 1, 1) if history is RecordHistory.YEARS else today - HALF_A_YEAR
         make_history(maker, since, partner=units["东二"])
         for unit in sampled_branches():
             hold_regular_meetings(RecordMaker(people["zhou"], unit, at), since)
     make_open_records(maker, today)
     enter_brief(RecordMaker(people["zhou"], units["东二"], at), today - timedelta(days=20))
-    if not size:
+    if history is not RecordHistory.YEARS:
         for unit in (units["西一"], units["机关一支部"]):
             office = RecordMaker(people["zhou"], unit, at)
             enter_brief(office, today - timedelta(days=12), "members_meeting party_lecture")

@@ -8,13 +8,13 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.demo.material import picture, rows_of
+from xiqiao.demo.township import units_by_short_name
 from xiqiao.files.store import store_file
 from xiqiao.files.uploads import inspect
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.reports import report_matter
 from xiqiao.members.models import Member
 from xiqiao.network.actions import save_brand, save_pledge
-from xiqiao.organisation.models import Unit
 from xiqiao.outreach.actions import USUAL_ARRANGEMENT, arrange, begin_theme, write_visit
 
 PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen", "村里的账，谁来问都说得清。"))
@@ -23,7 +23,7 @@ PLEDGES = (("feng", "每周三晚上在服务站教老人用手机。"), ("wen",
 def make_outreach(people: dict[str, Account], at: datetime) -> None:
     today = local(at).date()
     office = people["zhou"]
-    units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
+    units = units_by_short_name()
     villages = rows_of("served_villages")
     in_teams = select(Member).where(Member.name.in_([name for row in villages for name in row["team"].split()]))
     # In descending order the member of the cast, who was stored first, wins over later namesakes.

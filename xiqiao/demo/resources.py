@@ -7,6 +7,7 @@ from sqlalchemy import select
 from xiqiao.accounts.models import Account
 from xiqiao.core.db import db
 from xiqiao.demo.material import rows_of
+from xiqiao.demo.township import units_by_short_name
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.resources.actions import add_resource, close
@@ -20,7 +21,7 @@ STEPLESS = frozenset({PlaceKind.SERVICE_CENTRE, PlaceKind.PARTY_SCHOOL, PlaceKin
 def make_resources(accounts: dict[str, Account], today: date) -> None:
     """Enter places, routes and lecturers as the office does. One place is under repair."""
     by = accounts["zhou"]
-    units = {unit.short_name: unit for unit in db.session.scalars(select(Unit))}
+    units = units_by_short_name()
     places = {row["name"]: open_place(row, units[row["unit"]], by) for row in rows_of("places")}
     under_repair = places["樵东村旧粮仓活动室"]
     close(

@@ -30,6 +30,12 @@ class Installation(Base):
     created_at: Mapped[datetime]
 
 
+def add_installation(*, demo: bool, at: datetime) -> None:
+    """Store the first row of a new database. The caller commits."""
+    db.session.add(Installation(id=1, demo=demo, created_at=at))
+    record("installation.made", by=None, kind="演示" if demo else "正式")
+
+
 def is_demo() -> bool:
     """Return whether this is the demonstration. Each process asks the database once."""
     extensions = current_app.extensions

@@ -14,7 +14,6 @@ from xiqiao.core.pages import go, page, say
 from xiqiao.core.paging import first_rows
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
-from xiqiao.resources.actions import remove_lesson, save_lesson, web_address
 from xiqiao.resources.lessons import remove_lesson, save_lesson, web_address
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons

@@ -1,0 +1,106 @@
+"""Members of the cast's branches, with their posts and special cases of membership."""
+
+from datetime import date, datetime, timedelta
+from typing import Any
+
+from xiqiao.accounts.models import Account
+from xiqiao.core.clock import local
+from xiqiao.core.dates import PartialDate
+from xiqiao.demo.material import rows_of
+from xiqiao.demo.township import units_by_short_name
+from xiqiao.members.affiliations import enrol_member
+from xiqiao.members.fact_changes import add_fact, new_fact
+from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
+from xiqiao.members.models import Member, PostKind, Sex
+from xiqiao.members.posts import take_post
+from xiqiao.members.visits import plan_visit
+from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.terms import begin_term
+from xiqiao.organisation.units import create_unit
+
+BASIS = "西樵委〔2026〕5号"
+ROSTER = "演示名册"
+ELECTED_ON = date(2026, 3, 1)
+
+
+def make_members(accounts: dict[str, Account], at: datetime) -> None:
+    """Enter the members of the cast's branches, with their groups, posts and terms."""
+    today = local(at).date()
+    units = units_by_short_name()
+    for unit in units.values():
+        unit.enabled_on = date(today.year, 1, 1) if unit.is_branch else None
+    for name in ("第一小组", "第二小组"):
+        units[name] = create_unit(
+            UnitKind.PARTY_GROUP, name=f"东一经济社党支部{name}", short_name=name, parent=units["东一"]
+        )
+    units["樵园花园"] = create_unit(
+        UnitKind.RESIDENTIAL_BRANCH,
+        name="樵园花园小区党支部",
+        short_name="樵园花园",
+        parent=units["樵园社区"],
+        is_functional=True,
+    )
+    members = dict[str, Member]()
+    for row in rows_of("members"):
+        member = members[row["name"]] = enrol(row, units, at)
+        if "login" in row:
+            accounts[row["login"]].member_id = member.id
+    for row in rows_of("posts"):
+        member = members[row["name"]]
+        take_post(member, units[row["unit"]], PostKind(row["kind"]), since=ELECTED_ON, basis=BASIS, by=None)
+    for short_name, began_on in (("东一", ELECTED_ON), ("西一", ELECTED_ON), ("机关一支部", date(2024, 2, 20))):
+        begin_term(units[short_name], began_on=began_on, due_on=None, basis=BASIS, by=None)
+    enter_facts(members, units, visitor=accounts["lin"], at=at)
+
+
+def enrol(row: dict[str, str], units: dict[str, Unit], at: datetime) -> Member:
+    """Enrol the member in a row of a table."""
+    joined = PartialDate.parse(row["joined"])
+    return enrol_member(
+        row["name"],
+        Sex(row["sex"]),
+        units[row["branch"]],
+        birth=PartialDate.parse(row["birth"]),
+        joined=joined,
+        confirmed=PartialDate.parse(row["confirmed"]) if "confirmed" in row else None,
+        since=max(joined.first, date(2015, 1, 1)),
+        group=units[row["group"]] if "group" in row else None,
+        phone=row.get("phone"),
+        basis=ROSTER,
+        by=None,
+        at=at,
+    )
+
+
+def enter_facts(members: dict[str, Member], units: dict[str, Unit], *, visitor: Account, at: datetime) -> None:
+    """Enter special cases of membership, such as being away or on probation, and plan a visit."""
+
+    def enter(name: str, kind: FactKind, since: date, basis: str = "演示", **fact_values: Any) -> None:
+        fact = new_fact(members[name], kind, since, basis=basis, by=None, at=at, **fact_values)
+        add_fact(members[name], fact, by=None, at=at)
+
+    enter("黄国权", FactKind.AWAY, date(2026, 2, 20))
+    enter("邓建业", FactKind.DISCIPLINARY_PROBATION, date(2026, 1, 8))
+    enter(
+        "关树根",
+        FactKind.LEFT_OUT,
+        date(2026, 2, 1),
+        basis="本人家属申请",
+        left_out_class=LeftOutClass.BEDRIDDEN,
+        left_out_scope=LeftOutScope.ELECTION,
+        consent="西樵委〔2026〕3号",
+        approval="2026年1月支部党员大会",
+    )
+    enter("冼婉仪", FactKind.PARTICIPATION, date(2026, 4, 1), basis="双报到", unit=units["樵园花园"])
+    enrol_member(
+        "周外来",
+        Sex.MALE,
+        branch=units["东一"],
+        kind=FactKind.HOSTED,
+        birth=PartialDate(1987, 5),
+        since=date(2026, 5, 6),
+        basis="流动党员活动证",
+        by=None,
+        at=at,
+    )
+    plan_visit(members["关树根"], "春节前慰问老党员", local(at).date() + timedelta(days=30), by=visitor)

@@ -1,0 +1,197 @@
+"""Generator of a whole township: villages and communities whose branches have about twenty invented members each."""
+
+import random
+from datetime import date, datetime, timedelta
+from typing import Any
+
+from sqlalchemy import select
+
+from xiqiao.core.clock import local
+from xiqiao.core.dates import PartialDate
+from xiqiao.core.db import db
+from xiqiao.demo.cast_members import ELECTED_ON, ROSTER
+from xiqiao.demo.material import progress, rows_of
+from xiqiao.members.affiliations import enrol_member, transfer_member
+from xiqiao.members.fact_changes import add_fact, new_fact
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Member, PostKind, Sex
+from xiqiao.members.party_age import period_of
+from xiqiao.members.posts import take_post
+from xiqiao.organisation.models import Unit, UnitForm, UnitKind
+from xiqiao.organisation.queries import town
+from xiqiao.organisation.terms import begin_term
+from xiqiao.organisation.units import create_unit
+
+SURNAMES = "陈梁李黄何林冯区潘关罗麦郭冼谭老岑邓苏吴周徐马朱卢曾温叶程严"
+MALE_CHARACTERS = "炳坤志强家明伟文国权耀祥树根永福德胜锦华建业"
+FEMALE_CHARACTERS = "月好彩霞丽华小燕秀珍玉兰婉仪惠芳雪梅美玲少娟"
+MIDDLE_CHARACTERS = "大文永志国家建伟嘉子俊思晓慧淑锦耀兆柏润"
+#: Ages at which invented people join the party, in days: a little over 18 years, and 42 years.
+YOUNGEST_JOINING_DAYS = 6650
+OLDEST_JOINING_DAYS = 15340
+YOUNGEST_AGE = 19
+OLDEST_AGE = 96
+MEAN_AGE = 54
+AGE_DEVIATION = 17
+FEMALE_SHARE = 0.36
+PHONE_SHARE = 0.8
+
+
+def invent_member(rng: random.Random, used_identities: set[tuple[str, str]], today: date) -> dict[str, Any]:
+    """Invent the arguments of `enrol_member`. The pair of name and month of birth is new, and joins the set."""
+    while True:
+        sex = Sex.FEMALE if rng.random() < FEMALE_SHARE else Sex.MALE
+        age = min(OLDEST_AGE, max(YOUNGEST_AGE, rng.gauss(MEAN_AGE, AGE_DEVIATION)))
+        birth = today - timedelta(days=int(365.25 * age))
+        name = (
+            rng.choice(SURNAMES)
+            + rng.choice(MIDDLE_CHARACTERS)
+            + rng.choice(MALE_CHARACTERS if sex is Sex.MALE else FEMALE_CHARACTERS)
+        )
+        identity = (name, birth.isoformat()[:7])
+        if identity not in used_identities:
+            break
+    used_identities.add(identity)
+    earliest = birth + timedelta(days=YOUNGEST_JOINING_DAYS)
+    latest = min(birth + timedelta(days=OLDEST_JOINING_DAYS), today - timedelta(days=3))
+    joined = earliest + timedelta(days=int((latest - earliest).days * rng.random()))
+    confirmed = joined + timedelta(days=366)
+    is_full = confirmed <= today and period_of(PartialDate.of(joined)).has_probation
+    phone = f"138{rng.randrange(10**8):08d}" if rng.random() < PHONE_SHARE else None
+    return {
+        "name": name,
+        "sex": sex,
+        "birth": partial_date(rng, birth, month_only_rate=0.3),
+        "joined": partial_date(rng, joined, month_only_rate=0.1 if joined.year < 1990 else 0),
+        "confirmed": partial_date(rng, confirmed, month_only_rate=0) if is_full else None,
+        "phone": phone,
+    }
+
+
+def partial_date(rng: random.Random, day: date, month_only_rate: float) -> PartialDate:
+    """Return the day, or at this rate only its month."""
+    return PartialDate(day.year, day.month, None if rng.random() < month_only_rate else day.day)
+
+
+#: Maps a village or community to the kind of its branches, the ending of its full name, and that of their names.
+VILLAGE_PATTERNS = {
+    UnitKind.VILLAGE: (UnitKind.COOPERATIVE_BRANCH, "总支部委员会", "社"),
+    UnitKind.COMMUNITY: (UnitKind.RESIDENTIAL_BRANCH, "委员会", "小区"),
+}
+ORGANS = 12
+ENTERPRISES = 14
+#: Branches of each village or community, and members of each branch.
+BRANCHES_EACH = 8
+PEOPLE_LEAST = 6
+PEOPLE_MOST = 35
+#: Least number of members in a branch with 党小组.
+GROUPS_FROM = 15
+#: Least number of full members in a branch with a committee.
+COMMITTEE_FROM = 7
+ELECTED = (PostKind.SECRETARY, PostKind.ORGANISATION_OFFICER, PostKind.PUBLICITY_OFFICER)
+NUMERALS = "一二三四五六七八九十"
+
+
+def make_township(number: int, at: datetime) -> None:
+    """Make a township. The number seeds the random values, and prefixes the names in all townships but the first."""
+    TownshipMaker(random.Random(number), f"{number + 1}区" if number else "", at).make_units()
+
+
+class TownshipMaker:
+    """Maker of the units and members of one township."""
+
+    def __init__(self, rng: random.Random, prefix: str, at: datetime) -> None:
+        self.rng = rng
+        self.prefix = prefix
+        self.at = at
+        self.today = local(at).date()
+        #: Names and months of birth in the register, which identify a person.
+        self.used_identities = {
+            (name, birth.iso[:7]) for name, birth in db.session.execute(select(Member.name, Member.birth)) if birth
+        }
+        self.branches: list[Unit] = []
+
+    def make_units(self) -> None:
+        town_unit = town()
+        for row in rows_of("villages"):
+            self.make_village(town_unit, UnitKind(row["kind"]), f"{self.prefix}{row['name']}")
+        for kind, label, count in (
+            (UnitKind.ORGAN_BRANCH, "机关", ORGANS),
+            (UnitKind.ENTERPRISE_BRANCH, "两新", ENTERPRISES),
+        ):
+            for index in range(2, count + 2):
+                short_name = f"{self.prefix}{label}第{index}支部"
+                self.make_branch(kind, short_name=short_name, name=f"中共西樵镇{short_name}委员会", parent=town_unit)
+
+    def make_village(self, town_unit: Unit | None, kind: UnitKind, short_name: str) -> None:
+        branch_kind, ending, suffix = VILLAGE_PATTERNS[kind]
+        progress.info(short_name)
+        unit = create_unit(
+            kind,
+            name=f"中共西樵镇{short_name}{ending}",
+            short_name=short_name,
+            parent=town_unit,
+            founded_on=date(2011, 3, 1),
+        )
+        begin_term(unit, began_on=ELECTED_ON, due_on=None, basis=ROSTER, by=None)
+        for index in range(BRANCHES_EACH):
+            name = f"{short_name.removesuffix('村').removesuffix('社区')}{NUMERALS[index]}{suffix}"
+            self.make_branch(branch_kind, short_name=name, name=f"中共西樵镇{short_name}{name}支部委员会", parent=unit)
+        db.session.expire_all()  # frees the memory after each village
+
+    def make_branch(self, kind: UnitKind, short_name: str, name: str, parent: Unit | None) -> None:
+        unit = create_unit(
+            kind,
+            name=name,
+            short_name=short_name,
+            parent=parent,
+            form=UnitForm.BRANCH,
+            founded_on=date(2011, 3, 1),
+            enabled_on=date(self.today.year, 1, 1),
+        )
+        self.branches.append(unit)
+        count = self.rng.randint(PEOPLE_LEAST, PEOPLE_MOST)
+        groups = self.make_groups(unit) if count >= GROUPS_FROM else [None]
+        people = [
+            self.enrol(invent_member(self.rng, self.used_identities, self.today), unit, self.rng.choice(groups))
+            for _ in range(count)
+        ]
+        full_members = [member for member in people if member.party_age_from is not None]
+        for member, post in zip(
+            full_members, ELECTED if len(full_members) >= COMMITTEE_FROM else ELECTED[:1], strict=False
+        ):
+            since = max(ELECTED_ON, member.party_age_from.first if member.party_age_from else self.today)
+            take_post(member, unit, post, since=since, basis=ROSTER, by=None)
+        began_on = ELECTED_ON if kind is UnitKind.COOPERATIVE_BRANCH else date(2024, self.rng.randint(1, 12), 1)
+        begin_term(unit, began_on=began_on, due_on=None, basis=ROSTER, by=None)
+        self.add_life_events(people[len(ELECTED) :])
+
+    def make_groups(self, unit: Unit) -> list[Unit | None]:
+        return [
+            create_unit(
+                UnitKind.PARTY_GROUP,
+                name=f"{unit.short_name}党支部{group_name}",
+                short_name=f"{unit.short_name}{group_name}",
+                parent=unit,
+            )
+            for group_name in ("第一小组", "第二小组")
+        ]
+
+    def enrol(self, person: dict[str, Any], unit: Unit, group: Unit | None) -> Member:
+        since = max(person["joined"].first, date(2012, 1, 1))
+        return enrol_member(**person, branch=unit, since=since, group=group, basis=ROSTER, by=None, at=self.at)
+
+    def add_life_events(self, people: list[Member]) -> None:
+        """Let a few members go away, move to another branch or die."""
+        for member in people:
+            lot = self.rng.random()
+            since = self.today - timedelta(days=self.rng.randint(1, 300))
+            latest_step = member.confirmed or member.joined
+            if latest_step is None or latest_step.first >= since:
+                continue  # an event must come after the joining and the 转正
+            if lot < 0.03:  # 2 % are away, 1 % have died, and 1 % move
+                kind = FactKind.AWAY if lot < 0.02 else FactKind.DIED
+                fact = new_fact(member, kind, since, basis=ROSTER, by=None, at=self.at)
+                add_fact(member, fact, by=None, at=self.at)
+            elif lot < 0.04 and len(self.branches) > 1:
+                transfer_member(member, self.branches[-2], since=since, basis="组织关系介绍信", by=None, at=self.at)
