@@ -21,7 +21,7 @@ from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.models import Confirmation, MeetingState, MeetingVersion
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.redaction import WITHHELD, without_criticism
-from xiqiao.meetings.snapshot import content_in, is_unchanged
+from xiqiao.meetings.snapshot import content_in, content_of, is_unchanged
 from xiqiao.meetings.version_differences import differences
 from xiqiao.operations.doctor import examine
 
@@ -167,3 +167,13 @@ def test_nothing_of_a_criticism_is_left_for_those_outside_the_branch(context):
     changed = deepcopy(content)
     changed["agenda"][-1]["points"] = "张三：太慢。"
     assert differences(without_criticism(content), without_criticism(changed)) == []
+
+
+def test_a_thousand_lines_that_all_changed_a_little_are_compared(context):
+    meeting = ready("东一")
+    old, new = content_of(meeting), content_of(meeting)
+    lines = [f"第{number:04}位同志发言，同意修缮方案" for number in range(1000)]
+    old["agenda"][0]["text"] = "\n".join(["开会", *lines, "散会"])
+    new["agenda"][0]["text"] = "\n".join(["开会", *(f"{line}。" for line in lines), "散会"])
+    (change,) = differences(old, new)
+    assert (change.old.split(), change.new.replace("。", "").split()) == (lines, lines)

@@ -38,7 +38,7 @@ def beside_roll(meeting: Meeting) -> list[Row[int, str]]:
 
 
 def on_roll_or_beside(meeting: Meeting, name: str) -> int | None:
-    """Look up a name on the roll first, then also among the members that `beside_roll` returns."""
+    """Look up a name on the roll, then among the members of `beside_roll`, whose namesakes are not told apart."""
     member_id = on_roll(meeting, name)
     if member_id is not None:
         return member_id
@@ -47,6 +47,7 @@ def on_roll_or_beside(meeting: Meeting, name: str) -> int | None:
 
 
 def among_members(unit: Unit, names: Iterable[str]) -> list[int | None]:
-    """Look up each name among today's members of the unit, as `on_roll` does on a roll."""
-    members = [(member.id, member.name) for member in db.session.scalars(eligible_members(unit))]
-    return [_only_match(members, name) for name in names]
+    """Look up each name among today's members of the unit. Namesakes need their month of birth, as on a roll."""
+    members = db.session.scalars(eligible_members(unit))
+    people = {(member.id, name) for member in members for name in (member.name, member.display_name)}
+    return [_only_match(people, name) for name in names]

@@ -1,7 +1,7 @@
 """Differences between two versions of a record."""
 
-import difflib
 from collections.abc import Hashable, Iterator
+from difflib import SequenceMatcher
 from typing import Any, NamedTuple
 
 from xiqiao.meetings.records import Record
@@ -41,7 +41,7 @@ class LabelledValue(NamedTuple):
 
 
 def differences(old: Content, new: Content) -> list[TextDifference]:
-    """Return the differences in the order of the record. Remove criticism from both contents or from neither."""
+    """Return the differences in the order of `old`, additions last. Remove criticism from both contents or neither."""
     old_values = {value.key: value for value in _labelled_values(old)}
     new_values = {value.key: value for value in _labelled_values(new)}
     changes = []
@@ -55,9 +55,11 @@ def differences(old: Content, new: Content) -> list[TextDifference]:
 
 def _changed_lines(old: str, new: str) -> tuple[str, str]:
     """Return the removed and the added lines."""
-    lines = list(difflib.ndiff(old.splitlines(), new.splitlines()))
-    removed, added = ("\n".join(line[2:] for line in lines if line.startswith(sign)) for sign in "-+")
-    return removed, added
+    removed, added = old.splitlines(), new.splitlines()
+    # Not `ndiff`: it also compares within lines, which takes seconds for a few hundred similar ones.
+    for old_start, new_start, size in reversed(SequenceMatcher(a=removed, b=added).get_matching_blocks()):
+        del removed[old_start : old_start + size], added[new_start : new_start + size]
+    return "\n".join(removed), "\n".join(added)
 
 
 def _labelled_values(content: Content) -> Iterator[LabelledValue]:
