@@ -25,7 +25,7 @@ from xiqiao.meetings.minutes import mentions_criticism
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task
 from xiqiao.meetings.queries import visible_meetings
 from xiqiao.meetings.search import is_criticism_readable
-from xiqiao.meetings.tasks import LISTED_TASK, visible_tasks
+from xiqiao.meetings.task_queries import LISTED_TASK, visible_tasks
 from xiqiao.members.models import Member
 
 TABLE = """

@@ -12,7 +12,7 @@ from xiqiao.meetings.models import Task
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.redaction import without_criticism
 from xiqiao.meetings.snapshot import content_in, content_of
-from xiqiao.meetings.tasks import outcome_text
+from xiqiao.meetings.task_queries import outcome_text
 from xiqiao.meetings.votes.deciding import take_vote
 
 CAME_OF_IT = "三月起不再迟到。"
@@ -95,7 +95,7 @@ def test_a_joint_sitting_tells_no_other_branch_what_came_of_criticism(context, m
     other = loaded(beside.id)
     states = [content_of(each)["agenda"][0]["followed"][0]["state"] for each in (meeting, other)]
     assert states == [CAME_OF_IT, "已办结"]
-    monkeypatch.setattr("xiqiao.meetings.tasks.may", lambda *_: True)
+    monkeypatch.setattr("xiqiao.meetings.task_queries.may", lambda *_: True)
     assert outcome_text(other.sitting.items[0].followed[0], other) == "已办结"
 
 

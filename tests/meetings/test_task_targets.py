@@ -6,9 +6,9 @@ from sqlalchemy import select
 from tests.meetings.conftest import task_given
 from xiqiao.audit.models import Entry
 from xiqiao.core.db import Reference, db
-from xiqiao.meetings import tasks as task_targets
+from xiqiao.meetings import task_targets
 from xiqiao.meetings.models import Task
-from xiqiao.meetings.tasks import register_task_target
+from xiqiao.meetings.task_targets import register_task_target
 
 BRIDGE, ROAD = Reference("matter", 7, "修村口的桥"), Reference("matter", 8, "村道路灯")
 

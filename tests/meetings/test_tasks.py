@@ -8,19 +8,21 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import close_task, confirm, give_task, reopen
-from tests.cast import member, one
+from tests.cast import member, one, unit
 from tests.meetings.conftest import loaded, started, task_given
 from tests.meetings.ready import made_ready
 from tests.meetings.test_chairs import leaves
+from tests.members.people import enrol
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.meetings.models import Task, TaskOwner
+from xiqiao.meetings.roll_names import among_members
 from xiqiao.meetings.settings import TASKS_AHEAD
 from xiqiao.meetings.snapshot import content_of
-from xiqiao.meetings.tasks import working_days_late
+from xiqiao.meetings.task_queries import working_days_late
 from xiqiao.members.facts import FactKind
 
 HELD = today() - timedelta(days=40)
@@ -202,3 +204,8 @@ def test_the_branch_is_told_when_the_owner_of_a_task_is_gone(visitor, in_db, giv
     assert "何炳坤已不在" not in visitor("feng").open("/")
     in_db(lambda: leaves("何炳坤", FactKind.DIED))
     assert "何炳坤已不在" in visitor("feng").open("/")
+
+
+def test_a_task_is_handed_on_to_a_namesake_by_the_name_on_the_roll(context):
+    _, younger = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07"))
+    assert among_members(unit("东一"), ["陈伟强（1990-07生）", "陈伟强"]) == [younger.id, None]

@@ -18,7 +18,8 @@ from xiqiao.home.handovers import parts_handed_over
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
-from xiqiao.meetings.tasks import names_in, visible_tasks
+from xiqiao.meetings.task_queries import visible_tasks
+from xiqiao.meetings.tasks import names_in
 
 
 def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:

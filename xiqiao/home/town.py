@@ -32,7 +32,7 @@ from xiqiao.matters.figures import answered_in_time
 from xiqiao.meetings.duties import DutyBoard, Period, period_of
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import SETTLED, Meeting, Task
-from xiqiao.meetings.tasks import open_tasks
+from xiqiao.meetings.task_queries import open_tasks
 from xiqiao.meetings.votes.models import Outcome, Vote
 from xiqiao.meetings.votes.rules import ELECTION, OFFICERS, ON_PERSONS
 from xiqiao.organisation.models import Unit

@@ -35,7 +35,7 @@ class MattersOnUnits(UnitHooks):
 
 
 class MatterTargets:
-    """Matters as targets of tasks (`meetings.tasks.TargetKind`)."""
+    """Matters as targets of tasks (`meetings.task_targets.TargetKind`)."""
 
     key = "matter"
     label = "事项"

@@ -41,10 +41,11 @@ from xiqiao.meetings.models import MINUTES, Meeting
 from xiqiao.meetings.pasted_facts import kind_ids_in, meeting_day_in
 from xiqiao.meetings.policy import recording_units
 from xiqiao.meetings.proposals import paste_minutes
-from xiqiao.meetings.queries import existing_units_at, units_even_if_ended, usual_place
+from xiqiao.meetings.queries import existing_units_at, recorded_event, units_even_if_ended, usual_place
 from xiqiao.meetings.reading.facts import MeetingFacts, read_facts
 from xiqiao.meetings.reading.text import Minutes
-from xiqiao.meetings.views import bp, recorded_event, units_page
+from xiqiao.meetings.unit_choice import units_page
+from xiqiao.meetings.views import bp
 from xiqiao.organisation.models import Unit
 
 

@@ -31,7 +31,7 @@ from xiqiao.meetings.policy import is_kept_in
 from xiqiao.meetings.queries import CRITICISM_MARKS, LISTED, NO_MEMBER
 from xiqiao.meetings.readiness import is_late
 from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DESK, OLDEST_MEETING, TASKS_AHEAD, YEARBOOK_DAY
-from xiqiao.meetings.tasks import is_owner, open_tasks
+from xiqiao.meetings.task_queries import is_owner, open_tasks
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force

@@ -43,7 +43,7 @@ from xiqiao.meetings.duty_queries import (
 from xiqiao.meetings.duty_table import branch_board, branch_rows, duty_sections
 from xiqiao.meetings.kind_table import Rhythm, kind_names
 from xiqiao.meetings.models import OPEN
-from xiqiao.meetings.views import own_units_page, unit_for
+from xiqiao.meetings.unit_choice import own_units_page, unit_for
 from xiqiao.organisation.models import Unit
 
 #: Most missed duties on the page.

@@ -6,8 +6,8 @@ from flask_login import current_user
 from xiqiao.core.clock import now
 from xiqiao.core.pages import go, say
 from xiqiao.meetings.event_records import doubtful_record, link_event, readable_record, records_to_choose, unlink_event
-from xiqiao.meetings.queries import kept_meeting
-from xiqiao.meetings.views import bp, recorded_event
+from xiqiao.meetings.queries import kept_meeting, recorded_event
+from xiqiao.meetings.views import bp
 
 bp.add_app_template_global(readable_record)
 bp.add_app_template_global(records_to_choose)

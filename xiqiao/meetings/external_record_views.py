@@ -24,7 +24,7 @@ from xiqiao.meetings.models import Meeting, Source, refuse_settled
 from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.rolls import expected_by_roll
-from xiqiao.meetings.views import units_page
+from xiqiao.meetings.unit_choice import units_page
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 

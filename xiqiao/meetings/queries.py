@@ -10,7 +10,8 @@ from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.attributes import instance_state, set_committed_value
 
 from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
-from xiqiao.calendar.models import Kind
+from xiqiao.calendar.models import Event, Kind
+from xiqiao.calendar.queries import visible_event
 from xiqiao.core.authority import Person, holds_any, person_here, require
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
@@ -256,3 +257,10 @@ def units_of_roles(person: Person) -> Sequence[Unit]:
 
 def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
     return next((version for version in meeting.versions if version.number == number), None) or abort(404)
+
+
+def recorded_event(event_id: int) -> Event:
+    """Return the event if the current person may start a record of it; else abort."""
+    event = visible_event(event_id)
+    require("record_event", event)
+    return event

@@ -48,7 +48,7 @@ from xiqiao.meetings.search_index import (
     phrase_of,
 )
 from xiqiao.meetings.search_terms import MOST_TERMS, SearchTerm, terms_of
-from xiqiao.meetings.tasks import visible_tasks
+from xiqiao.meetings.task_queries import visible_tasks
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.organisation.models import Unit, UnitKind
 
@@ -121,7 +121,11 @@ def _with_passages(meetings: Select[Meeting], person: Person, phrases: Phrases) 
 
 
 def with_words(meetings: Select[Meeting], person: Person, search_text: str) -> Select[Meeting]:
-    """Keep the records in which each word matches the day, the text, or the name of the unit or of one above it."""
+    """Keep the records in which each word matches the day, the text, or the name of the unit or of one above it.
+
+    Words beyond `MOST_TERMS` are ignored. Raises RuleBroken if punctuation divides one word into more parts than
+    that.
+    """
     for word in search_text.split()[:MOST_TERMS]:
         phrases = [*map(phrase_of, terms_of(word))]
         in_text = Meeting.id.in_(_with_passages(select(Meeting.id), person, phrases)) if phrases else false()
@@ -192,11 +196,10 @@ def _records(word_count: int, person: Person) -> Any:
 @finds("会议", "list_meetings", list_of_all="meeting.index", argument="search")
 def find_records(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     """Find records by title, unit and day."""
+    day_words = " ".join(filter(day_pattern, words))  # a typed day ranks like a name of the record
     for meeting_id, title, held_on, unit_name, state in find_rows(_records, words, person):
         note = f"{brief_day(held_on)}，{unit_name}，{state.label}"
-        yield Hit(
-            title, url_for("meeting.show", meeting_id=meeting_id), note, names=" ".join(filter(day_pattern, words))
-        )
+        yield Hit(title, url_for("meeting.show", meeting_id=meeting_id), note, names=day_words)
 
 
 @built_once

@@ -48,7 +48,7 @@ from xiqiao.meetings.models import AgendaItem, Meeting, Sitting, Task, TaskNote
 from xiqiao.meetings.search_terms import SearchTerm, rows_of
 from xiqiao.meetings.votes.models import Vote
 
-#: Size of the range of row ids that each passage owns. The largest request (2 MB) needs at most 4,000 rows.
+#: Size of the range of row ids that each passage owns. The largest request (2 MB) needs about 5,300 rows.
 ROW_IDS_PER_PASSAGE = 10_000
 #: A token and its positions in the text form of a `tsvector`.
 LEXEME = re.compile(r"'([^']*)':([\d,]+)")

@@ -1,5 +1,6 @@
 """Pages for tasks (任务)."""
 
+from collections.abc import Callable
 from types import SimpleNamespace
 
 from flask import Blueprint, Response, abort, request, url_for
@@ -26,31 +27,30 @@ from xiqiao.meetings.minutes import only_item
 from xiqiao.meetings.minutes_views import TaskForm, readable_item
 from xiqiao.meetings.models import AgendaItem, Meeting, Task, refuse_settled
 from xiqiao.meetings.queries import kept_meeting
-from xiqiao.meetings.tasks import (
+from xiqiao.meetings.task_queries import (
     WHOLE_TASK,
+    is_withheld,
+    listed_tasks,
+    outcome_text,
+    visible_tasks,
+    working_days_late,
+)
+from xiqiao.meetings.task_targets import target_choices, target_link
+from xiqiao.meetings.tasks import (
     close_task,
     correct_task,
     give_task,
     hand_on_task,
-    is_withheld,
-    listed_tasks,
     note_progress,
-    outcome_text,
     put_off_task,
     reopen_task,
     set_task_target,
-    target_choices,
-    target_link,
     unknown_names,
-    visible_tasks,
     withdraw_task,
-    working_days_late,
 )
 from xiqiao.meetings.views import LoggedFilter
 
 STATE_CHOICES = [("open", "没有办结"), ("closed", "已办结"), ("all", "全部")]
-#: Success messages, by the last part of the address.
-FOLLOW_UP_MESSAGES = {"notes": "已登记进展。", "closing": "任务已办结。", "reopening": "任务已重开。"}
 
 
 class TaskNoteForm(Form):
@@ -59,6 +59,12 @@ class TaskNoteForm(Form):
     text = text_field("情况", 300, "请写明情况。", rows=4)
     done_on = DayField("哪天办结", [Optional()], is_past=True, description="不是今天办结的才填，例如 12月20日")
     due_on = DayField("延期到", [Optional()], is_planned=True, description="改期限的才填，在上面写明原因")
+
+
+class TaskClosingForm(TaskNoteForm):
+    """The same form, sent by 办结, which needs no text."""
+
+    text = text_field("情况", 300, rows=4)
 
 
 class HandOnForm(Form):
@@ -115,9 +121,10 @@ tasks.add_app_template_filter(outcome_text)
 tasks.add_app_template_filter(is_withheld)
 
 
-def visible_task(task_id: int) -> Task:
+def visible_task(task_id: int, rule: str = "read_task") -> Task:
+    """Return the task if the current person sees it and passes this authority rule; else abort."""
     task = one_or_404(visible_tasks(person_here()).options(*WHOLE_TASK), task_id)
-    require("read_task", task)
+    require(rule, task)
     return task
 
 
@@ -173,37 +180,53 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
     )
 
 
-@tasks.post("/tasks/<int:task_id>/notes", defaults={"how": "notes"})
-@tasks.post("/tasks/<int:task_id>/closing", defaults={"how": "closing"})
-@tasks.post("/tasks/<int:task_id>/reopening", defaults={"how": "reopening"})
-def follow_up(task_id: int, how: str) -> Response:
-    """Note progress, close the task or reopen it. A note with a date also changes the due date."""
-    task = visible_task(task_id)
+@tasks.post("/tasks/<int:task_id>/notes")
+def add_note(task_id: int) -> Response:
+    """Note progress. A note with a date also changes the due date."""
+    task = visible_task(task_id, "note_task")
     form = TaskNoteForm()
-    require("note_task" if how == "notes" else "keep_task", task)
-    if how == "closing" and not form.text.data:
-        form.text.data = "办好了"
-        form.text.raw_data = None  # so that the validator sees the default instead of the empty input
 
     def action() -> None:
-        if how == "closing":
-            close_task(task, form.text.data, done_on=form.done_on.data, by=current_user, at=now())
-        elif how == "reopening":
-            reopen_task(task, form.text.data, by=current_user, at=now())
-        elif form.done_on.data:
+        if form.done_on.data:
             raise RuleBroken("办好了的请按“办结”；只登记进展的，这里不填。", "done_on")
-        elif form.due_on.data is None:
+        if form.due_on.data is None:
             note_progress(task, form.text.data, by=current_user, at=now())
         else:
             require("keep_task", task)
             put_off_task(task, form.due_on.data, form.text.data, by=current_user, at=now())
 
-    if form.accepts(action):
-        say(FOLLOW_UP_MESSAGES[how])
-        if "meeting" in request.form:  # the button was on the page of this record
-            return go("minutes.edit", meeting_id=request.form.get("meeting", 0, int), _anchor="agenda")
-        return go("task.show", task_id=task_id)
-    return task_page(visible_task(task_id), form)
+    return _submit_note(task_id, form, action, "已登记进展。")
+
+
+@tasks.post("/tasks/<int:task_id>/closing")
+def close(task_id: int) -> Response:
+    task = visible_task(task_id, "keep_task")
+    form = TaskClosingForm()
+    return _submit_note(
+        task_id,
+        form,
+        lambda: close_task(task, form.text.data or "办好了", done_on=form.done_on.data, by=current_user, at=now()),
+        "任务已办结。",
+    )
+
+
+@tasks.post("/tasks/<int:task_id>/reopening")
+def reopen(task_id: int) -> Response:
+    task = visible_task(task_id, "keep_task")
+    form = TaskNoteForm()
+    return _submit_note(
+        task_id, form, lambda: reopen_task(task, form.text.data, by=current_user, at=now()), "任务已重开。"
+    )
+
+
+def _submit_note(task_id: int, form: TaskNoteForm, action: Callable[[], None], done_text: str) -> Response:
+    """Run the action and return to the page of the button, or show the task with the errors."""
+    if not form.accepts(action):
+        return task_page(visible_task(task_id), form)
+    say(done_text)
+    if "meeting" in request.form:  # the button was on the page of this record
+        return go("minutes.edit", meeting_id=request.form.get("meeting", 0, int), _anchor="agenda")
+    return go("task.show", task_id=task_id)
 
 
 @tasks.route("/tasks/<int:task_id>/owner", methods=["GET", "POST"])
@@ -231,8 +254,7 @@ def hand_on(task_id: int) -> Response:
 @tasks.post("/tasks/<int:task_id>/target")
 def choose_target(task_id: int) -> Response:
     """Link the task to the matter or project that it became."""
-    task = visible_task(task_id)
-    require("keep_task", task)
+    task = visible_task(task_id, "keep_task")
     form = TargetForm.for_task(task)
     target = form.references.get(form.target.data)
     if form.accepts(
@@ -293,8 +315,7 @@ def warn_of_unknown_names(task: Task) -> None:
 
 def readable_task(task_id: int, rule: str) -> Task:
     """Return the task if the current person passes this authority rule and may read all of it; else abort."""
-    task = visible_task(task_id)
-    require(rule, task)
+    task = visible_task(task_id, rule)
     if is_withheld(task):
         require("read_criticism", task.meeting)
     return task

@@ -1,22 +1,18 @@
-"""Queries for tasks (任务), and actions on them (docs/rules.md#reviews).
+"""Actions on tasks (任务; docs/rules.md#reviews).
 
-A task can be corrected while its record is open. Afterwards it gets progress notes and is closed. It can be linked
-to a target: the matter or project that was started because of it.
+A task can be corrected while its record is open. Afterwards it gets progress notes and is closed.
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from datetime import date, datetime
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, or_, select, update
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import select, update
 
-from xiqiao.accounts.roles import LOCAL, OFFICE, READERS
 from xiqiao.audit.changes import changed_values
 from xiqiao.audit.record import actor_name, record
-from xiqiao.calendar.working_days import Days, working_days_between
-from xiqiao.core.authority import Person, holds_any, may, person_here
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken
@@ -26,72 +22,12 @@ from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task, Task
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.meetings.roll_names import among_members, on_roll_or_beside
-from xiqiao.meetings.snapshot import DONE
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import ids_inside
 from xiqiao.organisation.unit_hooks import UnitHooks
 
 #: Placeholders in the log for the texts of a task that came from criticism.
 WITHHELD_TITLE = "批评与自我批评中交办的任务"
 WITHHELD_TEXT = "（只给本支部和党建办查看）"
-#: Relations that a list shows.
-LISTED_TASK = joinedload(Task.unit), joinedload(Task.meeting).joinedload(Meeting.sitting)
-#: Relations that the page of a task and its actions need.
-WHOLE_TASK = (
-    selectinload(Task.notes),
-    joinedload(Task.meeting).options(joinedload(Meeting.unit), selectinload(Meeting.attendance)),
-    *TASK_ORIGIN,
-)
-
-
-class TargetKind(Protocol):
-    """Kind of record, in another feature, that can be the target of a task."""
-
-    #: `Reference.kind` of its records.
-    key: str
-    label: str
-
-    def targets_for(self, unit: Unit, person: Person) -> Iterable[Reference]:
-        """Return the records that a task of this unit can become and that the person may read."""
-
-    def url(self, target: Reference, person: Person) -> str:
-        """Return the address of its page; "" if the person may not read it."""
-
-
-_target_kinds: dict[str, TargetKind] = {}
-
-
-def register_task_target(kind: TargetKind) -> None:
-    """Register a kind of record that tasks can become."""
-    _target_kinds[kind.key] = kind
-
-
-def target_choices(task: Task, person: Person) -> dict[str, tuple[str, Reference]]:
-    """Map the form value (`kind:id`) of each possible target to its label and reference.
-
-    The current target is always included, so that saving the form does not drop it.
-    """
-    targets = {
-        f"{target.kind}:{target.id}": (f"{target_kind.label}：{target.title}", target)
-        for target_kind in _target_kinds.values()
-        for target in target_kind.targets_for(task.unit, person)
-    }
-    if task.target:
-        targets.setdefault(f"{task.target_kind}:{task.target_id}", (task.target_title, task.target))
-    return targets
-
-
-class TargetLink(NamedTuple):
-    kind_label: str
-    #: "" if the person may not read the target.
-    url: str
-
-
-def target_link(task: Task, person: Person) -> TargetLink | None:
-    if task.target is None or task.target.kind not in _target_kinds:
-        return None
-    target_kind = _target_kinds[task.target.kind]
-    return TargetLink(target_kind.label, url=target_kind.url(task.target, person))
 
 
 class LoggedTask(NamedTuple):
@@ -122,41 +58,6 @@ def set_task_target(task: Task, target: Reference | None, *, drawn_from: int | N
     task.target_title = shortened(target.title, 100) if target else ""
     task.bump()
     record("task.pointed", by=by, about=_logged_task(task), target=task.target_title or "无")
-
-
-def is_owner(person: Person) -> ColumnElement[bool]:
-    """SQL: the person has to do the task."""
-    return Task.owners.any(TaskOwner.member_id == (person.member_id or 0))
-
-
-def visible_tasks(person: Person) -> Select[Task]:
-    """Select the tasks that the person sees, by due date; tasks without one and closed tasks are last."""
-    tasks = select(Task).order_by(Task.closed_on.is_not(None), Task.due_on.is_(None), Task.due_on, Task.id)
-    if holds_any(person, (*OFFICE, *READERS)):
-        return tasks
-    return tasks.where(or_(is_owner(person), Task.unit_id.in_(ids_inside(person.reach(*LOCAL)))))
-
-
-def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only_rectifying: bool) -> Select[Task]:
-    """Select the visible tasks for a list. If `is_closed` is None, open and closed tasks are both listed."""
-    tasks = visible_tasks(person).options(*LISTED_TASK)
-    if is_closed is not None:
-        tasks = tasks.where(Task.closed_on.is_not(None) if is_closed else Task.closed_on.is_(None))
-    if only_own:
-        tasks = tasks.where(is_owner(person))
-    return tasks.where(Task.problem != "") if only_rectifying else tasks
-
-
-def open_tasks(until: date) -> Select[Task]:
-    """Select open tasks that are due by that day."""
-    return select(Task).where(Task.closed_on.is_(None), Task.due_on <= until)
-
-
-def working_days_late(task: Task, today: date, days: Days) -> int:
-    """Count working days since the due date of an open task; 0 if it is not late."""
-    if task.closed_on is not None or task.due_on is None:
-        return 0
-    return max(working_days_between(task.due_on, today, days), 0)
 
 
 def give_task(meeting: Meeting, item: AgendaItem | None, task: Task, *, by: Person | None, at: datetime) -> Task:
@@ -336,27 +237,9 @@ def _refuse_closed(task: Task) -> None:
         raise RuleBroken(f"任务{day(task.closed_on)}已经办结。")
 
 
-def outcome_text(task: Task, meeting: Meeting) -> str:
-    """Describe the outcome of a task on the day of the meeting, or its due date while it was open; "" without either.
-
-    Outcomes of criticism are shown only in the record of their branch, to people who may read them.
-    """
-    outcome = task.outcome_on(meeting.day)
-    if not outcome:
-        return f"{day(task.due_on)}前" if task.due_on else ""
-    is_shown = not is_from_criticism(task) or (task.unit_id == meeting.unit_id and may("read_criticism", meeting))
-    return f"{DONE}：{outcome}" if is_shown else DONE
-
-
 class TasksOnUnits(UnitHooks):
     """Merger hook: the open tasks of a unit go to its successor."""
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         statement = update(Task).where(Task.unit_id == unit.id, Task.closed_on.is_(None))
         db.session.execute(statement.values(unit_id=successor.id))
-
-
-def is_withheld(task: Task) -> bool:
-    """Return whether the task came from criticism that this person may not read. Owners may read their own tasks."""
-    may_read = task.is_owned_by(person_here().member_id) or may("read_criticism", task.meeting)
-    return is_from_criticism(task) and not may_read

@@ -11,7 +11,7 @@ from xiqiao.core.fields import DayField
 from xiqiao.core.filters import PageNumber
 from xiqiao.core.pages import page
 from xiqiao.core.paging import LONG_PAGE, first_rows
-from xiqiao.meetings.views import unit_for
+from xiqiao.meetings.unit_choice import unit_for
 from xiqiao.members.models import Sex, Standing
 from xiqiao.members.party_age import party_age
 from xiqiao.network.figures import AWAY, UNKNOWN, Census, age_bands, branch_names, party_age_bands, sentence, tables

@@ -14,7 +14,7 @@ from xiqiao.meetings.documents.yearbook_views import YearQuery, back_to_year
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.queries import visible_meeting
 from xiqiao.meetings.records import read_record
-from xiqiao.meetings.views import unit_for
+from xiqiao.meetings.unit_choice import unit_for
 
 bp = Blueprint("task_rectification", __name__, url_prefix="/meetings")
 

@@ -28,7 +28,7 @@ from xiqiao.meetings.documents.yearbook import (
 )
 from xiqiao.meetings.documents.yearbook_content import Yearbook
 from xiqiao.meetings.documents.yearbook_papers import yearbook_paper, yearbook_workbook
-from xiqiao.meetings.views import own_units_page, unit_for
+from xiqiao.meetings.unit_choice import own_units_page, unit_for
 from xiqiao.organisation.models import BRANCH_FORMS, Unit
 from xiqiao.organisation.queries import children
 from xiqiao.organisation.views import unit_or_404

@@ -1,0 +1,59 @@
+"""Targets of tasks: the matters or projects that were started because of them. Other features register their kinds."""
+
+from collections.abc import Iterable
+from typing import NamedTuple, Protocol
+
+from xiqiao.core.authority import Person
+from xiqiao.core.db import Reference
+from xiqiao.meetings.models import Task
+from xiqiao.organisation.models import Unit
+
+
+class TargetKind(Protocol):
+    """Kind of record, in another feature, that can be the target of a task."""
+
+    #: `Reference.kind` of its records.
+    key: str
+    label: str
+
+    def targets_for(self, unit: Unit, person: Person) -> Iterable[Reference]:
+        """Return the records that a task of this unit can become and that the person may read."""
+
+    def url(self, target: Reference, person: Person) -> str:
+        """Return the address of its page; "" if the person may not read it."""
+
+
+_target_kinds: dict[str, TargetKind] = {}
+
+
+def register_task_target(kind: TargetKind) -> None:
+    """Register a kind of record that tasks can become."""
+    _target_kinds[kind.key] = kind
+
+
+def target_choices(task: Task, person: Person) -> dict[str, tuple[str, Reference]]:
+    """Map the form value (`kind:id`) of each possible target to its label and reference.
+
+    The current target is always included, so that saving the form does not drop it.
+    """
+    targets = {
+        f"{target.kind}:{target.id}": (f"{target_kind.label}：{target.title}", target)
+        for target_kind in _target_kinds.values()
+        for target in target_kind.targets_for(task.unit, person)
+    }
+    if task.target:
+        targets.setdefault(f"{task.target_kind}:{task.target_id}", (task.target_title, task.target))
+    return targets
+
+
+class TargetLink(NamedTuple):
+    kind_label: str
+    #: "" if the person may not read the target.
+    url: str
+
+
+def target_link(task: Task, person: Person) -> TargetLink | None:
+    if task.target is None or task.target.kind not in _target_kinds:
+        return None
+    target_kind = _target_kinds[task.target.kind]
+    return TargetLink(target_kind.label, url=target_kind.url(task.target, person))

@@ -1,0 +1,43 @@
+"""Choice of a unit, which several pages ask for first, and the look-up of the chosen one."""
+
+from collections.abc import Sequence
+
+from flask import Response
+
+from xiqiao.core.authority import person_here, require
+from xiqiao.core.pages import go, page
+from xiqiao.meetings.queries import (
+    units_of_roles,
+)
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.views import unit_or_404
+
+
+def units_page(
+    heading: str,
+    units: Sequence[Unit],
+    endpoint: str,
+    *,
+    key: str = "unit",
+    back: Sequence[object] = (),
+    advice: str = "",
+) -> Response:
+    """Let the person choose a unit. Each links to `endpoint`, with its id as the argument named by `key`."""
+    return page(
+        "meetings/units.html", heading=heading, units=units, endpoint=endpoint, key=key, back=back, advice=advice
+    )
+
+
+def unit_for(rule: str, unit_id: int) -> Unit:
+    """Return the unit if the current person passes this authority rule for it; else abort."""
+    unit = unit_or_404(unit_id)
+    require(rule, unit)
+    return unit
+
+
+def own_units_page(heading: str, endpoint: str) -> Response:
+    """Let the person choose one of their units, or redirect to it if they have only one."""
+    units = units_of_roles(person_here())
+    if len(units) == 1:
+        return go(endpoint, unit_id=units[0].id)
+    return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id")
