@@ -143,9 +143,8 @@ class TestAgain:
     def test_is_for_the_sheet_that_counts(self, round_, sheet):
         with refused("只能撤销退回以后"):
             withdraw_reopening(sheet, "没有退回过", **office())
-        with refused("请写明为什么退回"):
-            reopen_sheet(submitted(round_[0], sheet.station, A), "评委本人撤回", **office())
-        again = reopen_sheet(sheet, "看错", **office())
+        again = reopen_sheet(submitted(round_[0], sheet.station, A), "评委本人撤回", **office())
+        assert again.is_returned, "whatever the reason says"
         for stale in (sheet, again):
             assert why_not_take_back(stale, now()) == "这张评分表没有提交，不用撤回。"
             with refused("只能退回已经提交的"):

@@ -92,14 +92,13 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
 def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stored):
     feng = visitor("feng")
     stale = feng.open("/visits/1")
-    for note in ("2026年7月1日，上门。家属补充：卧床", "能下床"):
+    for note in ("2026年7月1日，家属补充：卧床", "能下床"):
         write(feng, note, made_by="梁彩霞")
     feng.submit(stale, "/visits/1", status=409, note="旧的")
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [("能下床", "梁彩霞（登记：冯月好）")]
     assert "不能在今天以后" in write(feng, made_on=str(today() + timedelta(days=1)), status=422)
     assert "不收身份证号" in write(feng, "440605199001011234", status=422)
     assert "请写短一些" in write(feng, made_by="梁" * 93, status=422)
-    assert "请换个写法" in write(feng, "2026年7月1日，家属补充：卧床", status=422)
     write(feng, made_by="梁" * 92)
 
 

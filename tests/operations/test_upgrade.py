@@ -15,7 +15,7 @@ from sqlalchemy.exc import OperationalError
 
 from tests import engines
 from tests.appraisal.results import announced
-from tests.appraisal.rounds import account, indicator, judge_of, office, scoring
+from tests.appraisal.rounds import A, B, account, indicator, judge_of, office, scoring, submitted
 from tests.cast import member, unit
 from tests.meetings.conftest import loaded, task_given
 from tests.meetings.ready import finalised, newest, ready
@@ -35,6 +35,7 @@ from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import reopened_ids, submitted_sheets
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
 from xiqiao.audit.queries import first_fault
+from xiqiao.calendar.act_models import Act, ActEvent, ActKind
 from xiqiao.calendar.models import Kind
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -377,6 +378,25 @@ def test_a_sheet_that_is_out_for_one_indicator_stays_so(context):
     migrate(downgrade, "0066")
     migrate(upgrade, "head")
     assert reopened_ids(db.session.get_one(ScoreSheet, key)) == expected
+
+
+def test_outcomes_that_only_a_sentence_told_become_flags(context):
+    round_, (station, *_) = scoring()
+    for judge, reason in ((A, "评委本人撤回"), (B, "看错")):
+        reopen_sheet(submitted(round_, station, judge), reason, **office())
+    notes = [heard(note=note).id for note in ("上门\n2026年7月1日，温家兴补充：卧床", "家属补充：卧床")]
+    act = Act(kind=ActKind.MOVE, title="台风", unit=unit("东一"), by_name="林", at=now(), asked={})
+    db.session.add(act)
+    db.session.flush()
+    for number, why in enumerate(("地点待定：有会", "讲师待定：有课", "停下时还没有办")):
+        db.session.add(ActEvent(act_id=act.id, event_id=number, unit_id=act.unit_id, why=why))
+    db.session.commit()
+    migrate(downgrade, "0082")
+    migrate(upgrade, "head")
+    assert db.session.scalars(select(ScoreSheet.why_again).filter_by(is_taken_back=True)).all() == ["评委本人撤回"]
+    assert db.session.scalars(select(Visit.id).filter_by(has_addition=True)).all() == notes[:1]
+    for number, flag in enumerate((ActEvent.has_lost_place, ActEvent.has_lost_lecturer, ActEvent.was_stopped)):
+        assert db.session.scalars(select(ActEvent.event_id).where(flag)).all() == [number]
 
 
 def test_of_what_was_settled_before_it_is_known_which_reasons_are_those_of_the_register(context):

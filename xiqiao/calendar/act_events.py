@@ -12,7 +12,7 @@ from typing import Any
 from sqlalchemy import exists, inspect
 
 from xiqiao.audit.record import record
-from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, Act, ActEvent, ActKind
+from xiqiao.calendar.act_models import Act, ActEvent, ActKind
 from xiqiao.calendar.act_words import OWN_HALL
 from xiqiao.calendar.bookings import events_with
 from xiqiao.calendar.date_format import event_time_text, short_day
@@ -69,7 +69,7 @@ def apply_act(act: Act, row: ActEvent, event: Event | None, *, by: Person | None
     remark = ""
     match act.kind:
         case ActKind.MOVE:
-            remark = _move(act, event, by=by, at=at)
+            remark = _move(act, row, event, by=by, at=at)
         case ActKind.PLACE:
             _change_place(act, event, by=by)
         case ActKind.CANCEL:
@@ -86,7 +86,7 @@ def apply_act(act: Act, row: ActEvent, event: Event | None, *, by: Person | None
     return remark
 
 
-def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
+def _move(act: Act, row: ActEvent, event: Event, *, by: Person | None, at: datetime) -> str:
     """Move an event to another day. It loses a place or lecturer that is booked then; return a remark about that."""
     if act.asked["day"] not in (None, to_json_value(event.day)):
         raise RuleBroken(f"已经另外改到{short_day(event.day)}。")
@@ -104,11 +104,13 @@ def _move(act: Act, event: Event, *, by: Person | None, at: datetime) -> str:
         is_public = booking.state is not EventState.DRAFT and booking.audience is not Audience.INVITED
         booking_text = f"“{booking.title}”" if is_public else "别的安排"
         if event.place is not None and booking.place_id == event.place.id:
-            losses[NO_PLACE] = f"{event.place.name}那时有{booking_text}"
+            row.has_lost_place = True
+            losses["地点待定"] = f"{event.place.name}那时有{booking_text}"
             event.place = None
             event.place_words = ""
         if event.lecturer is not None and booking.lecturer_id == event.lecturer.id:
-            losses[NO_LECTURER] = f"{event.lecturer.name}那时有{booking_text}"
+            row.has_lost_lecturer = True
+            losses["讲师待定"] = f"{event.lecturer.name}那时有{booking_text}"
             event.lecturer = None
     note = "".join(f"{word}，另行通知。" for word in losses)
     move_event(event, starts_at, ends_at, reason=act.reason, by=by, at=at, note=note)

@@ -9,14 +9,6 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from xiqiao.core.db import Base, JsonText, Labelled, Model, Reference, enum_type
 from xiqiao.organisation.models import Unit
 
-# `ActEvent.why` is stored, and nothing else tells these outcomes. Queries look for the three texts: do not reword them.
-#: A moved event lost its place.
-NO_PLACE = "地点待定"
-#: A moved event lost its lecturer.
-NO_LECTURER = "讲师待定"
-#: The event still waited when the act was stopped.
-STOPPED = "停下时还没有办"
-
 
 class ActKind(Labelled):
     MOVE = "move", "改期"
@@ -98,5 +90,10 @@ class ActEvent(Base):
     before: Mapped[dict[str, Any] | None] = mapped_column(JsonText)
     after: Mapped[dict[str, Any] | None] = mapped_column(JsonText)
     why: Mapped[str] = mapped_column(String(200), default="")
+    #: A moved event loses its place or its lecturer if that is booked on the new day.
+    has_lost_place: Mapped[bool] = mapped_column(default=False)
+    has_lost_lecturer: Mapped[bool] = mapped_column(default=False)
+    #: Whether the event still waited when the act was taken back.
+    was_stopped: Mapped[bool] = mapped_column(default=False)
 
     unit: Mapped[Unit] = relationship(lazy="raise_on_sql")

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, sele
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.roles import LOCAL, OFFICE
-from xiqiao.calendar.act_models import NO_LECTURER, NO_PLACE, STOPPED, Act, ActEvent, ActEventState, ActState
+from xiqiao.calendar.act_models import Act, ActEvent, ActEventState, ActState
 from xiqiao.calendar.models import OPEN_STATES, Event
 from xiqiao.calendar.series import Series
 from xiqiao.core.authority import Person, holds_any
@@ -24,10 +24,9 @@ MOST_NAMED = 400
 _without_place = func.coalesce(Event.place_id, 0) == 0
 _without_lecturer = func.coalesce(Event.lecturer_id, 0) == 0
 #: SQL: the event lost its place or lecturer by the act, and nobody has found another one yet.
-#: The colon tells the outcome from a title that `why` quotes, such as 党课（讲师待定）.
 LACKS_RESOURCE = or_(
-    and_(ActEvent.why.contains(f"{NO_PLACE}："), _without_place, Event.place_words == "", Event.online == ""),
-    and_(ActEvent.why.contains(f"{NO_LECTURER}："), _without_lecturer),
+    and_(ActEvent.has_lost_place, _without_place, Event.place_words == "", Event.online == ""),
+    and_(ActEvent.has_lost_lecturer, _without_lecturer),
 )
 
 
@@ -64,7 +63,7 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
     is_as_wanted: ColumnElement[bool] = ActEvent.state.in_((ActEventState.DONE, ActEventState.WAITING))
     if act.state in (ActState.UNDOING, ActState.UNDONE):
         is_restored = and_(ActEvent.state == ActEventState.UNDONE, ActEvent.why == "")
-        is_as_wanted = or_(is_restored, ActEvent.why == STOPPED)
+        is_as_wanted = or_(is_restored, ActEvent.was_stopped)
     unit_ids = select(ActEvent.unit_id).where(ActEvent.act_id == act.id)
     names = select(Unit.short_name).order_by(Unit.path)
     succeeded, failed = (

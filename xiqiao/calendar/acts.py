@@ -16,7 +16,7 @@ from sqlalchemy import Select, insert, select, update
 from xiqiao.accounts.models import Account
 from xiqiao.audit.record import actor_name, record
 from xiqiao.calendar.act_events import apply_act, put_back
-from xiqiao.calendar.act_models import STOPPED, Act, ActEvent, ActEventState, ActKind, ActState
+from xiqiao.calendar.act_models import Act, ActEvent, ActEventState, ActKind, ActState
 from xiqiao.calendar.act_words import OWN_HALL, selection_of, title_of
 from xiqiao.calendar.event_actions import refuse_outside
 from xiqiao.calendar.holidays import KEEP_UP
@@ -158,7 +158,7 @@ def take_back(act: Act, *, by: Person, at: datetime) -> None:
     act.undone_by_id = by.id
     act.undone_by_name = by.name
     waiting_events = update(ActEvent).where(ActEvent.act_id == act.id, ActEvent.state == ActEventState.WAITING)
-    db.session.execute(waiting_events.values(state=ActEventState.LEFT, why=STOPPED))
+    db.session.execute(waiting_events.values(state=ActEventState.LEFT, why="停下时还没有办", was_stopped=True))
     record("event_act.taken_back", by=by, about=act.reference)
     if act.kind is ActKind.END:
         _continue_series(act)

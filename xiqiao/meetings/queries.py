@@ -4,7 +4,6 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
-from flask import abort
 from sqlalchemy import ColumnElement, Select, bindparam, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.attributes import instance_state, set_committed_value
@@ -24,7 +23,6 @@ from xiqiao.meetings.models import (
     AgendaItem,
     Meeting,
     MeetingState,
-    MeetingVersion,
     RecordFile,
     Sitting,
     Task,
@@ -253,10 +251,6 @@ def units_of_roles(person: Person) -> Sequence[Unit]:
     is_of_town = holds_any(person, (*OFFICE, *READERS))
     is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
     return db.session.scalars(select(Unit).where(is_own).order_by(Unit.path)).all()
-
-
-def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
-    return next((version for version in meeting.versions if version.number == number), None) or abort(404)
 
 
 def recorded_event(event_id: int) -> Event:

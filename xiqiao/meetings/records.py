@@ -5,13 +5,19 @@ from datetime import date, datetime
 from itertools import chain
 from typing import NamedTuple
 
+from flask import abort
+
 from xiqiao.calendar.date_format import long_day_text
 from xiqiao.core.authority import may
 from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks
-from xiqiao.meetings.models import MINUTES, Meeting
+from xiqiao.meetings.models import (
+    MINUTES,
+    Meeting,
+    MeetingVersion,
+)
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.reading.text import deadline_in
@@ -293,3 +299,7 @@ def _absence_text(line: Content) -> str:
 def read_record(meeting: Meeting) -> Record:
     """Return the record as the current person may read it."""
     return record_of(meeting, reads_criticism=bool(may("read_criticism", meeting)))
+
+
+def frozen_version(meeting: Meeting, number: int) -> MeetingVersion:
+    return next((version for version in meeting.versions if version.number == number), None) or abort(404)

@@ -16,8 +16,8 @@ from xiqiao.meetings import transitions
 from xiqiao.meetings.desk import records_to_confirm
 from xiqiao.meetings.models import Confirmation, Meeting
 from xiqiao.meetings.policy import has_criticism
-from xiqiao.meetings.queries import frozen_version, kept_meeting, sibling_records, visible_meeting
-from xiqiao.meetings.records import Record, read_record
+from xiqiao.meetings.queries import kept_meeting, sibling_records, visible_meeting
+from xiqiao.meetings.records import Record, frozen_version, read_record
 from xiqiao.meetings.redaction import has_restricted_files, readable_content
 from xiqiao.meetings.retention import retention_of
 from xiqiao.meetings.snapshot import content_in, content_of, digest_now, is_unchanged

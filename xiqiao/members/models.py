@@ -224,6 +224,8 @@ class Visit(Model, Versioned):
     note: Mapped[str] = described(
         "情况", Text, hint="党建办、本支部和所在村（社区）的书记、文书、审核人看得到", most=2000, default=""
     )
+    #: Whether somebody has appended to the note. From then on nobody may rewrite it.
+    has_addition: Mapped[bool] = mapped_column(default=False)
 
     member: Mapped[Member | None] = relationship(lazy="raise_on_sql")
     unit: Mapped[Unit | None] = relationship(lazy="raise_on_sql")

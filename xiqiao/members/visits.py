@@ -27,9 +27,6 @@ from xiqiao.rulebook.queries import in_force
 #: Length of the column `Visit.made_by`.
 LONGEST_MADE_BY = 100
 NONE_TICKED = "请勾选还没有登记的。"
-#: Marker of an addition to a note. Stored notes are recognised by this text alone, so do not reword it.
-ADDED = "补充："
-ADDITION = re.compile(rf"^\d+年\d+月\d+日，[^，。\n]+{ADDED}", re.MULTILINE)
 
 
 def plan_visit(member: Member, purpose: str, planned_for: date, *, by: Person) -> Visit:
@@ -60,8 +57,6 @@ def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_fr
         raise RuleBroken(f"这是{visit.made_by}写的，您可以补充，不能改动。")
     if made_on > today():
         raise RuleBroken("走访日期不能在今天以后。", "made_on")
-    if ADDITION.search(note):
-        raise RuleBroken("“某日，某人补充：”是别人补充的格式，请换个写法。", "note")
     if not is_named(by, made_by):
         made_by = f"{made_by}（登记：{by.name}）"
         if len(made_by) > LONGEST_MADE_BY:
@@ -113,13 +108,14 @@ def is_named(person: Person, made_by: str) -> bool:
 
 def is_writer(visit: Visit, person: Person) -> bool:
     """Return whether the person may edit the note: the visit is open, or it is theirs and nobody added to the note."""
-    return visit.made_by is None or (is_named(person, visit.made_by) and ADDITION.search(visit.note) is None)
+    return visit.made_by is None or (is_named(person, visit.made_by) and not visit.has_addition)
 
 
 def add_to_note(visit: Visit, note: str, *, drawn_from: int | None, by: Person) -> None:
     """Append a person's words to the note. Raises Outdated."""
     visit.check_version(drawn_from)
-    visit.note = f"{visit.note}\n{day(today())}，{by.name}{ADDED}{note}".strip()
+    visit.note = f"{visit.note}\n{day(today())}，{by.name}补充：{note}".strip()
+    visit.has_addition = True
     visit.bump()
     record("visit.made", by=by, about=visit, on=day(visit.made_on or today()))
 

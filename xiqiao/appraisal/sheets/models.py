@@ -21,9 +21,6 @@ from xiqiao.files.models import File
 
 IS_EFFECTIVE = text("is_effective")
 IS_CURRENT = text("is_current")
-#: `why_again` of a sheet that its judge took back. `is_returned` compares stored rows with this text, so it must never
-#: change, and `reopen_sheet` refuses it as a reason.
-TAKEN_BACK = "评委本人撤回"
 LONGEST_ATTEMPT = 32
 
 
@@ -61,6 +58,8 @@ class ScoreSheet(Model, Versioned):
     #: Why this sheet replaces an earlier one, and who decided that.
     why_again: Mapped[str] = mapped_column(String(200), default="")
     again_by_name: Mapped[str] = mapped_column(String(64), default="")
+    #: Whether the judge took the earlier sheet back; otherwise it was returned to them.
+    is_taken_back: Mapped[bool] = mapped_column(default=False)
 
     station: Mapped[Station] = relationship(lazy="raise_on_sql")
     judge: Mapped[Judge] = relationship(lazy="raise_on_sql")
@@ -85,7 +84,7 @@ class ScoreSheet(Model, Versioned):
     @property
     def is_returned(self) -> bool:
         """Return whether the chair returned it, and it has not been handed in again."""
-        return self.is_draft and self.is_replacement and self.why_again != TAKEN_BACK
+        return self.is_draft and self.is_replacement and not self.is_taken_back
 
 
 class SecondLook(Base):

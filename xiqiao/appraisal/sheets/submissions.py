@@ -12,7 +12,7 @@ from sqlalchemy import Select, select
 from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import is_reason_missing, refuse_locked, why_closed
-from xiqiao.appraisal.sheets.models import TAKEN_BACK, Mark, Photograph, ScoreSheet, SecondLook, SheetState
+from xiqiao.appraisal.sheets.models import Mark, Photograph, ScoreSheet, SecondLook, SheetState
 from xiqiao.appraisal.sheets.queries import (
     current_marks,
     indicators_to_mark,
@@ -80,7 +80,8 @@ def why_not_take_back(sheet: ScoreSheet, at: datetime) -> str | None:
 def take_back(sheet: ScoreSheet, *, by: Person, at: datetime) -> ScoreSheet:
     """Replace the judge's own sheet by a new draft with all its marks."""
     refuse(why_not_take_back(sheet, at))
-    replacement = _replace(sheet, TAKEN_BACK, by=by, at=at)
+    replacement = _replace(sheet, "评委本人撤回", by=by, at=at)
+    replacement.is_taken_back = True
     record("sheet.taken_back", by=by, about=replacement, number=sheet.number)
     return replacement
 
@@ -94,8 +95,6 @@ def reopen_sheet(
         raise RuleBroken("只能退回已经提交的评分表。")
     if why_not_score(sheet.station, sheet.judge):
         raise RuleBroken(f"{sheet.judge.name}已经不能给{sheet.station.name}打分，退回以后没有人能改。")
-    if reason == TAKEN_BACK:
-        raise RuleBroken("这是退回，不是评委本人撤回，请写明为什么退回。", "reason")
     _refuse_involved_person(sheet, by)
     replacement = _replace(sheet, reason, by=by, at=at)
     if only:

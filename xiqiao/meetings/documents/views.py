@@ -39,8 +39,8 @@ from xiqiao.meetings.documents.workbooks import (
 from xiqiao.meetings.models import Meeting, MeetingVersion
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.policy import recording_units
-from xiqiao.meetings.queries import LISTED, frozen_version, recorded_event, visible_meeting
-from xiqiao.meetings.records import Record, read_record
+from xiqiao.meetings.queries import LISTED, recorded_event, visible_meeting
+from xiqiao.meetings.records import Record, frozen_version, read_record
 from xiqiao.meetings.rolls import call_roll
 from xiqiao.meetings.snapshot import content_in
 from xiqiao.meetings.views import RecordFilter, select_records, ticked_records
