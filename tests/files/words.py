@@ -84,11 +84,13 @@ FIELD = '<w:p><w:r><w:instrText xml:space="preserve">{}</w:instrText></w:r></w:p
 def hostile() -> dict[str, tuple[bytes, str]]:
     """Return hostile files by their fault, each with a word of the sentence that refuses it."""
     template = word("西樵镇")
+    packed_at = template.index(b"word/document.xml") + len(b"word/document.xml")
     return {
         "nothing": (b"", "空的"),
         "no Word file": (b"%PDF-1.7 x", "Word"),
         "an old .doc": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"x" * 600, "旧版"),
         "cut off": (template[:900], "损坏"),
+        "a damaged byte": (template[:packed_at] + b"\xff" + template[packed_at + 1 :], "损坏"),
         "macros": (changed(template, add=[("word/vbaProject.bin", b"x")]), "宏"),
         "a .docm": (
             changed(

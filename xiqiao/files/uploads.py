@@ -136,8 +136,8 @@ def clean_image(content: bytes, image_format: str) -> tuple[bytes, bytes]:
             return _encode(image, image_format), _encode(thumbnail, image_format)
     except RuleBroken:
         raise
-    except Exception as error:  # decoders raise undocumented errors for broken pictures
-        raise RuleBroken("图片已损坏，打不开。请重新拍摄或另存后再传。", "file") from error
+    except Exception as error:  # decoders raise undocumented errors for broken, huge or rare pictures
+        raise RuleBroken("图片已损坏、太大或格式少见，打不开。请重新拍摄，或缩小后另存为 jpg。", "file") from error
 
 
 def _encode(image: Image.Image, image_format: str) -> bytes:

@@ -82,7 +82,9 @@ def _refuse_member(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> None:
     try:
         with archive.open(member) as file:
             part.parser.ParseFile(file)
-    except (expat.ExpatError, zipfile.BadZipFile, OSError, ValueError, NotImplementedError, RuntimeError) as error:
+    except RuleBroken:
+        raise
+    except Exception as error:  # zipfile, zlib and expat each have errors of their own
         raise RuleBroken("文件已损坏，打不开。请重新保存后再传。", "file") from error
     codes = "".join(part.codes).upper()
     if UNSAFE_FIELD_CODE.search(codes) or UNSAFE_FIELD_CODE.search(codes.replace("\0", "")):
