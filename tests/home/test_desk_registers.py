@@ -193,3 +193,10 @@ def test_an_activity_stays_among_the_next_days_until_it_is_over(context):
     early = event.starts_at - timedelta(days=9)
     told = [[line.event_id for line in coming_lines(who, viewer_of(who), early)] for who in (mai, account("lin"))]
     assert [event.id in each for each in told] == [True, False], "the office looks a week ahead"
+
+
+def test_the_office_sees_what_comes_after_a_day_of_many_events(person):
+    events = [published("西樵镇", title=f"第{number}场") for number in range(10)]
+    published("西樵镇", title="次日", day=events[0].day + timedelta(days=1))
+    lin = person("lin")
+    assert "次日" in [line.title for line in coming_lines(lin, viewer_of(lin), events[-1].ends_at)]

@@ -50,7 +50,8 @@ def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaL
     is_for_town = is_town_staff(account)
     day = local(at).date()
     scope, until = (Scope.TOWN, day + TOWN_DAYS) if is_for_town else (Scope.MINE, day + OWN_DAYS)
-    planned = lines(AgendaCriteria(viewer, scope, since=day, until=until), limit=MOST_EVENTS * 2)  # some may be over
+    limit = None if is_for_town else MOST_EVENTS * 2  # some are over by now: in the whole town, any number
+    planned = lines(AgendaCriteria(viewer, scope, since=day, until=until), limit)
     return [line for line in planned if line.event is None or line.event.ends_at > at][:MOST_EVENTS]
 
 
