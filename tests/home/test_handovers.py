@@ -177,6 +177,14 @@ def test_the_list_keeps_a_task_that_went_on_or_left_the_branch(visitor, in_db):
         assert "把路量好" in visitor("lin").open(f"/handovers/{key}/list")
 
 
+def test_the_list_gains_no_task_of_a_later_handover(visitor, in_db):
+    feng, path, sent = visitor("feng"), in_db(lambda: f"/members/{member('潘秀珍').id}/handover"), []
+    for _ in range(2):
+        in_db(lambda: task_given("东一", owner="潘秀珍"))
+        sent.append(feng.fill_in(path, heir_id="12", basis="住院").location)
+    assert feng.open(f"{sent[0]}/list").html.count("把路量好") == 1
+
+
 def test_a_secretary_keeps_by_default_the_work_of_other_units(context):
     secretary_of("温家兴", "樵东村").until = today() - timedelta(days=9)
     other_role, leaver = give("wen", Role.RECORDER, "东二"), leaver_of("wen")
@@ -278,6 +286,15 @@ def test_the_successor_has_a_role_once_and_for_the_longer_time(context, ends, be
     grants = open_grants(Grant.account_id == account("mai").id, Grant.role == Role.RECORDER)
     assert [(grant.unit.short_name, grant.until) for grant in grants] == [(short, last(days)) for short, days in after]
     assert {grant.since for grant in grants} == {today()}
+
+
+def test_a_role_that_begins_later_neither_begins_early_nor_is_lost(context):
+    later = today() + timedelta(days=21)
+    held(Role.RECORDER, "feng").until = later - timedelta(days=1)
+    give("feng", Role.RECORDER, "东二", since=later)
+    give("mai", Role.RECORDER, "东一", since=later)
+    handed_over("feng", "mai")
+    assert (roles_of("mai"), roles_of("mai", later)) == ({"支部文书（东一）"}, {"支部文书（东一）", "支部文书（东二）"})
 
 
 def work_of_every_kind():

@@ -1,9 +1,12 @@
 """A judge is followed by another until judges score; then the seat ends, and what was handed in counts."""
 
+import pytest
+
 from tests.appraisal.rounds import JUDGES, judge_of, loaded, planned, scoring, submitted
-from tests.home.test_handovers import handed_over, leaver_of, withdraw
+from tests.home.test_handovers import confirmed, handed_over, leaver_of, sent_for, withdraw
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.home.handover_parts import parts_of
 
 
@@ -26,6 +29,14 @@ def test_once_judges_score_nobody_takes_the_seat_over(context):
     assert "mai" not in [judge.account.login for judge in loaded(round_.id).judges]
     withdraw(handover)
     assert judge_of(loaded(round_.id), JUDGES[1]).is_active
+
+
+def test_a_seat_is_not_skipped_if_scoring_began_while_the_handover_waited(context):
+    round_ = planned()
+    sent = sent_for(JUDGES[1], "gu")
+    round_.stage = Stage.SCORING
+    with pytest.raises(RuleBroken, match="后来有变动"):
+        confirmed(f"/{sent.id}")
 
 
 def test_a_judge_of_the_round_gets_no_second_seat_and_a_closed_round_is_no_work(context):

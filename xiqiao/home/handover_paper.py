@@ -24,26 +24,29 @@ from xiqiao.meetings.tasks import names_in
 
 def tasks_handed_on(handover: Handover) -> Iterator[tuple[str, str]]:
     """Yield text and deadline of the tasks that go to the successor, as far as this person may read them."""
-    is_done = handover.done_at is not None
     tasks = visible_tasks(person_here()).options(*TASK_ORIGIN)
-    if is_done:
-        tasks = tasks.where(Task.owners_before.is_not(None))
+    if handover.done_at:
+        tasks = tasks.where(Task.owners_before.is_not(None), Task.created_at <= handover.done_at)
     else:
         ids = [task.id for task in open_tasks_of(handover.leaver) if handover.way_of(part_key(task)) is HandoverWay.ON]
         tasks = tasks.where(Task.id.in_(ids))
     for task in db.session.scalars(tasks).unique():
-        if not is_done or _has_gone_to_successor(task, handover):
+        if not handover.done_at or _has_gone_to_successor(task, handover):
             text = "批评意见的整改，内容见任务页" if is_from_criticism(task) else task.text
             yield text, day(task.due_on) if task.due_on else "—"
 
 
 def _has_gone_to_successor(task: Task, handover: Handover) -> bool:
-    owners = [*(task.owners_before or ()), ("", task.owner_name)]
+    """Return whether the task went from the leaver to the successor on the day of the handover, or later.
+
+    A handover does not store its tasks, so this reads the task's history of owners.
+    """
+    owners = [*(task.owners_before or ()), ("", task.owner_name)]  # the present owner has no day of change
     return handover.successor is not None and any(
-        until >= handover.since.isoformat()
-        and is_among(handover.name, "、".join(names_in(old_names)))
+        changed_on >= handover.since.isoformat()
+        and is_among(handover.name, "、".join(names_in(old_names)))  # `names_in` also splits at single spaces
         and is_among(handover.successor.name, new_names)
-        for (until, old_names), (_, new_names) in pairwise(owners)
+        for (changed_on, old_names), (_, new_names) in pairwise(owners)
     )
 
 
