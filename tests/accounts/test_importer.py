@@ -8,9 +8,10 @@ from tests.members.test_importer import previewed
 from xiqiao.accounts.importer import AccountsImporter
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
-from xiqiao.imports.batches import confirm, traces_of
+from xiqiao.imports.batches import confirm
 from xiqiao.imports.importers import Action
 from xiqiao.imports.next_steps import next_steps
+from xiqiao.imports.roll_backs import traces_of
 
 ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 东一,郭美玲,,, | 有 2 个叫这个名字的党员

@@ -16,9 +16,9 @@ from xiqiao.appraisal.star_list import past_stars_in
 from xiqiao.appraisal.stars import past_stars_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.imports.batches import roll_back, traces_of
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.models import StagedRow
+from xiqiao.imports.roll_backs import roll_back, traces_of
 
 #: Those marked so send, taken together, each statement of the import and its pages.
 both_engines = pytest.mark.both_engines

@@ -17,8 +17,9 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.stations import move_station
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.imports.batches import confirm, roll_back
+from xiqiao.imports.batches import confirm
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.roll_backs import roll_back
 
 HEAD = ["站点名称", "所属单位", "自评总分", "评定"]
 

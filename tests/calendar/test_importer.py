@@ -29,10 +29,10 @@ from xiqiao.calendar.series_upkeep import provisional_corrections
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches import traces_of
 from xiqiao.imports.exports import list_workbook
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.models import Batch
+from xiqiao.imports.roll_backs import traces_of
 from xiqiao.imports.sentences import WHICH_YEAR
 from xiqiao.imports.staging import read_batch
 

@@ -3,7 +3,7 @@
 from tests.cast import account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.imports import batches
+from xiqiao.imports import batch_queries, batches
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch
 from xiqiao.imports.staging import read_batch
@@ -23,7 +23,7 @@ def read_now(batch):
 
 
 def staged_rows(batch):
-    return list(db.session.scalars(batches.staged_rows(batch)))
+    return list(db.session.scalars(batch_queries.staged_rows(batch)))
 
 
 def open_questions(batch):

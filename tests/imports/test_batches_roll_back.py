@@ -11,8 +11,8 @@ from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import KEYS_AT_ONCE, Confirmed, importers
+from xiqiao.imports.roll_backs import roll_back
 from xiqiao.members.affiliations import edit_member
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind

@@ -13,9 +13,9 @@ from tests.imports.staged import reasons, staged_rows
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.imports.batch_files import sheets_path
-from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action
 from xiqiao.imports.preview import count_groups
+from xiqiao.imports.roll_backs import roll_back
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS, LEAVE_OUT
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit

@@ -10,8 +10,8 @@ from tests.imports.staged import open_questions, reasons, staged_rows
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import WRITTEN, Action
+from xiqiao.imports.roll_backs import roll_back
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, contradictions

@@ -12,8 +12,8 @@ from tests.imports.staged import open_questions, reasons, staged_rows
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action
+from xiqiao.imports.roll_backs import roll_back
 from xiqiao.members.post_queries import posts_held
 
 

@@ -10,8 +10,8 @@ from tests.imports.staged import staged_rows
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
-from xiqiao.imports.batches import roll_back
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.roll_backs import roll_back
 from xiqiao.imports.sentences import LEFT_OUT_SENTENCES
 from xiqiao.members.import_matches import A_YEAR_LATER, NOT_YET_IN, WHEN_CONFIRMED
 from xiqiao.members.models import Fact, Member, Standing

@@ -10,9 +10,10 @@ from tests.imports.staged import open_questions, read_now, staged_rows, taken_in
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.imports.batches import confirm, roll_back, traces_of
+from xiqiao.imports.batches import confirm
 from xiqiao.imports.columns import also
 from xiqiao.imports.importers import Action
+from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.facts import FactKind
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS

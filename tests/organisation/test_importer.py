@@ -15,8 +15,8 @@ from tests.organisation.conftest import branch
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.batches import roll_back, traces_of
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.organisation.models import Term, Unit
 from xiqiao.organisation.terms import begin_term, terms_of

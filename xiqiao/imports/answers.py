@@ -1,6 +1,7 @@
-"""Apply the user's answers to a list, including the answers for earlier lists, and determine its year.
+"""Reading of an uploaded list with the user's answers, and the year of the list.
 
-The functions change `answers` and `day` of a detached batch. `staging.stage` stores both.
+The functions change `answers` and `day` of a detached batch, and `staging.stage` stores both. `Batch.answers_about`
+explains the keys of `answers`.
 """
 
 from collections.abc import Collection, Sequence
@@ -84,8 +85,8 @@ def apply_answers(batch: Batch, importer: Importer, tables: Tables) -> None:
     for row in tables.rows:
         row.list_names = names_of_list(batch, row.sheet)
     batch.answers = batch.answers | {"known": _earlier_unit_answers(tables.rows)}
+    earlier_units = batch.known_words  # "known", without the names that the user reopened or answered anew
     answers = batch.given_answers
-    earlier_units = batch.known_words
     struck_answer = answers.get(WHETHER_STRUCK, "")
     included_rows = batch.answers_about("rows")
     for row in tables.rows:
@@ -118,7 +119,11 @@ def _settled_finding(finding: RowFinding, *, struck_answer: str, is_included: bo
 
 
 def _apply_year(batch: Batch, importer: Importer, tables: Tables) -> None:
-    """Set the year of a yearly list from its titles, sheet names or file name; else keep the year of the upload."""
+    """Set the year of a yearly list from its titles, sheet names or file name.
+
+    If they name no year or several, the batch keeps the year of the upload. A sheet of another year then gives that
+    year to its rows if the list has a column for it, and is refused otherwise.
+    """
     years = {row.sheet: next(filter(None, map(year_in, row.list_names)), None) for row in tables.rows}
     named_years = {year for year in years.values() if year}
     if len(named_years) == 1:

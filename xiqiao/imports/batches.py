@@ -1,27 +1,28 @@
-"""Actions on a batch. Confirming writes exactly the changes of the preview, or nothing.
+"""Receive, confirm and discard a batch. Confirming writes exactly the changes of the preview, or nothing.
 
 Comparing a workbook with the register takes seconds, so it runs in a read-only transaction. The writing transaction
 then only checks that the digest of the compared data is unchanged, which is ten times faster.
 """
 
 import hashlib
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, delete, exists, or_, select, type_coerce, update
-from sqlalchemy.exc import IntegrityError
-from sqlalchemy.orm import aliased
+from sqlalchemy import Select, delete, select, type_coerce, update
 from sqlalchemy.types import NullType
 
 from xiqiao.audit.record import record
-from xiqiao.core.authority import No, Person, Verdict, rule, verdict
+from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.imports.answers import names_of_list
 from xiqiao.imports.batch_files import delete_files, folder, upload_path
+from xiqiao.imports.batch_queries import (
+    staged_rows,
+)
 from xiqiao.imports.importers import WRITTEN, Action, Confirmed, Importer, RowOutcome, Write, fingerprint, importers
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.rows import Row
@@ -33,15 +34,6 @@ from xiqiao.jobs.worker import queue_job
 #: Most attempts to compare a batch, if other people write meanwhile.
 ATTEMPTS = 3
 ROWS_PER_FETCH = 1000
-#: Most past batches in a list.
-BATCHES_SHOWN = 30
-
-
-@rule
-def may_open_imports(person: Person) -> Verdict:
-    """打开批量导入：可以导入任何一种名单的人。"""
-    may_import = any(verdict(importer.rule, person) for importer in importers().values())
-    return may_import or No("批量导入由党建办和系统管理员办理。")
 
 
 def receive(content: bytes, name: str, importer: Importer, day: date, *, by: Person, at: datetime) -> Batch:
@@ -107,31 +99,6 @@ def confirm(batch: Batch, *, by: Person, at: datetime) -> dict[Action, int]:
     return counts
 
 
-def roll_back_obstacles(batch: Batch, traces: Sequence[dict[str, Any]]) -> list[str]:
-    """Return a sentence for each reason why the batch cannot be rolled back."""
-    if batch.state is not BatchState.CONFIRMED:
-        return ["这份名单没有导入，或者已经撤回。"]
-    return importers()[batch.kind].why_not_undo(traces)
-
-
-def roll_back(batch: Batch, *, by: Person, at: datetime) -> None:
-    """Undo the whole batch. Raises RuleBroken if its records were changed since, or other records refer to them."""
-    refuse_unless(batch, BatchState.CONFIRMED, sentence="只有已导入的批次可以撤回。")
-    importer = importers()[batch.kind]
-    traces = traces_of(batch)
-    if obstacles := importer.why_not_undo(traces):
-        raise RuleBroken(f"导入之后又有改动，不能整批撤回（{len(obstacles)} 处）。")
-    try:
-        with db.session.begin_nested():
-            importer.undo(traces, Confirmed(batch.id, by=by, at=at, basis=f"撤回导入（第 {batch.id} 批）"))
-    except IntegrityError as error:
-        raise RuleBroken("别的记录用到了这一批的内容，不能整批撤回，请逐条办理。") from error
-    batch.state = BatchState.ROLLED_BACK
-    batch.rolled_back_at = at
-    _renew_earlier_traces(batch, traces)
-    record("import.rolled_back", by=by, about=batch.reference, kind=importer.title)
-
-
 def discard(batch: Batch, *, by: Person | None) -> None:
     """Discard a batch, and delete its rows."""
     refuse_unless(batch, BatchState.READING, BatchState.READY)
@@ -147,62 +114,6 @@ def discard_old(at: datetime) -> None:
     is_old = Batch.received_at < at - timedelta(days=KEPT_DAYS)
     for batch in db.session.scalars(select(Batch).where(is_open, is_old)).all():
         discard(batch, by=None)
-
-
-def visible_batches(person: Person) -> Select[Batch]:
-    """Select the batches of the kinds that the person may import."""
-    kinds = [importer.kind for importer in importers().values() if verdict(importer.rule, person)]
-    return select(Batch).where(Batch.kind.in_(kinds)).order_by(Batch.id.desc())
-
-
-def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:
-    """Return the latest batches that the person may see, filtered by `is_left_behind`."""
-    condition = is_left_behind() if are_left_behind else ~is_left_behind()
-    return db.session.scalars(visible_batches(person).where(condition).limit(BATCHES_SHOWN)).all()
-
-
-def is_left_behind() -> ColumnElement[bool]:
-    """SQL: batches that failed or were discarded, and unconfirmed ones that a later upload replaced."""
-    later_batch = aliased(Batch)
-    useless_states = (BatchState.DISCARDED, BatchState.FAILED)
-    is_replaced = exists().where(
-        later_batch.id > Batch.id,
-        later_batch.by_id == Batch.by_id,
-        later_batch.kind == Batch.kind,
-        later_batch.name == Batch.name,
-        later_batch.state.not_in(useless_states),
-    )
-    return or_(Batch.state.in_(useless_states), and_(Batch.state == BatchState.READY, is_replaced))
-
-
-def _renew_earlier_traces(batch: Batch, traces: Sequence[dict[str, Any]]) -> None:
-    """Update the record versions in the traces of batches that were confirmed earlier, so that they can be rolled back.
-
-    An import and a roll-back each raise a version by one. A renewed trace keeps its first version as "written".
-    """
-    new_versions = {
-        (trace["id"], trace.get("written", trace["version"]) - 1): trace["version"] + 1
-        for trace in traces
-        if "old" in trace
-    }
-    earlier_rows = (
-        select(StagedRow.id, StagedRow.trace)
-        .join(Batch)
-        .where(Batch.kind == batch.kind, Batch.state == BatchState.CONFIRMED)
-    )
-    new_traces = [
-        {"id": row_id, "trace": {"written": trace["version"]} | trace | {"version": version}}
-        for row_id, trace in db.session.execute(earlier_rows)
-        if trace and (version := new_versions.get((trace["id"], trace["version"])))
-    ]
-    if new_traces:
-        db.session.execute(update(StagedRow), new_traces)
-
-
-def traces_of(batch: Batch) -> list[dict[str, Any]]:
-    """Return the traces of the written rows, for `Importer.undo`."""
-    traces = select(StagedRow.trace).where(StagedRow.batch_id == batch.id).order_by(StagedRow.id)
-    return [trace for trace in db.session.scalars(traces) if trace]
 
 
 def _prepare_for_writing(batch: Batch, confirmation: Confirmed) -> tuple[list[RowOutcome], Write]:
@@ -252,12 +163,6 @@ def _sources(batch: Batch) -> list[Select[Any]]:
         staged_rows(batch).with_only_columns(StagedRow.id, StagedRow.sheet, StagedRow.number, StagedRow.cells),
         *importers()[batch.kind].sources(),
     ]
-
-
-def staged_rows(batch: Batch) -> Select[StagedRow]:
-    """Select the rows of the list in their order, followed by the records that only the register has."""
-    rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_not(None))
-    return rows.order_by(StagedRow.id)
 
 
 def digest_of_rows(statements: Iterable[Select[Any]]) -> str:

@@ -8,7 +8,7 @@ from flask import url_for
 from sqlalchemy import select
 
 from xiqiao.core.db import db
-from xiqiao.imports.batches import is_left_behind
+from xiqiao.imports.batch_queries import is_left_behind
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.staging import read_again

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, Select, Text, case, func, or_, select, typ
 
 from xiqiao.core.db import db
 from xiqiao.core.lists import grouped_rows
-from xiqiao.imports.batches import staged_rows
+from xiqiao.imports.batch_queries import staged_rows
 from xiqiao.imports.columns import spaceless
 from xiqiao.imports.exports import Sheet, write_workbook
 from xiqiao.imports.importers import ASKS, DOUBT, REASON, WRITTEN, Action

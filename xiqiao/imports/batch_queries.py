@@ -1,0 +1,53 @@
+"""Queries about batches and their rows, and who may see them."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import ColumnElement, Select, and_, exists, or_, select
+from sqlalchemy.orm import aliased
+
+from xiqiao.core.authority import No, Person, Verdict, rule, verdict
+from xiqiao.core.db import db
+from xiqiao.imports.importers import importers
+from xiqiao.imports.models import Batch, BatchState, StagedRow
+
+#: Most past batches in a list.
+BATCHES_SHOWN = 30
+
+
+@rule
+def may_open_imports(person: Person) -> Verdict:
+    """打开批量导入：可以导入任何一种名单的人。"""
+    may_import = any(verdict(importer.rule, person) for importer in importers().values())
+    return may_import or No("批量导入由党建办和系统管理员办理。")
+
+
+def visible_batches(person: Person) -> Select[Batch]:
+    """Select the batches of the kinds that the person may import."""
+    kinds = [importer.kind for importer in importers().values() if verdict(importer.rule, person)]
+    return select(Batch).where(Batch.kind.in_(kinds)).order_by(Batch.id.desc())
+
+
+def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:
+    """Return the latest visible batches: either the failed, discarded and replaced, or the rest."""
+    condition = is_left_behind() if are_left_behind else ~is_left_behind()
+    return db.session.scalars(visible_batches(person).where(condition).limit(BATCHES_SHOWN)).all()
+
+
+def is_left_behind() -> ColumnElement[bool]:
+    """SQL: batches that failed or were discarded, and unconfirmed ones that a later upload replaced."""
+    later_batch = aliased(Batch)
+    useless_states = (BatchState.DISCARDED, BatchState.FAILED)
+    is_replaced = exists().where(
+        later_batch.id > Batch.id,
+        later_batch.by_id == Batch.by_id,
+        later_batch.kind == Batch.kind,
+        later_batch.name == Batch.name,
+        later_batch.state.not_in(useless_states),
+    )
+    return or_(Batch.state.in_(useless_states), and_(Batch.state == BatchState.READY, is_replaced))
+
+
+def staged_rows(batch: Batch) -> Select[StagedRow]:
+    """Select the rows of the list in their order, followed by the records that only the register has."""
+    rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_not(None))
+    return rows.order_by(StagedRow.id)
