@@ -110,7 +110,7 @@ def _circle() -> ColumnElement[str]:
 
 def _key_columns(criteria: AgendaCriteria) -> tuple[Label[Any], ...]:
     is_wide = Event.layer.not_in(GATHERED_LAYERS.get(criteria.scope, ()))
-    values = (Event.day, Event.theme_id, _series_of_other_unit(), case((is_wide, Event.id)), _circle())
+    values: list[Any] = [Event.day, Event.theme_id, _series_of_other_unit(), case((is_wide, Event.id)), _circle()]
     return tuple(value.label(name) for value, name in zip(values, LINE_KEYS, strict=True))
 
 

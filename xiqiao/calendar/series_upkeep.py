@@ -100,7 +100,7 @@ def _coming_events(today: date) -> Iterator[list[_ComingEvent]]:
         yield [_coming_event(row, Schedule(row.repeat, row.shift, holidays)) for row in rows_of_unit]
 
 
-def _coming_event(row: Row[Any], schedule: Schedule) -> _ComingEvent:
+def _coming_event(row: Row[*tuple[Any, ...]], schedule: Schedule) -> _ComingEvent:
     if not row.follows_series:
         return _ComingEvent(row.id, row.day, row.is_provisional, series_day=row.day)
     actual = schedule.actual_date(row.nominal)
