@@ -186,6 +186,8 @@ def test_the_department_that_answers_for_a_project_stands_in_the_list_as_written
         ("2025年3月至年底", date(2025, 12, 31)),
         ("2026年11月至3月", date(2027, 3, 31)),
         ("11月至3月", date(2026, 3, 31)),
+        ("预计2027年底完工", date(2027, 12, 31)),
+        ("6月底前完成并启动运营", date(2026, 6, 30)),
         ("2026-3-1至3 月 1 日", date(2026, 3, 1)),
         ({"d": "2026-06-01", "dayless": True}, date(2026, 6, 30)),
         (46188, date(2026, 6, 15)),

@@ -8,15 +8,7 @@ from xiqiao.calendar.holidays import known_days
 from xiqiao.calendar.working_days import Days, Deadline, add_working_days, previous_working_day, working_days_between
 from xiqiao.core.clock import today
 from xiqiao.core.db import Labelled
-from xiqiao.matters.models import (
-    ACCEPT,
-    ANSWER,
-    NO_LIMIT,
-    NOTICE,
-    Matter,
-    Skipping,
-    Step,
-)
+from xiqiao.matters.models import ACCEPT, ANSWER, NO_LIMIT, NOTICE, Matter, Skipping, Step
 from xiqiao.matters.settings import SOON_DAYS
 from xiqiao.matters.step_days import first_day, steps_of_track
 from xiqiao.matters.steps import EVENTS, steps_now

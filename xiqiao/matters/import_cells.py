@@ -69,7 +69,7 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
     parts = [part.strip() for part in RANGE.split(text) if part.strip()]
     if not parts or WHOLE_YEAR.fullmatch(text.strip()):
         return since, date(year, 12, 31)
-    if re.search("起|开[始工]|启动|动工", parts[-1]):  # 3月起 names the first day, and no deadline
+    if re.match("[^前底]*(起|开[始工]|启动|动工)", parts[-1]):  # 3月起 names no deadline, but 6月底前开工 does
         return None
     year_prefix = "" if re.match(r"\s*\d{4}", text) else f"{year}年"
     try:
@@ -89,7 +89,7 @@ def parse_period(text: str, year: int, today: date) -> tuple[date, date] | None:
 
 
 def _last_day(text: str, default_year: int, today: date) -> date:
-    if year_end := YEAR_END.match(text):
+    if (year_end := YEAR_END.search(text)) and not re.search("[明次后]年", text):
         return date(int(year_end[1] or default_year), 12, 31)
     line = f"{''.join(text.split())} {COMPLETION}"  # the parser requires a name, and a date without spaces
     last_day, _ = parse_milestone(line, today, default_year)

@@ -5,11 +5,7 @@ from collections.abc import Sequence
 from sqlalchemy import ColumnElement, and_, select
 
 from xiqiao.core.db import db
-from xiqiao.matters.models import (
-    Matter,
-    MatterOrigin,
-    Track,
-)
+from xiqiao.matters.models import Matter, MatterOrigin, Track
 from xiqiao.matters.queries import is_to_do, was_accepted
 from xiqiao.organisation.models import Unit, first_level_of
 from xiqiao.organisation.queries import ids_inside

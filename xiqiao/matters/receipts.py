@@ -12,13 +12,7 @@ from xiqiao.core.ids import id_in, is_proved
 from xiqiao.core.statements import built_once
 from xiqiao.matters.closing import is_rateable
 from xiqiao.matters.deadlines import clock
-from xiqiao.matters.models import (
-    ANSWER,
-    RATING,
-    RECEIPT,
-    Matter,
-    MatterState,
-)
+from xiqiao.matters.models import ANSWER, RATING, RECEIPT, Matter, MatterState
 from xiqiao.matters.project_changes import linked_matter_id
 from xiqiao.matters.queries import WHOLE, handled_as, is_answered, reported_by
 from xiqiao.matters.settings import REMINDER_TIME

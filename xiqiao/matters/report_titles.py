@@ -5,16 +5,14 @@ import re
 from xiqiao.core.authority import may
 from xiqiao.core.phones import without_phones
 from xiqiao.core.text import shortened
-from xiqiao.matters.models import (
-    Matter,
-)
+from xiqiao.matters.models import Matter
 
 #: Maximum length of a title that is made from a report's first sentence.
 LONGEST_TITLE = 24
 #: Characters of a title that fit on one line of a phone.
 PHONE_LINE_LENGTH = 12
-#: Leading number of a list item, such as “1、” or “一.”. If another number follows, both belong to the text: 一、二队.
-NUMERAL = re.compile(r"\A\s*(?:\d{1,2}|[一二三四五六七八九十]{1,3})\s*[、.．)）]\s*(?![\d一二三四五六七八九十])")
+#: Leading number of a list item, such as “1、” or “一.”. The numbers of 1.5米 and 一、二队 belong to the text.
+NUMERAL = re.compile(r"\A\s*(?:\d{1,2}|[一二三四五六七八九十]{1,3}(?!、[二三四五六七八九十]))\s*[、.．)）]\s*(?!\d)")
 FIRST_SENTENCE = re.compile(r"[^。！？!?；;，,、\s][^。！？!?；;\n]*")
 
 

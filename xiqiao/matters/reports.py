@@ -11,13 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.ids import new_nonce
 from xiqiao.matters.actions import begin_matter
-from xiqiao.matters.models import (
-    Matter,
-    MatterOrigin,
-    Report,
-    Track,
-    provisional_title,
-)
+from xiqiao.matters.models import Matter, MatterOrigin, Report, Track, provisional_title
 from xiqiao.matters.queries import joined_into
 from xiqiao.matters.settings import REPORTS_A_DAY
 from xiqiao.organisation.models import Unit

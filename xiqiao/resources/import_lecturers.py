@@ -44,11 +44,11 @@ NUMBERED_TOPIC_HEADERS = tuple(f"{word}{number}" for word in ("课题", *TOPIC_H
 def topics(cell: Any) -> cells.Value:
     """Read topics that are separated by line breaks or semicolons.
 
-    A leading number is removed only if it equals the topic's position and is no decimal: 1.5万亩 stays whole.
+    A leading number is removed only if it equals the topic's position. 12.4国家宪法日 and 1.5万亩 stay whole.
     """
     lines = filter(None, map(str.strip, BETWEEN_TOPICS.split(str(cells.paragraphs(2000)(cell) or ""))))
     titles = [
-        re.sub(rf"^({number}|{numeral(number)})\s*(、|[.．](?!\d\d?\D))\s*", "", line)
+        re.sub(rf"^({number}|{numeral(number)})\s*(、|[.．](?!\d+万))\s*", "", line)
         for number, line in enumerate(lines, 1)
     ]
     longest_title = max(titles, key=len, default="")
