@@ -29,6 +29,7 @@ THREE_DAYS = "2027-05-05/2027-05-07"
         ({"end": "6月3日"}, "day", "2027-05-01..2027-06-03"),
         ({"day": "2027-05-05", "end": "6月3日"}, "last_day", "2027-06-03"),
         ({"day": THREE_DAYS, "start": "5日"}, "day", THREE_DAYS),
+        ({"day": THREE_DAYS, "start": "6日上午9:00"}, "day", "2027-05-06 09:00"),
         ({"day": THREE_DAYS, "end": "7日"}, "day", THREE_DAYS),
         ({"day": "2027-05-05", "start": "5月5日下午3点"}, "start", "15:00"),
         ({"start": "待定"}, "content", "时间：待定"),
@@ -48,8 +49,11 @@ def test_a_day_outside_the_month_is_refused(key, text):
         normalise_row(defaultdict(str, {"day": MAY, key: text}))
 
 
-def test_two_last_days_and_a_day_that_does_not_exist_are_refused():
-    with pytest.raises(ValueError, match="不一样"):
-        times_of({"title": "培训", "day": THREE_DAYS, "start": "09:00", "end": "2027-05-09 17:00"})
+def test_a_day_that_does_not_exist_is_refused():
     with pytest.raises(ValueError, match="没有这一天"):
         normalise_row(defaultdict(str, day=MAY, title="32日", theme="支委会"))
+
+
+def test_a_deadline_beside_several_days_does_not_change_them():
+    training = {"title": "培训", "day": THREE_DAYS}
+    assert times_of(training | {"end": "2027-05-31"}) == times_of(training)

@@ -71,7 +71,7 @@ def _name_by_kind(texts: dict[str, str]) -> None:
 
 
 def _read_start_date(texts: dict[str, str]) -> str:
-    """Narrow an open day by the start column, or take the hours of a fixed day. Return the cell if it was not used."""
+    """Narrow a period by the start column, or take the hours of a fixed start. Return the cell if it was not used."""
     cell = texts["start"]
     texts["start"] = ""
     cell_days = _parse_days(cell, first_day=texts["day"])
@@ -79,10 +79,10 @@ def _read_start_date(texts: dict[str, str]) -> str:
     cell_first, cell_last = ends_of(cell_days)
     if not cell_days or (cell_last and ONE_OF not in texts["day"]):
         return cell
-    if ONE_OF in texts["day"] and first <= cell_first <= last:
-        texts["day"] = cell_days
-    elif cell_first == first:
+    if cell_first == first and ONE_OF not in texts["day"]:
         texts["start"] = cell_days.partition(" ")[2]
+    elif first <= cell_first <= last:
+        texts["day"] = cell_days
     else:
         raise ValueError("两列写的日子不一样，请核对。")
     return ""
@@ -147,8 +147,6 @@ def times_of(values: Mapping[str, Value]) -> EventTimes:
     end = str(values.get("end") or "")
     if match := END_WITH_DAY.fullmatch(end):
         end_day, end = match.groups("")
-        if until and until != end_day:
-            raise ValueError("两列写的日子不一样，请核对。")
     last_day = date.fromisoformat(str(values.get("last_day") or until or end_day or day))
     starts, ends = _hours(in_day_column=day_hours, start=str(values.get("start") or ""), end=end)
     if last_day < day:
