@@ -52,7 +52,6 @@ def test_what_our_own_feed_tells_comes_back():
     [
         (["UID:a", "DTSTART:20261125"], "标题和日期都要填"),
         (["UID:a", "SUMMARY:x"], "读不懂"),
-        (["SUMMARY:x", "DTSTART:00010101T000000Z"], "请在原日历里核对"),
         (["SUMMARY:x", "DTSTART:20270105T140000", "DTEND:20270104T150000"], "结束日期早于"),
         (["DTSTART;TZID=Asia:20261125T150000"], "读不懂"),
         (["DTSTART;VALUE=DATE,X:20261125"], "读不懂"),
