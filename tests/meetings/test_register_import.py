@@ -124,7 +124,7 @@ def test_a_kind_that_the_stored_record_lacks_is_named(take_in):
 
 def test_two_figures_in_one_cell_are_not_guessed():
     read = expected_reader("应到/实到")
-    assert read("应到人数12，实到10") == "12/10"
+    assert read("应到人数12，实到10") == read("应到12人.实到10人") == "12/10"
     for cell in ("实到10人，应到12人", "12.5"):
         with pytest.raises(ValueError, match="整数"):
             read(cell)

@@ -112,4 +112,4 @@ class DutyTable(KindTable):
 
     def parse(self, text: str) -> list[KindLine]:
         """Read the lines. The older label 有党小组的支部 is accepted too."""
-        return super().parse(re.sub(r"([\d次][\s,，]+)有党小组的支部(?=[\s,，])", rf"\1{Debtors.GROUPS.label}", text))
+        return super().parse(re.sub(r"有党小组的支部(?!（)", Debtors.GROUPS.label, text))

@@ -18,15 +18,7 @@ from xiqiao.core.lookups import bound_or_404, with_key
 from xiqiao.core.search_keys import names_have
 from xiqiao.core.statements import Rows, built_once
 from xiqiao.meetings.attendance import Attendance
-from xiqiao.meetings.models import (
-    SETTLED,
-    AgendaItem,
-    Meeting,
-    MeetingState,
-    RecordFile,
-    Sitting,
-    Task,
-)
+from xiqiao.meetings.models import SETTLED, AgendaItem, Meeting, MeetingState, RecordFile, Sitting, Task
 from xiqiao.meetings.policy import is_kept_in
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units, ids_inside

@@ -13,18 +13,11 @@ from xiqiao.core.lists import grouped_rows
 from xiqiao.core.paper import Block
 from xiqiao.core.text import day
 from xiqiao.meetings.formatted_text import blocks_of, plain_blocks
-from xiqiao.meetings.models import (
-    MINUTES,
-    Meeting,
-    MeetingVersion,
-)
+from xiqiao.meetings.models import MINUTES, Meeting, MeetingVersion
 from xiqiao.meetings.numbering import numbers_of
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.reading.text import deadline_in
-from xiqiao.meetings.redaction import (
-    LEFT_OUT,
-    without_criticism,
-)
+from xiqiao.meetings.redaction import LEFT_OUT, without_criticism
 from xiqiao.meetings.snapshot import (
     FORMATTED,
     FULL_MEMBER,

@@ -64,7 +64,7 @@ def expected_reader(header: str) -> cells.Reader:
         return cells.lenient(read_people)
 
     def read(cell: Any) -> cells.Value:
-        match = re.fullmatch(r"[^\d实]{0,5}(\d+)[^\d.]+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
+        match = re.fullmatch(r"[^\d实]{0,5}(\d+)(?!\.\d)\D+(\d+)\D?", folded(cells.text_of(cell)), re.ASCII)
         return f"{read_people(match[1])}/{read_people(match[2])}" if match else read_people(cell)
 
     return cells.lenient(read)

@@ -6,9 +6,7 @@ from flask import Response
 
 from xiqiao.core.authority import person_here, require
 from xiqiao.core.pages import go, page
-from xiqiao.meetings.queries import (
-    units_of_roles,
-)
+from xiqiao.meetings.queries import units_of_roles
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.views import unit_or_404
 

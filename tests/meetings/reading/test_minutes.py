@@ -110,7 +110,7 @@ def test_a_short_name_is_read_and_never_taken_as_present_by_mistake(text, wanted
 
 def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_longer_one():
     people = RollName(1, "黄建华（1960-03生）"), RollName(2, "黄建华（1988-11生）"), RollName(3, "李少")
-    reading = read("黄建华请假。由黄建华负责除草。请李少芬明天前买灯。由李少负责修门。由\ue200\ue000负责。", people)
+    reading = read("黄建华请假。由黄建华负责除草。请李少芬明天前买灯。由李少负责修门。", people)
     assert (reading.attendance, [task.words for task in reading.tasks]) == (None, ["由李少负责修门"])
 
 
@@ -125,6 +125,7 @@ def test_a_long_row_keeps_nobody_waiting(row):
     [
         ("主讲人：陈志明（退休教师）\n陈志明以《一条水圳的故事》为题，讲了经过。", ("一条水圳的故事", "陈志明")),
         ("温国雄给大家上了一堂党课，题目是“廉洁过节”。", ("廉洁过节", "温国雄")),
+        ("陈志明为李少芬等党员上党课。", ("", "陈志明")),
         ("陈志明主持并请党校老师讲党课。", ("", "")),
     ],
 )

@@ -18,7 +18,7 @@ CHINESE_LIST = r"\s*\n一、.*(?:\n+[二三四五六七八九十]+、.*)*"
 #: Mark of a list item: 2. or （二） or • or 第二， or 二是.
 ITEM_MARK = r"\d+[.．、）)]|[（(]\w{1,3}[）)]|[•①-⑳]|第?[一二三四五六七八九十]+[，是]"
 #: The next line, with the list items, remarks in brackets or table rows that follow it.
-OTHER_LIST = rf"\s*\n.+(?:\n+[ 　]*(?:{ITEM_MARK}|[（(]|.*\t).*)*"
+OTHER_LIST = rf"\s*\n.+(?:\n+[ 　]*(?:{ITEM_MARK}|[（(]|.*\S\t).*)*"
 #: Passage of pasted minutes that states a decision of the meeting: 经讨论，会议决定……
 DECIDED = re.compile(
     rf"""
