@@ -60,7 +60,8 @@ def minutes_of(text: str, start: str = "") -> int:
     if minutes > 59 or hours > 23:
         raise ValueError(UNREADABLE)
     if not daytime and hours <= 12 and (start_clock := _clock(start)):
-        daytime = _daytime(start_clock)
+        # After a bare 2点半, an end such as 11:30 is the morning of a later day.
+        daytime = _daytime(start_clock) if hours < 9 else start_clock["daytime"] or start_clock["english"]
     if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
         hours += 12
     if daytime and hours not in HOURS_BY_DAYTIME[daytime]:
