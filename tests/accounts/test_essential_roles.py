@@ -112,9 +112,8 @@ def test_an_empty_role_is_told_on_desks_and_by_the_doctor_and_given_back_on_the_
     assert "--role security_admin" in run(args=["doctor"]).output
     given_back = ["--role", "security_admin", "--reason", "唯一的安全管理员去世"]
     assert "请写明原因" in run(args=["admin-slip", "axi", "--reason", ""]).output
-    assert "以字母开头" in run(args=["admin-slip", "张三!", *given_back]).output
+    assert "以字母开头" in run(args=["admin-slip", "13800009999", *given_back]).output
     assert "不能兼任" in run(args=["admin-slip", "zhou", *given_back]).output
-    assert "没有账号" in run(args=["admin-slip", "13800009999", *given_back]).output
     code = CODE.search(run(args=["admin-slip", "anquan2", *given_back]).output)[0]
     heir = visitor()
     assert activate(heir, code).location == "/"

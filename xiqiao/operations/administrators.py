@@ -6,7 +6,7 @@ from xiqiao.accounts.actions import issue_slip, open_account
 from xiqiao.accounts.authentication import is_open_to
 from xiqiao.accounts.grant_queries import effective_grants
 from xiqiao.accounts.grants import give_grant
-from xiqiao.accounts.models import LOGIN, Account, normal_login
+from xiqiao.accounts.models import Account
 from xiqiao.accounts.queries import account_by_identifier
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import local
@@ -52,7 +52,7 @@ def rescue_slip(login: str, reason: str, at: datetime, role: Role | None = None)
     town_unit = town()
     account = account_by_identifier(login)
     if account is None:
-        if role is None or not LOGIN.fullmatch(normal_login(login)):
+        if role is None:
             raise RuleBroken(f"没有账号“{login}”。")
         account = open_account(login, role.label, unit=town_unit, by=None, at=at)
     if role is not None and role not in {grant.role for grant in effective_grants(account.id, local(at).date())}:
