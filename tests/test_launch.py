@@ -363,10 +363,6 @@ def test_outward_nothing_is_served_where_no_house_stands(new_instance, launched_
     assert before <= after <= before | {"xiqiao.sqlite3-wal", "xiqiao.sqlite3-shm"}
 
 
-def test_an_ipv6_address_is_printed_in_brackets():
-    assert launch.url_at("::1").startswith("http://[::1]:")
-
-
 def test_outward_is_said_by_1_or_0_and_has_a_port_of_its_own(new_instance, monkeypatch):
     monkeypatch.delenv("PORT", raising=False)
     for name in ("XIQIAO_PUBLIC", "PUBLIC"):

@@ -155,16 +155,11 @@ def make_database(app: Intranet) -> None:
         note_key()
 
 
-def url_at(name: str) -> str:
-    """Return the URL of this server at a host. An IPv6 address needs brackets."""
-    return f"http://[{name}]:{port()}/" if ":" in name else f"http://{name}:{port()}/"
-
-
 def address_text() -> str:
     """Return the address of the pages, with a hint if only this machine can open it."""
     if not host().strip("0.:"):  # 0.0.0.0 or ::
-        return url_at(own_address())
-    address = url_at(host())
+        return f"http://{own_address()}:{port()}/"
+    address = f"http://{host()}:{port()}/"
     if is_demo() or not is_loopback() or current_app.config["SETTINGS"].https:
         return address
     return f"{address}（只有这台机器能打开；要让同事打开，启动时加上 HOST=0.0.0.0，或在前面配置 HTTPS 代理）"
@@ -197,7 +192,7 @@ def check_instance(app: Intranet) -> None:
             raise BadSettings(why_not)
         if is_demo():
             refuse_public_demo()
-    print(f"\n对外服务：{url_at(host())}，只有下面这些地址，其余一律没有：")
+    print(f"\n对外服务：http://{host()}:{port()}/，只有下面这些地址，其余一律没有：")
     print("\n".join(f"  {path}" for path in outward_paths(app)))
     if not settings.public_url:
         print("还没有设置 public_url：纸质卡和海报上的二维码仍指向内网地址。")

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 from werkzeug.datastructures import MultiDict
 from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
-from wtforms.validators import Length, NumberRange, Optional
+from wtforms.validators import NumberRange, Optional
 
 from tests.cast import account
 from xiqiao.accounts.settings import IDLE_MINUTES
@@ -130,14 +130,6 @@ class Minutes(Form):
     text = TextAreaField()
     title = StringField()
     lines = LinesField("名单", longest=2, most_lines=2)
-
-
-def test_a_least_length_is_checked(app):
-    class CodeQuery(QueryForm):
-        code = StringField("编号", [Length(min=3)])
-
-    with app.test_request_context():
-        assert [CodeQuery(MultiDict({"code": text})).validate() for text in ("ab", "abc")] == [False, True]
 
 
 def test_lines_are_limited_in_number_and_length(app):

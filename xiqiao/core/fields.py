@@ -110,16 +110,14 @@ def too_long(text: str, longest: int, limit: str = "") -> str:
 def prepare_field(field: Field) -> Field:
     """Refuse long texts of a field with a sentence instead of cutting them, and choose the keyboard of phones."""
     field.flags.maxlength = False  # a browser would cut a pasted text without a word
-    field.validators = [
-        _with_excess(check) if isinstance(check, Length) and check.min < 0 else check for check in field.validators
-    ]
+    field.validators = [_with_excess(check) if isinstance(check, Length) else check for check in field.validators]
     if (keys := keyboard_of(field)) and getattr(field.widget, "input_type", "") != "hidden":
         field.render_kw = {"inputmode": keys, **(field.render_kw or {})}
     return field
 
 
 def _with_excess(limit: Length) -> Any:
-    """Return a validator that says by how much a text is too long, for a limit without a minimum."""
+    """Return a validator that says by how much a text is too long. It ignores a minimum."""
 
     def check(_form: PlainForm, field: Field) -> None:
         if error := too_long(field.data or "", limit.max, limit.message or ""):

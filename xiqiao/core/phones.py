@@ -60,8 +60,6 @@ def phone_digits(text: str) -> str:
     """
     number = re.sub(r"\.0{1,2}$", "", PHONE_LABEL.sub("", plain_signs(text).strip(",;、")))
     digits = re.sub(r"(?<=\d)/(?=\d)|[\s().-]", "", number)
-    # After the country code, an area code lacks its 0. Service numbers (400, 800) have none.
-    digits = re.sub(r"^(?:\+86|0086)(?![48]00)(?=(?:10|[2-9]\d)\d{8,9}$)", "0", digits)
     return re.sub(r"^(?:\+86|0086|86(?=1[3-9]\d{9}$))", "", digits)
 
 
