@@ -219,6 +219,7 @@ SHEETS = [
     (MembersImporter, "党员名册（不含迁出党员）|姓名 性别|陆金 女", [], "陆金 female"),
     (MembersImporter, "姓名 性别 备注|_ _ 选填|陆金 女", [(1, 1, 2, 1), (1, 2, 2, 2)], "陆金 female"),
     (MembersImporter, "姓名 性别|东一党支部|陆金 女|其他人员", [], "陆金 female 东一党支部"),
+    (MembersImporter, "姓名 性别 党籍 党籍|姓名 性别 入党时间 转正时间|陆金 女 2005-7 2006-7", [], "陆金 female 2005-07 2006-07"),
     (MembersImporter, "姓名 性别 支部|东一党支部|陆金 女", [], "陆金 female 东一党支部"),
     (MembersImporter, "东二党支部|东一党支部|姓名 性别|第一小组|陆金 女", [], "陆金 female 东一党支部 第一小组"),
     (PostsImporter, "单位 姓名 职务|东一 陆金 书\u3000记", [], "东一 陆金 secretary"),

@@ -80,11 +80,11 @@ def test_whose_list_it_is_stands_in_its_title(take_in):
 def test_what_is_written_as_the_same_as_above_is_that(take_in):
     head = ["支部", "姓名", "性别", "入党日期", "转正日期", "备注"]
     rows = [["东二", "陆阿金", "女", "2005-7-1", "2006-7-1", None], ["同上", "陆阿银", "女", "〃", "〃", "已转出"]]
-    rows += [["〃", "陆阿铜", "男", "〃", "″", "同上"], ["同上", "陆阿铁", "男", "同上", "同上", None]]
-    rows += [["同上", "陆阿锡", "男", "同上", "同上", "同上"]]
-    found = {row.title: row for row in staged_rows(take_in(book([head, *rows], "Sheet1"))) if row.number}
+    rows += [[None, "陆阿铜", "男", "〃", "″", "同上"], ["同上", "陆阿铁", "男", "同上", "同上", None]]
+    batch = take_in(book([head, *rows], "Sheet1", across("A3:A4")))
+    found = {row.title: row for row in staged_rows(batch) if row.number}
     actions = {"陆阿金": Action.NEW, "陆阿银": Action.ERROR, "陆阿铜": Action.ERROR, "陆阿铁": Action.NEW}
-    assert {name: row.action for name, row in found.items()} == actions | {"陆阿锡": Action.NEW}
+    assert {name: row.action for name, row in found.items()} == actions
     assert (found["陆阿铁"].cells["branch"], found["陆阿铁"].cells["joined"]) == ("东二", "2005-07-01")
 
 

@@ -109,4 +109,6 @@ def test_a_day_takes_month_and_year_from_its_heading_or_the_cell_beside_it():
 def test_a_title_may_say_that_its_people_have_left():
     for title in ("党员转出名单", "党员死亡情况登记表", "已转出的预备党员名单", "退党人员", "逝世党员"):
         assert title_of_former_members(title) == title
-    assert not title_of_former_members("东一支部名册（不含已转出）", "群众艺术馆党支部名册", "已转正党员")
+    assert not title_of_former_members(
+        "东一支部名册（不含已转出）", "名册（含病故）", "群众艺术馆党支部名册", "已转正党员"
+    )

@@ -69,9 +69,10 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
     rows = sheet.rows[: HEADER_WITHIN + 1]
     row_texts = [_texts_of_row(sheet, number, cells) for number, _, cells in rows]
     for last in range(len(rows)):
-        best_texts = {best.levels[index][-1] for index in best.columns} if best and best_rank[0] else set[str]()
-        if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:  # a second table begins
-            break
+        if best and best_rank[0] and rows[last - 1][0] > best.last:  # the next row may be a lower level
+            best_texts = {best.levels[index][-1] for index in best.columns}
+            if len(best_texts) > 1 and best_texts <= {*row_texts[last].values()}:  # a second table begins
+                break
         for level_count in range(1, min(last + 1, LEVELS_MOST) + 1):
             first = last + 1 - level_count
             if any(_is_title(texts, row_texts[first : last + 1]) for texts in row_texts[first:last]):

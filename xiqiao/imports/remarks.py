@@ -28,7 +28,7 @@ ORDINARY_WORDS = re.compile(
 #: Remarks on people who do not belong to the branch yet: 关系未转来, 待接收, 调整到第二支部.
 NOT_YET_HERE = re.compile(
     r"(未|没有?|待|尚|等)(办理?)?([转迁调]入|[转迁调]来|接[收转]|批准|到位|核实|确认)|(关系|档案|手续|转入).{0,6}(未|没|待(?!补))"
-    r"|(调整?|划|编|转|[合归]?并)(到|入|至|给)(?!本|我).*(支部|总支|党委|村|社区|镇|街道)"
+    r"|(调整?|划|编|已转|[合归]?并)(到|入|至|给)(?!本|我).*(支部|总支|党委|村|社区|镇|街道)"
 )
 #: Remarks on people who may have left.
 LEAVING = re.compile(
@@ -36,7 +36,7 @@ LEAVING = re.compile(
 )
 REMARK_AFTER_NAME = re.compile(r"\(([^()]+)\)$")
 #: Remarks without meaning: only figures and signs, or words such as 无.
-MEANINGLESS = re.compile(r"[\d\W_]*|[是否无有在男女大小√×xX]+|暂?无|没有")
+MEANINGLESS = re.compile(r"[\d\W_]*|[是否无有在男女大小√×xX]+|同上|暂?无|没有")
 #: Most characters of a name. A longer text has a remark too: 丁一平走了.
 LONGEST_NAME = 4
 

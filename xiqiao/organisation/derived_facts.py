@@ -85,7 +85,7 @@ def form_by_names(kind: UnitKind, *names: str) -> UnitForm:
 
 def is_same_unit(parent_name: str, name: str, units: UnitFinder) -> bool:
     """Return whether the parent cell only repeats the unit, as 樵东村 does for 中共西樵镇樵东村委员会."""
-    if JOINT.search(name):  # 樵东村联合党支部 is below 樵东村
+    if JOINT.search(name) and not JOINT.search(parent_name):  # 樵东村联合党支部 is below 樵东村
         return False
     core = units.core(name)
     parent_core = units.core(parent_name)
