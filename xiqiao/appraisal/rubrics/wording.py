@@ -251,7 +251,8 @@ def _marking_by_grades(scale: Scale, grades: Sequence[GradedPoints]) -> Marking:
 
 def _read_counts(criteria: str, scale: Scale, kind: IndicatorKind | None) -> Marking:
     """Read 每开展一场得0.5分，最多得4分."""
-    if kind is None and 0 < sum(map(figure_of, AWARD_LIMIT.finditer(criteria))) < scale.most:
+    limits = (figure_of(match) for match in AWARD_LIMIT.finditer(criteria) if match[0].endswith("分"))  # not 最多3次
+    if kind is None and 0 < sum(limits) < scale.most:
         return None  # a count has no limit other than the full points, so the page must ask
     criteria = AWARD_LIMIT.sub("\0", criteria)
     pattern = BONUS if kind is IndicatorKind.BONUS and not PER_OCCURRENCE.search(criteria) else PER_OCCURRENCE
