@@ -55,9 +55,9 @@ def new_round(category: Category, year: int, label: str) -> Round:
 
 
 def free_title(title: str) -> str:
-    """Return the title or, if another round has it, the title with a number from 二 to 九, within 60 characters."""
+    """Return the title or, if another round has it, the title with a number from 二 to 九."""
     used_titles = db.session.scalars(select(Round.title).where(Round.stage != Stage.STOPPED)).all()
-    numbered_titles = (f"{title[:55]}（第{number}轮）" for number in "二三四五六七八九")
+    numbered_titles = (f"{title}（第{number}轮）" for number in "二三四五六七八九")
     return next((name for name in (title, *numbered_titles) if name not in used_titles), title)
 
 
