@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.imports.books import HE, LU, book
+from tests.imports.books import HE, HEAD, LU, book
 from tests.imports.conftest import import_all, member, only
 from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
@@ -40,7 +40,8 @@ def test_a_batch_is_taken_back_whole(take_in, office):
 
 
 def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, office, read_again):
-    import_all(take_in(only([HE])), office)
+    import_all(take_in(only([[*HE, "木工"]], head=[*HEAD, "备注"])), office)
+    assert member("陆阿金").note == "木工"
     import_all(take_in(book([["单位", "姓名", "职务"], ["东一", "黄国权", "委员"]]), "posts"), office)
     second = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]]))
     first = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"]]))

@@ -86,6 +86,7 @@ READ = [
     (split_people, "陈二，由支部推荐的", ["陈二，由支部推荐的"]),
     (standing_reader("是否预备党员"), "是", "probationary"),
     (standing_reader("是否转正"), "是", "full"),
+    (standing_reader("是否转正"), "否", "probationary"),
     (date_cells.partial_date, 198607, "1986-07"),
     (date_cells.partial_date, "1986年7月1日（支部大会）", "1986-07-01"),
     (date_cells.partial_date, "暂无", None),

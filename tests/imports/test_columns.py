@@ -38,6 +38,7 @@ ROSTER_WITH_ALL = """序号 姓名 性别 民族 籍贯 出生年月 公民身�
 def test_of_an_ordinary_roster_nothing_is_asked():
     tables = read(MembersImporter, [ROSTER_WITH_ALL.split(), [1, LU, "女"]])
     assert is_asked(tables) == {}
+    assert [heading.letter for heading in tables.headings.values() if heading.key == "name"] == ["B"]
     assert {heading.word: heading.key for heading in tables.headings.values() if heading.key} == {
         "姓名": "name",
         "性别": "sex",
@@ -47,6 +48,12 @@ def test_of_an_ordinary_roster_nothing_is_asked():
         "联系电话": "phone",
         "所在党支部": "branch",
         "人员类别": "standing",
+    }
+
+
+def test_an_empty_column_is_not_proposed_for_a_missing_one():
+    assert is_asked(read(MembersImporter, [["甲栏", "性别", "入党日期", "乙栏"], [LU, "女", "2005.7"]])) == {
+        "甲栏": "name"
     }
 
 

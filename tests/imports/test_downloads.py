@@ -68,6 +68,8 @@ def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor,
     in_db(lambda: db.session.add(PastStar(**star)))
     named = office.client.get("/imports/star_history/list").headers["Content-Disposition"]
     assert str(before) in named, "the year before, where the last has none"
+    in_db(lambda: db.session.add(PastStar(**star | {"year": before + 2})))
+    assert office.client.get("/imports/star_history/list").headers["Content-Disposition"] == named, "earlier first"
     assert office.client.get("/imports/members/list").headers["Location"].endswith("/roster"), "where a reason is asked"
     assert visitor("feng").client.get("/imports/lecturers/list").status_code == 403
     details = select(Entry.details).where(Entry.act == "access.list_exported").order_by(Entry.seq.desc())

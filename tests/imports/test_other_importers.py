@@ -104,8 +104,8 @@ def test_posts_come_in_where_nobody_holds_them(take_in, office):
 
 def test_a_new_secretary_takes_over_from_the_one_in_office(take_in, office):
     rows = [
-        ["单位", "姓名", "职务", "任职日期"],
-        ["东一", "冯月好", "书记", "2026-12-1"],
+        ["单位", "姓名", "职务", "任职日期", "依据"],
+        ["东一", "冯月好", "书记", "2026-12-1", "88号"],
         ["东一", "郭美玲", "书记", "2026-12-5"],
     ]
     batch = take_in(book(rows, sheet="职务"), "posts")
@@ -117,6 +117,7 @@ def test_a_new_secretary_takes_over_from_the_one_in_office(take_in, office):
     assert "温家兴" not in dict(held)
     roll_back(batch, by=office(), at=now())
     assert posts_held(unit("东一").id, today())[0].member.name == "温家兴"
+    assert posts_held(unit("东一").id, today())[0].left_basis == ""
 
 
 def test_accounts_come_in_without_authority_and_tied_to_their_members(take_in, office):

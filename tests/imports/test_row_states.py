@@ -4,7 +4,7 @@ import csv
 from pathlib import Path
 
 from xiqiao.calendar.importer import EventsImporter
-from xiqiao.imports.names import remove_remarks
+from xiqiao.imports.names import is_called, remove_remarks
 from xiqiao.imports.raw_sheets import RawSheet
 from xiqiao.imports.row_states import ENDED, STATE, find_end_words, is_invalid_state
 from xiqiao.imports.rows import Row
@@ -64,3 +64,4 @@ def test_brackets_are_part_of_a_name_only_where_two_differ_by_them_alone():
     assert named(("凤小兰（书记）", None), ("凤大海", None)) == ["凤小兰", "凤大海"]
     assert named(("陈明（大）", None), ("陈明（小）", "1980-1")) == ["陈明（大）", "陈明（小）"]
     assert named(("陈明（书记）", "1960-7"), ("陈明", "1980-1")) == ["陈明", "陈明"]
+    assert not is_called("陈明（大）", "陈明（小）")

@@ -132,6 +132,8 @@ def test_a_day_of_confirmation_that_no_roster_has_is_asked_once(take_in, office,
     assert [str(of[name].confirmed) for name, *_ in people] == ["2006年7月", "None", "None"]  # no more than the month
     basis = select(Fact.basis).where(Fact.member_id == of["陆阿金"].id, Fact.since == date(2006, 7, 1))
     assert db.session.scalars(basis).one().endswith("转正日期是推算的")
+    recent = take_in(book([head, ["陆阿铁", "男", "2025"]]), day=date(2026, 6, 1))
+    assert recent.questions == {}, "who joined late in that year is still 预备"
     again = take_in(content)
     assert [row.action for row in staged_rows(again) if row.number] == [Action.SAME] * 3
 

@@ -73,6 +73,8 @@ def test_a_tick_says_which_meeting_of_the_branch_above_it_was(take_in):
     ]
     assert read(take_in, rows) == ([], [["东一", "支委会"], ["东一", "党课"]])
     assert not list(db.session.scalars(select(StagedRow).where(StagedRow.action.is_(None))))
+    hidden = book(rows, arrange=lambda page: page.row_dimensions.group(4, hidden=True))
+    assert "隐藏" in str(staged_rows(take_in(hidden, "meetings_workbook"))[1].row_findings)
 
 
 def test_months_may_stand_apart_from_their_days(take_in):

@@ -21,8 +21,10 @@ TODAY, APPROVED = date(2026, 12, 20), date(2026, 7, 9)
 )
 def test_a_corrected_date_leaves_the_decision_and_a_new_one_counts_from_today(old_date, confirmed, approved):
     old_fact = Fact(kind=FactKind.CONFIRMED, since=old_date, consent_on=APPROVED, until=None, superseded_at=None)
+    old_fact.approval_on = APPROVED
     (new_fact,), _ = corrections([old_fact] if old_date else [], {"new": {"confirmed": confirmed}}, TODAY)
     assert (new_fact.since, new_fact.consent_on) == (date.fromisoformat(confirmed), approved)
+    assert new_fact.approval_on == (APPROVED if old_date else None)
 
 
 def test_a_group_that_began_on_the_day_of_the_roster_or_later_is_replaced():

@@ -13,7 +13,14 @@ from tests.members.people import enrol, enter, refused
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
-from xiqiao.members.post_queries import committee_of, people_to_offer, posts_held, posts_of, why_not_in_office
+from xiqiao.members.post_queries import (
+    committee_of,
+    people_to_offer,
+    posts_held,
+    posts_of,
+    posts_to_come,
+    why_not_in_office,
+)
 from xiqiao.members.posts import enter_term, leave_post, replace_committee, take_post, withdraw_term
 from xiqiao.members.search import posts_found
 from xiqiao.organisation.mergers import end_unit
@@ -122,6 +129,7 @@ def test_a_post_that_cannot_be_held_is_refused(context):
     appoint(enrol("莫接任", short="东二"), PostKind.SECRETARY, "2026-05-01", "东二")
     days = date(2026, 4, 30), date(2026, 5, 1)
     assert [posts_held(post.unit_id, on)[0].member.name for on in days] == ["莫任职", "莫接任"]
+    assert [len(posts_to_come(post.unit_id, on)) for on in days] == [1, 0]
     deputy = appoint(person, PostKind.DEPUTY_SECRETARY, short="东二")
     leave(deputy, date(2026, 4, 30))
     appoint(person, PostKind.DEPUTY_SECRETARY, "2026-05-01", "东二")
