@@ -9,7 +9,7 @@ from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 
 from tests.actions import cancel_event
-from tests.calendar.conftest import coming_day_off, published, unit_named
+from tests.calendar.conftest import coming_day_off, loaded, published, unit_named
 from xiqiao.calendar import date_views, day_fields
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.day_fields import PickedDayField
@@ -151,6 +151,7 @@ IN_2026 = datetime(2026, 12, 23, tzinfo=UTC)
 
 class Form(QueryForm):
     day = PickedDayField("日期")
+    opened = fields.field_of(Place.opened_on)
 
 
 @pytest.mark.parametrize(
@@ -178,6 +179,7 @@ def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatc
 def test_a_day_without_its_year_lies_ahead_in_a_plan(app, monkeypatch):
     monkeypatch.setattr(fields, "today", lambda: date(2026, 12, 23))
     assert Form(MultiDict({"day": "8月2日"})).day.data == date(2027, 8, 2)
+    assert Form(MultiDict({"opened": "8月2日"})).opened.data == date(2027, 8, 2)
 
 
 def test_a_past_day_is_asked_about_and_a_holiday_only_while_it_is_to_come(context, monkeypatch):
@@ -206,7 +208,7 @@ def plan(in_db):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_planning_on_a_holiday_is_asked_about_once(visitor, plan):
+def test_planning_on_a_holiday_is_asked_about_once(visitor, plan, in_db):
     feng, (url, said), holiday = visitor("feng"), plan, coming_day_off()
     refusal = feng.fill_in(url, status=422, day=holiday, **said)
     assert short_day(holiday) in refusal
@@ -219,6 +221,8 @@ def test_planning_on_a_holiday_is_asked_about_once(visitor, plan):
     edit = f"{kept.location}/edit"
     feng.fill_in(edit, title="节日走访")
     assert "节日走访，" not in feng.open(f"/calendar/days/{holiday.year}")  # nor after the notice
+    feng.fill_in(f"{moved.location}/edit", day=holiday, is_off="y")
+    assert in_db(lambda: loaded(int(moved.location.rsplit("/")[-1])).day_off) == holiday
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)

@@ -242,6 +242,7 @@ def test_after_a_standstill_nobody_is_told_of_what_is_past(group, town, clock):
 
 def test_the_digest_tells_tomorrows_events_and_yesterdays_changes(group, town, publish, clock):
     town(soon(1), title="动员大会")
+    town(soon(1), title="晚会", starts="19:00", ends="20:00")
     town(soon(1), title="哪天还没有定").is_provisional = True
     moved = town(soon(9), title="党课")
     publish("东一", soon(1), title="支部的")

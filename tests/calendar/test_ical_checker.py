@@ -18,6 +18,7 @@ def test_our_own_feeds_have_no_fault():
         (lambda feed: feed.replace(b"\r\n", b"\n"), "CRLF"),
         (lambda feed: feed.removesuffix(b"\r\n"), "CRLF"),
         (lambda feed: feed.replace(b"\r\n ", b""), "75 个字节"),
+        (lambda _: b"X" * 76 + b"\r\n", "75 个字节"),
         (lambda feed: feed.decode().encode("gb18030", "ignore"), "读不懂"),
         (lambda feed: feed.replace(b"=Asia/Shanghai", b"=Asia"), "读不懂"),
         (lambda feed: feed.replace(b"\r\nDTSTAMP", b"\r\nX-STAMP"), "缺少 DTSTAMP"),

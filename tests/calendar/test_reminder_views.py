@@ -172,7 +172,9 @@ def test_the_branch_is_asked_to_complete_what_the_village_planned(actions, draw_
         event = plan_event(draw_up("东一", soon(), title="书记讲党课"))
         event.window_since, event.window_until = soon(), soon(25)
         assert event.state is EventState.DRAFT
-    assert "请定时间地点：书记讲党课" in visitor("feng").open("/")
+    desk = visitor("feng").open("/")
+    assert "请定时间地点：书记讲党课" in desk
+    assert f"{brief_day(soon(25))}前" in desk
     for login in ("hebo", "liang", "zhou"):  # a member, the village, the office
         assert "请定时间地点" not in visitor(login).open("/"), login
 

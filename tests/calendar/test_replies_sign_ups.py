@@ -7,7 +7,7 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from tests.actions import cancel_event, edit_event
+from tests.actions import cancel_event, edit_event, restore_event
 from tests.calendar.answers import acts_of, enter, leave, member, states
 from tests.calendar.conftest import at
 from xiqiao.calendar.models import Audience
@@ -95,6 +95,13 @@ def test_a_freed_place_goes_to_the_queue_and_not_to_whoever_comes_just_then(full
     assert states(full)["温家兴"] == "waiting"
     promote(full, now())
     assert states(full) == {"李丽华": "confirmed", "黄国权": "confirmed", "郭美玲": "waiting", "温家兴": "waiting"}
+
+
+def test_a_place_given_back_during_a_cancellation_is_filled_on_restoring(full):
+    cancel_event(full, "台风")
+    leave(full, "罗耀祥")
+    restore_event(full, "台风没来")
+    assert states(full)["黄国权"] == "confirmed"
 
 
 def test_nobody_withdraws_or_moves_up_after_the_start(full):

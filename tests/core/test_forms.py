@@ -239,6 +239,7 @@ def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_besid
         assert not form.accepts(act)
         assert (form.title.errors, form.form_errors, form.status) == (["请写。"], ["不行。"], 422)
         assert account("feng").name == "冯月好"
+    assert required_text(" 新 ", "请写。") == "新"
 
 
 def test_a_stale_form_without_its_record_shows_the_refusal_alone(app):

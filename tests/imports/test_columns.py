@@ -171,6 +171,14 @@ def test_every_list_knows_its_headers_by_the_words_around_them(importer, head, r
     assert values.items() <= found.values.items()
 
 
+def test_instructions_name_a_choice_once():
+    assert "男或女" in [column.instructions for column in MembersImporter.columns]
+
+
+def test_a_leap_day_without_its_year_is_a_day():
+    assert next(column for column in EventsImporter.columns if column.key == "day").can_read("2月29日")
+
+
 def test_a_second_row_of_the_header_is_nobody():
     rows = [
         ["党组织", "书记", "副书记", "当选时间"],

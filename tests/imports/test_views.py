@@ -222,6 +222,9 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
     person.submit(page, f"{path}/answers", status=303, again_0="y")
     read(app, path)
     assert "先说明这 1 处" in person.open(path), "the earlier answer counts no more"
+    person.submit(person.open(path), f"{path}/answers", status=303, unit_0="西一")
+    read(app, path)
+    assert "西一" in person.open(upload(content=book([[*HEAD, "支部"], [*HE, "樵西村东一"]]))), "the latest counts"
 
 
 def test_a_known_form_is_read_as_it_was_the_last_time(app, visitor, upload):
@@ -236,6 +239,8 @@ def test_a_known_form_is_read_as_it_was_the_last_time(app, visitor, upload):
     assert "<details open" in again.html, "a few new ones are shown"
     person.submit(person.open(f"{path}/columns"), f"{path}/answers", status=303, column_6="note")
     read(app, path)
+    with app.app_context():
+        assert earlier_column_answers("members", rows[0]) == {"组织": "branch"}, "not confirmed yet"
     person.submit(person.open(path), f"{path}/confirm", status=303)
     with app.app_context():
         assert earlier_column_answers("members", rows[0]) == {"组织": "note"}, "the latest answer counts"
