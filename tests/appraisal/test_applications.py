@@ -53,6 +53,7 @@ class TestSelfScores:
             write_note(station, "补充", drawn_from=station.version, by=account("feng"))
         move_station(station, StationState.RETURNED, opinion="请补", **office("liang"))
         fill(station, round_, {"1": "18"})
+        move_station(station, StationState.WITHDRAWN, **office("feng"))
 
     def test_of_what_does_not_apply_are_neither_asked_for_nor_counted(self, context):
         round_, (station, other) = applying("东一", "东二")

@@ -6,16 +6,17 @@ from decimal import Decimal
 import pytest
 from flask import request
 
-from tests.appraisal.rounds import LINES, rubric_made
+from tests.appraisal.rounds import LINES, draft_received, rubric_made
 from xiqiao.appraisal.rubrics.changes import changed_lines, table_form, with_points
-from xiqiao.appraisal.rubrics.comparison import difference
+from xiqiao.appraisal.rubrics.comparison import difference, measures_text
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
-from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of
+from xiqiao.appraisal.rubrics.drafts import RubricDraft, category_of, newest_drafts
 from xiqiao.appraisal.rubrics.importer import read_rubric
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.rubrics.versions import indicator_of, lines_to_store, table_faults, table_warnings
 from xiqiao.config import ROOT
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
 
@@ -40,6 +41,7 @@ def test_what_no_source_can_tell_is_a_mark_of_the_judges():
         (IndicatorKind.AUTO, "test.rate"),
         (IndicatorKind.MANUAL, ""),
     ]
+    assert "来源 gone" in measures_text(replace(lines[0].scale, source="gone"))
 
 
 def test_as_many_people_are_asked_as_the_table_says():
@@ -90,6 +92,7 @@ def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
         ("甲,门牌,好的得3分，差的得1分,3", {"figure": "0.5"}, "打 0 到 3 分"),
         ("甲,门牌,看现场,6", {"answer": "1", "most": "8"}, "做到 8，没做到 0"),
         ("甲,门牌,看现场,6", {"answer": "1", "kind": "tier"}, "A、B、C、D"),
+        ("甲,门牌,优得10分，良得8分，差得0分,10", {}, "优、良、差"),
         ("甲,门牌,看现场,6,扣分", {"answer": "1", "cap": "4"}, "每处扣 1，最多 4"),
         ("减分项,通报,看文件,6", {"answer": "1", "figure": "3"}, "每次 3，最多 6。评委不打，签字前登记"),
     ):
@@ -99,6 +102,11 @@ def test_what_is_typed_on_the_page_changes_how_a_line_is_marked(app):
 def test_more_than_thirty_points_of_system_data_are_warned_of():
     for most, count in (("30", 0), ("30.01", 1)):
         assert len([*table_warnings([replace(LINES[4], weight=Decimal(most))])]) == count
+
+
+def test_the_newest_draft_comes_first(context):
+    drafts = [draft_received(), draft_received()]
+    assert db.session.scalars(newest_drafts()).all() == drafts[::-1]
 
 
 def test_a_version_gives_its_lines_back(context):
@@ -114,6 +122,8 @@ def test_lines_with_the_same_title_are_compared_each_with_its_own():
     assert difference(old, table("1", "2")) == ([], [], {})
     assert difference(old, table("2")) == ([], old[:1], {})
     assert list(difference(old, table("3", "4")).changed.values()) == [[("序号", "1", "3")], [("序号", "2", "4")]]
+    weighted = indicator_of(1, replace(LINES[0], weight=Decimal(80)))
+    assert difference(old, [weighted]).changed[weighted] == [("权重", "20", "80")]
 
 
 def test_criteria_tell_an_indicator_from_a_line_for_signatures():

@@ -233,6 +233,7 @@ class TestStopping:
         round_ = in_db(lambda: announced()[0].id)
         visitor("zhou").open(f"/rounds/{round_}/stop", status=403)
         leader = visitor("chen")
+        assert "不能再恢复" in leader.open(f"/rounds/{round_}/stop")
         leader.fill_in(f"/rounds/{round_}/stop", reason="上级统一安排")
         assert "公示的结果没有生效" in visitor("hebo").open(f"/rounds/{round_}/notice")
         assert "公示以前" in leader.post(f"/rounds/{round_}/resumption", version=in_db(lambda: loaded(round_).version))

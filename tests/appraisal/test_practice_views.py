@@ -113,6 +113,9 @@ class TestTheOffice:
         stale = clerk.submit(page, "/samples/3/edit", status=409, name="改名")
         assert "您的内容还没有保存" in stale
 
+    def test_is_asked_for_photographs_alone(self, ids, visitor):
+        assert "请选择照片" in visitor("lin").post("/samples/1/files")
+
     def test_takes_over_a_sample_and_removes_it_on_a_page_of_its_own(self, in_db, ids, visitor):
         in_db(lambda: moved_to(planned(title="2027年星级评定", year=2027), Stage.APPLYING))
         clerk = visitor("zhou")

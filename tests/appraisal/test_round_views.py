@@ -222,6 +222,7 @@ class TestMovingOn:
         assert stored(in_db).stage is Stage.APPLYING, "a page of yesterday moves nothing"
         assert lin.open("/rounds/1/advance", 303).location == "/rounds/1", "an old address"
         page = lin.open("/rounds/1")
+        lin.submit(page, "/rounds/1/back", version="1", status=409)
         assert [lin.submit(page, "/rounds/1/back").status, stored(in_db).stage] == [303, Stage.PREPARING]
 
     def test_leads_to_what_stands_against_it(self, lin, in_db):

@@ -8,7 +8,8 @@ import pytest
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Averaging, Basis, RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, SurveyAnswer
 from xiqiao.appraisal.rules_in_words import rule_sections
-from xiqiao.appraisal.texts import entry_text
+from xiqiao.appraisal.sheets.models import SharedMark
+from xiqiao.appraisal.texts import entry_text, shared_text
 
 STARS = (Star(5, Decimal(90), 3), Star(4, Decimal("80.5"), 10), Star(3, Decimal(70)))
 
@@ -75,6 +76,7 @@ def test_a_survey_is_read_by_its_answers():
         ("1.5", Scale(Decimal(10)), "1.5"),
     ):
         assert entry_text(entry, scale) == words
+    assert shared_text(SharedMark(entry="8,2", note="入户"), survey) == "满意 8、基本满意 2；入户"
 
 
 def test_what_was_entered_says_whether_it_was_taken_off():

@@ -17,6 +17,7 @@ from xiqiao.appraisal.rounds.site_visits import (
     unplanned_stations,
 )
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.teams import add_to_team
 from xiqiao.calendar.event_actions import cancel_event
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import local, today
@@ -96,6 +97,11 @@ class TestADay:
         team = teams_of(round_)[stations[0].id]
         assert {judge.id for judge in judges_for(round_, stations[:1])} == team
         assert len(judges_for(round_, stations)) == 5
+        added = next(judge for judge in round_.judges if judge.id not in team)
+        added.account = account("hebo")
+        day = day_planned(round_, stations[:1], invitees=[])
+        add_to_team(added, stations[0], "补位", **office())
+        assert [member.id for member in day.event.invitees] == [added.account.member_id]
 
 
 # -- pages

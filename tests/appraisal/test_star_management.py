@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
+from sqlalchemy import select
 
 from tests.appraisal.results import concluded
 from tests.appraisal.rounds import account, add_past_star, loaded, loaded_station, office, place_of, refused
@@ -13,12 +14,16 @@ from xiqiao.appraisal.models import ChangeKind, Station
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.results.signed_lists import sign_list
 from xiqiao.appraisal.rounds.lifecycle import advance
+from xiqiao.appraisal.settings import VALID_YEARS
 from xiqiao.appraisal.star_changes import change_star, confirm_change, present_record
 from xiqiao.appraisal.star_record import last_day
 from xiqiao.appraisal.stars import present_records, reminder_counts
 from xiqiao.appraisal.texts import short_title
+from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.resources.models import Place
+from xiqiao.rulebook.actions import change_rule
 
 #: The 定级 that is told here.
 DECIDED = today() + timedelta(days=21)
@@ -89,6 +94,8 @@ class TestAStar:
         assert not replace(record, replaced_on=decided).is_recheck_due(days[0])
         first.round.signed_on, first.round.signed_by_name = today(), "林素芬"
         assert present_record(first).decided_on == decided, "a list that was signed before"
+        change_rule(VALID_YEARS, 2, today(), source="党建办", reason="新办法", drawn_from=0, **office("ashen"))
+        assert present_record(first).valid_until == last_day(decided, years=2)
 
     def test_is_checked_a_year_after_the_last_check_whatever_else_happened(self, context):
         _, (first, *_) = concluded()
@@ -100,6 +107,9 @@ class TestAStar:
         assert signs(first, DECIDED + timedelta(days=400)) == []
         change(first, ChangeKind.WITHDRAWAL, after=380, reason="复核的是另一个站点")
         assert signs(first, DECIDED + timedelta(days=400)) == ["待年度复核"]
+        for after in (390, 700):
+            change(first, ChangeKind.RECHECK, after)
+        assert signs(first, DECIDED + timedelta(days=800)) == []
 
     def test_has_correction_only_once_somebody_says_so(self, context):
         _, (first, *_) = concluded()
@@ -126,6 +136,7 @@ class TestAStar:
             confirm_change(first, made.id, **office())
         confirm_change(first, made.id, **office("wu"))
         assert present_record(first).star == more.get("star", 0)
+        assert "star.changed" in db.session.scalars(select(Entry.act)).all()
         assert (signs(first, DECIDED), made.confirmed_by_name) == ([], account("wu").name)
         assert present_record(first).is_recheck_due(A_YEAR_ON) == bool(more)
         with refused("重新打开"):
@@ -148,6 +159,8 @@ class TestAStar:
         assert present_record(first).star == 5
         with refused("现在不能登记"):
             change(first, ChangeKind.WITHDRAWAL)
+        settled(first, ChangeKind.DOWNGRADE, star=1)
+        assert ChangeKind.DOWNGRADE not in present_record(first).possible_kinds
 
 
 @pytest.mark.parametrize(
@@ -182,6 +195,7 @@ class TestAPlaceOfTwoRounds:
             page = visitor(login).open("/stars")
             assert page.html.count("东一服务站") == 1, login
             assert (short_title(own) in page) == is_inside
+            assert ("/rounds/1/notice" in page.html) != is_inside
         assert "重新定级为止" in visitor("lin").open(f"/stations/{first}/star")
 
         def take_away():
@@ -284,6 +298,7 @@ def test_pages_show_them_by_village_and_the_history_of_a_place(in_db, visitor, m
     refusal = office.submit(page, action, status=422)
     for sentence in ("请写明事由", "请写明会议纪要编号", "请选择"):
         assert sentence in refusal
+    assert "早于定级" in office.submit(page, action, reason="旧", star="4", minute=MINUTE, since=today())
     office.submit(page, action, reason="抽查不合格", star="4", minute=MINUTE, status=303)
     assert f"{action}?kind=withdrawal" in office.open("/stations/1/star")
     assert ["降级待复核" in reader.open("/stars") for reader in (office, visitor("hebo"))] == [True, False]

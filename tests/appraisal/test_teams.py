@@ -28,7 +28,14 @@ from xiqiao.appraisal.rounds.queries import judged_stations, teams_of
 from xiqiao.appraisal.rounds.recusals import note_absence
 from xiqiao.appraisal.rounds.seats import Seats, seats_of
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.rounds.teams import add_to_team, assign_teams, dissolve_teams, is_connected, make_teams
+from xiqiao.appraisal.rounds.teams import (
+    add_to_team,
+    assign_teams,
+    default_team_size,
+    dissolve_teams,
+    is_connected,
+    make_teams,
+)
 from xiqiao.appraisal.sheets.progress import progress_of
 from xiqiao.appraisal.sheets.queries import stations_to_score, why_not_score
 from xiqiao.core.db import db
@@ -86,6 +93,11 @@ def test_what_is_hopeless_is_said_by_name(aside, each, sentence):
         make_teams(judges_of(2), stations_in(0, 0), recused=aside, judges_each=each)
 
 
+def test_stations_of_a_village_share_a_team():
+    teams, _ = tried(2, [0, 1, 1, 0, 0, 1], set(), 1)
+    assert teams[1] == teams[5] != teams[4]
+
+
 # -- in a round
 
 
@@ -107,6 +119,7 @@ class TestInARound:
         round_, stations = divided(Stage.SCORING)
         teams = teams_of(round_)
         assert sorted(len(team) for team in teams.values()) == [3, 3, 3]
+        assert default_team_size(round_) == 4, "fewer than all five"
         for judge in round_.judges:
             own_station_ids = {station.id for station in stations_to_score(judge)}
             assert own_station_ids == {key for key, team in teams.items() if judge.id in team}
@@ -178,10 +191,13 @@ def test_the_office_divides_the_panel_on_its_page(visitor, in_db):
         lin.submit(page, path, each=impossible, status=422)
     lin.submit(page, path, each="3", status=303)
     page = lin.open(path)
+    assert page.form(path)["fields"]["each"] == "3"
     assert page.html.count("：1 个") + page.html.count("：2 个") == 6
     assert "请写明原因" in lin.fill_in(f"{path}/more", status=422)
     lin.fill_in(f"{path}/more", judge_id="6", station_id="1", reason="补位")
     assert 6 in in_db(lambda: teams_of(loaded(1))[1])
+    lin.fill_in("/rounds/1/panel/judges/1/leaving", reason="调离")
+    assert lin.open(f"{path}/more").first_choice("judge_id") == "2"
     assert lin.submit(page, f"{path}/dissolution").status == 303
     assert "没有分组" in lin.open(path)
     visitor("gu").open(path, status=403)
