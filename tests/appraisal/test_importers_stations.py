@@ -1,6 +1,7 @@
 """申报 from a workbook: applications come in, wait for the village, and are rolled back."""
 
 import re
+from datetime import date
 from decimal import Decimal
 
 import pytest
@@ -83,6 +84,13 @@ class TestImporting:
         (line,) = staged_rows(take_in(["东一服务站", "东一", total]))
         assert line.action is action
         assert said in str(line.changed)
+
+    def test_a_place_that_has_closed_does_not_apply(self, take_in):
+        applying("东二")
+        place = place_of("东一")
+        place.name, place.closed_on, place.closing_reason = "旧址", date(2020, 1, 1), "撤并"
+        db.session.commit()
+        assert "没有这个站点" in reasons(take_in(["旧址"]))
 
     def test_what_was_reviewed_since_is_not_rolled_back(self, take_in):
         applying("东二")

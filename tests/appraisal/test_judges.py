@@ -253,6 +253,7 @@ def test_the_office_notes_who_was_not_there_at_several_stations_at_once(visitor,
     zhou = visitor("zhou")
     path = f"/rounds/{key}/panel/absences/new"
     page = zhou.open(f"{path}?judge=1")
+    assert zhou.open(f"{path}?judge=2").form(path)["fields"]["judge_id"] == "2"
     assert zhou.submit(page, path, reason="大雨").status == 422
     zhou.submit(page, path, stations=[str(first), str(second)], reason="大雨", status=303)
     page = zhou.open(f"/rounds/{key}/panel")

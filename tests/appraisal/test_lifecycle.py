@@ -145,6 +145,8 @@ def test_a_round_is_not_held_up_by_what_another_has(context):
     assert (blockers(round_), warnings(round_)) == ([], [])
     other.wording = {1: ("门牌", "")}
     assert [last_reworded_round(key) for key in (other.rubric_id, 0)] == [other, None]
+    round_.wording = other.wording
+    assert last_reworded_round(other.rubric_id) is round_
     with refused("只能改错字"):
         correct_table(other, LINES, drawn_from=other.version, **office())
 

@@ -1,11 +1,13 @@
 """试评: what the office writes, what judges give there, and what the panel learns of itself without learning of anybody."""
 
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
 
 from tests.appraisal.practice import tried, written
 from tests.appraisal.rounds import account, count_of, indicator, judge_of, moved_to, office, planned, refused
+from tests.meetings.ready import photograph
 from xiqiao.appraisal.models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.practice import (
     copy_sample,
@@ -17,6 +19,9 @@ from xiqiao.appraisal.practice import (
 )
 from xiqiao.appraisal.practice_comparison import compare_marks, disagreements_of
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
+from xiqiao.files.store import store_file
+from xiqiao.files.uploads import inspect
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -43,9 +48,12 @@ class TestASample:
         for part, state in (("name", (1, 0)), (f"entry_{key}", (2, 1)), (f"text_{key}", (3, 1))):
             edit_sample(sample, texts | {part: "", "name": sample.name}, drawn_from=sample.version, **office())
             assert (sample.version, sample.lacking, sample.text) == (*state, "总的情况")
+        later = office(at=sample.edited_at + timedelta(hours=1))
+        edit_sample(sample, texts, drawn_from=3, **later)
+        assert sample.edited_at == later["at"], "judges who tried it before are told"
         round_.stage = Stage.DELIBERATING
         for action in (
-            lambda: edit_sample(sample, texts, drawn_from=3, **office()),
+            lambda: edit_sample(sample, texts, drawn_from=4, **office()),
             lambda: remove_sample(sample, by=account("lin")),
             lambda: tried(sample, "judge-a"),
         ):
@@ -55,13 +63,16 @@ class TestASample:
     def test_is_copied_to_rounds_with_the_same_table(self, round_):
         first, second = (written(round_, name) for name in ("甲", "乙"))
         other = moved_to(planned(title="另一轮"), Stage.APPLYING)
-        assert texts_of(copy_sample(second.id, other, **office())) == texts_of(second)
+        second.files.append(store_file(inspect(photograph("red"), "x.jpg"), "x.jpg", **office()))
+        copy = copy_sample(second.id, other, **office())
+        assert (texts_of(copy), copy.files) == (texts_of(second), second.files)
         assert samples_to_copy(other) == [first]
         assert samples_to_copy(planned(title="第三轮", rubric=None)) == []
 
     def test_removed_takes_the_tries_along_and_nothing_else(self, round_):
         sample = written(round_)
         tried(sample, "judge-a")
+        assert "只能改错字" in str(why_not_change_figures(round_))
         remove_sample(sample, by=account("lin"))
         assert (count_of(Sample), count_of(PracticeSheet), count_of(PracticeMark)) == (0, 0, 0)
 
@@ -85,7 +96,7 @@ class TestWhatThePanelReadsDifferently:
             ("judge-c", {"3": "15", "2": "A"}),
         ):
             tried(sample, login, entries)
-        tried(sample, "judge-a")  # knows the reference by now
+        tried(sample, "judge-a", {"3": "30"})  # knows the reference by now
         tried(written(round_, "乙"), "judge-d", {"3": "0"})
         found = disagreements_of(sample)
         assert [(each.evidence.indicator.number, each.spread) for each in found] == [

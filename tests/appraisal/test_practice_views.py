@@ -136,6 +136,7 @@ class TestTheReadings:
             db.session.commit()
         page = office.open("/rounds/1/drill/readings")
         assert "相差 13 分" in page
+        assert "样例乙" not in page
         assert "评委" + A[-1] not in page
         assert ">11" not in page
         visitor(B).open("/rounds/1/drill/readings", status=403)

@@ -194,7 +194,7 @@ class TestReading:
             html = visitor(login).open("/rounds/1").html
             part = re.search(r'"now-due">.*?</p>(.*?)(<details>|</details>|<table)', html, re.DOTALL)[1]
             assert re.sub("<p .*?</p>|<.*?>|更多操作", " ", part).split() == words.split(), login
-            assert ("还差 15 张评分表" in html) == (story is scoring and login == "lin")
+            assert ("还差 15 张评分表；" in html) == (story is scoring and login == "lin")
 
     def test_the_page_is_the_same_whatever_the_marks_are(self, visitor, in_db):
         in_db(scoring)

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from tests.appraisal.rounds import account, judge_of, loaded, office, planned, recused, refused, scoring
 from tests.appraisal.test_teams import divided
@@ -41,6 +41,7 @@ class TestADay:
         assert day.event.state is EventState.PUBLISHED
         assert [visit.station.unit.short_name for visit in day.visits] == ["东二", "东一"]
         assert "1. 东二服务站" in day.event.content
+        assert own_visits(account("judge-b").id) == {day: [second, first]}
         assert unplanned_stations(round_) == days_of(planned(title="另一轮")) == []
         assert (local(day.event.starts_at).hour, local(day.event.ends_at).hour) == (9, 17)
         assert day.event.place_words == "镇政府门口"
@@ -54,7 +55,7 @@ class TestADay:
 
     def test_is_shown_to_a_judge_until_it_is_over_with_the_stations_that_they_score(self, context):
         round_, (first, second) = scoring("东一", "东二")
-        day_planned(round_, [second, first])
+        day_planned(round_, [second, first], today())
         (day,) = days_of(round_)
         day.event.day = today()
         recused(round_, first, "judge-b")
@@ -110,6 +111,7 @@ class TestADay:
 class TestThePages:
     def test_a_day_is_planned_in_the_order_that_was_typed_and_put_off(self, visitor, in_db):
         in_db(scoring)
+        in_db(lambda: setattr(account("judge-b"), "member_id", db.session.scalar(select(func.max(Member.id)))))
         zhou = visitor("zhou")
         path = "/rounds/1/tour/days/new"
         day = today() + timedelta(days=5)
@@ -130,6 +132,7 @@ class TestThePages:
         assert page.html.index("东二服务站") < page.html.index("东一服务站")
         assert "还有 1 个站点没有排" in page
         assert "日历通知不到" in page
+        assert "看得到：评委a、评委c、" in page
         assert "集合：镇政府" in page
         visitor("feng").open("/rounds/1/tour", status=403)
         link = "/rounds/1/tour/days/1/putting-off"
@@ -140,8 +143,12 @@ class TestThePages:
         zhou.submit(page, link, reason="暴雨", status=303)
         zhou.submit(page, link, reason="下雨", status=409)  # a colleague has the same idea
         zhou.fill_in(link, days="-2", with_following=None, reason="提前")
+        zhou.fill_in(link.replace("days/1", "days/2"), reason="暴雨")
         moved = in_db(lambda: [(day.event.day, day.event.reason) for day in days_of(loaded(1))])
-        assert moved == [(day - timedelta(days=1), "提前"), (day + timedelta(days=2), "暴雨")]
+        assert moved == [(day - timedelta(days=1), "提前"), (day + timedelta(days=3), "暴雨")]
+        assert in_db(lambda: local(days_of(loaded(1))[0].event.ends_at).hour) == 21
         link = link.replace("putting-off", "removal")
         zhou.fill_in(link, reason="改为线上")
         assert "还有 2 个站点没有排" in zhou.open("/rounds/1/tour")
+        in_db(lambda: setattr(loaded(1), "stage", Stage.STOPPED))
+        assert path not in zhou.open("/rounds/1/tour")
