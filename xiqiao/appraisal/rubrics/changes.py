@@ -96,7 +96,7 @@ def changed_lines(form: Form, lines: Sequence[DraftLine]) -> list[DraftLine]:
 
 
 def _changed_line(form: Form, line: DraftLine) -> DraftLine:
-    """Return a line updated from its fields. A changed kind or figure takes precedence over the question's answer."""
+    """Return a line updated from its fields. A changed kind replaces the question's answer; a figure amends it."""
     names = ("title", "text", "most", "kind", "figure", "cap")
     values = {name: form[f"{name}_{line.row}"].data or "" for name in names}
     most = points_from(values["most"]) if values["most"] else line.scale.most
@@ -106,14 +106,13 @@ def _changed_line(form: Form, line: DraftLine) -> DraftLine:
     kind = IndicatorKind(values["kind"]) if values["kind"] else line.kind
     answer = form[f"answer_{line.row}"].data if f"answer_{line.row}" in form else ""
     proposals = {str(number): proposal for number, proposal in enumerate(line.reading.proposals)} if answer else {}
-    if answer in proposals and kind is line.kind and not values["figure"]:
-        proposal = proposals[answer]
-        scale = replace(proposal.scale, most=most)
-        if proposal.kind is IndicatorKind.DEDUCT and values["cap"]:
-            scale = _with_cap(scale, values["cap"])
-        return replace(changed_line, kind=proposal.kind, scale=scale)
-    if not values["kind"]:
-        return changed_line
+    is_old_figure = values["figure"] == _field_values(line)["figure"]
+    if answer in proposals and kind is line.kind:
+        kind = proposals[answer].kind
+        changed_line = replace(changed_line, kind=kind, scale=replace(proposals[answer].scale, most=most))
+        values = {name: values[name] or proposed for name, proposed in _field_values(changed_line).items()}
+    elif kind is IndicatorKind.MANUAL and line.kind in PER_OCCURRENCE and is_old_figure:
+        values["figure"] = ""  # the field still holds the points per occurrence, which are no step
     scale = _changed_scale(changed_line, kind, figure=values["figure"], cap=values["cap"])
     return replace(changed_line, kind=kind, scale=scale)
 

@@ -85,16 +85,26 @@ def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
         if times > 1:
             yield f"序号“{number}”出现了 {times} 次。"
     for line in lines:
-        if line.lacks_points:
-            yield f"第 {line.number} 项“{line.title}”还没有填分值。"
-        elif line.is_unclear:
-            yield f"第 {line.number} 项“{line.title}”还没有定怎么给分。"
-        elif line.scale.per and line.scale.per > line.scale.most and line.kind not in ADJUSTMENT_KINDS:
-            most = points_text(line.scale.most)
-            yield f"第 {line.number} 项“{line.title}”满分 {most} 分，每次不能多于 {most} 分。"
+        if fault := _line_fault(line):
+            yield f"第 {line.number} 项“{line.title}”{fault}。"
     weight = weight_of(lines)
     if lines and weight != FULL_WEIGHT:
         yield f"各项分值（权重）加起来是 {points_text(weight)}，应当正好 100。"
+
+
+def _line_fault(line: DraftLine) -> str:
+    """Return why judges could not mark this line, or "" if they can."""
+    if line.lacks_points:
+        return "还没有填分值"
+    if line.is_unclear:
+        return "还没有定怎么给分"
+    scale = line.as_stored.scale
+    most = points_text(scale.most)
+    if (scale.per or scale.step or 0) > scale.most and line.kind not in ADJUSTMENT_KINDS:
+        return f"满分 {most} 分，每次不能多于 {most} 分"
+    if scale.people and (best := scale.people * max(answer.points for answer in scale.answers)) < scale.most:
+        return f"满分 {most} 分，问 {scale.people} 人最多只能得 {points_text(best)} 分"
+    return ""
 
 
 def weight_of(lines: Sequence[DraftLine | Indicator]) -> Decimal:
