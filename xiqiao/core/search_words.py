@@ -26,7 +26,10 @@ HAN_ONLY = re.compile(f"[{HAN}]+")
 
 
 def day_pattern(word: str) -> str:
-    """Return the SQL pattern of the days that a word names, in any year if it names none; "" for other words."""
+    """Return the SQL pattern of the days that a word names; "" for other words.
+
+    3月 and 3月5日 match in any year. Other spellings, such as 三月五日 and 3-5, mean only the nearest such day.
+    """
     if word and (match := DAY.fullmatch(word)):
         return "-".join(part.zfill(2) if part else "%" for part in match.groups())
     day = day_called(word)
@@ -34,7 +37,10 @@ def day_pattern(word: str) -> str:
 
 
 def day_called(word: str) -> date | None:
-    """Return the day that a word names: 28号, 12月28日, 明天. None for others, and for bare figures unless eight."""
+    """Return the day that a word names: 28号, 12月28日, 明天. Return None if it names no day.
+
+    A plain number counts as a day only if it has eight digits: 20261228.
+    """
     with suppress(ValueError):
         if not word.isdecimal() or len(word) == 8:
             return parse_day(word, today())
