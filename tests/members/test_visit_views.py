@@ -87,6 +87,7 @@ def test_two_people_write_down_the_same_visit_and_none_changes_the_others_words(
     assert [(visit.note, visit.made_by) for visit in stored(select(Visit))] == [(whole_note, "冯月好")]
     write(feng, "已经请人修了")
     assert stored(select(Visit.note)) == [f"{whole_note}\n{day(today())}，冯月好补充：已经请人修了"]
+    assert "已经有人补充" in feng.post("/visits/1/not-made", status=409)
 
 
 def test_who_enters_a_visit_for_others_is_named_and_may_correct_it(visitor, stored):

@@ -53,6 +53,8 @@ def plan_visits(members: Iterable[Member], *, purpose: str, planned_for: date, b
 def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_from: int | None, by: Person) -> None:
     """Enter a visit as made, or correct its entry. The note is not logged. Raises Outdated or RuleBroken."""
     visit.check_version(drawn_from)
+    if visit.has_addition:
+        raise RuleBroken("这次走访已经有人补充，不能撤回。写错的请再补充说明。")
     if not is_writer(visit, by):
         raise RuleBroken(f"这是{visit.made_by}写的，您可以补充，不能改动。")
     if made_on > today():
@@ -89,10 +91,12 @@ def withdraw_visit(visit: Visit, *, by: Person) -> None:
 def unmake_visit(visit: Visit, *, by: Person) -> None:
     """Turn a visit that was entered by mistake into a planned one again, with its note.
 
-    Raises RuleBroken if somebody else entered it.
+    Raises RuleBroken if somebody else entered it, or once anybody has added to its note.
     """
     if visit.made_on is None:
         raise RuleBroken("还没有登记走访。")
+    if visit.has_addition:
+        raise RuleBroken("这次走访已经有人补充，不能撤回。写错的请再补充说明。")
     if not is_writer(visit, by):
         raise RuleBroken(f"这是{visit.made_by}登记的，请登记的人撤回。")
     record("member.edited", by=by, about=visit.member, changes={"走访": (day(visit.made_on), NONE)})
