@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from tests.appraisal.rounds import account, count_of, judge_account, loaded, place_of
 from tests.appraisal.short import TABLE, chosen, file_of, hand_in, last_round, people_and_places, stations_of
-from xiqiao.appraisal.rounds import begin_page, next_steps
+from xiqiao.appraisal.rounds import begin_page, beginning, next_steps
 from xiqiao.appraisal.rounds.begin_defaults import last_choice, year_to_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
@@ -121,6 +121,7 @@ def test_the_same_table_is_used_again(clerk, in_db):
 def test_with_many_stations_the_judges_are_parted_into_teams(clerk, in_db, monkeypatch):
     """The next round begins with the same stations and judges; of those nothing is to be ticked."""
     monkeypatch.setattr(begin_page, "MOST_STATIONS", 2)
+    monkeypatch.setattr(beginning, "MOST_STATIONS", 2)
     in_db(lambda: [judge_account(f"judge-{letter}") for letter in "defg"] and db.session.commit())
     place = read(clerk)
     page = clerk.fill_in(place, status=200, act="all")

@@ -9,6 +9,7 @@ from wtforms import Field, RadioField, SelectField
 from wtforms.validators import Optional
 
 from xiqiao.accounts.models import Account
+from xiqiao.appraisal.rounds.beginning import WHOLE_PANEL
 from xiqiao.appraisal.rounds.rules_form import RulesForm
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
@@ -19,8 +20,6 @@ from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import bare_name
 
 MOST_GUESTS = 12
-#: Value of the choice `judges_each` for a panel without teams.
-WHOLE_PANEL = 0
 
 
 class GuestRow(NamedTuple):

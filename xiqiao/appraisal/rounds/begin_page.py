@@ -7,15 +7,15 @@ from flask_login import current_user
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.begin_defaults import last_choice, offered_places, proposed_round
-from xiqiao.appraisal.rounds.begin_form import WHOLE_PANEL, BeginRoundForm
-from xiqiao.appraisal.rounds.beginning import Guest, begin_round
+from xiqiao.appraisal.rounds.begin_form import BeginRoundForm
+from xiqiao.appraisal.rounds.beginning import Guest, adopt_table, begin_round, size_of_teams
 from xiqiao.appraisal.rounds.queries import appointable_accounts
 from xiqiao.appraisal.rounds.rules_form import form_values
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.changes import changed_lines, table_context, table_form, with_points
 from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.rubrics.versions import lines_to_store, make_rubric
+from xiqiao.appraisal.rubrics.versions import lines_to_store
 from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
@@ -82,29 +82,21 @@ class BeginPage:
         self._offer_choices()
 
     def save_round(self) -> Round:
-        """Begin the round that the form describes. An uploaded draft is deleted once it has become a rubric."""
+        """Begin the round that the form describes."""
         form = self.form
-        table = self.table
         round_ = Round(category=self.category, year=self.proposal.year)
         form.write_into(round_)
-        if self.lines:
-            lines = lines_to_store(changed_lines(form, self.lines), is_scaled=form.is_scaled.data)
-            round_.rubric = make_rubric(
-                self.category, table.name, lines, source=table.source, by=current_user, at=now()
-            )
-        if table.id:
-            db.session.delete(table)
+        lines = lines_to_store(changed_lines(form, self.lines), is_scaled=form.is_scaled.data)
+        adopt_table(round_, self.table, lines, by=current_user, at=now())
         places = [self.places[place_id] for place_id in form.places.data or []]
         guest_rows = [row for row in form.guest_rows() if row.name.data]
-        team_size = form.judges_each.data
-        has_teams = len(places) > MOST_STATIONS and team_size != WHOLE_PANEL and form.panel_size() > team_size
         return begin_round(
             round_,
             places=places,
             accounts=[self.accounts[account_id] for account_id in form.judges.data or []],
             guests=[Guest(name=row.name.data, unit=self.units.get(row.unit.data)) for row in guest_rows],
             only_prepares=form.first_stage is Stage.PREPARING,
-            judges_each=team_size if has_teams else None,
+            judges_each=size_of_teams(form.judges_each.data, stations=len(places), judges=form.panel_size()),
             by=current_user,
             at=now(),
         )

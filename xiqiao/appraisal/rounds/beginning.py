@@ -1,4 +1,4 @@
-"""Begin a round in one act, with its judges, stations and teams."""
+"""Begin a round in one act, with its rubric, judges, stations and teams."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -13,12 +13,20 @@ from xiqiao.appraisal.rounds.planning import plan_round
 from xiqiao.appraisal.rounds.queries import judged_stations
 from xiqiao.appraisal.rounds.seats import understaffed_stations
 from xiqiao.appraisal.rounds.teams import assign_teams
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.drafts import RubricDraft
+from xiqiao.appraisal.rubrics.versions import make_rubric
+from xiqiao.appraisal.settings import MOST_STATIONS
 from xiqiao.appraisal.stations import admit_places
 from xiqiao.core.authority import Person
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text import first_five
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
+
+#: Value of the choice `judges_each` for a panel without teams.
+WHOLE_PANEL = 0
 
 
 class Guest(NamedTuple):
@@ -26,6 +34,19 @@ class Guest(NamedTuple):
 
     name: str
     unit: Unit | None
+
+
+def adopt_table(round_: Round, table: RubricDraft, lines: Sequence[DraftLine], *, by: Person, at: datetime) -> None:
+    """Make the table's checked lines the round's rubric. An uploaded draft is then deleted."""
+    if lines:
+        round_.rubric = make_rubric(round_.category, table.name, lines, source=table.source, by=by, at=at)
+    if table.id:
+        db.session.delete(table)
+
+
+def size_of_teams(chosen_size: int, *, stations: int, judges: int) -> int | None:
+    """Return the chosen size if there are many stations and more judges than one team; otherwise None."""
+    return chosen_size if stations > MOST_STATIONS and chosen_size != WHOLE_PANEL and judges > chosen_size else None
 
 
 def begin_round(
