@@ -40,7 +40,7 @@ def test_each_connection_begins_anew_with_the_cast_and_nothing_else(app, setting
 
     def found():
         for is_reading in (False, True):
-            with reading(is_reading):
+            with reading(only=is_reading):
                 yield [db.session.scalar(text(f"SELECT {what}")) for what in ASKED]
                 db.session.rollback()
 

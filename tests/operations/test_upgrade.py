@@ -15,7 +15,7 @@ from sqlalchemy.exc import OperationalError
 
 from tests import engines
 from tests.appraisal.results import announced
-from tests.appraisal.rounds import A, B, account, indicator, judge_of, office, scoring, submitted
+from tests.appraisal.rounds import account, indicator, judge_of, office, scoring, submitted
 from tests.cast import member, unit
 from tests.meetings.conftest import loaded, task_given
 from tests.meetings.ready import finalised, newest, ready
@@ -382,7 +382,7 @@ def test_a_sheet_that_is_out_for_one_indicator_stays_so(context):
 
 def test_outcomes_that_only_a_sentence_told_become_flags(context):
     round_, (station, *_) = scoring()
-    for judge, reason in ((A, "评委本人撤回"), (B, "看错")):
+    for judge, reason in (("judge-a", "评委本人撤回"), ("judge-b", "看错")):
         reopen_sheet(submitted(round_, station, judge), reason, **office())
     notes = [heard(note=note).id for note in ("上门\n2026年7月1日，温家兴补充：卧床", "家属补充：卧床")]
     act = Act(kind=ActKind.MOVE, title="台风", unit=unit("东一"), by_name="林", at=now(), asked={})

@@ -147,7 +147,10 @@ def _estimated_confirmation(row: Row, joined: PartialDate | None, on: date) -> P
         return None
     if year := year_alone(row.values.get("confirmed")):
         month = PartialDate(year, joined.month if joined and year <= joined.year + 1 else 1)
-        return month if month.first <= on else None
+        if month.first <= on:
+            return month
+        if joined is None or year <= joined.year + 2:  # 预备期 lasts two years at most, so a later year is a typo
+            return None
     earliest_joined = latest_joined = joined
     if joined is None and (year := year_alone(row.values.get("joined"))):
         earliest_joined = PartialDate(year, 1)

@@ -102,8 +102,6 @@ def _line_fault(line: DraftLine) -> str:
     most = points_text(scale.most)
     if (scale.per or scale.step or 0) > scale.most and line.kind not in ADJUSTMENT_KINDS:
         return f"满分 {most} 分，每次不能多于 {most} 分"
-    if scale.people and (best := scale.people * max(answer.points for answer in scale.answers)) < scale.most:
-        return f"满分 {most} 分，问 {scale.people} 人最多只能得 {points_text(best)} 分"
     return ""
 
 
