@@ -250,7 +250,7 @@ def hold_regular_meetings(maker: RecordMaker, since: date, election: date | None
 
 
 class RecordHistory(Enum):
-    """How far the full records go back."""
+    """Extent of the past for which the demonstration has full records."""
 
     FEW_WEEKS = auto()
     HALF_A_YEAR = auto()

@@ -30,7 +30,7 @@ def matches_name(query: str, model: type[Named] = Member) -> ColumnElement[bool]
     Punctuation around the query is dropped, because it may be pasted from a list.
     """
     text = unspaced(bare_name(re.sub(r"^\W+|\W+$", "", query)) or query)
-    pinyin = _without(model.name_pinyin, f"{SPACES}0")  # zeros fill up each syllable (`names.pinyin_key`)
+    pinyin = _without(model.name_pinyin, f"{SPACES}0")  # zeros fill up each syllable (`name_keys.pinyin_key`)
     conditions = [comparable(model.name).contains(text, autoescape=True), pinyin.contains(text, autoescape=True)]
     if text.isascii() and text.isalpha():
         rest_of_syllable = "_" * 5  # each syllable has six characters
