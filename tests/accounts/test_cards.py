@@ -55,6 +55,9 @@ def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
     assert feng.post(f"{path}/revocation", reason="遗失").status == 409
     assert in_db(lambda: one(Card, member_id=key).revoked_reason) == "遗失"
     assert visitor().client.get(f"/c/{code}").status_code == 404
+    lost = in_db(lambda: issue("罗耀祥").code)
+    feng.post(path, status=303)
+    assert lost not in feng.open(path)
 
 
 def test_a_branch_prints_for_all_its_members_good_ones_as_they_are(visitor, in_db):

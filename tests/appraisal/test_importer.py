@@ -67,6 +67,7 @@ class TestAWorkbook:
         ]
         assert len(read(head, [1, "阵地", "长" * 61, "门牌", 100]).lines[0].subheading) == 60
         assert read(head, [1, "阵地", "外观", None, 50], [2, None, None, "门牌", 50]).lines[0].subheading == "外观"
+        assert not read(head, [1, "阵地", "外观", "门牌", 50], [2, "服务", None, "值班", 50]).lines[1].subheading
         assert len(read(PLAIN[2:], ["一、" + "长" * 61], ["门牌", "", 5]).lines[0].heading) == 60
 
     def test_may_say_everything_itself(self):

@@ -57,3 +57,4 @@ def test_a_day_that_does_not_exist_is_refused():
 def test_a_deadline_beside_several_days_does_not_change_them():
     training = {"title": "培训", "day": THREE_DAYS}
     assert times_of(training | {"end": "2027-05-31"}) == times_of(training)
+    assert times_of(training | {"start": "14:00", "end": "11:00"}).ends_at.day == 7

@@ -67,7 +67,7 @@ def things(draw_up, publish, person):
     hebo = one(Lecturer, name="何炳坤")
     made = {
         "known": publish("东一"),
-        "draft": plan_event(draw_up("东一")),
+        "draft": plan_event(draw_up("东一", lecturer=hebo)),  # not asked yet
         "asked": plan_event(draw_up("西一", lecturer=hebo)),
         "for-hebo": publish("东一", **invited),
         "of-town": publish("西樵镇", **invited),

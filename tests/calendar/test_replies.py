@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import move_event
-from tests.calendar.answers import acts_of, answer, excuse, member, replies
+from tests.calendar.answers import acts_of, answer, enter, excuse, member, replies
 from tests.calendar.conftest import at, unit_named
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Answer, Audience
@@ -52,6 +52,9 @@ def test_until_the_close_and_not_after_and_the_close_moves_with_the_event(publis
     answer(event, "李丽华", at=closed)
     texts = [own_reply(event, member("罗耀祥"), moment).text for moment in (closed, event.starts_at)]
     assert texts == ["时间改了，请再回复一次。您原来回复的是参加。", ""]
+    excuse(event, "罗耀祥", at=closed)
+    move_event(event, event.starts_at - later, event.ends_at - later, "台风已过")
+    assert own_reply(event, member("罗耀祥"), now()).text == "", "moved back, the first answer holds"
 
 
 def test_the_branch_enters_what_it_was_told_after_the_close_until_the_start(publish):
@@ -92,7 +95,7 @@ def test_whoever_left_or_died_is_not_concerned(meeting):
     assert not may_answer(meeting, person)
 
 
-def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeting):
+def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeting, publish, visitor):
     person = member("潘秀珍")
     assert person in expected_people(meeting)
     left_out = {"left_out_class": LeftOutClass.BEDRIDDEN, "left_out_scope": LeftOutScope.EVERY_MEETING}
@@ -110,6 +113,10 @@ def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeti
     add_fact(person, fact, by=None, at=now())
     assert person not in expected_people(meeting)
     answer(meeting, "潘秀珍")
+    walk = publish("东二", audience=["东一"], co_holders=[unit_named("东一")], audience_kind=Audience.OPEN)
+    enter(walk, "潘秀珍")
+    db.session.commit()
+    assert "潘秀珍" in visitor("feng").open(f"/calendar/events/{walk.id}/replies")
 
 
 # -- what pages say of it

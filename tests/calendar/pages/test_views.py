@@ -8,7 +8,7 @@ import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.answers import enter, member
-from tests.calendar.conftest import events_of
+from tests.calendar.conftest import at, events_of
 from tests.calendar.pages.conftest import SOON, apart
 from xiqiao.calendar.models import Audience, Palette, Theme
 from xiqiao.core.db import db
@@ -83,6 +83,8 @@ def test_beside_a_month_stand_its_chosen_day_or_the_coming_ones(visitor, publish
         monkeypatch.setattr("xiqiao.calendar.views.today", lambda on=on: date(2030, 3, on))
         beside = hebo.open(f"/calendar/month/2030/3{query}").html.partition('<h2 id="day">')[2]
         assert re.findall(r"第([\d.]+)项", beside) == days, (on, query)
+    publish("东一", date(2030, 2, 28), ends_at=at(date(2030, 3, 2)), title="三天培训")
+    assert "三天培训" in hebo.open("/calendar/month/2030/3").html.partition('<h2 id="day">')[2]
 
 
 def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish):
