@@ -16,6 +16,7 @@ def test_everybody_gets_the_style_the_scripts_and_the_vendored_files(app):
         addresses = [*(asset_url(name) for name in SOURCES), asset_url("vendor/htmx-2.0.4/htmx.min.js")]
         assert script_urls("marks")[-1] == asset_url("marks.js")
     assert "css/shared/*.css" in SOURCES["calendar.css"]
+    assert app.extensions["assets"]["app.css"].startswith(b"html {"), "the tokens stand first"
     for address in addresses:
         with app.test_client().get(address, headers={"Accept-Encoding": "gzip"}) as answer:
             assert answer.status_code == 200, address

@@ -105,6 +105,7 @@ def test_one_fault_has_one_message(app, text):
 def test_two_versions_of_a_time_are_compared_as_on_a_clock(app):
     with app.test_request_context("/"):
         assert display_text(870, SlipForm().at) == "14:30"
+        assert display_text([True, False], SlipForm().count) == "是\n否"
 
 
 def test_a_whole_number_is_read_however_it_is_typed():

@@ -30,4 +30,6 @@ def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
             later_rows = stored_rows()
             assert (take_back(act), stored_rows()) == (False, later_rows)
             attempt.rollback()
+    version = member("何炳坤").version
     assert (take_back(act), stored_rows()) == (True, old_rows)
+    assert member("何炳坤").version == version + 1

@@ -21,6 +21,7 @@ def test_signatures_stay_with_the_last_text():
     document = drawn(Paper("记录", [paragraph("一"), paragraph("二"), Signatures(["主持人"], has_seal=True)]))
     kept = [line.text for line in document.paragraphs if line.paragraph_format.keep_with_next]
     assert kept == ["二", "", "主持人（签字）：\t（盖章）"]
+    assert [Signatures(["委员"] * count).days for count in (2, 3)] == [2, 1]
 
 
 def test_the_text_before_signatures_is_printed_with_them_unless_it_is_long():

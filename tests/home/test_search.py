@@ -270,6 +270,7 @@ def test_the_page_works_without_a_script_and_a_part_of_it_with_one(visitor):
     part = lin.client.get("/find?words=wjx", headers={"HX-Request": "true"}).text
     assert '<a class="hit" href="/members/' in part
     assert "<h1" not in part
+    assert 'aria-label="地点"' in lin.open("/find?words=东一", htmx=True).html, "not the first group alone"
     assert "内容里找“灯陇村”" in lin.open("/find?words=灯陇村").html
     assert "电话号码查不到人" in lin.open("/find?words=138 0000 0001").html
     too_long = lin.open("/find?words=" + "东" * 61)

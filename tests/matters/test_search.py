@@ -7,6 +7,7 @@ from tests.matters.telling import LAMP, accepted, account, answered, done, dropp
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.search import search
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.reports import report_matter
@@ -30,6 +31,7 @@ def test_one_finds_what_one_reported_oneself(app, person):
         db.session.commit()
         assert found(person("hebo"), "第二盏路灯") == ["村口第二盏路灯不亮，晚上看不见路"]
         assert found(person("mai"), "第二盏路灯") == found(person("hebo"), "井盖") == []
+        assert not list(own_reports(person("hebo"), ["路灯", "井盖"])), "every word must fit"
         assert found(person("chen"), "东一")[0].startswith("东一，"), "a leader reads the provisional title"
         reported("井盖松了", account=account("wen"))
         assert found(person("wen"), "井盖") == ["井盖松了"], "once"
@@ -80,6 +82,7 @@ def test_titles_come_first_then_open_matters_then_the_newest(app, person):
         _, _, over, _ = (accepted(reported(), title=title) for title in ("旧路灯", "新路灯", "坏路灯", "很黑"))
         dropped(over)
         assert found(person("lin"), "路灯")[:3] == ["新路灯", "旧路灯", "坏路灯"]
+        assert "state=all" in str(search(person("lin"), "路灯")), "the list of all has those that are over too"
         assert found(person("jie"), "路灯") == []
 
 
