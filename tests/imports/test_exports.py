@@ -30,6 +30,7 @@ def test_a_text_that_looks_like_a_formula_stays_a_text():
     page = load_workbook(io.BytesIO(write_workbook([Sheet("表", ["列"], [["=1+1"]], "题", ["尾"])]))).active
     assert ([cell.value for cell in page["A"]], page["A3"].data_type) == (["题", "列", "=1+1", "尾"], "s")
     assert page.freeze_panes == "A3"
+    assert page.print_title_rows == "$2:$2"
 
 
 def test_a_short_row_leaves_the_later_columns_their_width():

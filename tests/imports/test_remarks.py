@@ -28,6 +28,7 @@ OTHERS = """随子女去广州住了 上山了 见马克思去了 桂城 归桂�
 def test_ordinary_remarks_are_told_from_all_others():
     assert [remark for remark in ORDINARY.split() if find_doubtful_remark(remark, is_remark=True)] == []
     assert [remark for remark in OTHERS.split() if not find_doubtful_remark(remark, is_remark=True)] == []
+    assert find_doubtful_remark("丁一平外嫁", is_remark=True, is_name=True)
     assert [
         name for name in ("欧阳·买买提", "欧阳.买买提") if find_doubtful_remark(name, is_remark=True, is_name=True)
     ] == []

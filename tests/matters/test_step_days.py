@@ -10,7 +10,7 @@ from xiqiao.calendar.working_days import add_working_days
 from xiqiao.core.clock import now, today
 from xiqiao.matters.accepting import hand_over, send_back
 from xiqiao.matters.actions import finish_step
-from xiqiao.matters.models import Track
+from xiqiao.matters.models import Level, Track
 from xiqiao.matters.nightly import update_open_matters
 from xiqiao.matters.notices import post_notice
 from xiqiao.matters.step_acts import extend
@@ -38,6 +38,7 @@ def test_nothing_is_made_public_or_minuted_before_what_comes_first():
     early = refusal(begin_record, matter, step, ago(10), "村委会", by=account("wen"), at=now())
     assert early == f"日期早于上一步“两委商议”的{ago(2).year}年{ago(2).month}月{ago(2).day}日。"
     matter = done(done(done(begun(Track.FUNDED), on=ago(5)), on=ago(1)), on=ago(1))
+    assert matter.steps[-1].level is Level.VILLAGE, "验收"
     step = next_step(matter.steps)
     assert "不是党员大会" in refusal(begin_record, matter, step, today(), "", by=account("wen"), at=now())
     assert "早于上一步“评议”" in refusal(post_notice, matter, step, "拟修文化楼", "公开栏", ago(2), edit(matter))

@@ -64,6 +64,7 @@ def test_presence_reasons_times_and_making_up_are_stored_as_marked(sheet, roll, 
     printed = feng.open(f"/meetings/{key}/documents/print")
     for words in (f"外出务工，在佛山；{day(today() - timedelta(days=3))}补课：看录像", "（线上，19:50"):
         assert words in printed
+    feng.fill_in(address, act="save", status=303, **{f"m{first}-made_up_on": str(today())})
 
 
 def test_what_cannot_be_is_said_beside_the_person_and_nothing_is_lost(sheet, roll, in_db):

@@ -85,6 +85,7 @@ def test_what_was_missed_stays_in_sight_in_one_line(in_db, on, visitor, monkeypa
     feng = visitor("feng")
     assert "以前还有 2 项没有记录" in feng.open("/")
     assert "2 项应开会议没有记录 逾期" in feng.open("/").words
+    assert re.search(r"没有记录 逾期 \S*4月30日", feng.open("/").words)
     assert "4月、5月逾期" in visitor("wen").open("/")
     with in_db:
         branch = unit_named("东一").id

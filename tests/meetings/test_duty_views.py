@@ -95,6 +95,8 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     assert told.html.count("撤回提醒：东一") == 1
     zhou.submit(told, address, status=303)
     assert asked not in visitor("feng").open("/")
+    zhou.post(f"/duties/{branch}/{MAY}/reminder")
+    assert "撤回提醒：东一" not in zhou.open(f"/duties/{town}?{QUARTER}"), "only May is reminded of"
     assert "樵东村的" in zhou.open(zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}").location)
     zhou.post(f"/duties/{branch}/{MAY}/reminder")
     assert zhou.open(f"/duties/{town}?{QUARTER}").html.count("撤回提醒：东") == 2, "all other reminders stay"

@@ -86,13 +86,15 @@ def test_the_code_is_good_on_the_phone_that_sent_the_first_page_and_on_no_other(
     assert in_db(lambda: len(names(key))) == 2
 
 
-def test_done_is_done(visitor, key, code, phone):
+def test_done_is_done(visitor, key, code, phone, in_db):
     hand = phone()
     form = hand.open(code)
     send(hand, code, photograph("red"))
     assert "共 1 张" in hand.submit(form, f"{code}/finish", status=200)
     hand.open(code, status=404)
     assert "生成二维码" in visitor("feng").open(f"/meetings/{key}/files")
+    second = in_db(lambda: open_upload(loaded(key), by=account("feng"), at=now()).code)
+    assert "已收到 1 张" in send(hand, f"/u/{second}", photograph("blue"))
 
 
 def expire(key):
