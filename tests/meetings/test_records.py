@@ -18,6 +18,8 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
         "东一党群服务站；线上：微信",
     )
     assert record.confirmation.endswith("日），系统登记")
+    unmarked = [content["roll"][0] | {"presence": "", "is_expected": due} for due in (True, False)]
+    assert "还有 1 人没有登记" in Record(content | {"roll": unmarked}).figures_text
     record.observers = ["王 明、镇党委（挂职）", "李华（镇党委）副书记", "何站长："]
     assert record.guests == [("王 明", "镇党委（挂职）"), ("李华", "镇党委 副书记"), ("何站长", "")]
     for heading in ("学习《不忘初心，牢记使命》", "预算12,000元", "第一议题：学习党章", "19:30的党课"):

@@ -97,6 +97,8 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
     batch = take_in(ASSEMBLY, kind="meetings_workbook")
     assert outcomes(batch) == [("第二季度党员大会", Action.SAME)]
     assert f"系统里已有：《自己记的》（{state.label}，本系统记录）" in shown(batch)
+    final("东一", ON, "committee_meeting", state=MeetingState.VOID)
+    assert outcomes(take_in(COMMITTEE)) == [("支委会", Action.NEW)], "a void record is no double"
 
 
 @pytest.mark.parametrize(

@@ -38,8 +38,9 @@ def test_at_a_branch_with_several_groups_one_is_chosen(visitor, in_db):
     page = feng.open(path)
     answer = feng.submit(page, path, people=[], since="今天", status=422)
     assert ("请勾选要编入的党员。" in answer, "请选择党小组。" in answer) == (True, True)
-    feng.submit(page, path, people=[mei], group_id=second, since="今天", status=303)
+    feng.submit(page, path, people=[mei], group_id=second, since="昨天", status=303)
     assert in_db(lambda: member("郭美玲").group_id) == second
+    assert "郭美玲" in in_db(lambda: names_on(eve(today()), "第二小组"))
     feng.open("/units/5/group", status=403)
     for key in (5, 3):  # a branch without groups, and a village
         visitor("lin").open(f"/units/{key}/group", status=404)

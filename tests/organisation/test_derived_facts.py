@@ -36,6 +36,7 @@ def test_the_full_name_tells_kind_short_name_and_the_unit_above(context):
         ("第一党小组", "东一", "party_group", "group", "第一党小组"),
         ("青年突击", "东一", "party_group", "group", "青年突击"),
         ("老人党支部", "樵东村", CO_OP, "branch", "樵东村老人"),
+        ("老人党支部", "樵乐社区", "residential_branch", "branch", "樵乐社区老人"),
         ("樵东村党支部", "樵东村", CO_OP, "branch", "樵东村"),
         ("中共佛山市南海区西樵镇樵东村第一支部委员会", "樵东村", CO_OP, "branch", "樵东村第一支部"),
         ("中共西樵镇两新组织委员会", "西樵镇", "enterprise_branch", "general_branch", "两新组织"),

@@ -22,6 +22,7 @@ def test_a_title_says_whose_list_it_is_before_the_sheet_and_the_file(context):
         (("东二", "东二"), "东二", ()),
         (("名册", "新村", "机关支部"), None, (unit("机关一支部"),)),
         (("樵西村第九支部党员名册", "东二"), None, None),  # not that of another village
+        (("榕树头党支部党员名册", "东二"), None, None),  # nor that of the sheet
         (("樵西村党员名册",), None, (unit("西一"),)),
         (("东二党员 党支部名称：东二", "Sheet1", "名单"), "东二", ()),  # headings that come down to the same
         (("东二 党支部名称：东一", "Sheet1", "名单"), None, None),
@@ -46,6 +47,7 @@ def test_a_word_is_looked_for_in_the_village_of_the_title(context):
         match = units.find_for_row(row(*about), word)
         assert (match.unit and match.unit.short_name) == short_name, (about, word)
     assert units.find_for_row(row("樵西村党员名册"), "樵东村东一一").similar == ()
+    assert unit("东一") in units.find_for_row(row("樵东村党员名册"), "东一一").similar
 
 
 def test_what_was_said_of_a_word_holds_where_nothing_else_is_called_so(context):

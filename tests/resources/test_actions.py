@@ -134,6 +134,9 @@ def test_a_route_that_passes_keeps_no_place_open_but_what_is_planned_there_does(
         shut(hall)
     assert routes_through(hall.id, TODAY)
     assert not routes_through(place("机关党员活动室").id, TODAY)
+    for route in routes_through(hall.id, TODAY):
+        route.closed_on, route.closing_reason = TODAY, "改线"
+    assert not routes_through(hall.id, days(1))
 
     def dinners(resource, since):
         requests.append((resource.kind, since))
