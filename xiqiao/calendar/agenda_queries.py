@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Label, Row, Select, Subquery, and_, bindparam, case, func, not_, or_, select
+from sqlalchemy import ColumnElement, Label, Row, Select, Subquery, and_, bindparam, case, func, not_, or_, select, true
 from sqlalchemy.orm import aliased, joinedload
 
 from xiqiao.calendar.agenda_criteria import (
@@ -294,10 +294,10 @@ def events_of_line(
     """Select the events of a gathered line on the day `criteria.since`, by unit, the person's own first.
 
     If `like` is the id of an event, only events with the same title are selected. `circle` is the value of a `Circle`,
-    by default ALL. The day of a series is selected whole, whatever the circles of its events.
+    or "" for any. The day of a series is selected whole, whatever the circles of its events.
     """
     planned_series = _series_of_other_unit()
-    is_in_line = and_(planned_series.is_(None), _circle() == (circle or Circle.ALL.value))
+    is_in_line = and_(planned_series.is_(None), _circle() == circle if circle else true())
     if series_id:
         is_in_line = planned_series == series_id
     if like is not None:

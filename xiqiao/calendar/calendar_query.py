@@ -33,7 +33,7 @@ class CalendarQuery(QueryForm):
     series = id_argument()
     #: Id of an event; only events with the same title are listed.
     like = id_argument()
-    #: Value of the `Circle` of a line that is not public.
+    #: Value of the `Circle` of a line. Without it, the events of all circles are meant.
     circle = StringField(default="")
 
     @cached_property

@@ -203,8 +203,8 @@ def find_records(person: Person, words: Sequence[str]) -> Iterator[Hit]:
 
 
 @built_once
-def _passages(phrase_count: int, person: Person) -> Rows:
-    """Select the newest passages that contain every phrase. The phrases are bind parameters."""
+def _passages(phrase_count: int, person: Person, _engine: str) -> Rows:
+    """Select the newest passages that contain every phrase. The phrases are bind parameters; SQL differs by engine."""
     phrases = [bindparam(f"phrase{number}", type_=String()) for number in range(phrase_count)]
     return _newest(_with_passages(without_void(visible_meetings(person)), person, phrases)).limit(HITS_READ)
 
@@ -213,7 +213,7 @@ def _passages(phrase_count: int, person: Person) -> Rows:
 def find_passages(person: Person, words: Sequence[str]) -> Iterator[Hit]:
     terms = terms_of(" ".join(words))
     phrases = {f"phrase{number}": phrase_of(term) for number, term in enumerate(terms)}
-    passages = db.session.execute(_passages(len(terms), person), phrases).all() if terms else []
+    passages = db.session.execute(_passages(len(terms), person, db.engine.name), phrases).all() if terms else []
     for hit in _load_hits(passages, terms):
         text = "".join(piece.text for piece in hit.excerpts[0]) if hit.excerpts else hit.heading
         yield Hit(

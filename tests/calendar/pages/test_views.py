@@ -99,6 +99,7 @@ def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish)
     zhou = visitor("zhou")
     agenda = zhou.open(f"/calendar?scope=town&day={day}")
     assert "主题党日 · 东一、东二" in agenda
+    assert "15:00" in zhou.open("/calendar/day/2030/3/12?scope=town"), "an address without a circle has all"
     for line, count in zip(re.findall(r'href="(/calendar/day/2030/3/12[^"]+)"', agenda.html), (2, 3), strict=True):
         page = zhou.open(line.replace("&amp;", "&"))
         assert page.html.count('data-label="活动"') == count
