@@ -65,7 +65,7 @@ def test_a_long_remark_is_no_heading(read):
 
 
 def test_the_last_second_of_a_day_belongs_to_it(read):
-    rows, _ = read([HEAD, [*HE[:3], datetime(2005, 7, 1, 23, 59, 59)]])  # noqa: DTZ001
+    rows, _ = read([HEAD, [*HE[:3], datetime(2005, 7, 1, 23, 59, 59)]])  # noqa: DTZ001  # cells have no zone
     assert rows[0].values["joined"] == "2005-07-01"
 
 
