@@ -140,11 +140,12 @@ def test_a_post_that_cannot_be_held_is_refused(context):
     assert (post.until, post.left_basis) == (last_day, "换届")
 
 
-def test_a_unit_that_ended_gets_no_posts_and_its_holders_are_not_found(person):
+def test_posts_end_with_their_unit_and_their_holders_are_not_found(person):
     group, leader = create_unit(UnitKind.PARTY_GROUP, "新组", "新组", unit("东二")), enrol("莫组长", short="东二")
     post = {"kind": PostKind.GROUP_LEADER, "since": today(), "basis": "批复", "by": None}
-    take_post(leader, group, **post)
+    held = take_post(leader, group, **post)
     end_unit(group, None, on=today(), basis="批复", by=None)
+    assert (held.until, held.left_basis) == (today(), "新组撤销：批复")
     refused("已经撤销", take_post, leader, group, **post)
     refused("已经撤销", enter_term, group, {}, began_on=today(), due_on=None, basis="批复", by=None)
     with current_app.test_request_context():

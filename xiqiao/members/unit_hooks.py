@@ -32,7 +32,7 @@ class MembersOnUnits(UnitHooks):
         return f"{day(since)}或以后还有 {count} 名党员的组织关系在这里，请先办理转接。" if count else None
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
-        """Move the members of `unit` to `successor` from `on`, and the teams' visits; its posts end."""
+        """Move the members of `unit` to `successor` from `on`, and the teams' visits."""
         at = now()
         reason = f"{unit.name}并入{successor.name}：{basis}"
         for member in _members_at(unit, on, PLACING):
@@ -40,14 +40,16 @@ class MembersOnUnits(UnitHooks):
                 _hand_on_facts(member, unit=unit, successor=successor, on=on, reason=reason, by=by, at=at)
             except RuleBroken as broken:
                 raise RuleBroken(f"{member.name}：{broken.sentence}", "on") from broken
-        posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until >= on))
+        db.session.execute(update(Visit).where(Visit.unit_id == unit.id).values(unit_id=successor.id))
+
+    def end(self, unit: Unit, on: date, reason: str) -> None:
+        posts = select(Post).where(Post.unit_id == unit.id, or_(Post.until.is_(None), Post.until > on))
         for post in db.session.scalars(posts):
             if post.since > today():
                 db.session.delete(post)  # the unit ends before the post begins
             else:  # a post that began after the last day stays on record, with a single day
-                post.until = max(post.since, eve(on))
+                post.until = max(post.since, on)
                 post.left_basis = shortened(reason, 200)
-        db.session.execute(update(Visit).where(Visit.unit_id == unit.id).values(unit_id=successor.id))
 
 
 def _members_at(unit: Unit, on: date, kinds: tuple[FactKind, ...]) -> list[Member]:

@@ -57,6 +57,9 @@ def end_unit(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Pe
     unit.successor_id = successor.id if successor else None
     states_of(unit)[0].until = on
     _end_terms(unit, on)
+    how = f"并入{successor.name}" if successor else "撤销"
+    for hooks in HOOKS.values():
+        hooks.end(unit, on, reason=f"{unit.name}{how}：{basis}")
     unit.bump()
     record(
         "unit.ended",

@@ -20,6 +20,9 @@ class UnitHooks:
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         """Give the rows of a merged unit to its successor, from `on`, the first day without the unit."""
 
+    def end(self, unit: Unit, on: date, reason: str) -> None:
+        """End the rows that stay at a dissolved or merged unit, with `on` as their last day."""
+
 
 #: Hooks by class name, so that a second application in one process replaces them.
 HOOKS: dict[str, UnitHooks] = {}
