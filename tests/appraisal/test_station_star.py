@@ -98,6 +98,7 @@ class TestTheTalk:
         assert f'data-behaviour="draft-done" data-draft-key="{draft}"' in page.html, "it is no draft any more"
         assert "异议等答复" in lin.open("/")
         answer = "/rounds/1/objections/1"
+        lin.open(f"{answer}/facts", status=404)  # the office may not rewrite the station's own words
         lin.fill_in(PLACE, answer, outcome="dismissed", reply="查过签到表，没有活动")
         with in_db:
             for station_id, login in ((2, "feng"), (1, "wen")):
