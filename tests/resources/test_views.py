@@ -163,7 +163,7 @@ def test_what_cannot_be_a_stop_comes_back_with_its_sentence(visitor):
     for values, sentence in [
         ({"name": ""}, "请选一处阵地，或者写上这一站的名称"),
         ({"next_km": "很远"}, "不是有效的小数"),
-        ({"next_km": "NaN"}, "0 到 200"),
+        ({"next_km": "sNaN"}, "不是有效的小数"),
         ({"next_km": "-1"}, "0 到 200"),
         ({"stay_minutes": "601"}, "0 到 600"),
         ({"place_id": "999"}, "不是有效的选择"),

@@ -315,6 +315,9 @@ class DecimalNumberField(DecimalField):
 
     def process_formdata(self, valuelist: list[str]) -> None:
         super().process_formdata([plain_signs(text) for text in valuelist])
+        if self.data is not None and not self.data.is_finite():  # `Decimal` reads NaN and Inf
+            self.data = None
+            raise ValueError(self.gettext("Not a valid decimal value."))
 
 
 def whole_number(text: str) -> int:
