@@ -18,7 +18,7 @@ from xiqiao.files.disk import delete_path
 try:
     import fcntl
 except ImportError:  # Windows
-    fcntl = None  # type: ignore[assignment]
+    fcntl = None  # type: ignore[assignment]  # mypy knows `fcntl` as a module
 
 #: Age from which an unfinished copy is deleted even without the exclusive lock.
 STALE_SECONDS = 2 * 86400
