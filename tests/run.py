@@ -10,15 +10,24 @@ import shutil
 import subprocess
 import sys
 
+import pytest
+
 from tests import postgresql
 from tests.browser import NO_FIREFOX, NO_WEBKIT, chromium, firefox, has_webkit
 from tests.office_suite import MISSING, office_suite
+from xiqiao.core.clock import today
 
 #: One process more than cores: stories in a browser and tests of other programs wait a third of their time. Each begins
 #: with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
 PROCESSES = str((os.cpu_count() or 1) + 1)
 #: Skips, failures and errors are named in the last lines, in this order, after the tests that took longest.
-ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "--by-turns", "-rsfE", "--durations", "10")
+ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "-rsfE", "--durations", "10")
+
+
+def run_pytest(selection: str) -> int:
+    # Unbuffered, so that a log, too, shows how far it is.
+    command = [sys.executable, "-u", "-m", "pytest", *ARGUMENTS, selection, *sys.argv[1:]]
+    return subprocess.run(command, check=False).returncode
 
 
 def main() -> int:
@@ -37,9 +46,12 @@ def main() -> int:
     if os.environ.get("CI") == "true" and missing:
         print("\n".join(missing), file=sys.stderr)
         return 1
-    # Unbuffered, so that a log, too, shows how far it is.
-    command = [sys.executable, "-u", "-m", "pytest", *ARGUMENTS, *sys.argv[1:]]
-    code = subprocess.run(command, check=False).returncode
+    first_day = today()
+    code = run_pytest("--by-turns")
+    if code == pytest.ExitCode.TESTS_FAILED and today() != first_day:
+        # The cast and the days of many tests are computed once, when the run begins.
+        print("\nMidnight passed during the run. The failed tests run again on the new day.", flush=True)
+        code = run_pytest("--last-failed")
     for line in (*missing, *(words for words, found in wanted.items() if not found)):
         print(f"\n!!! {line}", file=sys.stderr)
     return code
