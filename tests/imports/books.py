@@ -5,14 +5,17 @@ from __future__ import annotations
 import io
 import zipfile
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
 from docx import Document
 from openpyxl import Workbook
-from openpyxl.utils import get_column_letter
+from openpyxl.utils import get_column_letter, range_boundaries
 from openpyxl.worksheet.worksheet import Worksheet
+
+from xiqiao.imports.raw_sheets import RawSheet
 
 Rows = Sequence[Sequence[Any]]
 HEAD = ["姓名", "性别", "出生年月", "入党日期", "转正日期", "手机"]
@@ -47,6 +50,18 @@ def book(rows: Rows, sheet: str = "东一", arrange: Callable[[Worksheet], None]
     stream = io.BytesIO()
     made.save(stream)
     return stream.getvalue()
+
+
+def table(*texts: str) -> list[list[Any]]:
+    """Return the rows of a sheet, one for each text or divided by |. A space ends a cell, and _ is an empty cell."""
+    return [[cell.strip("_") or None for cell in line.split(" ")] for line in "|".join(texts).split("|")]
+
+
+def raw_sheet(text: str, merged: str = "", name: str = "东一", **marks: Any) -> RawSheet:
+    """Return a `table` as it is unpacked. `merged`: ranges such as "A1:B1 A2:A3". `marks`: other fields of the sheet."""
+    rows = [(number, False, cells) for number, cells in enumerate(table(text), 1) if any(cells)]
+    areas = [(top, left, bottom, right) for left, top, right, bottom in map(range_boundaries, merged.split())]
+    return replace(RawSheet(name, False, rows, areas, [], False), **marks)
 
 
 def across(*ranges: str) -> Callable[[Worksheet], Any]:

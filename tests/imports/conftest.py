@@ -1,5 +1,6 @@
 """A workbook is taken in, read as the worker reads it, and imported; what came of it."""
 
+import json
 from datetime import date
 
 import pytest
@@ -9,9 +10,11 @@ from sqlalchemy.orm import joinedload
 from tests.cast import account
 from tests.imports.books import HEAD, book
 from tests.imports.staged import read_now, staged_rows, taken_in
+from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.imports.batches import confirm
+from xiqiao.imports.roll_backs import roll_back
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.members.models import Member
 
@@ -61,3 +64,14 @@ def member(name):
 def only(rows, sheet="东二", head=HEAD):
     """Return a roster of these rows."""
     return book([head, *rows], sheet=sheet)
+
+
+def last_entry():
+    """Return the act, the person and the details of the latest entry in the audit log."""
+    entry = db.session.scalars(select(Entry).order_by(Entry.seq.desc())).first()
+    return entry.act, entry.actor_name, json.loads(entry.details)
+
+
+def undo(batch, office):
+    roll_back(batch, by=office(), at=now())
+    db.session.commit()

@@ -1,12 +1,16 @@
 """A list is taken in and read, as the worker does it; and what was read, for tests of what becomes of it."""
 
+from datetime import date
+
 from tests.cast import account
+from tests.imports.books import raw_sheet
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports import batch_queries, batches
 from xiqiao.imports.importers import importers
-from xiqiao.imports.models import Batch
+from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.staging import read_batch
+from xiqiao.imports.tables import read_workbook
 
 
 def taken_in(content, name, kind, day=None, by="lin"):
@@ -34,3 +38,37 @@ def open_questions(batch):
 def reasons(batch):
     """Return the reasons why rows are refused."""
     return " ".join(pair[1] for row in staged_rows(batch) for label, pair in row.changed.items() if label == "原因")
+
+
+def tables_of(importer, *sheets, columns=None, **options):
+    """Read sheets without a database. A sheet is a `raw_sheet` or its text; `columns` are the user's answers."""
+    sheets = [raw_sheet(sheet) if isinstance(sheet, str) else sheet for sheet in sheets]
+    return read_workbook(sheets, importer.columns, columns or {}, **options)
+
+
+def lines_read(tables):
+    """Return each row with its number and values, followed by its findings and questions; then those of the sheets."""
+    lines = []
+    for row in tables.rows:
+        lines.append(" ".join([str(row.number), *(f"{key}={value}" for key, value in row.values.items() if value)]))
+        lines += map(finding_text, row.findings)
+        lines += [" ".join([question, *answers]) for question, answers in row.asks.items()]
+    return lines + [f"{finding.sheet}：{finding_text(finding)}" for finding in tables.findings]
+
+
+def reading(*arguments, **options):
+    return lines_read(tables_of(*arguments, **options))
+
+
+def finding_text(finding):
+    parts = finding.level.label, finding.cell, finding.label, finding.cell_text, finding.sentence, finding.kind
+    return " ".join(filter(None, parts))
+
+
+def stored_batch(**fields):
+    """Store a batch without a file: a roster of 林 that waits for confirmation, unless `fields` say otherwise."""
+    usual = {"kind": "members", "name": "名册.xlsx", "digest": "", "day": date(2026, 1, 1), "state": BatchState.READY}
+    batch = Batch(**usual | {"by_id": 1, "by_name": "林", "received_at": now()} | fields)
+    db.session.add(batch)
+    db.session.flush()
+    return batch

@@ -1,25 +1,28 @@
 """A workbook's way: received, read by the worker, previewed, confirmed once; nothing half-written."""
 
+import hashlib
 import os
+import time
 from dataclasses import replace
-from datetime import timedelta
+from datetime import UTC, date, datetime, timedelta
+from functools import partial
 
 import pytest
 from sqlalchemy import func, select
 
-from tests.imports.books import HE, HEAD, LU, book
-from tests.imports.conftest import YEAR, import_all, member, only, outcome_of
-from tests.imports.staged import read_now, reasons, staged_rows
-from xiqiao.core.clock import now, today
+from tests.imports.books import HE, HEAD, LU, book, table
+from tests.imports.conftest import YEAR, import_all, last_entry, member, only, outcome_of
+from tests.imports.staged import read_now, reasons, staged_rows, stored_batch
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports import staging
-from xiqiao.imports.batch_files import folder, sheets_path, sweep_sheets
-from xiqiao.imports.batches import confirm, discard, discard_old, receive
-from xiqiao.imports.importers import Action, RowOutcome, fingerprint, importers
+from xiqiao.imports.batch_files import folder, sheets_path, stored_sheets, sweep_sheets, upload_path
+from xiqiao.imports.batch_queries import latest_batches
+from xiqiao.imports.batches import discard, discard_old, receive
+from xiqiao.imports.importers import KEYS_AT_ONCE, Action, RowOutcome, fingerprint, importers, load_records, split_keys
 from xiqiao.imports.models import Batch, BatchState, StagedRow
-from xiqiao.imports.preview import lines_of
-from xiqiao.imports.settings import KEPT_DAYS
+from xiqiao.imports.rows import Row
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.models import Standing
 
@@ -28,9 +31,21 @@ def test_a_roster_is_previewed_and_confirmed(take_in, office):
     batch = take_in(only([HE, LU]))
     assert outcome_of(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
     assert import_all(batch, office) == {Action.NEW: 2, Action.UPDATE: 0}
+    assert last_entry() == ("import.confirmed", "林素芬", {"kind": "党员", "new": 2, "updated": 0})
     enrolled = member("陆阿金")
     assert (enrolled.standing, enrolled.branch.short_name) == (Standing.FULL, "东二")
     assert [fact.since for fact in facts_of(enrolled.id) if fact.unit_id] == [YEAR]
+    again = take_in(only([HE, LU]))
+    assert {action for _, action in outcome_of(again)} == {Action.SAME, Action.ABSENT}
+    with pytest.raises(RuleBroken, match="没有要新增或更新"):
+        import_all(again, office)
+
+
+def test_a_list_is_confirmed_with_the_unit_of_its_file_name_or_of_an_earlier_answer(take_in, office):
+    stored_batch(answers={"units": {"南村": "西一"}})
+    import_all(take_in(only([[*HE, "南村"]], head=[*HEAD, "支部"])), office)
+    import_all(take_in(only([LU], "Sheet1"), name="东一名册.xlsx"), office)
+    assert [member(name).branch.short_name for name in ("陆阿金", "卢阿银")] == ["西一", "东一"]
 
 
 def test_a_second_job_leaves_a_calendar_file_to_be_read_again(take_in):
@@ -41,16 +56,8 @@ def test_a_second_job_leaves_a_calendar_file_to_be_read_again(take_in):
 
 
 def test_an_unsound_row_shows_that_somebody_is_not_missing(take_in):
-    batch = take_in(only([["谭永福", "男", "不详", None, None, None]]))
+    batch = take_in(only(table("谭永福 男 不详 _ _ _")))
     assert [title for title, action in outcome_of(batch) if action is Action.ABSENT] == ["苏雪梅"]
-
-
-def test_the_same_roster_again_changes_nothing(take_in, office):
-    import_all(take_in(only([HE, LU])), office)
-    again = take_in(only([HE, LU]))
-    assert {action for _, action in outcome_of(again)} == {Action.SAME, Action.ABSENT}
-    with pytest.raises(RuleBroken, match="没有要新增或更新"):
-        confirm(again, by=office(), at=now())
 
 
 def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
@@ -58,8 +65,6 @@ def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
     batch = take_in(only([[*HE[:3], "2005-7-2", None, "13900000009"]]))
     (row,) = [row for row in staged_rows(batch) if row.action is Action.UPDATE]
     assert row.changed == {"入党日期": ["2005-07-01", "2005-07-02"], "手机": ["139****0001", "13900000009"]}
-    _, (line,) = lines_of([row])
-    assert line.values["手机"] == ("13900000009", "系统里是 139****0001")
     import_all(batch, office)
     changed = member("陆阿金")
     assert (changed.joined.iso, changed.confirmed.iso, changed.phone) == ("2005-07-02", "2006-07-01", "13900000009")
@@ -68,19 +73,16 @@ def test_what_differs_is_updated_and_empty_cells_erase_nothing(take_in, office):
     ]
 
 
-@pytest.mark.parametrize(
-    ("row", "sheet", "sentence"),
-    [
-        (HE, "没有这个支部", "没有找到支部“没有这个支部”"),
-        (HE, "樵东村", "没有找到支部"),
-        (["谭永福", "男", "1970-03", None, None, None], "西一", "系统里这个人在中共西樵镇樵东村东二经济社支部委员会"),
-        (["陆阿金", "女", "2012-01", "2011-7-1"], "东二", "早于出生"),
-    ],
-)
-def test_what_contradicts_the_register_is_a_conflict_with_its_reason(take_in, row, sheet, sentence):
-    batch = take_in(book([HEAD, row], sheet=sheet))
-    assert sentence in reasons(batch)
-    assert Action.NEW not in {action for _, action in outcome_of(batch)}
+def test_what_contradicts_the_register_is_a_conflict_with_its_reason(take_in):
+    for row, sheet, sentence in [
+        ("陆阿金 女 _ _ 2006-7", "没有这个支部", "没有找到支部“没有这个支部”"),
+        ("陆阿金 女 _ _ 2006-7", "樵东村", "没有找到支部"),
+        ("谭永福 男 1970-03", "西一", "系统里这个人在中共西樵镇樵东村东二经济社支部委员会"),
+        ("陆阿金 女 2012-01 2011-7-1", "东二", "早于出生"),
+    ]:
+        batch = take_in(only(table(row), sheet))
+        assert sentence in reasons(batch)
+        assert Action.NEW not in dict(outcome_of(batch)).values()
 
 
 def test_a_discarded_batch_leaves_no_row(take_in, office):
@@ -88,20 +90,30 @@ def test_a_discarded_batch_leaves_no_row(take_in, office):
     discard(batch, by=office())
     db.session.commit()
     assert not list(folder().glob("*")), "nor what was read"
+    assert last_entry()[:2] == ("import.discarded", office().name)
     assert db.session.scalar(select(func.count(StagedRow.id)).where(StagedRow.batch_id == batch.id)) == 0
     with pytest.raises(RuleBroken, match="已经办理过"):
-        confirm(batch, by=office(), at=now())
+        import_all(batch, office)
     waiting = receive(book([HEAD, HE]), "名册.xlsx", importers()["members"], YEAR, by=office(), at=now())
     staging.read_again(waiting, {}, at=now())
     assert read_now(batch).state is BatchState.DISCARDED, "a job that was still queued"
     assert [path.name for path in folder().iterdir()] == [f"{waiting.id}.xlsx"]
 
 
-def test_a_roster_of_a_day_to_come_is_not_taken_in(context, office):
+def test_a_list_is_received_with_a_clean_name_unless_its_day_is_to_come(office):
+    content, at = only([HE]), datetime(2026, 3, 1, 16, tzinfo=UTC)  # 2 March in China
+    send = partial(receive, content, importer=importers()["members"], day=date(2026, 3, 2), by=office(), at=at)
+    assert [send(name).name for name in (" 名\u200b册 \n 甲.xlsx", "", "长" * 120 + ".xlsx")] == [
+        "名册 甲.xlsx",
+        "未命名.xlsx",
+        "长" * 115 + ".xlsx",
+    ]
+    batch, digest = send("名册.xlsx"), hashlib.sha256(content).hexdigest()
+    assert (batch.by_id, batch.by_name, batch.received_at) == (office().id, office().name, at)
+    assert last_entry() == ("import.received", office().name, {"kind": "党员", "digest": digest})
     with pytest.raises(RuleBroken, match="名册日期不能在今天以后"):
-        receive(
-            book([HEAD, HE]), "名册.xlsx", importers()["members"], today() + timedelta(days=1), by=office(), at=now()
-        )
+        send("名册.xlsx", day=date(2026, 3, 3))
+    assert send("假期.xlsx", importer=importers()["days"], day=date(2027, 1, 1))
 
 
 def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
@@ -112,25 +124,49 @@ def test_a_workbook_that_cannot_be_read_fails_with_its_sentence(take_in):
     assert not list(folder().glob("*"))
 
 
-def test_what_nobody_confirmed_is_discarded_after_a_month(take_in, office):
-    roster = only([HE])
-    old, confirmed, young = take_in(roster), take_in(only([LU])), take_in(roster)
-    import_all(confirmed, office)
-    for batch, days in ((old, KEPT_DAYS + 1), (confirmed, KEPT_DAYS + 1), (young, KEPT_DAYS - 1)):
-        db.session.get(Batch, batch.id).received_at = now() - timedelta(days=days)
-    os.utime(sheets_path(old.id), (0, 0))
+def test_what_nobody_confirmed_is_discarded_after_a_month(take_in):
+    old, young = take_in(only([HE])), take_in(only([HE]))
+    upload_path(0).touch()
+    for path, days in ((sheets_path(old.id), 30.1), (sheets_path(young.id), 29.9), (upload_path(0), 31)):
+        os.utime(path, (0, time.time() - days * 24 * 3600))
     sweep_sheets()
-    assert [sheets_path(batch.id).exists() for batch in (old, young)] == [False, True]
-    with pytest.raises(RuleBroken, match="已经清理"):
-        staging.read_again(old, {}, at=now())
-    discard_old(now())
-    db.session.commit()
-    states = [db.session.get(Batch, batch.id).state for batch in (old, confirmed, young)]
-    assert states == [BatchState.DISCARDED, BatchState.CONFIRMED, BatchState.READY]
-    assert staged_rows(old) == []
+    assert {*folder().iterdir()} == {sheets_path(young.id), upload_path(0)}
+    for read in (lambda: staging.read_again(old, {}, at=now()), lambda: stored_sheets(old.id)):
+        with pytest.raises(RuleBroken, match="已经清理"):
+            read()
+
+    old.received_at = long_ago = young.received_at - timedelta(seconds=1)
+    others = [stored_batch(received_at=long_ago, state=state) for state in (BatchState.READING, BatchState.CONFIRMED)]
+    discard_old(young.received_at + timedelta(days=30))
+    assert [batch.state.value for batch in (old, young, *others)] == ["discarded", "ready", "discarded", "confirmed"]
+    assert [bool(staged_rows(batch)) for batch in (old, young)] == [False, True]
+
+
+def test_only_a_later_list_of_the_same_name_kind_and_person_replaces_one_that_waits(person):
+    left_behind = partial(latest_batches, person("lin"), are_left_behind=True)
+    stored_batch(state=BatchState.CONFIRMED)
+    waiting = stored_batch()
+    others = [stored_batch(name="甲"), stored_batch(kind="units"), stored_batch(by_id=2)]
+    useless = [stored_batch(state=BatchState.FAILED, fault="打不开"), stored_batch(state=BatchState.DISCARDED)]
+    assert left_behind() == useless[::-1]
+    others += [stored_batch(state=BatchState.READING) for _ in range(28)]
+    assert left_behind() == [*useless[::-1], waiting]
+    assert latest_batches(person("lin"), are_left_behind=False) == others[:0:-1], "the thirty newest"
+
+
+def test_the_questions_of_a_batch_from_an_earlier_release_are_read():
+    assert Batch(unclear={"东九": ["东一"]}).questions == {"东九": ["东一"]}
+
+
+def test_records_are_loaded_in_portions_and_only_the_traced_ones(context):
+    assert [*split_keys("abcde", 2)] == ["ab", "cd", "e"]
+    first, _, last = (stored_batch() for _ in range(3))
+    traces = [{"id": key} for key in (first.id, *[0] * KEYS_AT_ONCE, last.id)]
+    assert load_records(traces, select(Batch)) == {first.id: first, last.id: last}
 
 
 def test_the_fingerprint_covers_all_that_would_be_written():
     outcome = RowOutcome(Action.UPDATE, "甲")
     changes = [{"action": Action.NEW}, {"target_id": 1}, {"changes": {"手机": ("", "1")}}, {"plan": {"phone": "1"}}, {}]
+    changes += [{"row": Row(sheet, number, {})} for sheet in "甲乙" for number in (2, 3)]
     assert len({fingerprint([replace(outcome, **change)]) for change in changes}) == len(changes)

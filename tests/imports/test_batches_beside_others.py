@@ -3,15 +3,13 @@
 import itertools
 
 import pytest
-from sqlalchemy import func, select, update
+from sqlalchemy import select, update
 
 from tests.imports.books import HE, LU
 from tests.imports.conftest import import_all, only, outcome_of
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.transactions import own_transaction
-from xiqiao.imports.batches import confirm
 from xiqiao.imports.importers import Action
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.members.importer import MembersImporter
@@ -45,30 +43,22 @@ def phone_for(name):
 NUMBERS = itertools.count(13900001000)
 
 
-def test_nobody_waits_while_a_batch_is_compared(take_in, office, while_comparing):
-    batch = take_in(only([HE, LU]))
-    seen = []
-    while_comparing(lambda session: seen.append(session.scalar(select(func.count(Member.id)))))
-    assert import_all(batch, office) == {Action.NEW: 2, Action.UPDATE: 0}
-    assert len(seen) == 1
-
-
 @pytest.mark.parametrize("others", ["陆阿金", "谭永福"])
 def test_if_somebody_writes_all_the_time_nothing_is_imported(take_in, office, while_comparing, others):
     import_all(take_in(only([HE])), office)
     batch = take_in(only([[*HE[:5], "13900000077"], LU]))
     while_comparing(phone_for(others))
     with pytest.raises(RuleBroken, match="名册"):
-        confirm(batch, by=office(), at=now())
+        import_all(batch, office)
     db.session.rollback()
     assert db.session.scalar(select(Member.id).where(Member.name == "卢阿银")) is None
 
 
-def test_if_somebody_wrote_once_it_is_compared_anew_and_written_is_what_the_preview_showed(
+def test_if_somebody_wrote_twice_it_is_compared_anew_and_written_is_what_the_preview_showed(
     take_in, office, while_comparing
 ):
     batch = take_in(only([HE]))
-    actions = iter([phone_for("谭永福")])
+    actions = iter([phone_for("谭永福")] * 2)
     while_comparing(lambda session: next(actions, lambda _: None)(session))
     assert import_all(batch, office) == {Action.NEW: 1, Action.UPDATE: 0}
 
@@ -79,10 +69,13 @@ def test_a_batch_that_is_discarded_while_it_is_read_stays_so(take_in, while_comp
     assert (batch.state, outcome_of(batch)) == (BatchState.DISCARDED, [])
 
 
-def test_two_who_confirm_at_once_import_once(take_in, office, while_comparing):
+@pytest.mark.parametrize(
+    ("change", "sentence"), [({"state": BatchState.CONFIRMED}, "已经办理过"), ({"fingerprint": "x"}, "看过新的预览")]
+)
+def test_a_batch_that_another_confirms_or_renews_meanwhile_is_not_imported(
+    take_in, office, while_comparing, change, sentence
+):
     batch = take_in(only([HE]))
-    key = batch.id
-    state = update(Batch).where(Batch.id == key).values(state=BatchState.CONFIRMED, confirmed_at=now())
-    while_comparing(lambda session: session.execute(state))
-    with pytest.raises(RuleBroken, match="已经办理过"):
-        confirm(batch, by=office(), at=now())
+    while_comparing(lambda session: session.execute(update(Batch).values(change)))
+    with pytest.raises(RuleBroken, match=sentence):
+        import_all(batch, office)

@@ -4,15 +4,16 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.imports.books import HE, HEAD, LU, book
-from tests.imports.conftest import import_all, member, only
+from tests.imports.books import HE, HEAD, LU, book, table
+from tests.imports.conftest import import_all, last_entry, member, only, undo
+from tests.imports.staged import stored_batch
 from xiqiao.accounts.models import Account
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import KEYS_AT_ONCE, Confirmed, importers
-from xiqiao.imports.roll_backs import roll_back
+from xiqiao.imports.models import BatchState, StagedRow
+from xiqiao.imports.roll_backs import roll_back_obstacles, traces_of
 from xiqiao.members.affiliations import edit_member
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind
@@ -24,38 +25,35 @@ def test_a_batch_is_taken_back_whole(take_in, office):
     import_all(take_in(only([HE])), office)
     batch = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU]))
     import_all(batch, office)
-    roll_back(batch, by=office(), at=now())
-    db.session.commit()
+    undo(batch, office)
     assert db.session.scalar(select(Member.id).where(Member.name == "卢阿银")) is None
     back = member("陆阿金")
     assert (back.joined.iso, back.phone, back.version) == ("2005-07-01", "13900000001", 3)
     assert batch.received_at <= batch.confirmed_at <= batch.rolled_back_at
-    assert '"updated":0' in db.session.scalar(
-        select(Entry.details).where(Entry.act == "import.confirmed").order_by(Entry.seq)
-    )
-    acts = db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(3)).all()
-    assert acts == ["import.rolled_back", "import.confirmed", "import.received"]
+    assert last_entry() == ("import.rolled_back", office().name, {"kind": "党员"})
+    assert [trace["title"] for trace in traces_of(batch)] == ["陆阿金", "卢阿银"]
+    assert roll_back_obstacles(batch, []) == ["这份名单没有导入，或者已经撤回。"]
+    assert f"撤回导入（第 {batch.id} 批）" in str([(fact.basis, fact.superseded_reason) for fact in facts_of(back.id)])
     with pytest.raises(RuleBroken, match="只有已导入"):
-        roll_back(batch, by=office(), at=now())
+        undo(batch, office)
 
 
 def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, office, read_again):
     import_all(take_in(only([[*HE, "木工"]], head=[*HEAD, "备注"])), office)
     assert member("陆阿金").note == "木工"
-    import_all(take_in(book([["单位", "姓名", "职务"], ["东一", "黄国权", "委员"]]), "posts"), office)
+    import_all(take_in(book(table("单位 姓名 职务|东一 黄国权 委员")), "posts"), office)
     second = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]]))
     first = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"]]))
     import_all(first, office)
     second = read_again(second)
     import_all(second, office)  # uploaded earlier, and confirmed later
     with pytest.raises(RuleBroken, match="1 处"):
-        roll_back(first, by=office(), at=now())
+        undo(first, office)
     third = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000007"]]))
     import_all(third, office)
-    roll_back(third, by=office(), at=now())
+    undo(third, office)
     for batch, joined, phone in ((second, "2005-07-02", "13900000009"), (first, "2005-07-01", "13900000001")):
-        roll_back(batch, by=office(), at=now())
-        db.session.commit()
+        undo(batch, office)
         back = member("陆阿金")
         assert (back.joined.iso, back.phone) == (joined, phone)
         assert sum(fact.kind is FactKind.JOINED and fact.superseded_at is None for fact in facts_of(back.id)) == 1
@@ -70,10 +68,9 @@ def test_an_edit_between_two_batches_still_keeps_the_first(take_in, office):
     db.session.commit()
     second = take_in(only([[*HE[:5], "13900000009"]]))
     import_all(second, office)
-    roll_back(second, by=office(), at=now())
-    db.session.commit()
+    undo(second, office)
     with pytest.raises(RuleBroken, match="1 处"):
-        roll_back(first, by=office(), at=now())
+        undo(first, office)
 
 
 def test_a_batch_that_other_records_use_stays(take_in, office):
@@ -83,7 +80,7 @@ def test_a_batch_that_other_records_use_stays(take_in, office):
     db.session.add(Account(login="lu", name="卢阿银", member_id=someone.id, unit_id=someone.branch_id, opened_at=now()))
     db.session.commit()
     with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
-        roll_back(batch, by=office(), at=now())
+        undo(batch, office)
     assert member("陆阿金")
 
 
@@ -105,5 +102,16 @@ def test_a_member_who_has_a_post_stays(take_in, office):
     take_post(member("陆阿金"), unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
     db.session.commit()
     with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
-        roll_back(batch, by=office(), at=now())
+        undo(batch, office)
     assert member("陆阿金")
+
+
+def test_a_roll_back_renews_only_the_traces_of_imported_lists_of_its_kind(take_in, office):
+    import_all(take_in(only([HE])), office)
+    trace = {"id": member("陆阿金").id, "version": 1}
+    others = [stored_batch(kind="posts", state=BatchState.CONFIRMED), stored_batch(state=BatchState.ROLLED_BACK)]
+    db.session.add_all(StagedRow(batch_id=other.id, sheet="表", number=2, title="", trace=trace) for other in others)
+    batch = take_in(only([[*HE[:5], "13900000009"]]))
+    import_all(batch, office)
+    undo(batch, office)
+    assert [*map(traces_of, others)] == [[trace]] * 2

@@ -1,15 +1,18 @@
 """What can be imported can be downloaded in the same form, and comes back as unchanged."""
 
+import io
 from datetime import date
+from urllib.parse import unquote
 
+from openpyxl import load_workbook
 from sqlalchemy import delete, select
 
 from tests.appraisal.applications import applying
+from tests.cast import account
 from tests.imports.books import book
-from tests.imports.conftest import import_all
+from tests.imports.conftest import import_all, last_entry
 from tests.imports.staged import staged_rows
 from xiqiao.appraisal.models import PastStar, StationState
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.exports import list_workbook
@@ -53,6 +56,7 @@ def test_a_template_is_no_list_and_gives_no_warning(take_in):
     """Its second sheet, which says how to fill it in, names the columns too."""
     said = {}
     for kind, importer in importers().items():
+        assert all(column.example for column in importer.columns if column.is_required), kind
         batch = take_in(list_workbook(importer), kind, today())
         rows = db.session.scalars(select(StagedRow).where(StagedRow.batch_id == batch.id)).all()
         said |= {kind: [row.row_findings for row in rows if row.findings]}
@@ -61,16 +65,29 @@ def test_a_template_is_no_list_and_gives_no_warning(take_in):
 
 def test_a_list_is_handed_out_to_who_may_import_it_and_leaves_its_trace(visitor, in_db):
     office = visitor("lin")
-    answer = office.client.get("/imports/star_history/list?year=2024")
-    assert "2024" in answer.headers["Content-Disposition"]
-    before = today().year - 2
-    star = {"place_id": 1, "year": before, "star": 3, "source": "文件", "made_at": now(), "made_by_name": "林"}
-    in_db(lambda: db.session.add(PastStar(**star)))
-    named = office.client.get("/imports/star_history/list").headers["Content-Disposition"]
-    assert str(before) in named, "the year before, where the last has none"
-    in_db(lambda: db.session.add(PastStar(**star | {"year": before + 2})))
-    assert office.client.get("/imports/star_history/list").headers["Content-Disposition"] == named, "earlier first"
+
+    def download(address):
+        answer = office.client.get(f"/imports/{address}")
+        rows = load_workbook(io.BytesIO(answer.data)).active.values
+        return unquote(answer.headers["Content-Disposition"].split("''")[1]), sum(map(any, rows)) - 1
+
+    likely = today().year - 1
+    assert download("star_history/list") == (f"往年星级 {likely}.xlsx", 0)
+    star = {"place_id": 1, "star": 3, "source": "文件", "made_at": now(), "made_by_name": "林"}
+    for year in (likely + 1, likely - 1, likely):  # each is preferred to those before it
+        with in_db:
+            db.session.add(PastStar(year=year, **star))
+        assert download("star_history/list") == (f"往年星级 {year}.xlsx", 1)
+    assert download("star_history/list?year=2020") == ("往年星级 2020.xlsx", 0)
+    assert download("lecturers/template") == ("讲师团模板.xlsx", 0)
+    name, count = download("lecturers/list")
+    assert (name, count > 0) == (f"讲师团 {today()}.xlsx", True)
+    assert in_db(last_entry) == (
+        "access.list_exported",
+        in_db(lambda: account("lin").name),
+        {"kind": "讲师团", "count": count},
+    )
     assert office.client.get("/imports/members/list").headers["Location"].endswith("/roster"), "where a reason is asked"
-    assert visitor("feng").client.get("/imports/lecturers/list").status_code == 403
-    details = select(Entry.details).where(Entry.act == "access.list_exported").order_by(Entry.seq.desc())
-    assert '"count":1' in in_db(lambda: db.session.scalar(details))
+    for page in ("list", "template", "new"):
+        visitor("feng").open(f"/imports/lecturers/{page}", 403)
+        office.open(f"/imports/nothing/{page}", 404)

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from tests import engines
-from tests.imports.books import across, book
+from tests.imports.books import across, book, table
 from tests.imports.test_views import post_file
 from tests.visitor import Visitor
 from xiqiao.accounts.actions import open_account
@@ -33,35 +33,50 @@ YEAR = today().year
 
 #: Full names alone, the villages behind their branches, the town's own row among them.
 UNITS = book(
-    [["西樵镇基层党组织一览表"], ["序号", "党组织全称", "书记", "党员数"],
-     [1, "中共西樵镇樵东村东一经济社支部委员会", "陆阿金", 4], [2, "中共西樵镇樵东村东二经济社支部委员会", "关永福", 3],
-     [3, "中共西樵镇樵东村总支部委员会", "陆阿金", 7], [4, "中共西樵镇委员会", None, None], ["合计", None, None, 7]],
-    sheet="Sheet1", arrange=across("A1:D1"),
-)  # fmt: skip
+    table(
+        "西樵镇基层党组织一览表",
+        "序号 党组织全称 书记 党员数",
+        "1 中共西樵镇樵东村东一经济社支部委员会 陆阿金 4",
+        "2 中共西樵镇樵东村东二经济社支部委员会 关永福 3",
+        "3 中共西樵镇樵东村总支部委员会 陆阿金 7",
+        "4 中共西樵镇委员会",
+        "合计 _ _ 7",
+    ),
+    sheet="Sheet1",
+    arrange=across("A1:D1"),
+)
 #: A sheet for each branch, two rows of headers, sections, and people who left.
-HEAD = [["党员花名册"], ["序号", "姓名", "性别", "出生年月", "党籍情况", None, "联系电话", "备注"],
-        [None, None, None, None, "入党时间", "转正时间", None, None]]  # fmt: skip
+HEAD = "党员花名册|序号 姓名 性别 出生年月 党籍情况 _ 联系电话 备注|_ _ _ _ 入党时间 转正时间"
 MEMBERS = book(
-    [*HEAD, [1, "陆 阿金", "女", "1960.05", "1986.07", "1987.07", 13900001001, "书记"],
-     [2, "卢阿银", "男", "1955-3", "1975.10", None, "86-13900001002", None],
-     [3, "黄大文（已转出）", "男", "1970.1", "2001.7", "2002.7", None, None],
-     [4, "潘小玉", "女", "1999-12-1", f"{YEAR - 1}-{today():%m}-01", None, None, "预备"], ["合计：4人"]],
+    table(
+        HEAD,
+        "1 陆\u3000阿金 女 1960.05 1986.07 1987.07 13900001001 书记",
+        "2 卢阿银 男 1955-3 1975.10 _ 86-13900001002",
+        "3 黄大文（已转出） 男 1970.1 2001.7 2002.7",
+        f"4 潘小玉 女 1999-12-1 {YEAR - 1}-{today():%m}-01 _ _ 预备",
+        "合计：4人",
+    ),
     sheet="东一党支部",
     arrange=across("A1:H1", "E2:F2", *(f"{letter}2:{letter}3" for letter in "ABCDGH")),
-    东二党支部=[*HEAD, [1, "关永福", "男", "1970-1", "1995-7-1", "1996-7-1", 75786800011, None],
-            [2, "罗志强", "男", "1986-10", "2008-7-1", "2009-7-1", None, None],
-            [3, "麦老根", "男", "1940-1", "1965-7-1", "1966-7-1", None, "2024年去世"]],
-)  # fmt: skip
-#: A column for each post, and no day.
-POSTS = book(
-    [["支部班子成员"], ["党支部", "书记", "组织委员"], ["东一", "陆阿金", "卢阿银"], ["东二", "关永福", "罗志强"]]
+    东二党支部=table(
+        HEAD,
+        "1 关永福 男 1970-1 1995-7-1 1996-7-1 75786800011",
+        "2 罗志强 男 1986-10 2008-7-1 2009-7-1",
+        "3 麦老根 男 1940-1 1965-7-1 1966-7-1 _ 2024年去世",
+    ),
 )
+#: A column for each post, and no day.
+POSTS = book(table("支部班子成员|党支部 书记 组织委员|东一 陆阿金 卢阿银|东二 关永福 罗志强"))
 REGISTER = book(
-    [[f"{YEAR - 1}年组织生活台账"], ["支部名称", "开会日", "会议类型", "会议主题", "应到", "实到", "状态"],
-     ["东一", "3月5日", "支部党员大会", "民主评议", "全体", 3, None], ["东一", "6月8日", "党课", "学党史", 3, 3, "已作废"],
-     ["东二", f"{YEAR - 1}.3.6", "支委会", "研究发展党员", 2, 2, "已完成"]],
+    table(
+        f"{YEAR - 1}年组织生活台账",
+        "支部名称 开会日 会议类型 会议主题 应到 实到 状态",
+        "东一 3月5日 支部党员大会 民主评议 全体 3",
+        "东一 6月8日 党课 学党史 3 3 已作废",
+        f"东二 {YEAR - 1}.3.6 支委会 研究发展党员 2 2 已完成",
+    ),
     sheet="台账",
-)  # fmt: skip
+)
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ import time
 import pytest
 from sqlalchemy import func, select
 
+from tests.cast import account
 from tests.imports.books import HEAD, book
 from tests.jobs.test_worker_processes import killed_while
-from xiqiao.accounts.models import Account
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -33,15 +33,11 @@ PEOPLE = [[f"陆阿{character}", "女", "1980-05", "2005-7-1", "2006-7-1", None]
 def received(context):
     """The key of a roster that came in and waits for the worker."""
     batch = receive(
-        book([HEAD, *PEOPLE], sheet="东二"), "名册.xlsx", importers()["members"], today(), by=lin(), at=now()
+        book([HEAD, *PEOPLE], sheet="东二"), "名册.xlsx", importers()["members"], today(), by=account("lin"), at=now()
     )
     key = batch.id
     db.session.commit()
     return key
-
-
-def lin():
-    return db.session.scalars(select(Account).where(Account.login == "lin")).one()
 
 
 @pytest.fixture
@@ -92,10 +88,10 @@ def test_a_confirmation_that_was_killed_wrote_nothing_and_can_be_made_again(rece
 
     with monkeypatch.context() as patch:
         patch.setattr(batches, "record", before_it_commits)
-        killed_while(lambda: confirm(db.session.get(Batch, received), by=lin(), at=now()), stuck)
+        killed_while(lambda: confirm(db.session.get(Batch, received), by=account("lin"), at=now()), stuck)
     assert (count(Member), count(Fact)) == (members, facts)
     assert state_of(received) is BatchState.READY
-    assert confirm(db.session.get(Batch, received), by=lin(), at=now())[Action.NEW] == len(PEOPLE)
+    assert confirm(db.session.get(Batch, received), by=account("lin"), at=now())[Action.NEW] == len(PEOPLE)
     db.session.commit()
     assert count(Member) == members + len(PEOPLE)
     assert first_fault() is None

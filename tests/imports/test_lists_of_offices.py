@@ -8,19 +8,14 @@ from datetime import date
 from pathlib import Path, PurePath
 
 import pytest
-from sqlalchemy import select
 
-from tests.imports.books import book
-from tests.imports.staged import open_questions, staged_rows
-from xiqiao.accounts.models import Account
+from tests.imports.books import book, table
+from tests.imports.staged import open_questions, read_now, staged_rows, taken_in
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
-from xiqiao.imports.batches import receive
 from xiqiao.imports.forms import answers_form, column_answers
 from xiqiao.imports.header_rows import header_question
 from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.models import Batch
-from xiqiao.imports.staging import read_batch, read_with_answers
+from xiqiao.imports.staging import read_with_answers
 
 LISTS = Path(__file__).with_name("lists")
 
@@ -29,23 +24,15 @@ LISTS = Path(__file__).with_name("lists")
 def bring_in(app):
     """As a clerk does: send the file, answer what its form asks; how much that was, and who or what is new."""
 
-    def read(key):
-        read_batch(key)
-        return db.session.get(Batch, key, populate_existing=True)
-
     def do(content, name, kind, said):
         importer, questions = importers()[kind], set()
         with app.test_request_context():
             year = 2026 if kind == "members" else importer.likely_year(today())  # rosters have 预备党员 of that year
             day = date(year or today().year, 1, 1) if importer.day_label else today()
-            by = select(Account).where(Account.login == ("axi" if kind == "accounts" else "lin"))
-            key = receive(content, name, importer, day, by=db.session.scalars(by).one(), at=now()).id
-            db.session.commit()
-            batch = read(key)
+            batch = taken_in(content, name, kind, day, by="axi" if kind == "accounts" else "lin")
             if header := said.get("表头"):
                 read_with_answers(batch, {header_question(PurePath(name).stem): header}, {}, at=now())
-                db.session.commit()
-                batch = read(key)
+                batch = read_now(batch)
             while (is_open := {*open_questions(batch)}) and not questions >= is_open:
                 questions |= is_open
                 form = answers_form(batch)
@@ -57,8 +44,7 @@ def bring_in(app):
                 read_with_answers(
                     batch, column_answers(form, batch.columns_read), form.question_answers(batch), at=now()
                 )
-                db.session.commit()
-                batch = read(key)
+                batch = read_now(batch)
             return len(questions), [row.title for row in staged_rows(batch) if row.action is Action.NEW]
 
     return do
@@ -75,10 +61,9 @@ def test_of_each_list_comes_in_what_holds(bring_in):
 
 
 def test_the_state_of_a_work_is_read_from_whatever_says_it(take_in):
-    head = ["项目名称", "责任单位", "完工时间", "形象进度"]
-    batch = take_in(book([head, ["东头路灯", "樵东村", "2025.6", "已完工"]]), "projects", date(2025, 1, 1))
-    assert staged_rows(batch)[0].changed["进度"] == ["已完工", "已完成"]
-    quarters = [["项目名称", "责任单位", "一季度", "二季度"], [None, None, "进展", "进展"]]
-    rows = [*quarters, ["东头路灯", "樵东村", "进行中", "已完工"]]
-    batch = take_in(book(rows, arrange=lambda page: [*map(page.merge_cells, ("A1:A2", "B1:B2"))]), "projects")
-    assert staged_rows(batch)[0].changed["进度"] == ["已完工", "已完成"], "the last quarter holds"
+    for text in (
+        "项目名称 责任单位 完工时间 形象进度|东头路灯 樵东村 2025.6 已完工",
+        "项目名称 责任单位 一季度 二季度|_ _ 进展 进展|东头路灯 樵东村 进行中 已完工",
+    ):
+        batch = take_in(book(table(text)), "projects", date(2025, 1, 1))
+        assert staged_rows(batch)[0].changed["进度"] == ["已完工", "已完成"], text

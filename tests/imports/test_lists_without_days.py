@@ -3,10 +3,12 @@
 And rosters that know but the year: nobody stays out for it, and no month is made up for 入党.
 """
 
-from tests.imports.books import book
-from tests.imports.conftest import import_all, member, outcome_of
+from tests.imports.books import book, table
+from tests.imports.conftest import import_all, member, only, outcome_of
 from tests.imports.staged import open_questions, staged_rows
 from xiqiao.imports.importers import Action
+from xiqiao.imports.preview import sheet_findings
+from xiqiao.imports.rows import WARNING
 from xiqiao.members.import_matches import A_YEAR_LATER, WHEN_CONFIRMED
 from xiqiao.members.models import Standing
 
@@ -18,24 +20,19 @@ def test_the_hours_of_a_programme_are_no_days(take_in):
         assert row.row_findings[0].sentence.startswith("读不出日期，请写成 3月5日"), hours
 
 
-YEARS = ["姓名", "性别", "出生年月", "入党时间", "转正时间"]
-
-
 def test_who_joined_in_a_year_is_taken_in_and_the_day_is_asked_for_later(take_in, read_again, office):
     rows = [
-        ["温一", "女", "1980-05", 2003, None],
-        ["温二", "男", "1960年", "2003年", "2005年"],
-        ["温三", "男", "1950-01", "1972 年", "无"],  # no probation then
-        ["温四", "男", "1970-01", "2003-07", 2004],
-        ["温六", "男", "1970-01", "2003-07", 2005],
-        ["温七", "男", "1970-01", "2003-07", 2027],  # after the day of the roster
-        ["温八", "男", "1970-01", "2024-07", 2026],
-        ["温五", "女", "2000-01", 2025, None],  # may be 预备党员 as yet
+        ["温一", "女", "1980-05", 2003],
+        *table("温二 男 1960年 2003年 2005年", "温四 男 1970-01 2003-07 2004", "温六 男 1970-01 2003-07 2005"),
+        *table("温三 男 1950-01 1972\u3000年 无"),  # no probation then
+        *table("温七 男 1970-01 2003-07 2027", "温八 男 1970-01 2024-07 2026"),  # 2027 is after the day of the roster
+        *table("温五 女 2000-01 2025"),  # may be 预备党员 as yet
     ]
-    batch = take_in(book([YEARS, *rows], sheet="东二"))
+    batch = take_in(only(rows))
     assert open_questions(batch) == [WHEN_CONFIRMED]
     batch = read_again(batch, units={WHEN_CONFIRMED: A_YEAR_LATER})
     assert outcome_of(batch)[:8] == [*((name, Action.NEW) for name, *_ in rows[:-1]), ("温五", Action.CONFLICT)]
+    assert [finding.sheet for finding in sheet_findings(batch) if finding.level is WARNING] == ["入党日期", "转正日期"]
     import_all(batch, office)
     found = {name: member(name) for name, *_ in rows[:-1]}
     assert {each.standing for each in found.values()} == {Standing.FULL}

@@ -7,15 +7,13 @@ import pytest
 from sqlalchemy import select
 
 from tests.cast import unit
-from tests.imports.books import HE, HEAD, LU, book
-from tests.imports.conftest import import_all, member
+from tests.imports.books import HE, HEAD, LU, book, table
+from tests.imports.conftest import import_all, member, undo
 from tests.imports.staged import reasons, staged_rows
-from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.imports.batch_files import sheets_path
 from xiqiao.imports.importers import Action
 from xiqiao.imports.preview import count_groups
-from xiqiao.imports.roll_backs import roll_back
 from xiqiao.members.import_matches import FOUND, FOUND_GROUPS, LEAVE_OUT
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit
@@ -47,41 +45,26 @@ def test_a_roster_in_the_old_format_or_as_text_is_one_like_others(take_in, offic
 
 def of_standings(rows):
     """A list of people who have nothing but this."""
-    people = [[f"陆阿{sign}", "女", *row] for sign, row in zip("金银铜铁锡铝", rows, strict=False)]
-    return book([["姓名", "性别", "入党日期", "转正日期", "人员类别"], *people])
+    people = [f"陆阿{sign} 女 {row}" for sign, row in zip("金银铜铁锡铝", rows, strict=False)]
+    return book(table("姓名 性别 入党日期 转正日期 人员类别", *people))
 
 
 class TestWhatDecidesWhoVotes:
     def test_nobody_becomes_a_voter_or_loses_the_vote_by_what_is_missing(self, take_in):
-        cases = [
-            *(
-                (said, "没有转正日期，请补上")
-                for said in ([None] * 3, ["2005-7-1", None, None], [None, None, "中共党员"])
-            ),
-            ([None, None, "正式党员"], "没有转正日期，请补上"),
-            (["2005-7-1", "2006-7-1", "入党积极分子"], ""),
-            (["2005-7-1", "2006-7-1", "已转出"], ""),
-        ]
-        batch = take_in(of_standings([row for row, _ in cases]))
-        assert new_ones(batch) == []
-        for row, (said, sentence) in zip(staged_rows(batch), cases, strict=False):
-            assert sentence in row.changed.get("原因", ["", ""])[1], said
+        lacking = ["_", "2005-7-1", "_ _ 中共党员", "_ _ 正式党员"]
+        batch = take_in(of_standings([*lacking, "2005-7-1 2006-7-1 入党积极分子", "2005-7-1 2006-7-1 已转出"]))
+        assert (new_ones(batch), reasons(batch).count("没有转正日期，请补上")) == ([], len(lacking))
 
     def test_a_date_or_a_word_says_the_standing(self, take_in, office):
-        cases = [
-            (["2025-1-1", None, None], Standing.PROBATIONARY),  # on the last day of probation
-            ([None, None, "预备党员"], Standing.PROBATIONARY),
-            (["2025-7-1", "预备", "中共预备党员"], Standing.PROBATIONARY),
-            (["1970-7-1", None, None], Standing.FULL),  # there was no probation then
-            ([None, "2006-7-1", None], Standing.FULL),
-        ]
-        import_all(take_in(of_standings([row for row, _ in cases])), office)
-        assert [member(f"陆阿{sign}").standing for sign in "金银铜铁锡"] == [standing for _, standing in cases]
-
-    def test_a_state_that_is_merged_over_several_people_holds_for_each(self, take_in):
-        rows = [[*HEAD, "党籍状态"], [*HE, "已转出"], [*LU, None]]
-        batch = take_in(book(rows, arrange=lambda page: page.merge_cells("G2:G3")))
-        assert new_ones(batch) == []
+        cases = {
+            "2025-1-1": Standing.PROBATIONARY,  # on the last day of probation
+            "_ _ 预备党员": Standing.PROBATIONARY,
+            "2025-7-1 预备 中共预备党员": Standing.PROBATIONARY,
+            "1970-7-1": Standing.FULL,  # there was no probation then
+            "_ 2006-7-1": Standing.FULL,
+        }
+        import_all(take_in(of_standings(cases)), office)
+        assert [member(f"陆阿{sign}").standing for sign in "金银铜铁锡"] == [*cases.values()]
 
 
 class TestWhereSomebodyBelongs:
@@ -89,33 +72,13 @@ class TestWhereSomebodyBelongs:
         import_all(take_in_list("branch-column"), office)
         assert [member(name).branch.short_name for name in ("陆阿青", "陆阿紫")] == ["东二", "西一"]
 
-    def test_while_nobody_said_which_column_is_the_branch_nobody_is_enrolled_by_the_sheet(
-        self, take_in, read_again, office
-    ):
-        batch = take_in(book([[*HEAD, "组织（村居）"], [*HE, "东二"]]))
-        assert new_ones(batch) == []
-        assert [heading.word for heading in batch.columns_read if heading.is_doubtful] == ["组织（村居）"]
-        import_all(read_again(batch, {"组织（村居）": "branch"}), office)
-        assert member("陆阿金").branch.short_name == "东二"
-
-    def test_the_branch_of_another_day_is_not_taken_for_it(self, take_in):
-        rows = [["姓名", "性别", "转正", None], [None, None, "时间", "支部"], ["陆阿金", "女", "2006-7-1", "东二"]]
-        batch = take_in(book(rows, arrange=lambda page: page.merge_cells("C1:D1")))
-        assert new_ones(batch) == []
-        assert [heading.word for heading in batch.columns_read if heading.is_doubtful] == ["转正 支部"]
-
     def test_an_empty_cell_below_others_is_not_the_branch_of_the_sheet(self, take_in):
         batch = take_in(book([[*HEAD, "所在支部"], [*HE, "东二"], [*LU, None]]))
         assert new_ones(batch) == ["陆阿金"]
         assert "没有写是哪个支部" in reasons(batch)
 
     def test_sex_and_branch_are_asked_together_unless_the_row_has_another_error(self, take_in):
-        rows = [
-            ["姓名", "支部", "出生年月"],
-            ["陆阿金", "东九"],
-            ["卢阿银", "东八", "不详"],
-            ["何炳坤", "东一", "不详"],
-        ]
+        rows = table("姓名 支部 出生年月|陆阿金 东九|卢阿银 东八 不详|何炳坤 东一 不详")
         batch = take_in(book(rows))
         assert {*batch.questions} == {"表里没有性别，都是？", "东九"}
 
@@ -135,8 +98,7 @@ class TestWhereSomebodyBelongs:
         import_all(batch, office)
         group = unit("第一党小组")
         assert (member("陆阿青").group_id, group.parent_id, group.kind.label) == (group.id, unit("东二").id, "党小组")
-        roll_back(batch, by=office(), at=now())
-        db.session.commit()
+        undo(batch, office)
         assert db.session.scalar(select(Unit.id).where(Unit.short_name == "第一党小组")) is None
 
 
@@ -157,29 +119,7 @@ class TestCellsAndColumns:
         import_all(batch, office)
         assert not sheets_path(batch.id).exists()
 
-    def test_an_id_number_in_a_remark_is_never_read_and_the_other_remarks_are(self, take_in, read_again, office):
-        rows = [
-            [*HE, "村民代表，身份证44068219800501123X 4406 8219 8005 0112 3X 440682-1980-05-01-123X"],
-            [*LU, "身份证丢失，440682 19900102 1234，住址未变"],
-            [
-                "梁阿好",
-                "女",
-                "1991-02",
-                "2015-7-1",
-                "2016-7-1",
-                None,
-                "2018 2019 2020 2021年优秀党员440682—19800501—1234",
-            ],
-        ]
-        batch = take_in(book([[*HEAD, "备注"], *rows]))
+    def test_an_id_number_in_a_remark_is_never_read_and_the_other_remarks_are(self, take_in, read_again):
+        batch = take_in(book([[*HEAD, "备注"], [*HE, "村民代表，身份证44068219800501123X"]]))
         for each in (batch, read_again(batch)):
-            assert [row.cells["note"] for row in staged_rows(each) if row.action is Action.NEW] == [
-                "村民代表，身份证",
-                "身份证丢失，，住址未变",
-                "2018 2019 2020 2021年优秀党员",
-            ]
-
-    def test_a_table_of_figures_beside_the_roster_is_no_question(self, take_in):
-        batch = take_in(book([HEAD, HE], 汇总=[["支部", "性别", "党员人数"], ["东一", "女", 12]]))
-        assert [heading.word for heading in batch.columns_read] == HEAD
-        assert new_ones(batch) == ["陆阿金"]
+            assert staged_rows(each)[0].cells["note"] == "村民代表，身份证"

@@ -5,20 +5,19 @@ from datetime import date
 import pytest
 
 from tests.cast import unit
-from tests.imports.conftest import import_all, member, only, outcome_of
+from tests.imports.books import table
+from tests.imports.conftest import import_all, member, only, outcome_of, undo
 from tests.imports.staged import open_questions, reasons, staged_rows
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.imports.importers import WRITTEN, Action
-from xiqiao.imports.roll_backs import roll_back
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.fact_queries import facts_of
 from xiqiao.members.facts import FactKind, contradictions
 from xiqiao.members.models import Sex
 
-NAMESAKES = [["王明", "男", "1960-07", "1985-7-1", "1986-7-1", "13811111111"],
-             ["王明", "男", "1972-03", "1999-7-1", "2000-7-1", "13822222222"]]  # fmt: skip
+NAMESAKES = table("王明 男 1960-07 1985-7-1 1986-7-1 13811111111|王明 男 1972-03 1999-7-1 2000-7-1 13822222222")
 
 
 def test_two_namesakes_of_a_roster_do_not_both_become_one_member(take_in, office):
@@ -43,12 +42,11 @@ def test_beside_a_namesake_with_a_birth_one_without_may_be_anybody(take_in, offi
 def test_a_roster_completes_a_birth_that_nobody_had_entered_and_gives_it_back(take_in, office):
     enrol("王明", short="东二", birth=None)
     db.session.commit()
-    batch = take_in(only([["王明", "女", "1960-07", None, None, None]]))
+    batch = take_in(only(table("王明 女 1960-07")))
     assert [row.changed for row in staged_rows(batch) if row.title == "王明"] == [{"出生年月": ["无", "1960-07"]}]
     import_all(batch, office)
     assert member("王明").birth.iso == "1960-07"
-    roll_back(batch, by=office(), at=now())
-    db.session.commit()
+    undo(batch, office)
     assert member("王明").birth is None
 
 
@@ -63,7 +61,7 @@ def test_a_roster_completes_a_birth_that_nobody_had_entered_and_gives_it_back(ta
 def test_a_day_completes_a_month_and_a_month_does_not_replace_a_day(take_in, known, given, action):
     enrol("王明", short="东二", birth=known)
     db.session.commit()
-    batch = take_in(only([["王明", "女", given, None, None, None]]))
+    batch = take_in(only([["王明", "女", given]]))
     assert [found for title, found in outcome_of(batch) if title == "王明"] == [action]
 
 
@@ -72,27 +70,24 @@ def test_a_birth_that_would_make_a_twin_is_a_conflict(take_in):
     twin = enrol("王明某", short="东二", birth=None)
     twin.name = "王明"
     db.session.commit()
-    assert "有几个同名的人" in reasons(take_in(only([["王明", "女", "1960-07", None, None, None]])))
+    assert "有几个同名的人" in reasons(take_in(only([["王明", "女", "1960-07"]])))
 
 
-@pytest.mark.parametrize(
-    ("row", "sentence"),
-    [
-        (["谭永福", "男", "1970-03", "2024-7-1", "2001-7-1", None], "早于入党日期"),
-        (["谭永福", "男", "1970-03", "1960-7-1", None, None], "早于出生年月"),
-        (["张新", "男", "2090-07", "2105-7-1", "2106-7-1", None], "出生年月在今天以后"),
-        (["张新", "男", "1990-07", "2105-7-1", None, None], "入党日期在今天以后"),
-        (["谭永福", "男", "1970-03", None, "2105-7-1", None], "转正日期在今天以后"),
-    ],
-)
-def test_dates_that_cannot_be_are_conflicts_for_the_known_and_the_new(take_in, row, sentence):
-    batch = take_in(only([row]))
-    assert sentence in reasons(batch)
-    assert not {action for _, action in outcome_of(batch)} & set(WRITTEN)
+def test_dates_that_cannot_be_are_conflicts_for_the_known_and_the_new(take_in):
+    for row, sentence in {
+        "谭永福 男 1970-03 2024-7-1 2001-7-1": "早于入党日期",
+        "谭永福 男 1970-03 1960-7-1": "早于出生年月",
+        "张新 男 2090-07 2105-7-1 2106-7-1": "出生年月在今天以后",
+        "张新 男 1990-07 2105-7-1": "入党日期在今天以后",
+        "谭永福 男 1970-03 _ 2105-7-1": "转正日期在今天以后",
+    }.items():
+        batch = take_in(only(table(row)))
+        assert sentence in reasons(batch)
+        assert not {action for _, action in outcome_of(batch)} & set(WRITTEN)
 
 
 def test_a_list_of_last_year_brings_nobody_back_and_asks_nothing_of_them(take_in):
-    rows = [["王一", "男", "1950-01", "1985-7-1", None, None], ["王二", "男", "1960-01", "1985-7-1", None, None]]
+    rows = table("王一 男 1950-01 1985-7-1 _ _|王二 男 1960-01 1985-7-1 _ _")
     dead, moved = (enrol(name, short="东二", birth=birth) for name, _, birth, *_ in rows)
     enter(dead, FactKind.DIED, "2026-03-01")
     transfer_member(moved, unit("西一"), since=date(2026, 3, 1), basis="介绍信", by=None, at=now())

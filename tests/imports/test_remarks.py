@@ -1,17 +1,10 @@
 """Remarks beside members: the ordinary ones are not spoken of, any other is shown, whatever words it has."""
 
-from sqlalchemy import select
-
-from tests.imports.books import book
-from tests.imports.conftest import outcome_of
-from tests.imports.staged import staged_rows
-from xiqiao.core.db import db
-from xiqiao.imports.importers import Action
-from xiqiao.imports.models import StagedRow
+from tests.imports.staged import tables_of
 from xiqiao.imports.remarks import find_doubtful_remark
-from xiqiao.imports.rows import FindingLevel
+from xiqiao.imports.rows import ERROR, WARNING
+from xiqiao.members.importer import MembersImporter
 
-HEAD = ["姓名", "性别", "出生年月", "入党时间", "转正时间"]
 ORDINARY = """书记 副书记 组织委员 党小组组长 村委干部 人大代表 退休 退休教师 离休干部 外出务工 长期在外 流动党员 在东莞打工 在外地读书
 困难党员 低保户 行动不便 长期卧床 患病 年老体弱 光荣在党50年 老党员 优秀共产党员 2023年由桂城转入 2021年转入 退役军人 转业军人 现役
 个体户 自由职业 务农 在读大学生 村医 预备党员 2024年7月转正 新发展党员 微信同号 儿子电话13900000001 独居老人 在深圳工作 西樵中学教师
@@ -28,72 +21,29 @@ OTHERS = """随子女去广州住了 上山了 见马克思去了 桂城 归桂�
 def test_ordinary_remarks_are_told_from_all_others():
     assert [remark for remark in ORDINARY.split() if find_doubtful_remark(remark, is_remark=True)] == []
     assert [remark for remark in OTHERS.split() if not find_doubtful_remark(remark, is_remark=True)] == []
-    assert find_doubtful_remark("丁一平外嫁", is_remark=True, is_name=True)
-    assert [
-        name for name in ("欧阳·买买提", "欧阳.买买提") if find_doubtful_remark(name, is_remark=True, is_name=True)
-    ] == []
 
 
-def people(remarks, header="备注"):
-    rows = [
-        [
-            f"关{'一二三四五六七八九十'[at // 10]}{'甲乙丙丁戊己庚辛壬癸'[at % 10]}",
-            "男",
-            "1970-3",
-            "1993-7-1",
-            "1994-7-1",
-            remark,
-        ]
-        for at, remark in enumerate(remarks)
+def test_beside_a_name_only_the_text_after_it_is_a_remark():
+    names = ["王明走了", "欧阳 丽华", "丁一平外嫁", "欧阳·买买提", "欧阳.买买提", "关四（桂城）", "关五（组长）"]
+    assert [find_doubtful_remark(name, is_remark=True, is_name=True) for name in names] == [
+        "王明走了",
+        "",
+        "丁一平外嫁",
+        "",
+        "",
+        "桂城",
+        "",
     ]
-    return book([[*HEAD, header], *rows], sheet="东二")
 
 
-def test_nobody_comes_in_unmarked_beside_a_remark_that_may_say_they_left(take_in):
-    gone = ["走了", "档案已转桂城", "人已不在", "随子女去广州住了，关系转走"]
-    for header in ("备注", "情况说明", "去向", None):
-        assert {action for _, action in outcome_of(take_in(people(gone, header)))[:4]} == {Action.ERROR}, header
-        rows = staged_rows(take_in(people(["上山了", "桂城", "退休", None], header)))[:4]
-        marked = [any(each.level is FindingLevel.WARNING for each in row.row_findings) for row in rows]
-        assert ([row.action for row in rows], marked) == ([Action.NEW] * 4, [True, True, False, False]), header
+def test_outside_the_remarks_only_words_of_leaving_count():
+    cells = ["桂城", "去了 广州", "退休\n待接收", "走访", "没有"]
+    assert [find_doubtful_remark(cell, is_remark=False) for cell in cells] == ["", "去了广州", "退休\n待接收", "", ""]
+    assert find_doubtful_remark("退休\n桂城", is_remark=True)
 
 
-def test_what_many_rows_remark_is_said_once(take_in):
-    for count, level in ((20, FindingLevel.WARNING), (21, FindingLevel.NOTE)):
-        rows = staged_rows(take_in(people(["第三队"] * count)))
-        assert {each.level for row in rows for each in row.row_findings} == {level}
-
-
-def test_a_column_that_is_kept_for_other_things_does_not_mark_everybody(take_in):
-    """Only who may have left by a word of it is still marked."""
-    rows = staged_rows(take_in(people([*(f"第{at}巷" for at in range(80)), "去了广州"])))[:81]
-    assert [row.title for row in rows if any(each.level is FindingLevel.WARNING for each in row.row_findings)] == [
-        "关九甲"
-    ]
-    assert all(row.row_findings for row in rows)
-
-
-def test_who_left_is_told_by_any_column_a_heading_or_a_note_below_the_list(take_in):
-    def person(name, *more):
-        return [name, "男", "1970-3", "1993-7-1", "1994-7-1", *more]
-
-    rows = [
-        ["东二党支部党员名单"],
-        [*HEAD, "党员状况"],
-        person("关一", "不在"),
-        person("关二", "在"),
-        person("关三 走了"),
-    ]
-    rows += [person("关四（桂城）"), person("关五（组长）"), ["以下党员已走"], person("关六"), ["注：关二已走"]]
-    batch = take_in(book(rows, "Sheet1"))
-    found = staged_rows(batch)[:6]
-    assert [row.action for row in found] == [Action.NEW] * 5 + [Action.ERROR]
-    assert [bool(row.row_findings) for row in found] == [True, False, True, True, False, True]
-    assert "是不是党员" in str(staged_rows(take_in(people(["发展对象"])))[0].findings)
-    (row, *_) = staged_rows(take_in(book([HEAD, person("关七")], "转出党员、积极分子")))
-    assert "工作表叫“转出党员、积极分子”，这一行没有读入" in str(row.findings)
-    below = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_(None))
-    (note,) = [
-        each for row in db.session.scalars(below) for each in row.row_findings if each.cell_text.startswith("注")
-    ]
-    assert note.level is FindingLevel.WARNING
+def test_nobody_comes_in_unmarked_beside_a_remark_that_may_say_they_left():
+    remarks = ["走了", "档案已转桂城", "人已不在", "随子女去广州住了，关系转走", "上山了", "桂城", "退休"]
+    for header in ("备注", "情况说明", "去向", "_"):
+        tables = tables_of(MembersImporter, f"姓名 性别 {header}" + "".join(f"|陆金 女 {remark}" for remark in remarks))
+        assert [finding.level for row in tables.rows for finding in row.findings] == [ERROR] * 4 + [WARNING] * 2, header

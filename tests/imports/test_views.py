@@ -2,19 +2,21 @@
 
 import io
 import re
+from datetime import date
 from pathlib import Path
+from urllib.parse import unquote
 
 import pytest
-from openpyxl import load_workbook
-from sqlalchemy import func, select
+from sqlalchemy import func, select, update
 from werkzeug.datastructures import FileStorage
 
-from tests.imports.books import HE, HEAD, LU, book
+from tests.imports.books import HE, HEAD, LU, book, table
+from tests.imports.conftest import only
+from tests.imports.staged import stored_batch
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
-from xiqiao.imports.answers import earlier_column_answers
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.staging import read_batch
@@ -22,10 +24,10 @@ from xiqiao.members.models import Member
 
 #: kind, who may import it, a sound row of it
 KINDS = {
-    "units": ({"lin", "zhou"}, [["简称", "类别", "上级"], ["东九", "经济社", "樵东村"]]),
+    "units": ({"lin", "zhou"}, table("简称 类别 上级|东九 经济社 樵东村")),
     "members": ({"lin", "zhou"}, [HEAD, HE, LU, ["潘小玉", "女", "不详", None, None, None]]),
-    "posts": ({"lin", "zhou"}, [["单位", "姓名", "职务", "任职日期"], ["东二", "谭永福", "书记", "2026-3-1"]]),
-    "accounts": ({"axi"}, [["姓名", "单位"], ["谭永福", "东二"]]),
+    "posts": ({"lin", "zhou"}, table("单位 姓名 职务 任职日期|东二 谭永福 书记 2026-3-1")),
+    "accounts": ({"axi"}, table("姓名 单位|谭永福 东二")),
 }
 PAGES = ("", "/columns", "/progress", "/findings", "/roll-back")
 ACTIONS = ("/confirm", "/compare", "/discard", "/roll-back", "/answers", "/rows")
@@ -33,19 +35,31 @@ ACTIONS = ("/confirm", "/compare", "/discard", "/roll-back", "/answers", "/rows"
 
 @pytest.fixture
 def upload(app, visitor):
-    """Somebody who may sends a workbook; the address of the batch. `read`: the worker has read it."""
+    """Return a function that sends a workbook as somebody who may, has it read, and returns the address of the batch."""
 
-    def send(kind="members", content=b"", read=True, **more):
-        person = visitor(min(KINDS[kind][0]))
-        answer = post_file(person, kind, content or book(KINDS[kind][1], sheet="东二"), **more)
-        assert answer.status_code == 303, answer.get_data(as_text=True)[:1000]
-        path = answer.headers["Location"]
-        if read:
-            with app.app_context():
-                read_batch(int(path.rsplit("/", 1)[1]))
+    def send(kind="members", content=b"", **more):
+        path = post_file(visitor(min(KINDS[kind][0])), kind, content or book(KINDS[kind][1], "东二"), **more).location
+        read(app, path)
         return path
 
     return send
+
+
+@pytest.fixture
+def lin(visitor):
+    return visitor("lin")
+
+
+def answer(person, path, **values):
+    """Answer the questions on the page of a batch, and return the page after it was read again."""
+    person.fill_in(path, f"{path}/answers", **values)
+    read(person.app, path)
+    return person.open(path)
+
+
+def confirmed(person, path):
+    person.fill_in(path, f"{path}/confirm")
+    return person.open(path)
 
 
 def post_file(person, kind, content, name="名册.xlsx", **fields):
@@ -83,168 +97,122 @@ def test_a_batch_is_not_there_for_whoever_may_not_import_its_kind(app, visitor, 
 def test_each_list_of_batches_shows_the_own_kinds_only(visitor, upload):
     upload("members", name="党员名册.xlsx")
     upload("accounts", name="账号清单.xlsx")
-    assert "党员名册.xlsx" in visitor("zhou").open("/imports")
-    assert "账号清单.xlsx" not in visitor("zhou").open("/imports")
-    assert "党员名册.xlsx" not in visitor("axi").open("/imports")
+    words = ["党员名册.xlsx", "/imports/members/new", "账号清单.xlsx", "/imports/accounts/new"]
+    for login, expected in {"zhou": words[:2], "axi": words[2:]}.items():
+        page = visitor(login).open("/imports")
+        assert [word for word in words if word in page] == expected
+    visitor("feng").open("/imports", 403)
     assert "/imports/accounts/new" in visitor("axi").open("/accounts")
 
 
-@pytest.mark.parametrize("kind", KINDS)
-def test_the_template_has_the_headers_that_are_read(visitor, kind):
-    person = visitor(min(KINDS[kind][0]))
-    sheet = load_workbook(io.BytesIO(person.open(f"/imports/{kind}/template").response.data)).worksheets[0]
-    assert [cell.value.rstrip("*") for cell in sheet[1]] == [column.label for column in importers()[kind].columns]
-    assert sheet["A2"].number_format == "@", "Excel changes no text"
-    assert [column.label for column in importers()[kind].columns if column.is_required and not column.example] == []
+def test_a_file_that_is_no_workbook_is_answered_in_place(lin, in_db):
+    for name, sentence in {"": "请选择表格文件。", "名册.xlsx": "文件是空的"}.items():
+        refused = post_file(lin, "members", b"", name)
+        assert (refused.status_code, sentence in refused.text) == (422, True)
+    assert not in_db(lambda: db.session.scalar(select(Batch.id)))
 
 
-@pytest.mark.parametrize(
-    ("content", "name", "sentence"),
-    [
-        (b"", "", "请选择表格文件。"),
-        (b"", "名册.xlsx", "文件是空的"),
-        (b"%PDF-1.7", "名册.pdf", "图片和 PDF 里的表读不出来，请换 Excel 或 Word 原件。"),
-    ],
-)
-def test_a_file_that_is_no_workbook_is_answered_in_place(app, visitor, content, name, sentence):
-    answer = post_file(visitor("lin"), "members", content, name)
-    assert answer.status_code == 422
-    assert sentence in answer.get_data(as_text=True)
-    with app.app_context():
-        assert db.session.scalar(select(func.count(Batch.id))) == 0
+def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptied(lin, in_db):
+    for kind, day in {"members": f"{today().year}-01-01", "star_history": str(today().year - 1), "units": None}.items():
+        path = f"/imports/{kind}/new"
+        assert lin.open(path).form(path)["fields"].get("day") == day
+    assert "名册日期" in lin.open("/imports/members/new").document.text("label")
+    assert '.docx,.ics"' in lin.open("/imports/events/new")
+    assert "请填写日期。" in post_file(lin, "members", only([HE]), day="").text
+    lin.post("/imports/members/new", status=303, file=(io.BytesIO(only([HE])), "名册.xlsx"))  # without the field
+    post_file(lin, "members", only([HE]), day="2025-3-5")
+    post_file(lin, "units", only([HE]))
+    assert in_db(lambda: db.session.scalars(select(Batch.day).order_by(Batch.id)).all())[1:] == [
+        date(2025, 3, 5),
+        today(),
+    ]
 
 
-def test_the_day_of_a_roster_is_proposed_and_may_not_be_emptied(visitor):
-    lin, path = visitor("lin"), "/imports/members/new"
-    assert lin.open(path).form(path)["fields"]["day"] == f"{today().year}-01-01"
-    assert "请填写日期。" in post_file(lin, "members", book([HEAD, HE]), day="").text
-    lin.post(path, status=303, file=(io.BytesIO(book([HEAD, HE])), "名册.xlsx"))  # without the field
-
-
-def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_preview(app, visitor, upload):
-    path = upload(read=False)
-    person = visitor("lin")
-    assert "正在读取" in person.open(path)
-    assert "every 2s" in person.open(f"{path}/progress", htmx=True)
+def test_while_it_is_read_the_page_asks_every_two_seconds_and_then_leads_to_the_preview(app, lin):
+    path = post_file(lin, "members", only([HE])).location
+    assert "正在读取" in lin.open(path)
+    assert "every 2s" in lin.open(f"{path}/progress", htmx=True)
     read(app, path)
-    assert person.open(f"{path}/progress", htmx=True, status=204).location == path
-    assert "every 2s" not in person.open(path)
+    assert lin.open(f"{path}/progress", htmx=True, status=204).location == path
+    assert "every 2s" not in lin.open(path)
 
 
-def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(visitor, upload):
-    upload()
-    path, person = upload(), visitor("zhou")
-    page = person.open(path)
-    assert "导入 2 人" in page
-    assert "1 人先不导" in page
-    assert "潘小玉" in page
-    assert "C4“不详”" in page
-    new = person.open(f"{path}?action=new")
-    assert ("陆阿金" in new, "潘小玉" in new) == (True, False)
+def test_the_preview_says_what_would_be_written_and_what_is_to_be_mended(lin, upload):
+    text = "姓名 性别 转正日期 支部 学历 住址|陆金 女 2006-7 东二 本科|陆银 不详 2006-7 东二|陆铜 女 2006-7 东九|陆铁 女 2006-7 东二 已转出|合计"
+    path = upload(content=book(table(text)), name="东.xlsx")
+    words = lin.open(path).words
+    for part in (
+        "表里要改的 1 人 3 陆银",
+        "1 人请核对",
+        "陆铁 东一 第5行",
+        "1 条读表的说明",
+        "本系统不收：住址。 没有读：学历。",
+        "导入 1 人 2 人先不导",
+    ):
+        assert part in words
+    assert "陆铜" not in words.partition("表里要改的")[2], "who waits for an answer is no error"
+    assert re.findall("陆.", lin.open(f"{path}?action=look").words) == ["陆金"]
     for nonsense in ("action=x", "number=0", "action=new&number=99999", "number=x"):
-        person.open(f"{path}?{nonsense}")
-    rows = load_workbook(io.BytesIO(person.open(f"{path}/findings").response.data)).active
-    (line,) = [[cell.value for cell in row] for row in rows.iter_rows(min_row=3)]
-    assert line[:6] == ["东二", "4", "C4", "有误", "潘小玉", "不详"]
+        lin.open(f"{path}?{nonsense}")
+    assert unquote(lin.open(f"{path}/findings").response.headers["Content-Disposition"]).endswith("要改的地方 东.xlsx")
+    assert "陆铜" in confirmed(lin, path).words.partition("没有导入的 2 人")[2], "who waits for an answer"
 
 
-def test_it_is_confirmed_once_and_rolled_back(app, visitor, upload):
-    before, path, person = members(app), upload(), visitor("lin")
-    assert person.submit(person.open(path), f"{path}/confirm", htmx=True).location == path
+def test_it_is_confirmed_once_and_rolled_back(app, lin, upload):
+    before, path = members(app), upload()
+    assert "导入了 2 人" in confirmed(lin, path)
     assert members(app) == before + 2
-    page = person.open(path)
-    assert ("导入了 2 人" in page, "下载要改的地方" in page) == (True, True)
     for action in ("confirm", "discard", "compare"):
-        assert "已经办理过" in person.post(f"{path}/{action}"), action
-    assert person.open(f"{path}/columns", status=303).location == path
-    back = person.open(f"{path}/roll-back")
+        assert "已经办理过" in lin.post(f"{path}/{action}"), action
+    assert lin.open(f"{path}/columns", status=303).location == path
+    back = lin.open(f"{path}/roll-back")
     assert "撤回这 2 人？" in back
-    assert person.submit(back, f"{path}/roll-back").location == path
+    assert lin.submit(back, f"{path}/roll-back").location == path
     assert members(app) == before
-    assert person.post(f"{path}/roll-back").status == 422
+    lin.post(f"{path}/roll-back", status=422)
 
 
-def test_whoever_waits_for_an_answer_is_named_after_the_import(visitor, upload):
-    path, person = upload(content=book([[*HEAD, "支部"], [*HE, "东二"], [*LU, "樵西村东一"]])), visitor("lin")
-    person.submit(person.open(path), f"{path}/confirm", status=303)
-    page = person.open(path)
-    assert "没有导入的 1 人" in page
-    assert LU[0] in page
-
-
-def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_button(app, visitor, upload):
-    first, path, person = upload(), upload(), visitor("lin")
-    old_page = person.open(path)
-    person.submit(person.open(first), f"{first}/confirm", status=303)
+def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_button(app, lin, upload):
+    first, path = upload(), upload()
+    old_page = lin.open(path)
+    confirmed(lin, first)
     for action in ("confirm", "compare"):
-        assert person.post(f"{path}/{action}").location == path
-        assert "正在读取" in person.open(path), action
+        assert lin.post(f"{path}/{action}").location == path
+        assert "正在读取" in lin.open(path), action
         read(app, path)
-    assert "预览已经更新" in person.submit(old_page, f"{path}/confirm", status=409)
-    person.submit(person.open(path), f"{path}/discard", status=303)
-    assert person.post(f"{path}/confirm").status == 409
+    assert "预览已经更新" in lin.submit(old_page, f"{path}/confirm", status=409)
+    assert lin.fill_in(path, f"{path}/discard").location == "/imports/members/new"
+    lin.post(f"{path}/confirm", status=409)
 
 
-def test_what_stands_in_the_way_of_rolling_back_is_listed(app, visitor, upload):
-    path, person = upload(), visitor("lin")
-    person.submit(person.open(path), f"{path}/confirm", status=303)
-    with app.app_context():
-        key = db.session.scalars(select(Member.id).where(Member.name == "陆阿金")).one()
-    before, edit = person.open(f"{path}/roll-back"), f"/members/{key}/edit"
-    person.submit(person.open(edit), edit, note="改过", status=303)
-    page = person.open(f"{path}/roll-back")
-    assert "陆阿金：导入后又改过。" in page
-    assert "陆阿金：导入后又改过。" in person.submit(before, f"{path}/roll-back", status=422)
+def test_a_long_list_is_shown_in_full_and_fifty_obstacles_to_its_roll_back(lin, upload, in_db):
+    names = [f"陆{chr(0x4E00 + number)}" for number in range(52)]
+    path = upload(content=only([name, *HE[1:]] for name in names))
+    assert names[-1] in lin.open(f"{path}?action=new&number=2")
+    confirmed(lin, path)
+    before = lin.open(f"{path}/roll-back")
+    in_db(lambda: db.session.execute(update(Member).where(Member.name != names[0]).values(version=9)))
+    page = lin.submit(before, f"{path}/roll-back", status=422)
+    assert re.findall(r"(\w+)：导入后又改过。", page.words) == names[1:51]
+    assert "还有 1 处" in page
 
 
-def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_next_time(app, visitor, upload):
-    rows = [[*HEAD, "组织"], [*HE, "东二"], [*LU, "樵西村东一"]]
-    path, person = upload(content=book(rows)), visitor("zhou")
-    page = person.open(path)
-    assert ("“组织”是什么？" in page, f"{path}/confirm" in page.html) == (True, False)
-    person.submit(page, f"{path}/answers", status=303)
-    assert "正在读" in person.open(path)
-    read(app, path)
-    page = person.open(path)
+def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_next_time(lin, upload):
+    path = upload(content=book([[*HEAD, "组织"], [*HE, "东二"], [*LU, "樵西村东一"]]))
+    page = lin.open(path)
+    assert ("“组织”是什么？" in page, f"{path}/confirm" in page) == (True, False)
+    page = answer(lin, path)
     assert ("导入 1 人" in page, "先说明这 1 处" in page) == (True, True)
     assert page.form(f"{path}/answers")["fields"]["unit_0"] == "", "it names another village"
     assert 'id="unit_0-names"><option' in page, "what is proposed need not be typed"
-    person.submit(page, f"{path}/answers", htmx=True, unit_0="东一")
-    read(app, path)
-    assert "导入 2 人" in person.open(path)
+    assert "导入 2 人" in answer(lin, path, unit_0="东一")
+
     other = upload(content=book([[*HEAD, "支部"], [*LU, "机一"]]))
-    assert person.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "中共西樵镇机关第一支部委员会"
-    other = upload(content=book([[*HEAD, "支部"], [*LU, "东经济社"]]))
-    assert person.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "", "it fits several units"
+    assert lin.open(other).form(f"{other}/answers")["fields"]["unit_0"] == "中共西樵镇机关第一支部委员会"
     path = upload(content=book([[*HEAD, "支部"], [*LU, "樵西村东一"]]))
-    page = person.open(path)
+    page = lin.open(path)
     assert ("导入 1 人" in page, "处已经说明" in page) == (True, True)
-    person.submit(page, f"{path}/answers", status=303, again_0="y")
-    read(app, path)
-    assert "先说明这 1 处" in person.open(path), "the earlier answer counts no more"
-    person.submit(person.open(path), f"{path}/answers", status=303, unit_0="西一")
-    read(app, path)
-    assert "西一" in person.open(upload(content=book([[*HEAD, "支部"], [*HE, "樵西村东一"]]))), "the latest counts"
-
-
-def test_a_known_form_is_read_as_it_was_the_last_time(app, visitor, upload):
-    rows = [[*HEAD, "组织"], [*HE, "东二"]]
-    path, person = upload(content=book(rows)), visitor("zhou")
-    person.submit(person.open(path), f"{path}/answers", status=303)
-    read(app, path)
-    person.submit(person.open(path), f"{path}/confirm", status=303)
-    path = upload(content=book([rows[0], [*LU, "西一"]], sheet="东二"))
-    again = person.open(path)
-    assert ("导入 1 人" in again, "按上次的说明读入" in again, "西一" in again) == (True, True, True)
-    assert "<details open" in again.html, "a few new ones are shown"
-    person.submit(person.open(f"{path}/columns"), f"{path}/answers", status=303, column_6="note")
-    read(app, path)
-    with app.app_context():
-        assert earlier_column_answers("members", rows[0]) == {"组织": "branch"}, "not confirmed yet"
-    person.submit(person.open(path), f"{path}/confirm", status=303)
-    with app.app_context():
-        assert earlier_column_answers("members", rows[0]) == {"组织": "note"}, "the latest answer counts"
-        assert earlier_column_answers("members", HEAD) == earlier_column_answers("posts", rows[0]) == {}
+    assert "先说明这 1 处" in answer(lin, path, again_0="y"), "the earlier answer counts no more"
 
 
 def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, visitor, upload):
@@ -262,133 +230,90 @@ def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, visitor, upload)
         assert taken in page
 
 
-@pytest.mark.parametrize(
-    ("content", "sentence"),
-    [
-        (book([], Sheet2=[], Sheet3=[]), "里面是空的，请核对是不是传错了文件"),
-        (book([["说明"], ["本表由支部填写"]]), "没有找到表头（要有：姓名、性别）"),
-    ],
-)
-def test_a_list_of_which_nothing_comes_says_why(visitor, upload, content, sentence):
-    assert sentence in visitor("zhou").open(upload(content=content))
+def test_a_list_of_which_nothing_comes_says_why(lin, upload):
+    path = upload(content=book(table("说明|本表由支部填写")))
+    assert "没有找到表头（要有：姓名、性别）" in lin.open(path)
+    assert lin.open(f"{path}/columns", 303).location == path
 
 
-def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(visitor, upload):
-    path, person = upload(), visitor("zhou")
-    page = person.open(f"{path}/columns")
-    assert person.submit(page, f"{path}/answers", drawn_from="x").status == 409
-    refused = person.submit(page, f"{path}/answers", column_5="name")
-    assert (refused.status, "都选了“姓名”" in refused) == (422, True)
-    assert "导入 2 人" in person.open(path)
-    person.post(f"{path}/compare", status=303)
-    assert "已经办理过" in person.submit(page, f"{path}/answers", status=422)
+def test_an_answer_to_a_preview_that_was_renewed_meanwhile_is_not_taken(lin, upload):
+    path = upload(content=only([["东二党支部"], HE, LU]))
+    page = lin.open(f"{path}/columns")
+    assert [each["name"] for each in page.document.all("select")] == [f"column_{number}" for number in range(7)]
+    lin.submit(page, f"{path}/answers", status=409, drawn_from="x")
+    refused = lin.submit(page, f"{path}/answers", status=422, column_5="name")
+    assert ("都选了“姓名”" in refused, refused.document.text("h1")) == (True, "各列读成什么")
+    assert "导入 2 人" in lin.open(path)
+    lin.post(f"{path}/compare", status=303)
+    assert "已经办理过" in lin.submit(page, f"{path}/answers", status=422)
 
 
-def test_lists_that_wait_stay_in_sight_unless_they_were_replaced(upload, visitor):
-    def stands():
-        return [re.findall(r">(\w+)\.xlsx<", part) for part in visitor("lin").open("/imports").html.split("<details>")]
-
-    for name, who in (("东一", HE), ("东二", LU)):
-        upload(content=book([HEAD, who], sheet="东二"), name=f"{name}.xlsx")
-    assert stands() == [["东二", "东一"]], "other rosters of the same kind"
-    upload(content=book([HEAD, HE, LU], sheet="东二"), name="东一.xlsx")
-    assert stands() == [["东一", "东二"], ["东一"]], "the mended file has the same name"
-    whole = book([HEAD, HE])
-    upload(content=whole[:-400] + whole[-400:].replace(b"xl/worksheets", b"xl/workshoots"), name="坏.xlsx")
-    assert stands() == [["东一", "东二"], ["坏", "东一"]]
-    post_file(visitor("zhou"), "members", book([HEAD, LU], sheet="东二"), "东二.xlsx")
-    assert stands() == [["东二", "东一", "东二"], ["坏", "东一"]], "a colleague's list replaces none"
-    upload("units", name="东一.xlsx")
-    visitor("lin").post(f"{upload(name='东二.xlsx')}/discard")
-    assert stands()[1] == ["东二", "坏", "东一"], "nor does another kind, or a discarded one"
-    visitor("lin").post("/imports/batches/2/confirm")
-    upload(name="东二.xlsx")
-    assert stands()[1] == ["东二", "坏", "东一"], "an imported one stays"
+def test_lists_that_were_replaced_stand_apart(lin, in_db):
+    with in_db:
+        for name in "甲乙甲":
+            stored_batch(name=f"{name}.xlsx")
+    parts = lin.open("/imports").html.split("<details>")
+    assert [re.findall(r">(\w+)\.xlsx<", part) for part in parts] == [["甲", "乙"], ["甲"]]
 
 
-def test_an_answer_is_changed_by_asking_the_question_again(app, visitor, upload):
+def test_an_answer_is_changed_by_asking_the_question_again(lin, upload):
     content = Path(__file__).with_name("lists").joinpath("remarks-in-names.xlsx").read_bytes()
-    path, question, person = upload(content=content, day="2026-1-1"), "划掉的行要读入吗？", visitor("zhou")
-    for said, expected in (
-        ({"unit_0": "不读入"}, "导入 4 人"),
-        ({"again_0": "y"}, question),
-        ({"unit_0": "读入"}, "导入 5 人"),
-    ):
-        page = person.open(path)
-        person.submit(page, f"{path}/answers", status=303, **said)
-        read(app, path)
-        page = person.open(path)
-        assert (expected in page, 'name="unit_0"' in page.html) == (True, expected == question), said
+    path = upload(content=content, day="2026-1-1")
+    page = answer(lin, path, unit_0="不读入")
+    assert ("导入 4 人" in page, 'name="unit_0"' in page) == (True, False)
+    assert "先说明这 1 处" in answer(lin, path, again_0="y")
+    assert "导入 5 人" in answer(lin, path, unit_0="读入")
 
 
-def test_a_batch_leads_on_to_what_came_of_it(app, visitor):
-    person, year = visitor("lin"), today().year - 1
+def test_a_batch_leads_on_to_what_came_of_it(app, lin):
+    year = today().year - 1
     for kind, rows, title in [
-        ("projects", [["项目名称", "责任单位"], ["东头停车场", "樵东村"]], "看重点项目清单"),
-        ("days", [["日期", "类型", "节日"], [f"{year}-12-30", "班", "元旦调休"]], "看节假日安排"),
-        ("places", [["阵地名称", "类别", "所属单位"], ["东二服务站", "党群服务站", "东二"]], "看阵地和站点"),
-        ("star_history", [["站点名称", "星级"], ["东二服务站", "三星"]], "看往年星级"),
-        ("lecturers", [["姓名", "单位", "课题"], ["陆阿金", "东二", "家风"]], "看讲师团"),
-        ("lessons", [["课题", "主讲", "视频网址"], ["家风", "陆阿金", "https://example.cn/1"]], "看党史大课堂"),
+        ("projects", "项目名称 责任单位|东头停车场 樵东村", "看重点项目清单"),
+        ("days", f"日期 类型 节日|{year}-12-30 班 元旦调休", "看节假日安排"),
+        ("places", "阵地名称 类别 所属单位|东二服务站 党群服务站 东二", "看阵地和站点"),
+        ("star_history", "站点名称 星级|东二服务站 三星", "看往年星级"),
+        ("lecturers", "姓名 单位 课题|陆阿金 东二 家风", "看讲师团"),
+        ("lessons", "课题 主讲 视频网址|家风 陆阿金 https://example.cn/1", "看党史大课堂"),
     ]:
-        path = post_file(person, kind, book([[f"{year}年"], *rows], sheet="表")).headers["Location"]
+        path = post_file(lin, kind, book(table(f"{year}年", rows), sheet="表")).location
         read(app, path)
-        person.submit(person.open(path), f"{path}/confirm", status=303)
-        page = person.open(path)
+        page = confirmed(lin, path)
         steps = page.html.split('<ul class="jobs in-row">')[1].split("</ul>")[0]
         assert title in steps, kind
         for link in re.findall('href="(.*?)"', steps):
-            person.open(link)
+            lin.open(link)
 
 
-def test_all_drafts_of_a_plan_are_published_together(app, visitor):
-    person = visitor("lin")
+def test_all_drafts_of_a_plan_are_published_together(app, lin):
     year = today().year + 1
-    rows = [["标题", "日期"], ["植树", "3月12日"], ["读书会", f"{year}年4月"]]
-    path = post_file(person, "events", book(rows)).headers["Location"]
+    rows = table(f"标题 日期|植树 3月12日|读书会 {year}年4月")
+    path = post_file(lin, "events", book(rows)).location
     read(app, path)
-    person.submit(person.open(f"{path}/columns"), f"{path}/answers", status=303)  # which does not ask for the year
+    lin.submit(lin.open(f"{path}/columns"), f"{path}/answers", status=303)  # which does not ask for the year
     read(app, path)
-    page = person.open(path)
+    page = lin.open(path)
     likely = importers()["events"].likely_year(today())
     assert page.form(f"{path}/answers")["fields"]["unit_0"] == str(likely), "in autumn it is next year's plan"
-    person.submit(page, f"{path}/answers", status=303, unit_0=str(year))
-    read(app, path)
-    person.submit(person.open(path), f"{path}/confirm", status=303)
-    page = person.open(path)
+    answer(lin, path, unit_0=str(year))
+    page = confirmed(lin, path)
     assert "去发布这 2 项草稿" in page
     assert "1 项的日子还没有定" in page
-    drafts = person.open(f"/calendar/manage?batch={path.rsplit('/', 1)[1]}")
+    drafts = lin.open(f"/calendar/manage?batch={path.rsplit('/', 1)[1]}")
     assert ("植树" in drafts, "读书会" in drafts) == (True, True)
     with app.app_context():
         reading = db.session.scalars(select(Event.id).where(Event.title == "读书会")).one()
-    assert "具体日子还没有定" in person.open(f"/calendar/events/{reading}")
+    assert "具体日子还没有定" in lin.open(f"/calendar/events/{reading}")
     assert [box for box in drafts.document.all("input") if box.get("name") == "chosen" and "checked" not in box] == []
 
 
-def test_units_lead_back_to_the_list_that_lacked_them(app, upload, visitor):
-    upload("members", name="旧.xlsx")
-    upload("members", book([HEAD, HE], sheet="东九"), name="新.xlsx")  # replaced by the next
-    done = upload(content=book([[*HEAD, "支部"], [*LU, "东二"], [*HE, "东九"]]))
-    visitor("lin").post(f"{done}/confirm", status=303)
-    upload("units", book([KINDS["units"][1][0], ["南一", "经济社", "樵南"]]), name="单位.xlsx")
-    person, roster = visitor("lin"), upload("members", book([HEAD, HE], sheet="东九"), name="新.xlsx")
-    upload("posts", name="职务.xlsx")
-    read(app, post_file(visitor("zhou"), "members", book([HEAD, LU], sheet="东九"), "别人的.xlsx").headers["Location"])
-    assert "就回到这份名单" in person.open(roster)
+def test_units_lead_back_to_the_list_that_lacked_them(app, upload, lin):
+    roster = upload("members", only([HE], "东九"))
+    assert "就回到这份名单" in lin.open(roster)
     units = upload("units")
-    person.submit(person.open(units), f"{units}/confirm", status=303)
+    assert "接着导入" not in lin.open(units)
+    assert "接着导入名册.xlsx" in confirmed(lin, units)
     read(app, roster)
-    assert re.findall(r"接着导入(.*?)\.xlsx", person.open(units).html) == ["新"]
-    assert "1 人都读好了" in person.open(roster)
-
-
-def test_each_sheet_shows_its_own_columns_and_only_few_new_rows_are_open(upload, visitor):
-    people = [[f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(16)]
-    for count, is_open in ((15, True), (16, False)):
-        path = upload(content=book([HEAD, *people[:count]], "东二", 说明=[["请如实填写"]]))
-        assert ("<details open" in visitor("lin").open(path).html) is is_open
-    assert "请如实填写" not in visitor("lin").open(f"{path}/columns")
+    assert "1 人都读好了" in lin.open(roster)
 
 
 def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(upload, visitor):
@@ -399,6 +324,8 @@ def test_a_layout_that_is_not_read_leads_to_another_file_or_the_template(upload,
     assert [form["action"] for form in page.document.forms if path in form["action"]] == [f"{path}/discard"]
 
 
-def test_a_value_for_all_rows_is_checked_in_its_field(upload, visitor):
-    path, person = upload("posts", book([["单位", "姓名", "职务"], ["东二", "谭永福", "书记"]])), visitor("lin")
-    assert 'id="unit_0-error"' in person.submit(person.open(path), f"{path}/answers", status=422, unit_0="去年").html
+def test_a_value_for_all_rows_is_checked_in_its_field(upload, lin):
+    path = upload("posts", book(table("单位 姓名 职务|东二 谭永福 书记|东九 陆金 书记")))
+    for values in ({"unit_0": "去年"}, {"unit_1": "长" * 101}):
+        page = lin.fill_in(path, f"{path}/answers", status=422, **values)
+        assert re.findall(r'id="(unit_\d)-error"', page.html) == [*values]

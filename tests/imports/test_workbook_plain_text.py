@@ -1,11 +1,13 @@
 """Tables as plain text: whatever program wrote them, the same sheet."""
 
 from contextlib import suppress
+from itertools import product
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.imports.books import raw_sheet
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.text_sheets import LARGEST_TEXT as LARGEST
 from xiqiao.imports.text_sheets import is_plain_text, text_sheet
@@ -18,10 +20,9 @@ def rows(content):
     return [(number, cells) for number, _, cells in text_sheet(content, "表.csv").rows]
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gbk", "gb18030", "utf-16"])
-@pytest.mark.parametrize("end", ["\n", "\r\n"])
-def test_each_encoding_of_excel_gives_the_same_rows(encoding, end):
-    assert rows(LINES.replace("\n", end).encode(encoding)) == READ
+def test_each_encoding_of_excel_gives_the_same_rows():
+    for encoding, end in product(["utf-8", "utf-8-sig", "gbk", "gb18030", "utf-16"], ["\n", "\r\n"]):
+        assert rows(LINES.replace("\n", end).encode(encoding)) == READ
 
 
 def test_tabs_and_semicolons_separate_as_commas_do():
@@ -64,8 +65,19 @@ def test_what_cannot_be_read_is_refused_in_words(content, word):
 
 
 def test_a_workbook_is_no_text():
-    assert not is_plain_text(b"PK\x03\x04rest")
-    assert is_plain_text("序号,名称".encode("utf-16"))
+    contents = [b"", b"PK\x03\x04", b"%PDF", b"a\x00", "序号,名称".encode("utf-16"), b"a"]
+    assert [*filter(is_plain_text, contents)] == contents[-2:]
+
+
+def test_a_text_is_cut_to_the_limits_of_a_sheet_and_named_after_its_file():
+    sheet = text_sheet(b" a ," * 61 + b"\n" * 19_999 + b"b\nc", "长" * 32 + ".csv")
+    assert (sheet.name, sheet.is_cut, sheet.rows) == ("长" * 31, True, [(1, False, ["a"] * 60), (20_000, False, ["b"])])
+    assert text_sheet(b"\n" * 20_000, "") == raw_sheet("", name="表")
+
+
+def test_the_separator_is_that_of_the_first_row_with_any_outside_quotes():
+    assert rows('标题\n"甲,乙,丙";丁'.encode()) == [(1, ["标题"]), (2, ["甲,乙,丙", "丁"])]
+    assert rows(b"a,b;c;d") == [(1, ["a,b", "c", "d"])]
 
 
 @given(st.binary(max_size=400))

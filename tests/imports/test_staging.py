@@ -1,0 +1,58 @@
+"""A job reads a list and stores the result; it reads it again after each answer."""
+
+import pytest
+
+from tests.imports.books import HE, HEAD, LU, book, table
+from tests.imports.conftest import only
+from tests.imports.staged import staged_rows
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import Busy, RuleBroken
+from xiqiao.imports.batch_files import folder
+from xiqiao.imports.headings import SECTIONS
+from xiqiao.imports.models import BatchState
+from xiqiao.imports.staging import read_with_answers, refuse_duplicates
+from xiqiao.members.importer import MembersImporter
+
+
+def test_only_a_changed_or_doubtful_meaning_is_stored_as_an_answer_beside_the_earlier_ones(take_in, read_again):
+    batch = take_in(book(table("姓名 性别 组织 学历 民族|陆金 女 东九 本科 汉")))
+    assert [path.suffix for path in folder().iterdir()] == [".json"], "the upload is deleted"
+    batch = read_again(batch, {"学历": "note"}, {"甲": "一"})
+    assert batch.answers_about("columns") == {"组织": "", "学历": "note"}
+    read_with_answers(batch, {"学历": ""}, {"乙": "二"}, at=now())
+    assert (batch.answers_about("columns"), batch.given_answers) == ({"组织": "", "学历": ""}, {"甲": "一", "乙": "二"})
+
+
+def test_two_columns_may_mean_the_same_only_on_different_sheets():
+    keys = {"甲": "branch", "乙": "branch", SECTIONS: "branch", "丙": "", "丁": ""}
+    refuse_duplicates(MembersImporter.columns, keys, {"甲": "东一"})
+    with pytest.raises(RuleBroken, match="都选了“所在支部”"):
+        refuse_duplicates(MembersImporter.columns, keys)
+
+
+def test_twenty_questions_are_asked_at_once_and_the_rows_keep_their_order(take_in, read_again):
+    rows = [[*HE, f"南{number}村"] for number in range(21)]
+    batch = take_in(book([[*HEAD, "支部"], *rows], "乙", 甲=[HEAD, [*LU[:2], "不详"]]))
+    assert [*batch.questions] == batch.unclear["units"] == [row[-1] for row in rows[:20]]
+    assert [(row.sheet, row.number) for row in staged_rows(batch)][19:] == [("乙", 21), ("乙", 22), ("甲", 2)]
+
+
+def test_a_list_remembers_for_one_reading_that_it_lacked_units(take_in, read_again):
+    batch = take_in(only([[*HE, "东九"]], head=[*HEAD, "支部"]))
+    for has_lacked in (True, False):
+        batch = read_again(batch, units={"东九": "东二"})
+        assert batch.lacked_units is has_lacked
+
+
+def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take_in, monkeypatch):
+    def reading_ends_with(error):
+        def compare(*_):
+            raise error
+
+        monkeypatch.setattr(MembersImporter, "compare", compare)
+        return take_in(only([HE]))
+
+    batch = reading_ends_with(KeyError())
+    assert (batch.state, batch.fault[:5], [*folder().iterdir()]) == (BatchState.FAILED, "读取时出错", [])
+    with pytest.raises(Busy):
+        reading_ends_with(Busy())
