@@ -72,6 +72,6 @@ def last_entry():
     return entry.act, entry.actor_name, json.loads(entry.details)
 
 
-def undo(batch, office):
-    roll_back(batch, by=office(), at=now())
+def undo(batch):
+    roll_back(batch, by=account("lin"), at=now())
     db.session.commit()

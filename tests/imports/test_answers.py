@@ -10,7 +10,7 @@ from tests.imports.staged import finding_text, lines_read, stored_batch
 from xiqiao.imports.answers import apply_answers, read_sheets
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import BatchState
-from xiqiao.imports.sentences import IS_NOT_READ, IS_READ, WHETHER_STRUCK, WHICH_YEAR, FindingKind
+from xiqiao.imports.sentences import IS_NOT_READ, IS_READ, WHETHER_STRUCK, WHICH_YEAR
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -63,7 +63,7 @@ def test_rows_that_were_left_out_are_read_as_the_user_says():
         return [row.findings[0].kind or f"{row.findings[0].level.label} {row.findings[0].sentence}" for row in rows]
 
     assert findings({"rows": dict.fromkeys(["东二 2", "东一 3", "东一 4", "东一 5"], IS_READ)}) == [
-        FindingKind.STRUCK,
+        "struck",
         "请核对 还不是党员，按说明照样读入。",
         "请核对 表里写着不算在内，按说明照样读入。",
         "有误 没有填性别。",
@@ -79,6 +79,8 @@ def test_a_day_without_a_year_takes_that_of_the_answer_or_the_file():
     assert day() is None
     assert day(name="2027年.xlsx") == "2027-03-05"
     assert day(name="2027年.xlsx", answers={"units": {WHICH_YEAR: "2028"}}) == "2028-03-05"
+    days = read(stored_batch(kind="days"), raw_sheet("日期 类型|1月1日 休"))
+    assert "2026-01-01" in days.rows[0].values.values(), "a yearly list has the year of its upload"
 
 
 def test_a_yearly_list_has_the_year_of_its_title_its_sheet_or_else_the_upload():

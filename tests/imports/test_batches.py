@@ -32,6 +32,7 @@ def test_a_roster_is_previewed_and_confirmed(take_in, office):
     assert outcome_of(batch)[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
     assert import_all(batch, office) == {Action.NEW: 2, Action.UPDATE: 0}
     assert last_entry() == ("import.confirmed", "林素芬", {"kind": "党员", "new": 2, "updated": 0})
+    assert not [*folder().iterdir()]
     enrolled = member("陆阿金")
     assert (enrolled.standing, enrolled.branch.short_name) == (Standing.FULL, "东二")
     assert [fact.since for fact in facts_of(enrolled.id) if fact.unit_id] == [YEAR]

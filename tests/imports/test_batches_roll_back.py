@@ -25,7 +25,7 @@ def test_a_batch_is_taken_back_whole(take_in, office):
     import_all(take_in(only([HE])), office)
     batch = take_in(only([[*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU]))
     import_all(batch, office)
-    undo(batch, office)
+    undo(batch)
     assert db.session.scalar(select(Member.id).where(Member.name == "卢阿银")) is None
     back = member("陆阿金")
     assert (back.joined.iso, back.phone, back.version) == ("2005-07-01", "13900000001", 3)
@@ -35,7 +35,7 @@ def test_a_batch_is_taken_back_whole(take_in, office):
     assert roll_back_obstacles(batch, []) == ["这份名单没有导入，或者已经撤回。"]
     assert f"撤回导入（第 {batch.id} 批）" in str([(fact.basis, fact.superseded_reason) for fact in facts_of(back.id)])
     with pytest.raises(RuleBroken, match="只有已导入"):
-        undo(batch, office)
+        undo(batch)
 
 
 def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, office, read_again):
@@ -48,12 +48,13 @@ def test_two_batches_on_the_same_people_are_taken_back_the_later_first(take_in, 
     second = read_again(second)
     import_all(second, office)  # uploaded earlier, and confirmed later
     with pytest.raises(RuleBroken, match="1 处"):
-        undo(first, office)
-    third = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000007"]]))
-    import_all(third, office)
-    undo(third, office)
+        undo(first)
+    for _ in range(2):
+        third = take_in(only([[*HE[:3], "2005-7-3", "2006-7-1", "13900000007"]]))
+        import_all(third, office)
+        undo(third)
     for batch, joined, phone in ((second, "2005-07-02", "13900000009"), (first, "2005-07-01", "13900000001")):
-        undo(batch, office)
+        undo(batch)
         back = member("陆阿金")
         assert (back.joined.iso, back.phone) == (joined, phone)
         assert sum(fact.kind is FactKind.JOINED and fact.superseded_at is None for fact in facts_of(back.id)) == 1
@@ -68,9 +69,9 @@ def test_an_edit_between_two_batches_still_keeps_the_first(take_in, office):
     db.session.commit()
     second = take_in(only([[*HE[:5], "13900000009"]]))
     import_all(second, office)
-    undo(second, office)
+    undo(second)
     with pytest.raises(RuleBroken, match="1 处"):
-        undo(first, office)
+        undo(first)
 
 
 def test_a_batch_that_other_records_use_stays(take_in, office):
@@ -80,7 +81,7 @@ def test_a_batch_that_other_records_use_stays(take_in, office):
     db.session.add(Account(login="lu", name="卢阿银", member_id=someone.id, unit_id=someone.branch_id, opened_at=now()))
     db.session.commit()
     with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
-        undo(batch, office)
+        undo(batch)
     assert member("陆阿金")
 
 
@@ -102,7 +103,7 @@ def test_a_member_who_has_a_post_stays(take_in, office):
     take_post(member("陆阿金"), unit("东二"), PostKind.DEPUTY_SECRETARY, since=today(), basis="批复", by=None)
     db.session.commit()
     with pytest.raises(RuleBroken, match="别的记录用到了这一批的内容"):
-        undo(batch, office)
+        undo(batch)
     assert member("陆阿金")
 
 
@@ -113,5 +114,5 @@ def test_a_roll_back_renews_only_the_traces_of_imported_lists_of_its_kind(take_i
     db.session.add_all(StagedRow(batch_id=other.id, sheet="表", number=2, title="", trace=trace) for other in others)
     batch = take_in(only([[*HE[:5], "13900000009"]]))
     import_all(batch, office)
-    undo(batch, office)
+    undo(batch)
     assert [*map(traces_of, others)] == [[trace]] * 2

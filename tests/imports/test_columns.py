@@ -47,8 +47,8 @@ def test_headers_on_several_levels_are_joined():
         "姓名 性别 入党日期 转正日期|_ _ （年月日） （年月日）": "",
     }.items():
         sheet = raw_sheet(f"{header}|陆金 女 2005.7 2006.7", merged)
-        (row,) = tables_of(MembersImporter, sheet).rows
-        assert [*filter(None, row.values.values())] == ["陆金", "female", "2005-07", "2006-07"], header
+        (line,) = reading(MembersImporter, sheet)
+        assert line.endswith("name=陆金 sex=female joined=2005-07 confirmed=2006-07"), header
     header = "姓名 性别 党籍|_ _ 入党 转正"
     assert len(tables_of(MembersImporter, raw_sheet(f"{header}|陆金 女|{header}", "C1:D1 C4:D4")).rows) == 1, "repeated"
 

@@ -6,6 +6,7 @@ from xiqiao.imports.cells import LeftOut
 from xiqiao.imports.columns import Column
 from xiqiao.imports.described import attributes_of, changes_between, column_of, values_of
 from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Stop
 
 
 def test_a_column_is_read_by_the_type_of_its_attribute():
@@ -28,6 +29,8 @@ def test_a_column_has_the_words_of_its_attribute_unless_others_are_given():
     assert column_of(Unit, "enabled_on", read=str, hint="甲", is_telling=False) == Column(
         "enabled_on", column.label, str, hint="甲"
     )
+    assert column_of(Stop, "stay_minutes").is_telling
+    assert [column_of(Stop, "story").can_read("字" * length) for length in (2000, 2001)] == [True, False]
 
 
 def test_values_are_stored_as_json_and_their_changes_are_named():

@@ -118,3 +118,10 @@ def test_records_are_written_as_they_can_be_imported():
         "新增",
         "东一",
     ]
+
+
+def test_a_template_with_many_columns_has_narrower_ones():
+    importer = Lecturers()
+    for times, widest in ((3, 26), (8, 12)):
+        importer.columns = Lecturers.columns * times
+        assert max(widths(pages_of(list_workbook(importer))[0])) == widest

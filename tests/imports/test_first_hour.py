@@ -9,6 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from tests import engines
 from tests.imports.books import across, book, table
+from tests.imports.staged import open_questions
 from tests.imports.test_views import post_file
 from tests.visitor import Visitor
 from xiqiao.accounts.actions import open_account
@@ -104,15 +105,15 @@ def begun():
     return str(settings.instance)
 
 
-def take_in(app, person, kind, content, name, **said):
+def take_in(person, kind, content, name, **said):
     """As it is proposed, with what is said besides; how much was asked."""
-    path = post_file(person, kind, content, name).headers["Location"]
+    path = post_file(person, kind, content, name).location
     key, asked = int(path.rsplit("/", 1)[1]), 0
     while True:
-        with app.app_context():
+        with person.app.app_context():
             read_batch(key)
             batch = db.session.get_one(Batch, key)
-            is_open = len(batch.questions) + sum(each.is_doubtful for each in batch.columns_read)
+            is_open = len(open_questions(batch))
         page = person.open(path)
         if not is_open:
             break
@@ -126,18 +127,17 @@ def take_in(app, person, kind, content, name, **said):
 def test_four_ugly_workbooks_make_the_roll_and_the_boards_of_the_branches(office):
     zhou = Visitor(office)
     zhou.sign_in_as("zhou")
-    asked = take_in(office, zhou, "units", UNITS, "党组织.xlsx")
-    asked += take_in(office, zhou, "members", MEMBERS, "党员.xlsx")
-    asked += take_in(office, zhou, "posts", POSTS, "班子.xlsx", unit_0="2025-3-1")
-    asked += take_in(office, zhou, "meetings_workbook", REGISTER, "台账.xlsx")
+    asked = take_in(zhou, "units", UNITS, "党组织.xlsx")
+    asked += take_in(zhou, "members", MEMBERS, "党员.xlsx")
+    asked += take_in(zhou, "posts", POSTS, "班子.xlsx", unit_0="2025-3-1")
+    asked += take_in(zhou, "meetings_workbook", REGISTER, "台账.xlsx")
     assert asked <= 6
     assert "建档下一步：填写启用日期" in zhou.open("/")
     with office.app_context():
         branches = {unit.short_name: unit for unit in db.session.scalars(select(Unit)) if unit.is_branch}
         rolls = {name: {line.name: line.standing for line in roll(unit, today())} for name, unit in branches.items()}
         whole = select(Post).options(joinedload(Post.member), joinedload(Post.unit))
-        posts_held = db.session.scalars(whole).all()
-        posts = {(post.unit.short_name, post.member.name, post.kind.label) for post in posts_held}
+        posts = {f"{post.unit.short_name} {post.member.name} {post.kind.label}" for post in db.session.scalars(whole)}
         meetings = [
             (each.unit.short_name, each.day)
             for each in db.session.scalars(select(Meeting).options(joinedload(Meeting.unit)))
@@ -146,12 +146,7 @@ def test_four_ugly_workbooks_make_the_roll_and_the_boards_of_the_branches(office
         "东一": {"陆阿金": RollStanding.FULL, "卢阿银": RollStanding.FULL, "潘小玉": RollStanding.PROBATIONARY},
         "东二": {"关永福": RollStanding.FULL, "罗志强": RollStanding.FULL},
     }
-    assert posts == {
-        ("东一", "陆阿金", "书记"),
-        ("东一", "卢阿银", "组织委员"),
-        ("东二", "关永福", "书记"),
-        ("东二", "罗志强", "组织委员"),
-    }
+    assert posts == {"东一 陆阿金 书记", "东一 卢阿银 组织委员", "东二 关永福 书记", "东二 罗志强 组织委员"}
     assert meetings == [("东一", date(YEAR - 1, 3, 5)), ("东二", date(YEAR - 1, 3, 6))]
 
 

@@ -18,6 +18,7 @@ def test_the_header_is_the_highest_row_with_all_required_columns_and_most_others
     assert header_of("姓名 性别|甲 乙|甲 乙|名字 性别") == "1-1 姓名|性别"
     assert header_of("姓名 性别|甲 乙|甲 乙|名字 性别 手机") == "4-4 名字|性别|手机"
     assert header_of("姓名 性别|甲 乙|姓名 性别 手机") == "1-1 姓名|性别", "a second table"
+    assert header_of("简称|甲|简称 上级", importer=UnitsImporter) == "3-3 简称|上级"
     assert header_of("姓名 手机|甲 乙|姓名 手机 性别") == "3-3 姓名|手机|性别"
     assert header_of("_|姓名 性别 党籍 党籍|_ _ 甲 乙") == "2-3 姓名|性别|党籍 甲|党籍 乙"
 
@@ -43,6 +44,7 @@ def test_a_header_ends_where_half_of_its_merged_cells_end():
 def test_a_title_is_no_level_of_the_header():
     assert header_of("入党|姓名 性别 时间", "A1:C1") == "2-2 姓名|性别|时间"
     assert header_of("填报单位：东一 截至2026年|姓名 姓名 性别") == "2-2 姓名|姓名|性别"
+    assert header_of("姓名 性别 入党 单位：东一|_ _ 时间 备注").startswith("1-2")
     assert header_of("东一支部党员花名册|甲 乙 姓名 性别 甲", "A1:B1") == "2-2 甲|乙|姓名|性别|甲"
     assert header_of("党员本人基本情况|甲 乙 姓名 性别 甲", "A1:B1").startswith("1-2")
     assert header_of("_ _ 加入中国共产党组织|姓名 性别 时间") == "1-2 姓名|性别|加入中国共产党组织 时间"

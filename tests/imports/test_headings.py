@@ -1,5 +1,6 @@
 """Columns of which the user is asked what they are."""
 
+from tests.imports.books import raw_sheet
 from tests.imports.staged import tables_of
 from xiqiao.calendar.importer import EventsImporter
 from xiqiao.imports.header_rows import NO_HEADER_ROW, header_question
@@ -15,6 +16,7 @@ def doubts(importer, text, **options):
 def test_a_heading_says_where_its_column_is_and_what_it_may_be():
     tables = tables_of(MembersImporter, "名册|姓名 性别 组织|陆金 女 甲|陆银 _ 乙|陆铜 男 丙")
     assert tables.headings["性别"] == ("性别", "sex", False, "", "女、男", "B", "", (), "东一", 2)
+    assert tables.rows[0].values["branch"] == "", "so that the sheet does not name the branch meanwhile"
     assert tables.headings["组织"] == (
         "组织",
         "",
@@ -37,7 +39,8 @@ def test_what_may_decide_a_vote_is_asked_once():
     ) == {"支部（村）情况": "branch", "发展为预备党员的日子": "joined", "预备期满": "confirmed"}
     assert doubts(MembersImporter, "姓名 性别 支部 组织|陆金 女 甲 乙") == {}
     assert doubts(MembersImporter, "姓名 性别 组织 单位|陆金 女 甲 乙", columns={"组织": ""}) == {"单位": "branch"}
-    assert doubts(MembersImporter, "姓名 性别 转正 配偶|_ _ 支部 生日|陆金 女 甲 乙") == {}
+    sheet = raw_sheet("姓名 性别 转正 _ 配偶|_ _ 时间 支部 生日|陆金 女 甲 乙 丙", "C1:D1")
+    assert doubts(MembersImporter, sheet) == {"转正 支部": "branch"}
 
 
 def test_a_missing_column_is_looked_for_among_the_filled_unknown_ones():
@@ -49,6 +52,7 @@ def test_a_missing_column_is_looked_for_among_the_filled_unknown_ones():
         "乙栏": "哪一列是单位？",
     }
     assert doubts(EventsImporter, "日期 本月工作 甲栏|3月5日 植树 丙") == {"本月工作": "title"}
+    assert doubts(EventsImporter, "日期 备注 甲栏|3月5日 丙 植树") == {"甲栏": "title"}
 
 
 def test_a_column_is_not_looked_for_if_its_value_is_known_or_can_be_asked():

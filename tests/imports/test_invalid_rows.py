@@ -41,6 +41,7 @@ def test_a_word_of_end_counts_in_any_column_that_is_about_the_row():
         "东一：说明 E1 学历 这一列不认识，没有读入。 unread",
     ]
     assert [heading.key for heading in tables.headings.values()] == ["name", "sex", "", ROW_STATE, ""]
+    assert not tables_of(PostsImporter, "单位 姓名 职务 备注|东一 陆金 书记 已免职").rows[0].is_sound
 
 
 def test_a_word_of_end_makes_a_doubtful_column_one_of_states_and_leaves_a_known_one_alone():

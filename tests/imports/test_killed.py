@@ -33,7 +33,7 @@ PEOPLE = [[f"陆阿{character}", "女", "1980-05", "2005-7-1", "2006-7-1", None]
 def received(context):
     """The key of a roster that came in and waits for the worker."""
     batch = receive(
-        book([HEAD, *PEOPLE], sheet="东二"), "名册.xlsx", importers()["members"], today(), by=account("lin"), at=now()
+        book([HEAD, *PEOPLE], "东二"), "名册.xlsx", importers()["members"], today(), by=account("lin"), at=now()
     )
     key = batch.id
     db.session.commit()

@@ -7,6 +7,7 @@ from xiqiao.imports.layout import without_dittos
 from xiqiao.imports.rows import WARNING
 from xiqiao.imports.sentences import FindingKind
 from xiqiao.meetings.register_import import RegisterImporter
+from xiqiao.members.import_posts import PostsImporter
 from xiqiao.members.importer import MembersImporter
 from xiqiao.organisation.importer import UnitsImporter
 
@@ -43,7 +44,8 @@ def test_a_list_that_only_resembles_such_a_layout_is_read():
         (EventsImporter, "活动 日期 姓名 性别|植树 2027-3-5"),
     ]:
         assert tables_of(importer, text).rows, text
-    assert tables_of(EventsImporter, "活动 姓名|植树 陆金").findings[0].kind != FindingKind.LAYOUT
+    for importer, text in {EventsImporter: "活动 姓名|植树 陆金", PostsImporter: "姓名 性别|陆金 女"}.items():
+        assert tables_of(importer, text).findings[0].kind != FindingKind.LAYOUT
 
 
 def test_a_ditto_is_the_last_value_above_it():

@@ -1,5 +1,7 @@
 """Lists that say in passing what must not be missed: whose rows they are, who left, what was not held."""
 
+import pytest
+
 from tests.imports.books import HE, HEAD, LU, book, table
 from tests.imports.conftest import import_all, member, only, outcome_of
 from tests.imports.staged import staged_rows
@@ -19,46 +21,50 @@ def test_below_a_heading_nobody_belongs_to_the_branch_above_it(take_in):
             assert below.changed.get("支部") in (None, ["", "东二"]), heading
 
 
-def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, office, read_again):
-    was, other = table(
-        "简五平 男 1965-03 1993-7-1 1994-7-1 13900061005", "简五平 男 1988-04 2015-7-1 2016-7-1 13900061999"
-    )
-    import_all(take_in(only([was])), office)
-    of_him = table(
-        "简五平 男 1965-04 1993-7-1 1994-7-1 13900061005",
-        "简五平 男 1956-03 1993-7-1 1994-7-1 _",
-        "简五平 男 1965-04 1992-7-1 1993-7-1 13900061005",
-    )
-    for row in of_him:
-        batch = take_in(only([row]))
-        (question,) = batch.questions
-        assert ("简五平", Action.CONFLICT) in outcome_of(batch), row
-        assert ("简五平", Action.ABSENT) not in outcome_of(batch), row
-        assert ("简五平", Action.UPDATE) in outcome_of(read_again(batch, units={question: IS_SAME})), row
-        assert ("简五平", Action.NEW) in outcome_of(read_again(take_in(only([row])), units={question: IS_OTHER})), row
-    for rows in ([other], [was, of_him[0]], [of_him[0], was]):  # who joined at another time; both stand in the list
-        assert ("简五平", Action.NEW) in outcome_of(take_in(only(rows))), rows
-    batch = take_in(only([of_him[0]]))
+@pytest.fixture
+def outcome(take_in, read_again):
+    """Return a function that reads a roster, gives an answer to its one question, and returns names and actions."""
+
+    def read(*rows, answer=None):
+        batch = take_in(only(table(*rows)))
+        if answer is not None:
+            (question,) = batch.questions
+            batch = read_again(batch, units={question: answer})
+        return {(name, action.value) for name, action in outcome_of(batch) if name.startswith("简")}
+
+    return read
+
+
+def test_whether_a_corrected_month_of_birth_is_another_person_is_asked(take_in, office, read_again, outcome):
+    was = "简五平 男 1965-03 1993-7-1 1994-7-1 13900061005"
+    import_all(take_in(only(table(was))), office)
+    corrected = was.replace("-03", "-04")
+    for row in (corrected, "简五平 男 1956-03 1993-7-1 1994-7-1", "简五平 男 1965-04 1992-7-1 1993-7-1 13900061005"):
+        assert outcome(row) == {("简五平", "conflict")}, row
+        assert outcome(row, answer=IS_SAME) == {("简五平", "update")}, row
+        assert ("简五平", "new") in outcome(row, answer=IS_OTHER), row
+    other = "简五平 男 1988-04 2015-7-1 2016-7-1 13900061999"
+    for rows in ([other], [was, corrected], [corrected, was]):  # who joined at another time; both stand in the list
+        assert ("简五平", "new") in outcome(*rows), rows
+    batch = take_in(only(table(corrected)))
     import_all(read_again(batch, units=dict.fromkeys(batch.questions, IS_SAME)), office)
     assert member("简五平").birth.iso == "1965-04"
 
 
-def test_whether_a_corrected_name_is_another_person_is_asked(take_in, office, read_again):
-    was = ["简秀辉", "女", "1965-03", "1993-7-1", "1994-7-1", "13900061005"]
-    import_all(take_in(only([was])), office)
-    for name, phone in [("简秀晖", None), ("简绣辉", None), ("简瑞香", "13900061005")]:
-        batch = take_in(only([[name, *was[1:5], phone]]))
-        (question,) = batch.questions
-        found = dict(outcome_of(batch))
-        assert (found[name], found.get("简秀辉")) == (Action.CONFLICT, None), name
-        assert ("简秀辉", Action.SAME) in outcome_of(read_again(batch, units={question: IS_SAME})), name
-        again = dict(outcome_of(read_again(take_in(only([[name, *was[1:5], phone]])), units={question: IS_OTHER})))
-        assert (again[name], again["简秀辉"]) == (Action.NEW, Action.ABSENT), name
-    batch = take_in(only([["简秀晖", "女", None, *was[3:5], None]]))
-    assert len(batch.questions) == 1, "most rosters have the birth in the ID number alone"
-    sister = ["简秀晖", *was[1:5], None]
-    for rows in ([was, sister], [["简秀晖", "女", "1967-05", *was[3:5], None]], [["简瑞香", *was[1:5], None]]):
-        assert Action.NEW in dict(outcome_of(take_in(only(rows)))).values(), rows
+def test_whether_a_corrected_name_is_another_person_is_asked(take_in, office, outcome):
+    facts = "女 1965-03 1993-7-1 1994-7-1"
+    was = f"简秀辉 {facts} 13900061005"
+    import_all(take_in(only(table(was))), office)
+    for name, phone in {"简秀晖": "_", "简绣辉": "_", "简瑞香": "13900061005"}.items():
+        row = f"{name} {facts} {phone}"
+        assert outcome(row) == {(name, "conflict")}
+        assert outcome(row, answer=IS_SAME) == {("简秀辉", "same")}, name
+        assert outcome(row, answer=IS_OTHER) == {(name, "new"), ("简秀辉", "absent")}
+    assert outcome("简秀晖 女 _ 1993-7-1 1994-7-1", answer=IS_SAME), (
+        "most rosters have the birth in the ID number alone"
+    )
+    for rows in (f"{was}|简秀晖 {facts}", "简秀晖 女 1967-05 1993-7-1 1994-7-1", f"简瑞香 {facts}"):
+        assert "new" in dict(outcome(rows)).values(), rows
 
 
 def test_a_project_that_is_put_off_is_one_and_one_that_was_given_up_is_none(take_in):

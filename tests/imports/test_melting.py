@@ -18,10 +18,11 @@ def melted(importer, text, merged=""):
 
 def test_each_filled_cell_below_a_value_becomes_a_row():
     assert (
-        melted(PostsImporter, "班子|支部 书记姓名 委员|东一 陆金 陆银|东二 空缺 陆铜|东三 — √")
+        melted(PostsImporter, "班子|支部 书记姓名 委员|东一 陆金 陆银|东二 空缺 陆铜|东三 — √", "A1:C1")
         == "班子|支部 姓名 职务|东一 陆金 书记|东一 陆银 委员|东二 陆铜 委员|东三 委员"
     )
     assert melted(PostsImporter, "支部 书记|东一 陆金") == "支部 姓名 职务|东一 陆金 书记"
+    assert melted(PostsImporter, "书记 委员|陆金 陆银") == "姓名 职务|陆金 书记|陆银 委员"
     assert melted(EventsImporter, "月份 支委会 党课|1月 √ 党史") == "月份 标题 主题|1月 支委会 支委会|1月 党史 党课"
     assert melted(EventsImporter, "月份 活动一 活动2|1月 植树 慰问") == "月份 标题|1月 植树|1月 慰问"
 
@@ -87,7 +88,7 @@ def test_a_cell_across_the_table_also_spans_the_new_columns():
     ]
 
 
-def test_a_value_may_be_a_merged_header_above_the_name_or_a_year():
+def test_a_value_may_be_a_merged_header_above_the_name_or_a_year(app):
     assert (
         melted(PostsImporter, "支部 书记 _ 委员|_ 姓名 电话 姓名 电话|东一 陆金 1 陆银 2", "A1:A2 B1:C1 D1:E1")
         == "支部 书记 委员|电话 姓名 职务|东一 1 陆金 书记|东一 2 陆银 委员"

@@ -30,19 +30,6 @@ def new_ones(batch):
     return [row.title for row in staged_rows(batch) if row.action is Action.NEW]
 
 
-TEXT = "\n".join(",".join(row) for row in (["所在支部", *HEAD], ["东一", *HE], ["东一", *LU]))
-
-
-@pytest.mark.parametrize("content", [(LISTS / "one-list.xls").read_bytes(), TEXT.encode("gb18030"), TEXT.encode()])
-def test_a_roster_in_the_old_format_or_as_text_is_one_like_others(take_in, office, content):
-    import_all(take_in(content), office)
-    found = [member("陆阿金"), member("卢阿银")]
-    assert [(each.joined.iso, each.branch.short_name) for each in found] == [
-        ("2005-07-01", "东一"),
-        ("2015-07-01", "东一"),
-    ]
-
-
 def of_standings(rows):
     """A list of people who have nothing but this."""
     people = [f"陆阿{sign} 女 {row}" for sign, row in zip("金银铜铁锡铝", rows, strict=False)]
@@ -98,18 +85,11 @@ class TestWhereSomebodyBelongs:
         import_all(batch, office)
         group = unit("第一党小组")
         assert (member("陆阿青").group_id, group.parent_id, group.kind.label) == (group.id, unit("东二").id, "党小组")
-        undo(batch, office)
+        undo(batch)
         assert db.session.scalar(select(Unit.id).where(Unit.short_name == "第一党小组")) is None
 
 
 class TestCellsAndColumns:
-    def test_a_phone_or_remark_that_cannot_be_read_leaves_out_the_cell_and_not_the_person(self, take_in_list):
-        batch = take_in_list("cells-of-a-roster")
-        kept_out = [row.number for row in staged_rows(batch) if row.action in (Action.ERROR, Action.CONFLICT)]
-        assert kept_out == [8, 10, 14]  # sex 1; an age for a birth; years of two digits
-        first = staged_rows(batch)[0]
-        assert [(found.cell, found.level.label) for found in first.row_findings] == [("G2", "请核对")]
-
     def test_what_is_kept_to_be_read_again_has_no_id_numbers_and_goes_with_the_batch(self, take_in, office):
         head = [*HEAD, "身份证号", "家庭住址", "其他"]
         batch = take_in(book([head, [*HE, "440682198005011234", "东一3巷", "44068219800501123X", 440682198005011]]))

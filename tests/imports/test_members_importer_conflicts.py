@@ -10,7 +10,6 @@ from tests.imports.conftest import import_all, member, only, outcome_of, undo
 from tests.imports.staged import open_questions, reasons, staged_rows
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.imports.importers import WRITTEN, Action
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.fact_queries import facts_of
@@ -20,11 +19,14 @@ from xiqiao.members.models import Sex
 NAMESAKES = table("王明 男 1960-07 1985-7-1 1986-7-1 13811111111|王明 男 1972-03 1999-7-1 2000-7-1 13822222222")
 
 
+def actions_of_wang(batch):
+    return [action for title, action in outcome_of(batch) if title == "王明"]
+
+
 def test_two_namesakes_of_a_roster_do_not_both_become_one_member(take_in, office):
     known = enrol("王明", short="东二", sex=Sex.MALE, birth=None, joined=None, confirmed=None)
-    db.session.commit()
     batch = take_in(only(NAMESAKES))
-    assert [action for title, action in outcome_of(batch) if title == "王明"] == [Action.UPDATE, Action.CONFLICT]
+    assert actions_of_wang(batch) == [Action.UPDATE, Action.CONFLICT]
     assert "前面已有一行对上" in reasons(batch)
     import_all(batch, office)
     assert list(contradictions(facts_of(known.id), None)) == []
@@ -33,20 +35,18 @@ def test_two_namesakes_of_a_roster_do_not_both_become_one_member(take_in, office
 
 def test_beside_a_namesake_with_a_birth_one_without_may_be_anybody(take_in, office):
     enrol("王明", short="东二", sex=Sex.MALE, birth="1972-03", joined=None, confirmed=None)
-    db.session.commit()
     batch = take_in(only([["王明", "男", None, None, None, "13811111111"], NAMESAKES[1]]))
-    assert [action for title, action in outcome_of(batch) if title == "王明"] == [Action.CONFLICT, Action.UPDATE]
+    assert actions_of_wang(batch) == [Action.CONFLICT, Action.UPDATE]
     assert "还有同名的人" in reasons(batch)
 
 
 def test_a_roster_completes_a_birth_that_nobody_had_entered_and_gives_it_back(take_in, office):
     enrol("王明", short="东二", birth=None)
-    db.session.commit()
     batch = take_in(only(table("王明 女 1960-07")))
     assert [row.changed for row in staged_rows(batch) if row.title == "王明"] == [{"出生年月": ["无", "1960-07"]}]
     import_all(batch, office)
     assert member("王明").birth.iso == "1960-07"
-    undo(batch, office)
+    undo(batch)
     assert member("王明").birth is None
 
 
@@ -60,16 +60,14 @@ def test_a_roster_completes_a_birth_that_nobody_had_entered_and_gives_it_back(ta
 )
 def test_a_day_completes_a_month_and_a_month_does_not_replace_a_day(take_in, known, given, action):
     enrol("王明", short="东二", birth=known)
-    db.session.commit()
     batch = take_in(only([["王明", "女", given]]))
-    assert [found for title, found in outcome_of(batch) if title == "王明"] == [action]
+    assert actions_of_wang(batch) == [action]
 
 
 def test_a_birth_that_would_make_a_twin_is_a_conflict(take_in):
     enrol("王明", short="西一", birth="1960-07")
     twin = enrol("王明某", short="东二", birth=None)
     twin.name = "王明"
-    db.session.commit()
     assert "有几个同名的人" in reasons(take_in(only([["王明", "女", "1960-07"]])))
 
 
@@ -91,7 +89,6 @@ def test_a_list_of_last_year_brings_nobody_back_and_asks_nothing_of_them(take_in
     dead, moved = (enrol(name, short="东二", birth=birth) for name, _, birth, *_ in rows)
     enter(dead, FactKind.DIED, "2026-03-01")
     transfer_member(moved, unit("西一"), since=date(2026, 3, 1), basis="介绍信", by=None, at=now())
-    db.session.commit()
     batch = take_in(only(rows))
     assert open_questions(batch) == []
     assert [action for title, action in outcome_of(batch) if title in ("王一", "王二")] == [Action.CONFLICT] * 2

@@ -27,8 +27,8 @@ def test_posts_come_from_a_roster_that_has_a_column_of_them(take_in, read_again,
         "5 陆阿锡 女 1986/07/01 1987/07/01 普通党员",
         f"二、预备党员|1 卢阿银 男 {today():%Y}/01/01",
     )
-    import_all(take_in(book(rows, sheet="Sheet1"), day=today()), office)
-    batch = take_in(book(rows, sheet="Sheet1"), "posts")
+    import_all(take_in(book(rows, "Sheet1"), day=today()), office)
+    batch = take_in(book(rows, "Sheet1"), "posts")
     assert batch.questions == {"表里没有任职日期，都是？": []}
     assert not [heading.word for heading in batch.columns_read if heading.is_doubtful]
     import_all(read_again(batch, units={"表里没有任职日期，都是？": "2024-7-1"}), office)
@@ -83,23 +83,23 @@ def test_posts_come_in_where_nobody_holds_them(take_in, office):
         "东一 温家兴 书记 2026-3-1",
         "东二 没有此人 组织委员 2026-3-1",
     )
-    batch = take_in(book(rows, sheet="职务"), "posts")
+    batch = take_in(book(rows, "职务"), "posts")
     assert [action for _, action in outcome_of(batch)] == [Action.NEW, Action.CONFLICT, Action.SAME, Action.CONFLICT]
     assert "温家兴在这段时间任书记" in reasons(batch)
     import_all(batch, office)
-    undo(batch, office)
+    undo(batch)
 
 
 def test_a_new_secretary_takes_over_from_the_one_in_office(take_in, office):
     rows = table("单位 姓名 职务 任职日期 依据|东一 冯月好 书记 2026-12-1 88号|东一 郭美玲 书记 2026-12-5")
-    batch = take_in(book(rows, sheet="职务"), "posts")
+    batch = take_in(book(rows, "职务"), "posts")
     assert [action for _, action in outcome_of(batch)] == [Action.NEW, Action.CONFLICT]
     import_all(batch, office)
     held = [(post.member.name, post.since) for post in posts_held(unit("东一").id, date(2026, 12, 1))]
     assert ("冯月好", date(2026, 12, 1)) in held
     assert posts_held(unit("东一").id, date(2026, 11, 30))[0].member.name == "温家兴"
     assert "温家兴" not in dict(held)
-    undo(batch, office)
+    undo(batch)
     assert posts_held(unit("东一").id, today())[0].member.name == "温家兴"
     assert posts_held(unit("东一").id, today())[0].left_basis == ""
 
@@ -113,12 +113,12 @@ def test_accounts_come_in_without_authority_and_tied_to_their_members(take_in, o
         "某评委 樵园社区 13800001012 _",
         "谭永福 东二 _ _",
     )
-    batch = take_in(book(rows, sheet="账号"), "accounts")
+    batch = take_in(book(rows, "账号"), "accounts")
     assert [action.value for _, action in outcome_of(batch)] == ["new", "new", "same", "conflict", "same"]
     import_all(batch, office)
     opened = db.session.scalars(select(Account).where(Account.login == "tanyongfu")).one()
     assert (opened.member_id, opened.is_activated) == (member("谭永福").id, False)
-    undo(batch, office)
+    undo(batch)
     assert db.session.scalar(select(Account.id).where(Account.login == "sxm")) is None
 
 

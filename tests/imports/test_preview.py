@@ -134,7 +134,7 @@ def test_a_group_follows_from_the_action_the_questions_and_the_findings(context)
 def test_a_line_shows_what_the_list_said_and_a_cell_that_was_dropped():
     findings = [
         RowFinding(WARNING, "表", sentence="没有读入。", label="手机"),
-        RowFinding(WARNING, "表", sentence="隐藏的。"),
+        RowFinding(WARNING, "表", cell_text="隐 藏", sentence="隐藏的。"),
     ]
     row = StagedRow(action=Action.NEW, changed={"进度": ["完工", "完成"], DOUBT: ["", "同名"]}, findings=findings)
     values = {"进度": ("完成", "表里是 完工"), "手机": ("—", "没有读入。")}
@@ -142,9 +142,10 @@ def test_a_line_shows_what_the_list_said_and_a_cell_that_was_dropped():
 
 
 def test_new_rows_are_open_only_if_they_are_few_and_a_group_shows_fifty(take_in):
+    people = [[f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(51)]
     for count, is_open in ((15, True), (16, False), (51, False)):
-        batch = take_in(only([f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(count)))
-        new, absent = groups(batch, count_groups(batch))
+        batch = take_in(only([*people[:count], ["谭永福", "男"]]))
+        new, _, absent = groups(batch, count_groups(batch))
         assert (new.size, len(new.lines), new.is_open, absent.is_open) == (count, min(count, 50), is_open, False)
     assert len(first_lines(batch, "new")) == 50
 

@@ -34,6 +34,7 @@ def test_only_the_private_columns_of_a_list_are_erased():
         ["陆金", "身份证丢失", None],
     ]
     assert stored(raw_sheet("名称 单位 地址|书屋 东一 九号"), PlacesImporter)[1] == ["书屋", "东一", "九号"]
+    assert "九号" not in str(stored(raw_sheet("姓名 性别 其他|_ _ 地址 备注|陆金 女 九号")))
 
 
 def test_of_a_card_only_the_labels_are_kept():

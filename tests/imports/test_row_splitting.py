@@ -45,6 +45,8 @@ def test_other_cells_are_shared_out_only_line_by_line():
     assert bases("陆小金\n陆小银", "甲、乙") == ["甲、乙"] * 2
     assert bases("陆小金\n陆小银", "甲\n乙\n丙") == ["甲 乙 丙"] * 2
     assert bases("陆小金、陆小银", "甲\n乙") == ["甲 乙"] * 2
+    tables = tables_of(EventsImporter, "活动 日期 地点|支委会\n党课 1月 东一\n礼堂", year=2027)
+    assert [row.values["place"] for row in tables.rows] == ["东一 礼堂"] * 2, "only among people"
 
 
 def test_free_text_is_split_only_if_its_parts_begin_or_end_alike():

@@ -38,7 +38,7 @@ def test_a_title_is_a_heading_only_next_to_the_header_and_if_others_follow():
 
 
 def test_a_name_a_total_or_a_long_remark_is_no_heading():
-    assert headings(MembersImporter, "姓名 性别|欧阳丽华|合计：2人|共2人|" + "请认真核对，" * 20) == []
+    assert headings(MembersImporter, "姓名 性别|欧阳丽华|合计：2人|共2人|" + "请核对各支部" * 20) == []
     assert headings(MembersImporter, "姓名 性别 学历|_ _ 东一|东二|东三", "A3:B3 A4:A5") == [
         "2 branch=东一",
         "3 branch=东二",
@@ -58,17 +58,17 @@ def test_a_heading_that_names_no_unit_is_appended_to_the_unit_above():
         "8 branch=东二",
         "9 branch=东二 2026年",
     ]
-    assert headings(MembersImporter, "姓名 性别 支部|东一党支部|一、东二|陆金 女") == [
-        "2 branch=东一党支部",
-        "3 branch=东一党支部 东二",
+    assert headings(MembersImporter, "姓名 性别 支部|东一支部|一、东二|陆金 女") == [
+        "2 branch=东一支部",
+        "3 branch=东一支部 东二",
     ]
 
 
 def test_in_a_list_of_things_a_heading_is_merged_or_names_a_missing_column():
     text = "活动 日期|东一党支部|植树 3月5日|第二季度|慰问群众|走访 4月5日|读书 5月5日"
     assert headings(EventsImporter, text, "A4:B4") == ["2 organiser=东一党支部"]
-    text = "支部 活动 日期|东一党支部|_ 植树 3月5日|东二党支部"
-    assert headings(EventsImporter, text, "A2:C2") == ["2 organiser=东一党支部"]
+    text = "支部 活动 日期|东一党支部|_ 植树 3月5日|东二党支部|慰问群众"
+    assert headings(EventsImporter, text, "A2:C2 A5:C5") == ["2 organiser=东一党支部"]
     assert headings(EventsImporter, "活动 日期|东一党支部|植树 3月5日") == ["2 organiser=东一党支部"]
     assert headings(EventsImporter, "活动 日期|东一党支部|东二党支部|植树 3月5日") == []
 

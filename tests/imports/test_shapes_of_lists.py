@@ -43,7 +43,7 @@ def test_units_come_in_with_those_that_the_list_names_above_them(take_in, office
         assert [f"{units[unit.parent_id].short_name}/{unit.short_name}" for unit in made] == new.split(), rows
         again = take_in(book(table(rows), "Sheet1"), "units")
         assert {row.action for row in staged_rows(again)} == {Action.SAME}, rows
-        undo(batch, office)
+        undo(batch)
 
 
 def test_whose_list_it_is_stands_in_its_title(take_in):

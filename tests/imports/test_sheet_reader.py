@@ -38,7 +38,9 @@ def test_totals_signatures_and_repeated_headers_are_no_rows():
 
 
 def test_a_lone_cell_is_a_remark_if_it_spans_columns_of_the_list():
-    sheet = raw_sheet("单位 日期 活动|注：人已走|_ 2027-3-5|_ _ 植树|另行安排|_ 甲|_|_ _ 2027-3-6", "C4:D4 A5:B5 B6:C7")
+    sheet = raw_sheet(
+        "单位 日期 活动|注：人已走|_ 2027-3-5|_ _ 植树|另行安排|_ 甲|_|_ _ 2027-3-6|_ _ 书记签字", "C4:D4 A5:B5 B6:C7"
+    )
     assert [row.number for row in tables_of(EventsImporter, sheet).rows] == [3, 4, 6, 8]
     assert [row.number for row in tables_of(EventsImporter, sheet, has_sections=True).rows] == [3, 4, 5, 6, 8]
     assert {finding.level for finding in tables_of(EventsImporter, sheet).findings} == {NOTE}
@@ -108,6 +110,8 @@ def test_a_missing_column_is_asked_for_unless_the_row_has_an_error_of_its_own():
         "2 name=陆金 note=退休",
         "有误 A2 “甲”不在可填的内容里，可填：男、女、男性、女性。",
     ]
+    sheet = raw_sheet("", rows=[(1, False, ["姓名", "出生年月"]), (2, False, ["陆金", 1972.1])])
+    assert question in tables_of(MembersImporter, sheet).rows[0].asks, "its error is a question too"
 
 
 def test_the_kind_of_a_meeting_may_begin_its_topic():

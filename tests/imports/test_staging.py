@@ -1,16 +1,20 @@
 """A job reads a list and stores the result; it reads it again after each answer."""
 
 import pytest
+from sqlalchemy import delete, select
 
 from tests.imports.books import HE, HEAD, LU, book, table
-from tests.imports.conftest import only
+from tests.imports.conftest import member, only
 from tests.imports.staged import staged_rows
 from xiqiao.core.clock import now
+from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken
 from xiqiao.imports.batch_files import folder
 from xiqiao.imports.headings import SECTIONS
-from xiqiao.imports.models import BatchState
+from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.staging import read_with_answers, refuse_duplicates
+from xiqiao.jobs.models import Job
+from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.importer import MembersImporter
 
 
@@ -56,3 +60,17 @@ def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take
     assert (batch.state, batch.fault[:5], [*folder().iterdir()]) == (BatchState.FAILED, "读取时出错", [])
     with pytest.raises(Busy):
         reading_ends_with(Busy())
+
+
+def test_the_worker_reads_a_list_again_whose_sheets_name_one_column_differently(take_in):
+    batch = take_in(book(table("姓名 性别|陆金 女"), 东二=table("名字 性别|陆银 女")))
+    db.session.execute(delete(Job))
+    read_with_answers(batch, {"姓名": "name", "名字": "name"}, {}, at=now())
+    db.session.commit()
+    assert run_next_job()
+    assert db.session.scalar(select(Batch.state)) is BatchState.READY
+
+
+def test_a_row_names_its_member_even_if_it_is_left_out(take_in):
+    rows = staged_rows(take_in(book(table("姓名 性别 备注|谭永福 男 已转出|苏雪梅 女"), "东二")))
+    assert [row.target_id for row in rows] == [member("谭永福").id, member("苏雪梅").id]

@@ -2,7 +2,7 @@
 
 from openpyxl.styles import Font
 
-from tests.imports.books import HE, HEAD, book, on_disk, raw_sheet, table
+from tests.imports.books import book, on_disk, raw_sheet, table
 from tests.imports.staged import reading, tables_of
 from xiqiao.imports.rows import NOTE, WARNING
 from xiqiao.imports.workbook import unpack
@@ -73,15 +73,6 @@ def test_hidden_and_struck_cells_of_a_workbook_are_read_and_said(tmp_path):
         "东一：说明 B1 性别 这一列是隐藏的，也读入了。",
         "东一：说明 C1 支部 这一列是隐藏的，也读入了。",
     ]
-
-
-def test_far_cells_cost_nothing(tmp_path):
-    def far(page):
-        page["XFD1048576"] = "x"
-
-    sheets = unpack(on_disk(book([HEAD, HE], arrange=far), tmp_path), "名册.xlsx")
-    assert len(sheets[0].rows) == 2
-    assert sheets[0].is_cut
 
 
 def test_more_rows_than_a_list_has_are_said():

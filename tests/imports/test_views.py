@@ -17,6 +17,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.demo import CAST
+from xiqiao.imports.header_rows import header_question
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
 from xiqiao.imports.staging import read_batch
@@ -117,6 +118,7 @@ def test_the_day_or_year_of_a_list_is_proposed_and_may_be_changed_but_not_emptie
         path = f"/imports/{kind}/new"
         assert lin.open(path).form(path)["fields"].get("day") == day
     assert "名册日期" in lin.open("/imports/members/new").document.text("label")
+    assert "名册是哪一天的" not in lin.open("/imports/star_history/new")
     assert '.docx,.ics"' in lin.open("/imports/events/new")
     assert "请填写日期。" in post_file(lin, "members", only([HE]), day="").text
     lin.post("/imports/members/new", status=303, file=(io.BytesIO(only([HE])), "名册.xlsx"))  # without the field
@@ -182,6 +184,7 @@ def test_a_preview_is_renewed_after_the_register_changed_and_given_up_with_a_but
         read(app, path)
     assert "预览已经更新" in lin.submit(old_page, f"{path}/confirm", status=409)
     assert lin.fill_in(path, f"{path}/discard").location == "/imports/members/new"
+    assert "没有导入任何内容" in lin.open(path)
     lin.post(f"{path}/confirm", status=409)
 
 
@@ -217,7 +220,7 @@ def test_the_clerk_says_what_a_column_and_a_name_mean_and_the_name_is_known_the_
 
 def test_who_is_left_out_is_taken_in_once_somebody_says_so(app, visitor, upload):
     rows = [[*HEAD, "备注"], [*HE, "2024年转出"], [*LU, "2024年转出"]]
-    path, person = upload(content=book(rows, sheet="东二")), visitor("zhou")
+    path, person = upload(content=book(rows, "东二")), visitor("zhou")
     page = person.open(path)
     assert person.submit(page, f"{path}/rows").location == path
     assert "请先勾选" in person.open(path)
@@ -329,3 +332,17 @@ def test_a_value_for_all_rows_is_checked_in_its_field(upload, lin):
     for values in ({"unit_0": "去年"}, {"unit_1": "长" * 101}):
         page = lin.fill_in(path, f"{path}/answers", status=422, **values)
         assert re.findall(r'id="(unit_\d)-error"', page.html) == [*values]
+
+
+def test_a_person_says_which_row_is_the_header(upload, lin):
+    rows = table("必填1 必填2 必填3 选填|大名 男或女 哪天期满 归哪里|陆金 女 2006-7-1 东二支部")
+    path = upload(content=book(rows, "Sheet1"))
+    assert "这一行是表头" in lin.open(path)
+    answer(lin, path, header_0="2")
+    assert "导入 1 人" in answer(lin, path, column_0="name", column_1="sex", column_2="confirmed", column_3="branch")
+
+
+def test_a_list_without_a_header_may_begin_with_empty_columns(take_in, read_again):
+    batch = take_in(book(table("_ _ _ 何秀英 女"), "东二"))
+    batch = read_again(batch, columns={header_question("东二"): "0"})
+    assert [heading.word for heading in batch.columns_read] == ["D列", "E列"]

@@ -2,12 +2,14 @@
 
 import io
 import re
+import subprocess
 import time
 import zipfile
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -137,10 +139,13 @@ def test_a_part_that_repeats_itself_without_end_is_not_read_to_its_end(sheets_of
         refuse(each, 1_000_000)
 
 
-def test_more_sheets_than_a_list_has_are_refused_before_each_is_opened(sheets_of):
-    sheets = next(each for each in FLOODS if "<sheet " in each[2])
-    with pytest.raises(RuleBroken, match="超过 60 张"):
-        sheets_of(flood(*sheets[:-1], BROKEN, 1_000_000))
+@pytest.mark.usefixtures("programs_started")
+def test_a_program_that_is_ended_by_its_limits_is_answered_with_a_sentence(sheets_of, monkeypatch):
+    ends = [subprocess.TimeoutExpired("", 1), subprocess.CompletedProcess("", -9, stdout=b"")]
+    monkeypatch.setattr(subprocess, "run", Mock(side_effect=ends))
+    for sentence in ("时间过长", "读不下"):
+        with pytest.raises(RuleBroken, match=sentence):
+            sheets_of(GOOD)
 
 
 @pytest.mark.usefixtures("programs_started")

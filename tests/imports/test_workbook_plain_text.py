@@ -26,7 +26,7 @@ def test_each_encoding_of_excel_gives_the_same_rows():
 
 
 def test_tabs_and_semicolons_separate_as_commas_do():
-    assert rows(b'"a"b,"c\nd"\n') == [(1, ["ab", "c\nd"])]
+    assert rows(b'"a"b,"c\n""d"\n') == [(1, ["ab", 'c\n"d'])]
     assert rows("序号;名称\n1;清楚".encode()) == [(1, ["序号", "名称"]), (2, ["1", "清楚"])]
     assert rows("序号\t名称\n1\t清楚,够用".encode()) == [(1, ["序号", "名称"]), (2, ["1", "清楚,够用"])]
     for line in ("甲\t,乙\t,\t", '"甲\t","乙\t","\t"'):  # so that Excel leaves numbers alone
