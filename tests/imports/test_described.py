@@ -30,6 +30,7 @@ def test_a_column_has_the_words_of_its_attribute_unless_others_are_given():
         "enabled_on", column.label, str, hint="甲"
     )
     assert column_of(Stop, "stay_minutes").is_telling
+    assert "党支部" in column_of(Unit, "form").choices
     assert [column_of(Stop, "story").can_read("字" * length) for length in (2000, 2001)] == [True, False]
 
 

@@ -13,10 +13,10 @@ from xiqiao.organisation.importer import UnitsImporter
 
 
 def test_totals_signatures_and_repeated_headers_are_no_rows():
-    text = "姓名 性别 学历|陆金 女|东一\u3000计数 1|东一\u3000计数 女|注：陆金已走|姓名 男|_ 性别|_ _ 本科|见附件|2026年3月1日"
+    text = "姓名 性别 学历|陆金 女|东一\u3000计数 1|王\u3000计数 女|注：陆金已走|姓名 男|_ 性别|_ _ 本科|见附件|2026年3月1日"
     assert reading(MembersImporter, raw_sheet(text, "A9:B9"), columns={SECTIONS: ""}) == [
         "2 name=陆金 sex=female",
-        "4 name=东一计数 sex=female",
+        "4 name=王计数 sex=female",
         "东一：说明 C1 学历 这一列不认识，没有读入。 unread",
         "东一：说明 A3 姓名 东一 计数 看来是合计或说明，没有读入。",
         "东一：请核对 A5 姓名 注：陆金已走 看来是合计或说明，没有读入。",
