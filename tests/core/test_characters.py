@@ -12,7 +12,7 @@ from lxml import etree
 from openpyxl import load_workbook
 
 from xiqiao.calendar.ical import FeedEvent, render_feed
-from xiqiao.core.characters import RADICALS, cleaned, folded, for_documents, plain_signs
+from xiqiao.core.characters import RADICALS, cleaned, folded, for_documents, plain_signs, unspaced
 from xiqiao.core.paper import Facts, Paper, Table, paragraph
 from xiqiao.core.word import word_of
 from xiqiao.imports.exports import Sheet, write_workbook
@@ -25,7 +25,7 @@ from xiqiao.imports.exports import Sheet, write_workbook
         ("李\u00ad强", "李强"), ("孙\ufe00红", "孙红"), ("孙\ufe0f红", "孙红"), ("郑\u200b吉\u2060祥\ufeff", "郑吉祥"),
         ("甲\u202e乙\u202c", "甲乙"), ("甲\u3164乙", "甲乙"), ("甲\ufffc乙", "甲乙"), ("李\u200d强", "李强"),
         ("甲\ufffe\uffff\ufdd0\U0001ffff乙", "甲乙"), ("甲\x00\x07\x1f\x7f\x9b乙", "甲乙"), ("甲\ud83d乙\udc00", "甲乙"),
-        ("甲\x0b乙\r丙\u2028丁", "甲\n乙\n丙\n丁"), ("　甲　乙　", "甲　乙"), ("e\u0301", "é"),
+        ("甲\x0b乙\r丙\u2028丁\r\n戊\x0c己\x85庚\u2029辛", "甲\n乙\n丙\n丁\n戊\n己\n庚\n辛"), ("👩\u200d甲", "👩甲"), ("a\U000e0100", "a"), ("　甲　乙　", "甲　乙"), ("e\u0301", "é"),
         *((same, same) for same in (
             "𡈽田", "龚㙍", "陈𠅤", "刘䶮", "𠮷野", "郑吉\U000e0100祥", "葛\U000e0101城", "阿依古丽·买买提", "\ue863",
             "👨‍👩‍👧", "👩🏽‍🌾", "🏳️‍🌈", "❤️", "1️⃣", "１２。５", "３—５", "①㎡½", "甲\t乙\n丙", "乱\ufffd码",
@@ -65,7 +65,7 @@ def test_every_radical_becomes_the_character_that_it_looks_like():
     [
         ("3。5", "3.5"), ("３．５", "3.5"), ("3｡5", "3.5"), ("１２，５００", "12,500"), ("12：30", "12:30"), ("12∶30", "12:30"),
         *((f"{dash}3", "-3") for dash in "−-－–—―‐‑‒﹣﹘─ー➖"), ("12——28", "12-28"), ("12--28", "12-28"),
-        ("1\u00ad2\u200b3\ufe0f", "123"), (" 5　", "5"),
+        ("1\u00ad2\u200b3\ufe0f", "123"), (" 5　", "5"), (" 5 ", "5"), (" 1--2 ", "1-2"),
     ],
 )  # fmt: skip
 def test_figures_are_read_however_an_input_method_writes_them(text, read):
@@ -97,3 +97,7 @@ def test_no_word_file_workbook_or_feed_fails_on_what_was_stored_before():
     assert "甲乙" in "".join(paragraph.text for paragraph in Document(io.BytesIO(word)).paragraphs)
     assert load_workbook(io.BytesIO(workbook))["甲乙"]["A1"].value == "甲乙"
     assert "SUMMARY:甲乙" in feed.decode()
+
+
+def test_a_name_is_compared_without_spaces_and_with_one_kind_of_dot():
+    assert unspaced("古　丽．Ａli") == "古丽·ali"

@@ -1,12 +1,13 @@
 """Dates as people type them, and days of which perhaps only the month is known."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from xiqiao.core.dates import PartialDate, later, parse_day
+from xiqiao.core.clock import now
+from xiqiao.core.dates import PartialDate, is_ahead, later, parse_day
 
 SUNDAY = date(2026, 12, 20)
 
@@ -18,7 +19,8 @@ SUNDAY = date(2026, 12, 20)
         ("20260701", "2026-07-01"), ("26.7.1", "2026-07-01"), ("47年7月1日", "1947-07-01"), ("46.7.1", "2046-07-01"), ("二〇二六年七月一日", "2026-07-01"),
         ("12月18日", "2026-12-18"), ("12月18号", "2026-12-18"), ("12.18", "2026-12-18"), ("12-18", "2026-12-18"),
         ("1218", "2026-12-18"), ("十二月十八日", "2026-12-18"), ("12月18日（周五）", "2026-12-18"), ("12月18日星期五", "2026-12-18"),
-        ("前天", "2026-12-18"),
+        ("前天", "2026-12-18"), ("大前天", "2026-12-17"), ("昨日", "2026-12-19"), ("今日", "2026-12-20"), ("后天", "2026-12-22"), ("下下周二", "2026-12-29"),
+        ("明年十月二十日", "2027-10-20"), ("十二月十八日周五", "2026-12-18"), ("本月5号", "2026-12-05"), ("1912.1.1以前", "1912-01-01"),
         ("18日", "2026-12-18"), ("今天", "2026-12-20"), ("昨天", "2026-12-19"), ("大后天", "2026-12-23"), ("明天", "2026-12-21"),
         ("周五", "2026-12-18"), ("上周五", "2026-12-11"), ("上个星期五", "2026-12-11"), ("上上周日", "2026-12-06"),
         ("下周一", "2026-12-21"), ("本周日", "2026-12-20"), ("礼拜天", "2026-12-20"), ("去年12月18日", "2025-12-18"),
@@ -37,7 +39,7 @@ def test_what_people_type_is_understood(text, expected):
     [
         ("5月5日", "2026-12-20", "2026-05-05"), ("3月21日", "2026-12-20", "2026-03-21"), ("12月28日", "2027-01-04", "2026-12-28"),
         ("12月20日", "2026-12-20", "2026-12-20"), ("周五", "2026-12-16", "2026-12-11"), ("周五", "2026-12-18", "2026-12-18"),
-        ("上周五", "2026-12-16", "2026-12-11"), ("本周五", "2026-12-16", "2026-12-18"),
+        ("上周五", "2026-12-16", "2026-12-11"), ("本周五", "2026-12-16", "2026-12-18"), ("2026-12-25", "2026-12-20", "2026-12-25"),
     ],
 )  # fmt: skip
 def test_of_what_has_been_the_last_such_day_is_meant(text, day, expected):
@@ -49,6 +51,15 @@ def test_the_end_of_the_year_lies_ahead_in_its_first_half_too():
         assert parse_day(text, date(2026, 6, 12)) == date(2026, 12, 31), text
 
 
+def test_a_weekday_alone_is_of_this_week():
+    assert parse_day("周五", date(2026, 12, 16)) == date(2026, 12, 18)
+
+
+def test_a_clock_was_wrong_if_it_was_ahead_by_more_than_five_minutes():
+    at = now()
+    assert [is_ahead(at + timedelta(seconds=seconds), at) for seconds in (-301, 300, 301)] == [False, False, True]
+
+
 def test_so_many_months_on_is_the_same_day_or_the_last_of_the_month():
     for start, months, end in [
         ("2024-02-29", 12, "2025-02-28"),
@@ -56,6 +67,7 @@ def test_so_many_months_on_is_the_same_day_or_the_last_of_the_month():
         ("2026-03-31", -1, "2026-02-28"),
     ]:
         assert later(date.fromisoformat(start), months=months) == date.fromisoformat(end), start
+    assert later(SUNDAY, years=2, months=1) == date(2029, 1, 20)
 
 
 def test_of_what_has_been_a_day_that_comes_soon_is_not_set_back():
@@ -79,7 +91,23 @@ def test_what_is_planned_lies_ahead_unless_its_year_is_named(text, day, expected
 
 @pytest.mark.parametrize(
     "text",
-    ["", "尽快", "2026", "2026-7", "12月", "18", "2026-13-41", "2月30日", "0月1日", "1850-1-1", "9999-1-1", "周八"],
+    [
+        "",
+        "尽快",
+        "2026",
+        "2026-7",
+        "12月",
+        "18",
+        "2026-13-41",
+        "2月30日",
+        "0月1日",
+        "1850-1-1",
+        "9999-1-1",
+        "周八",
+        "1899-12-31",
+        "2201-1-1",
+        "今天" + " " * 59,
+    ],
 )
 def test_what_is_no_day_is_refused_with_a_sentence(text):
     with pytest.raises(ValueError, match=r"。$"):
@@ -120,6 +148,7 @@ def test_no_text_is_worse_than_refused(text):
         ("１９８６年７月", "1986-07"), ("1986.07", "1986-07"), ("1986-7", "1986-07"), (" 1986年7月1 ", "1986-07-01"), ("2000-2-29", "2000-02-29"),
         ("1990。7", "1990-07"), ("198607", "1986-07"), ("19860701", "1986-07-01"), ("一九八六年十二月二十一日", "1986-12-21"),
         ("1986——7——1", "1986-07-01"), ("二○○六年七月", "2006-07"), ("1986/7/1 0:00", "1986-07-01"), ("1986.7.", "1986-07"), ("19860700", "1986-07"),
+        ("190010", "1900-10"), ("2200-12", "2200-12"),
     ],
 )  # fmt: skip
 def test_a_month_or_day_is_read_as_people_write_it(text, iso):
@@ -145,7 +174,8 @@ def test_a_year_alone_is_told_what_is_missing():
 def test_a_month_is_counted_from_its_first_day_and_is_rough():
     month = PartialDate.parse("1976.07")
     assert (month.first, month.is_rough, str(month)) == (date(1976, 7, 1), True, "1976年7月")
-    assert not PartialDate.of(date(1976, 7, 1)).is_rough
+    day = PartialDate.of(date(1976, 7, 2))
+    assert (day.first, day.is_rough, str(day)) == (date(1976, 7, 2), False, "1976年7月2日")
 
 
 @given(st.dates(date(1900, 1, 1), date(2200, 12, 31)), st.booleans())

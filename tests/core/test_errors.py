@@ -2,15 +2,18 @@
 
 import errno
 import json
+import re
 
 import pytest
 from sqlalchemy.exc import OperationalError
+from sqlalchemy.exc import TimeoutError as PoolTimeout
+from sqlalchemy.orm.exc import StaleDataError
+from werkzeug.exceptions import LengthRequired, NotFound
 
 from xiqiao.core.authority import public
 from xiqiao.core.db import db
-from xiqiao.core.errors import ERROR_TEXTS, error_response
-from xiqiao.core.exceptions import Busy, RuleBroken
-from xiqiao.core.pages import local_path
+from xiqiao.core.errors import ERROR_TEXTS, database_status, error_response, form_page, kept_texts
+from xiqiao.core.exceptions import Busy, Outdated, RuleBroken
 from xiqiao.demo import PASSWORD
 from xiqiao.home.suggestions import Suggestion
 
@@ -24,7 +27,9 @@ def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice
     for status, words in ERROR_TEXTS.items():
         page = person.open(f"/fail/{status}", status=status)
         assert words.heading in page, status
-        assert words.sentence in page, status
+        assert all(text in page for text in (words.sentence, *words.advice)), status
+        assert ("Retry-After" in page.response.headers) is (status in (429, 503))
+        assert (f'?next=/fail/{status}">重新登录' in page) is (status == 401)
         notice = person.open(f"/fail/{status}", status=status, htmx=True)
         assert "<html" not in notice, status
         assert words.heading in notice, status
@@ -38,10 +43,17 @@ def test_what_a_verb_or_the_database_raises_has_its_status(app, visitor):
         (RuleBroken("事项已办结。"), 409),
         (Busy(), 503),
         (OperationalError("", {}, Exception("database is locked")), 503),
-        (OperationalError("", {}, Exception("server closed the connection")), 503),
+        (OperationalError("", {}, Exception("gone"), connection_invalidated=True), 503),
+        (StaleDataError(), 409),
+        (PoolTimeout(), 503),
         (OperationalError("", {}, Exception("database or disk is full")), 507),
         (OSError(errno.ENOSPC, "full"), 507),
+        (OSError(errno.EDQUOT, "quota"), 507),
+        (OSError(errno.EACCES, "secret"), 500),
+        (OperationalError("", {}, Exception("secret")), 500),
+        (ZeroDivisionError("secret"), 500),
     ]
+    app.testing, app.logger.disabled = False, True
 
     def fails(place):
         raise raised[place][0]
@@ -49,21 +61,9 @@ def test_what_a_verb_or_the_database_raises_has_its_status(app, visitor):
     app.add_url_rule("/fails/<int:place>", "fails", public(fails))
     for place, (_, status) in enumerate(raised):
         answer = visitor().open(f"/fails/{place}", status=status)
-        assert answer.response.headers.get("Retry-After") == ("5" if status == 503 else None), status
-
-
-@pytest.mark.own_app
-def test_a_fault_of_ours_shows_a_number_and_no_detail(app, visitor):
-    def fails():
-        raise ZeroDivisionError("secret detail")
-
-    app.add_url_rule("/fails", "fails", public(fails))
-    app.testing, app.logger.disabled = False, True
-    page = visitor().open("/fails", status=500)
+        assert "secret" not in answer
+        assert bool(re.search("编号：? ?[0-9a-f]{8}", answer.words)) is (status == 500), "a fault of ours has a number"
     app.testing = True
-    assert "编号" in page
-    assert "secret" not in page
-    assert "ZeroDivision" not in page
 
 
 def test_what_was_done_on_another_page_already_is_said_to_be_gone(visitor):
@@ -90,13 +90,6 @@ def test_without_scripts_an_expired_session_shows_the_long_text_back(app, visito
     answer = person.submit(page, "/suggestions/new", text=LONG, status=401)
     assert LONG in answer
     assert "重新登录" in answer
-    assert "csrf" not in answer.html.split("您刚才填写的内容")[1].split("<footer")[0]
-
-
-def test_passwords_are_never_shown_back(visitor):
-    answer = visitor().client.post("/sign-in", data=dict.fromkeys(("password", "current", "repeated"), "p" * 60))
-    assert answer.status_code == 401
-    assert "p" * 60 not in answer.text
 
 
 def test_a_page_goes_on_when_another_window_signed_in(visitor):
@@ -112,6 +105,7 @@ def test_no_page_is_shown_while_the_schema_is_another(app, visitor, monkeypatch)
     monkeypatch.setattr(app, "_is_known_schema", False)
     monkeypatch.setattr(app, "why_not_served", lambda: "请先升级。")
     assert "请先升级。" in visitor().open("/sign-in", status=503)
+    assert LONG in visitor().post("/suggestions/new", text=LONG, status=503)
 
 
 def test_a_failure_that_cannot_be_logged_is_not_answered(visitor, monkeypatch):
@@ -149,10 +143,29 @@ def test_a_page_drawn_for_one_account_saves_nothing_as_another(visitor):
     assert "另一个账号" in other_visitor.post("/suggestions/new", htmx=True, text=LONG, drawn_for="")
 
 
-@pytest.mark.parametrize(
-    ("value", "allowed"),
-    [("/", True), ("/rules?x=1#a", True), ("/中文", True), ("//x", False), ("///x", False), ("/\\x", False), ("http://x", False), ("x", False),
-     ("", False), (None, False), ("/a\nb", False), ("/\t/x", False), ("/x\\y", False), ("\\\\x", False), ("javascript:1", False)],
-)  # fmt: skip
-def test_only_paths_of_this_site_are_followed(value, allowed):
-    assert (local_path(value) is not None) is allowed
+def test_long_texts_and_those_of_several_lines_are_shown_back_but_no_secret(app):
+    secrets = dict.fromkeys(("new_password", "current", "repeated", "code", "csrf_token", "form_key"), LONG)
+    with app.test_request_context(
+        "/session/keep", method="POST", data={"text": ["长" * 39, "长" * 40, "一\n二"], **secrets}
+    ):
+        assert kept_texts() == ["长" * 40, "一\n二"]
+        assert form_page() is None, "a sign-in must not lead to an address that cannot be opened"
+
+
+def test_a_refusal_has_the_heading_that_fits_it(app):
+    for path, error, heading in (
+        ("/rules", RuleBroken("不行。"), "没有办成"),
+        ("/rules", Outdated(), "情况有变化"),
+        ("/rules", LengthRequired(), "请求不完整"),
+        ("/rules", NotFound(), "请检查网址"),
+        ("/c/1-x", NotFound(), "请联系支部换发新卡"),
+    ):
+        with app.test_request_context(path):
+            assert heading in app.handle_user_exception(error).data.decode()
+
+
+def test_the_first_fault_of_the_database_counts():
+    first, last = (OperationalError("", {}, Exception(text)) for text in ("disk is full", "no such savepoint"))
+    last.__context__ = ValueError()
+    last.__context__.__context__ = first
+    assert database_status(last) == 507

@@ -16,7 +16,8 @@ def test_a_code_proves_its_own_row_alone(app):
         assert not is_proved(code.replace("7", "8", 1), "card", 8, "nonce")
         assert not is_proved(code, "feed", 7, "nonce")
         assert not is_proved(code, "card", 7, "renewed")
-        assert id_in(code[:-1]) is None
+        assert id_in(code[:-1]) is id_in(f"{code}0") is None
+        assert not is_proved(f"{code[:-1]}字", "card", 7, "nonce")
 
 
 def test_ticked_rows_are_named_once_in_the_order_of_the_list(app):

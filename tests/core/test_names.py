@@ -20,13 +20,18 @@ def test_a_surname_is_read_as_a_surname(name, sound):
 
 
 def test_the_order_of_strokes_goes_by_surname_and_equal_surnames_stay_together():
-    names = ["李小明", "丁一", "王小二", "王一", "张三", "欧阳修", "李一", "何大", "何一", "吴三"]
+    names = ["李小明", "丁一", "王小二", "王一", "张三", "欧阳修", "李一", "何大", "何一", "吴三", "王鹏", "王二"]
     ordered = sorted(names, key=strokes_key)
-    assert " ".join(ordered) == "丁一 王一 王小二 何一 何大 吴三 张三 李一 李小明 欧阳修"
+    assert " ".join(ordered) == "丁一 王一 王二 王小二 王鹏 何一 何大 吴三 张三 李一 李小明 欧阳修"
 
 
 def test_the_one_character_that_the_dictionary_counts_wrong():
     assert strokes_key("范一") < strokes_key("胡一")
+
+
+def test_the_variant_of_a_character_is_sorted_like_the_character():
+    for key in (pinyin_key, strokes_key):
+        assert key("葛\U000e0101城") == key("葛城")
 
 
 def test_the_dictionaries_are_read_when_a_name_is_written_and_not_before():
@@ -51,8 +56,15 @@ def test_somebody_is_found_among_people_however_they_are_written():
     lines = "罗 耀 祥|冯月好、罗耀祥同志|冯月好 罗耀祥|罗 耀 祥 冯月好|冯月好和罗耀祥|1. 冯月好 2. 罗耀祥|监票人：罗耀祥（东一）"
     for people in lines.split("|"):
         assert is_among("1. 罗 耀 祥", people), people
-    assert is_among("李强（一组）", "李强")
-    assert is_among("陈永和", "陈永和和李明")
+    for name, people in (
+        ("李强（一组）", "李强"),
+        ("李强(一组)", "李强（一组）"),
+        ("陈永和", "陈永和和李明"),
+        ("陈和平", "陈和平"),
+        ("李 明", "王 强  李 明"),
+        ("ＬＩ Ming", "王强与Li Ming"),
+    ):
+        assert is_among(name, people), people
     for name, people in (
         ("陈志", "陈志和"),
         ("李明（东一）", "李明 （东二）"),
@@ -70,15 +82,16 @@ def test_somebody_is_found_among_people_however_they_are_written():
         ("1. 谭笑", "谭笑"), ("谢小红同志", "谢小红"), ("（3）谭　笑 同志", "谭笑"), ("①李明（女）", "李明"), ("欧阳 丽华", "欧阳丽华"),
         ("阿依古丽•买买提", "阿依古丽·买买提"), ("阿依古丽 · 买买提", "阿依古丽·买买提"), ("阿依古丽．买买提", "阿依古丽·买买提"),
         ("阿依古丽。买买提", "阿依古丽·买买提"), ("@麦小苗", "麦小苗"), ("（麦小苗）", "麦小苗"), ("“麦小苗”", "麦小苗"), ("【麦小苗】。", "麦小苗"),
-        ("何秀英(大)", "何秀英（大）"), ("李明（女）；", "李明"), ("1、“李明”同志", "李明"), ("Li Ming", "Li Ming"), ("郑吉\U000e0100祥", "郑吉\U000e0100祥"), ("𡈽田", "𡈽田"), ("", ""),
+        ("何秀英(大)", "何秀英（大）"), ("李明（女）；", "李明"), ("1、“李明”同志", "李明"), ("Li Ming", "Li Ming"), ("A Li", "A Li"), ("十二、谭笑(兼)", "谭笑"), ("一鸣", "一鸣"), ("郑吉\U000e0100祥", "郑吉\U000e0100祥"), ("𡈽田", "𡈽田"), ("", ""),
     ],
 )  # fmt: skip
 def test_a_name_has_nothing_of_the_list_that_it_was_copied_from(text, name):
     assert registered_name(text) == name
 
 
-def test_many_spaces_within_a_name_cost_no_time():
+def test_spaces_within_a_short_name_are_dropped_and_cost_no_time():
     """1,200 of them took 11 seconds."""
     began = time.process_time()
+    assert [*map(bare_name, ("欧 阳 丽 华", "欧阳 丽华", "罗 耀祥 冯月"))] == ["欧阳丽华", "欧阳 丽华", "罗 耀祥 冯月"]
     assert bare_name(f"罗{' ' * 1200}祥x") == "罗祥x"
     assert time.process_time() - began < 2

@@ -32,3 +32,5 @@ def test_a_whole_list_is_ticked_only_if_it_is_short_and_its_filter_was_read(app)
             ticked_rows(FOUR, Account.id, 4)
     with app.test_request_context("/?chosen=3&chosen=5&chosen=1"):
         assert ticked_rows(FOUR, Account.id, 4) == [1, 3]
+    with app.test_request_context("/?chosen=3&chosen=1"), pytest.raises(RuleBroken):
+        ticked_rows(FOUR, Account.id, 1)

@@ -10,6 +10,7 @@ FIRST, LAST = date(2026, 1, 1), date(2026, 3, 31)
 def test_parts_that_touch_are_one():
     parts = [(date(2026, 2, 1), None), (date(2025, 1, 1), date(2026, 1, 31))]
     assert within((FIRST, LAST), parts) == [(FIRST, LAST)]
+    assert within((LAST, None), [*parts, (FIRST, None)]) == [(LAST, None)], "others that overlap each other count once"
 
 
 def test_what_others_take_is_left_out():

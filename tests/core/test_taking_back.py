@@ -6,10 +6,12 @@ from tests.cast import account, member, unit
 from tests.database import stored_rows
 from tests.organisation.conftest import branch
 from xiqiao.core.clock import now
-from xiqiao.core.dates import PartialDate
+from xiqiao.core.dates import ONE_DAY, PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.taking_back import remembered, remembered_act, take_back
+from xiqiao.core.taking_back import RETENTION, RememberedAct, remembered, remembered_act, take_back
 from xiqiao.home.suggestions import Suggestion
+
+LONG_AGO = now() - 2 * RETENTION
 
 
 def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
@@ -18,7 +20,7 @@ def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
         db.session.execute(delete(Suggestion))
         member("何炳坤").birth = PartialDate(1950, 1)
         branch("西二")
-    act = remembered_act("act", now().replace(year=2000))
+    act = remembered_act("act", LONG_AGO)
     for happens in (
         lambda: db.session.execute(insert(Suggestion).values(note)),
         lambda: setattr(account("gu"), "unit", unit("西二")),
@@ -33,3 +35,29 @@ def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
     version = member("何炳坤").version
     assert (take_back(act), stored_rows()) == (True, old_rows)
     assert member("何炳坤").version == version + 1
+
+
+def test_a_row_that_was_changed_twice_gets_its_first_values_and_is_compared_with_the_last(context):
+    old_rows, feng = stored_rows(), account("feng")
+    with remembered("act", now()):
+        feng.name, feng.birth_month = "一", "1980-01"
+        db.session.flush()
+        feng.name, feng.phone = "二", "123456"
+        feng.bump()
+        branch("西二").brand = "红棉"
+    act = remembered_act("act", LONG_AGO)
+    feng.birth_month = "1990-01"
+    assert not take_back(act)
+    feng.birth_month = "1980-01"
+    feng.bump()
+    assert (take_back(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
+
+
+def test_the_latest_act_on_a_subject_is_offered_and_old_ones_are_forgotten(context):
+    end = LONG_AGO + RETENTION
+    for about, at in (("old", LONG_AGO - ONE_DAY), ("act", LONG_AGO), ("act", end), ("other", end)):
+        with remembered(about, at):
+            pass
+    assert db.session.scalars(select(RememberedAct.about).order_by(RememberedAct.id)).all() == ["act", "act", "other"]
+    acts = [remembered_act("act", since) for since in (LONG_AGO, end, end + ONE_DAY)]
+    assert [act and (act.about, act.at) for act in acts] == [("act", end), ("act", end), None]

@@ -14,6 +14,7 @@ CELLS = (
     "cell(label)",
     "cell(label, kind)",
     "cell(label, head=label)",
+    'cell("单位", "", True)',
     "cell(label, 'long-text')",
     'cell("单位" if label else "", "state")',
 )

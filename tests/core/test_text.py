@@ -3,9 +3,9 @@
 from datetime import UTC, date, datetime, timedelta
 from urllib.parse import unquote
 
-from xiqiao.core.clock import at_hour, minute_of, next_at_hour
+from xiqiao.core.clock import minute_of, next_at_hour
 from xiqiao.core.qr_codes import is_loopback, qr
-from xiqiao.core.text import brief_day, clock_time, day, first_five, moment, numeral, shortened
+from xiqiao.core.text import brief_day, clock_time, day, first_five, moment, numeral, one_or_many, shortened
 
 
 def test_moments_are_shown_on_the_townships_clock():
@@ -13,8 +13,9 @@ def test_moments_are_shown_on_the_townships_clock():
     assert moment(at) == "2026年7月1日 00:05"
     assert clock_time(at) == "00:05:00"
     assert day(date(2026, 7, 1)) == "2026年7月1日"
-    assert minute_of(at) == 5
-    assert moment(next_at_hour(at_hour(date(2026, 7, 1), 2), 2)) == "2026年7月2日 02:00"
+    two = next_at_hour(at, 2)
+    assert (minute_of(at), minute_of(two), moment(two)) == (5, 120, "2026年7月1日 02:00")
+    assert moment(next_at_hour(two, 2)) == "2026年7月2日 02:00"
 
 
 def test_items_are_counted_in_chinese():
@@ -23,11 +24,12 @@ def test_items_are_counted_in_chinese():
 
 
 def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
-    monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 12, 1, tzinfo=UTC))
+    monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 11, 30, 16, tzinfo=UTC))
     days = [brief_day(date(2026, 12, 1) + timedelta(days=days)) for days in (-335, -334, 99, 100)]
     assert brief_day(datetime(2026, 6, 30, 16, tzinfo=UTC)) == "7月1日"
     assert days == ["2025年12月31日", "1月1日", "3月10日", "2027年3月11日"]
     assert [first_five(names) for names in ("12345", "123456")] == ["1、2、3、4、5", "1、2、3、4、5等"]
+    assert [one_or_many(names, "{}站", "{} 个站") for names in ("东", "东西")] == ["东站", "2 个站"]
 
 
 def test_what_is_cut_off_a_title_is_seen_to_be():

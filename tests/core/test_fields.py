@@ -1,0 +1,128 @@
+"""What each kind of field makes of typed text, and how it shows a stored value."""
+
+from datetime import date
+
+import pytest
+from werkzeug.datastructures import MultiDict
+
+from xiqiao.core import fields
+from xiqiao.core.dates import PartialDate
+from xiqiao.core.fields import field_of
+from xiqiao.core.forms import Form
+from xiqiao.members.models import Member, Visit
+from xiqiao.organisation.models import Unit
+from xiqiao.resources.models import Place, PlaceKind, Route
+
+
+class Everything(Form):
+    address = field_of(Place.address, list="streets")
+    name = field_of(Place.name)
+    description = field_of(Route.description)
+    capacity = field_of(Place.capacity)
+    sex = field_of(Member.sex)
+    founded = field_of(Unit.founded_on)
+    planned = field_of(Visit.planned_for)
+    birth = field_of(Member.birth)
+    joined = field_of(Member.joined)
+    mobile = fields.phone_field(Member.phone)
+    phone = fields.phone_field(Unit.phone, "电话")
+    contact = fields.contact_field("电话")
+    count = fields.number_field("人数", 0, 5, "请填写人数。")
+    amount = fields.DecimalNumberField()
+    code = fields.text_field("验证码", 6, filters=[fields.plain_digits])
+    year = fields.YearField()
+    end = fields.ClockField(start_field="start")
+    lines = fields.LinesField("名单", longest=3, most_lines=2)
+    unit = fields.ChosenField("单位", choices=fields.choices(["1东", "2西"]))
+    units = fields.TicksField(choices=fields.choices(["1东"]), validators=[fields.not_blank("请勾选。")])
+
+
+@pytest.fixture(autouse=True)
+def on_a_sunday(app, monkeypatch):
+    monkeypatch.setattr(fields, "today", lambda: date(2026, 12, 20))
+    with app.test_request_context():
+        yield
+
+
+#: By field: typed texts, each with its value or its errors.
+READINGS = {
+    "address": {"长" * 200: "长" * 200, "长" * 201: "超出 1 个字，地址最多 200 个字。"},
+    "name": {" ": "请填写名称。", "甲 \n 乙": "甲 乙"},
+    "description": {"甲\r\n乙": "甲\n乙", "长" * 2002: "超出 2 个字，介绍最多 2000 个字。"},
+    "capacity": {"": "None", "１人": "1", "0": "请填 1 到 100000 之间的整数。"},
+    "count": {" ": "请填写人数。", "0": "0", "6": "请填 0 到 5 之间的整数。", "3万": "请用阿拉伯数字填写整数。"},
+    "amount": {"3。5": "3.5"},
+    "sex": {"x": "不是有效的选择。"},
+    "founded": {" ": "None", "5月1日": "2026-05-01", "1月5日": "1月5日还没有到；如果是以前的，请写全年月日。"},
+    "planned": {" ": "请填写计划日期。", "8月1日": "2027-08-01", "尽快": "请写成 2026-7-1 这样的日期。"},
+    "birth": {"昨天": "请写成 1986-7-1；只知道年月的写成 1986-7。"},
+    "joined": {"5月1日": "2026年5月1日", "1986.07": "1986年7月"},
+    "mobile": {"": "None", "138 0013 8000": "13800138000", "138001380000": "手机号有 11 位，这里是 12 位。"},
+    "phone": {"": "", "123456": "123456", "12345": "电话只能是数字。", "1" * 16: "电话只能是数字。"},
+    "contact": {"打给村委": "打给村委", "138 0013": "手机号有 11 位，这里是 7 位。", "长" * 21: "超出 1 个字，电话最多 20 个字。"},
+    "code": {"１２3 4-56": "123456"},
+    "year": {"２０２５年度": "2025-01-01", "2026-7-2": "2026-01-01"},
+    "end": {"9点": "1260"},
+    "lines": {"甲\n\n乙  丙\n甲": "('甲', '乙 丙')", "甲\n乙\n丙": "最多 2 行，现有 3 行。", "甲\n甲乙丙丁": "超出 1 个字，第 2 行最多 3 个字。"},
+    "unit": {"": "请选择。", "2": "2", "3": "不是有效的选择。"},
+    "units": {"2": "有不在名单里的选项，请重新选择。"},
+}  # fmt: skip
+
+
+def read(name, text):
+    form = Everything(formdata=MultiDict({name: text, "start": "晚上7点半"}))
+    form.validate()
+    return "".join(form[name].errors) or str(form[name].data)
+
+
+def test_a_field_reads_what_is_typed_or_refuses_it_in_one_sentence():
+    for name, readings in READINGS.items():
+        assert {text: read(name, text) for text in readings} == readings, name
+
+
+def test_a_field_shows_what_is_stored_or_else_what_was_typed():
+    stored = {"year": date(2025, 1, 1), "birth": PartialDate(1986, 7), "end": 0, "lines": "甲乙", "founded": None}
+    assert [Everything(data=stored)[name]._value() for name in stored] == ["2025", "1986-07", "00:00", "甲\n乙", ""]
+    typed = Everything(formdata=MultiDict(dict.fromkeys(("year", "count"), "三十")))
+    assert typed.year._value() == typed.count._value() == "三十"
+
+
+def test_the_field_of_a_column_has_its_label_hint_and_attributes():
+    form = Everything()
+    assert (form.address.label.text, form.address.description, form.address.render_kw) == (
+        "地址",
+        "门牌或标志物",
+        {"list": "streets"},
+    )
+    assert all(form[name].description for name in ("birth", "phone"))
+    assert [field.name for field in form if field.flags.required] == [
+        "name",
+        "sex",
+        "planned",
+        "count",
+        "unit",
+        "units",
+    ]
+
+
+def test_few_members_of_an_enum_are_buttons_and_more_are_a_list():
+    for count, default, kind in ((4, None, "RadioField"), (5, None, "ChosenField"), (5, "a", "SelectField")):
+        assert fields.enum_field("类别", [*PlaceKind][:count], default=default).field_class.__name__ == kind
+
+
+def test_a_list_of_several_begins_without_a_choice():
+    lists = Everything().unit, Everything(unit="2").unit, Everything().unit
+    lists[2].choices.pop()
+    assert ["请选择" in field() for field in lists] == [True, False, False]
+
+
+def test_a_whole_number_is_read_however_it_is_typed():
+    texts = "12", "１２，５００", "−3", "30人", "2026年", " 1 2 ", "+5"
+    assert [*map(fields.whole_number, texts)] == [12, 12_500, -3, 30, 2026, 12, 5]
+    for sentence, texts in {
+        "不带小数": ("12。5", "3.0", "12,5"),
+        "阿拉伯数字": ("三十", "5-6", "1e3", "9" * 5000),
+    }.items():
+        for text in texts:
+            with pytest.raises(ValueError, match=sentence):
+                fields.whole_number(text)

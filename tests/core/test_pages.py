@@ -1,0 +1,55 @@
+"""Responses with and without HTMX, and the messages that go with them."""
+
+from flask import Response, get_flashed_messages
+from jinja2 import Template
+
+from tests.visitor import HTMX
+from xiqiao.core import pages
+
+TEMPLATE = Template("{{ is_form_refused }}")
+
+
+def htmx_headers(response):
+    return " ".join(f"{name}={value}" for name, value in response.headers if name.startswith("HX-"))
+
+
+def test_htmx_is_told_where_an_answer_goes(app):
+    with app.test_request_context(headers={**HTMX, "HX-Target": "list", "HX-Current-URL": "http://localhost/a?b=1#c"}):
+        assert (pages.current_page_path(), pages.is_target("list"), pages.is_target("main")) == ("/a", True, False)
+        for response, headers in (
+            (pages.page(TEMPLATE), "HX-Retarget=#main HX-Reselect=#main HX-Reswap=outerHTML"),
+            (pages.swap_into(Response(), "#a", "none"), "HX-Retarget=#a HX-Reswap=none"),
+            (pages.go_to("/a?b=1#d"), "HX-Redirect=/a?b=1#d HX-Refresh=true"),
+            (pages.go_to("/a?b=1"), "HX-Redirect=/a?b=1"),
+            (pages.go_to("/a#d"), "HX-Redirect=/a#d"),
+            (pages.trigger(Response(), "saved", by="温"), r'HX-Trigger={"saved": {"by": "\u6e29"}}'),
+        ):
+            assert htmx_headers(response) == headers
+
+
+def test_a_boosted_link_gets_a_whole_page(app):
+    with app.test_request_context(headers={**HTMX, "HX-Boosted": "true", "HX-Target": "list"}):
+        assert not pages.is_target("list")
+        assert not htmx_headers(pages.swap_into(pages.page(TEMPLATE), "#a"))
+        assert pages.part(TEMPLATE, pages.go_to("/a")).location == "/a"
+
+
+def test_a_part_brings_the_messages_and_belongs_to_the_page_of_its_fallback(app):
+    with app.test_request_context(headers=HTMX):
+        pages.say("请核对。", "warning")
+        pages.offer_undo("撤销", "/undo")
+        pages.draft_saved("")
+        part = pages.part(TEMPLATE, pages.go_to("/a#b"), 422)
+        assert (part.status_code, pages.destination_of(part), "请核对。" in part.data.decode()) == (422, "/a", True)
+        assert get_flashed_messages(with_categories=True) == [("warning", "请核对。"), ("undo", "撤销 /undo")]
+
+
+def test_a_page_knows_when_its_form_was_refused(app):
+    with app.test_request_context():
+        assert [pages.page(TEMPLATE, status).data for status in (200, 409, 422)] == [b"False", b"True", b"True"]
+
+
+def test_only_paths_of_this_site_are_followed():
+    paths = ["/", "/rules?x=1#a", "/中文"]
+    others = "//x", "///x", "/\\x", "http://x", "x", "", None, "/a\nb", "/\t/x", "/x\\y", "\\\\x", "javascript:1"
+    assert [*filter(pages.local_path, [*paths, *others])] == paths
