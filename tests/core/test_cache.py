@@ -11,7 +11,7 @@ from xiqiao.accounts.roles import Role
 from xiqiao.appraisal.models import Round
 from xiqiao.calendar.models import Event
 from xiqiao.core import clock
-from xiqiao.core.cache import MOST_ENTRIES, TableStamp, results, store, watched
+from xiqiao.core.cache import MOST_ENTRIES, TableStamp, cached, results, store, watched
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
 from xiqiao.core.statements import built, built_once
@@ -81,12 +81,6 @@ def test_what_is_cached_comes_from_the_tables_that_it_names(app, visitor, statem
         assert read <= {*stamps, "table_stamp"}, compute.__name__
 
 
-def test_a_deletion_renews_the_stamp(context):
-    db.session.execute(delete(TableStamp))
-    db.session.execute(delete(Event).where(Event.id == 0))
-    assert db.session.get(TableStamp, "event")
-
-
 def test_rows_that_go_with_others_are_watched_with_them():
     keys = [key for name in watched for key in Base.metadata.tables[name].foreign_keys if key.ondelete]
     assert keys
@@ -113,3 +107,21 @@ def test_a_person_passed_by_name_is_keyed_by_rights():
     build(person=person)
     person.rights = "member"
     assert build(person=person) == "member"
+
+
+def test_a_deletion_renews_the_stamp_also_after_an_attempt_that_was_rolled_back(context):
+    db.session.execute(delete(TableStamp))
+    deletion = delete(Event).where(Event.id == 0)
+    with db.session.begin_nested() as attempt:
+        db.session.execute(deletion)
+        attempt.rollback()
+    db.session.execute(deletion)
+    assert db.session.get(TableStamp, "event")
+
+
+def test_readers_share_a_result_and_writers_compute_anew(context):
+    compute = cached(Unit)(lambda: object())
+    with reading():
+        result = compute()
+        assert compute() is result
+    assert compute() is not result

@@ -20,17 +20,17 @@ from xiqiao.imports.exports import Sheet, write_workbook
 
 @pytest.mark.parametrize(
     ("text", "expected"),
-    [
-        ("王⼤明", "王大明"), ("⻄樵镇⼈⺠政府⻓", "西樵镇人民政府长"), ("⽤⼾", "用户"), ("⻘年", "青年"),  # out of a PDF
-        ("李\u00ad强", "李强"), ("孙\ufe00红", "孙红"), ("孙\ufe0f红", "孙红"), ("郑\u200b吉\u2060祥\ufeff", "郑吉祥"),
-        ("甲\u202e乙\u202c", "甲乙"), ("甲\u3164乙", "甲乙"), ("甲\ufffc乙", "甲乙"), ("李\u200d强", "李强"),
-        ("甲\ufffe\uffff\ufdd0\U0001ffff乙", "甲乙"), ("甲\x00\x07\x1f\x7f\x9b乙", "甲乙"), ("甲\ud83d乙\udc00", "甲乙"),
-        ("甲\x0b乙\r丙\u2028丁\r\n戊\x0c己\x85庚\u2029辛", "甲\n乙\n丙\n丁\n戊\n己\n庚\n辛"), ("👩\u200d甲", "👩甲"), ("a\U000e0100", "a"), ("　甲　乙　", "甲　乙"), ("e\u0301", "é"),
-        *((same, same) for same in (
+    {
+        "王⼤明": "王大明", "⻄樵镇⼈⺠政府⻓": "西樵镇人民政府长", "⽤⼾": "用户", "⻘年": "青年",  # out of a PDF
+        "李\u00ad强": "李强", "孙\ufe00红": "孙红", "孙\ufe0f红": "孙红", "郑\u200b吉\u2060祥\ufeff": "郑吉祥",
+        "甲\u202e乙\u202c": "甲乙", "甲\u3164乙": "甲乙", "甲\ufffc乙": "甲乙", "李\u200d强": "李强",
+        "甲\ufffe\uffff\ufdd0\U0001ffff乙": "甲乙", "甲\x00\x07\x1f\x7f\x9b乙": "甲乙", "甲\ud83d乙\udc00": "甲乙",
+        "甲\x0b乙\r丙\u2028丁\r\n戊\x0c己\x85庚\u2029辛": "甲\n乙\n丙\n丁\n戊\n己\n庚\n辛", "👩\u200d甲": "👩甲", "a\U000e0100": "a", "　甲　乙　": "甲　乙", "e\u0301": "é",
+        **{same: same for same in (
             "𡈽田", "龚㙍", "陈𠅤", "刘䶮", "𠮷野", "郑吉\U000e0100祥", "葛\U000e0101城", "阿依古丽·买买提", "\ue863",
             "👨‍👩‍👧", "👩🏽‍🌾", "🏳️‍🌈", "❤️", "1️⃣", "１２。５", "３—５", "①㎡½", "甲\t乙\n丙", "乱\ufffd码",
-        )),
-    ],
+        )},
+    }.items(),
 )  # fmt: skip
 def test_what_is_kept_of_a_text(text, expected):
     assert cleaned(text) == expected
@@ -62,11 +62,11 @@ def test_every_radical_becomes_the_character_that_it_looks_like():
 
 @pytest.mark.parametrize(
     ("text", "read"),
-    [
-        ("3。5", "3.5"), ("３．５", "3.5"), ("3｡5", "3.5"), ("１２，５００", "12,500"), ("12：30", "12:30"), ("12∶30", "12:30"),
-        *((f"{dash}3", "-3") for dash in "−-－–—―‐‑‒﹣﹘─ー➖"), ("12——28", "12-28"), ("12--28", "12-28"),
-        ("1\u00ad2\u200b3\ufe0f", "123"), (" 5　", "5"), (" 5 ", "5"), (" 1--2 ", "1-2"),
-    ],
+    {
+        "3。5": "3.5", "３．５": "3.5", "3｡5": "3.5", "１２，５００": "12,500", "12：30": "12:30", "12∶30": "12:30",
+        **{f"{dash}3": "-3" for dash in "−-－–—―‐‑‒﹣﹘─ー➖"}, "12——28": "12-28", "12--28": "12-28",
+        "1\u00ad2\u200b3\ufe0f": "123", " 5　": "5", " 5 ": "5", " 1--2 ": "1-2",
+    }.items(),
 )  # fmt: skip
 def test_figures_are_read_however_an_input_method_writes_them(text, read):
     assert plain_signs(text) == read
@@ -74,10 +74,10 @@ def test_figures_are_read_however_an_input_method_writes_them(text, read):
 
 @pytest.mark.parametrize(
     ("text", "other_text"),
-    [
-        ("郑吉祥", "郑吉\U000e0100祥"), ("阿依古丽·买买提", "阿依古丽•买买提"), ("阿依古丽·买买提", "阿依古丽・买买提"), ("ali", "ＡＬＩ"),
-        ("王大明", "王⼤明"), ("工作方案", "工作\u00ad方案"), ("aed2", "AED２"),
-    ],
+    {
+        "郑吉祥": "郑吉\U000e0100祥", "阿依古丽·买买提": "阿依古丽•买买提", "古丽·买买提": "古丽・买买提", "ali": "ＡＬＩ",
+        "王大明": "王⼤明", "工作方案": "工作\u00ad方案", "aed2": "AED２",
+    }.items(),
 )  # fmt: skip
 def test_words_are_compared_by_what_they_look_like(text, other_text):
     assert folded(text) == folded(other_text)

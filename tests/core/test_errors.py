@@ -10,7 +10,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm.exc import StaleDataError
 from werkzeug.exceptions import LengthRequired, NotFound
 
-from xiqiao.core.authority import public
+from xiqiao.core.authority import public, verdict
 from xiqiao.core.db import db
 from xiqiao.core.errors import ERROR_TEXTS, database_status, error_response, form_page, kept_texts
 from xiqiao.core.exceptions import Busy, Outdated, RuleBroken
@@ -162,6 +162,10 @@ def test_a_refusal_has_the_heading_that_fits_it(app):
     ):
         with app.test_request_context(path):
             assert heading in app.handle_user_exception(error).data.decode()
+
+
+def test_a_rule_of_roles_refuses_with_its_own_sentence(person):
+    assert verdict("open_account", person("hebo")).reason == "账号由系统管理员开通。"
 
 
 def test_the_first_fault_of_the_database_counts():

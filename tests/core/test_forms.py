@@ -11,7 +11,7 @@ from wtforms import BooleanField, RadioField, StringField
 from tests.cast import account
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import Outdated, refusals, refuse, refuse_all, required_text
+from xiqiao.core.exceptions import Outdated, RuleBroken, refusals, refuse, refuse_all, required_text
 from xiqiao.core.fields import (
     ClockField,
     TicksField,
@@ -145,3 +145,16 @@ def test_a_reason_has_its_own_words_and_limit(app):
         with app.test_request_context(method="POST", data={"reason": text}):
             form = reason_form("理由", "请写。", "提示", longest=2)
             assert (form.validate(), form.reason.errors, form.reason.description) == (False, [error], "提示")
+
+
+def test_a_form_may_ask_one_field_first_and_for_more_answers_but_each_only_once(app):
+    class Asking(Edited):
+        asks_first = "count"
+
+        def missing_answers(self):
+            return RuleBroken("还要名称。", "title"), RuleBroken("还要时间。", "at")
+
+    with app.test_request_context(method="POST"):
+        form = Asking()
+        form.validate()
+    assert (next(iter(form)), form.errors) == (form.count, {"title": ["请填写名称。"], "at": ["还要时间。"]})

@@ -1,10 +1,13 @@
 """Headers of every answer: strict policy, nothing kept on shared computers, cookies out of reach of scripts."""
 
+from datetime import UTC, datetime
+
 import pytest
 
 from tests import engines
 from tests.visitor import Visitor
 from xiqiao.core.authority import public
+from xiqiao.core.headers import cached_by_phones
 
 
 @pytest.mark.parametrize("path", ["/", "/sign-in", "/nowhere", "/healthz", "/activate/x"])
@@ -18,12 +21,6 @@ def test_every_answer_carries_the_policy_and_is_not_stored(visitor, path):
     assert headers["X-Content-Type-Options"] == "nosniff"
     assert headers["Referrer-Policy"] == "same-origin"
     assert "HX-Request" in headers["Vary"]
-
-
-@pytest.mark.own_app
-def test_a_view_of_the_intranet_cannot_allow_caching(app, visitor):
-    app.add_url_rule("/kept", "kept", public(lambda: ("", {"Cache-Control": "private, max-age=60"})))
-    assert visitor().client.get("/kept").headers["Cache-Control"] == "no-store"
 
 
 def test_the_session_cookie_is_out_of_reach(visitor):
@@ -46,3 +43,20 @@ def test_behind_https_cookies_are_secure_and_bound_to_the_host():
         assert response.headers["Set-Cookie"].startswith("__Host-xiqiao=")
         assert "Secure" in response.headers["Set-Cookie"]
         assert "Strict-Transport-Security" in response.headers
+
+
+@pytest.mark.own_app
+def test_a_view_of_the_intranet_may_set_its_policy_but_cannot_allow_caching(app, visitor):
+    app.get("/kept")(
+        public(lambda: ("", {"Cache-Control": "private, max-age=60", "Content-Security-Policy": "sandbox"}))
+    )
+    headers = visitor().client.get("/kept").headers
+    assert (headers["Cache-Control"], headers["Content-Security-Policy"]) == ("no-store", "sandbox")
+
+
+@pytest.mark.own_app
+def test_a_phone_whose_clock_is_ahead_keeps_a_page_so_much_longer(app, visitor, monkeypatch):
+    monkeypatch.setattr("xiqiao.core.headers.now", lambda: datetime.fromtimestamp(100, UTC))
+    app.get("/kept")(cached_by_phones("X-Time", 60)(public(lambda: "")))
+    for time, caching in (("107000", "private, max-age=67"), ("1", "private, max-age=60"), ("x", "no-store")):
+        assert visitor("feng").client.get("/kept", headers={"X-Time": time}).headers["Cache-Control"] == caching

@@ -3,10 +3,12 @@
 import io
 from contextvars import Context
 from datetime import timedelta
+from itertools import count
 
 import pytest
 from sqlalchemy import func, select
 
+from xiqiao.core.authority import public
 from xiqiao.core.clock import now
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.idempotency import RETENTION, AnsweredForm, sweep_answered
@@ -27,20 +29,15 @@ def key_of(page, action):
     return page.form(action)["fields"]["form_key"]
 
 
-def served(app, view):
-    view.is_public = True
-    app.add_url_rule("/served", "served", view, methods=["POST"])
-
-
 def test_a_suggestion_is_made_once_and_the_same_words_are_said_again(visitor, count_rows):
     person, former_count = visitor("hebo"), count_rows(Suggestion)
     page = person.open(NEW)
     fields = {"text": "字再大一点。", "form_key": key_of(page, NEW)}
     person.submit(page, NEW, **fields | {"text": ""}, status=422)
     for _ in range(2):
-        assert person.submit(page, NEW, **fields).location == "/suggestions"
+        assert [person.submit(page, NEW, **fields).location for _ in range(2)] == ["/suggestions"] * 2
         answer = person.open("/suggestions")
-        assert "已提交，党建办答复后会显示在这里。" in answer
+        assert answer.html.count("已提交，党建办答复后会显示在这里。") == 1
         assert 'data-draft-key="suggestion:new"' in answer
     assert count_rows(Suggestion) == former_count + 1
     assert person.submit(person.open(NEW), NEW, text="字再大一点。").status == 303
@@ -54,7 +51,7 @@ def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visit
     key = key_of(page, NEW)
     person.submit(page, NEW, text="字再大一点。", form_key=key, status=303)
     longer_text = "字再大一点，行距也再宽一点。" * 4
-    answer = person.submit(page, NEW, text=longer_text, form_key=key, htmx=htmx, status=409)
+    answer = person.submit(page, NEW, text=longer_text, form_key=key, version="", htmx=htmx, status=409)
     assert "这份已经保存过" in answer
     assert 'href="/suggestions"' in answer
     assert (longer_text in answer) is not htmx, "without scripts the page is gone, and shows what was typed"
@@ -71,15 +68,6 @@ def test_a_record_that_is_edited_says_itself_what_has_changed(visitor):
     assert "您的内容还没有保存" in refusal
 
 
-def test_the_key_is_worth_nothing_to_somebody_else(visitor, count_rows):
-    first, second, former_count = visitor("hebo"), visitor("feng"), count_rows(Suggestion)
-    page, other_page = first.open(NEW), second.open(NEW)
-    key = key_of(page, NEW)
-    first.submit(page, NEW, text="一", form_key=key, status=303)
-    second.submit(other_page, NEW, text="一", form_key=key, status=303)
-    assert count_rows(Suggestion) == former_count + 2
-
-
 def test_signing_in_is_done_each_time(visitor):
     """What it gives is in the cookie, which an answer from the table would not have."""
     person = visitor()
@@ -93,8 +81,26 @@ def test_signing_in_is_done_each_time(visitor):
 
 
 @pytest.mark.own_app
+def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_cookie(app, visitor):
+    numbers = count()
+
+    @app.post("/served/<way>")
+    @public
+    def view(way):
+        response = go_to(f"/{next(numbers)}")
+        if way == "cookie":
+            response.set_cookie("large")
+        return response
+
+    posts = [("hebo", "a")] * 2 + [("feng", "a"), ("hebo", "b")] + [("hebo", "cookie")] * 2
+    assert (
+        "".join(visitor(login).post(f"/served/{way}", form_key="k").location for login, way in posts) == "/0/0/1/2/3/4"
+    )
+
+
+@pytest.mark.own_app
 def test_another_file_of_the_same_name_is_another_form(app, visitor):
-    served(app, lambda: go_to("/rules"))
+    app.post("/served")(public(lambda: go_to("/rules")))
     person = visitor("hebo")
     for octet, status in ((b"a", 303), (b"a", 303), (b"b", 409)):
         file = io.BytesIO(octet), "名册.csv"
@@ -106,6 +112,8 @@ def test_two_at_once_are_one_even_where_the_first_lets_others_write_meanwhile(ap
     """As an import does, which reads its file `reading_aside`."""
     calls = []
 
+    @app.post("/served")
+    @public
     def slowly():
         calls.append(1)
         if len(calls) == 1:
@@ -114,7 +122,6 @@ def test_two_at_once_are_one_even_where_the_first_lets_others_write_meanwhile(ap
             return go_to("/first")
         return go_to("/second")
 
-    served(app, slowly)
     person, second_window = visitor("hebo"), visitor("hebo")
     assert person.post("/served", form_key="k").location == "/second"
     assert len(calls) == 2

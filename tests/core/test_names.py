@@ -11,9 +11,9 @@ from xiqiao.core.names import bare_name, is_among, plain_name, registered_name
 
 @pytest.mark.parametrize(
     ("name", "sound"),
-    [("单志明", "shan"), ("曾小红", "zeng"), ("仇英", "qiu"), ("解放", "xie"), ("区文杰", "ou"), ("任重", "ren"), ("朴实", "piao"),
-     ("查良", "zha"), ("翟平", "zhai"), ("缪军", "miao"), ("乐天", "yue"), ("覃安", "qin"), ("冼星", "xian"), ("陈平", "chen"),
-     ("卜文", "bu"), ("阚英", "kan"), ("乜强", "nie"), ("尉迟恭", "yu"), ("单于飞", "chan"), ("长孙平", "zhang")],
+    {"单志明": "shan", "曾小红": "zeng", "仇英": "qiu", "解放": "xie", "区文杰": "ou", "任重": "ren", "朴实": "piao",
+     "查良": "zha", "翟平": "zhai", "缪军": "miao", "乐天": "yue", "覃安": "qin", "冼星": "xian", "陈平": "chen",
+     "卜文": "bu", "阚英": "kan", "乜强": "nie", "尉迟恭": "yu", "单于飞": "chan", "长孙平": "zhang"}.items(),
 )  # fmt: skip
 def test_a_surname_is_read_as_a_surname(name, sound):
     assert pinyin_key(name).startswith(sound.ljust(6, "0"))
@@ -78,12 +78,12 @@ def test_somebody_is_found_among_people_however_they_are_written():
 
 @pytest.mark.parametrize(
     ("text", "name"),
-    [
-        ("1. 谭笑", "谭笑"), ("谢小红同志", "谢小红"), ("（3）谭　笑 同志", "谭笑"), ("①李明（女）", "李明"), ("欧阳 丽华", "欧阳丽华"),
-        ("阿依古丽•买买提", "阿依古丽·买买提"), ("阿依古丽 · 买买提", "阿依古丽·买买提"), ("阿依古丽．买买提", "阿依古丽·买买提"),
-        ("阿依古丽。买买提", "阿依古丽·买买提"), ("@麦小苗", "麦小苗"), ("（麦小苗）", "麦小苗"), ("“麦小苗”", "麦小苗"), ("【麦小苗】。", "麦小苗"),
-        ("何秀英(大)", "何秀英（大）"), ("李明（女）；", "李明"), ("1、“李明”同志", "李明"), ("Li Ming", "Li Ming"), ("A Li", "A Li"), ("十二、谭笑(兼)", "谭笑"), ("一鸣", "一鸣"), ("郑吉\U000e0100祥", "郑吉\U000e0100祥"), ("𡈽田", "𡈽田"), ("", ""),
-    ],
+    {
+        "1. 谭笑": "谭笑", "谢小红同志": "谢小红", "（3）谭　笑 同志": "谭笑", "①李明（女）": "李明", "欧阳 丽华": "欧阳丽华",
+        "阿依古丽•买买提": "阿依古丽·买买提", "阿依古丽 · 买买提": "阿依古丽·买买提", "阿依古丽．买买提": "阿依古丽·买买提",
+        "阿依古丽。买买提": "阿依古丽·买买提", "@麦小苗": "麦小苗", "（麦小苗）": "麦小苗", "“麦小苗”": "麦小苗", "【麦小苗】。": "麦小苗",
+        "何秀英(大)": "何秀英（大）", "李明（女）；": "李明", "1、“李明”同志": "李明", "Li Ming": "Li Ming", "A Li": "A Li", "十二、谭笑(兼)": "谭笑", "一鸣": "一鸣", "郑吉\U000e0100祥": "郑吉\U000e0100祥", "𡈽田": "𡈽田", "": "",
+    }.items(),
 )  # fmt: skip
 def test_a_name_has_nothing_of_the_list_that_it_was_copied_from(text, name):
     assert registered_name(text) == name

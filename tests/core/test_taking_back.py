@@ -2,13 +2,14 @@
 
 from sqlalchemy import delete, insert, select
 
-from tests.cast import account, member, unit
+from tests.cast import account, member, one, unit
 from tests.database import stored_rows
 from tests.organisation.conftest import branch
+from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.taking_back import RETENTION, RememberedAct, remembered, remembered_act, take_back
+from xiqiao.core.taking_back import RETENTION, RememberedAct, guard_undo, remembered, remembered_act, take_back
 from xiqiao.home.suggestions import Suggestion
 
 LONG_AGO = now() - 2 * RETENTION
@@ -61,3 +62,20 @@ def test_the_latest_act_on_a_subject_is_offered_and_old_ones_are_forgotten(conte
     assert db.session.scalars(select(RememberedAct.about).order_by(RememberedAct.id)).all() == ["act", "act", "other"]
     acts = [remembered_act("act", since) for since in (LONG_AGO, end, end + ONE_DAY)]
     assert [act and (act.about, act.at) for act in acts] == [("act", end), ("act", end), None]
+
+
+def test_a_guard_refuses_only_contradictions_that_the_undo_would_cause(context, monkeypatch):
+    with remembered("act", now()):
+        account("feng").name = "别人"
+    act = remembered_act("act", LONG_AGO)
+    for name, is_undone in (("冯月好", False), ("温家兴", True)):
+        monkeypatch.setattr("xiqiao.core.taking_back._guards", [])
+        guard_undo(Account, select(Account.id).filter_by(name=name))
+        assert take_back(act) is is_undone
+
+
+def test_a_row_that_was_deleted_since_prevents_the_undo(context):
+    with remembered("act", now()):
+        one(Suggestion, id=1).text = "改了"
+    db.session.execute(delete(Suggestion))
+    assert not take_back(remembered_act("act", LONG_AGO))

@@ -8,11 +8,15 @@ import pytest
 from sqlalchemy import select, text, update
 from sqlalchemy.exc import OperationalError
 
+from tests.cast import account
 from xiqiao.accounts.models import Account, Session
+from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.engine import engine_options
+from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import is_reading, reading
+from xiqiao.core.write_queue import WriteQueue
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
@@ -66,3 +70,29 @@ def test_postgresql_compiles_no_query(context):
         db.session.rollback()
         with reading(only=is_reader):
             assert db.session.scalar(text("SHOW jit")) == "off"
+
+
+@pytest.mark.own_app
+def test_only_a_view_that_required_a_rule_and_succeeded_saves(app, visitor, in_db):
+    @app.post("/rename/<int:status>")
+    def rename(status):
+        (may if status == 200 else require)("open_desk")
+        account("feng").name = str(status)
+        return "", status
+
+    for status in (204, 400):
+        visitor("feng").post(f"/rename/{status}")
+    with pytest.raises(RuntimeError):
+        visitor("feng").post("/rename/200")
+    assert in_db(lambda: account("feng").name) == "204"
+
+
+def test_a_writer_gives_up_behind_one_of_its_own_process_or_of_another(tmp_path):
+    own, other = (WriteQueue(tmp_path / "queue") for _ in range(2))
+    turn = own.join(0)
+    for queue in (own, other):
+        with pytest.raises(Busy):
+            queue.join(0.01)
+    own.leave(turn)
+    for queue in (own, other):
+        queue.leave(queue.join(0))
