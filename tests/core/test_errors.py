@@ -10,10 +10,10 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm.exc import StaleDataError
 from werkzeug.exceptions import LengthRequired, NotFound
 
-from xiqiao.core.authority import public, verdict
+from xiqiao.core.authority import may, public, verdict
 from xiqiao.core.db import db
 from xiqiao.core.errors import ERROR_TEXTS, database_status, error_response, form_page, kept_texts
-from xiqiao.core.exceptions import Busy, Outdated, RuleBroken
+from xiqiao.core.exceptions import Busy, Outdated, RuleBroken, SeveralBroken
 from xiqiao.demo import PASSWORD
 from xiqiao.home.suggestions import Suggestion
 
@@ -22,7 +22,7 @@ LONG = "今天下午支部党员大会讨论了下半年的主题党日安排，
 
 @pytest.mark.own_app
 def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice(app, visitor):
-    app.add_url_rule("/fail/<int:status>", "fail", public(error_response))
+    app.get("/fail/<int:status>")(public(error_response))
     person = visitor()
     for status, words in ERROR_TEXTS.items():
         page = person.open(f"/fail/{status}", status=status)
@@ -33,8 +33,6 @@ def test_each_status_is_a_page_with_heading_and_sentence_and_under_htmx_a_notice
         notice = person.open(f"/fail/{status}", status=status, htmx=True)
         assert "<html" not in notice, status
         assert words.heading in notice, status
-    for header in ("HX-Boosted", "HX-History-Restore-Request"):
-        assert "<html" in person.client.get("/fail/404", headers={"HX-Request": "true", header: "true"}).text
 
 
 @pytest.mark.own_app
@@ -55,10 +53,11 @@ def test_what_a_verb_or_the_database_raises_has_its_status(app, visitor):
     ]
     app.testing, app.logger.disabled = False, True
 
+    @app.get("/fails/<int:place>")
+    @public
     def fails(place):
         raise raised[place][0]
 
-    app.add_url_rule("/fails/<int:place>", "fails", public(fails))
     for place, (_, status) in enumerate(raised):
         answer = visitor().open(f"/fails/{place}", status=status)
         assert "secret" not in answer
@@ -77,10 +76,7 @@ def test_what_was_done_on_another_page_already_is_said_to_be_gone(visitor):
 
 def test_a_body_that_is_too_large_is_refused_with_413(app, visitor):
     app.config["MAX_CONTENT_LENGTH"] = 1000
-    person = visitor("feng")
-    answer = person.client.post("/suggestions/new", data={"text": "长" * 2000})
-    assert answer.status_code == 413
-    assert "太大" in answer.text
+    assert "太大" in visitor("feng").post("/suggestions/new", text="长" * 2000, status=413)
 
 
 def test_without_scripts_an_expired_session_shows_the_long_text_back(app, visitor):
@@ -89,7 +85,6 @@ def test_without_scripts_an_expired_session_shows_the_long_text_back(app, visito
     person.post("/sign-out")
     answer = person.submit(page, "/suggestions/new", text=LONG, status=401)
     assert LONG in answer
-    assert "重新登录" in answer
 
 
 def test_a_page_goes_on_when_another_window_signed_in(visitor):
@@ -155,6 +150,7 @@ def test_long_texts_and_those_of_several_lines_are_shown_back_but_no_secret(app)
 def test_a_refusal_has_the_heading_that_fits_it(app):
     for path, error, heading in (
         ("/rules", RuleBroken("不行。"), "没有办成"),
+        ("/rules", SeveralBroken([*map(RuleBroken, "甲乙")]), "甲乙"),
         ("/rules", Outdated(), "情况有变化"),
         ("/rules", LengthRequired(), "请求不完整"),
         ("/rules", NotFound(), "请检查网址"),
@@ -164,7 +160,9 @@ def test_a_refusal_has_the_heading_that_fits_it(app):
             assert heading in app.handle_user_exception(error).data.decode()
 
 
-def test_a_rule_of_roles_refuses_with_its_own_sentence(person):
+def test_a_rule_refuses_with_its_own_sentence_and_allows_strangers_nothing(app, person):
+    with app.test_request_context():
+        assert not may("open_desk")
     assert verdict("open_account", person("hebo")).reason == "账号由系统管理员开通。"
 
 

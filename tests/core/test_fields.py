@@ -11,14 +11,15 @@ from xiqiao.core.fields import field_of
 from xiqiao.core.forms import Form
 from xiqiao.members.models import Member, Visit
 from xiqiao.organisation.models import Unit
-from xiqiao.resources.models import Place, PlaceKind, Route
+from xiqiao.resources.models import Place, PlaceKind, Route, Stop
 
 
 class Everything(Form):
     address = field_of(Place.address, list="streets")
     name = field_of(Place.name)
-    description = field_of(Route.description)
+    description = field_of(Route.description, rows=2)
     capacity = field_of(Place.capacity)
+    minutes = field_of(Stop.next_minutes)
     sex = field_of(Member.sex)
     founded = field_of(Unit.founded_on)
     planned = field_of(Visit.planned_for)
@@ -26,7 +27,7 @@ class Everything(Form):
     joined = field_of(Member.joined)
     mobile = fields.phone_field(Member.phone)
     phone = fields.phone_field(Unit.phone, "电话")
-    contact = fields.contact_field("电话")
+    contact = fields.contact_field("电话", "提示", list="phones")
     count = fields.number_field("人数", 0, 5, "请填写人数。")
     amount = fields.DecimalNumberField()
     code = fields.text_field("验证码", 6, filters=[fields.plain_digits])
@@ -97,12 +98,10 @@ def test_a_field_shows_what_is_stored_or_else_what_was_typed():
 
 def test_the_field_of_a_column_has_its_label_hint_and_attributes():
     form = Everything()
-    assert (form.address.label.text, form.address.description, form.address.render_kw) == (
-        "地址",
-        "门牌或标志物",
-        {"list": "streets"},
-    )
-    assert all(form[name].description for name in ("birth", "phone"))
+    assert (form.address.label.text, form.address.description) == ("地址", "门牌或标志物")
+    for name, attribute in {"address": 'list="streets"', "description": 'rows="2"', "contact": 'list="phones"'}.items():
+        assert attribute in form[name]()
+    assert all(form[name].description for name in ("birth", "phone", "contact", "minutes"))
     assert [field.name for field in form if field.flags.required] == [
         "name",
         "sex",

@@ -36,15 +36,14 @@ def named_kinds_of(form):
 def test_a_text_that_is_missing_in_what_was_posted_is_the_same_as_an_empty_one(app):
     """In every form of every feature; so no column ever hears None where people leave a text empty."""
     forms = named_kinds_of(Form)
-    with app.test_request_context("/", method="POST"):
+    with app.test_request_context(method="POST"):
         for kind in forms:
             needs = (IDLE_MINUTES,) if kind is RuleForm else ()
             without = kind(*needs, formdata=MultiDict({"another": "field"}))
             texts = {field.name: "" for field in without if isinstance(field, StringField)}
             empty = kind(*needs, formdata=MultiDict(texts | {"another": "field"}))
-            assert [field.data for field in without if field.name in texts] == [
-                field.data for field in empty if field.name in texts
-            ], kind
+            for field, other in zip(without, empty, strict=True):
+                assert field.name not in texts or field.data == other.data, kind
     assert len(forms) > 100
 
 
@@ -59,15 +58,15 @@ class Edited(EditForm):
 def test_a_form_comes_back_without_what_is_stored(app):
     """Else a form that lost its version would take the newest, and write over what it never showed."""
     record = SimpleNamespace(title="旧", count=1, version=4)
-    with app.test_request_context("/"):
-        assert (Edited.drawn(record).title.data, Edited.drawn(record).version.data) == ("旧", 4)
-    with app.test_request_context("/", method="POST", data={"title": "新"}):
-        assert (Edited.drawn(record).title.data, Edited.drawn(record).version.data) == ("新", None)
+    for method, values in (("GET", ("旧", 1, 4)), ("POST", ("新", None, None))):
+        with app.test_request_context(method=method, data={"title": "新"}):
+            form = Edited.drawn(record)
+            assert (form.title.data, form.count.data, form.version.data) == values
 
 
 def test_what_comes_back_without_its_version_was_not_drawn_from_what_is_stored_by_now(app):
     forms = named_kinds_of(EditForm)
-    with app.test_request_context("/", method="POST"):
+    with app.test_request_context(method="POST"):
         for kind in forms:
             for source in ({"obj": SimpleNamespace(version=7)}, {"data": {"version": 7}}):
                 form = kind(formdata=MultiDict({"another": "field"}), **source)
@@ -86,31 +85,23 @@ def test_enter_after_a_reason_presses_no_button_of_danger(app):
     assert ["disabled" in first for first, *_ in buttons] == [False, True]
 
 
-class ChoosingForm(Form):
-    short = RadioField("结论", choices=choices([("1", "满意"), ("2", "基本满意"), ("3", "不满意")]))
-    long = RadioField("结论", choices=choices([("1", "不成立"), ("2", "异议成立，请评委重看或者更正数据，再重新计算")]))
-
-
-def test_words_to_choose_from_stand_in_a_row_and_sentences_below_each_other(app):
-    with app.test_request_context("/"):
-        form, draw = ChoosingForm(), app.jinja_env.get_template("ui/forms.html").module.field
-        short, long = draw(form.short), draw(form.long)
-    assert [each.count('class="field names"') for each in (short, long)] == [1, 0]
-    assert [each.count('class="choice"') for each in (short, long)] == [0, 2]
-
-
 def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_beside_its_field(app):
     def act():
         account("feng").name = "别人"
         db.session.flush()
         refuse_all(
-            refusals(lambda: required_text(" ", "请写。", "title"), lambda: refuse(""), lambda: refuse("不行。"))
+            refusals(
+                lambda: required_text(" ", "请写。", "title"),
+                lambda: refuse(""),
+                lambda: refuse("不行。"),
+                lambda: refuse("太短。", "title"),
+            )
         )
 
-    with app.test_request_context("/", method="POST", data={"title": "新"}):
+    with app.test_request_context(method="POST", data={"title": "新"}):
         form = Edited()
         assert not form.accepts(act)
-        assert (form.title.errors, form.form_errors, form.status) == (["请写。"], ["不行。"], 422)
+        assert (form.title.errors, form.form_errors, form.status) == (["请写。", "太短。"], ["不行。"], 422)
         assert account("feng").name == "冯月好"
     assert required_text(" 新 ", "请写。") == "新"
 
@@ -152,9 +143,23 @@ def test_a_form_may_ask_one_field_first_and_for_more_answers_but_each_only_once(
         asks_first = "count"
 
         def missing_answers(self):
-            return RuleBroken("还要名称。", "title"), RuleBroken("还要时间。", "at")
+            return RuleBroken("还要名称。", "title"), RuleBroken("还要方式。", "ways")
 
-    with app.test_request_context(method="POST"):
+    with app.test_request_context(method="POST", data={"count": "9", "at": "x"}):
         form = Asking()
+        form.needs(count="要人数。", at="要时间。")
         form.validate()
-    assert (next(iter(form)), form.errors) == (form.count, {"title": ["请填写名称。"], "at": ["还要时间。"]})
+    assert (
+        "".join(error for field in form for error in field.errors)
+        == "请填 1 到 5 之间的整数。请填写名称。读不出时间，请写成 14:30 这样。还要方式。"
+    )
+
+
+def test_words_to_choose_from_stand_in_a_row_and_sentences_below_each_other(app):
+    class Choosing(Form):
+        short = RadioField(choices=choices([("1", "满意"), ("2", "基本满意")]))
+        long = RadioField(choices=choices([("1", "不成立"), ("2", "异议成立，请评委重看或者更正数据，再重新计算")]))
+
+    with app.test_request_context():
+        drawn = map(app.jinja_env.get_template("ui/forms.html").module.field, Choosing())
+        assert [re.findall('class="(field names|choice)"', html) for html in drawn] == [["field names"], ["choice"] * 2]

@@ -6,6 +6,7 @@ from datetime import timedelta
 from itertools import count
 
 import pytest
+from flask import session
 from sqlalchemy import func, select
 
 from xiqiao.core.authority import public
@@ -13,7 +14,6 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.idempotency import RETENTION, AnsweredForm, sweep_answered
 from xiqiao.core.pages import go_to
-from xiqiao.demo import PASSWORD
 from xiqiao.home.suggestions import Suggestion
 
 NEW = "/suggestions/new"
@@ -53,6 +53,7 @@ def test_what_was_changed_since_is_neither_lost_nor_a_second_record_unseen(visit
     longer_text = "字再大一点，行距也再宽一点。" * 4
     answer = person.submit(page, NEW, text=longer_text, form_key=key, version="", htmx=htmx, status=409)
     assert "这份已经保存过" in answer
+    assert "看过最新情况" not in answer, "a reload would lose the text"
     assert 'href="/suggestions"' in answer
     assert (longer_text in answer) is not htmx, "without scripts the page is gone, and shows what was typed"
     assert "form-saved-before" in answer.response.headers["HX-Trigger"]
@@ -63,21 +64,11 @@ def test_a_record_that_is_edited_says_itself_what_has_changed(visitor):
     person, path = visitor("zhou"), "/suggestions/2/answer"
     page = person.open("/suggestions/2")
     key = key_of(page, path)
-    person.submit(page, path, answer="同意。", form_key=key, status=303)
+    for _ in range(2):
+        person.submit(page, path, answer="同意。", form_key=key, status=303)
+    assert "attempt" not in person.open("/suggestions/2"), "hidden values are no message"
     refusal = person.submit(page, path, answer="同意，年底前办。", form_key=key, status=409)
     assert "您的内容还没有保存" in refusal
-
-
-def test_signing_in_is_done_each_time(visitor):
-    """What it gives is in the cookie, which an answer from the table would not have."""
-    person = visitor()
-    page = person.open("/sign-in")
-    fields = {"login": "hebo", "password": PASSWORD, "form_key": key_of(page, "/sign-in")}
-    for _ in range(2):
-        assert person.submit(page, "/sign-in", **fields).status == 303
-        person.open("/suggestions")
-        person.client.delete_cookie("xiqiao")
-        page = person.open("/sign-in")
 
 
 @pytest.mark.own_app
@@ -90,11 +81,14 @@ def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_coo
         response = go_to(f"/{next(numbers)}")
         if way == "cookie":
             response.set_cookie("large")
+        elif way == "sign-in":
+            session["who"] = response.location
         return response
 
-    posts = [("hebo", "a")] * 2 + [("feng", "a"), ("hebo", "b")] + [("hebo", "cookie")] * 2
+    posts = [("hebo", "a")] * 2 + [("feng", "a"), ("hebo", "b")] + [("hebo", "cookie"), ("hebo", "sign-in")] * 2
     assert (
-        "".join(visitor(login).post(f"/served/{way}", form_key="k").location for login, way in posts) == "/0/0/1/2/3/4"
+        "".join(visitor(login).post(f"/served/{way}", form_key="k").location for login, way in posts)
+        == "/0/0/1/2/3/4/5/6"
     )
 
 

@@ -1,5 +1,6 @@
 """Responses with and without HTMX, and the messages that go with them."""
 
+import pytest
 from flask import Response, get_flashed_messages
 from jinja2 import Template
 
@@ -27,8 +28,9 @@ def test_htmx_is_told_where_an_answer_goes(app):
             assert htmx_headers(response) == headers
 
 
-def test_a_boosted_link_gets_a_whole_page(app):
-    with app.test_request_context(headers={**HTMX, "HX-Boosted": "true", "HX-Target": "list"}):
+@pytest.mark.parametrize("header", ["HX-Boosted", "HX-History-Restore-Request"])
+def test_a_boosted_link_and_the_way_back_get_a_whole_page(app, header):
+    with app.test_request_context(headers={**HTMX, header: "true", "HX-Target": "list"}):
         assert not pages.is_target("list")
         assert not htmx_headers(pages.swap_into(pages.page(TEMPLATE), "#a"))
         assert pages.part(TEMPLATE, pages.go_to("/a")).location == "/a"

@@ -18,8 +18,10 @@ from xiqiao.core.exceptions import Busy
 from xiqiao.core.transactions import is_reading, reading
 from xiqiao.core.write_queue import WriteQueue
 
+on_sqlite = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
+
+@on_sqlite
 def test_reading_does_not_wait_while_another_program_holds_the_lock(visitor, in_db, settings, statements):
     """The last-seen stamp, which a page writes now and then, is given up; the next action waits as long as always."""
     person, long_ago = visitor("hebo"), now() - timedelta(minutes=4)
@@ -36,7 +38,7 @@ def test_reading_does_not_wait_while_another_program_holds_the_lock(visitor, in_
     assert in_db(lambda: db.session.scalars(select(Session.seen_at)).one()) > long_ago
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
+@on_sqlite
 def test_readers_and_writers_have_connections_of_their_own(visitor, statements):
     """Else SQLite would read all statements anew after each change between them."""
     person = visitor("hebo")
@@ -50,7 +52,7 @@ def test_readers_and_writers_have_connections_of_their_own(visitor, statements):
     assert not [line for line in seen if "query_only" in line]
 
 
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
+@on_sqlite
 def test_the_database_refuses_to_write_for_readers_on_any_connection(context):
     change = update(Account).values(version=Account.version)
     with reading(), db.engine.connect() as reader:
@@ -85,6 +87,7 @@ def test_only_a_view_that_required_a_rule_and_succeeded_saves(app, visitor, in_d
     with pytest.raises(RuntimeError):
         visitor("feng").post("/rename/200")
     assert in_db(lambda: account("feng").name) == "204"
+    assert visitor().client.options("/rename/200").status_code == 200
 
 
 def test_a_writer_gives_up_behind_one_of_its_own_process_or_of_another(tmp_path):

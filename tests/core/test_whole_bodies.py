@@ -1,7 +1,6 @@
 """A form that was cut off on its way is not a form, whichever server passes it on."""
 
 import socket
-import time
 from contextlib import contextmanager
 from functools import partial
 from urllib.parse import urlencode
@@ -55,18 +54,8 @@ def post(port: int, person: Visitor, keep: float = 1.0) -> str:
         f"POST /suggestions/new HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nCookie: {cookie}\r\nX-CSRFToken: {token}\r\n"
         f"Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {len(body)}\r\n\r\n"
     ).encode()
-    with connected(port) as line:
+    with socket.create_connection(("127.0.0.1", port), timeout=120) as line:
         line.sendall(head + body[: int(len(body) * keep)])
         if keep < 1:
             return ""
         return line.recv(4096).decode("utf-8", "replace")
-
-
-def connected(port: int) -> socket.socket:
-    """The server takes a second or two to stand."""
-    for _ in range(1200):
-        try:
-            return socket.create_connection(("127.0.0.1", port), timeout=120)
-        except ConnectionRefusedError:
-            time.sleep(0.1)
-    raise AssertionError("the server never stood")
