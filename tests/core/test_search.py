@@ -5,11 +5,11 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import literal, select
 
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refuse
 from xiqiao.core.search import CONTENT, Catalogue, Hit, finds, search
-from xiqiao.core.search_conditions import has_all_words, is_called, is_on, is_unit, parameters
+from xiqiao.core.search_conditions import find_rows, has_all_words, is_called, is_on, is_unit, parameters
 from xiqiao.core.search_keys import matching, names_have, search_key, unit_search_key
 from xiqiao.core.search_words import day_pattern, sound_of, spellings, unit_word, words_of
 from xiqiao.members.models import Member
@@ -53,7 +53,7 @@ def test_the_nearest_results_come_first_and_a_list_has_those_that_are_not_shown(
 
 def test_names_alone_are_searched_by_a_letter_without_the_form_of_address_and_by_sound(found):
     for group in ("人", "活动"):
-        offer(group, "温 老林 林 jiaxing 12月党课 嘉欣 jiaxin")
+        offer(group, "温 老林 林 jiaxing 12月党课 12月课 jiaxin")
     offer(CONTENT, "jia 1党课12月")
     for text, groups in {
         "j": [("人", "jiaxing jiaxin")],
@@ -61,9 +61,13 @@ def test_names_alone_are_searched_by_a_letter_without_the_form_of_address_and_by
         "温副主任": [("人", "温")],
         "老林": [("人", "老林"), ("活动", "老林")],
         "家兴": [("人", "读音相同，jiaxing")],
-        "12月课": [("人", "12月党课"), ("活动", "12月党课")],
+        "12月课": [("人", "12月课 12月党课"), ("活动", "12月课 12月党课")],
     }.items():
         assert found(text) == groups, text
+
+
+def test_each_word_adds_to_the_distance():
+    assert Hit("AED 站", "/").distance(["ae", "站", "x"]) == 4
 
 
 def test_a_catalogue_has_one_result_more_than_is_shown():
@@ -127,6 +131,15 @@ def test_conditions_compare_with_the_typed_words(context):
             "|".join(text for text in cases if db.session.scalar(select(condition), parameters(text.split())))
             == fitting
         )
+
+
+def test_a_search_goes_with_the_day(person, monkeypatch):
+    def build(*_):
+        return select(literal(today())).where(is_on(0, literal(today())))
+
+    for at in (now(), now() + timedelta(days=1)):
+        monkeypatch.setattr("xiqiao.core.clock.now", lambda at=at: at)
+        assert find_rows(build, ["今天"], person("hebo")) == [(today(),)]
 
 
 def test_a_key_is_found_by_all_of_its_first_five_words(context):

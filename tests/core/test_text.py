@@ -46,4 +46,4 @@ def test_a_code_is_black_on_a_white_ground_of_its_own():
 def test_an_address_of_this_very_machine_leads_a_phone_to_itself():
     own_addresses = "http://127.0.0.1:5000/", "http://localhost/c/1", "http://[::1]:5000"
     other_addresses = "http://10.0.0.8:5000", "https://dangjian.example", "http://192.168.1.2"
-    assert ([*map(is_loopback, own_addresses)], [*map(is_loopback, other_addresses)]) == ([True] * 3, [False] * 3)
+    assert tuple(filter(is_loopback, own_addresses + other_addresses)) == own_addresses
