@@ -39,6 +39,11 @@ LONG = ("tests/journeys/", "tests/soak/", "tests/test_launch.py")
 SELDOM = (100_000, 10, 10)
 
 
+def cases(table: str) -> list[list[str]]:
+    """Return the cells of a table of words: a case on each line, with | between its cells."""
+    return [[cell.strip() for cell in line.split("|")] for line in table.strip().splitlines()]
+
+
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--soak", action="store_true", help="long races and crash loops")
     parser.addoption("--by-turns", action="store_true", help="of some files a share (`SHARES` in turns.py)")

@@ -1,11 +1,18 @@
-"""Helpers that found, change and move units with one line each."""
+"""Helpers that found, change, move and end units with one line each."""
+
+from datetime import timedelta
 
 import pytest
+from sqlalchemy import select
 
-from tests.cast import unit
+from tests.cast import account, unit
 from tests.members.people import enrol
-from xiqiao.core.clock import today
+from xiqiao.audit.models import Entry
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.organisation.mergers import end_unit_with_undo
 from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.terms import begin_term
 from xiqiao.organisation.units import create_unit, edit_unit, move_unit
 
 BASIS = "西樵委〔2026〕12号"
@@ -16,17 +23,46 @@ def office(person):
     return person("lin")
 
 
+def ago(days):
+    return today() - timedelta(days=days)
+
+
 def branch(short, parent="樵西村", kind=UnitKind.COOPERATIVE_BRANCH, **more):
     return create_unit(kind, f"中共西樵镇{short}支部委员会", short, unit(parent), **more)
 
 
-def change(party_unit, office, **changes):
-    edit_unit(party_unit, **{"since": None, "basis": "", "drawn_from": party_unit.version, "by": office, **changes})
+def group_of(branch_, short="第一小组"):
+    return create_unit(UnitKind.PARTY_GROUP, f"{branch_.short_name}{short}", short, branch_)
 
 
-def move(party_unit, new_parent, office, since=None):
-    move_unit(party_unit, new_parent, since=since or today(), basis=BASIS, by=office)
+def change(place, **changes):
+    edit_unit(place, **{"since": None, "basis": "", "drawn_from": place.version, **changes}, by=account("lin"))
+
+
+def move(place, parent, since=None):
+    move_unit(place, unit(parent), since=since or today(), basis=BASIS, by=account("lin"))
+
+
+def end(place, into=None, on=None):
+    """Dissolve the unit, or merge it into another."""
+    end_unit_with_undo(place, into, on=on or today(), basis=BASIS, by=account("lin"), at=now())
+    db.session.flush()
+
+
+def elect(place, began_on, due_on=None):
+    return begin_term(place, began_on=began_on, due_on=due_on, basis=BASIS, by=account("lin"))
 
 
 def member_of(branch_, name="陆阿金"):
     return enrol(name, short=branch_.short_name, since="2026-01-01")
+
+
+def names(units):
+    return " ".join(place.short_name for place in units)
+
+
+def logged(act):
+    """Return the latest entry of this act in the log, with its actor."""
+    db.session.commit()
+    entry = db.session.scalar(select(Entry).where(Entry.act == act).order_by(Entry.seq.desc()))
+    return entry.actor_name + entry.sentence

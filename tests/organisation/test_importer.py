@@ -1,149 +1,181 @@
 """Import of units: new ones, corrections, conflicts, and the roll-back."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
-from sqlalchemy import delete, select
+from sqlalchemy import delete
 
-from tests.batches import actions, rolled_back
-from tests.cast import unit
-from tests.imports.books import book
-from tests.imports.conftest import YEAR, import_all, office, take_in
-from tests.imports.staged import read_now, reasons
-from tests.members.test_importer import previewed
-from tests.organisation.conftest import branch
+from tests.batches import actions, confirmed, rolled_back
+from tests.cast import one, unit
+from tests.conftest import cases
+from tests.database import stored_rows
+from tests.imports.staged import read_now, staged_rows, taken_in
+from tests.members.people import refused
+from tests.organisation.conftest import ago, branch, change, elect, group_of, logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Action, importers
 from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.staging import read_with_answers
-from xiqiao.organisation.models import Term, Unit
-from xiqiao.organisation.terms import begin_term, terms_of
-from xiqiao.organisation.units import enable_units
+from xiqiao.organisation.models import Term, Unit, UnitForm, UnitKind
+from xiqiao.organisation.terms import terms_of
 
-__all__ = ["office", "take_in"]
-
-UNITS_HEAD = ["简称", "全称", "类别", "上级", "启用日期"]
+pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_the_phone_of_a_unit_comes_in_and_nobodys_own_does(context):
-    previewed(
-        "简称,对外电话,联系电话\n东一,0757-86880001,13800001014 | {{'对外电话': ['无', '075786880001']}}", "units"
-    )
+def take_in(text):
+    return taken_in(text.encode(), "单位.csv", "units")
 
 
-def test_units_come_in_below_each_other_and_go_again(take_in, office):
-    rows = [
-        UNITS_HEAD,
-        ["新涌村", "中共西樵镇新涌村总支部委员会", "村", "西樵镇", None],
-        ["新一", "中共西樵镇新涌村新一经济社支部委员会", "经济社党支部", "新涌村", "2026-1-1"],
-        ["新一第一小组", None, "党小组", "新一", None],
-        ["新二", None, "经济社党支部", "没有这个单位", None],
-        ["新三", None, "村", "新一", None],
-        ["东一", None, "经济社党支部", "樵东村", "2026-3-1"],
-    ]
-    batch = take_in(book(rows, sheet="单位"), "units")
-    assert actions(batch) == [*[Action.NEW] * 3, Action.CONFLICT, Action.CONFLICT, Action.UPDATE]
-    import_all(batch, office)
-    assert unit("新一").enabled_on == YEAR
-    assert unit("新涌村").contains(unit("新一"))
-    rolled_back(batch)
-    assert db.session.scalar(select(Unit.id).where(Unit.short_name == "新涌村")) is None
-    assert unit("东一").enabled_on == date(today().year, 1, 1)
+def preview(row):
+    """Return action, title and changes; of a new unit these begin with short name, kind and parent."""
+    changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label != "asks")
+    return " ".join([row.action.label, row.title, *changes])
 
 
-DERIVED = """全称,上级,组织形式,成立日期
-新五经济社党支部,,, | 没有写上级
-第二小组,,, | 没有写上级
-广东省佛山市南海区西樵镇樵东村东一经济社党支部,,, | {{}}
-新涌村党总支,新涌村,,{today} | '上级': ['', '西樵镇']
-新湖中学党支部,机关,, | '上级': ['', '西樵镇']
-新湖陶瓷党支部,新湖商会党委,联合党支部, | '上级': ['', '新湖商会']
-第一党支部,樵东村,, | '樵东村第一党支部'
-第一党支部,樵西村,, | '樵西村第一党支部'
-樵西村联合党支部,樵西村,, | '上级': ['', '樵西村']
-新湖两新联合党支部,新湖两新联合党支部,, | '上级': ['', '西樵镇']
-第一小组,西一,, | '上级': ['', '西一']
-新六党支部,东村,, | 没有找到上级
-中共西樵镇樵西村西一经济社党支部委员会,,, | '全称': ['中共西樵镇樵西村西一经济社支部委员会'
-新湖纺织公司党支部,,, | '简称': ['', '新湖纺织']
-广州市新湖纺织有限公司党支部,,, | 已有单位使用简称“新湖纺织”
-中共西樵镇第九支部委员会,樵园社区,党小组, | 组织形式应是
-东二党支部,,, | {{}}"""
+def previewed(table, take_in=take_in):
+    """Take in the first column of the table, and compare the second with the preview of its rows."""
+    lines, previews = zip(*cases(table), strict=True)
+    batch = take_in("\n".join(filter(None, lines)))
+    assert [preview(row) for row in staged_rows(batch)] == [*filter(None, previews)]
+    return batch
 
 
-def test_a_list_of_full_names_tells_parents_forms_and_new_names(office):
-    batch = previewed(DERIVED, "units")
-    read_with_answers(batch, {}, {"“新五经济社党支部”的上级是哪个单位？": "樵东村"}, at=now())
-    import_all(read_now(batch), office)
-    assert unit("樵东村").contains(unit("新五"))
-    assert (unit("新湖陶瓷").form.label, unit("新涌村").founded_on) == ("联合党支部", today())
-    assert unit("西一").name == "中共西樵镇樵西村西一经济社党支部委员会"
+NEW = """
+简称,全称,类别,上级,启用日期,对外电话,联系电话,功能型,当选日期 |
+新一小组,,党小组,新一,,,,,2024-3-15 | 新增 新一小组 新一小组 党小组 新一
+新一,新涌村新一经济社党支部,经济社党支部,新涌村,2026-1-1,0757-86880001,13800001014,,2024.3 | 新增 新涌村新一经济社党支部 新一 经济社党支部 新涌村 2026年1月1日 075786880001 2024年3月1日
+新涌村,中共西樵镇新涌村总支部委员会,村,西樵镇,,,,, | 新增 中共西樵镇新涌村总支部委员会 新涌村 村党组织 西樵镇
+新苑,,小区党支部,新涌村,,,,是, | 新增 新苑 新苑 小区党支部 新涌村 是
+东二,,,樵东村,2026-3-1,0757-86880002,,,2024年3月15日 | 更新 中共西樵镇樵东村东二经济社支部委员会 2026年1月1日→2026年3月1日 无→075786880002 2024年3月15日
+东一,,,樵东村,,,,,2020-1-1 | 无变化 中共西樵镇樵东村东一经济社支部委员会
+西樵镇,,,,,0757-86880003,,, | 无变化 中共西樵镇委员会
+"""
 
 
-def test_units_that_were_changed_since_are_not_taken_back(take_in, office):
-    batch = take_in(book([["党组织全称"], ["新涌村党总支"]], sheet="单位"), "units")
-    import_all(batch, office)
-    begin_term(unit("新涌村"), began_on=YEAR, due_on=None, basis="批复", by=office())
-    with pytest.raises(RuleBroken, match="别的记录用到了"), db.session.begin_nested():
-        roll_back(batch, by=office(), at=now())
-    enable_units([unit("新涌村")], enabled_on=YEAR, by=office())
-    assert importers()["units"].why_not_undo(traces_of(batch)) == ["新涌村党总支：导入后又改过。"]
-
-
-def test_names_that_are_taken_are_conflicts_of_their_rows(take_in, office):
-    village, first = unit("樵东村").name, unit("东一").name
-    rows = [
-        UNITS_HEAD,
-        ["东三", "中共东三", "经济社党支部", "樵东村", None],
-        ["东三", "中共东三乙", "经济社党支部", village, None],
-        ["东四", first, "经济社党支部", "樵西村", None],
-        ["东二", first, "经济社党支部", "樵东村", None],
-        ["东五", "中共东三", "经济社党支部", "樵西村", None],
-        ["东六", "中共东六", "经济社党支部", "樵东村", None],
-    ]
-    batch = take_in(book(rows, sheet="单位"), "units")
-    assert actions(batch) == [Action.NEW, *[Action.CONFLICT] * 4, Action.NEW]
-    assert import_all(batch, office)[Action.NEW] == 2
-
-
-def test_the_day_of_the_last_election_in_a_list_of_units_begins_their_terms(take_in, office):
-    """Also of units that are there and have none; and it goes again with the list."""
-    rows = [["党组织名称", "上级党组织", "最近换届时间"]]
-    rows += [["新一党支部", "樵东村", "2024.3"], ["东二", "樵东村", "2024年3月15日"], ["东一", "樵东村", "2020-1-1"]]
+def test_units_come_in_below_each_other_with_their_first_terms_and_go_again(office):
     db.session.execute(delete(Term).where(Term.unit_id == unit("东二").id))
-    db.session.commit()
-    began = {term.began_on for term in terms_of(unit("东一").id)}
-    assert began, "the demonstration has it"
-    batch = take_in(book(rows), "units")
-    assert actions(batch) == [Action.NEW, Action.UPDATE, Action.SAME]
-    import_all(batch, office)
-    (first,), (second,) = terms_of(unit("新一").id), terms_of(unit("东二").id)
-    assert (first.began_on, second.began_on, second.due_on) == (date(2024, 3, 1), date(2024, 3, 15), date(2029, 3, 15))
-    assert {term.began_on for term in terms_of(unit("东一").id)} == began
-    assert actions(take_in(book(rows), "units")) == [Action.SAME] * 3
-    begin_term(unit("西一"), began_on=today(), due_on=None, basis="批复", by=None).ended_on = today()
-    rows_out = importers()["units"].current_records(today(), office())
-    assert [row["elected_on"] for row in rows_out if row["short_name"] in ("东二", "西一")] == [date(2024, 3, 15), None]
+    old_rows = stored_rows()
+    batch = confirmed(previewed(NEW))
+    assert [trace["title"] for trace in traces_of(batch)][:2] == ["新一小组", "新涌村新一经济社党支部"]
+    for act in ("unit.founded", "unit.edited", "unit.term_began"):
+        assert logged(act).startswith(office.name)
+    elect(unit("新苑"), ago(1)).ended_on = ago(1)
+    records = {row["short_name"]: row for row in importers()["units"].current_records(today(), office)}
+    assert records["新一"] == {
+        "short_name": "新一",
+        "name": "新涌村新一经济社党支部",
+        "kind": UnitKind.COOPERATIVE_BRANCH,
+        "form": UnitForm.BRANCH,
+        "parent": unit("新涌村"),
+        "is_functional": False,
+        "founded_on": None,
+        "enabled_on": date(2026, 1, 1),
+        "phone": "075786880001",
+        "elected_on": date(2024, 3, 1),
+    }
+    assert (records["新苑"]["is_functional"], records["新苑"]["elected_on"]) == (True, None)
+    assert (unit("东二").enabled_on, terms_of(unit("东二").id)[0].due_on) == (date(2026, 3, 1), date(2029, 3, 15))
+    db.session.rollback()
+    assert set(actions(take_in("\n".join(line for line, _ in cases(NEW))))) == {Action.SAME}
     rolled_back(batch)
-    assert terms_of(unit("东二").id) == []
-    assert db.session.scalar(select(Unit.id).where(Unit.short_name == "新一")) is None
+    for table in ("unit", "unit_state", "unit_term"):
+        assert stored_rows()[table] == old_rows[table]
 
 
-def test_a_row_that_contradicts_its_unit_is_a_conflict_and_a_vaguer_one_changes_nothing(take_in):
-    branch("西二", founded_on=date(2012, 7, 15))
-    head = ["简称", "全称", "类别", "上级", "成立日期", "当选日期", "功能型"]
-    tomorrow = str(today() + timedelta(days=1))
-    for row, sentence in [
-        (["西二", None, "机关"], "类别不能改"),
-        (["西二", None, None, None, tomorrow], "成立日期在今天以后"),
-        (["西二", None, None, None, None, tomorrow], "当选日期在今天以后"),
-        (["西二", None, None, None, None, None, "是"], "只有小区党支部"),
-        (["西二", unit("西一").name], "两个不同的单位"),
-        ([None, "新河党支部", None, "东一"], "下面只能设党小组"),
-        (["东一", None, "经济社", "西樵镇"], "上级应是"),
-    ]:
-        assert sentence in reasons(take_in(book([head, row]), "units")), row
-    assert "同一张表里已有这个单位" in reasons(take_in(book([head, ["西二"], ["西二", "西二党支部"]]), "units"))
-    assert actions(take_in(book([head, ["西二", "西二党支部", None, None, "2012-7"]]), "units")) == [Action.SAME]
+DERIVED = """
+全称,上级,组织形式,支部类型 |
+新五经济社党支部,,, | 冲突 新五经济社党支部 没有写上级，全称里也看不出来，请说明。
+先锋小组,,, | 冲突 先锋小组 没有写上级，全称里也看不出来，请说明。
+老人党支部,,, | 冲突 老人党支部 没有写上级，全称里也看不出来，请说明。
+广东省佛山市南海区西樵镇樵东村东一经济社党支部,,, | 无变化 中共西樵镇樵东村东一经济社支部委员会
+东二党支部,,, | 无变化 中共西樵镇樵东村东二经济社支部委员会
+中共西樵镇樵西村西一经济社党支部委员会,,, | 更新 中共西樵镇樵西村西一经济社支部委员会 中共西樵镇樵西村西一经济社支部委员会→中共西樵镇樵西村西一经济社党支部委员会
+新涌村一队党支部,,, | 新增 新涌村一队党支部 新涌村一队 经济社党支部 新涌村
+新涌村党总支,新涌村,, | 新增 新涌村党总支 新涌村 村党组织 西樵镇
+新湖中学党支部,机关,, | 新增 新湖中学党支部 新湖中学 机关党支部 西樵镇
+ | 新增 新湖商会党委 新湖商会 两新组织党支部 西樵镇 表里只写作上级，一起登记
+新湖陶瓷党支部,新湖商会党委,联合党支部, | 新增 新湖陶瓷党支部 新湖陶瓷 两新组织党支部 新湖商会 联合党支部
+ | 新增 新河村 新河村 村党组织 西樵镇 表里只写作上级，一起登记
+河一党支部,新河村,党总支, | 新增 河一党支部 河一 经济社党支部 新河村
+河二党支部,新河村,,联合组建 | 新增 河二党支部 河二 经济社党支部 新河村
+第一党支部,樵东村,, | 新增 樵东村第一党支部 樵东村第一党支部 经济社党支部 樵东村
+第一党支部,樵西村,, | 新增 樵西村第一党支部 樵西村第一党支部 经济社党支部 樵西村
+樵西村联合党支部,樵西村,, | 新增 樵西村联合党支部 樵西村 经济社党支部 樵西村
+新湖两新联合党支部,新湖两新联合党支部,, | 新增 新湖两新联合党支部 新湖两新 两新组织党支部 西樵镇
+第一小组,西一,, | 新增 第一小组 第一小组 党小组 西一
+西一第二小组,,, | 新增 西一第二小组 第二小组 党小组 西一
+新六党支部,东村,, | 冲突 新六党支部 没有找到上级“东村”，是不是“樵东村”、“东一”、“东二”？
+水务党支部,西樵镇,,国有企业 | 冲突 水务党支部 看不出是哪一类单位，请说明：党建办、村党组织、社区党组织、机关党支部、两新组织党支部。
+新湖纺织公司党支部,,, | 新增 新湖纺织公司党支部 新湖纺织 两新组织党支部 西樵镇
+广州市新湖纺织有限公司党支部,,, | 冲突 广州市新湖纺织有限公司党支部 同一上级下已有单位使用简称“新湖纺织”，请另写一个简称。
+中共西樵镇第九支部委员会,樵园社区,党小组, | 冲突 中共西樵镇第九支部委员会 小区党支部的组织形式应是党支部、联合党支部。
+"""
+ANSWERS = {
+    "“新五经济社党支部”的上级是哪个单位？": "樵东村",
+    "东村": "山根社区",
+    "镇党委下面的“国有企业”是哪一类？": "机关党支部",
+}
+
+
+def test_a_list_of_full_names_tells_parents_forms_and_new_names_and_asks_for_the_rest():
+    group_of(branch("老人"), "先锋小组")
+    batch = previewed(DERIVED)
+    assert ANSWERS.keys() <= set(batch.questions)
+    read_with_answers(batch, {}, ANSWERS, at=now())
+    confirmed(read_now(batch))
+    assert [unit(short).parent_id for short in ("新五", "新六")] == [unit("樵东村").id, unit("山根社区").id]
+    forms = [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")]
+    assert (forms, unit("水务").kind) == (["联合党支部", "党支部", "联合党支部"], UnitKind.ORGAN_BRANCH)
+    full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
+    assert full_names == ["中共西樵镇樵西村西一经济社支部第一小组", "西一第二小组"]
+
+
+CONTRADICTIONS = f"""
+简称,全称,类别,上级,成立日期,当选日期,功能型 |
+西二,,机关,,,, | 冲突 西二 系统里是经济社党支部，类别不能改。
+西二,,,,{ago(-1)},, | 冲突 西二 成立日期在今天以后，请到那一天再登记。
+西二,,,,,{ago(-1)}, | 冲突 西二 当选日期在今天以后，请到那一天再登记。
+西二,,,,,,是 | 冲突 西二 只有小区党支部可以是功能型的。
+西二,中共西樵镇樵西村西一经济社支部委员会,,,,, | 冲突 中共西樵镇樵西村西一经济社支部委员会 简称和全称指的是两个不同的单位，请核对。
+西二,西二党支部,,,2012-7,, | 无变化 中共西樵镇西二支部委员会
+西二,西二党支部,,,,, | 冲突 西二党支部 同一张表里已有这个单位。
+西三,西樵镇樵西村西三经济社党支部,,,2012-8,, | 更新 中共西樵镇西三支部委员会 2012年7月15日→2012年8月1日
+西四,中共西樵镇西肆支部委员会,,樵西村,,, | 更新 中共西樵镇西四支部委员会 中共西樵镇西四支部委员会→中共西樵镇西肆支部委员会
+第二小组,东一经济社党支部第二党小组（老年）,,东一,,, | 更新 东一经济社党支部第二小组 东一经济社党支部第二小组→东一经济社党支部第二党小组（老年）
+,新河党支部,,东一,,, | 冲突 新河党支部 东一是党支部，下面只能设党小组。请先把它的组织形式改为党总支或党委。
+,东二党支部,两新,樵东村,,, | 冲突 东二党支部 同一上级下已有单位使用简称“东二”，请另写一个简称。
+第一小组,,,樵东村,,, | 冲突 第一小组 党小组只能设在党支部下面。
+东一,,经济社,西樵镇,,, | 冲突 东一 经济社党支部的上级应是村党组织、社区党组织。
+东三,中共东三,经济社,樵东村,,, | 新增 中共东三 东三 经济社党支部 樵东村
+东三,中共东三乙,经济社,樵东村,,, | 冲突 中共东三乙 同一张表里已有这个单位。
+东五,中共东三,经济社,樵西村,,, | 冲突 中共东三 已有单位使用这个全称。
+东二,中共西樵镇樵西村西一经济社支部委员会,经济社,樵东村,,, | 冲突 中共西樵镇樵西村西一经济社支部委员会 已有单位使用这个全称。
+东一,中共西樵镇樵东村榕树头经济社支部委员会,,樵东村,,, | 更新 中共西樵镇樵东村东一经济社支部委员会 中共西樵镇樵东村东一经济社支部委员会→中共西樵镇樵东村榕树头经济社支部委员会
+山一,中共西樵镇樵东村榕树头经济社支部委员会,,山根社区,,, | 冲突 中共西樵镇樵东村榕树头经济社支部委员会 已有单位使用这个全称。
+新二,,经济社,没有这个单位,,, | 冲突 新二 没有找到上级“没有这个单位”，请核对名称，或先导入单位。
+,,经济社,樵东村,,, | 有误 第23行
+"""
+
+
+def test_a_row_that_contradicts_the_units_is_a_conflict_and_a_vaguer_one_changes_nothing():
+    for short in ("西二", "西三", "西四"):
+        branch(short, founded_on=date(2012, 7, 15))
+    previewed(CONTRADICTIONS)
+
+
+def test_a_rule_that_is_broken_on_writing_names_its_row_and_stops_the_import():
+    group_of(unit("机关一支部"))
+    batch = take_in("简称,上级,组织形式\n机关一,西樵镇,党总支")
+    with pytest.raises(RuleBroken, match=r"机关第一支部委员会：党小组只能.*没有导入任何内容"):
+        confirmed(batch)
+
+
+def test_units_that_were_changed_since_are_not_taken_back(office):
+    batch = confirmed(take_in(f"党组织全称,成立日期\n新涌村党总支,{today()}"))
+    assert unit("新涌村").founded_on == today()
+    elect(unit("新涌村"), today())
+    refused("别的记录用到了", roll_back, batch, by=office, at=now())
+    change(unit("新涌村"), phone="86880001")
+    assert importers()["units"].why_not_undo(traces_of(batch)) == ["新涌村党总支：导入后又改过。"]

@@ -5,50 +5,53 @@ from datetime import date, timedelta
 import pytest
 
 from tests.cast import unit
-from tests.organisation.conftest import BASIS, branch
-from xiqiao.core.clock import today
+from tests.members.people import refused
+from tests.organisation.conftest import BASIS, branch, elect, logged, names
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.organisation.models import UnitKind
-from xiqiao.organisation.terms import announced_until, begin_term, present_term, terms_due, terms_of
+from xiqiao.organisation.models import Ending, UnitKind
+from xiqiao.organisation.settings import TERM_YEARS
+from xiqiao.organisation.terms import announced_until, delete_term, present_term, terms_due, terms_of
+from xiqiao.rulebook.actions import change_rule
+
+pytestmark = pytest.mark.usefixtures("context")
+MARCH = date(2026, 3, 10)
 
 
 def due(until):
-    return [place.short_name for _, place in db.session.execute(terms_due(until))]
+    return names(place for _, place in db.session.execute(terms_due(until)))
 
 
-def test_villages_have_five_years_and_others_three(office):
-    for short, due_on in (("樵东村", date(2031, 3, 2)), ("东一", date(2031, 3, 2)), ("机关一支部", date(2029, 3, 2))):
-        place = unit(short)
-        begin_term(place, began_on=date(2026, 3, 2), due_on=None, basis=BASIS, by=office)
-        assert present_term(place.id, today()).due_on == due_on
+def test_villages_have_five_years_and_others_three_by_the_rule_of_the_election_day(office):
+    change_rule(TERM_YEARS, 4, date(2026, 3, 11), source="条例", reason="修订", drawn_from=0, by=office, at=now())
+    places = ["樵东村", "樵园社区", "东一", "樵园花园", "机关一支部"]
+    assert [elect(unit(short), MARCH).due_on for short in places] == [date(2031, 3, 10)] * 4 + [date(2029, 3, 10)]
+    assert logged("unit.term_began") == (
+        f"{office.name}登记了 中共西樵镇机关第一支部委员会 新一届，2026年3月10日 至 2029年3月10日：{BASIS}"
+    )
 
 
-def test_a_new_term_ends_the_one_before_the_day_before(office):
-    new_branch = branch("机关二支部", "西樵镇", UnitKind.ORGAN_BRANCH)
-    begin_term(new_branch, began_on=date(2023, 3, 1), due_on=None, basis=BASIS, by=office)
-    begin_term(new_branch, began_on=date(2026, 3, 10), due_on=None, basis=BASIS, by=office)
-    assert [(term.ended_on, term.basis) for term in terms_of(new_branch.id)] == [
-        (None, BASIS),
-        (date(2026, 3, 9), BASIS),
-    ]
-    assert [present_term(new_branch.id, date(2026, 3, day)).began_on.year for day in (9, 10)] == [2023, 2026]
-    for began_on, due_on, sentence in [
-        (date(2026, 3, 10), None, "上一届"),
-        (date(2026, 4, 1), date(2026, 4, 1), "届满日期"),
-        (later(today(), months=3) + timedelta(days=1), None, "最早提前"),
-    ]:
-        with pytest.raises(RuleBroken, match=sentence):
-            begin_term(new_branch, began_on=began_on, due_on=due_on, basis=BASIS, by=office)
-    begin_term(new_branch, began_on=later(today(), months=3), due_on=None, basis=BASIS, by=office)
-    assert "机关二支部" not in due(date(2029, 3, 10))
+def test_a_new_term_ends_the_one_before_the_day_before():
+    place = branch("西二")
+    first, second = elect(place, date(2023, 3, 1)), elect(place, MARCH)
+    assert (first.ended_on, second.ended_on, second.basis) == (date(2026, 3, 9), None, BASIS)
+    assert [present_term(place.id, day) for day in (first.ended_on, MARCH)] == [first, second]
+    refused("上一届（2026年3月10日）", elect, place, MARCH)
+    refused("届满日期", elect, place, today(), today())
+    last_day = later(today(), months=3)
+    refused("最早提前 3 个月", elect, place, last_day + timedelta(days=1))
+    third = elect(place, last_day)
+    assert "西二" not in due(second.due_on)
+    other = elect(unit("西一"), MARCH)
+    delete_term(place.id, MARCH)
+    assert (terms_of(place.id), present_term(place.id, MARCH)) == ([third, first], None)
+    assert other in terms_of(other.unit_id)
 
 
-def test_an_election_is_announced_half_a_year_before_and_when_overdue(office):
-    new_branch = branch("机关二支部", "西樵镇", UnitKind.ORGAN_BRANCH)
-    begin_term(new_branch, began_on=date(2023, 3, 1), due_on=date(2026, 9, 1), basis=BASIS, by=office)
+def test_an_election_is_announced_half_a_year_before_and_when_overdue():
+    for short in ("机关二支部", "已撤销"):
+        elect(place := branch(short, "西樵镇", UnitKind.ORGAN_BRANCH), date(2023, 3, 1), date(2026, 9, 1))
+    place.ended_on, place.ending = MARCH, Ending.DISSOLVED
     days = date(2026, 2, 28), date(2026, 3, 1), date(2027, 1, 1)
-    assert [due(announced_until(day)) for day in days] == [[], ["机关二支部"], ["机关二支部", "机关一支部"]]
-    terms_of(new_branch.id)[0].ended_on = date(2026, 1, 1)
-    assert present_term(new_branch.id, date(2026, 1, 2)) is None
+    assert [due(announced_until(day)) for day in days] == ["", "机关二支部", "机关二支部 机关一支部"]

@@ -1,23 +1,24 @@
 """A unit is found by everything that people call it; two that fit, or one that is only similar, are a question."""
 
-import pytest
-
+from tests.conftest import cases
+from tests.organisation.conftest import names
 from xiqiao.demo.township import UNITS
-from xiqiao.organisation.models import FORMS, Unit, UnitForm, UnitKind
-from xiqiao.organisation.unit_names import UnitFinder
+from xiqiao.organisation.models import FORMS, Unit, UnitKind
+from xiqiao.organisation.unit_names import UnitFinder, normalised_name
 
-GROUPS = {"第一小组": (UnitKind.PARTY_GROUP, "东一党支部第一小组", "东一"),
-          "第二小组": (UnitKind.PARTY_GROUP, "东一党支部第二小组", "东一")}  # fmt: skip
+GROUPS = """
+第一小组 | party_group | 东一党支部第一小组 | 东一
+第二小组 | party_group | 东一党支部第二小组 | 东一"""
 
 
-def units(**further_units):
-    """The units of the cast, and others: short name → kind, full name, short name of the parent."""
+def units(table=""):
+    """Return the units of the cast by short name, and those of the table: short name, kind, full name, parent."""
+    rows = [(short, *facts) for short, facts in UNITS.items()] + cases(GROUPS + table)
     units_by_name: dict[str, Unit] = {}
-    for key, (short, (kind, name, parent)) in enumerate({**UNITS, **GROUPS, **further_units}.items(), 1):
+    for key, (short, value, name, parent) in enumerate(rows, 1):
         path = f"{units_by_name[parent].path if parent else '/'}{key}/"
-        units_by_name[short] = Unit(
-            id=key, path=path, kind=kind, form=FORMS[kind][0], name=name, short_name=short, is_functional=False
-        )
+        kind = UnitKind(value)
+        units_by_name[short] = Unit(id=key, path=path, kind=kind, form=FORMS[kind][0], name=name, short_name=short)
     return units_by_name
 
 
@@ -25,67 +26,85 @@ def is_branch(unit):
     return unit.is_branch
 
 
-MEANT = {
-    "东一": [
-        "东一", "东 一", "东\u00ad一", "东⼀", "樵东–东一支部", "东一支部", "东一党支部", "东一经济社", "东一经济社党支部", "樵东村东一", "樵东东一党支部",
-        "樵东村东一经济社党支部", "西樵镇樵东村东一经济社党支部", "中共西樵镇樵东村东一经济社支部",
-        "中国共产党西樵镇樵东村东一经济社支部委员会", "佛山市南海区西樵镇樵东村东一村民小组党支部", "东1社", "“东一”支部",
-        "樵东村东一股份合作经济社党支部", "东一股份社党支部", "东一股份经济社",
-    ],
-    "樵东村": ["樵东", "樵东村党总支", "樵东村委会", "樵东村民委员会", "中共樵东村总支部委员会", "西樵镇樵东村"],
-    "樵园社区": ["樵园", "樵园社区党委", "樵园社区居委会", "西樵镇樵园社区居民委员会"],
-    "西樵社区": ["西樵社区", "西樵镇西樵社区", "西樵社区党委"],
-    "西樵镇": ["西樵镇", "西樵镇党委", "镇党委", "中共西樵镇委员会"],
-    "党建办": ["党建办", "镇党建办", "西樵镇党建办"],
-    "机关一支部": ["机关第一支部", "机关第1党支部", "机关一党支部", "西樵镇机关第一党支部"],
-    "第一小组": ["第一党小组", "第1小组", "东一第一党小组", "樵东村东一党支部第一党小组"],
-}  # fmt: skip
+MEANT = """
+东一 | 东一 | 东 一 | 东\u00ad一 | 东⼀ | 樵东–东一支部 | 东一支部 | 东一党支部 | 东一经济社 | 东一经济社党支部
+东一 | 樵东村东一 | 樵东东一党支部 | 樵东村东一经济社党支部 | 西樵镇樵东村东一经济社党支部 | 东1社 | “东一”支部
+东一 | 中共西樵镇樵东村东一经济社支部 | 中国共产党西樵镇樵东村东一经济社支部委员会 | 东一股份社党支部
+东一 | 佛山市南海区西樵镇樵东村东一村民小组党支部 | 樵东村东一股份合作经济社党支部 | 东一股份经济社
+东一 | 东一联合党支部 | 东一村民小组 | 东一党组织 | 樵东村党总支东一支部
+樵东村 | 樵东 | 樵东村党总支 | 樵东村委会 | 樵东村民委员会 | 中共樵东村总支部委员会 | 西樵镇樵东村 | 樵东村村委会
+樵园社区 | 樵园 | 樵园社区党委 | 樵园社区居委会 | 西樵镇樵园社区居民委员会
+西樵社区 | 西樵社区 | 西樵镇西樵社区 | 西樵社区党委
+西樵镇 | 西樵镇 | 西樵镇党委 | 镇党委 | 镇委 | 中共西樵镇委员会 | 南海区西樵镇
+党建办 | 党建办 | 镇党建办 | 西樵镇党建办
+机关一支部 | 机关第一支部 | 机关第1党支部 | 机关一党支部 | 西樵镇机关第一党支部
+第一小组 | 第一党小组 | 第1小组 | 东一第一党小组 | 樵东村东一党支部第一党小组
+"""
+#: Units whose names resemble others.
+NAMESAKES = """
+西村东一 | cooperative_branch | 中共西樵镇樵西村东一经济社支部委员会 | 樵西村
+西一第一小组 | party_group | 西一第一小组 | 西一
+樵东机关 | organ_branch | 中共西樵镇樵东支部委员会 | 西樵镇
+榕树 | cooperative_branch | 大榕树党支部 | 樵西村
+榕树党支部 | enterprise_branch | 榕树公司党支部 | 西樵镇
+"""
+#: Word, the unit below which it is looked for; the units with this name.
+CHOSEN = """
+东一经济社党支部 | 西樵镇 | 东一 西村东一
+樵西村东一经济社党支部 | 西樵镇 | 西村东一
+樵东村东一经济社党支部 | 西樵镇 | 东一
+第一党小组 | 西一 | 西一第一小组
+第一党小组 | 东一 | 第一小组
+第一党小组 | 东二 |
+樵东党支部 | 西樵镇 | 樵东机关
+樵东党总支 | 西樵镇 | 樵东村
+榕树 | 西樵镇 | 榕树
+榕树党支部 | 西樵镇 | 榕树党支部
+榕树经济社 | 西樵镇 | 榕树
+大榕树 | 西樵镇 | 榕树
+"""
+REFUSALS = """
+樵东村 | 没有找到支部“樵东村”，是不是“东一”、“东二”？
+樵东村党支部 | 没有找到支部“樵东村党支部”，是不是“东一”、“东二”？
+西樵镇 | 没有找到支部“西樵镇”，是不是“机关一支部”、“东一”、“东二”？
+樵西村东一 | 没有找到支部“樵西村东一”，是不是“东一”？
+机关支部 | 没有找到支部“机关支部”，是不是“机关一支部”？
+机构一支部 | 没有找到支部“机构一支部”，是不是“机关一支部”？
+东三党支部 | 没有找到支部“东三党支部”，请核对名称，或先导入单位。
+关 | 没有找到支部“关”，请核对名称，或先导入单位。
+"""
 
 
 def test_a_unit_is_found_as_people_write_it():
-    finder = UnitFinder(units().values())
-    for short, words in MEANT.items():
+    finder = UnitFinder(reversed(units().values()))
+    for short, *words in cases(MEANT):
         for word in words:
-            assert [unit.short_name for unit in finder.find(word).units] == [short], word
+            assert names(finder.find(word).units) == short, word
 
 
-@pytest.mark.parametrize(
-    ("word", "near"),
-    [
-        ("樵东村", ["东一", "东二"]),  # no branch itself: those below it
-        ("樵东村党支部", ["东一", "东二"]),  # the village is a 党总支
-        ("樵西村东一", ["东一"]),  # another village's
-        ("机关支部", ["机关一支部"]),
-        ("东三党支部", []),
-        ("Sheet1", []),
-    ],
-)
-def test_what_is_only_similar_is_proposed_and_never_taken(word, near):
-    found = UnitFinder(units().values()).find(word, is_branch)
-    assert found.unit is None
-    assert [unit.short_name for unit in found.similar] == near
-    assert all(f"“{short}”" in found.why_not("支部") for short in near)
+def test_numbers_up_to_99_are_read_as_words():
+    assert [normalised_name(name) for name in ("第12支部", "101厂", "门第")] == ["十二支部", "101厂", "门第"]
 
 
-def test_two_that_fit_are_a_question_unless_the_village_is_written():
-    twin = {"西村东一": (UnitKind.COOPERATIVE_BRANCH, "中共西樵镇樵西村东一经济社支部委员会", "樵西村")}
-    finder = UnitFinder(units(**twin).values())
-    assert finder.find("东一经济社党支部").why_not("支部") == "有 2 个支部叫“东一经济社党支部”，请写全称。"
-    assert finder.find("樵西村东一经济社党支部").unit.short_name == "西村东一"
-    assert finder.find("樵东村东一经济社党支部").unit.short_name == "东一"
+def test_what_is_only_similar_is_proposed_and_never_taken():
+    finder = UnitFinder(units().values())
+    assert finder.find("樵东村").unit
+    for word, sentence in cases(REFUSALS):
+        assert finder.find(word, is_branch).why_not("支部") == sentence
 
 
-def test_a_group_is_looked_for_in_its_own_branch():
-    units_by_name = units(**{"西一第一小组": (UnitKind.PARTY_GROUP, "西一第一小组", "西一")})
+def test_of_a_column_of_unknown_words_only_the_first_forty_get_proposals():
+    finder = UnitFinder(units().values())
+    proposals = [names(finder.find("机关" + " " * number).similar) for number in range(41)]
+    assert proposals == ["机关一支部"] * 40 + [""]
+    assert names(finder.find("樵东村党支部").similar) == "樵东村"
+
+
+def test_village_branch_and_ending_tell_namesakes_apart():
+    units_by_name = units(NAMESAKES)
     finder = UnitFinder(units_by_name.values())
-    assert finder.find("第一党小组", below=units_by_name["西一"]).unit is units_by_name["西一第一小组"]
-    assert finder.find("第一党小组", below=units_by_name["东一"]).unit is units_by_name["第一小组"]
-    assert finder.find("第一党小组", below=units_by_name["东二"]).units == ()
-
-
-def test_an_ending_says_which_form_is_meant():
-    units_by_name = units(**{"樵东机关": (UnitKind.ORGAN_BRANCH, "中共西樵镇樵东支部委员会", "西樵镇")})
-    assert units_by_name["樵东机关"].form is UnitForm.BRANCH
-    finder = UnitFinder(units_by_name.values())
-    assert finder.find("樵东党支部").unit is units_by_name["樵东机关"]
-    assert finder.find("樵东党总支").unit is units_by_name["樵东村"]
+    for word, above, found in cases(CHOSEN):
+        assert names(finder.find(word, below=units_by_name[above]).units) == found, word
+    twins = finder.find("东一支部")
+    assert (twins.unit, twins.why_not()) == (None, "有 2 个单位叫“东一支部”，请写全称。")
+    assert twins.asks == {"东一支部": [units_by_name["东一"].name, units_by_name["西村东一"].name]}

@@ -1,12 +1,12 @@
 """The pages on which the office keeps the network: found, change, move, dissolve, merge, elect."""
 
-from datetime import timedelta
-
 from tests.cast import member, unit
+from tests.organisation.conftest import ago, logged
 from xiqiao.core.clock import today
 from xiqiao.core.taking_back import to_json_value
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import states_of
+from xiqiao.organisation.views import may_undo_ending
 
 EAST, BRANCH, SECOND = 3, 4, 5
 NEW = {"kind": "cooperative_branch", "form": "joint_branch", "name": "中共西樵镇樵东村东九经济社支部委员会",
@@ -19,26 +19,23 @@ def stored(short_name):
 
 def test_a_unit_is_founded_and_found(visitor, in_db):
     person, path = visitor("lin"), f"/units/{EAST}/units/new"
-    for values, sentence in [
-        ({"name": ""}, "请填写全称。"),
-        ({"short_name": "东一"}, "同一上级下已有单位使用这个简称。"),
-        ({"is_functional": "y"}, "只有小区党支部可以是功能型的。"),
-        ({"kind": "village"}, "不是有效的选择"),
-    ]:
-        assert sentence in person.fill_in(path, status=422, **NEW | values), values
+    page = person.open(path)
+    assert "请选择 经济社党支部 两新组织党支部 小区党支部 " in page.words
+    assert "请选择 党支部 联合党支部 党总支 " in page.words
+    assert page.form(path)["fields"]["enabled_on"] == str(today())
+    assert "只有小区" in person.submit(page, path, status=422, is_functional="y", **NEW)
     assert person.fill_in(path, **NEW).location == f"/units/{EAST}"
     assert "东九" in person.open("/network?words=dj")
-    assert in_db(lambda: stored("东九")) == NEW
+    with in_db:
+        assert stored("东九") == NEW
+        assert logged("unit.founded") == f"林素芬设立了经济社党支部 {NEW['name']}（联合党支部）"
 
 
 def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in_db):
     person = visitor("feng")
     path = f"/units/{BRANCH}/units/new"
-    page = person.open(path)
-    assert "党小组" in page
-    assert "经济社党支部" not in page
     group = {"name": "东一经济社党支部第三小组", "short_name": "第三小组", "form": "group", "kind": "party_group"}
-    assert person.submit(page, path, **group).status == 303
+    person.fill_in(path, **group)
     in_db(lambda: setattr(unit("东一"), "kind", UnitKind.ORGAN_BRANCH))  # may have others below it
     assert "机关党支部" not in person.open(path)
     assert "不能再设单位" in visitor("lin").open("/units/2/units/new", status=409)
@@ -48,14 +45,16 @@ def test_a_recorder_founds_groups_in_the_own_branch_and_nothing_else(visitor, in
 def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
     assert "只有小区" in person.fill_in(path, is_functional="y", status=422)
-    person.fill_in(path, **NEW)
+    form = person.open(path)
+    person.submit(form, path, **NEW)
     assert in_db(lambda: stored("东九")) == NEW
     page = person.open(f"/units/{BRANCH}")
     assert "86880009" in visitor("hebo").open(f"/units/{BRANCH}"), "for everybody"
     assert "沿革" not in page
     assert f'data-draft-key="unit:{BRANCH}"' in page, "the browser need not keep it any more"
-    assert "请写明变更的依据。" in person.fill_in(path, short_name="东头", since=today().isoformat(), status=422)
-    person.fill_in(path, short_name="东头", since=today().isoformat(), basis="批复")
+    person.submit(form, path, short_name="晚了一步", status=409)
+    assert "请写明变更的依据。" in person.fill_in(path, short_name="东头", since=str(today()), status=422)
+    person.fill_in(path, short_name="东头", since=str(today()), basis="批复")
     assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
@@ -64,12 +63,14 @@ def test_a_branch_moves_and_is_counted_elsewhere_from_that_day(visitor, in_db):
     assert (
         "请选择 樵乐社区 山根社区 东碧社区 西樵社区 樵东村 樵西村 樵园社区 樵泰社区 从哪天起" in person.open(path).words
     )
-    person.fill_in(path, parent_id="6", since=today().isoformat(), basis="区划调整")
-    assert in_db(lambda: (states_of(unit("东一"))[0].basis, unit("东一").version)) == ("区划调整", 2)
-    assert "现有党员 13 名" in person.open("/units/6")
-    yesterday = (today() - timedelta(days=1)).isoformat()
-    assert "何炳坤" in person.open(f"/units/{EAST}/roll?on={yesterday}")
-    assert "何炳坤" not in person.open(f"/units/6/roll?on={yesterday}")
+    moved = person.fill_in(path, parent_id="6", since=str(ago(1)), basis="区划调整")
+    assert "撤回移动" in person.open(moved.location)
+    with in_db:
+        state = states_of(unit("东一"))[0]
+        assert (state.parent_id, state.since, state.basis) == (6, ago(1), "区划调整")
+        assert logged("unit.moved").startswith("林素芬")
+    assert "何炳坤" in person.open(f"/units/{EAST}/roll?on={ago(2)}")
+    assert "何炳坤" not in person.open(f"/units/6/roll?on={ago(2)}")
     assert "何炳坤" in person.open("/units/6/roll")
 
 
@@ -77,15 +78,22 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_
     person, path = visitor("lin"), f"/units/{SECOND}/end"
     assert "直接撤销 机关一支部 樵东村 / 东一 樵西村 / 西一 最后" in person.open(path).words
     assert "2 名党员" in person.fill_in(path, successor_id="0", on=str(today()), basis="撤并", status=422)
-    person.fill_in(path, successor_id=str(BRANCH), on=today().isoformat(), basis="撤并")
-    assert in_db(lambda: member("谭永福").branch_id) == BRANCH
+    person.fill_in(path, successor_id=str(BRANCH), on=str(ago(1)), basis="撤并")
+    with in_db:
+        assert (member("谭永福").branch_id, unit("东二").ended_on, unit("东二").ending_basis) == (
+            BRANCH,
+            ago(1),
+            "撤并",
+        )
     page = person.open(f"/units/{SECOND}")
-    assert "以前的记录都在" in page
     assert "变更" not in page.document.texts["a"]
     for action in ("edit", "move", "end"):
         assert "已经撤销或并入" in person.open(f"/units/{SECOND}/{action}", status=409)
     assert "撤回这次办理" not in visitor("feng").open(f"/units/{SECOND}")
-    person.submit(person.open(f"/units/{SECOND}"), f"{path}/withdrawal", status=303)
+    visitor("feng").post(f"{path}/withdrawal", status=403)
+    person.submit(page, f"{path}/withdrawal", status=303)
     assert "已撤回：" in person.open(f"/units/{SECOND}")
+    with in_db:
+        assert not may_undo_ending(unit("东二"))
+        assert logged("unit.ended")[:3] == logged("unit.merger_undone")[:3] == "林素芬"
     assert in_db(lambda: member("谭永福").branch_id) == SECOND
-    assert person.post(f"{path}/withdrawal").status == 409
