@@ -7,6 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.calendar.feeds import EVENTS, SEEDED, feed
+from tests.conftest import cases
 from tests.imports.staged import taken_in
 from xiqiao.calendar.calendar_file import is_calendar, read_calendar
 from xiqiao.calendar.plan_times import times_of
@@ -33,9 +34,11 @@ def test_faults_of_form_do_not_keep_a_plan_from_being_read():
             assert rows[3].values["title"] == "每月固定党日", path.stem
 
 
-def test_several_contacts_are_read_as_one_text():
-    (row,), _ = read_calendar(calendar([*LESSON, "CONTACT:冯月好", "CONTACT:何炳坤", "LOCATION:东一祠堂"]))
-    assert (row.values["contact"], row.values["place"]) == ("冯月好、何炳坤", "东一祠堂")
+def test_texts_are_cut_to_their_columns_and_several_contacts_are_one_text():
+    lines = ["CONTACT:冯月好", "CONTACT:何炳坤", f"LOCATION:{'远' * 201}", "DESCRIPTION: 带笔", "STATUS:canceled"]
+    (_, row), _ = read_calendar(calendar(LESSON, LESSON + lines).decode().encode("gb18030"))
+    values = [row.values[key] for key in ("contact", "content", "state", "theme")]
+    assert (row.number, len(row.values["place"]), values) == (2, 200, ["冯月好、何炳坤", "带笔", "cancelled", None])
 
 
 def test_what_our_own_feed_tells_comes_back():
@@ -47,48 +50,48 @@ def test_what_our_own_feed_tells_comes_back():
     assert findings == []
 
 
-@pytest.mark.parametrize(
-    ("lines", "sentence"),
-    [
-        (["UID:a", "DTSTART:20261125"], "标题和日期都要填"),
-        (["UID:a", "SUMMARY:x"], "读不懂"),
-        (["SUMMARY:x", "DTSTART:20270105T140000", "DTEND:20270104T150000"], "结束日期早于"),
-        (["DTSTART;TZID=Asia:20261125T150000"], "读不懂"),
-        (["DTSTART;VALUE=DATE,X:20261125"], "读不懂"),
-        (["UID:a", "SUMMARY:x", "DTSTART:20261325T150000"], "读不懂"),
-        (["UID:a", "SUMMARY:x", "DTSTART:20261125T150000", "DTEND:20261125T140000"], "。"),
-        ([*LESSON, "RRULE:FREQ=WEEKLY;COUNT=4"], "排成系列活动"),
-        ([*LESSON, "RECURRENCE-ID:20261202T070000Z"], "排成系列活动"),
-    ],
-)
-def test_what_cannot_be_read_is_an_error_of_its_event(lines, sentence):
-    (wrong, sound), _ = read_calendar(calendar(lines, LESSON))
-    assert (wrong.is_sound, sound.is_sound) == (False, True)
-    assert sentence in wrong.findings[0].sentence
+#: Sentence; lines of the event.
+ERRORS = """
+标题和日期都要填 | DTSTART:20261125
+读不懂 | SUMMARY:x
+读不懂 | DTSTART;TZID=Asia:20261125T150000
+读不懂 | DTSTART;VALUE=DATE,X:20261125
+读不懂 | SUMMARY:x | DTSTART:20261325T150000
+结束日期早于 | SUMMARY:x | DTSTART:20270105T140000 | DTEND:20270104T150000
+结束日期早于 | SUMMARY:x | DTSTART:20270105 | DTEND:20270104
+排成系列活动 | RRULE:FREQ=WEEKLY;COUNT=4
+排成系列活动 | RDATE:20261202T070000Z
+排成系列活动 | RECURRENCE-ID:20261202T070000Z
+"""
+#: Day, start, last day and end as they are read; lines of the event.
+TIMES = """
+2026-11-25 15:00 17:00 | DTSTART:20261125T150000 | DTEND:20261125T170000
+2026-11-25 07:00 17:00 | DTSTART:20261124T230000Z | DTEND:20261125T090000Z
+2026-11-25 15:00 | DTSTART;TZID=China Standard Time:20261125T150000
+2026-11-25 14:00 | DTSTART;TZID=Asia/Tokyo:20261125T150000
+2027-03-27 20:00 2027-03-28 19:00 | DTSTART;TZID=Europe/London:20270327T120000 | DTEND;TZID=Europe/London:20270328T120000
+2026-11-25 23:00 2026-11-26 00:00 | DTSTART:20261125T230000 | DURATION:PT1H
+2026-11-25 09:00 2026-11-26 09:00 | DTSTART:20261125T090000 | DURATION:P1D
+2026-11-25 | DTSTART;VALUE=DATE:20261125 | DTEND;VALUE=DATE:20261126
+2026-11-25 | DTSTART:20261125 | DTEND:20261125
+2026-11-25 00:00 | DTSTART:20261125T000000
+2026-11-25 00:00 02:00 | DTSTART:20261125T000000 | DURATION:PT2H
+2026-11-25 2026-11-27 | DTSTART:20261125 | DTEND:20261128
+2026-11-25 2026-11-26 | DTSTART:20261125T000000 | DTEND:20261127T000000
+"""
 
 
-@pytest.mark.parametrize(
-    ("lines", "found"),
-    [
-        (["DTSTART:20261125T150000", "DTEND:20261125T170000"], "2026-11-25 15:00 17:00"),
-        (["DTSTART:20261125T070000Z", "DTEND:20261125T090000Z"], "2026-11-25 15:00 17:00"),
-        (["DTSTART;TZID=China Standard Time:20261125T150000"], "2026-11-25 15:00"),
-        (["DTSTART;TZID=Asia/Tokyo:20261125T150000"], "2026-11-25 14:00"),
-        (
-            ["DTSTART;TZID=Europe/London:20270327T120000", "DTEND;TZID=Europe/London:20270328T120000"],
-            "2027-03-27 20:00 2027-03-28 19:00",
-        ),
-        (["DTSTART:20261125T233000", "DURATION:PT1H"], "2026-11-25 23:30 2026-11-26 00:30"),
-        (["DTSTART;VALUE=DATE:20261125", "DTEND;VALUE=DATE:20261126"], "2026-11-25"),
-        (["DTSTART:20261125T000000", "DURATION:PT2H"], "2026-11-25 00:00 02:00"),
-        (["DTSTART:20261125", "DTEND:20261128"], "2026-11-25 2026-11-27"),
-        (["DTSTART:20261125T000000", "DTEND:20261127T000000"], "2026-11-25 2026-11-26"),
-    ],
-)
-def test_times_of_any_kind_are_read_on_the_townships_clock(lines, found):
-    ((row,), _) = read_calendar(calendar(["UID:a", "SUMMARY:党课", *lines]))
-    keys = ("day", "start", "last_day", "end")
-    assert " ".join(str(row.values[key]) for key in keys if row.values.get(key)) == found
+def test_what_cannot_be_read_is_an_error_of_its_event():
+    for sentence, *lines in cases(ERRORS):
+        (wrong, sound), _ = read_calendar(calendar(lines, LESSON))
+        assert (wrong.is_sound, sound.is_sound) == (False, True), lines
+        assert sentence in wrong.findings[0].sentence, lines
+
+
+def test_times_of_any_kind_are_read_on_the_townships_clock():
+    for found, *lines in cases(TIMES):
+        (row,), _ = read_calendar(calendar(["SUMMARY:党课", *lines]))
+        assert " ".join(filter(None, map(row.values.get, ("day", "start", "last_day", "end")))) == found
 
 
 def test_a_calendar_that_cancels_cancels_all_of_its_events():
@@ -110,6 +113,10 @@ def test_a_calendar_that_cancels_cancels_all_of_its_events():
 def test_what_is_no_plan_is_refused_with_what_to_do(content, sentence):
     with pytest.raises(RuleBroken, match=sentence):
         read_calendar(content)
+
+
+def test_a_calendar_may_have_2_mb_and_5000_events():
+    assert len(read_calendar(calendar(*[[]] * 5000).ljust(2 * 1024 * 1024))[0]) == 5000
 
 
 def test_what_is_no_calendar_is_refused_at_the_door(context):

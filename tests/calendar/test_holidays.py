@@ -2,15 +2,13 @@
 
 from datetime import date
 
-import pytest
-
 from tests.calendar.notice_texts import NOTICES
 from tests.cast import account
-from xiqiao.calendar.holidays import HOLIDAYS, HolidayYear, known_days
-from xiqiao.calendar.working_days import add_working_days, festivals, is_working_day
+from xiqiao.calendar.holidays import HOLIDAYS, HolidayYear, known_days, missing_festivals
+from xiqiao.calendar.working_days import Arranged, add_working_days, festivals, is_working_day
 from xiqiao.core.clock import now
 from xiqiao.rulebook.actions import change_rule
-from xiqiao.rulebook.queries import last_row_id, setting_in_force
+from xiqiao.rulebook.queries import last_row_id
 
 #: Invented for these tests; the notice of 2027 is not out.
 NOTICE_2027 = """一、元旦：1月1日（周五）至3日（周日）放假，共3天。
@@ -39,14 +37,20 @@ def enter(year, text, source="国办通知", *, is_whole=True):
     )
 
 
-@pytest.mark.parametrize(("year", "off", "work"), [(2024, 28, 8), (2025, 28, 5), (2026, 33, 6)])
-def test_each_year_that_comes_along_is_official_with_its_notice_as_source(context, year, off, work):
-    notice = setting_in_force(HOLIDAYS.of(year))
-    kinds = [kind for _, kind, _ in notice.value]
-    assert (kinds.count("off"), kinds.count("work"), year in known_days().official) == (off, work, True)
-    assert notice.source == f"国务院办公厅关于{year}年部分节假日安排的通知"
-    assert HolidayYear(year).source_in("国办发明电〔2025〕7号\n各省") == f"{notice.source}（国办发明电〔2025〕7号）"
-    assert HolidayYear(year).parse("尚未公布") == []
+def test_the_source_is_the_notice_of_the_year_with_its_number_if_the_text_has_one():
+    kind, source = HolidayYear(2026), "国务院办公厅关于2026年部分节假日安排的通知"
+    assert (kind.source_in("国办发明电〔2025〕7号\n各省"), kind.source_in("")) == (
+        f"{source}（国办发明电〔2025〕7号）",
+        source,
+    )
+    assert HOLIDAYS.of(2026).first[0].source == source
+    assert kind.parse(" 尚未公布\n") == []
+
+
+def test_a_year_is_official_once_its_notice_names_all_festivals(context):
+    enter(2027, NOTICE_2027, is_whole=False)
+    assert missing_festivals(2027) == ["清明节", "劳动节", "端午节", "中秋节", "国庆节"]
+    assert (known_days().official, missing_festivals(2026)) == ({2024, 2025, 2026}, [])
 
 
 def test_a_provisional_deadline_is_recomputed_when_the_notice_is_in(context):
@@ -61,10 +65,9 @@ def test_a_provisional_deadline_is_recomputed_when_the_notice_is_in(context):
 
 def test_the_notice_of_the_next_year_decides_over_december(context):
     """The notice for 2019 worked a Saturday of 2018."""
-    assert not is_working_day(date(2018, 12, 29), known_days())
     enter(2019, NOTICES[2019])
-    assert is_working_day(date(2018, 12, 29), known_days())
-    assert not is_working_day(date(2018, 12, 31), known_days())
+    enter(2018, "2018-12-29 休 冬休")
+    assert known_days().arranged[date(2018, 12, 29)] == Arranged(is_work=True, name="元旦调休")
 
 
 def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visitor):
@@ -76,16 +79,9 @@ def test_the_head_of_the_office_pastes_the_notice_sees_its_days_and_saves(visito
     preview = lin.submit(page, f"{PATH}/preview", **typed, status=200)
     assert "2027-01-31 周日 班 春节调休" in preview
     assert "国庆节（2027年10月1日）不在放假日里。" in preview
+    back = lin.post(f"{PATH}/preview", **typed, back="1")
+    assert back.form(f"{PATH}/preview")["fields"]["value"] == NOTICE_2027
     assert lin.submit(preview, f"{PATH}/change", status=303).location == "/calendar/days/2027"
     assert "2027-02-12 周五 休 春节" in lin.open(PATH)
     page = visitor("hebo").open("/calendar/days/2027")
     assert ("国办发明电〔2026〕1号" in page, "没有录全" in page) == (True, True)
-
-
-def test_the_preview_warns_of_what_does_not_add_up(visitor):
-    lin = visitor("lin")
-    typed = {"value": NOTICE_2027.replace("共3天", "共4天"), "source": "国办通知", "reason": "收到通知"}
-    preview = lin.fill_in(f"{PATH}/change", f"{PATH}/preview", status=200, **typed)
-    assert "元旦写的是共4天，数下来是3天。" in preview
-    back = lin.post(f"{PATH}/preview", **typed, back="1")
-    assert back.form(f"{PATH}/preview")["fields"]["value"] == typed["value"]

@@ -1,92 +1,66 @@
-"""The holidays of a year from a workbook: preview, confirm, roll back; the same rule with the same history."""
+"""The holidays of a year from a list: preview, confirm, roll back; the same rule with the same history."""
 
 from datetime import date
 
 import pytest
 
-from tests.batches import confirmed, outcomes, rolled_back
+from tests.batches import confirmed, rolled_back
 from tests.calendar.test_holidays import enter
-from tests.imports.books import book
 from tests.imports.staged import taken_in
-from xiqiao.calendar.holidays import HOLIDAYS, known_days
+from tests.organisation.test_importer import previewed
+from xiqiao.calendar.holidays import HOLIDAYS
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.imports.importers import Action
-from xiqiao.rulebook.queries import in_force, setting_in_force
+from xiqiao.imports.batches import digest_of_rows
+from xiqiao.imports.importers import importers
+from xiqiao.rulebook.queries import setting_in_force
 
-HEAD = ["日期", "类型", "节日", "依据"]
-YEAR_2027 = [
-    ["2027-1-1", "放假", "元旦", "国办发明电〔2026〕1号"],
-    ["2027.1.2", "休", "元旦", None],
-    [date(2027, 1, 31), "上班", "春节调休", None],
-]
+YEAR = date(2027, 1, 1)
+DAYS = """
+日期,类型,节日,依据 |
+2027-1-31,上班,, | 新增 2027-01-31 班 调休上班 班 调休上班
+2027-1-1,放假,元旦,国办1号 | 无变化 2027-01-01 休 元旦
+2027.1.2,休,, | 无变化 2027-01-02 休 放假
+2027-1-3,班,, | 更新 2027-01-03 班 调休上班 休 元旦→班 调休上班
+2027-2-6,休,过年,国办2号 | 更新 2027-02-06 休 过年 休 春节→休 过年
+2026-12-31,休,, | 新增 2026-12-31 休 放假 休 放假
+2026-11-30,休,, | 冲突 2026-11-30 休 放假 不是2027年的日子，请核对上传时填的年份。
+2028-1-1,休,元旦, | 冲突 2028-01-01 休 元旦 不是2027年的日子，请核对上传时填的年份。
+2027-5-1,休,, | 冲突 第10行 这一天既写了放假又写了上班，请核对。
+2027-5-1,班,, | 冲突 第11行 这一天既写了放假又写了上班，请核对。
+2027-1-4,上街,, | 有误 上街
+"""
 
 
-@pytest.fixture
-def take_in(context):
-    def make(rows, year=2027, head=HEAD):
-        return taken_in(book([head, *rows]), "放假.xlsx", "days", date(year, 1, 1))
-
-    return make
+def take_in(text):
+    return taken_in(text.encode(), "放假.csv", "days", YEAR)
 
 
-def test_a_workbook_is_previewed_and_then_makes_its_year_official(take_in):
-    batch = take_in(YEAR_2027)
-    assert outcomes(batch) == [
-        ("2027-01-01 休 元旦", Action.NEW),
-        ("2027-01-02 休 元旦", Action.NEW),
-        ("2027-01-31 班 春节调休", Action.NEW),
+def test_a_list_changes_and_adds_days_takes_none_away_and_is_rolled_back(person):
+    enter(2027, "一稿：1月1日放假", is_whole=False)
+    old = enter(2027, "元旦：1月1日至3日放假。春节：2月6日至7日放假。", source="旧通知", is_whole=False)
+    importer = importers()["days"]
+    old_digest = digest_of_rows(importer.sources())
+    batch = confirmed(previewed(DAYS, take_in))
+    assert [" ".join(record.values()) for record in importer.current_records(YEAR, person("lin"))] == [
+        "2026-12-31 休 放假",
+        "2027-01-01 休 元旦",
+        "2027-01-02 休 元旦",
+        "2027-01-03 班 调休上班",
+        "2027-01-31 班 调休上班",
+        "2027-02-06 休 过年",
+        "2027-02-07 休 春节",
     ]
-    assert 2027 not in known_days().official
-    confirmed(batch)
     notice = setting_in_force(HOLIDAYS.of(2027))
-    assert notice.valid_from == date(2027, 1, 1)
-    assert ([kind for _, kind, _ in notice.value], notice.source) == (["off", "off", "work"], "国办发明电〔2026〕1号")
-    assert known_days().arranged[date(2027, 1, 31)].is_work
-
-
-def test_a_second_workbook_changes_and_adds_and_takes_nothing_away(take_in):
-    confirmed(take_in(YEAR_2027))
-    batch = take_in([["2027-1-2", "班", "元旦调休", None], ["2027-1-3", "休", "元旦", None], YEAR_2027[0]])
-    assert outcomes(batch) == [
-        ("2027-01-02 班 元旦调休", Action.UPDATE),
-        ("2027-01-03 休 元旦", Action.NEW),
-        ("2027-01-01 休 元旦", Action.SAME),
-    ]
-    confirmed(batch)
-    assert [row[0] for row in in_force(HOLIDAYS.of(2027))] == ["2027-01-01", "2027-01-02", "2027-01-03", "2027-01-31"]
-    assert in_force(HOLIDAYS.of(2027))[1] == ["2027-01-02", "work", "元旦调休"]
-    assert outcomes(take_in([["2027-1-1", "休", None, None]]))[0][1] is Action.SAME, "an empty cell keeps the name"
-
-
-@pytest.mark.parametrize(
-    ("row", "action"),
-    [
-        (["2026-10-1", "休", "国庆节", None], Action.CONFLICT),
-        (["2028-1-1", "休", "元旦", None], Action.CONFLICT),
-        (["2027-1-1", "班", "元旦", None], Action.CONFLICT),
-        (["2026-12-31", "休", "元旦", None], Action.NEW),
-        (["2027-1", "休", "元旦", None], Action.ERROR),
-        (["2027-1-4", "上街", "元旦", None], Action.ERROR),
-        (["2027-1-4", "休", None, None], Action.NEW),
-    ],
-)
-def test_a_row_that_cannot_be_is_left_out_with_its_reason(take_in, row, action):
-    batch = take_in([YEAR_2027[0], row])
-    assert outcomes(batch)[1][1] is action
-
-
-def test_rolling_back_restores_the_year_as_it_was_with_its_source(take_in):
-    enter(2027, "元旦：1月1日放假。", source="国办通知", is_whole=False)
-    batch = take_in(YEAR_2027)
-    confirmed(batch)
+    assert (notice.valid_from, notice.source, notice.reason) == (YEAR, "国办2号", f"导入节假日安排（第 {batch.id} 批）")
+    assert digest_of_rows(importer.sources()) != old_digest
     rolled_back(batch)
-    assert in_force(HOLIDAYS.of(2027)) == [["2027-01-01", "off", "元旦"]]
-    assert setting_in_force(HOLIDAYS.of(2027)).source == "国办通知"
+    notice = setting_in_force(HOLIDAYS.of(2027))
+    assert (notice.value, notice.source, importer.likely_year(date(2026, 6, 1))) == (old.value, "旧通知", 2026)
 
 
-def test_what_was_changed_since_is_not_rolled_back(take_in):
-    batch = take_in(YEAR_2027)
-    confirmed(batch)
+def test_what_was_changed_since_is_not_rolled_back(context):
+    batch = confirmed(take_in("日期,类型\n2027-1-2,休"))
+    assert setting_in_force(HOLIDAYS.of(2027)).source.startswith("导入节假日安排")
     enter(2027, "元旦：1月1日放假。")
     with pytest.raises(RuleBroken, match="不能整批撤回"):
         rolled_back(batch)

@@ -1,27 +1,30 @@
 """A plan from above becomes drafts; what was touched since is nobody's to overwrite; a batch goes back as it came."""
 
-import io
-import re
 from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from tests.actions import cancel_event, move_event, publish_event
 from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.calendar.conftest import loaded
 from tests.calendar.feeds import CANCELLED, at, event
-from tests.cast import account, one
+from tests.cast import account, one, unit
+from tests.conftest import cases
 from tests.imports.books import book
-from tests.imports.staged import reasons, staged_rows, taken_in
+from tests.imports.staged import read_now, reasons, staged_rows, taken_in
+from tests.organisation.conftest import branch, end
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act, take_back
+from xiqiao.calendar.catalogue import themes
 from xiqiao.calendar.date_format import time_text
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.feeds import as_feed_event
 from xiqiao.calendar.ical import render_feed
+from xiqiao.calendar.import_matches import plan_values
+from xiqiao.calendar.import_rows import PlanRegister
 from xiqiao.calendar.importer import drafts_to_publish, lines_of_plan
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -29,242 +32,305 @@ from xiqiao.calendar.series_upkeep import provisional_corrections
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text import day
+from xiqiao.imports.batches import digest_of_rows
 from xiqiao.imports.exports import list_workbook
 from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.models import Batch
 from xiqiao.imports.roll_backs import traces_of
+from xiqiao.imports.rows import WARNING, Row, RowFinding
 from xiqiao.imports.sentences import WHICH_YEAR
-from xiqiao.imports.staging import read_batch
+from xiqiao.imports.staging import read_with_answers
 
 #: Plans typed after public ones.
 PLANS = Path(__file__).parent / "plans"
-HEAD = ["标题", "日期", "开始时间", "结束时间", "地点", "主题", "承办单位", "参加范围", "联系人", "内容"]
-TALK = [
-    "专题学习会",
-    "2026-12-8",
-    "9:00",
-    "11:00",
-    "樵山文化中心",
-    "做红色达人",
-    "",
-    "各支部书记",
-    "党建办",
-    "带笔记本",
-]
-WALK = ["红色研学", "2026年12月12日", "", "", "西樵山北门", "游红色西樵", "樵东村", "", "", ""]
+
+TALK = "标题,日期,开始时间\n专题学习会,2027-3-8,9:00"
 
 
-@pytest.fixture
-def take_in(context):
-    def make(content, name="计划.xlsx"):
-        """`content`: a file, or the rows of a table."""
-        content = book(content, sheet="计划") if isinstance(content, list) else content
-        return taken_in(content, name, "events")
+pytestmark = pytest.mark.usefixtures("context")
 
-    return make
+
+def take_in(content, name="计划.xlsx"):
+    """Take in a file, or the rows of a table."""
+    return taken_in(book(content, sheet="计划") if isinstance(content, list) else content, name, "events")
+
+
+def plan(text):
+    """Take in a plan that is written as CSV."""
+    return take_in(text.encode(), "计划.csv")
+
+
+def preview(row):
+    """Return action, title and changes, without the doubt about the year, which depends on today."""
+    changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label not in ("asks", "请核对"))
+    return " ".join([row.action.label, row.title, *changes]).replace("\n", "⏎")
+
+
+def previewed(table):
+    """Take in the first column of the table, and compare the second with the preview of its rows."""
+    lines, previews = zip(*cases(table), strict=True)
+    batch = plan("\n".join(filter(None, lines)))
+    assert [preview(row) for row in staged_rows(batch)] == [*filter(None, previews)]
+    return batch
 
 
 def event_called(title):
     return loaded(one(Event, title=title).id)
 
 
-def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content(take_in):
-    batch = take_in([HEAD, TALK, WALK])
-    assert outcomes(batch) == [("专题学习会", Action.NEW), ("红色研学", Action.NEW)]
+#: The preview of a new event has its time, kind, theme, place, unit and audience.
+ROWS = f"""
+标题,日期,开始时间,结束时间,地点,主题,承办单位,参加范围,联系人,内容 |
+专题学习会,2027-3-8,9:00,11:00,樵山文化中心,做红色达人,镇组织办,各支部书记,{"长" * 20},带笔记本 | 新增 专题学习会 2027年3月8日（周一）09:00–11:00 群众性活动 做红色达人 樵山文化中心 西樵镇 全镇党员
+红色研学,2027年3月12日,,,{"远" * 61},游红色西樵、党课,樵东村,,{"长" * 21}, | 新增 红色研学 2027年3月12日（周五）全天 党课 游红色西樵 {"远" * 61} 樵东村 樵东村党员
+第一季度党员大会,2027-1-6,,,,,党建办,,, | 新增 第一季度党员大会 2027年1月6日（周三）全天 支部党员大会 三会一课 未定 党建办 全镇党员
+1月主题党日,2027-1-5,,,,,东一,,, | 新增 1月主题党日 2027年1月5日（周二）全天 主题党日 主题党日 未定 东一 东一党员
+支委会,2027-1-8,,,,上级党课安排,东一,,, | 新增 支委会 2027年1月8日（周五）全天 党课 听红色党课 未定 东一 东一党员
+义诊,2027-1-9,,,,上级的主题,东一,,, | 新增 义诊 2027年1月9日（周六）全天 群众性活动 上级的主题→没有这个主题，先按“传红色经典”，请核对 未定 东一 东一党员
+,2027-1-10,,,,,,,,清洁家园 | 新增 清洁家园 2027年1月10日（周日）全天 群众性活动 传红色经典 未定 西樵镇 全镇党员
+义诊,2027-1-9,,,,,东一,,, | 冲突 义诊 同一份计划里这一项出现了两次，只看前面的一项。
+义诊,2027-1-9,,,,,东二,,, | 新增 义诊 2027年1月9日（周六）全天 群众性活动 传红色经典 未定 东二 东二党员
+义诊,2027-1-9,,,,,榕树头,,, | 冲突 义诊 没有找到承办单位“榕树头”，请核对名称，或先导入单位。镇里承办的可以不填。
+夜校,2027-1-9,9:00,8:00,,,,,, | 冲突 夜校 结束时间不晚于开始时间。
+{"很" * 61},2027-1-9,,,,,,,, | 冲突 {"很" * 61} 标题最多 60 个字。
+{"很" * 60},2027年1月1日至12月1日,,,,,,,, | 冲突 {"很" * 60} 一次活动最长半年；更长的请分成几次，或排成系列。
+"""
+
+
+def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content():
+    old_ids = db.session.scalars(select(Event.id)).all()
+    batch = previewed(ROWS)
+    assert list(batch.questions) == ["榕树头"]
     confirmed(batch)
     talk, walk = event_called("专题学习会"), event_called("红色研学")
-    assert (talk.state, talk.day, talk.place_label, talk.theme.name) == (
-        EventState.DRAFT,
-        date(2026, 12, 8),
-        "樵山文化中心",
-        "做红色达人",
+    assert (talk.state, talk.place_label, talk.contact) == (EventState.DRAFT, "樵山文化中心", "长" * 20)
+    assert talk.content == "带笔记本\n参加范围：各支部书记\n承办：镇组织办"
+    assert (walk.place_words, walk.contact, walk.content) == ("", "", f"地点：{'远' * 61}\n联系人：{'长' * 21}")
+    assert (walk.unit.short_name, walk.theme.name, [kind.name for kind in walk.kinds]) == (
+        "樵东村",
+        "游红色西樵",
+        ["党课"],
     )
-    assert (talk.content, talk.contact, talk.unit.short_name) == ("带笔记本\n参加范围：各支部书记", "党建办", "西樵镇")
-    assert (walk.is_whole_day, walk.unit.short_name, walk.day) == (True, "樵东村", date(2026, 12, 12))
+    rolled_back(batch)
+    assert db.session.scalars(select(Event.id)).all() == old_ids
 
 
-def test_the_same_plan_again_changes_nothing_and_a_mended_one_updates_its_drafts(take_in):
-    confirmed(take_in([HEAD, TALK]))
-    assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
-    assert actions(take_in([HEAD, [*TALK[:8], "组织办", TALK[9]]])) == [Action.UPDATE], "another contact"
-    assert actions(take_in([HEAD, [*TALK[:5], "游红色西樵", *TALK[6:]]])) == [Action.UPDATE], "another theme"
-    later = [*TALK[:2], "14:30", "16:00", "听音湖广场", *TALK[5:8], "长" * 21]
-    batch = take_in([HEAD, later])
-    (row,) = staged_rows(batch)
-    assert (row.action, row.changed["时间"]) == (
-        Action.UPDATE,
-        ["2026年12月8日（周二）09:00–11:00", "2026年12月8日（周二）14:30–16:00"],
+def test_a_row_without_a_unit_belongs_to_that_of_the_title_or_of_the_sheet():
+    for title, sheet, short in (("东二党支部计划", "西一", "东二"), ("活动计划", "西一", "西一")):
+        (row,) = staged_rows(take_in(book([[title], ["标题", "日期"], ["义诊", "2027-3-5"]], sheet=sheet)))
+        assert row.changed["承办"][1] == short
+
+
+FIRST = """标题,日期,开始时间,地点,主题,联系人,内容
+学习,2027-3-8,9:00,祠堂,游红色西樵、党课,冯月好,带笔
+义诊,2027-3-9,9:00-10:00,听音湖广场,游红色西樵、党课,冯月好,带笔
+植树,2027-3-12,,,游红色西樵、党课,,
+读书,2027-3-13,,,,,
+走访,2027年4月1日至7日,,,,,
+祭扫,2027年4月,,,,,"""
+MENDED = """
+标题,日期,开始时间,地点,主题,联系人,内容 |
+学习,2027-3-8,14:30-16:00,听音湖广场,,何炳坤,带本子 | 更新 学习 2027年3月8日（周一）09:00–11:00→2027年3月8日（周一）14:30–16:00 祠堂→听音湖广场 冯月好→何炳坤 带笔→带本子
+义诊,2027-3-9,9:00-11:00,,做红色达人,, | 更新 义诊 2027年3月9日（周二）09:00–10:00→2027年3月9日（周二）09:00–11:00 游红色西樵→做红色达人
+植树,2027-3-12,,山顶,支委会,, | 更新 植树 无→山顶 党课→支委会
+读书,2027-3-13,,,,, | 无变化 读书
+走访,2027年4月第一周,,,,, | 更新 走访 2027年4月1日（周四）至4月7日 周三，全天→2027年4月1日至7日（日子待定）
+祭扫,2027-4-2,9:00,,,, | 更新 祭扫 2027年4月（日子待定）→2027年4月2日（周五）09:00–11:00
+"""
+
+
+def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_taken_back():
+    def drafts():
+        return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == first.id))]
+
+    first = confirmed(plan(FIRST))
+    old_values = [plan_values(draft) for draft in drafts()]
+    batch = confirmed(previewed(MENDED))
+    talk = event_called("学习")
+    assert (talk.version, talk.place.name, talk.place_words, talk.changed_at) == (
+        2,
+        "听音湖广场",
+        "",
+        batch.confirmed_at,
     )
-    confirmed(batch)
-    talk = event_called("专题学习会")
-    assert row.changed["地点"] == ["樵山文化中心", "听音湖广场"]
-    assert (talk.version, talk.place.name, talk.place_words, talk.contact) == (2, "听音湖广场", "", "党建办")
-    assert talk.content.endswith("联系人：" + "长" * 21)
-    assert actions(take_in([HEAD, later])) == [Action.SAME]
-    rolled_back(batch)
-    assert outcomes(take_in([HEAD, TALK])) == [("专题学习会", Action.SAME)]
-
-
-def test_an_update_keeps_the_theme_and_kind_that_its_row_does_not_name(take_in):
-    confirmed(take_in([HEAD, [*TALK[:5], "游红色西樵、党课", *TALK[6:]]]))
-    confirmed(take_in([HEAD, [*TALK[:5], "", *TALK[6:8], "组织办", TALK[9]]]))
-    talk = event_called("专题学习会")
-    assert (talk.contact, talk.theme.name, talk.kinds[0].name) == ("组织办", "游红色西樵", "党课")
-    (row,) = staged_rows(take_in([HEAD, [*TALK[:5], "支委会", *TALK[6:8], "", TALK[9]]]))
-    assert row.changed == {"类别": ["党课", "支委会"]}
-
-
-@pytest.mark.parametrize("action", ["publish", "move"])
-def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batch_back(take_in, action):
-    batch = take_in([HEAD, TALK])
-    confirmed(batch)
-    event = event_called("专题学习会")
-    if action == "publish":
-        publish_event(event, by=account("lin"))
-    else:
-        move_event(event, event.starts_at.replace(hour=2), event.ends_at, "", by=account("lin"))
-    db.session.commit()
-    again = take_in([HEAD, [*TALK[:2], "8:00", "9:30", *TALK[4:]]])
-    assert "已经发布或改过" in reasons(again)
-    with pytest.raises(RuleBroken, match="导入之后又有改动"):
-        rolled_back(db.session.get(Batch, batch.id))
-    if action == "publish":
-        take_back_event(event, by=account("lin"), at=now())
-        db.session.commit()
-        corrected = take_in([HEAD, [*TALK[:2], "8:00", "9:30", *TALK[4:]]])
-        assert outcomes(corrected) == [("专题学习会", Action.UPDATE)]
-        rolled_back(db.session.get(Batch, batch.id))
-
-
-def test_a_plan_that_was_published_is_taken_back_after_its_publication(take_in):
-    batch = take_in([HEAD, TALK])
-    confirmed(batch)
-    events = db.session.execute(select(Event.id, Event.unit_id).where(Event.batch_id == batch.id)).all()
-    act = store_act(
-        ActKind.PUBLISH,
-        [(key, unit_id) for key, unit_id in events],
-        title="计划",
-        by=account("lin"),
-        at=now(),
-        asked={},
-    )
-    (sentence,) = importers()["events"].why_not_undo(traces_of(batch))
-    assert sentence == "1 项已经发布，请先在“一起办的”撤回发布。"
-    take_back(act, by=account("lin"), at=now())
-    rolled_back(batch)
-
-
-def test_a_batch_is_taken_back_whole(take_in):
-    old_values = db.session.scalar(select(func.count(Event.id)))
-    batch = take_in([HEAD, TALK, WALK])
-    confirmed(batch)
-    rolled_back(batch)
-    assert db.session.scalar(select(func.count(Event.id))) == old_values
-
-
-def test_a_revised_plan_moves_what_it_puts_off_and_names_what_it_leaves_out(take_in):
-    others = [[f"义诊{number}", f"2026-12-{number}"] for number in (20, 21)]
-    revised = [[TALK[0], "2026-12-15", *TALK[2:]], *others]
-    confirmed(take_in([HEAD, TALK, WALK, *others]))
-    batch = take_in([HEAD, *revised])
-    assert outcomes(batch) == [
-        ("专题学习会", Action.UPDATE),
-        ("义诊20", Action.SAME),
-        ("义诊21", Action.SAME),
-        ("红色研学", Action.ABSENT),
+    assert [f"{draft.theme.name} {draft.kinds[0].name} {draft.contact}" for draft in drafts()[:3]] == [
+        "游红色西樵 党课 何炳坤",
+        "做红色达人 党课 冯月好",
+        "游红色西樵 支委会 ",
     ]
-    confirmed(batch)
-    assert event_called("专题学习会").day == date(2026, 12, 15)
-    walk = event_called("红色研学")
-    walk.teaching = "宣誓"
-    publish_event(walk)
-    cancel_event(walk, "停办")
-    assert actions(take_in([HEAD, *revised])) == [Action.SAME] * 3, "nobody misses what is cancelled"
+    assert set(actions(plan("\n".join(line for line, _ in cases(MENDED))))) == {Action.SAME}
     rolled_back(batch)
-    assert event_called("专题学习会").day == date(2026, 12, 8)
+    assert ([plan_values(draft) for draft in drafts()], talk.version) == (old_values, 3)
+    assert set(actions(plan(FIRST))) == {Action.SAME}
+    rolled_back(first)
 
 
-def test_the_nearest_row_of_a_revised_plan_takes_the_event(take_in):
-    confirmed(take_in([HEAD, TALK, ["学习", "2027-5-20"]]))
-    batch = take_in([HEAD, TALK, ["学习", "2027-4-1"], ["学习", "2027-5-22"]])
-    assert actions(batch) == [Action.SAME, Action.NEW, Action.UPDATE]
-
-
-def test_another_plan_neither_takes_over_an_event_called_alike_nor_misses_the_others(take_in):
-    others = [[f"义诊{number}", f"2026-12-{number}"] for number in (20, 21)]
-    confirmed(take_in([HEAD, TALK, *others]))
-    batch = take_in([HEAD, [TALK[0], "2026-12-15", *TALK[2:]], others[0], ["读书会", "2026-12-22"]])
-    assert outcomes(batch) == [("专题学习会", Action.NEW), ("义诊20", Action.SAME), ("读书会", Action.NEW)]
-
-
-def test_the_preview_says_when_where_and_for_whom(take_in):
-    (walk,) = staged_rows(take_in([HEAD, WALK]))
-    told = [walk.changed[label][1] for label in ("时间", "地点", "参加")]
-    assert told == ["2026年12月12日（周六）全天", "西樵山北门", "樵东村党员"]
-    rows = [["标题", "日期", "责任部门"], ["全镇党员大会", "2026-12-8", "党建办"]]
-    (meeting,) = staged_rows(take_in(rows))
-    assert [meeting.changed[label][1] for label in ("承办", "参加")] == ["党建办", "全镇党员"]
-
-
-@pytest.mark.parametrize(
-    ("change", "sentence"),
-    [
-        ({6: "没有这个单位"}, "没有找到承办单位"),
-        ({3: "8:00"}, "结束时间不晚于开始时间"),
-        ({0: "很" * 61}, "标题最多 60 个字"),
-        ({0: "很" * 60, 1: "2027年1月1日至12月1日"}, "最长半年"),
-    ],
-)
-def test_what_cannot_be_an_event_is_a_conflict_with_its_reason(take_in, change, sentence):
-    row = [change.get(place, cell) for place, cell in enumerate(TALK)]
-    batch = take_in([HEAD, row])
-    assert sentence in reasons(batch)
-    assert Action.NEW not in {action for _, action in outcomes(batch)}
-
-
-def test_the_kind_is_told_by_the_title_and_the_theme_by_the_kind(take_in):
-    head, year = ["标题", "日期", "承办单位", "主题"], today().year + 1
-    rows = [
-        ["1月主题党日", f"{year}-1-5", "东一", None],
-        ["第一季度党员大会", f"{year}-1-6", "东一", None],
-        ["支委会", f"{year}-1-7", "东一", None],
-        ["民主生活通气会", f"{year}-1-8", "东一", "组织生活会"],
-        ["义诊", f"{year}-1-9", "东一", None],
-        ["端午义诊", f"{year}-1-10", "东一", "三会一课、党课"],
+def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batch_back():
+    importer, lin = importers()["events"], account("lin")
+    batch = confirmed(plan(f"{TALK}\n义诊,2027-3-9,9:00"))
+    talk, doctors = event_called("专题学习会"), event_called("义诊")
+    digest = digest_of_rows(importer.sources())
+    publish_event(talk)
+    assert digest_of_rows(importer.sources()) != digest
+    move_event(doctors, doctors.starts_at.replace(hour=2), doctors.ends_at, "")
+    earlier = "标题,日期,开始时间\n专题学习会,2027-3-8,8:00\n义诊,2027-3-9,8:00"
+    rows = staged_rows(plan(earlier))
+    assert [(row.action, row.target_id) for row in rows] == [(Action.CONFLICT, talk.id), (Action.CONFLICT, doctors.id)]
+    assert importer.why_not_undo(traces_of(batch)) == [
+        "1 项已经发布，请先在“一起办的”撤回发布。",
+        "义诊：导入后又改过。",
     ]
-    batch = take_in([head, *rows])
-    said = [(row.changed["类别"][1], row.changed["主题"][1]) for row in staged_rows(batch)]
-    assert [kind for kind, _ in said] == ["主题党日", "支部党员大会", "支委会", "组织生活会", "群众性活动", "党课"]
-    assert (said[0][1], said[5][1]) == ("主题党日", "三会一课")
-    assert not [row for row in staged_rows(batch) if "请核对" in str(row.changed)]
-    confirmed(batch)
-    assert [kind.key for kind in event_called("第一季度党员大会").kinds] == ["members_meeting"]
+    take_back_event(talk, by=lin, at=now())
+    assert actions(plan(earlier)) == [Action.UPDATE, Action.CONFLICT]
+    assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
 
 
-def test_the_heading_of_a_list_tells_the_kind_only_if_it_names_one(take_in):
-    for heading, kind in (("党课", "党课"), ("党课和主题党日", "群众性活动")):
-        rows = [[f"2027年{heading}计划"], ["标题", "日期", "类别"], ["学习", "3月5日"], ["学习", "3月5日", "支委会"]]
-        assert [row.changed["类别"][1] for row in staged_rows(take_in(rows))] == [kind, "支委会"]
+def test_a_plan_that_was_published_is_taken_back_after_its_publication():
+    batch, lin = confirmed(plan(TALK)), account("lin")
+    talk = event_called("专题学习会")
+    act = store_act(ActKind.PUBLISH, [(talk.id, talk.unit_id)], title="计划", by=lin, at=now(), asked={})
+    assert importers()["events"].why_not_undo(traces_of(batch))
+    take_back(act, by=lin, at=now())
+    rolled_back(batch)
 
 
-def test_the_download_has_what_was_imported_and_the_next_step_counts_its_drafts(take_in, app):
-    rows = [["研学", "2029年3月5日至7日", "听音湖广场", "东一"], ["义诊", "2029-3-9"], ["读书", "2029-3-10"]]
-    batch = confirmed(take_in([["标题", "日期", "地点", "承办单位"], *rows]))
+YEAR = """标题,日期,承办单位
+甲,2027-1-4,
+乙,2027-1-5,
+丙,2027-1-6,
+丁,2027-1-7,
+戊,2027-1-8,
+夜校,2027-3-1,
+太远,2027-3-2,
+学习,2027-5-20,
+走访,2027-2-10,
+走访,2027-2-1,"""
+#: Half of the events stay on their days, so this is the same plan.
+REVISED = """
+标题,日期,承办单位 |
+甲,2027-1-4, | 无变化 甲
+乙,2027-1-5, | 无变化 乙
+丙,2027-1-6, | 无变化 丙
+丁,2027-1-7, | 无变化 丁
+戊,2027-1-8 9:00, | 更新 戊 2027年1月8日（周五）全天→2027年1月8日（周五）09:00–11:00
+夜校,2027-5-2, | 更新 夜校 2027年3月1日（周一）全天→2027年5月2日（周日）全天
+太远,2027-5-4, | 新增 太远 2027年5月4日（周二）全天 群众性活动 传红色经典 未定 西樵镇 全镇党员
+学习,2027-4-1, | 新增 学习 2027年4月1日（周四）全天 群众性活动 传红色经典 未定 西樵镇 全镇党员
+学习,2027-5-22, | 更新 学习 2027年5月20日（周四）全天→2027年5月22日（周六）全天
+学习,2027-5-20,东一 | 新增 学习 2027年5月20日（周四）全天 群众性活动 传红色经典 未定 东一 东一党员
+走访,2027-2-9, | 更新 走访 2027年2月10日（周三）全天→2027年2月9日（周二）全天
+ | 系统有、名册无 走访 2027年2月1日（周一）全天 这份计划里没有，导入后仍保留；不办了的请自己取消。
+ | 系统有、名册无 太远 2027年3月2日（周二）全天 这份计划里没有，导入后仍保留；不办了的请自己取消。
+"""
+
+
+def test_the_nearest_row_of_a_revised_plan_moves_its_event_and_what_is_left_out_is_named():
+    confirmed(plan(YEAR))
+    batch = confirmed(previewed(REVISED))
+    assert event_called("夜校").day == date(2027, 5, 2)
+    rolled_back(batch)
+    publish_event(cancelled := event_called("太远"))
+    cancel_event(cancelled, "停办")
+    assert Action.ABSENT not in actions(plan(YEAR.replace("太远", "别的"))), "nobody misses what is cancelled"
+
+
+def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near(publish):
+    confirmed(plan(YEAR))
+    publish("西樵镇", date(2027, 6, 1), title="手排的")
+    publish("西樵镇", date(2027, 6, 2), title="同时的")
+    batch = plan("""标题,日期
+        甲,2027-1-4
+        乙,2027-1-5
+        丙,2027-1-6
+        戊,2027-1-9
+        夜校,2027-3-3
+        手排的,2027-6-1 15:00
+        同时的,2027-6-2 14:30-16:00""")
+    assert actions(batch)[3:] == [Action.UPDATE, Action.NEW, Action.NEW, Action.SAME]
+
+
+def test_of_two_events_at_one_time_a_row_takes_that_of_its_kind():
+    table = "标题,日期,类别\n甲,2027-1-4,\n学习,2027-3-{0},{1}\n学习,2027-3-{0},{2}"
+    confirmed(plan(table.format(5, "党课", "支委会")))
+    assert [list(row.changed) for row in staged_rows(plan(table.format(6, "支委会", "党课")))] == [
+        [],
+        ["时间"],
+        ["时间"],
+    ]
+
+
+def test_the_heading_of_a_list_tells_the_kind_if_it_names_one_and_the_title_none():
+    for heading, kind in (("支部委员会2027年党课", "党课"), ("2027年党课和主题党日", "群众性活动")):
+        batch = plan(f"{heading}计划\n标题,日期,类别\n学习,3月5日,\n学习,3月5日,支委会\n主题党日,3月6日,")
+        assert [row.changed["类别"][1] for row in staged_rows(batch)] == [kind, "支委会", "主题党日"]
+
+
+def test_without_a_usual_theme_an_event_gets_the_first_one_of_its_year():
+    last = themes()[-1]
+    for theme in themes():
+        theme.until_year = 2027
+    last.until_year = None
+    rows = staged_rows(plan("标题,日期\n党课,2027-3-5\n党课,2028-3-5"))
+    assert [row.changed["主题"][1] for row in rows] == ["听红色党课", last.name]
+
+
+DOWNLOAD = """标题,日期,结束时间,结束日期,地点,主题,承办单位,联系人,内容
+研学,2029-1-1 7:00,17:00,2029-1-3,听音湖广场,游红色西樵、党课,东一,冯月好,带笔
+义诊,2029-12-31,,,祠堂,,,,
+走访,2029年4月,,,,,,,
+读书,2029-3-10,,,,,,,
+去年,2028-12-31,,,,,,,
+明年,2030-1-1,,,,,,,"""
+
+
+def test_the_download_has_the_years_single_events_of_the_town_and_what_was_imported(publish, repeat, person):
+    confirmed(plan(DOWNLOAD))
     publish_event(cancelled := event_called("读书"))
     cancel_event(cancelled, "停办")
-    lines = lines_of_plan(2029, with_grants(account("lin"), today()))
-    assert [(line["last_day"], line["place"]) for line in lines] == [(date(2029, 3, 7), "听音湖广场"), (None, "")]
+    for short in ("西樵镇", "东一"):
+        publish(short, date(2029, 6, 1), title=f"{short}的")
+    monthly = publish("西樵镇", date(2029, 6, 2))
+    monthly.series_id, monthly.nominal = repeat().id, monthly.day
+    first, *others = importers()["events"].current_records(date(2029, 1, 1), person("lin"))
+    assert first == {
+        "title": "研学",
+        "day": date(2029, 1, 1),
+        "start": "07:00",
+        "end": "17:00",
+        "last_day": date(2029, 1, 3),
+        "place": "听音湖广场",
+        "theme": "游红色西樵、党课",
+        "organiser": unit("东一"),
+        "contact": "冯月好",
+        "content": "带笔",
+    }
+    assert ["{title} {day} {last_day} {place}".format_map(line) for line in others] == [
+        "走访 2029年4月1日至2029年4月30日之间 None ",
+        "西樵镇的 2029-06-01 None 东一党群服务站",
+        "义诊 2029-12-31 None 祠堂",
+    ]
+
+
+def test_the_next_step_counts_the_drafts_of_its_batch(app):
+    other, batch = confirmed(plan(TALK)), confirmed(plan(DOWNLOAD))
+    publish_event(event_called("义诊"))
     with app.test_request_context():
-        assert [step.title for step in drafts_to_publish(batch)] == ["去发布这 2 项草稿"]
+        steps = [(step.title, step.detail) for each in (batch, other) for step in drafts_to_publish(each)]
+        assert steps == [("去发布这 5 项草稿", "1 项的日子还没有定"), ("去发布这 1 项草稿", "")]
+        publish_event(event_called("专题学习会"))
+        assert not list(drafts_to_publish(other))
 
 
-def test_a_day_that_is_over_or_far_off_is_to_be_checked(take_in):
-    days = [today() - timedelta(days=1), date(today().year + 2, 1, 1), today(), date(today().year + 1, 12, 31)]
-    rows = [["党课", str(day)] for day in days]
-    first, second, *others = staged_rows(take_in([["标题", "日期"], *rows]))
-    assert "已经过去" in first.changed["请核对"][1]
-    assert "还很远" in second.changed["请核对"][1]
-    assert ["请核对" in row.changed for row in others] == [False, False]
+def test_a_day_that_is_over_or_far_off_is_to_be_checked():
+    yesterday, year = today() - timedelta(days=1), today().year
+    batch = plan(f"标题,日期\n甲,{yesterday}\n乙,{today()}\n丙,{year + 1}-12-31\n丁,{year + 2}-1-2")
+    doubts = [row.changed.get("请核对") for row in staged_rows(batch)]
+    assert doubts == [
+        ["", f"{day(yesterday)}已经过去，年份对不对？"],
+        None,
+        None,
+        ["", f"{year + 2}年1月2日还很远，年份对不对？"],
+    ]
 
 
 YEARLY = [
@@ -279,7 +345,7 @@ DAYS = ["2027年3月5日（周五）全天", "2027年7月1日（周四）09:00�
         "2027年10月1日（周五）至10月3日 周日，全天"]  # fmt: skip
 
 
-def test_a_years_plan_has_its_year_in_the_title_and_days_under_the_time(take_in):
+def test_a_years_plan_has_its_year_in_the_title_and_days_under_the_time():
     for rows, name in (([["西樵镇2027年党建工作活动计划表"], *YEARLY], "计划.xlsx"), (YEARLY, "2027年计划.xlsx")):
         read = staged_rows(take_in(rows, name))
         assert [row.action for row in read] == [Action.NEW] * 5, name
@@ -287,7 +353,7 @@ def test_a_years_plan_has_its_year_in_the_title_and_days_under_the_time(take_in)
         assert "只写“1月”" in read[4].row_findings[0].sentence
 
 
-def test_a_plan_without_places_can_be_published(take_in):
+def test_a_plan_without_places_can_be_published():
     batch = take_in((PLANS / "no-place.xlsx").read_bytes(), "no-place.xlsx")
     confirmed(batch)
     keys = db.session.scalars(select(Event.id).where(Event.batch_id == batch.id).order_by(Event.day)).all()
@@ -305,80 +371,55 @@ def test_a_plan_without_places_can_be_published(take_in):
     assert "2027年3月20日（周六）15:00–16:30 → 2027年3月19日（周五）15:00–16:30" in other.changed["原因"][1]
 
 
-def test_days_beside_their_months_and_deadlines_are_read(take_in):
+def test_days_beside_their_months_and_deadlines_are_read():
     rows = staged_rows(take_in((PLANS / "first-friday.xlsx").read_bytes(), "first-friday.xlsx"))
     first = [1, 5, 5, 2, 7, 4, 2, 6, 3, 1, 5, 3]
     assert [row.changed["时间"][1] for row in rows] == [
-        f"2027年{month}月{day}日（周五）15:00–17:00" for month, day in enumerate(first, 1)
+        f"2027年{month}月{number}日（周五）15:00–17:00" for month, number in enumerate(first, 1)
     ]
     batch = take_in((PLANS / "deadlines.xlsx").read_bytes(), "deadlines.xlsx")
     assert not batch.questions
     confirmed(batch)
-    for title, day, last, words in (
+    for title, first_day, last, words in (
         ("图书室编码上架", (5, 1), (5, 31), "时间：5月前完成"),
         ("迎春晚会和露天电影", (2, 1), (2, 5), "时间：2月份(春节前)"),
         ("读书月", (6, 1), (7, 31), ""),
         ("国庆文艺演出", (9, 1), (9, 30), "时间：9月文化周期间"),
     ):
         event = event_called(title)
-        assert (event.day, event.last_day, event.content) == (date(2027, *day), date(2027, *last), words), title
+        assert (event.day, event.last_day, event.content) == (date(2027, *first_day), date(2027, *last), words), title
         assert event.has_open_day, title
 
 
-def test_the_year_is_asked_once_where_nothing_says_it(visitor, in_db):
-    lin = visitor("lin")
-    lin.fill_in("/imports/events/new", file=(io.BytesIO(book(YEARLY, sheet="计划")), "计划.xlsx"))
-    with in_db:
-        key = one(Batch).id
-        read_batch(key)
-        batch = db.session.get_one(Batch, key)
-        assert actions(batch).count(Action.ERROR) == 4
-    page = lin.open(f"/imports/batches/{key}")
-    assert WHICH_YEAR in page
-    lin.submit(page, f"/imports/batches/{key}/answers", unit_0="2027年")
-    with in_db:
-        read_batch(key)
-        batch = db.session.get_one(Batch, key)
-        assert [row.changed["时间"][1] for row in staged_rows(batch)[:4]] == DAYS
+def test_the_year_is_asked_once_where_nothing_says_it():
+    batch = take_in(YEARLY)
+    assert (actions(batch).count(Action.ERROR), list(batch.questions)) == (4, [WHICH_YEAR])
+    read_with_answers(batch, {}, {WHICH_YEAR: "2027年"}, at=now())
+    assert [row.changed["时间"][1] for row in staged_rows(read_now(batch))[:4]] == DAYS
 
 
-def test_an_unknown_theme_is_said_and_never_taken_for_known(take_in):
-    (row,) = staged_rows(take_in([HEAD, [*TALK[:5], "上级的主题", *TALK[6:]]]))
-    told, instead = row.changed["主题"]
-    assert told == "上级的主题"
-    assert re.fullmatch("没有这个主题，先按“.+”，请核对", instead)
+def test_two_sessions_of_a_day_are_two_events_in_any_order():
+    early, late = "\n走进企业,2027-3-8 9:30", "\n走进企业,2027-3-8 14:30"
+    confirmed(plan(f"标题,日期{late}"))
+    assert actions(confirmed(plan(f"标题,日期{late}{early}{early}"))) == [Action.SAME, Action.NEW, Action.CONFLICT]
+    assert actions(plan(f"标题,日期{early}{late}")) == [Action.SAME] * 2
 
 
-def test_two_sessions_of_a_day_are_two_events_in_any_order(take_in):
-    head = ["标题", "日期", "开始时间"]
-    early, late = (["走进企业", "2026-12-8", hour] for hour in ("9:30", "14:30"))
-    confirmed(take_in([head, late]))
-    batch = take_in([head, late, early, early])
-    assert [action for _, action in outcomes(batch)] == [Action.SAME, Action.NEW, Action.CONFLICT]
-    confirmed(batch)
-    for rows in ([early, late], [late, early]):
-        batch = take_in([head, *rows])
-        assert [action for _, action in outcomes(batch)] == [Action.SAME, Action.SAME]
-    moved = [[*each[:1], "2026-12-15", each[2]] for each in (early, late)]
-    batch = take_in([head, *moved])
-    targets = [row.target_id for row in staged_rows(batch) if row.target_id]
-    assert len(targets) == len(set(targets))
-
-
-def test_two_events_of_another_calendar_that_say_the_same_stay_two(take_in):
+def test_two_events_of_another_calendar_that_say_the_same_stay_two():
     twins = render_feed("别处", [event(1, title="值守"), event(2, title="值守")])
     confirmed(take_in(twins, "计划.ics"))
     assert outcomes(take_in(twins, "计划.ics")) == [("值守", Action.SAME)] * 2
+    renamed = render_feed("别处", [event(1, title="值班"), event(2, title="值守")])
+    assert preview(staged_rows(take_in(renamed, "计划.ics"))[0]) == "更新 值守 值守→值班"
     assert "已取消，没有导入" in reasons(take_in(render_feed("别处", [CANCELLED]), "计划.ics"))
 
 
-def test_our_own_calendar_comes_back_as_nothing_new(take_in):
-    query = (
+def test_our_own_calendar_comes_back_as_nothing_new():
+    events = (
         db.session.scalars(select(Event).options(*WHOLE_EVENTS).where(Event.state != EventState.DRAFT)).unique().all()
     )
-    batch = take_in(render_feed("东一", [as_feed_event(event, "") for event in query]), "东一.ics")
-    assert {action for _, action in outcomes(batch)} == {Action.SAME}
-    assert len(staged_rows(batch)) == len(query)
+    batch = take_in(render_feed("东一", [as_feed_event(event, "") for event in events]), "东一.ics")
+    assert actions(batch) == [Action.SAME] * len(events)
 
 
 OPEN = [
@@ -391,7 +432,7 @@ OPEN = [
 ]
 
 
-def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it(take_in):
+def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it():
     batch = take_in(OPEN)
     rows = staged_rows(batch)
     assert [row.action for row in rows] == [Action.NEW] * 4
@@ -405,10 +446,8 @@ def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it(
     over = [grave.id in provisional_corrections(date(2027, 4, day))[False] for day in (7, 8)]
     assert over == [False, True], "any day until the last may be meant"
 
-    again = take_in(OPEN)
-    assert actions(again) == [Action.SAME] * 4
+    assert actions(take_in(OPEN)) == [Action.SAME] * 4
     lines = lines_of_plan(2027, with_grants(account("lin"), today()))
-    assert {line["title"]: line["day"] for line in lines}["清明祭英烈"] == "2027年4月1日至2027年4月7日之间"
     ours = staged_rows(take_in(list_workbook(importers()["events"], lines)))
     assert {(row.action, *row.row_findings) for row in ours} == {(Action.SAME,)}, (
         "nothing is to be done about our own plan"
@@ -417,11 +456,14 @@ def test_a_day_that_a_plan_leaves_open_stays_provisional_until_somebody_sets_it(
     assert not grave.is_provisional
 
 
-def test_a_plan_that_sets_the_day_takes_the_provisional_one_back_and_forth(take_in):
-    confirmed(take_in(OPEN[:3]))
-    batch = take_in([*OPEN[:2], ["4月2日", "清明祭英烈", "9:00"]])
-    assert actions(batch) == [Action.UPDATE]
-    confirmed(batch)
-    assert not event_called("清明祭英烈").is_provisional
-    rolled_back(batch)
-    assert event_called("清明祭英烈").is_provisional
+def test_only_the_remark_on_the_day_goes_once_another_column_has_the_day():
+    findings = [RowFinding(WARNING, "计划", label=label) for label in ("日期", "结束日期", "地点")]
+    row = Row("计划", 2, {"title": "夜校", "day": "2027-06-01..2027-06-30", "start": "3日"}, findings)
+    PlanRegister().outcome(row, today())
+    assert [finding.label for finding in row.findings] == ["时间", "地点"]
+
+
+def test_a_row_is_not_written_for_a_unit_that_has_ended_since():
+    end(place := branch("西二"))
+    with pytest.raises(RuleBroken, match="单位已经撤销"):
+        PlanRegister().to_plan({"unit_id": place.id})

@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.conftest import cases
 from tests.imports.books import book, on_disk
 from tests.imports.test_cells import anything, attempt
 from xiqiao.calendar.importer import EventsImporter, read_state, split_meetings
@@ -114,6 +115,10 @@ def test_the_year_is_the_only_one_that_a_title_names():
         assert year_in(title) == year, title
 
 
+def rows_in(path):
+    return read_workbook(unpack(path, "计划.xlsx"), EventsImporter.columns, {}).rows
+
+
 def test_a_day_that_excel_shows_without_its_year_is_of_the_year_in_the_title(tmp_path):
     def hide_years(page):
         for cell, pattern in (("B3", 'm"月"d"日";@'), ("B4", "m/d"), ("B5", "yyyy-mm-dd")):
@@ -122,7 +127,7 @@ def test_a_day_that_excel_shows_without_its_year_is_of_the_year_in_the_title(tmp
     rows = [["标题", "日期"], *(["党课", date(2026, 3, day)] for day in (5, 6, 7))]
     for title, years in (("2027年计划", [2027, 2027, 2026]), ("计划", [2026] * 3)):
         content = book([[title], *rows], arrange=hide_years)
-        read = read_workbook(unpack(on_disk(content, tmp_path), "计划.xlsx"), EventsImporter.columns, {}).rows
+        read = rows_in(on_disk(content, tmp_path))
         assert [row.values["day"] for row in read] == [f"{year}-03-0{day}" for day, year in enumerate(years, 5)]
 
 
@@ -132,7 +137,7 @@ def test_a_day_in_the_format_of_a_chinese_excel_is_one(tmp_path):
         for name in old.namelist():
             part = old.read(name)
             new.writestr(name, part.replace(b'"164" fontId', b'"58" fontId') if name == "xl/styles.xml" else part)
-    read = read_workbook(unpack(tmp_path / "book.xlsx", "计划.xlsx"), EventsImporter.columns, {}).rows
+    read = rows_in(tmp_path / "book.xlsx")
     assert [row.values["day"] for row in read] == ["2027-03-05"]
 
 
@@ -143,9 +148,9 @@ def test_what_excel_shows_as_a_month_is_one(tmp_path):
         for cell, pattern in (("B2", 'yyyy"年"m"月"'), ("B3", "yyyy/m"), ("B4", "mmm-yy"), ("B5", "yyyy/m/d")):
             page[cell].number_format = pattern
 
-    days = [date(2027, 4, 1), date(2027, 4, 1), date(2027, 4, 1), date(2027, 4, 1), date(2027, 4, 16)]
+    days = [date(2027, 4, day) for day in (1, 1, 1, 1, 16)]
     content = book([["标题", "日期"], *(["党课", day] for day in days)], arrange=show_months)
-    read = read_workbook(unpack(on_disk(content, tmp_path), "计划.xlsx"), EventsImporter.columns, {}).rows
+    read = rows_in(on_disk(content, tmp_path))
     assert [row.values["day"] for row in read] == ["2027-04-01..2027-04-30"] * 3 + ["2027-04-01", "2027-04-16"]
 
 
@@ -177,57 +182,34 @@ def test_a_table_with_cells_of_excel_becomes_planned_events(tmp_path):
     at_once = datetime(2026, 12, 5, 14, 59, 59, 999999)  # noqa: DTZ001  # as Excel keeps 15:00
     rows = [["党课", date(2026, 12, 5), time(14, 30), time(16)], ["义诊", "2026年12月5日（周六）"], ["红歌", at_once]]
     content = book([["标题", "日期", "开始时间", "结束时间"], *rows])
-    read = read_workbook(unpack(on_disk(content, tmp_path), "计划.xlsx"), EventsImporter.columns, {}).rows
+    read = rows_in(on_disk(content, tmp_path))
     spans = [[f"{local(moment):%d %H:%M}" for moment in times_of(row.values)[:2]] for row in read]
     assert spans == [["05 14:30", "05 16:00"], ["05 00:00", "06 00:00"], ["05 15:00", "05 17:00"]]
 
 
-@pytest.mark.parametrize(
-    ("more", "sentence"),
-    [
-        ({"day": None}, "都要填"),
-        ({"end": "09:00"}, "只有结束时间"),
-        ({"start": "09:00", "end": "09:00"}, "结束时间不晚于开始时间"),
-        ({"day": "2026-12-05 15:00", "start": "16:00"}, "不一样"),
-        ({"start": "15:00-16:00", "end": "17:00"}, "不一样"),
-        ({"last_day": "2026-12-04"}, "早于开始日期"),
-        ({"start": "09:00", "last_day": "2026-12-07"}, "跨几天"),
-    ],
-)
-def test_parts_that_contradict_each_other_are_refused(more, sentence):
-    with pytest.raises(ValueError, match=sentence):
-        times_of({"title": "党课", "day": "2026-12-05", **more})
+#: Cell; its events, if it has several.
+MEETINGS = """
+1.支委会 2.主题党日 | 支委会 | 主题党日
+1、召开支委会，研究计划；2、主题党日：植树 | 召开支委会，研究计划 | 主题党日：植树
+①党课②支部党员大会 | 党课 | 支部党员大会
+（一）支委会（二）清洁家园 | 支委会 | 清洁家园
+一、支委会；二、主题党日 | 支委会 | 主题党日
+1.支委会 2.庆七一、重温入党誓词 | 支委会 | 庆七一、重温入党誓词
+支委会 党小组会 | 支委会 | 党小组会
+支委会、主题党日（参观樵园、植树） | 支委会 | 主题党日（参观樵园、植树）
+1.学习文件 2.讨论转正
+党日：1.植树 2.读书
+1.植树
+党课、读书
+第2次党员大会
+3.5公里健步走
+学习二十大、三中全会精神
+"""
 
 
-def test_an_end_may_come_with_its_day():
-    end = next(column for column in EventsImporter.columns if column.key == "end").read
-    for cell, last in [("2027-4-25 17:00", 25), ({"d": "2027-04-25", "t": "17:00"}, 25), ("17:00", 20)]:
-        _, ends_at, _ = times_of({"title": "读书节", "day": "2027-04-20 09:00", "end": end(cell)})
-        assert (local(ends_at).day, local(ends_at).hour) == (last, 17), cell
-
-
-@pytest.mark.parametrize(
-    ("cell", "titles"),
-    [
-        ("1.支委会 2.主题党日", ["支委会", "主题党日"]),
-        ("1、召开支委会，研究计划；\n2、主题党日：植树", ["召开支委会，研究计划", "主题党日：植树"]),
-        ("①党课②支部党员大会", ["党课", "支部党员大会"]),
-        ("（一）支委会（二）清洁家园", ["支委会", "清洁家园"]),
-        ("一、支委会；二、主题党日", ["支委会", "主题党日"]),
-        ("1.支委会 2.庆七一、重温入党誓词", ["支委会", "庆七一、重温入党誓词"]),
-        ("支委会 党小组会", ["支委会", "党小组会"]),
-        ("支委会、主题党日（参观樵园、植树）", ["支委会", "主题党日（参观樵园、植树）"]),
-        ("1.学习文件 2.讨论转正", ["1.学习文件 2.讨论转正"]),  # the agenda of one meeting
-        ("党日：1.植树 2.读书", ["党日：1.植树 2.读书"]),
-        ("1.植树", ["1.植树"]),
-        ("植树、读书", ["植树、读书"]),
-        ("第2次党员大会", ["第2次党员大会"]),
-        ("3.5公里健步走", ["3.5公里健步走"]),
-        ("学习二十大、三中全会精神", ["学习二十大、三中全会精神"]),
-    ],
-)
-def test_several_things_in_one_cell_are_as_many_events(cell, titles):
-    assert [*split_meetings(cell)] == titles
+def test_several_things_in_one_cell_are_as_many_events_but_an_agenda_is_one():
+    for cell, *titles in cases(MEETINGS):
+        assert split_meetings(cell) == (titles or [cell])
 
 
 def test_from_october_on_a_plan_is_taken_for_next_years():

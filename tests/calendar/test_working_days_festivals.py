@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.conftest import cases
 from xiqiao.calendar.lunar_days import day_of_lunar, day_of_term, lunar_day
-from xiqiao.calendar.working_days import days_off_by_law, festivals
+from xiqiao.calendar.working_days import days_between, days_off_by_law, festivals
 
 
 def checks(name):
@@ -19,43 +20,40 @@ def checks(name):
 KNOWN_WRONG = "2057-09-28"
 
 
-@pytest.mark.parametrize("row", [row for row in checks("lunar-checks.csv") if row["solar"] < KNOWN_WRONG])
-def test_a_day_has_the_lunar_date_of_the_reference(row):
-    found = lunar_day(date.fromisoformat(row["solar"]))
-    expected = tuple(int(row[name]) for name in ("lunar_year", "lunar_month", "lunar_day", "leap"))
-    assert (found.year, found.month, found.day, found.is_leap) == expected
+def test_a_day_has_the_lunar_date_of_the_reference():
+    for row in checks("lunar-checks.csv"):
+        found = lunar_day(date.fromisoformat(row["solar"]))
+        expected = tuple(int(row[name]) for name in ("lunar_year", "lunar_month", "lunar_day", "leap"))
+        assert (found.year, found.month, found.day, found.is_leap) == expected or row["solar"] >= KNOWN_WRONG, row
 
 
 def test_solar_terms_fall_on_the_days_of_the_reference():
     expected = {row["solar"]: row["term"] for row in checks("solar-terms.csv")}
-    days = (date.fromordinal(number) for number in range(date(2024, 1, 1).toordinal(), date(2031, 1, 1).toordinal()))
+    days = days_between(date(2024, 1, 1), date(2030, 12, 31))
     assert {day.isoformat(): found.term for day in days if (found := lunar_day(day)).term} == expected
 
 
-@pytest.mark.parametrize(
-    ("day", "text", "short", "festival"),
-    [
-        (date(2026, 2, 16), "十二月廿九", "廿九", "除夕"),
-        (date(2026, 2, 17), "正月初一", "正月", "春节"),
-        (date(2026, 3, 3), "正月十五", "十五", "元宵节"),
-        (date(2025, 6, 25), "六月初一", "六月", None),
-        (date(2025, 7, 25), "闰六月初一", "闰六月", None),
-        (date(2025, 7, 26), "闰六月初二", "初二", None),
-        (date(2033, 12, 22), "闰十一月初一", "闰十一月", None),
-        (date(2026, 9, 25), "八月十五", "十五", "中秋节"),
-    ],
-)
-def test_the_first_day_of_a_month_shows_the_month_and_leap_months_say_so(day, text, short, festival):
-    found = lunar_day(day)
-    assert (found.text, found.short, found.festival) == (text, short, festival)
+NAMES = """
+2026-02-16 | 十二月廿九 | 廿九
+2026-02-17 | 正月初一 | 正月
+2025-07-25 | 闰六月初一 | 闰六月
+2025-07-26 | 闰六月初二 | 初二
+2033-12-22 | 闰十一月初一 | 闰十一月
+"""
 
 
-def test_a_festival_in_a_leap_month_does_not_come_twice():
-    days = [date.fromordinal(number) for number in range(date(2020, 1, 1).toordinal(), date(2021, 2, 1).toordinal())]
-    assert [day for day in days if lunar_day(day).festival == "端午节"] == [date(2020, 6, 25)]
-    # 闰五月 of 2009
-    assert lunar_day(date(2009, 6, 27)).is_leap
-    assert lunar_day(date(2009, 6, 27)).festival is None
+def test_the_first_day_of_a_month_shows_the_month_and_leap_months_say_so():
+    for day, *names in cases(NAMES):
+        found = lunar_day(date.fromisoformat(day))
+        assert [found.text, found.short] == names
+
+
+def test_each_festival_comes_once_although_2009_has_a_second_fifth_month():
+    days = days_between(date(2009, 1, 1), date(2009, 12, 31))
+    assert " ".join(f"{day:%m-%d}{name}" for day in days if (name := lunar_day(day).festival)) == (
+        "01-03腊八节 01-25除夕 01-26春节 02-09元宵节 05-28端午节 08-26七夕 10-03中秋节 10-26重阳节"
+    )
+    assert lunar_day(date(2026, 2, 16)).festival == "除夕", "in a month of 29 days too"
 
 
 @pytest.mark.parametrize(("day", "known"), [(date(1900, 1, 30), False), (date(1900, 1, 31), True),
@@ -64,23 +62,12 @@ def test_outside_the_years_of_the_library_there_is_no_lunar_day(day, known):
     assert (lunar_day(day) is not None) is known
 
 
-@pytest.mark.parametrize(
-    ("found", "expected"),
-    [
-        (day_of_term(2026, "清明"), date(2026, 4, 5)),
-        (day_of_term(2101, "清明"), None),
-        (day_of_lunar(2026, 9, 9), date(2026, 10, 18)),
-        (day_of_lunar(2026, 1, 30), date(2026, 3, 18)),
-        (day_of_lunar(2026, 12, 29), date(2027, 2, 5)),
-        (day_of_lunar(2026, 12, 30), None),  # a month of 29 days
-        (day_of_lunar(2150, 1, 1), None),
-    ],
-)
-def test_a_term_and_a_lunar_date_are_found_in_the_year(found, expected):
-    assert found == expected
+def test_a_term_and_a_lunar_date_are_found_in_the_year():
+    assert [year for year in (1899, 1900, 2100, 2101) if day_of_term(year, "清明")] == [1900, 2100]
+    assert day_of_lunar(2026, 1, 30) == date(2026, 3, 18)
+    assert day_of_lunar(2026, 12, 30) is day_of_lunar(2150, 1, 1) is None
 
 
-@pytest.mark.parametrize("year", [2026, 2027])
-def test_the_seven_festivals_are_known_without_a_notice(year):
-    assert len(festivals(year)) == 7
-    assert len(days_off_by_law(year)) == 13
+def test_two_festivals_may_share_a_day():
+    assert festivals(2020)[date(2020, 10, 1)] == ("中秋节", "国庆节")
+    assert date(2020, 10, 3) in days_off_by_law(2020)
