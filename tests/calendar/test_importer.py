@@ -40,6 +40,7 @@ from xiqiao.imports.roll_backs import traces_of
 from xiqiao.imports.rows import WARNING, Row, RowFinding
 from xiqiao.imports.sentences import WHICH_YEAR
 from xiqiao.imports.staging import read_with_answers
+from xiqiao.resources.models import Place
 
 #: Plans typed after public ones.
 PLANS = Path(__file__).parent / "plans"
@@ -63,7 +64,7 @@ def plan(text):
 def preview(row):
     """Return action, title and changes, without the doubt about the year, which depends on today."""
     changes = ("→".join(filter(None, pair)) for label, pair in row.changed.items() if label not in ("asks", "请核对"))
-    return " ".join([row.action.label, row.title, *changes]).replace("\n", "⏎")
+    return " ".join([row.action.label, row.title, *changes])
 
 
 def previewed(table):
@@ -87,7 +88,6 @@ ROWS = f"""
 1月主题党日,2027-1-5,,,,,东一,,, | 新增 1月主题党日 2027年1月5日（周二）全天 主题党日 主题党日 未定 东一 东一党员
 支委会,2027-1-8,,,,上级党课安排,东一,,, | 新增 支委会 2027年1月8日（周五）全天 党课 听红色党课 未定 东一 东一党员
 义诊,2027-1-9,,,,上级的主题,东一,,, | 新增 义诊 2027年1月9日（周六）全天 群众性活动 上级的主题→没有这个主题，先按“传红色经典”，请核对 未定 东一 东一党员
-,2027-1-10,,,,,,,,清洁家园 | 新增 清洁家园 2027年1月10日（周日）全天 群众性活动 传红色经典 未定 西樵镇 全镇党员
 义诊,2027-1-9,,,,,东一,,, | 冲突 义诊 同一份计划里这一项出现了两次，只看前面的一项。
 义诊,2027-1-9,,,,,东二,,, | 新增 义诊 2027年1月9日（周六）全天 群众性活动 传红色经典 未定 东二 东二党员
 义诊,2027-1-9,,,,,榕树头,,, | 冲突 义诊 没有找到承办单位“榕树头”，请核对名称，或先导入单位。镇里承办的可以不填。
@@ -106,11 +106,8 @@ def test_a_table_becomes_drafts_with_what_has_no_field_of_its_own_in_the_content
     assert (talk.state, talk.place_label, talk.contact) == (EventState.DRAFT, "樵山文化中心", "长" * 20)
     assert talk.content == "带笔记本\n参加范围：各支部书记\n承办：镇组织办"
     assert (walk.place_words, walk.contact, walk.content) == ("", "", f"地点：{'远' * 61}\n联系人：{'长' * 21}")
-    assert (walk.unit.short_name, walk.theme.name, [kind.name for kind in walk.kinds]) == (
-        "樵东村",
-        "游红色西樵",
-        ["党课"],
-    )
+    assert (walk.unit.short_name, walk.theme.name, walk.created_by_name) == ("樵东村", "游红色西樵", "林素芬")
+    assert [kind.name for kind in walk.kinds] == ["党课"]
     rolled_back(batch)
     assert db.session.scalars(select(Event.id)).all() == old_ids
 
@@ -147,12 +144,8 @@ def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_tak
     old_values = [plan_values(draft) for draft in drafts()]
     batch = confirmed(previewed(MENDED))
     talk = event_called("学习")
-    assert (talk.version, talk.place.name, talk.place_words, talk.changed_at) == (
-        2,
-        "听音湖广场",
-        "",
-        batch.confirmed_at,
-    )
+    assert (talk.place.name, talk.place_words, talk.content) == ("听音湖广场", "", "带本子")
+    assert (talk.version, talk.changed_at) == (2, batch.confirmed_at)
     assert [f"{draft.theme.name} {draft.kinds[0].name} {draft.contact}" for draft in drafts()[:3]] == [
         "游红色西樵 党课 何炳坤",
         "做红色达人 党课 冯月好",
@@ -247,6 +240,8 @@ def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near(publis
         手排的,2027-6-1 15:00
         同时的,2027-6-2 14:30-16:00""")
     assert actions(batch)[3:] == [Action.UPDATE, Action.NEW, Action.NEW, Action.SAME]
+    a_day_later = "标题,日期\n甲,2027-1-5\n乙,2027-1-6\n丙,2027-1-7\n丁,2027-1-8\n戊,2027-1-9\n夜校,2027-3-3"
+    assert actions(plan(a_day_later))[:6] == [Action.UPDATE] * 5 + [Action.NEW]
 
 
 def test_of_two_events_at_one_time_a_row_takes_that_of_its_kind():
@@ -309,6 +304,7 @@ def test_the_download_has_the_years_single_events_of_the_town_and_what_was_impor
         "西樵镇的 2029-06-01 None 东一党群服务站",
         "义诊 2029-12-31 None 祠堂",
     ]
+    assert [line["title"] for line in lines_of_plan(2029, person("hebo"))] == ["西樵镇的"], "no drafts for a member"
 
 
 def test_the_next_step_counts_the_drafts_of_its_batch(app):
@@ -467,3 +463,15 @@ def test_a_row_is_not_written_for_a_unit_that_has_ended_since():
     end(place := branch("西二"))
     with pytest.raises(RuleBroken, match="单位已经撤销"):
         PlanRegister().to_plan({"unit_id": place.id})
+
+
+def test_a_place_is_known_whatever_the_width_and_case_of_its_letters():
+    place = one(Place, name="听音湖广场")
+    place.name = "听音湖Ａ区"
+    confirmed(plan("标题,日期,地点\n义诊,2027-3-9,听音湖A区"))
+    assert event_called("义诊").place is place
+
+
+def test_a_row_without_a_title_is_named_by_the_first_line_of_its_content():
+    batch = take_in([["标题", "日期", "内容"], [None, "2027-3-9", "义诊\n带上医保卡"], [None, "2027-3-9", "长" * 61]])
+    assert outcomes(batch) == [("义诊", Action.NEW), ("长" * 60, Action.NEW)]

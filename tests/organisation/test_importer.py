@@ -1,5 +1,6 @@
 """Import of units: new ones, corrections, conflicts, and the roll-back."""
 
+import re
 from datetime import date
 
 import pytest
@@ -59,8 +60,9 @@ def test_units_come_in_below_each_other_with_their_first_terms_and_go_again(offi
     old_rows = stored_rows()
     batch = confirmed(previewed(NEW))
     assert [trace["title"] for trace in traces_of(batch)][:2] == ["新一小组", "新涌村新一经济社党支部"]
-    for act in ("unit.founded", "unit.edited", "unit.term_began"):
-        assert logged(act).startswith(office.name)
+    assert logged("unit.founded").startswith(office.name)
+    for act in ("unit.edited", "unit.term_began"):
+        assert re.match(f"{office.name}.*：导入单位", logged(act))
     elect(unit("新苑"), ago(1)).ended_on = ago(1)
     records = {row["short_name"]: row for row in importers()["units"].current_records(today(), office)}
     assert records["新一"] == {
@@ -86,9 +88,6 @@ def test_units_come_in_below_each_other_with_their_first_terms_and_go_again(offi
 
 DERIVED = """
 全称,上级,组织形式,支部类型 |
-新五经济社党支部,,, | 冲突 新五经济社党支部 没有写上级，全称里也看不出来，请说明。
-先锋小组,,, | 冲突 先锋小组 没有写上级，全称里也看不出来，请说明。
-老人党支部,,, | 冲突 老人党支部 没有写上级，全称里也看不出来，请说明。
 广东省佛山市南海区西樵镇樵东村东一经济社党支部,,, | 无变化 中共西樵镇樵东村东一经济社支部委员会
 东二党支部,,, | 无变化 中共西樵镇樵东村东二经济社支部委员会
 中共西樵镇樵西村西一经济社党支部委员会,,, | 更新 中共西樵镇樵西村西一经济社支部委员会 中共西樵镇樵西村西一经济社支部委员会→中共西樵镇樵西村西一经济社党支部委员会
@@ -100,17 +99,33 @@ DERIVED = """
  | 新增 新河村 新河村 村党组织 西樵镇 表里只写作上级，一起登记
 河一党支部,新河村,党总支, | 新增 河一党支部 河一 经济社党支部 新河村
 河二党支部,新河村,,联合组建 | 新增 河二党支部 河二 经济社党支部 新河村
+河一青年小组,,, | 新增 河一青年小组 青年小组 党小组 河一
 第一党支部,樵东村,, | 新增 樵东村第一党支部 樵东村第一党支部 经济社党支部 樵东村
 第一党支部,樵西村,, | 新增 樵西村第一党支部 樵西村第一党支部 经济社党支部 樵西村
 樵西村联合党支部,樵西村,, | 新增 樵西村联合党支部 樵西村 经济社党支部 樵西村
 新湖两新联合党支部,新湖两新联合党支部,, | 新增 新湖两新联合党支部 新湖两新 两新组织党支部 西樵镇
 第一小组,西一,, | 新增 第一小组 第一小组 党小组 西一
 西一第二小组,,, | 新增 西一第二小组 第二小组 党小组 西一
-新六党支部,东村,, | 冲突 新六党支部 没有找到上级“东村”，是不是“樵东村”、“东一”、“东二”？
-水务党支部,西樵镇,,国有企业 | 冲突 水务党支部 看不出是哪一类单位，请说明：党建办、村党组织、社区党组织、机关党支部、两新组织党支部。
 新湖纺织公司党支部,,, | 新增 新湖纺织公司党支部 新湖纺织 两新组织党支部 西樵镇
 广州市新湖纺织有限公司党支部,,, | 冲突 广州市新湖纺织有限公司党支部 同一上级下已有单位使用简称“新湖纺织”，请另写一个简称。
 中共西樵镇第九支部委员会,樵园社区,党小组, | 冲突 中共西樵镇第九支部委员会 小区党支部的组织形式应是党支部、联合党支部。
+"""
+
+
+def test_a_list_of_full_names_tells_parents_forms_and_new_names():
+    confirmed(previewed(DERIVED))
+    assert [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")] == ["联合党支部", "党支部", "联合党支部"]
+    full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
+    assert full_names == ["中共西樵镇樵西村西一经济社支部第一小组", "西一第二小组"]
+
+
+UNCLEAR = """
+全称,上级,组织形式,支部类型 |
+新五经济社党支部,,, | 冲突 新五经济社党支部 没有写上级，全称里也看不出来，请说明。
+先锋小组,,, | 冲突 先锋小组 没有写上级，全称里也看不出来，请说明。
+老人党支部,,, | 冲突 老人党支部 没有写上级，全称里也看不出来，请说明。
+新六党支部,东村,, | 冲突 新六党支部 没有找到上级“东村”，是不是“樵东村”、“东一”、“东二”？
+水务党支部,西樵镇,,国有企业 | 冲突 水务党支部 看不出是哪一类单位，请说明：党建办、村党组织、社区党组织、机关党支部、两新组织党支部。
 """
 ANSWERS = {
     "“新五经济社党支部”的上级是哪个单位？": "樵东村",
@@ -119,17 +134,14 @@ ANSWERS = {
 }
 
 
-def test_a_list_of_full_names_tells_parents_forms_and_new_names_and_asks_for_the_rest():
+def test_a_parent_or_a_kind_that_the_name_does_not_tell_is_asked_for():
     group_of(branch("老人"), "先锋小组")
-    batch = previewed(DERIVED)
+    batch = previewed(UNCLEAR)
     assert ANSWERS.keys() <= set(batch.questions)
     read_with_answers(batch, {}, ANSWERS, at=now())
     confirmed(read_now(batch))
     assert [unit(short).parent_id for short in ("新五", "新六")] == [unit("樵东村").id, unit("山根社区").id]
-    forms = [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")]
-    assert (forms, unit("水务").kind) == (["联合党支部", "党支部", "联合党支部"], UnitKind.ORGAN_BRANCH)
-    full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
-    assert full_names == ["中共西樵镇樵西村西一经济社支部第一小组", "西一第二小组"]
+    assert unit("水务").kind is UnitKind.ORGAN_BRANCH
 
 
 CONTRADICTIONS = f"""

@@ -44,7 +44,7 @@ WORDS = """
 樵园社区名册 | 东二二 | 没有找到单位“东二二”，请核对名称，或先导入单位。
 樵东村党员名册 | 东二二 | 没有找到单位“东二二”，是不是“东二”？
 樵园社区名册 | 东一支部 | 有 2 个单位叫“东一支部”，请写全称。
-西樵镇党委名册 | 东二 | 东二
+西樵镇党委名册/樵西村 | 东一 | 西村东一
 党员名册 | 镇组织办公室 | 西樵镇
 党员名册 | 各党支部 | 西樵镇
 """
@@ -70,7 +70,10 @@ def test_a_title_says_whose_list_it_is_before_the_sheet_and_the_file():
     finder = ListedUnits(UNITS.values())
     for titles, found in cases(OWNERS):
         assert result(finder.find_owner(row(titles), is_branch)) == found, titles
-    assert finder.of_row(row("樵西村党员名册")).unit is UNITS["樵西村"]
+    assert [result(finder.of_row(row(title))) for title in ("樵西村党员名册", "樵东村东二党支部名册")] == [
+        "樵西村",
+        "东二",
+    ]
 
 
 def test_a_word_is_looked_for_in_the_village_of_the_title():
@@ -79,7 +82,8 @@ def test_a_word_is_looked_for_in_the_village_of_the_title():
         assert result(finder.find_for_row(row(title), word)) == found, title
     for word in ("镇组织办公室", "樵西村", "樵东村"):
         assert not finder.find_for_row(row("樵西村党员名册"), word, is_branch).units
-    assert not finder.find_for_row(row("名册", answers={"榕树头": "樵西村"}), "榕树头", is_branch).units
+    unfit = finder.find_for_row(row("名册", answers={"榕树头": "樵西村"}), "榕树头", is_branch)
+    assert result(unfit).startswith("没有找到单位“榕树头”")
 
 
 def test_what_was_said_of_a_word_holds_where_nothing_else_is_called_so():

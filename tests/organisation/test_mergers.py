@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from tests.calendar.conftest import loaded
 from tests.cast import account, unit
@@ -15,6 +15,7 @@ from tests.organisation.conftest import BASIS, ago, branch, change, elect, end, 
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.accounts.grants import give_grant
 from xiqiao.accounts.roles import Role
+from xiqiao.audit.models import Entry
 from xiqiao.calendar.event_actions import cancel_event, restore_event
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
@@ -97,7 +98,9 @@ def test_a_merger_hands_on_people_and_lower_units_from_the_day_after(office, per
     refused("联合一还没有成立", end, old, joint, ago(2))
     refused("联合一下面已有“第一小组”", end, old, joint, ago(1))
     change(namesake, short_name="老小组")
+    last_seq = db.session.scalar(select(func.max(Entry.seq)))
     end(old, joint, ago(1))
+    assert set(db.session.scalars(select(Entry.actor_id).where(Entry.seq > last_seq))) == {office.id}
     assert (member.branch_id, group.parent_id, states_of(group)[0].basis) == (joint.id, joint.id, BASIS)
     assert (old.ended_on, old.successor_id, old.ending) == (ago(1), joint.id, Ending.MERGED)
     assert [term.ended_on for term in terms_of(old.id)] == [ago(1), date(2026, 3, 1)]

@@ -45,6 +45,10 @@ NAMESAKES = """
 西村东一 | cooperative_branch | 中共西樵镇樵西村东一经济社支部委员会 | 樵西村
 西一第一小组 | party_group | 西一第一小组 | 西一
 樵东机关 | organ_branch | 中共西樵镇樵东支部委员会 | 西樵镇
+教育 | organ_branch | 教育党总支 | 西樵镇
+中学 | organ_branch | 教育中学党总支 | 教育
+毕业班 | organ_branch | 教育中学高三党支部 | 中学
+西村联合 | cooperative_branch | 樵西村联合党支部 | 樵西村
 榕树 | cooperative_branch | 大榕树党支部 | 樵西村
 榕树党支部 | enterprise_branch | 榕树公司党支部 | 西樵镇
 """
@@ -56,6 +60,8 @@ CHOSEN = """
 第一党小组 | 西一 | 西一第一小组
 第一党小组 | 东一 | 第一小组
 第一党小组 | 东二 |
+高三 | 教育 | 毕业班
+樵西村党支部 | 西樵镇 | 西村联合
 樵东党支部 | 西樵镇 | 樵东机关
 樵东党总支 | 西樵镇 | 樵东村
 榕树 | 西樵镇 | 榕树
@@ -70,6 +76,7 @@ REFUSALS = """
 樵西村东一 | 没有找到支部“樵西村东一”，是不是“东一”？
 机关支部 | 没有找到支部“机关支部”，是不是“机关一支部”？
 机构一支部 | 没有找到支部“机构一支部”，是不是“机关一支部”？
+经济 | 没有找到支部“经济”，是不是“东一”、“东二”、“西一”？
 东三党支部 | 没有找到支部“东三党支部”，请核对名称，或先导入单位。
 关 | 没有找到支部“关”，请核对名称，或先导入单位。
 """
@@ -89,6 +96,7 @@ def test_numbers_up_to_99_are_read_as_words():
 def test_what_is_only_similar_is_proposed_and_never_taken():
     finder = UnitFinder(units().values())
     assert finder.find("樵东村").unit
+    assert finder.find("机关").asks == {"机关": ["中共西樵镇机关第一支部委员会"]}
     for word, sentence in cases(REFUSALS):
         assert finder.find(word, is_branch).why_not("支部") == sentence
 

@@ -112,6 +112,7 @@ def test_a_move_takes_everything_below_along_and_leaves_earlier_days(office):
     assert (place.parent_id, group.path, group.version) == (new.id, f"{new.path}{place.id}/{group.id}/", 2)
     for day, inside in (MARCH, [new]), (date(2026, 2, 28), [old]):
         assert [village for village in (old, new) if group.id in unit_ids_below(village, day)] == inside
+        assert group.id in unit_ids_below(place, day)
     assert logged("unit.moved") == f"{office.name}把 {place.name} 从{old.name}移到{new.name}，2026年3月1日 起：{BASIS}"
 
 
@@ -123,6 +124,8 @@ def test_a_branch_with_affiliations_does_not_become_functional(office):
     refused("党员", change, place, is_functional=True)  # a correction holds for yesterday too
     old_roll = roll(place, ago(1))
     change(place, is_functional=True, since=today(), basis=BASIS)
+    for is_functional in (False, True):  # corrections now hold from today on
+        change(place, is_functional=is_functional)
     assert roll(place, ago(1)) == old_roll
     assert old_roll[0].is_expected
     assert (place.is_branch, [state.is_functional for state in states_of(place)]) == (False, [True, False])
