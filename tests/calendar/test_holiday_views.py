@@ -31,9 +31,10 @@ def test_a_year_says_how_far_its_notice_is_known(visitor):
 
 
 def test_the_year_of_the_next_holidays_is_shown_without_asking_for_one(visitor, monkeypatch):
-    for day, year in ((date(2026, 11, 30), 2026), (date(2026, 12, 1), 2027)):
+    for day, year, months_over in (date(2026, 11, 30), 2026, 10), (date(2026, 12, 1), 2027, 0):
         monkeypatch.setattr(holiday_views, "today", lambda day=day: day)
-        assert f"{year}年节假日" in visitor("feng").open("/calendar/days")
+        page = visitor("feng").open("/calendar/days")
+        assert (page.document.text("h1"), page.html.count("（已过）")) == (f"{year}年节假日", months_over)
 
 
 SIGNS = """

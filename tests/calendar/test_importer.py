@@ -14,6 +14,7 @@ from tests.cast import account, one, unit
 from tests.conftest import cases
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
+from tests.members.people import refused
 from tests.organisation.conftest import branch, end
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.act_models import ActKind
@@ -36,7 +37,7 @@ from xiqiao.core.text import day
 from xiqiao.imports.batches import digest_of_rows
 from xiqiao.imports.exports import list_workbook
 from xiqiao.imports.importers import Action, importers
-from xiqiao.imports.roll_backs import traces_of
+from xiqiao.imports.roll_backs import roll_back, traces_of
 from xiqiao.imports.rows import WARNING, Row, RowFinding
 from xiqiao.imports.sentences import WHICH_YEAR
 from xiqiao.imports.staging import read_with_answers
@@ -154,6 +155,7 @@ def test_a_mended_plan_updates_its_drafts_keeps_what_it_does_not_name_and_is_tak
     assert set(actions(plan("\n".join(line for line, _ in cases(MENDED))))) == {Action.SAME}
     rolled_back(batch)
     assert ([plan_values(draft) for draft in drafts()], talk.version) == (old_values, 3)
+    assert [draft.is_whole_day for draft in drafts()] == [False] * 2 + [True] * 4
     assert set(actions(plan(FIRST))) == {Action.SAME}
     rolled_back(first)
 
@@ -173,9 +175,12 @@ def test_what_was_touched_since_is_a_conflict_and_stands_against_taking_the_batc
         "1 项已经发布，请先在“一起办的”撤回发布。",
         "义诊：导入后又改过。",
     ]
+    refused("导入之后又有改动", roll_back, batch, by=lin, at=now())
     take_back_event(talk, by=lin, at=now())
     assert actions(plan(earlier)) == [Action.UPDATE, Action.CONFLICT]
     assert importer.why_not_undo(traces_of(batch)) == ["义诊：导入后又改过。"]
+    publish_event(doctors)
+    assert importer.why_not_undo(traces_of(batch)) == ["1 项已经发布，请先在“一起办的”撤回发布。"]
 
 
 def test_a_plan_that_was_published_is_taken_back_after_its_publication():
@@ -184,6 +189,8 @@ def test_a_plan_that_was_published_is_taken_back_after_its_publication():
     act = store_act(ActKind.PUBLISH, [(talk.id, talk.unit_id)], title="计划", by=lin, at=now(), asked={})
     assert importers()["events"].why_not_undo(traces_of(batch))
     take_back(act, by=lin, at=now())
+    publish_event(talk := event_called("专题学习会"))
+    take_back_event(talk, by=lin, at=now())
     rolled_back(batch)
 
 
@@ -242,6 +249,8 @@ def test_another_plan_takes_over_an_event_called_alike_only_if_it_is_near(publis
     assert actions(batch)[3:] == [Action.UPDATE, Action.NEW, Action.NEW, Action.SAME]
     a_day_later = "标题,日期\n甲,2027-1-5\n乙,2027-1-6\n丙,2027-1-7\n丁,2027-1-8\n戊,2027-1-9\n夜校,2027-3-3"
     assert actions(plan(a_day_later))[:6] == [Action.UPDATE] * 5 + [Action.NEW]
+    sessions = "".join(f"\n甲,2027-1-4 {hour}:00" for hour in range(9, 14))
+    assert actions(plan(f"标题,日期\n夜校,2027-3-3{sessions}"))[0] is Action.NEW, "they all mean one event"
 
 
 def test_of_two_events_at_one_time_a_row_takes_that_of_its_kind():

@@ -72,6 +72,7 @@ def test_columns_complete_each_other():
     texts = normalised(day=MAY, start="待定", end="1日至3日", content="带笔")
     assert (texts["day"], texts["content"]) == ("2027-05-01/2027-05-03", "时间：待定\n带笔")
     assert normalised(day=MAY, end="6月3日")["day"] == "2027-05-01..2027-06-03"
+    assert times_of(normalised(day=THREE_DAYS, last_day="2027-05-09", start="09:00", end="11:00")).ends_at.day == 9
 
 
 def test_columns_that_contradict_each_other_are_refused():

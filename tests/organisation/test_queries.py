@@ -62,6 +62,7 @@ def test_a_present_unit_is_found_by_parts_of_its_name_and_by_pinyin():
         assert unit("东一") in queries.find_units(words), words
     for words in ("", "  ", "%", "_", "西四", "x" * 300, "\\"):
         assert queries.find_units(words) == [], words
+    assert queries.find_units("机关一支部") == [unit("机关一支部")], "its full name is 机关第一支部"
     assert names(queries.find_units("樵", limit=4)) == "西樵镇 党建办 樵东村 樵西村"
     assert [where(queries.of_units(Unit.id, words)) for words in ("西五支部", "西四")] == ["西五 老组 新组", ""]
 

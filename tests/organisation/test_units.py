@@ -4,10 +4,11 @@ from datetime import date
 
 import pytest
 
-from tests.cast import unit
+from tests.cast import one, unit
 from tests.conftest import cases
 from tests.members.people import refused
 from tests.organisation.conftest import BASIS, ago, branch, change, group_of, logged, member_of, move
+from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.members.affiliations import transfer_member
 from xiqiao.members.roll_queries import roll
@@ -83,10 +84,10 @@ def test_a_move_that_cannot_be_is_refused():
     refused("简称", move, create_unit(CO_OP, "另一个东二", "东二", unit("樵西村")), "樵东村")
 
 
-def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_does_not(office):
+def test_a_change_from_a_day_keeps_the_name_of_the_days_before_and_a_correction_does_not():
     place = branch("西二", founded_on=date(2020, 1, 1))
     change(place, short_name="改错了", since=MARCH, basis=BASIS)
-    assert logged("unit.edited").startswith(f"{office.name}变更了 {place.name}（2026年3月1日）：{BASIS}")
+    assert one(Entry, act="unit.edited", ref_id=place.id).facts["changes"] == {"简称": ["西二", "改错了"]}
     refused("上一次变更（2026年3月1日）", change, place, short_name="太早", since=date(2026, 2, 28), basis=BASIS)
     change(place, short_name="又错了", since=MARCH, basis="另一份")
     change(place, short_name="西贰", name="榕树头党支部")

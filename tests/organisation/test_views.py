@@ -1,9 +1,13 @@
 """The pages on which the office keeps the network: found, change, move, dissolve, merge, elect."""
 
+from datetime import timedelta
+
 from tests.cast import member, unit
-from tests.organisation.conftest import ago, logged
-from xiqiao.core.clock import today
+from tests.organisation.conftest import ago, branch, logged
+from xiqiao.core.clock import now, today
 from xiqiao.core.taking_back import to_json_value
+from xiqiao.core.text import day
+from xiqiao.organisation.mergers import end_unit_with_undo
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import states_of
 from xiqiao.organisation.views import may_undo_ending
@@ -46,6 +50,7 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
     assert "只有小区" in person.fill_in(path, is_functional="y", status=422)
     form = person.open(path)
+    assert [value for value, _ in form.form(path)["choices"]["form"] if value] == ["branch", "joint_branch"]
     person.submit(form, path, **NEW)
     assert in_db(lambda: stored("东九")) == NEW
     page = person.open(f"/units/{BRANCH}")
@@ -54,7 +59,8 @@ def test_a_correction_rewrites_and_a_change_from_a_day_keeps_the_earlier_days(vi
     assert f'data-draft-key="unit:{BRANCH}"' in page, "the browser need not keep it any more"
     person.submit(form, path, short_name="晚了一步", status=409)
     assert "请写明变更的依据。" in person.fill_in(path, short_name="东头", since=str(today()), status=422)
-    person.fill_in(path, short_name="东头", since=str(today()), basis="批复")
+    person.fill_in(path, short_name="东头", since=str(ago(1)), basis="批复")
+    assert in_db(lambda: logged("unit.edited")).startswith(f"林素芬变更了 {NEW['name']}（{day(ago(1))}）：批复")
     assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
@@ -94,6 +100,12 @@ def test_a_merger_takes_the_people_along_and_is_taken_back_that_day(visitor, in_
     person.submit(page, f"{path}/withdrawal", status=303)
     assert "已撤回：" in person.open(f"/units/{SECOND}")
     with in_db:
-        assert not may_undo_ending(unit("东二"))
         assert logged("unit.ended")[:3] == logged("unit.merger_undone")[:3] == "林素芬"
     assert in_db(lambda: member("谭永福").branch_id) == SECOND
+
+
+def test_the_undo_of_an_ending_is_offered_for_thirty_days(office):
+    for days, is_offered in (29, True), (31, False):
+        place = branch(f"撤销{days}天")
+        end_unit_with_undo(place, None, on=today(), basis="撤并", by=office, at=now() - timedelta(days=days))
+        assert may_undo_ending(place) is is_offered
