@@ -274,7 +274,7 @@ def test_without_a_usual_theme_an_event_gets_the_first_one_of_its_year():
     for theme in themes():
         theme.until_year = 2027
     last.until_year = None
-    rows = staged_rows(plan("标题,日期\n党课,2027-3-5\n党课,2028-3-5"))
+    rows = staged_rows(plan("标题,日期\n党课,2027-12-31\n党课,2028-1-1"))
     assert [row.changed["主题"][1] for row in rows] == ["听红色党课", last.name]
 
 

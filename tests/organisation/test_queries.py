@@ -8,6 +8,7 @@ from tests.organisation.conftest import ago, branch, change, end, group_of, name
 from xiqiao.core.db import db
 from xiqiao.organisation import queries
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind, first_level_of
+from xiqiao.organisation.units import create_unit
 
 
 @pytest.fixture(autouse=True)
@@ -62,7 +63,8 @@ def test_a_present_unit_is_found_by_parts_of_its_name_and_by_pinyin():
         assert unit("东一") in queries.find_units(words), words
     for words in ("", "  ", "%", "_", "西四", "x" * 300, "\\"):
         assert queries.find_units(words) == [], words
-    assert queries.find_units("机关一支部") == [unit("机关一支部")], "its full name is 机关第一支部"
+    place = create_unit(UnitKind.VILLAGE, "新涌村党总支", "榕树头", unit("西樵镇"))
+    assert queries.find_units("榕树头") == queries.find_units("新涌") == [place]
     assert names(queries.find_units("樵", limit=4)) == "西樵镇 党建办 樵东村 樵西村"
     assert [where(queries.of_units(Unit.id, words)) for words in ("西五支部", "西四")] == ["西五 老组 新组", ""]
 

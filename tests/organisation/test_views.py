@@ -14,7 +14,7 @@ from xiqiao.organisation.views import may_undo_ending
 
 EAST, BRANCH, SECOND = 3, 4, 5
 NEW = {"kind": "cooperative_branch", "form": "joint_branch", "name": "中共西樵镇樵东村东九经济社支部委员会",
-       "short_name": "东九", "founded_on": "2020-01-01", "enabled_on": "2026-01-01", "phone": "86880009"}  # fmt: skip
+       "short_name": "东九", "founded_on": "2020-01-01", "enabled_on": "2026-02-01", "phone": "86880009"}  # fmt: skip
 
 
 def stored(short_name):
