@@ -5,63 +5,70 @@ from datetime import timedelta
 import pytest
 
 from tests.meetings.conftest import kinds_of, loaded
+from tests.meetings.votes import logged, versions
+from xiqiao.core.clock import today
 
-DRAFT_IS_SAVED = 'data-behaviour="draft-saved"'
-
-
-@pytest.fixture
-def facts(begin, visitor):
-    """The recorder, the address of the facts of a record of 东一, and the page on which it is written."""
-    feng, path = visitor("feng"), f"/meetings/{begin('东一')}/facts"
-    return feng, path, written(feng, path)
-
-
-def written(person, path):
-    """The old address of the facts leads there."""
-    return person.open(person.open(path, status=303).location.partition("#")[0])
+MINUTES, FACTS = "/meetings/1/minutes", "/meetings/1/facts"
 
 
 @pytest.fixture
-def stored(in_db, facts):
-    """`stored("place")`: what stands in the sitting now."""
-    key = int(facts[1].split("/")[2])
-    return lambda name: in_db(lambda: getattr(loaded(key).sitting, name))
+def feng(begin, visitor):
+    begin("东一", kinds=("committee_meeting",), title="支委会")
+    return visitor("feng")
+
+
+def shown(person):
+    return person.open(MINUTES).form(FACTS)["fields"]
 
 
 @pytest.mark.parametrize(
     ("typed", "words"),
-    [({}, "已保存"), ({"day": "2026-1"}, "日期还没有"), ({"day": "2026-1-1", "kinds": None}, "日期、类别还没有")],
+    [({}, ">已保存"), ({"day": "2026-1"}, ">日期还没有"), ({"day": "2026-1-1", "kinds": None}, ">日期、类别还没有")],
 )
-def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(facts, stored, typed, words):
-    feng, path, page = facts
-    before = stored("day")
-    answer = feng.submit(page, path, htmx=True, status=200, place="祠堂", **typed)
-    assert (words in answer, DRAFT_IS_SAVED in answer) == (True, not typed)
-    assert (stored("place"), stored("day")) == ("祠堂", before)
+def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(feng, typed, words):
+    before = shown(feng)
+    answer = feng.fill_in(MINUTES, FACTS, htmx=True, status=200, place="祠堂", **typed)
+    assert (words in answer, 'data-behaviour="draft-saved"' in answer) == (True, not typed)
+    assert 'name="version" value="2"' in answer
+    after = shown(feng)
+    assert (after["place"], after["day"], after["kinds"]) == ("祠堂", before["day"], before["kinds"])
 
 
-def test_a_record_that_is_called_as_its_kind_is_called_as_the_other_kind_then(begin, visitor, in_db):
-    feng, members = visitor("feng"), in_db(lambda: str(kinds_of("members_meeting")[0].id))
-    for title, after in (("支委会", "支部党员大会"), ("商量修路", "商量修路")):
-        path = f"/meetings/{begin('东一', kinds=('committee_meeting',), title=title)}/facts"
-        feng.submit(written(feng, path), path, status=303, kinds=members)
-        assert written(feng, path).form(path)["fields"]["title"] == after
+def test_the_facts_are_put_right_and_another_kind_reads_the_roll_anew(feng, in_db):
+    assert feng.open(FACTS, 303).location == f"{MINUTES}#facts", "the former address"
+    assert "会议还没有开" in feng.fill_in(MINUTES, FACTS, status=422, day=today() + timedelta(days=2))
+    typed = {
+        "kinds": in_db(lambda: str(kinds_of("members_meeting")[0].id)),
+        "day": str(today() - timedelta(days=10)),
+        "starts": "09:00",
+        "ends": "11:00",
+        "chair_name": "罗耀祥",
+        "recorder_name": "何炳坤",
+        "online": "腾讯会议",
+        "observers": "何站长",
+    }
+    feng.fill_in(MINUTES, FACTS, htmx=True, status=204, act="save", **typed)
+    page = feng.open(MINUTES)
+    assert ("已保存。东一名册：加入冯月好" in page, page.html.count("meeting:1:facts")) == (True, 2), "the draft may go"
+    assert in_db(lambda: logged("meeting.facts_changed"))[0][0] == "冯月好"
+    assert shown(feng).items() >= (typed | {"title": "支部党员大会"}).items(), "a title made of the kind follows it"
+    assert in_db(lambda: (loaded(1).chair_id, loaded(1).recorder_id)) == (7, 3)
+    feng.fill_in(MINUTES, FACTS, title="商量修路")
+    assert shown(feng)["title"] == "商量修路"
 
 
-def a_week_before(stored):
-    """A week before the one that stands there."""
-    return (stored("day") - timedelta(days=7)).isoformat()
+def test_who_comes_second_sees_both_versions_and_the_button_saves_all_that_was_typed(visitor, feng):
+    page, earlier = feng.open(MINUTES), str(today() - timedelta(days=10))
+    visitor("wen").fill_in(MINUTES, FACTS, place="新祠堂")
+    both = feng.submit(page, FACTS, htmx=True, status=409, place="旧祠堂")
+    assert versions(both) == ["旧祠堂", "新祠堂"]
+    assert ('"version" value="1"' in both, '"version-decided" value="2"' in both) == (True, True)
+    feng.submit(page, FACTS, htmx=True, place="旧祠堂", day=earlier, **{"version-decided": 2})
+    assert shown(feng).items() >= {("place", "旧祠堂"), ("day", earlier)}
 
 
-def test_who_comes_second_sees_both_versions_and_the_button_saves_all_that_was_typed(visitor, facts, stored):
-    feng, path, mine = facts
-    wen = visitor("wen")
-    wen.submit(written(wen, path), path, htmx=True, status=200, place="新祠堂")
-    both = feng.submit(mine, path, htmx=True, status=409, place="旧祠堂")
-    assert "新祠堂" in both
-    assert "旧祠堂" in both
-    assert stored("place") == "新祠堂"
-    [decided] = both.html.split('name="version-decided" value="')[1:]
-    earlier = a_week_before(stored)
-    feng.submit(mine, path, htmx=True, place="旧祠堂", day=earlier, **{"version-decided": decided.split('"')[0]})
-    assert (stored("place"), stored("day").isoformat()) == ("旧祠堂", earlier)
+def test_a_page_that_missed_an_answer_goes_on_saving(feng):
+    page = feng.open(MINUTES)
+    for attempt, place in (("1", "祠"), ("2", "祠堂")):
+        feng.client.environ_base["HTTP_X_ATTEMPT"] = attempt
+        feng.submit(page, FACTS, htmx=True, status=200, form_key="same", place=place)

@@ -1,43 +1,107 @@
 """Check what a record lacks before it can be finalised, and give hints."""
 
-import re
 from datetime import timedelta
 
-from tests.meetings.conftest import started
-from tests.meetings.votes import mark
+import pytest
+
+from tests.meetings.conftest import at, kinds_of
+from tests.meetings.ready import a_vote, ready
+from tests.meetings.votes import line_of, mark
 from xiqiao.core.clock import today
-from xiqiao.meetings.readiness import hints
+from xiqiao.core.text import moment
+from xiqiao.meetings.attendance import AbsenceReason, Presence
+from xiqiao.meetings.models import Meeting, Source
+from xiqiao.meetings.proposals import Proposals
+from xiqiao.meetings.readiness import hints, late_entry_text, publication_errors
+from xiqiao.meetings.rolls import outdated_roll
 
 
-def test_criticism_that_others_would_read_is_pointed_out_at_any_kind_of_meeting(context):
-    meeting = started("东一", headings=["开展批评与自我批评", "学习"])
-    first, second = meeting.sitting.items[-2:]
+def missing(meeting):
+    return " ".join(f"{section}:{sentence}" for sentence, section in publication_errors(meeting))
+
+
+def test_each_missing_part_is_named_with_its_section(start):
+    meeting = start("东二", headings=["修路", "学习"], place="")
+    assert missing(meeting) == (
+        "facts:还没有填写结束时间。 facts:还没有填写地点（线上开的填写线上方式）。 facts:还没有写明主持人。 facts:还没有写明记录人。 "
+        "attendance:还有 2 人（苏雪梅、谭永福）没有写明到会情况。 agenda:议题还没有内容：至少有一项要写明内容、发言或者决议。"
+    )
+    meeting.sitting.online, meeting.chair_name, meeting.sitting.kinds = "微信", "苏雪梅", kinds_of("talk")
+    meeting.sitting.items[1].points = "苏雪梅：同意。"
+    assert missing(meeting) == "facts:还没有填写结束时间。 facts:还没有写明记录人。 attendance:没有一个人到会。"
+
+
+def test_of_records_that_are_kept_elsewhere_only_a_简录_needs_its_figures():
+    for figure in ("expected", "present"):
+        assert missing(Meeting(source=Source.BRIEF, **{figure: 2})) == "entry:还没有填写应到、实到人数。"
+    for elsewhere in (Meeting(source=Source.BRIEF, expected=2, present=0), Meeting(source=Source.PLATFORM)):
+        assert (missing(elsewhere), outdated_roll(elsewhere)) == ("", [])
+
+
+def test_expected_people_need_a_mark_and_the_absent_a_reason_or_a_note(context):
+    meeting = mark(ready("东一", absent=0), absent=["冯月好", "关树根", "何炳坤", "周外来"])
+    line_of(meeting, "冯月好").absence = AbsenceReason.DUTY
+    line_of(meeting, "关树根").note = "住院"
+    assert missing(meeting) == "attendance:1 人（何炳坤）缺席，还没有写明原因。"
+    for name in ("何炳坤", "周外来"):
+        line_of(meeting, name).presence = None
+    assert missing(meeting) == "attendance:还有 1 人（何炳坤）没有写明到会情况。"
+
+
+def test_a_vote_in_the_text_must_be_entered_or_refused_and_a_task_need_not(context):
+    meeting = ready("东一")
+    meeting.sitting.items[0].text = "讨论修路，赞成8票。由罗耀祥负责。"
+    ((sentence, section),) = publication_errors(meeting)
+    assert (sentence[:21], section[:9]) == ("文字里写了表决“赞成8票”，还没有记入。票", "proposal-")
+    Proposals(meeting, with_criticism=True).refuse(section[9:])
+    assert missing(meeting) == ""
+
+
+@pytest.mark.parametrize(
+    ("short", "kind", "words"),
+    [
+        ("东一", "group_meeting", "党小组会由党小组开，记在东一名下"),
+        ("樵东村", "party_day", "记在樵东村名下，不计入支部的应开会议"),
+        ("东一", "member_review", "民主评议还没有登记"),
+        ("樵东村", "training", ""),
+        ("第一小组", "party_day", ""),
+    ],
+)
+def test_a_record_that_fulfils_no_duty_is_pointed_out(start, short, kind, words):
+    told = "".join(hints(start(short, kinds=(kind,))))
+    assert words in told if words else not told
+
+
+def test_criticism_that_others_would_read_is_pointed_out_at_any_kind_of_meeting(start):
+    meeting = mark(start("东一", headings=["开展批评与自我批评", "学习", "其他"]), absent=["关树根"])
+    first, second, _ = meeting.sitting.items
     first.text, second.text = "李丽华说黄国权遇事推诿。", "学习上级文件。"
-    told = [hint for hint in hints(meeting) if "含批评意见" in hint]
-    assert [hint.endswith("也能看到内容：开展批评与自我批评。") for hint in told] == [True]
-    first.is_criticism = True
-    assert not any("含批评意见" in hint for hint in hints(meeting))
+    assert [hint.partition("：")[2] for hint in hints(meeting)] == ["开展批评与自我批评。"]
+    first.is_criticism, meeting.sitting.kinds = True, kinds_of("life_meeting")
+    assert [hint.partition("：")[2] for hint in hints(meeting)] == ["学习。"]
 
 
-def test_an_absent_chair_a_thin_committee_and_a_late_entry_are_pointed_out(visitor, in_db):
-    with in_db:
-        key = mark(started("东一", kinds=("committee_meeting",), day=today() - timedelta(days=40)), present=0).id
-    page = visitor("feng").open(f"/meetings/{key}")
-    for words in ("主持人温家兴记为缺席", "不计入应开会议", "补录：会后 40 天", "没有一个人到会"):
-        assert words in page
+def test_an_absent_chair_too_few_people_a_doubtful_vote_and_a_late_entry_are_pointed_out(start):
+    meeting = start("东一", kinds=("committee_meeting",), day=today() - timedelta(days=40))
+    line_of(meeting, "温家兴").presence = Presence.ABSENT
+    meeting.votes.append(a_vote(minute=0))
+    assert list(hints(meeting)) == [
+        "主持人温家兴记为缺席，请核对。",
+        "表决“修缮党群服务站”：会议 19:30 开始，表决时间不能是 00:00。",
+    ]
+    assert "不计入应开会议" in "".join(hints(mark(meeting, present=1)))
+    meeting.created_at = at(meeting.day + timedelta(days=30), "00:30")
+    assert late_entry_text(meeting) == f"补录：会后 30 天，{moment(meeting.created_at)} 由系统开始录入。"
+    meeting.created_at = at(meeting.day)
+    assert late_entry_text(meeting) == ""
 
 
-def test_what_is_missing_is_said_once_and_leads_to_where_it_is_filled_in(visitor, in_db):
-    key = in_db(lambda: started("东一", headings=["修路"]).id)
+def test_what_is_missing_is_said_once_and_leads_to_where_it_is_filled_in(visitor, begin):
+    begin("东一", day=today() - timedelta(days=40))
     feng = visitor("feng")
-    page = feng.open(f"/meetings/{key}")
-    assert 'aria-disabled="true">提交主持人确认' in page.html
-    assert feng.post(f"/meetings/{key}/confirmation/request").status == 409
-    for words, address in (
-        ("还没有填写结束时间", "facts"),
-        ("没有写明到会情况", "attendance"),
-        ("议题还没有内容", "agenda"),
-    ):
-        assert len(re.findall(rf'<a href="/meetings/{key}/minutes#{address}">[^<]*{words}', page.html)) == 1
-        assert page.html.count(words) == 1
-    assert "定稿前" not in visitor("chen").open(f"/meetings/{key}"), "it concerns those alone who write or confirm"
+    page = feng.open("/meetings/1")
+    for words in ('aria-disabled="true">提交主持人确认', "补录：会后 40 天", 'minutes#agenda">议题还没有内容'):
+        assert words in page
+    assert page.html.count("议题还没有内容") == 1
+    feng.post("/meetings/1/confirmation/request", status=409)
+    assert "定稿前" not in visitor("chen").open("/meetings/1"), "it concerns those alone who write or confirm"

@@ -1,74 +1,121 @@
-"""签到 at an event since its record began, taken over when the recorder reads the roll again."""
+"""The roll of a record: who is on it, and what reading it again changes and keeps."""
 
 from datetime import date, timedelta
 
-import pytest
-
 from tests.actions import start_record
 from tests.calendar.conftest import published
-from tests.meetings.conftest import committed, loaded, unit_named
+from tests.cast import member, one, unit
+from tests.meetings.conftest import at, committed, kinds_of
+from tests.meetings.votes import line_of, logged, refusal
+from tests.members.people import enrol, enter, probationer
 from xiqiao.calendar.arrivals import arrive
-from xiqiao.calendar.models import Answer, Event, Reply
+from xiqiao.calendar.models import Answer, Reply
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.attendance import Presence
+from xiqiao.meetings.attendance import AbsenceReason, Presence
+from xiqiao.meetings.attendance_actions import AttendanceMark, mark_attendance, mark_of
 from xiqiao.meetings.creation import outline_of
-from xiqiao.meetings.rolls import call_roll, refresh_roll
-from xiqiao.members.models import Member
+from xiqiao.meetings.roll_names import among_members, beside_roll, on_roll, on_roll_or_beside
+from xiqiao.meetings.rolls import call_roll, expected_by_roll, groups_that_meet, outdated_roll, refresh_roll
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Post, PostKind
 
 
-def begun(days=1):
-    """A record of an event of 东一 at which nobody has said anything yet."""
-    event = published("东一", today() - timedelta(days), kinds=("members_meeting",))
-    (meeting,) = start_record(outline_of(event, [event.unit]), event=event)
-    return committed(meeting)
+def test_only_签到_and_leave_for_this_event_as_it_was_held_mark_the_unmarked(context):
+    other, event = (published("东一", today() - timedelta(days), kinds=("members_meeting",)) for days in (1, 2))
+    meeting = committed(start_record(outline_of(event, [event.unit]), event=event)[0])
+    line_of(meeting, "冯月好").note = "住院"
+    line_of(meeting, "温家兴").presence = Presence.ONLINE
+    for name, occasion, answer, day in (
+        ("冯月好", event, Answer.EXCUSED, event.day),
+        ("关树根", event, Answer.EXCUSED, event.day),
+        ("何炳坤", event, Answer.EXCUSED, event.day),
+        ("李丽华", event, Answer.EXCUSED, other.day),
+        ("麦小苗", event, Answer.ATTEND, event.day),
+        ("罗耀祥", other, Answer.EXCUSED, event.day),
+    ):
+        reply = Reply(event_id=occasion.id, member_id=member(name).id, answer=answer, reason="出差", by_name="")
+        reply.at, reply.day, reply.starts_at, reply.ends_at = now(), day, event.starts_at, event.ends_at
+        db.session.add(reply)
+    for name, occasion in (("何炳坤", event), ("温家兴", event), ("郭美玲", other)):
+        arrive(occasion, member(name), by=None, at=now())
+    assert refresh_roll(meeting, by=None) == ["按活动的签到和请假登记 3 人"]
+    marks = {line.name: mark_of(line).summary_text for line in meeting.attendance if line.marks}
+    assert marks == {"冯月好": "缺席，住院", "关树根": "缺席，出差", "何炳坤": "到会", "温家兴": "线上"}
 
 
-def signs_in(meeting, line):
-    event, member = db.session.get_one(Event, meeting.sitting.event_id), db.session.get_one(Member, line.member_id)
-    arrive(event, member, by=None, at=now())
+def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
+    meeting = start("第一小组")
+    marks = [
+        AttendanceMark(member("冯月好").id, Presence.ONLINE, None, "在广州", 0, 1230),
+        AttendanceMark(member("关树根").id, Presence.ABSENT, AbsenceReason.AGE, "", None, None, today(), "送学"),
+    ]
+    mark_attendance(meeting, marks, by=None, at=at(today(), "00:30"))
+    for short in ("东二", "第一小组"):
+        meeting.unit = unit(short)
+        changes = refresh_roll(meeting, by=person("feng"))
+        meeting = committed(meeting)
+    assert changes == ["加入冯月好、关树根、罗耀祥、黄国权、温家兴", "去掉苏雪梅、谭永福"]
+    assert logged("meeting.roll_refreshed")[1] == ("冯月好", "冯月好、关树根、罗耀祥、黄国权、温家兴", "苏雪梅、谭永福")
+    assert ([mark_of(line) for line in meeting.attendance[:2]], meeting.version, meeting.marks_before) == (
+        marks,
+        4,
+        None,
+    )
 
 
-def test_who_signed_in_since_the_record_began_is_marked_when_the_roll_is_read_again(visitor, in_db):
-    key = in_db(lambda: begun().id)
-    feng, address = visitor("feng"), f"/meetings/{key}/attendance"
-    with in_db:
-        away, there, *_ = loaded(key).attendance
-        away.presence = Presence.ABSENT
-        signs_in(loaded(key), away)
-        signs_in(loaded(key), there)
-    answer = feng.fill_in(address, f"/meetings/{key}/roll")
-    assert "按活动的签到和请假登记 1 人" in feng.open(answer.location)
-    assert in_db(lambda: [line.presence for line in loaded(key).attendance[:2]]) == [Presence.ABSENT, Presence.PRESENT]
-    assert "没有变化" in feng.open(feng.post(f"/meetings/{key}/arrivals").location), "the former button"
+def test_each_changed_right_of_that_day_is_said_and_put_right_but_a_talk_is_not_checked(start):
+    meeting = start("东一", day=date(2026, 6, 1))
+    enrol("后来的", short="东一", since="2026-06-02")
+    enter(
+        probationer("麦小禾", "2025-05-01", short="东一"), FactKind.CONFIRMED, "2026-05-01", consent_on=date(2026, 6, 2)
+    )
+    rights = ("is_expected", "is_entitled", "is_entitled_to_elect", "is_left_out_of_admissions")
+    for line, right in zip(meeting.attendance, rights, strict=False):
+        setattr(line, right, not getattr(line, right))
+    changes = ["加入麦小禾", "应到或表决资格有变化的：冯月好、关树根、何炳坤、李丽华"]
+    assert outdated_roll(meeting) == changes
+    meeting.sitting.kinds = kinds_of("talk")
+    assert outdated_roll(meeting) == []
+    assert [refresh_roll(meeting, by=None) for _ in range(2)] == [changes, []]
+    assert not line_of(meeting, "麦小禾").is_entitled, "转正 was approved only after the meeting"
 
 
-def test_only_a_leave_for_this_event_as_it_was_held_marks_somebody_absent(context):
-    other, meeting = begun(), begun(days=2)
-    event, lines = db.session.get_one(Event, meeting.sitting.event_id), meeting.attendance[:5]
-    lines[0].note = "住院"
-    for line, answer, days in zip(lines, (Answer.EXCUSED,) * 3 + (Answer.ATTEND,), (0, 0, 1, 0), strict=False):
-        hours = {"day": event.day - timedelta(days), "starts_at": event.starts_at, "ends_at": event.ends_at}
-        db.session.add(
-            Reply(
-                event_id=event.id, member_id=line.member_id, answer=answer, reason="出差", at=now(), by_name="", **hours
-            )
-        )
-    signs_in(loaded(other.id), lines[4])
-    meeting = loaded(meeting.id)
-    lines[1].is_entitled_to_elect = not lines[1].is_entitled_to_elect
-    assert refresh_roll(meeting, by=None) == [f"应到或表决资格有变化的：{lines[1].name}", "按活动的签到和请假登记 2 人"]
-    assert [line.note for line in lines if line.presence is Presence.ABSENT] == ["住院", "出差"]
-    assert refresh_roll(meeting, by=None) == []
+def test_a_committee_is_called_with_the_secretary_first_and_each_member_once(start):
+    post = one(Post, member_id=member("温家兴").id, unit_id=unit("东一").id)
+    second = {"kind": PostKind.COMMITTEE_MEMBER, "since": post.since, "basis": "兼任"}
+    db.session.add(Post(member_id=post.member_id, unit_id=post.unit_id, **second))
+    meeting = start("东一", kinds=("committee_meeting",))
+    lines = [f"{line.position} {line.name} {line.reasons}" for line in meeting.attendance]
+    assert lines == ["1 温家兴 书记", "2 罗耀祥 组织委员", "3 李丽华 宣传委员"]
+    for keys, expected, groups in (
+        ("committee_meeting talk", 3, []),
+        ("committee_meeting group_meeting", 10, ["第一小组", "第二小组"]),
+        ("group_meeting party_day", 10, []),
+    ):
+        kinds = kinds_of(*keys.split())
+        assert expected_by_roll(meeting.unit, kinds, today()) == expected
+        assert [group.short_name for group in groups_that_meet([meeting.unit, unit("樵东村")], kinds)] == groups
 
 
-def test_a_roll_has_somebody_and_not_too_many(context, monkeypatch):
-    branch = unit_named("东一")
-    with pytest.raises(RuleBroken, match="没有在册的人员"):
-        call_roll(branch, [], date(1930, 1, 1))
-    count = len(call_roll(branch, [], today()))
-    monkeypatch.setattr("xiqiao.meetings.rolls.LONGEST_ROLL", count)
-    call_roll(branch, [], today())
-    with pytest.raises(RuleBroken, match="分别记录"):
-        call_roll(unit_named("樵东村"), [], today())
+def test_a_roll_has_somebody_and_not_too_many_and_nobody_who_died(context, monkeypatch):
+    assert "没有在册的人员" in refusal(call_roll, unit("东一"), [], date(1930, 1, 1))
+    monkeypatch.setattr("xiqiao.meetings.rolls.LONGEST_ROLL", 10)
+    assert "在册 11 人" in refusal(call_roll, unit("东一"), [], today())
+    enter(member("关树根"), FactKind.DIED, "2026-03-01")
+    assert len(call_roll(unit("东一"), [], today())) == 10
+
+
+def test_a_name_is_found_only_if_one_person_has_it(start):
+    twin = enrol("李丽华", short="东一")
+    enrol("郭美玲", short="东一")
+    whole = start("东一")
+    assert (on_roll(whole, "李丽华（1980-05生）"), beside_roll(whole)) == (twin.id, [])
+    assert on_roll_or_beside(whole, "李丽华") is None
+    committee, wen, he = start("东一", kinds=("committee_meeting",)), member("温家兴").id, member("何炳坤").id
+    names = ("温 家兴同志", "何炳坤", "郭美玲", "苏雪梅")
+    assert [on_roll(committee, name) for name in names] == [wen, None, None, None]
+    assert [on_roll_or_beside(committee, name) for name in names] == [wen, he, None, None]
+    assert among_members(committee.unit, names) == [wen, he, None, None]
+    assert on_roll_or_beside(committee, "李丽华") not in (None, twin.id), "the one in the committee"
+    assert wen not in dict(beside_roll(committee))

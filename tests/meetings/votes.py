@@ -1,8 +1,43 @@
-"""Helpers of the tests of votes: everybody marked, and votes with what does not matter filled in."""
+"""Helpers of the tests of attendance and votes.
+
+东一 has eleven people on its roll: ten are expected, nine have a vote, and eight may elect (not 关树根).
+麦小苗 is 预备党员, and 周外来 is a guest.
+"""
+
+import re
+
+from sqlalchemy import select
 
 from tests.meetings.conftest import committed
+from xiqiao.audit.models import Entry
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance import Presence
 from xiqiao.meetings.votes.models import Candidate, Method, Vote
+
+
+def refusal(action, *args, **more):
+    """Return the field and sentence with which an action is refused, as `seats: 请填写…`; "" if it is not."""
+    try:
+        action(*args, **more)
+    except RuleBroken as error:
+        return f"{error.field}: {error.sentence}"
+    return ""
+
+
+def logged(act):
+    """Return the actor and the facts (in the order of their names) of each entry whose act begins so."""
+    entries = db.session.scalars(select(Entry).where(Entry.act.startswith(act)).order_by(Entry.seq))
+    return [(entry.actor_name, *entry.facts.values()) for entry in entries]
+
+
+def versions(page):
+    """Return the cells of the table of a conflict: the typed and the stored text of each row."""
+    return re.findall('"long-text"><span>(.*?)</span>', page.html)
+
+
+def line_of(meeting, name):
+    return next(line for line in meeting.attendance if line.name == name)
 
 
 def voters(meeting):
@@ -25,3 +60,8 @@ def polled(decision="resolution", **more):
     return {
         "entered_vote": Vote(**{"decision_key": f"voting.{decision}", "subject": "修村道", "method": method, **more})
     }
+
+
+def swap_of(answer):
+    """Return where and how htmx puts an answer into the page."""
+    return "{HX-Retarget} {HX-Reswap}".format_map(answer.response.headers)
