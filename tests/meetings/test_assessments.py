@@ -1,38 +1,15 @@
 """民主测评 keeps tallies, never who gave which; too many 优秀 are pointed out and not refused."""
 
-from fractions import Fraction
-
 import pytest
 
-from tests.meetings.conftest import committed, loaded
-from tests.meetings.votes import mark
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.attendance import AbsenceReason, Presence
+from tests.meetings.conftest import committed, kinds_of
+from tests.meetings.votes import line_of, logged, mark, refusal, voters
+from xiqiao.core.clock import now, today
 from xiqiao.meetings.readiness import publication_errors
-from xiqiao.meetings.votes.assessments import (
-    count_raters,
-    fingerprint,
-    members_to_grade,
-    probationary_members,
-    review_doubts,
-    save_assessment,
-    share_warning,
-)
-from xiqiao.meetings.votes.models import TALLIES, Assessment, Grade
-
-
-def tally(member_id, *counts, **more):
-    """优秀, 合格 and so on, as many as matter."""
-    return Assessment(member_id=member_id, **dict(zip(TALLIES, counts, strict=False)), **more)
-
-
-@pytest.mark.parametrize(
-    ("full", "excellent", "warns"),
-    [(9, 3, False), (11, 4, True), (12, 4, False), (2, 1, True), (0, 0, False)],
-)
-def test_more_than_a_third_of_the_full_members_is_pointed_out(full, excellent, warns):
-    """A8: 优秀 generally at most 1/3 of the full members, fractions of a person dropped."""
-    assert (share_warning(full, excellent, Fraction(1, 3)) is not None) is warns
+from xiqiao.meetings.votes.assessments import fingerprint, review_doubts, save_assessment
+from xiqiao.meetings.votes.models import Assessment, Grade
+from xiqiao.meetings.votes.settings import EXCELLENT_SHARE
+from xiqiao.rulebook.actions import change_rule
 
 
 @pytest.fixture
@@ -40,39 +17,35 @@ def meeting(start):
     return mark(start("东一", kinds=("member_review",)))
 
 
-def saved(meeting, tallies):
-    save_assessment(meeting, tallies, seen=fingerprint(meeting.assessments), by=None)
+def saved(meeting, **tallies):
+    rows = [Assessment(member_id=line_of(meeting, name).member_id, **values) for name, values in tallies.items()]
+    save_assessment(meeting, rows, seen=fingerprint(meeting.assessments), by=None)
     return committed(meeting)
 
 
-def test_a_review_that_was_not_done_or_not_of_everybody_is_pointed_out(meeting):
-    lines, came = members_to_grade(meeting.attendance), count_raters(meeting.attendance)
-    assert came == len(lines) + len(probationary_members(meeting.attendance)), "a guest fills in no sheet"
-    assert "没有登记测评票数" in "".join(review_doubts(meeting))
-    some = [tally(line.member_id, 0, came, grade=Grade.QUALIFIED) for line in lines[1:]]
-    assert list(review_doubts(saved(meeting, some))) == [f"还有 1 名正式党员没有评定等次（{lines[0].name}）。"]
-    every = [tally(line.member_id, 0, came, grade=Grade.QUALIFIED) for line in lines]
-    assert list(review_doubts(saved(loaded(meeting.id), every))) == []
+def test_missing_grades_and_more_优秀_than_a_third_are_pointed_out(meeting, person):
+    """A8: 优秀 generally at most 1/3 of the full members, fractions of a person dropped."""
+    change_rule(EXCELLENT_SHARE, "1/2", today(), source="后来", reason="试", drawn_from=0, by=person("lin"), at=now())
+    assert list(review_doubts(meeting)) == ["民主评议还没有登记测评票数和评定等次。"]
+    grades = {line.name: {"grade": Grade.EXCELLENT if line.position < 4 else Grade.BASIC} for line in voters(meeting)}
+    assert list(review_doubts(saved(meeting, **grades))) == []
+    meeting = saved(meeting, **grades | {"郭美玲": {"basic": 1}, "温家兴": {}})
+    meeting.sitting.kinds = kinds_of("party_day")
+    meeting.attendance.remove(line_of(meeting, "潘秀珍"))
+    assert list(review_doubts(meeting)) == [
+        "还有 2 名正式党员没有评定等次（郭美玲、温家兴）。",
+        "评定为优秀的 3 人，多于正式党员 8 人的 1/3（2 人）；一般不超过这个比例，请核对。",
+    ]
+    assert logged("assessment.saved") == [("系统", 9), ("系统", 8)]
 
 
-def test_who_turns_out_absent_after_the_sheets_were_counted_leaves_too_many(meeting):
-    """A final record never has more sheets than people who can have filled one in."""
-    first, *others = members_to_grade(meeting.attendance)
-    came = count_raters(meeting.attendance)
-    meeting = saved(meeting, [tally(first.member_id, 0, came)])
-
-    def left():
-        return [sentence for sentence, part in publication_errors(meeting) if part == "assessments"]
-
-    assert left() == []
-    assert [(row.position, row.summary_text) for row in meeting.assessments] == [(first.position, f"合格 {came}")]
-    line = next(each for each in meeting.attendance if each.member_id == others[0].member_id)
-    line.presence, line.absence = Presence.ABSENT, AbsenceReason.ILLNESS
-    assert left() == [f"{first.name}的测评票有 {came} 张，多于到会的 {came - 1} 人。请更正到会情况或者民主测评。"]
-
-
-@pytest.mark.parametrize("name", ["麦小苗", "周外来"])
-def test_who_gets_no_grade_is_refused(meeting, name):
-    other = next(line for line in meeting.attendance if line.name == name)
-    with pytest.raises(RuleBroken, match="正式党员"):
-        saved(meeting, [tally(other.member_id, 1)])
+def test_there_are_no_more_sheets_than_members_who_came_and_only_full_members_get_any(meeting):
+    assert "正式党员" in refusal(saved, meeting, 麦小苗={"basic": 1})
+    assert refusal(saved, meeting, 何炳坤={"excellent": 1, "qualified": 2, "unqualified": 3, "invalid": 5}) == (
+        "excellent_3: 何炳坤：优秀 1 + 合格 2 + 基本合格 0 + 不合格 3 + 废票 5 = 11 票，多于到会的 10 人。"
+    )
+    meeting = saved(meeting, 李丽华={"basic": 10}, 何炳坤={"basic": 9}, 冯月好={"basic": 8})
+    assert (
+        "何炳坤、李丽华的测评票有 10 张，多于到会的 8 人。请更正到会情况或者民主测评。",
+        "assessments",
+    ) in publication_errors(mark(meeting, present=7))

@@ -1,148 +1,143 @@
 """Recording votes: what is kept with them, what changes them and what does not, and who saved first."""
 
-import json
 from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
 
-from tests.cast import one
-from tests.meetings.conftest import at, committed, kinds_of, loaded
-from tests.meetings.votes import mark, polled, voters
-from xiqiao.audit.models import Entry
+from tests.meetings.conftest import at, committed, kinds_of
+from tests.meetings.votes import line_of, logged, mark, polled, refusal
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.attendance import Presence
-from xiqiao.meetings.votes.deciding import (
-    correct_vote,
-    is_changed,
-    take_vote,
-    vote_doubts,
-    why_not_at_minute,
-)
-from xiqiao.meetings.votes.display import shown_votes
-from xiqiao.meetings.votes.models import Method, Outcome, Vote
-from xiqiao.meetings.votes.rules import DecisionRule, usual_decisions
-from xiqiao.meetings.votes.settings import DECISIONS
+from xiqiao.meetings.readiness import publication_errors
+from xiqiao.meetings.votes.deciding import correct_vote, has_derived_ballots, take_vote, vote_doubts, why_not_at_minute
+from xiqiao.meetings.votes.display import ShownVote, shown_votes
+from xiqiao.meetings.votes.models import Method, Outcome, Vote, names_elected
+from xiqiao.meetings.votes.rules import DecisionRule
+from xiqiao.meetings.votes.settings import CLOSE_SHARE, DECISIONS
+from xiqiao.meetings.votes.voting import CandidateResult
 from xiqiao.rulebook.actions import change_rule
+from xiqiao.rulebook.queries import last_row_id
 
-RESOLUTION = next(each for each in DECISIONS if each.key == "voting.resolution")
+RESOLUTION = DECISIONS[0]
 
 
 @pytest.fixture
 def meeting(start):
-    """A members' meeting of 东一 at which all but one with a vote came."""
-    meeting = start("东一", headings=["修村道"])
-    return mark(meeting, present=len(voters(meeting)) - 1)
+    """A members' meeting of 东一 at which eight of the nine with a vote came, and all who may elect."""
+    return mark(start("东一"), absent=["关树根"])
 
 
-def taken(meeting, poll):
-    vote = take_vote(meeting, **poll, by=None)
-    db.session.commit()
-    return one(Vote, id=vote.id)
+def taken(meeting, *decision, **figures):
+    return take_vote(meeting, **polled(*decision, **figures), by=None)
 
 
-def unanimous(meeting, **more):
-    return polled(**{"in_favour": len(voters(meeting)) - 1, **more})
+def test_a_vote_keeps_the_rule_of_its_day_until_it_is_counted_anew(meeting, person):
+    def change(definition, value, on):
+        change_rule(
+            definition,
+            value,
+            on,
+            source="办公室",
+            reason="试",
+            drawn_from=last_row_id(definition),
+            by=person("lin"),
+            at=now(),
+        )
 
-
-def test_a_vote_keeps_its_rule_its_roll_and_its_sentence(meeting):
-    entitled = len(voters(meeting))
-    vote = taken(meeting, unanimous(meeting, item_id=meeting.sitting.items[0].id))
-    rule, roll = DecisionRule.from_json(vote.rule), json.loads(vote.roll)
-    assert (rule.key, rule.source, rule.valid_from) == (RESOLUTION.key, RESOLUTION.first[0].source, date(2000, 1, 1))
-    assert rule.lines == tuple(RESOLUTION.first[0].value)
-    assert [key for key, _ in roll["entitled"]] == [line.member_id for line in voters(meeting)]
-    assert len(roll["present"]) == vote.present == entitled - 1
-    assert vote.outcome is Outcome.PASSED
-    assert vote.sentence.startswith(f"应到有表决权 {entitled} 人，实到 {entitled - 1} 人，达到半数；")
-    assert list(db.session.scalars(select(Entry.act).where(Entry.act.like("vote.%")))) == ["vote.taken"]
-
-
-def test_another_rule_of_the_office_changes_no_vote_that_was_taken(meeting, person):
-    vote = taken(meeting, unanimous(meeting))
-    before = (vote.rule, vote.sentence)
-    stricter = RESOLUTION.kind.parse(RESOLUTION.kind.show(RESOLUTION.first[0].value).replace("≥ 1/2", "≥ 1/1"))
-    change_rule(
-        RESOLUTION, stricter, meeting.day, source="办公室", reason="从严", drawn_from=0, by=person("lin"), at=now()
-    )
-    db.session.commit()
-    assert (vote.rule, vote.sentence) == before
-    correct_vote(meeting, vote, **unanimous(meeting, dissent="有人反对"), recounts=False, drawn_from=1, by=None)
-    assert (vote.rule, vote.outcome) == (before[0], Outcome.PASSED)
-    correct_vote(meeting, vote, **unanimous(meeting, minute=1200), recounts=False, drawn_from=2, by=None)
-    assert vote.outcome is Outcome.FAILED, "another minute counts anew"
-    vote.rule = before[0]
-    correct_vote(meeting, vote, **unanimous(meeting, minute=1200), recounts=True, drawn_from=3, by=None)
-    assert "未达到全体" in vote.sentence
-
-
-def test_a_vote_is_taken_by_the_rule_of_the_day_of_the_meeting(meeting, person):
-    looser = RESOLUTION.kind.parse(RESOLUTION.kind.show(RESOLUTION.first[0].value).replace("> 1/2 应到", "> 1/2 实到"))
-    tomorrow = date.fromordinal(meeting.day.toordinal() + 1)
-    change_rule(RESOLUTION, looser, tomorrow, source="办公室", reason="试", drawn_from=0, by=person("lin"), at=now())
-    assert "通过：赞成 > 1/2 应到会有表决权" in DecisionRule.from_json(taken(meeting, unanimous(meeting)).rule).lines
+    (first,) = RESOLUTION.first
+    stricter = [line.replace("≥ 1/2", "≥ 1/1") for line in first.value]
+    change(RESOLUTION, stricter, meeting.day + timedelta(days=1))
+    change(CLOSE_SHARE, "1/2", meeting.day + timedelta(days=1))
+    vote = taken(meeting, in_favour=5, against=3)
+    kept = DecisionRule("voting.resolution", "党员大会决议", tuple(first.value), date(2000, 1, 1), first.source)
+    assert (DecisionRule.from_json(vote.rule), list(vote_doubts(vote, meeting))) == (kept, [])
+    change(CLOSE_SHARE, "1/4", meeting.day)
+    assert "双方人数接近" in "".join(vote_doubts(vote, meeting))
+    change(RESOLUTION, stricter, meeting.day)
+    for minute, recounts, outcome in ((None, False, "通过"), (None, True, "未通过"), (1200, False, "未通过")):
+        vote.rule = kept.as_json()
+        correct_vote(
+            meeting, vote, **polled(in_favour=8, minute=minute), recounts=recounts, drawn_from=vote.version, by=None
+        )
+        assert vote.outcome.label == outcome, (minute, recounts)
 
 
 def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting):
-    vote = taken(meeting, unanimous(meeting))
-    before = vote.sentence
-    assert not is_changed(vote, meeting)
-    came = next(line for line in voters(meeting) if line.presence is Presence.PRESENT)
-    came.left_minute = 1200
-    assert f"迟到、早退（{came.name} 20:00 离开）" in "".join(vote_doubts(vote, meeting))
-    came.left_minute = None
-    came.presence = Presence.ABSENT
-    meeting = committed(meeting)
-    (shown,) = shown_votes(meeting)
-    assert (shown.is_changed, shown.vote.sentence) == (True, before)
-    with pytest.raises(RuleBroken, match="多于实到有表决权的"):
-        correct_vote(meeting, vote, **unanimous(meeting), recounts=True, drawn_from=1, by=None)
-    correct_vote(meeting, vote, **polled(in_favour=vote.present - 1), recounts=True, drawn_from=1, by=None)
-    assert (is_changed(vote, meeting), vote.position, vote.version) == (False, 1, 2)
+    vote, timed = taken(meeting, in_favour=8), taken(meeting, in_favour=8, minute=1200)
+    line_of(meeting, "冯月好").left_minute = 1230
+    assert list(vote_doubts(vote, meeting)) == ["没有写表决时间，而有人迟到、早退（冯月好 20:30 离开），请更正。"]
+    assert list(vote_doubts(timed, meeting)) == []
+    line_of(meeting, "冯月好").left_minute = None
+    meeting = mark(meeting, present=7)
+    correct_vote(meeting, vote, **polled(in_favour=8), recounts=False, drawn_from=1, by=None)
+    assert [(shown.is_changed, shown.vote.present) for shown in shown_votes(meeting)] == [(True, 8)] * 2
+    correct_vote(meeting, vote, **polled(in_favour=7), recounts=True, drawn_from=2, by=None)
+    assert [(shown.is_changed, shown.vote.position) for shown in shown_votes(meeting)] == [(False, 1), (True, 2)]
+    assert [section for _, section in publication_errors(meeting) if "vote" in section] == ["vote-2"]
+    meeting.sitting.kinds = kinds_of("talk")
+    assert "谈心谈话不能决定。请核对会议类别。" in "".join(vote_doubts(vote, meeting))
 
 
 def test_a_vote_has_to_fit_its_rule_and_its_meeting(meeting):
-    for poll, words in (
-        (unanimous(meeting, item_id=999), "不在这次会议上"),
-        (unanimous(meeting, method=Method.VOICE), "表决方法是"),
-        (polled("election", seats=1), "请填写候选人"),
-        (polled("committee"), "不是支委会"),
-        (polled("villagers", entitled=9), "应到和实到"),
-        (polled("other"), "种类"),
-        (unanimous(meeting, method=Method.SECRET_BALLOT, returned=1), "发出和收回"),
+    for decision, figures, words in (
+        ("resolution", {"item_id": 999}, "item_id: 这个议题不在这次会议上"),
+        ("resolution", {"method": Method.VOICE}, "method: 这类事项的表决方法是：举手、无记名投票。"),
+        ("resolution", {"minute": 0}, "minute: 会议 19:30 开始，表决时间不能是 00:00。"),
+        ("election", {"seats": 1}, "请填写候选人"),
+        ("committee", {}, "不是支委会"),
+        ("villagers", {"entitled": 9}, "present: 请填写应到和实到"),
+        ("villagers", {"present": 9}, "entitled: 请填写应到和实到"),
+        ("other", {}, "种类"),
+        ("admission", {"in_favour": 8, "returned": 8}, "发出和收回"),
+        ("admission", {"in_favour": 8, "issued": 8}, "发出和收回"),
+        ("admission", {"in_favour": 8, "written_against": 1, "written_abstained": 1}, "书面意见 2"),
     ):
-        with pytest.raises(RuleBroken, match=words):
-            take_vote(meeting, **poll, by=None)
-    vote = taken(meeting, unanimous(meeting, minute=1200, issued=1, returned=1, invalid=1))
-    assert (vote.issued, vote.returned, vote.invalid) == (None, None, 0), "hands have no ballots"
-    meeting = loaded(meeting.id)
-    meeting.sitting.starts_at += timedelta(hours=1)
-    meeting.sitting.kinds = kinds_of("talk")
-    assert [doubt[-7:] for doubt in vote_doubts(vote, meeting)] == [" 20:00。", "核对会议类别。"]
-    meeting.sitting.kinds = []
-    assert [rule.label for rule in usual_decisions(meeting)] == ["会议表决"]
+        assert words in refusal(taken, meeting, decision, **figures)
+
+
+def test_ballots_follow_from_the_votes_where_everybody_returned_one(meeting):
+    hands = taken(meeting, in_favour=8, issued=1, returned=1, invalid=1)
+    ballot = taken(meeting, "admission", in_favour=3, against=1, abstained=2, invalid=2, written=1)
+    assert [(vote.issued, vote.returned, vote.invalid) for vote in (hands, ballot)] == [(None, None, 0), (8, 8, 2)]
+    assert "加书面赞成 1 份，共 4 票" in ballot.sentence
+    assert (has_derived_ballots(hands), has_derived_ballots(ballot)) == (False, True)
+    assert ShownVote(ballot, meeting).opinions_text == "赞成 1 份"
+    assert "应到党员 10 人，实到 9 人" in taken(meeting, "village_members", in_favour=8).sentence
+
+
+def test_an_election_stores_the_result_of_each_candidate(meeting):
+    stood = [
+        CandidateResult("甲", 5, 1, 1),
+        CandidateResult("乙", 6, None, 1),
+        CandidateResult("丙", 7),
+        CandidateResult("丁", 1),
+    ]
+    assert "发出和收回" in refusal(taken, meeting, "election", seats=4, candidates=stood[2:], invalid=1)
+    vote = taken(meeting, "election", seats=4, candidates=stood, invalid=1, teller="丁")
+    assert [vote.against_and_abstained(one) for one in vote.candidates] == [(1, 1), (0, 1), (0, 0), ("—", "—")]
+    assert names_elected([vote, vote]) == ["甲", "乙", "丙"]
+    deferred = taken(meeting, "election", seats=2, candidates=stood[2:], issued=8, returned=8, is_deferred=True)
+    assert (deferred.outcome, has_derived_ballots(deferred), has_derived_ballots(vote)) == (
+        Outcome.DEFERRED,
+        False,
+        True,
+    )
+    assert Vote(entitled=9, present=7).against_and_abstained(vote.candidates[2]) == (0, 0), "without ballots"
+    shown, _ = shown_votes(committed(meeting))
+    assert shown.explanation[4:6] == ["方法：无记名投票", "甲：赞成 5 票，超过实到 8 人的半数（需 5 票），当选。"]
+    assert (shown.result_label, [remark[:4] for remark in shown.remarks]) == (
+        "当选 3 人",
+        ["候选人 ", "丁：只写", "计票人丁"],
+    )
+    assert logged("vote.")[0] == ("系统", vote.sentence, "修村道")
 
 
 def test_nobody_votes_before_or_after_the_meeting(meeting):
-    for ends, minute, words in [
-        ("21:00", 19 * 60 + 29, "会议 19:30 开始、21:00 结束，表决时间不能是 19:29。"),
-        ("21:00", 19 * 60 + 30, ""),
-        ("21:00", 21 * 60, ""),
-        ("21:00", 21 * 60 + 1, "表决时间不能是 21:01。"),
-        ("21:00", None, ""),
-        (None, 19 * 60, "会议 19:30 开始，表决时间不能是 19:00。"),
-        (None, 19 * 60 + 30, ""),
-        ("00:30", 19 * 60 + 30, ""),
-        ("00:30", 30, ""),
-        ("00:30", 31, "会议 19:30 开始、00:30 结束，表决时间不能是 00:31。"),
-    ]:
-        day = meeting.day + timedelta(days=ends == "00:30")
-        meeting.sitting.ends_at = at(day, ends) if ends else None
-        assert words in why_not_at_minute(meeting, minute), (ends, minute)
-        assert bool(words) is bool(why_not_at_minute(meeting, minute)), (ends, minute)
-        if words:
-            with pytest.raises(RuleBroken) as refused:
-                take_vote(meeting, **unanimous(meeting, minute=minute), by=None)
-            assert refused.value.field == "minute", (ends, minute)
+    minutes = (30, 31, 1169, 1170, 1260, 1261)
+    for ends_at, allowed in (
+        (None, [1170, 1260, 1261]),
+        (at(meeting.day, "21:00"), [1170, 1260]),
+        (at(meeting.day + timedelta(days=1), "00:30"), [30, 1170, 1260, 1261]),
+    ):
+        meeting.sitting.ends_at = ends_at
+        assert [minute for minute in minutes if not why_not_at_minute(meeting, minute)] == allowed
+    assert why_not_at_minute(meeting, 31) == "会议 19:30 开始、00:30 结束，表决时间不能是 00:31。"

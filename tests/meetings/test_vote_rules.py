@@ -1,65 +1,68 @@
 """Rules of voting as a clerk types them: read and shown again they are the same, and what is wrong is said."""
 
+import re
+from datetime import date
 from fractions import Fraction
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from xiqiao.meetings.votes.models import Method
-from xiqiao.meetings.votes.notation import (
-    Body,
-    Majority,
-    Quorum,
-    ShareKind,
-    Threshold,
-    VotingRule,
-    VotingRuleKind,
-    parse_rule,
-)
+from tests.meetings.test_voting import RULES
+from tests.meetings.votes import polled, refusal
+from tests.members.people import probationer
+from xiqiao.meetings.votes.deciding import take_vote
+from xiqiao.meetings.votes.notation import ShareKind, Threshold, VotingRuleKind, parse_rule
+from xiqiao.meetings.votes.rules import decisions_at, usual_decisions
 from xiqiao.meetings.votes.settings import DECISIONS
 
-RESOLUTION = """到会：实到会有表决权 ≥ 1/2 应到会有表决权
+RULE = """到会：实到会有表决权 ≥ 1/2 应到会有表决权
 通过：赞成 > 1/2 应到会有表决权
-书面意见：不计
+书面意见：计入
 线上：可以表决
 方法：举手、无记名投票"""
 
 
-def changed(line, text=RESOLUTION):
-    """The resolution's rule with the line of this title put in place of its own; `方法：` without content drops it."""
-    title = line.partition("：")[0]
-    kept = [line if each.startswith(f"{title}：") else each for each in text.splitlines()]
-    return "\n".join(kept)
+def test_each_decision_comes_with_the_rule_of_its_source():
+    """See docs/rules.md#votes."""
+    keys_by_rule = {
+        "到会：实到会有表决权 ≥ 1/2 应到会有表决权；通过：赞成 > 1/2 应到会有表决权；线上：可以表决；方法：举手、无记名投票": "resolution",
+        "到会：实到会有表决权 > 1/2 应到会有表决权；通过：赞成 > 1/2 应到会有表决权；书面意见：计入；线上：不可以表决；方法：无记名投票": "admission confirmation extension dismissal",
+        "到会：实到会委员 ≥ 1/2 应到会委员；通过：赞成 > 1/2 应到会委员；线上：可以表决；方法：口头、举手、无记名投票": "committee village_proposal",
+        "到会：实到会有选举权 ≥ 4/5 应到会有选举权；通过：赞成 > 1/2 实到会有选举权；线上：不可以表决；方法：无记名投票": "election",
+        "到会：实到会委员 ≥ 4/5 应到会委员；通过：赞成 > 1/2 实到会委员；线上：不可以表决；方法：无记名投票": "officers",
+        "到会：不作要求；通过：赞成 > 1/2 应到；线上：可以表决；方法：口头、举手、无记名投票": "village_consultation",
+        "到会：实到会党员 ≥ 2/3 应到会党员；通过：赞成 > 1/2 实到会有表决权；通过：赞成 > 1/2 应到会有表决权；线上：可以表决；方法：举手、无记名投票": "village_members",
+        "到会：实到 > 1/2 应到；通过：赞成 > 1/2 实到；线上：不可以表决；方法：举手、无记名投票": "villagers",
+        "到会：实到 ≥ 2/3 应到；通过：赞成 > 1/2 实到；线上：不可以表决；方法：举手、无记名投票": "households representatives cooperative_households",
+        "到会：实到 ≥ 2/3 应到；通过：赞成 ≥ 2/3 应到；线上：不可以表决；方法：举手、无记名投票": "collective",
+    }
+    summaries = {key: summary for summary, keys in keys_by_rule.items() for key in keys.split()}
+    assert {key: rule.summary for key, rule in RULES.items()} == summaries
+    for decision in DECISIONS:
+        (first,) = decision.first
+        assert decision.kind.parse(decision.kind.show(first.value)) == first.value
+        assert re.search("《|工作法", first.source)
 
 
-def thresholds():
-    parts = st.builds(lambda bottom, top: Fraction(min(top, bottom), bottom), st.integers(1, 100), st.integers(1, 100))
-    return st.builds(lambda part, strict: Threshold(part, strict and part < 1), parts, st.booleans())
+@pytest.mark.parametrize(
+    ("typed", "stored"),
+    [
+        (
+            " 方法 ： 举手,口头 举手\n\n线上:不可以表决\n书面意见：计入\n通过：赞成至少２/4到会委员\n到会：到会委员超过1/3应到会委员",
+            "到会：实到会委员 > 1/3 应到会委员\n通过：赞成 ≥ 1/2 实到会委员\n书面意见：计入\n线上：不可以表决\n方法：举手、口头",
+        ),
+        (
+            "到会：实到会党员>=3/3应到会党员\n通过：赞成>1/2实到会有选举权\n书面意见：不计\n线上：可以表决\n方法：记名投票",
+            "到会：实到会党员 ≥ 1/1 应到会党员\n通过：赞成 > 1/2 实到会有选举权\n书面意见：不计\n线上：可以表决\n方法：记名投票",
+        ),
+    ],
+)
+def test_a_rule_is_stored_in_one_order_and_spelling(typed, stored):
+    assert VotingRuleKind().parse(typed) == stored.splitlines()
 
 
-@st.composite
-def rules(draw):
-    """Any rule without contradiction."""
-    body = draw(st.sampled_from([body for body in Body if body is not Body.MEMBERS]))
-    asked = [body, Body.MEMBERS] if body in (Body.VOTERS, Body.ELECTORS) else [body]
-    return VotingRule(
-        draw(st.none() | st.builds(Quorum, thresholds(), st.sampled_from(asked))),
-        tuple(draw(st.lists(st.builds(Majority, thresholds(), st.just(body), st.booleans()), min_size=1, max_size=3))),
-        draw(st.booleans()) and body is not Body.ELECTORS,
-        draw(st.booleans()),
-        tuple(draw(st.lists(st.sampled_from(list(Method)), min_size=1, unique=True))),
-    )
-
-
-@given(rules())
-def test_a_rule_that_is_shown_is_read_as_the_same_rule(rule):
-    kind = VotingRuleKind()
-    assert parse_rule(kind.show(rule.lines)) == rule
-    assert kind.parse(kind.show(rule.lines)) == rule.lines
-
-
-@given(st.text(max_size=60) | st.lists(st.sampled_from(RESOLUTION.splitlines()), max_size=7).map("\n".join))
+@given(st.text(max_size=60) | st.lists(st.sampled_from(RULE.splitlines()), max_size=7).map("\n".join))
 def test_any_text_is_either_a_rule_or_refused_with_a_sentence(text):
     try:
         lines = VotingRuleKind().parse(text)
@@ -70,52 +73,34 @@ def test_any_text_is_either_a_rule_or_refused_with_a_sentence(text):
         assert VotingRuleKind().parse("\n".join(lines)) == lines
 
 
-@pytest.mark.parametrize("decision", DECISIONS, ids=lambda each: each.key)
-def test_the_rules_that_come_along_have_a_source_and_are_shown_as_they_are_stored(decision):
-    (first,) = decision.first
-    assert decision.kind.parse(decision.kind.show(first.value)) == first.value
-    assert "《" in first.source or "工作法" in first.source
-    assert len(first.source) <= 200
-
-
 @pytest.mark.parametrize(
-    ("text", "sentence"),
+    ("old", "new", "sentence"),
     [
-        ("", "缺少“到会：”"),
-        (RESOLUTION.replace("线上：可以表决\n", ""), "缺少“线上：”"),
-        (RESOLUTION + "\n线上：不可以表决", "“线上：”只能有一行"),
-        (RESOLUTION + "\n散会", "看不懂“散会”"),
-        (RESOLUTION + "\n人数：多", "看不懂"),
-        (changed("到会：大家都来"), "看不懂"),
-        (changed("到会：实到会有表决权 ≥ 1/0 应到会有表决权"), "看不懂"),
-        (changed("到会：实到会有表决权 ≥ 3/2 应到会有表决权"), "看不懂"),
-        (changed("到会：实到会有表决权 ≥ 0/2 应到会有表决权"), "看不懂"),
-        (changed("到会：实到会有表决权 > 1/1 应到会有表决权"), "看不懂"),
-        (changed("到会：实到会委员 ≥ 1/2 应到会有表决权"), "看不懂"),
-        (changed("到会：应到会有表决权 ≥ 1/2 实到会有表决权"), "看不懂"),
-        (changed("到会：实到会委员 ≥ 1/2 应到会委员"), "不是同一次会"),
-        (changed("通过：反对 > 1/2 应到会有表决权"), "看不懂"),
-        (changed("通过：赞成 > 1/2 村里人"), "看不懂"),
-        (changed("通过：赞成 > 1/2 应到会党员"), "预备党员没有表决权"),
-        (RESOLUTION + "\n通过：赞成 > 1/2 实到会有选举权", "同一种人"),
-        (changed("书面意见：看情况"), "看不懂"),
-        (changed("线上：行"), "看不懂"),
-        (changed("方法：鼓掌"), "看不懂“方法：鼓掌”"),
-        (changed("方法："), "看不懂"),
-        ("到会：不作要求\n通过：赞成 > 1/2 实到会有选举权\n书面意见：计入\n线上：不可以表决\n方法：无记名投票", "选举不能用书面意见"),
+        ("线上：可以表决", "", "缺少“线上：”"),
+        ("方法", "线上：不可以表决\n方法", "“线上：”只能有一行"),
+        ("方法", "散会\n方法", "看不懂“散会”"),
+        ("≥ 1/2", "都来", "看不懂"),
+        ("≥ 1/2", "≥ 1/0", "看不懂"),
+        ("≥ 1/2", "≥ 3/2", "看不懂"),
+        ("≥ 1/2", "≥ 0/2", "看不懂"),
+        ("≥ 1/2", "> 1/1", "看不懂"),
+        ("实到会有表决权", "实到会委员", "看不懂"),
+        ("有表决权 ≥ 1/2 应到会有表决权", "委员 ≥ 1/2 应到会委员", "不是同一次会"),
+        (
+            "有表决权 ≥ 1/2 应到会有表决权\n通过：赞成 > 1/2 应到会有表决权",
+            "党员 ≥ 1/2 应到会党员\n通过：赞成 > 1/2 应到",
+            "不是同一次会",
+        ),
+        ("赞成", "反对", "看不懂"),
+        ("有表决权", "党员", "预备党员没有表决权"),
+        ("方法", "通过：赞成 > 1/2 实到会有选举权\n方法", "同一种人"),
+        ("举手", "鼓掌", "看不懂“方法：鼓掌"),
+        ("有表决权", "有选举权", "选举不能用书面意见"),
     ],
-)  # fmt: skip
-def test_what_is_no_rule_is_refused_with_what_to_write(text, sentence):
+)
+def test_what_is_no_rule_is_refused_with_what_to_write(old, new, sentence):
     with pytest.raises(ValueError, match=sentence):
-        parse_rule(text)
-
-
-@given(thresholds(), st.integers(0, 2000))
-def test_a_threshold_is_exact_for_any_number(threshold, of):
-    needed = threshold.needed(of)
-    for count in (needed - 1, needed, needed + 1):
-        suffices = count > threshold.part * of if threshold.is_strict else count >= threshold.part * of
-        assert threshold.is_met(count, of) is suffices
+        parse_rule(RULE.replace(old, new))
 
 
 def test_a_share_is_a_proper_fraction_and_is_said_in_words_up_to_tenths():
@@ -123,18 +108,38 @@ def test_a_share_is_a_proper_fraction_and_is_said_in_words_up_to_tenths():
     for text in ("0.3", "1/0", "0/3", "3/3"):
         with pytest.raises(ValueError, match="分数"):
             ShareKind().parse(text)
-    assert [Threshold(Fraction(7, of), True).words for of in (10, 12)] == ["十分之七", "7/12"]
+    assert [Threshold(Fraction(7, of), True).words for of in (7, 10, 11)] == ["全体", "十分之七", "7/11"]
 
 
 def test_the_office_changes_a_rule_and_is_told_what_is_no_rule(visitor):
-    lin = visitor("lin")
-    page = lin.open("/rules/voting.resolution/change")
-    preview, lines = (
-        "/rules/voting.resolution/preview",
-        page.form("/rules/voting.resolution/preview")["fields"]["value"],
-    )
-    wanted = {"source": "镇党委会议", "reason": "从严", "valid_from": "2026-1-1"}
-    refused = lin.submit(page, preview, status=422, value=lines.replace("线上：可以表决", "线上：看情况"), **wanted)
-    assert "看不懂“线上：看情况”" in refused
-    shown = lin.submit(page, preview, status=200, value=lines.replace("≥", "超过"), **wanted)
-    assert "到会：实到会有表决权 &gt; 1/2 应到会有表决权" in shown
+    lin, path = visitor("lin"), "/rules/voting.resolution"
+    page, typed = lin.open(f"{path}/change"), {"source": "镇党委会议", "reason": "从严", "valid_from": "2026-1-1"}
+    assert "看不懂“散会”" in lin.submit(page, f"{path}/preview", status=422, value="散会", **typed)
+    assert "书面意见：计入" in lin.submit(page, f"{path}/preview", status=200, value=RULE, **typed)
+
+
+@pytest.mark.parametrize(
+    ("short", "kind", "usual", "count"),
+    [
+        ("东一", "members_meeting", "党员大会决议 接收预备党员 预备党员转正 支部选举", 13),
+        ("东一", "committee_meeting", "支部委员会决定", 9),
+        ("东一", "group_meeting", "党小组会表决", 7),
+        ("第一小组", "party_day", "党小组会表决", 7),
+        ("东一", "training", "会议表决", 7),
+        ("东一", "talk", "", 6),
+    ],
+)
+def test_a_meeting_takes_its_own_decisions_and_records_the_six_of_villagers(start, short, kind, usual, count):
+    meeting = start(short, kinds=(kind,))
+    assert ([rule.label for rule in usual_decisions(meeting)], len(decisions_at(meeting))) == (usual.split(), count)
+
+
+def test_only_a_dismissal_may_come_before_the_day_on_which_the_probation_ends(start):
+    meeting = start("第一小组", day=date(2026, 6, 1))
+    due, early = probationer("麦小禾", "2025-06-01").id, probationer("麦小穗", "2025-06-02").id
+    for member_id, decision, words in (
+        (early, "extension", "is_early: 麦小穗的预备期到2026年6月2日才满。"),
+        (due, "extension", "党小组会不能决定"),
+        (early, "dismissal", "党小组会不能决定"),
+    ):
+        assert words in refusal(take_vote, meeting, **polled(decision, member_id=member_id), by=None)

@@ -1,20 +1,15 @@
 """Pages of votes, as a recorder uses them on a phone, in a meeting to which everybody came."""
 
-from types import SimpleNamespace
-
 import pytest
-from sqlalchemy import select
 
 from tests.meetings.conftest import loaded, started
-from tests.meetings.votes import mark, voters
-from xiqiao.core.db import db
-from xiqiao.meetings.votes.models import Vote
+from tests.meetings.votes import mark
 
 
 @pytest.fixture
 def hold(in_db):
     """`hold("东一", …)`: the id of a record of a meeting to which everybody came, made beside the pages."""
-    return lambda *args, **more: in_db(lambda: mark(started(*args, **more)).id)
+    return lambda *args, absent=(), **more: in_db(lambda: mark(started(*args, **more), absent=absent).id)
 
 
 @pytest.fixture
@@ -24,27 +19,28 @@ def key(hold):
 
 
 @pytest.fixture
-def many(key, in_db):
-    """How many have a vote there."""
-    return in_db(lambda: len(voters(loaded(key))))
+def feng(visitor, key):
+    """Its recorder."""
+    return visitor("feng")
 
 
 @pytest.fixture
 def votes(in_db):
-    """`votes()`: what is stored of each vote, the earliest first."""
-    return lambda: in_db(lambda: [stored(vote) for vote in db.session.scalars(select(Vote).order_by(Vote.id))])
+    """`votes("subject")`: this column of each vote of the first record."""
+    return lambda name: in_db(lambda: [getattr(vote, name) for vote in loaded(1).votes])
 
 
-def stored(vote):
-    candidates = [(one.name, one.in_favour) for one in vote.candidates]
-    return SimpleNamespace(id=vote.id, subject=vote.subject, candidates=candidates)
+def fields_of(page):
+    """Return the values in the form of the vote."""
+    return next(form["fields"] for form in page.document.forms if "dissent" in form["fields"])
 
 
-def url(key, decision="resolution", part="new"):
-    return f"/meetings/{key}/votes/{part}?decision=voting.{decision}"
+EDIT = "/meetings/1/votes/1/edit"
 
 
-def take(feng, key, decision="resolution", status=303, **values):
-    named = {"person_name": "黄示例"} if decision == "admission" else {}
-    fields = {"subject": "修村道", "method": "hands", **named, **{name: str(value) for name, value in values.items()}}
-    return feng.fill_in(url(key, decision), status=status, **fields)
+def url(decision="resolution", part="new"):
+    return f"/meetings/1/votes/{part}?decision=voting.{decision}"
+
+
+def take(feng, decision="resolution", status=303, **values):
+    return feng.fill_in(url(decision), status=status, **{"subject": "修村道", **values})

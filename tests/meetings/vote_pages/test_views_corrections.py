@@ -1,60 +1,64 @@
 """Votes are corrected and withdrawn by those who keep the record, until it is settled."""
 
+import pytest
+
 from tests.meetings.conftest import loaded
-from tests.meetings.vote_pages.conftest import take
-from tests.meetings.votes import voters
-from xiqiao.meetings.attendance import Presence
+from tests.meetings.vote_pages.conftest import EDIT, fields_of, take
+from tests.meetings.votes import logged, mark, versions
+from xiqiao.core.clock import now
+from xiqiao.meetings.models import MeetingState
 
 
-def test_a_vote_is_corrected_and_the_second_to_save_sees_both(visitor, key, many, votes):
-    feng, wen = visitor("feng"), visitor("wen")
-    take(feng, key, in_favour=many)
-    (vote,) = votes()
-    address = f"/meetings/{key}/votes/{vote.id}/edit"
-    first, second = feng.open(address), wen.open(address)
-    feng.submit(first, address, status=303, subject="修东一村道")
-    refused = wen.submit(second, address, status=409, subject="修西一村道")
-    assert "修东一村道" in refused
-    assert "修西一村道" in refused
-    wen.submit(refused, address, status=303)
-    assert votes()[0].subject == "修西一村道"
+@pytest.fixture(autouse=True)
+def vote(feng):
+    take(feng, method="hands", in_favour=9, dissent="张某总是迟到")
 
 
-def test_a_vote_after_which_the_attendance_was_changed_is_counted_anew_with_one_press(visitor, key, many, votes, in_db):
-    feng = visitor("feng")
-    take(feng, key, in_favour=many)
-    (vote,) = votes()
-    in_db(lambda: setattr(voters(loaded(key))[0], "presence", Presence.ABSENT))
-    assert "到会情况在表决后改过" in feng.open(f"/meetings/{key}")
-    address = f"/meetings/{key}/votes/{vote.id}/edit"
-    page = feng.open(address)
-    assert f"实到 {many - 1} 人" in page
-    assert f"多于实到有表决权的 {many - 1} 人" in page, "before anything is pressed"
-    assert f"多于实到有表决权的 {many - 1} 人" in feng.submit(page, address, status=422)
-    feng.submit(page, address, status=303, in_favour=str(many - 1))
-    assert "到会情况在表决后改过" not in feng.open(f"/meetings/{key}")
-    in_db(lambda: setattr(voters(loaded(key))[0], "presence", Presence.PRESENT))
-    feng.fill_in(address, in_favour=str(many))
-    assert "到会情况在表决后改过" not in feng.open(f"/meetings/{key}")
-    assert "recounts" not in feng.open(address).form(address)["fields"], "nothing is counted anew without a reason"
+def test_a_vote_is_corrected_and_withdrawn_by_who_saw_its_last_version(visitor, feng, votes, in_db):
+    page, withdrawal, (old,) = feng.open(EDIT), "/meetings/1/votes/1/withdrawal", votes("sentence")
+    visitor("wen").fill_in(EDIT, subject="修桥")
+    refused = feng.submit(page, EDIT, status=409, in_favour=8, against=1)
+    assert versions(refused) == ["修村道", "修桥", "8", "9", "1", "0"]
+    assert "已更正表决" in feng.open(feng.submit(refused, EDIT).location)
+    (new,) = votes("sentence")
+    for wrong in (None, "x", "9" * 5000, 2):
+        feng.post(withdrawal, status=409, version=wrong)
+    feng.fill_in(EDIT, withdrawal)
+    feng.post(withdrawal, status=404)
+    assert in_db(lambda: logged("vote.")) == [
+        ("冯月好", old, "修村道"),
+        ("温家兴", old, old, "修桥"),
+        ("冯月好", old, new, "修村道"),
+        ("冯月好", new, "修村道"),
+    ]
 
 
-def test_a_vote_is_withdrawn_once(visitor, key, many, votes):
-    feng = visitor("feng")
-    take(feng, key, in_favour=many)
-    (vote,) = votes()
-    page = feng.open(f"/meetings/{key}/votes/{vote.id}/edit")
-    action = f"/meetings/{key}/votes/{vote.id}/withdrawal"
-    for wrong in ({}, {"version": "x"}, {"version": "9" * 5000}):
-        assert feng.post(action, **wrong).status == 409  # without the version that was seen
-    feng.submit(page, action, status=303)
-    assert votes() == []
-    assert feng.post(action).status == 404
+def test_a_vote_after_which_the_attendance_was_changed_is_counted_anew_with_one_press(feng, in_db):
+    in_db(lambda: mark(loaded(1), present=8))
+    assert "到会情况在表决后改过" in feng.open("/meetings/1")
+    page = feng.open(EDIT)
+    for words in ("实到 8 人，达到半数。", "多于实到有表决权的 8 人", "到会情况在表决后改过"):
+        assert words in page, "before anything is pressed"
+    assert "实到 9 人，达到半数。" in feng.submit(page, EDIT, status=422, recounts=None, subject="")
+    assert "赞成 9 票，超过" in feng.post(EDIT.replace("edit", "sentence"), htmx=True, method="hands", in_favour=9)
+    feng.submit(page, EDIT, status=303, in_favour=8)
+    page = feng.open(EDIT)
+    assert "recounts" not in fields_of(page), "nothing is counted anew without a reason"
+    assert ("到会情况在表决后改过" in page, "赞成 8 票，超过" in page) == (False, True)
 
 
-def test_a_corrected_vote_stays_with_its_item_that_became_criticism(visitor, key, many, votes, in_db):
-    feng = visitor("feng")
-    take(feng, key, in_favour=many, dissent="张某总是迟到")
-    in_db(lambda: setattr(loaded(key).sitting.items[0], "is_criticism", True))
-    feng.fill_in(f"/meetings/{key}/votes/{votes()[0].id}/edit", subject="修桥")
-    assert "总是迟到" not in visitor("liang").open(f"/meetings/{key}")
+def test_a_corrected_vote_stays_with_its_item_that_became_criticism(visitor, feng, in_db):
+    assert "总是迟到" in visitor("liang").open("/meetings/1")
+    in_db(lambda: setattr(loaded(1).sitting.items[0], "is_criticism", True))
+    feng.fill_in(EDIT, subject="修桥")
+    assert "总是迟到" not in visitor("liang").open("/meetings/1")
+    for action in ("withdrawal", "sentence"):
+        visitor("liang").post(EDIT.replace("edit", action), status=403)
+
+
+def test_a_settled_record_has_no_forms(feng, in_db):
+    with in_db:
+        meeting = loaded(1)
+        meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
+    for path in ("votes/new", "votes/1/edit", "assessments"):
+        feng.open(f"/meetings/1/{path}", 409)

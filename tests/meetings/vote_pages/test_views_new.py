@@ -1,51 +1,60 @@
 """A vote begins with what is decided, and with the item of the agenda that it is about."""
 
 from tests.meetings.conftest import loaded
-from tests.meetings.vote_pages.conftest import take, url
+from tests.meetings.vote_pages.conftest import fields_of, url
 from tests.meetings.vote_pages.test_views_persons import follow
 
 
-def test_the_recorder_first_says_what_is_decided(visitor, key):
-    page = visitor("feng").open(f"/meetings/{key}/votes/new")
-    for decision, words in (
-        ("resolution", "党员大会决议"),
-        ("election", "支部选举"),
-        ("representatives", "村民代表会议"),
+def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
+    page = feng.open("/meetings/1/votes/new")
+    assert (page.html.count(url()), "其他表决（9）" in page) == (1, True)
+    assert "不是支委会" in feng.open(url("committee"), 409)
+    assert "延长谁的预备期" in feng.open(url("extension"))
+    common = fields_of(feng.open(url())).keys()
+    for decision, names in (
+        ("admission", "method person_name introducers written written_against written_abstained"),
+        ("extension", "method member_id introducers written written_against written_abstained"),
+        ("election", "method seats candidates in_favour against abstained"),
+        ("villagers", "entitled present"),
     ):
-        assert f'href="{url(key, decision)}"' in page.html
-        assert words in page
-    assert "支部委员会决定" not in page
+        assert fields_of(feng.open(url(decision))).keys() ^ common == set(names.split()), decision
 
 
-def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(visitor, key, in_db, many):
+def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(visitor, hold, in_db):
+    hold("东一", headings=["修村道", "装灯", "互评"])
+    in_db(lambda: setattr(loaded(1).sitting.items[2], "is_criticism", True))
     feng = visitor("feng")
-
-    def begun(query):
-        fields = feng.open(url(key) + query).form(url(key))["fields"]
-        return fields.get("item_id"), fields["subject"]
-
-    item = in_db(lambda: loaded(key).sitting.items[0].id)
-    assert begun(f"&item={item}") == begun("&subject=修村道") == (str(item), "修村道")
-    in_db(lambda: setattr(loaded(key).sitting.items[0], "text", "赞成1票。"))
-    assert "请选择表决方法。" in follow(feng, feng.open(f"/meetings/{key}/minutes"), "赞成 1，反对 0")
-    in_db(lambda: setattr(loaded(key).sitting.items[0], "is_criticism", True))
-    assert begun(f"&item={item}") == (None, "")
-    for in_favour, target in ((1, "#new-vote"), (many, "#votes")):
-        fields = {"csrf_token": feng.token(), "subject": "修路", "method": "hands", "in_favour": in_favour}
-        part = feng.client.post(url(key), data=fields, headers=feng.headers(True) | {"HX-Target": "new-vote"})
-        assert part.headers["HX-Retarget"] == target
+    for address, item, subject in (
+        (url() + "&item=2", "2", "装灯"),
+        (url() + "&subject=装灯", "2", "装灯"),
+        (url() + "&item=3", "0", ""),
+        (url() + "&subject=" + "长" * 101, "0", "长" * 100),
+        (url("admission") + "&item=2", "2", ""),
+    ):
+        page = feng.open(address)
+        assert (fields_of(page)["item_id"], fields_of(page)["subject"], "互评" in page) == (item, subject, False)
 
 
-def test_a_committee_decides_as_a_committee(visitor, hold, in_db):
-    key, feng = hold("东一", kinds=("committee_meeting",)), visitor("feng")
-    page = feng.open(f"/meetings/{key}/votes/new")
-    assert "支部委员会决定" in page
-    assert "党员大会决议" not in page
-    seats = in_db(lambda: len(loaded(key).attendance))
-    take(feng, key, "committee", in_favour=seats)
-    assert f"应到委员 {seats} 人，实到 {seats} 人，达到半数" in feng.open(f"/meetings/{key}")
+def test_an_only_item_of_criticism_is_not_offered_for_a_vote_and_warns_at_a_task(feng, in_db):
+    assert fields_of(feng.open(url()))["item_id"] == "1"
+    in_db(lambda: setattr(loaded(1).sitting.items[0], "is_criticism", True))
+    assert "item_id" not in fields_of(feng.open(url()))
+    assert "上级也看得到这一句" in feng.open("/meetings/1/minutes")
 
 
-def test_a_group_admits_nobody(visitor, hold):
-    key = hold("第一小组", kinds=("group_meeting",))
-    assert "党小组会不能决定" in visitor("feng").open(url(key, "admission"), status=409)
+def test_a_vote_that_begins_with_figures_from_the_text_says_what_it_lacks(feng, in_db):
+    in_db(lambda: setattr(loaded(1).sitting.items[0], "text", "赞成1票。"))
+    assert "请选择表决方法。" in follow(feng, feng.open("/meetings/1/minutes"), "赞成 1，反对 0")
+
+
+def test_without_a_预备党员_on_the_roll_the_subject_is_asked_for(visitor, hold):
+    hold("东二")
+    assert "请写明表决的是什么" in visitor("wen").fill_in(url("confirmation"), status=422, in_favour=2)
+
+
+def test_on_the_page_of_the_record_a_refusal_stays_in_the_form_and_a_vote_joins_the_others(feng):
+    feng.client.environ_base["HTTP_HX_TARGET"] = "new-vote"
+    for in_favour, status, target in ((1, 422, "#new-vote"), (9, 200, "#votes")):
+        part = feng.post(url(), htmx=True, status=status, subject="修路", method="hands", in_favour=in_favour)
+        assert part.response.headers["HX-Retarget"] == target
+    assert ("更正" in part, '<section id="finish"' in part) == (True, True)
