@@ -40,6 +40,7 @@ def test_missing_grades_and_more_优秀_than_a_third_are_pointed_out(meeting, pe
 
 
 def test_there_are_no_more_sheets_than_members_who_came_and_only_full_members_get_any(meeting):
+    line_of(meeting, "何炳坤").is_entitled = False  # 留党察看 takes the vote, not the grade
     assert "正式党员" in refusal(saved, meeting, 麦小苗={"basic": 1})
     assert refusal(saved, meeting, 何炳坤={"excellent": 1, "qualified": 2, "unqualified": 3, "invalid": 5}) == (
         "excellent_3: 何炳坤：优秀 1 + 合格 2 + 基本合格 0 + 不合格 3 + 废票 5 = 11 票，多于到会的 10 人。"
@@ -48,4 +49,4 @@ def test_there_are_no_more_sheets_than_members_who_came_and_only_full_members_ge
     assert (
         "何炳坤、李丽华的测评票有 10 张，多于到会的 8 人。请更正到会情况或者民主测评。",
         "assessments",
-    ) in publication_errors(mark(meeting, present=7))
+    ) in publication_errors(mark(meeting, present=6))

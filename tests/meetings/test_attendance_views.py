@@ -83,25 +83,34 @@ def test_what_cannot_be_is_said_beside_the_person_and_nothing_is_lost(feng, mark
 
 
 def test_a_second_recorder_sees_both_versions_and_decides(feng, visitor, marks):
-    page, mine = feng.open(SHEET), of(HE, presence="present")
-    visitor("wen").fill_in(SHEET, act="save", **of(HE, presence="absent", note="住院"))
-    for _ in range(2):  # saving by itself again does not overwrite either
-        answer = feng.submit(page, SHEET, htmx=True, status=409, **mine)
+    feng.fill_in(SHEET, act="save", **of(LI, presence="present"))
+    page, mine, theirs = feng.open(SHEET), of(HE, presence="present"), of(HE, presence="absent", note="住院")
+    visitor("wen").fill_in(SHEET, act="save", **theirs, **of(LI, presence="online"))
+    answer = page
+    for _ in range(2):  # saving again does not overwrite either
+        answer = feng.submit(answer, SHEET, status=409, **mine)
         assert versions(answer) == ["到会", "缺席，住院"]
-        mine |= hidden(answer)
-    feng.submit(page, SHEET, status=303, act="save", **of(HE, presence="absent", note="住院"))
-    feng.submit(page, SHEET, status=303, act="save", **of(LI, presence="online"))
-    assert marks() == {HE: "缺席，住院", LI: "线上"}, "the same mark, or one of somebody else, disturbs nobody"
+    feng.submit(page, SHEET, status=422, shown=None)  # a page of an older release has only its version
+    feng.submit(page, SHEET, status=303, act="save", **theirs)
+    assert marks() == {HE: "缺席，住院", LI: "线上"}, "the same mark, or an untouched one, disturbs nobody"
     answer = feng.submit(page, SHEET, htmx=True, status=200, **mine, **{"version-decided": 3})
     assert ("已保存" in answer, "未登记 <b>8</b>" in answer, marks()[HE]) == (True, True, "到会")
-    feng.submit(page, SHEET, htmx=True, status=200, **hidden(answer))
-    assert marks() == {LI: "线上"}, "撤销 of the script posts no presence"
+    for presence in ("online", None):  # 撤销 of the script posts no presence
+        answer = feng.submit(page, SHEET, htmx=True, status=200, **hidden(answer), **of(HE, presence=presence))
+    assert marks() == {LI: "线上"}
+
+
+def test_an_old_page_leaves_the_ticks_of_another_recorder(feng, visitor, marks):
+    page = feng.open(MINUTES)
+    visitor("wen").fill_in(MINUTES, ABSENCES, act="rest", ticked=HE)
+    feng.submit(page, ABSENCES, status=303, ticked=GUEST)
+    assert (marks()[HE], marks()[GUEST]) == ("缺席", "到会")
 
 
 def test_ticks_save_themselves_and_one_button_says_that_the_others_came(feng, marks):
     page, away = feng.open(MINUTES), of(GUAN, absence="illness") | of(HE, note="孙女摆酒")
     answer = feng.submit(page, ABSENCES, htmx=True, status=200, ticked=[GUAN, HE, GUEST], **away)
-    assert "已保存" in answer
+    assert ("已保存" in answer, "缺席 <b>2</b>" in answer) == (True, True)
     assert marks() == {GUAN: "缺席，因病", HE: "缺席，孙女摆酒", GUEST: "到会"}
     answer = feng.submit(page, ABSENCES, htmx=True, status=200, ticked=GUAN, **away, **hidden(answer))
     assert marks() == {GUAN: "缺席，因病"}

@@ -8,7 +8,14 @@ from tests.meetings.conftest import at, committed, kinds_of
 from tests.meetings.votes import line_of, logged, mark, polled, refusal
 from xiqiao.core.clock import now
 from xiqiao.meetings.readiness import publication_errors
-from xiqiao.meetings.votes.deciding import correct_vote, has_derived_ballots, take_vote, vote_doubts, why_not_at_minute
+from xiqiao.meetings.votes.deciding import (
+    correct_vote,
+    has_derived_ballots,
+    take_vote,
+    vote_doubts,
+    why_not_at_minute,
+    withdraw_vote,
+)
 from xiqiao.meetings.votes.display import ShownVote, shown_votes
 from xiqiao.meetings.votes.models import Method, Outcome, Vote, names_elected
 from xiqiao.meetings.votes.rules import DecisionRule
@@ -75,6 +82,12 @@ def test_attendance_that_is_changed_later_leaves_the_figures_and_is_said(meeting
     assert [section for _, section in publication_errors(meeting) if "vote" in section] == ["vote-2"]
     meeting.sitting.kinds = kinds_of("talk")
     assert "谈心谈话不能决定。请核对会议类别。" in "".join(vote_doubts(vote, meeting))
+
+
+def test_a_new_vote_comes_after_the_last_one_also_if_an_earlier_was_withdrawn(meeting):
+    first, _ = (taken(meeting, in_favour=8) for _ in range(2))
+    withdraw_vote(meeting, first, drawn_from=1, by=None)
+    assert taken(meeting, in_favour=8).position == 3
 
 
 def test_a_vote_has_to_fit_its_rule_and_its_meeting(meeting):

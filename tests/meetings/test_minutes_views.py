@@ -42,9 +42,9 @@ def test_an_item_is_saved_by_itself_and_answers_when(feng, stored):
 
 def test_hints_are_drawn_anew_for_new_words_after_another_writer_and_once_a_minute(visitor, feng, in_db):
     liang = visitor("liang")
-    liang.fill_in(MINUTES, FIRST, **typed(text="学习"))
-    for person, fields in ((liang, typed(text="互评")), (liang, typed(title="改名")), (feng, typed(presenter="甲"))):
-        assert "hx-swap-oob" in person.fill_in(MINUTES, FIRST, htmx=True, status=200, **fields), fields
+    for fields in (typed(text="互评"), typed(text="学习"), typed(text=""), typed(title="改名")):
+        assert "hx-swap-oob" in liang.fill_in(MINUTES, FIRST, htmx=True, status=200, **fields), fields
+    assert "hx-swap-oob" in feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(presenter="甲"))
     with in_db:
         loaded(1).sitting.items[0].changed_at -= timedelta(minutes=1)
     assert "hx-swap-oob" in feng.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(presenter="乙"))

@@ -14,7 +14,9 @@ MINUTES, FACTS = "/meetings/1/minutes", "/meetings/1/facts"
 @pytest.fixture
 def feng(begin, visitor):
     begin("东一", kinds=("committee_meeting",), title="支委会")
-    return visitor("feng")
+    feng = visitor("feng")
+    feng.client.environ_base["HTTP_HX_CURRENT_URL"] = MINUTES
+    return feng
 
 
 def shown(person):
@@ -29,7 +31,7 @@ def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(
     before = shown(feng)
     answer = feng.fill_in(MINUTES, FACTS, htmx=True, status=200, place="祠堂", **typed)
     assert (words in answer, 'data-behaviour="draft-saved"' in answer) == (True, not typed)
-    assert 'name="version" value="2"' in answer
+    assert ('name="version" value="2"' in answer, '<section id="finish"' in answer) == (True, True)
     after = shown(feng)
     assert (after["place"], after["day"], after["kinds"]) == ("祠堂", before["day"], before["kinds"])
 

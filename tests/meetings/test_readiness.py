@@ -46,6 +46,10 @@ def test_expected_people_need_a_mark_and_the_absent_a_reason_or_a_note(context):
     for name in ("何炳坤", "周外来"):
         line_of(meeting, name).presence = None
     assert missing(meeting) == "attendance:还有 1 人（何炳坤）没有写明到会情况。"
+    meeting.sitting.kinds = kinds_of("talk")
+    for line in meeting.attendance:
+        line.presence = None if line.is_expected else Presence.ONLINE
+    assert missing(meeting) == "", "a talk with a guest alone"
 
 
 def test_a_vote_in_the_text_must_be_entered_or_refused_and_a_task_need_not(context):

@@ -19,6 +19,7 @@ from xiqiao.meetings.roll_names import among_members, beside_roll, on_roll, on_r
 from xiqiao.meetings.rolls import call_roll, expected_by_roll, groups_that_meet, outdated_roll, refresh_roll
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
+from xiqiao.members.rolls import RollStanding
 
 
 def test_only_签到_and_leave_for_this_event_as_it_was_held_mark_the_unmarked(context):
@@ -73,11 +74,13 @@ def test_each_changed_right_of_that_day_is_said_and_put_right_but_a_talk_is_not_
     rights = ("is_expected", "is_entitled", "is_entitled_to_elect", "is_left_out_of_admissions")
     for line, right in zip(meeting.attendance, rights, strict=False):
         setattr(line, right, not getattr(line, right))
+    line_of(meeting, "麦小苗").standing = RollStanding.FULL
     changes = ["加入麦小禾", "应到或表决资格有变化的：冯月好、关树根、何炳坤、李丽华"]
     assert outdated_roll(meeting) == changes
     meeting.sitting.kinds = kinds_of("talk")
     assert outdated_roll(meeting) == []
     assert [refresh_roll(meeting, by=None) for _ in range(2)] == [changes, []]
+    assert line_of(meeting, "麦小苗").standing is RollStanding.PROBATIONARY
     assert not line_of(meeting, "麦小禾").is_entitled, "转正 was approved only after the meeting"
 
 

@@ -81,7 +81,8 @@ def test_the_rule_and_the_minute_say_who_is_counted():
         (line(1, presence=Presence.ONLINE, arrived_minute=0), "resolution", "党员1 00:00 到，"),
         (line(1, presence=Presence.ONLINE, arrived_minute=0), "election", ""),
         (line(1, arrived_minute=0), "villagers", ""),
-        (line(1, presence=None), "resolution", "还有 1 人没有登记到会情况（党员1）"),
+        (line(1, PROBATIONARY, None), "resolution", ""),
+        (line(1, PROBATIONARY, None), "village_members", "还有 1 人没有登记到会情况（党员1）"),
     ],
 )
 def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_time(who, decision, words):
@@ -95,6 +96,7 @@ def test_who_counts_must_be_marked_and_if_late_or_gone_early_the_vote_needs_its_
         ([line(1), line(2, PROBATIONARY, Presence.ABSENT)], "resolution", False),
         ([line(1), line(2, PROBATIONARY, Presence.ABSENT)], "village_members", True),
         ([line(1), line(2, FULL, Presence.ABSENT)], "resolution", True),
+        ([line(3)], "resolution", True),
         ([line(1, presence=None)], "resolution", True),
         ([line(1, left_minute=1200)], "resolution", True),
     ],

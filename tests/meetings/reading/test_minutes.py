@@ -52,9 +52,12 @@ def test_a_short_name_is_read_and_never_taken_as_present_by_mistake(text, wanted
 
 
 def test_nothing_is_read_of_a_name_that_others_have_too_or_that_is_part_of_a_longer_one():
-    people = map(RollName, range(4), ("黄建华（1960-03生）", "黄建华（1988-11生）", "李少", "李少华"))
-    text = "黄建华请假。由黄建华负责除草。请李少芬明天前买灯。由李少负责修门。由李少华和李少负责。"
-    assert in_lines(read(text, tuple(people))) == ["事 李少 - 由李少负责修门", "事 李少华、李少 - 由李少华和李少负责"]
+    people = map(RollName, range(5), ("黄建华（1960-03生）", "黄建华（1988-11生）", "李少", "欧阳明", "欧阳明华"))
+    text = "黄建华请假。由黄建华、欧阳明负责除草。请李少芬明天前买灯。由李少负责修门。由欧阳明华和李少负责。"
+    assert in_lines(read(text, tuple(people))) == [
+        "事 李少 - 由李少负责修门",
+        "事 欧阳明华、李少 - 由欧阳明华和李少负责",
+    ]
 
 
 @pytest.mark.parametrize("row", ["李少芬、", "赞成6票，反对1票。", "李少芬6票，", "一致通过", "由李少芬负责修路，"])

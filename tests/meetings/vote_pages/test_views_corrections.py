@@ -23,7 +23,7 @@ def test_a_vote_is_corrected_and_withdrawn_by_who_saw_its_last_version(visitor, 
     (new,) = votes("sentence")
     for wrong in (None, "x", "9" * 5000, 2):
         feng.post(withdrawal, status=409, version=wrong)
-    feng.fill_in(EDIT, withdrawal)
+    assert "已撤销" in feng.open(feng.fill_in(EDIT, withdrawal).location)
     feng.post(withdrawal, status=404)
     assert in_db(lambda: logged("vote.")) == [
         ("冯月好", old, "修村道"),
@@ -48,8 +48,10 @@ def test_a_vote_after_which_the_attendance_was_changed_is_counted_anew_with_one_
 
 
 def test_a_corrected_vote_stays_with_its_item_that_became_criticism(visitor, feng, in_db):
+    feng.post("/meetings/1/items", title="其他")
+    feng.fill_in(EDIT, item_id=2)
     assert "总是迟到" in visitor("liang").open("/meetings/1")
-    in_db(lambda: setattr(loaded(1).sitting.items[0], "is_criticism", True))
+    in_db(lambda: setattr(loaded(1).sitting.items[1], "is_criticism", True))
     feng.fill_in(EDIT, subject="修桥")
     assert "总是迟到" not in visitor("liang").open("/meetings/1")
     for action in ("withdrawal", "sentence"):

@@ -1,8 +1,12 @@
 """A vote begins with what is decided, and with the item of the agenda that it is about."""
 
+from tests.cast import account
 from tests.meetings.conftest import loaded
 from tests.meetings.vote_pages.conftest import fields_of, url
 from tests.meetings.vote_pages.test_views_persons import follow
+from xiqiao.core.clock import now
+from xiqiao.meetings.votes.settings import DECISIONS
+from xiqiao.rulebook.actions import change_rule
 
 
 def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
@@ -18,6 +22,15 @@ def test_the_recorder_first_says_what_is_decided_and_is_asked_its_fields(feng):
         ("villagers", "entitled present"),
     ):
         assert fields_of(feng.open(url(decision))).keys() ^ common == set(names.split()), decision
+
+
+def test_a_rule_without_ballots_asks_for_none(feng, in_db):
+    lines = [line.replace("、无记名投票", "") for line in DECISIONS[0].first[0].value]
+    with in_db:
+        change_rule(
+            DECISIONS[0], lines, loaded(1).day, source="镇党委", reason="试", drawn_from=0, by=account("lin"), at=now()
+        )
+    assert fields_of(feng.open(url())).keys().isdisjoint({"issued", "returned", "invalid", "scrutineer", "teller"})
 
 
 def test_a_vote_begins_with_the_item_that_is_named_unless_that_is_criticism(visitor, hold, in_db):
