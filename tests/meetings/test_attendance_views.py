@@ -109,6 +109,7 @@ def test_an_old_page_leaves_the_ticks_of_another_recorder(feng, visitor, marks):
 
 def test_ticks_save_themselves_and_one_button_says_that_the_others_came(feng, marks):
     page, away = feng.open(MINUTES), of(GUAN, absence="illness") | of(HE, note="孙女摆酒")
+    assert "m19-note" not in page, "a guest is ticked for coming, and needs no reason"
     answer = feng.submit(page, ABSENCES, htmx=True, status=200, ticked=[GUAN, HE, GUEST], **away)
     assert ("已保存" in answer, "缺席 <b>2</b>" in answer) == (True, True)
     assert marks() == {GUAN: "缺席，因病", HE: "缺席，孙女摆酒", GUEST: "到会"}

@@ -127,13 +127,9 @@ def test_an_election_stores_the_result_of_each_candidate(meeting):
     assert "发出和收回" in refusal(taken, meeting, "election", seats=4, candidates=stood[2:], invalid=1)
     vote = taken(meeting, "election", seats=4, candidates=stood, invalid=1, teller="丁")
     assert [vote.against_and_abstained(one) for one in vote.candidates] == [(1, 1), (0, 1), (0, 0), ("—", "—")]
-    assert names_elected([vote, vote]) == ["甲", "乙", "丙"]
     deferred = taken(meeting, "election", seats=2, candidates=stood[2:], issued=8, returned=8, is_deferred=True)
-    assert (deferred.outcome, has_derived_ballots(deferred), has_derived_ballots(vote)) == (
-        Outcome.DEFERRED,
-        False,
-        True,
-    )
+    assert (deferred.outcome, names_elected([vote, vote, deferred])) == (Outcome.DEFERRED, ["甲", "乙", "丙"])
+    assert (has_derived_ballots(vote), has_derived_ballots(deferred)) == (True, False)
     assert Vote(entitled=9, present=7).against_and_abstained(vote.candidates[2]) == (0, 0), "without ballots"
     shown, _ = shown_votes(committed(meeting))
     assert shown.explanation[4:6] == ["方法：无记名投票", "甲：赞成 5 票，超过实到 8 人的半数（需 5 票），当选。"]

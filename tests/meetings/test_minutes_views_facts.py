@@ -25,7 +25,12 @@ def shown(person):
 
 @pytest.mark.parametrize(
     ("typed", "words"),
-    [({}, ">已保存"), ({"day": "2026-1"}, ">日期还没有"), ({"day": "2026-1-1", "kinds": None}, ">日期、类别还没有")],
+    [
+        ({}, ">已保存"),
+        ({"kinds": [1, 2]}, ">类别还没有"),
+        ({"day": "2026-1"}, ">日期还没有"),
+        ({"day": "2026-1-1", "kinds": None}, ">日期、类别还没有"),
+    ],
 )
 def test_the_place_saves_itself_while_another_date_or_kind_waits_for_the_button(feng, typed, words):
     before = shown(feng)

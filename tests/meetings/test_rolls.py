@@ -58,19 +58,15 @@ def test_marks_come_back_with_people_who_return_to_the_roll(start, person):
         meeting = committed(meeting)
     assert changes == ["加入冯月好、关树根、罗耀祥、黄国权、温家兴", "去掉苏雪梅、谭永福"]
     assert logged("meeting.roll_refreshed")[1] == ("冯月好", "冯月好、关树根、罗耀祥、黄国权、温家兴", "苏雪梅、谭永福")
-    assert ([mark_of(line) for line in meeting.attendance[:2]], meeting.version, meeting.marks_before) == (
-        marks,
-        4,
-        None,
-    )
+    assert [mark_of(line) for line in meeting.attendance[:2]] == marks
+    assert (meeting.version, meeting.marks_before) == (4, None)
 
 
 def test_each_changed_right_of_that_day_is_said_and_put_right_but_a_talk_is_not_checked(start):
     meeting = start("东一", day=date(2026, 6, 1))
     enrol("后来的", short="东一", since="2026-06-02")
-    enter(
-        probationer("麦小禾", "2025-05-01", short="东一"), FactKind.CONFIRMED, "2026-05-01", consent_on=date(2026, 6, 2)
-    )
+    newcomer = probationer("麦小禾", "2025-05-01", short="东一")
+    enter(newcomer, FactKind.CONFIRMED, "2026-05-01", consent_on=date(2026, 6, 2))
     rights = ("is_expected", "is_entitled", "is_entitled_to_elect", "is_left_out_of_admissions")
     for line, right in zip(meeting.attendance, rights, strict=False):
         setattr(line, right, not getattr(line, right))
