@@ -39,6 +39,11 @@ def found(who, words: str, page_number: int = 1, unit: str = ""):
     return hits_of(records, who, terms_of(words), page_number)
 
 
+def marked(pieces) -> str:
+    """Return an excerpt with its hits in brackets."""
+    return "".join(f"[{piece.text}]" if piece.is_hit else piece.text for piece in pieces)
+
+
 def hit_kinds(who, words: str) -> list[str]:
     return [hit.kind for hit in found(who, words).rows]
 
@@ -53,9 +58,13 @@ def items_found(who, words: str) -> list[int]:
     return keys
 
 
+def everybody(person) -> dict:
+    return {character.login: person(character.login) for character in CAST}
+
+
 def finders(words: str, person) -> set[str]:
     """Return the people who find the words. Search and filter of the list must agree."""
-    people = {character.login: person(character.login) for character in CAST}
+    people = everybody(person)
     everywhere = {login for login, who in people.items() if found(who, words).rows}
     listed = {
         login

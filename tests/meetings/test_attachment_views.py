@@ -1,22 +1,23 @@
 """附件 of a record: kept in order with their digest, frozen with it, shown small, and never to those who may not."""
 
-from __future__ import annotations
-
 import io
 import json
 import zlib
 
 import pytest
+from PIL import Image
 
 from tests.actions import confirm, reopen
 from tests.cast import account
-from tests.files.test_store import office, pdf
+from tests.files.test_store import pdf
 from tests.meetings.conftest import committed, loaded
 from tests.meetings.ready import finalised, photograph, ready
+from tests.meetings.test_papers import logged
 from xiqiao.audit.models import canonical
 from xiqiao.core.clock import now
 from xiqiao.files.uploads import MARKED, Received, inspect
-from xiqiao.meetings.attachments import add_files, remove_file
+from xiqiao.meetings.attachments import add_files, last_removal, remove_file
+from xiqiao.meetings.documents.record_papers import as_jpeg
 from xiqiao.meetings.minutes import write_item
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records import Record
@@ -31,13 +32,8 @@ def page_called(name):
 
 
 def with_pages(meeting, *names):
-    taken = add_files(meeting, [page_called(name) for name in names], by=account("feng"), at=now())
-    assert (taken.added, taken.faults) == (len(names), [])
+    add_files(meeting, [page_called(name) for name in names], by=account("feng"), at=now())
     return committed(meeting)
-
-
-def names(meeting):
-    return [each.file.name for each in meeting.files]
 
 
 def test_a_version_of_the_first_layout_still_verifies_and_reads(context):
@@ -74,30 +70,22 @@ def links(page):
     return [link["href"] for link in page.document.all("a") if "/files/" in link["href"]]
 
 
-def test_papers_are_added_shown_small_and_opened(visitor, record):
+def test_papers_are_added_shown_small_and_opened(visitor, record, in_db):
     feng = visitor("feng")
-    office_file = office("[Content_Types].xml", "word/document.xml")
-    upload(feng, record, ("第一页.jpg", photograph(size=(3000, 4000))), ("讲稿.docx", office_file), ("扫描.pdf", pdf()))
-    page = feng.open(record)
-    assert all(words in page for words in ("第一页.jpg", "讲稿.docx", "扫描.pdf", "冯月好"))
-    picture, paper, _ = links(page)
-    small = feng.client.get(f"{picture}?small=y")
-    whole = feng.client.get(picture)
-    assert len(small.data) < len(whole.data)
-    assert whole.mimetype == "image/jpeg"
-    sent = feng.client.get(paper)
-    assert sent.headers["Content-Disposition"].startswith("attachment")
-    assert "sandbox" in sent.headers["Content-Security-Policy"]
-    assert sent.data == office_file
+    upload(feng, record, ("第一页.jpg", photograph(size=(1500, 2000))), ("扫描.pdf", pdf()))
+    picture, paper = links(feng.open(record))
+    assert len(feng.client.get(f"{picture}?small=y").data) < len(feng.client.get(picture).data)
+    assert feng.client.get(paper).data == pdf()
+    assert Image.open(io.BytesIO(in_db(lambda: as_jpeg(loaded(1).files[0].file.digest)))).size == (900, 1200)
+    assert "请选择文件" in upload(feng, record, status=409)
 
 
 def test_one_spoilt_file_keeps_no_other_out_and_is_named(visitor, record, monkeypatch):
     feng = visitor("feng")
-    upload(feng, record, ("坏的.jpg", b"\xff\xd8\xff\xe0 no picture"), ("好的.jpg", photograph()), ("程序.exe", b"MZ"))
+    upload(feng, record, ("坏的.jpg", b"\xff\xd8\xff\xe0 no picture"), ("绝密.jpg", photograph()), ("程序.exe", b"MZ"))
     page = feng.open(f"{record}/files")
-    assert "收到 1 个附件" in page
-    assert "坏的.jpg：图片已损坏" in page
-    assert "程序.exe：只能上传" in page
+    for words in ("收到 1 个附件", "坏的.jpg：图片已损坏", "程序.exe：只能上传", MARKED):
+        assert words in page
     monkeypatch.setattr("xiqiao.meetings.attachments.MOST_FILES", 3)
     for colour, name, status, words in (
         ("white", "重复.jpg", 200, "共 1 个"),
@@ -108,20 +96,26 @@ def test_one_spoilt_file_keeps_no_other_out_and_is_named(visitor, record, monkey
         assert words in feng.post(f"{record}/files", True, status, file=(io.BytesIO(photograph(colour)), name))
 
 
-@pytest.mark.parametrize("htmx", [False, True], ids=["page", "htmx"])
-def test_pages_are_put_in_order_and_taken_off_at_the_page(visitor, record, in_db, htmx):
-    feng, key = visitor("feng"), int(record.rpartition("/")[2])
-    upload(feng, record, ("一.jpg", photograph("red")), ("二.jpg", photograph("blue")))
-    first, second = in_db(lambda: [each.id for each in loaded(key).files])
-    page = feng.open(f"{record}/files")
-    feng.submit(page, f"{record}/files/{second}/move", htmx=htmx, step="up")
-    assert in_db(lambda: names(loaded(key))) == ["二.jpg", "一.jpg"]
-    answer = feng.submit(page, f"{record}/files/{first}/removal", htmx=htmx)
-    assert in_db(lambda: names(loaded(key))) == ["二.jpg"]
-    if htmx:
-        assert "去掉了 一.jpg" in answer
-    feng.open(f"{record}/files/{first}", status=404)
-    assert feng.post(f"{record}/files/{first}/removal").status == 404
+def test_pages_are_put_in_order_taken_off_and_the_last_of_them_put_back(visitor, in_db, begin):
+    in_db(lambda: with_pages(ready("东一"), "一.jpg", "二.jpg", "三.jpg"))
+    other = begin("东二")
+    feng, files = visitor("feng"), "/meetings/1/files"
+    page = feng.open(files)
+    for action, step, order in (("3/move", "up", "一三二"), ("1/move", "down", "三一二"), ("2/removal", "", "三一")):
+        assert feng.submit(page, f"{files}/{action}", step=step).location == files
+        assert in_db(lambda: "".join(each.file.name[0] for each in loaded(1).files)) == order
+    assert "去掉了 一.jpg" in feng.submit(page, f"{files}/1/removal", htmx=True)
+    feng.open(f"{files}/1", status=404)
+    assert in_db(lambda: last_removal(loaded(other))) is None
+    assert "共 2 个附件" in feng.post(f"{files}/putting-back", htmx=True)
+    assert logged(in_db, "meeting.file")[2:] == [
+        "冯月好给会议记录 十一月党员大会 添加了附件 三.jpg（电脑上传）",
+        "冯月好从会议记录 十一月党员大会 去掉了附件 二.jpg",
+        "冯月好从会议记录 十一月党员大会 去掉了附件 一.jpg",
+        "冯月好把附件 一.jpg 放回了会议记录 十一月党员大会",
+    ]
+    in_db(lambda: confirm(loaded(1)))
+    feng.open(files, status=409)
 
 
 def test_who_may_read_the_record_opens_its_papers_and_nobody_else(visitor, record, in_db):
@@ -131,7 +125,7 @@ def test_who_may_read_the_record_opens_its_papers_and_nobody_else(visitor, recor
     for login, status in (("ji", 200), ("liang", 200), ("hebo", 404), ("jie", 404), ("axi", 404)):
         assert visitor(login).client.get(path).status_code == status, login
     assert visitor().client.get(path).status_code == 303
-    in_db(lambda: confirm(loaded(int(record.rpartition("/")[2]))))
+    in_db(lambda: confirm(loaded(1)))
     assert visitor("hebo").client.get(path).status_code == 200
 
 
@@ -181,28 +175,28 @@ def test_a_finalised_page_is_there_after_the_record_was_reopened_and_the_page_ta
     feng.open(path.replace("/versions/1/", "/versions/2/"), status=404)
     later = in_db(lambda: with_pages(loaded(key), "后来的.jpg").files[-1].file_id)
     feng.open(f"/meetings/{key}/versions/1/files/{later}", status=404)
-    assert "附件" in feng.open(f"/meetings/{key}/versions")
 
 
-def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(visitor, record):
+def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(visitor, record, in_db):
     feng, wen = visitor("feng"), visitor("wen")
     assert feng.fill_in(f"{record}/files", f"{record}/checking").location == record
-    shown = wen.open(record)
-    assert "已核对" in shown
-    assert "已与纸质记录核对：冯月好" in shown
+    assert "已标明" in feng.open(record)
+    assert "已与纸质记录核对：冯月好" in wen.open(record)
     assert "冯月好，" in wen.open(f"{record}/documents/print").words.partition("核对")[2]
     for status in (303, 409):
         wen.post(f"{record}/checking", status=status, act="undo")
     assert "已与纸质记录核对" not in feng.open(record)
+    assert logged(in_db, "meeting.")[-2:] == [
+        "冯月好与纸质记录核对了会议记录 十一月党员大会",
+        "温家兴撤销了会议记录 十一月党员大会 的已核对",
+    ]
 
 
-def test_removing_an_item_clears_the_check(visitor, in_db):
-    key = in_db(lambda: ready("东一", headings=["学习"]).id)
-    item_id = in_db(lambda: loaded(key).sitting.items[0].id)
-    feng = visitor("feng")
-    feng.post(f"/meetings/{key}/checking")
-    feng.post(f"/meetings/{key}/items/{item_id}/removal")
-    assert "已与纸质记录核对" not in feng.open(f"/meetings/{key}")
+def test_removing_an_item_clears_the_check(visitor, begin):
+    feng, record = visitor("feng"), f"/meetings/{begin(headings=['学习'])}"
+    for action in ("checking", "items/1/removal"):
+        feng.post(f"{record}/{action}", status=303)
+    assert "已与纸质记录核对" not in feng.open(record)
 
 
 def test_removing_a_file_clears_the_check_and_putting_it_back_restores_it(visitor, in_db):

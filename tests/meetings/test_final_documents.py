@@ -4,8 +4,11 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
+from tests.actions import confirm, reopen
+from tests.meetings.conftest import loaded
 from tests.meetings.ready import finalised
 from tests.meetings.test_external_record_views import brief, save
+from tests.meetings.test_papers import name_of, words_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.settings import DOCX
@@ -15,9 +18,9 @@ from xiqiao.meetings.documents.final_documents import FinalDocument
 from xiqiao.operations.doctor import examine
 
 
-def stored() -> int:
+def stored(**more) -> int:
     """Finalise a record whose file was stored, as earlier versions did."""
-    meeting = finalised("东一")
+    meeting = finalised("东一", **more)
     file = store_unlogged(Inspected(b"as it was drawn", DOCX, None, None), "record.docx", by=None, at=now())
     version = meeting.versions[0].id
     db.session.add(
@@ -28,12 +31,22 @@ def stored() -> int:
 
 
 def test_a_record_that_is_kept_elsewhere_has_no_file_of_its_version(visitor, in_db):
-    visitor("feng").open(f"/meetings/{in_db(lambda: save(brief()).id)}/versions/1/record.docx", status=404)
+    address, feng = f"/meetings/{in_db(lambda: save(brief()).id)}", visitor("feng")
+    feng.open(f"{address}/versions/1/record.docx", status=404)
+    assert "版" not in name_of(feng.client.get(f"{address}/documents/record.docx"))
 
 
-def test_a_stored_document_is_served_as_it_was_drawn(visitor, in_db):
-    answer = visitor("feng").client.get(f"/meetings/{in_db(stored)}/versions/1/record.docx")
-    assert answer.data == b"as it was drawn"
+def test_a_stored_document_is_served_for_its_version_unless_it_has_criticism_that_the_reader_may_not_read(
+    visitor, in_db
+):
+    plain, criticism = in_db(stored), in_db(lambda: stored(kinds=("life_meeting",), headings=["对照检查"]))
+    for login, key, is_stored in (("liang", plain, True), ("feng", criticism, True), ("liang", criticism, False)):
+        answer = visitor(login).client.get(f"/meetings/{key}/documents/record.docx")
+        assert (answer.data == b"as it was drawn") is is_stored, (login, key)
+    with in_db:
+        reopen(loaded(plain), "改地点")
+        confirm(loaded(plain))
+    assert words_of(visitor("feng").client.get(f"/meetings/{plain}/versions/2/record.docx").data)
 
 
 @pytest.mark.parametrize("statement", ["UPDATE official_document SET sha256 = 'x'", "DELETE FROM official_document"])

@@ -20,7 +20,7 @@ def cells(text):
 
 
 def test_paragraphs_bold_words_lists_and_tables_keep_their_form():
-    text = f"[粗]会议决定：[/粗]同意。\n1. 先修屋顶\n　• 换梁\n{TABLE}\n完"
+    text = f"[粗]会议决定：[/粗]同意。\n1. 先修屋顶\n　• 换梁\n{TABLE}\n 完 "
     assert blocks_of(text) == [
         Text(runs("", "会议决定：", "同意。")),
         Entries((ListEntry(runs("1. 先修屋顶")), ListEntry(runs("• 换梁"), 1))),
@@ -44,6 +44,7 @@ def test_paragraphs_bold_words_lists_and_tables_keep_their_form():
         "见附件[表格]",
         "支出 12.5 万元",
         "2026. 5 月",
+        "12.5 万元",
         "| a | b |\n|---|---|",
         "# 一、议题\n> 引用 `代码` <b>粗</b> &amp;",
         "项目\t金额\n合计\t6168",
@@ -56,21 +57,38 @@ def test_what_somebody_typed_is_never_taken_for_a_sign(typed):
     assert without_marks(typed) == typed
 
 
+def test_the_depth_in_a_list_counts_from_its_outermost_item():
+    lines = ["1、 甲", "（2） 乙", "③ 丙", "100) 丁"]
+    (entries,) = blocks_of("　　" + "\n　".join(lines))
+    assert entries.text == "　" + "\n".join(lines)
+
+
 def test_a_table_is_divided_by_tabs_where_it_was_pasted_as_plain_text_and_short_rows_are_filled():
-    assert cells("[表格]\n项目\t金额｜元\t备注\n合计\n[/表格]") == [["项目", "金额｜元", "备注"], ["合计", "", ""]]
+    assert cells(" [表格]\n项目\t金额｜元\t备注\n \n合计\n[/表格] ") == [["项目", "金额｜元", "备注"], ["合计", "", ""]]
+    assert cells(f"[表格]\n{'｜' * 59}\n[/表格]") == [[""] * 60]
 
 
-def test_cells_are_joined_to_the_left_and_above_and_hold_several_lines():
-    (grid,) = blocks_of("[表格]\n支出｜[并左]｜备注\n水泥[换行]两吨｜3200｜[并上]\n[/表格]")
-    assert [(cell.across, cell.down) if cell else None for cell in grid.rows[0]] == [(2, 1), None, (1, 2)]
-    assert grid.rows[1][0].lines == (runs("水泥"), runs("两吨"))
-    assert grid.rows[1][2] is None
+@pytest.mark.parametrize(
+    ("rows", "spans"),
+    [
+        (
+            "甲｜ [并左] ｜乙｜[并左]\n[并上]｜[并左]｜丙｜丁\n[并上]｜[并上]｜[并上]｜戊",
+            "2x3 - 2x1 - - - 1x2 1x1 - - - 1x1",
+        ),
+        ("甲｜[并左]\n[并上]｜乙", "1x1 1x1 1x1 1x1"),
+    ],
+    ids=["joined", "torn apart by hand"],
+)
+def test_cells_are_joined_to_the_left_and_above_unless_that_would_cover_a_text(rows, spans):
+    (grid,) = blocks_of(f"[表格]\n{rows}\n[/表格]")
+    assert " ".join(f"{cell.across}x{cell.down}" if cell else "-" for row in grid.rows for cell in row) == spans
 
 
-def test_cells_that_were_torn_apart_by_hand_stand_alone_again():
-    (grid,) = blocks_of("[表格]\n甲｜[并左]\n[并上]｜乙\n[/表格]")
-    assert {(cell.across, cell.down) for row in grid.rows for cell in row} == {(1, 1)}
-    assert cells("[表格]\n[并上]｜[并左]\n[/表格]") == [["", None]]
+def test_no_sign_is_left_in_a_cell():
+    assert cells("[表格]\n[并上]｜[并左]｜水泥 [换行][粗]两吨[/粗]\n[并左]\n[/表格]") == [
+        ["", None, "水泥 两吨"],
+        ["", "", ""],
+    ]
 
 
 def test_where_there_is_only_plain_text_the_signs_are_left_out():

@@ -1,20 +1,31 @@
 """Documents of a record: what stands in them, and that those of a settled record are drawn from its version."""
 
 import io
+import re
+from datetime import timedelta
+from urllib.parse import unquote
 
 import pytest
 from docx import Document
+from sqlalchemy import select
 
 from tests.actions import confirm
-from tests.meetings.conftest import loaded
-from tests.meetings.ready import a_vote, criticised, finalised, ready
-from xiqiao.core.clock import now
-from xiqiao.core.paper import Signatures, text_of
-from xiqiao.core.word import word_of
-from xiqiao.meetings.documents.record_papers import record_papers
+from tests.meetings.conftest import loaded, started
+from tests.meetings.ready import a_vote, criticised, finalised, member_named, ready
+from tests.meetings.test_papers_layouts import ADMITTED
+from xiqiao.audit.models import Entry
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.core.paper import text_of
+from xiqiao.meetings.documents.record_papers import first_sheet_blocks, record_papers
+from xiqiao.meetings.documents.topic_blocks import written_blocks
+from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.records import record_of
 from xiqiao.meetings.settings import LECTURE_APART
+from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.rulebook.actions import change_rule
+
+DAY = today() - timedelta(days=3)
 
 
 def words_of(content: bytes) -> str:
@@ -25,44 +36,47 @@ def words_of(content: bytes) -> str:
     return "\n".join(header + found)
 
 
-def read(meeting):
-    return record_of(meeting, reads_criticism=True)
+def name_of(answer) -> str:
+    """The name of a downloaded file."""
+    return unquote(answer.headers["Content-Disposition"].rpartition("'")[2])
 
 
-def with_vote(**more):
-    meeting = ready("东一", **more)
-    meeting.votes.append(a_vote(scrutineer="罗耀祥", teller="李丽华"))
+def logged(in_db, prefix: str) -> list[str]:
+    """The sentences of the log about these acts, with who did them."""
+    entries = select(Entry).where(Entry.act.startswith(prefix)).order_by(Entry.seq)
+    return in_db(lambda: [entry.actor_name + entry.sentence for entry in db.session.scalars(entries)])
+
+
+def with_votes_and_grades():
+    meeting = ready("东一", day=DAY)
+    meeting.votes += [a_vote(), a_vote(position=2, subject="接收梁某", **ADMITTED)]
+    meeting.assessments.append(
+        Assessment(position=1, name="何炳坤", member_id=member_named("何炳坤").id, grade=Grade.EXCELLENT)
+    )
     confirm(meeting)
     return meeting
 
 
-def test_what_was_held_together_is_one_sheet_that_names_all_kinds(context):
-    for kinds, title, number, signed in (
-        (
-            ("committee_meeting", "members_meeting"),
-            "支部党员大会、支委会会议记录",
-            "支部党员大会",
-            ("主持人", "记录人"),
-        ),
-        (("party_day", "party_lecture"), "党课、主题党日记录", "党课", ("主持人", "授课人", "记录人")),
-    ):
-        meeting = finalised("东一", kinds=kinds)
-        (paper,) = record_papers(read(meeting))
-        assert (paper.title, paper.blocks[-1]) == (title, Signatures(signed))
-        words = text_of(paper.blocks)
-        assert f"次数：{number}{meeting.day.year}年第1次" in words
-        assert "一并召开" not in words
+def test_a_lecture_held_with_a_members_meeting_has_a_sheet_of_its_own_until_the_office_ends_that(person):
+    record = record_of(started("东一", kinds=("members_meeting", "party_lecture"), day=DAY), reads_criticism=True)
+    change_rule(LECTURE_APART, False, today(), source="镇", reason="省纸", drawn_from=0, by=person("lin"), at=now())
+    heads = {paper.title: dict(paper.blocks[0].pairs) for paper in record_papers(record)}
+    assert [(title, head["一并召开"], "次数" in head) for title, head in heads.items()] == [
+        ("支部党员大会会议记录", "党课", True),
+        ("党课记录", "支部党员大会", False),
+    ]
+    assert "一并召开：党课" in text_of(first_sheet_blocks(record))
+    record.starts += timedelta(days=3)
+    assert len(record_papers(record)) == 1
 
 
-def test_a_lecture_held_with_a_members_meeting_has_a_sheet_of_its_own(person):
-    meeting = finalised("东一", kinds=("members_meeting", "party_lecture"))
-    words = words_of(word_of(record_papers(read(meeting))))
-    assert "支部党员大会会议记录" in words
-    assert "党课记录" in words
-    assert words.count("主持人（签字）") == 2
-    assert words.count("年第1次") == 1  # the number is that of the first kind
-    change_rule(LECTURE_APART, False, meeting.day, source="镇", reason="省纸", drawn_from=0, by=person("lin"), at=now())
-    assert len(record_papers(read(meeting))) == 1
+def test_the_page_shows_pasted_minutes_without_the_head_that_it_has_already(context):
+    meeting = ready("东一", observers="何站长")
+    item = meeting.sitting.items[0]
+    item.text = head = "东一经济社十一月党员大会记录\n地点：东一党群服务站\n温家兴主持，冯月好记录\n列席：何站长"
+    for title, text in (("修路", f"{head}\n"), (MINUTES, "")):
+        item.title = title
+        assert text_of(written_blocks(item, meeting)) == f"{text}{item.points}\n决议：{item.decision}"
 
 
 def test_documents_of_a_settled_record_are_drawn_from_its_version(visitor, hold, in_db):
@@ -76,21 +90,69 @@ def test_documents_of_a_settled_record_are_drawn_from_its_version(visitor, hold,
     assert "后来改的地点" not in words_of(feng.client.get(f"/meetings/{key}/documents/record.docx").data)
 
 
-def test_every_document_can_be_had_from_one_page(visitor, hold):
-    key = hold(with_vote)
-    feng = visitor("feng")
-    page = feng.open(f"/meetings/{key}/documents")
-    links = {a["href"] for a in page.document.all("a") if a.get("href", "").startswith(f"/meetings/{key}/documents/")}
-    assert len(links) == 11
-    for link in links:
-        answer = feng.client.get(link)
-        assert answer.status_code == 200, link
+def test_every_document_can_be_had_from_one_page_and_grades_leave_their_trace(visitor, hold, in_db):
+    address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
+    page, documents = feng.open(address), []
+    for link in dict.fromkeys(a["href"] for a in page.document.all("a") if a["href"].startswith(f"{address}/")):
         if link.endswith(".docx"):
-            assert len(Document(io.BytesIO(answer.data)).element.body) > 3
-    assert '复制<span class="visually-hidden">会议决议</span>' in page.html
-    assert ">李某<" in feng.open(f"/meetings/{key}/documents/ballot?names=李某")
+            answer = feng.client.get(link)
+            title = words_of(answer.data).split()[0]
+            documents.append(f"{link} {name_of(answer)}: {title}".replace(f" 十一月党员大会 东一 {DAY}", "…"))
+        else:
+            documents.append(f"{link} {feng.open(link).document.text('h1')}")
+    assert (
+        "\n".join(documents).replace(address, "")
+        == """\
+/print 打印会议记录
+/record.docx 会议记录… 第1版.docx: 支部党员大会会议记录
+/minutes 会议纪要
+/sign-in 签到表
+/assessment 空白测评表
+/ballot 空白选票
+/minutes.docx 会议纪要….docx: 十一月党员大会纪要
+/sign-in.docx 签到表….docx: 签
+/assessment.docx 空白测评表….docx: 民主评议党员测评表
+/ballot.docx 空白选票….docx: 表
+/assessment-summary 民主评议党员汇总表
+/assessment-summary.docx 民主评议党员汇总表….docx: 民主评议党员汇总表
+/votes/1/report 报告单
+/votes/2/report 报告单
+/votes/2/ballot 表决票
+/votes/2/resolution 写入入党志愿书的决议
+/votes/2/request 报党委的请示"""
+    )
+    assert '复制<span class="visually-hidden">会议决议</span>' in page
+    assert [">李某<" in feng.open(f"{address}/{key}?names=李某") for key in ("ballot", "assessment")] == [True, False]
+    assert ["沿虚线" in feng.open(f"{address}/{key}") for key in ("ballot", "votes/2/ballot", "votes/2")] == [
+        True,
+        True,
+        False,
+    ]
+    assert name_of(feng.client.get(f"{address}/votes/2/request.docx")).startswith("报党委的请示 接收梁某 十一月")
     for path in ("votes/99", "votes/1/request", "other"):
-        feng.open(f"/meetings/{key}/documents/{path}", status=404)
+        feng.open(f"{address}/{path}", status=404)
+    assert 'id="vote-2"' in feng.open("/meetings/1")
+    feng.client.get("/meetings/1/versions/1/record.docx")
+    assert logged(in_db, "access.") == [
+        "冯月好导出了会议 十一月党员大会 的会议记录，内有 1 人的测评票数和等次",
+        "冯月好导出了会议 十一月党员大会 的民主评议汇总表，1 人",
+        "冯月好导出了会议 十一月党员大会 的民主评议汇总表，1 人",
+        "冯月好导出了会议 十一月党员大会 的会议记录，内有 1 人的测评票数和等次",
+    ]
+
+
+def test_a_record_without_grades_has_no_summary_and_leaves_no_trace(visitor, begin, in_db):
+    address, feng = f"/meetings/{begin()}/documents", visitor("feng")
+    assert "没有登记民主测评" in feng.open(f"{address}/assessment-summary", status=409)
+    assert re.match("草稿，.+ 冯月好打印", words_of(feng.client.get(f"{address}/record.docx").data))
+    assert logged(in_db, "access.") == []
+
+
+def test_ticked_records_are_printed_together_and_only_drafts_are_marked(visitor, hold, begin):
+    chosen = [hold(finalised, "东一"), begin(kinds=("members_meeting", "party_lecture"))]
+    page = visitor("feng").post("/meetings/documents/print", chosen=chosen)
+    assert "2 份记录，3 张表。" in page
+    assert page.html.count("冯月好打印") == 2
 
 
 @pytest.mark.parametrize("kind", ["life_meeting", "member_review"])
@@ -116,6 +178,8 @@ def test_criticism_stands_in_the_record_alone_and_there_for_the_branch_and_the_o
     key = hold(criticised)
     in_db(lambda: confirm(loaded(key)))
     assert "不写入本件" in visitor("zhou").open(f"/meetings/documents/print?chosen={key}"), "the office passes them on"
+    assert "先修屋顶" in visitor("feng").open(f"/meetings/documents/print?chosen={key}")
+    assert "先修屋顶" in visitor("zhou").open(f"/meetings/{key}/documents/print")
     for login, reads in (("feng", True), ("liang", False)):
         asked = visitor(login)
         assert ("先修屋顶" in asked.open(f"/meetings/{key}/documents/print")) is reads

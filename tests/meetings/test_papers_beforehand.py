@@ -6,15 +6,20 @@ from urllib.parse import urlencode
 import pytest
 
 from tests.calendar.conftest import published
+from tests.meetings.test_papers import name_of
 from xiqiao.core.clock import today
+from xiqiao.core.text import day
 
 NAMES = {"names": "1. 罗耀祥\n2. 李 丽 华\n冯月好", "seats": "2", "subject": "选举支部委员会委员"}
+
+
+DAY = today() + timedelta(days=7)
 
 
 @pytest.fixture
 def planned(in_db):
     """`planned("committee_election")`: the id of an event of 东一 next week."""
-    return lambda *kinds: in_db(lambda: published("东一", today() + timedelta(days=7), kinds=kinds).id)
+    return lambda *kinds: in_db(lambda: published("东一", DAY, kinds=kinds).id)
 
 
 def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, planned):
@@ -22,13 +27,15 @@ def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, planned)
     address = f"/meetings/planned/{key}/ballot"
     assert f'href="{address}"' in feng.open(f"/calendar/events/{key}/replies").html
     blank = feng.open(address)
-    assert "东一有选举权的" in blank
+    assert "东一有选举权的 8 人。打印时" in blank
     assert "另选他人" not in blank
     page = feng.open(f"{address}?{urlencode(NAMES)}")
-    for words in ("选举支部委员会委员，应选 2 名", ">李丽华<", ">罗耀祥<", "另选他人"):
-        assert words in page.html, words
-    assert feng.client.get(f"{address}.docx", query_string=NAMES).status_code == 200
-    assert ">一<" not in feng.open(f"{address}?names=一、罗耀祥").html
+    assert (
+        f"东一经济社支部委员会 {day(DAY)} 选举支部委员会委员，应选 2 名 候选人姓名 赞成 反对 弃权 罗耀祥 李丽华 冯月好 另选他人"
+        in page.words
+    )
+    assert f"{address}.docx?names=" in page
+    assert name_of(feng.client.get(f"{address}.docx", query_string=NAMES)) == f"空白选票 十二月主题党日 {DAY}.docx"
     for count in (30, 31):
         assert ("最多 30 人" in feng.open(f"{address}?names={'李某、' * count}")) is (count == 31)
     feng.open(f"/meetings/planned/{key}/record", status=404)
@@ -41,5 +48,5 @@ def test_the_assessment_sheet_of_a_planned_review_has_the_roll_of_its_day(visito
     assert f'href="{address}"' in replies.html
     assert "打印选票" not in replies
     page = feng.open(address)
-    assert "罗耀祥" in page
+    assert "东一应到 10 人。每名" in page
     assert "预备党员不评定等次：麦小苗" in page

@@ -113,6 +113,7 @@ def test_pasted_minutes_lose_their_head_and_no_line_of_their_text(head, line):
 
 
 def test_a_decision_is_found_after_any_list_mark_and_with_its_whole_list():
-    marked = [f"{mark}会议决定修路。" for mark in ("一、", "（一）", "• ", "1）")]
+    marked = [f"{mark}会议决定修路。" for mark in ("一、", "（一）", "• ", "1）", "经讨论，")]
+    marked += ["支委会一致同意修路。", "党支部议定修路。", "党员大会明确修路。", "经讨论，决定修路。"]
     for text in (*marked, "会议决定：\n第一，修路。\n第二，修渠。", "会议决定：\n项目\t金额\n路\t100"):
         assert DECIDED.findall(f"{text}\n但是张三不同意。") == DECIDED.findall(f"{text}\n\t散会。") == [text]

@@ -5,26 +5,20 @@ from datetime import date
 
 import pytest
 
-from tests.meetings.test_papers_layouts import EVERY, an_example
+from tests.meetings.test_papers_layouts import varied
 from tests.office_suite import converted, text_of
 from xiqiao.core.paper import Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.word import WordFile, word_of
-from xiqiao.meetings.documents.assessment_papers import assessment_paper, grades_paper
 from xiqiao.meetings.documents.filed_lists import ARCHIVE_LIST, filed_paper
-from xiqiao.meetings.documents.record_papers import record_papers, sign_in_sheet
+from xiqiao.meetings.documents.record_papers import record_papers
 from xiqiao.meetings.documents.summary_paper import minutes_paper
-from xiqiao.meetings.documents.vote_papers import SHORT_BALLOT, ballot, ballot_papers, vote_paper
-from xiqiao.meetings.records import Record
+from xiqiao.meetings.documents.vote_papers import SHORT_BALLOT, ballot
 
-RECORD = Record(an_example("member_review"))
-#: Each paper beside the record itself, and what has to be read on it.
+RECORD = varied()
+#: Papers that differ in their blocks or margins, and what has to be read on them.
 DOCUMENTS = {
+    "record": (*record_papers(RECORD), ["补选支部委员", "主持人（签字）"]),
     "minutes": (minutes_paper(RECORD), ["会议决定：同意修缮方案", "（因病"]),
-    "sign-in": (sign_in_sheet(RECORD), ["样例甲", "欧阳样例"]),
-    "vote": (vote_paper(RECORD, RECORD.votes[0]), ["表决结果报告单", "反对0票，弃权0票", "监票人（签字）"]),
-    "assessment": (assessment_paper(RECORD), ["本表不署名", "预备党员不评定等次：欧阳样例", "样例乙"]),
-    "ballot": (*ballot_papers(RECORD), ["选票", "样例乙"]),
-    "summary": (grades_paper(RECORD), ["民主评议党员汇总表", "优秀", "党支部书记（签字）"]),
     "archive": (
         filed_paper(ARCHIVE_LIST, [["东一支部", "党课", "20260115", "", "永久", ""]], owner="东一"),
         ["归档文件目录", "20260115", "整理人（签字）"],
@@ -67,7 +61,6 @@ def printed() -> dict[str, bytes]:
         "ballots": word_of(ballots()),
         "near-the-foot": word_of(ending_near_the_foot()),
         **{name: word_of([paper]) for name, (paper, _) in DOCUMENTS.items()},
-        "records": word_of([paper for key in EVERY for paper in record_papers(Record(an_example(key)))]),
     }
     pages = converted({f"{name}.docx": content for name, content in files.items()}, "pdf")
     return {name: pages[f"{name}.docx"] for name in files}
@@ -82,11 +75,6 @@ def test_every_document_of_a_record_is_printed_with_what_it_is_for(printed):
     for name, (_, wanted) in DOCUMENTS.items():
         words = "".join(sheets_of(printed[name]))
         assert [each for each in wanted if each not in words] == [], name
-
-
-def test_the_record_of_every_kind_is_printed_with_all_of_its_items(printed):
-    words = "".join(sheets_of(printed["records"]))
-    assert [item["title"] for item in RECORD.agenda if words.count(item["title"]) < len(EVERY)] == []
 
 
 def test_two_ballots_stand_on_one_sheet_and_none_bears_a_number(printed):

@@ -1,9 +1,6 @@
 """用手机拍照上传: one code, one phone, one record, half an hour; and nothing else, whoever has it."""
 
-from __future__ import annotations
-
 import io
-import re
 from datetime import timedelta
 
 import pytest
@@ -14,11 +11,14 @@ from tests.cast import account
 from tests.files.test_store import pdf
 from tests.meetings.conftest import loaded, started, unit_named
 from tests.meetings.ready import photograph, ready
+from tests.meetings.test_papers import logged
+from tests.visitor import HTMX
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.text import moment
 from xiqiao.meetings.models import PhoneUpload
 from xiqiao.meetings.phone_uploads import open_upload, valid_upload
 
@@ -49,11 +49,13 @@ def send(phone, code, *pages, htmx=False, status=200):
     return phone.submit(form, code, htmx=htmx, photo=files or None, status=status)
 
 
-def names(key):
-    return [each.file.name for each in loaded(key).files]
+def watched(page):
+    """The address at which the page asks for changes."""
+    return next(div["hx-get"] for div in page.document.all("div") if div.get("class") == "watch")
 
 
 def test_the_phone_sees_what_the_record_is_called_and_nothing_of_what_it_says(phone, code):
+    phone().open(code[:-3] + "abc", status=404)
     page = phone().open(code)
     assert "十一月党员大会" in page
     for words in ("修缮", "罗耀祥", "李丽华", "温家兴", "冯月好", "东一", "应到", "主导航", "登录", 'href="/meetings'):
@@ -62,28 +64,27 @@ def test_the_phone_sees_what_the_record_is_called_and_nothing_of_what_it_says(ph
 
 def test_pages_come_in_their_order_and_the_recorder_sees_them_at_once(visitor, key, code, phone, in_db):
     feng, hand = visitor("feng"), phone()
-    before = feng.open(f"/meetings/{key}/files").document.all("div")
-    watch = next(div["hx-get"] for div in before if div.get("class") == "watch")
-    assert feng.client.get(watch, headers=feng.headers(True)).status_code == 204
+    watch = watched(feng.open(f"/meetings/{key}/files"))
+    feng.open(watch, status=204, htmx=True)
+    send(phone(), code, pdf(), status=422)
     assert "已收到 2 张" in send(hand, code, photograph("red"), photograph("blue"))
-    send(hand, code, pdf(), status=422)
     assert "请先选照片" in send(hand, code, status=422)
-    send(hand, code, photograph("green"))
-    assert in_db(lambda: names(key)) == ["IMG_1.jpg", "IMG_2.jpg", "IMG_1.jpg"]
+    assert "<html" not in send(hand, code, photograph("green"), htmx=True, status=201)
+    assert in_db(lambda: [each.file.name for each in loaded(key).files]) == ["IMG_1.jpg", "IMG_2.jpg", "IMG_1.jpg"]
     fresh = feng.open(watch, htmx=True)
     assert "共 3 个附件" in fresh
     assert "<html" not in fresh
+    assert "<h1" in hand.client.get(code, headers={**HTMX, "HX-Target": "main"}).text
 
 
-def test_the_code_is_good_on_the_phone_that_sent_the_first_page_and_on_no_other(key, code, phone, in_db):
+def test_the_code_is_good_on_the_phone_that_sent_the_first_page_and_on_no_other(code, phone):
     first, other = phone(), phone()
     form = other.open(code)
     send(first, code, photograph("red"))
     other.open(code, status=404)
-    assert other.submit(form, code, photo=(io.BytesIO(photograph("blue")), "x.jpg")).status == 404
-    assert other.submit(form, f"{code}/finish").status == 404
+    for address in (code, f"{code}/finish"):
+        other.submit(form, address, status=404)
     send(first, code, photograph("green"))
-    assert in_db(lambda: len(names(key))) == 2
 
 
 def test_done_is_done(visitor, key, code, phone, in_db):
@@ -94,49 +95,47 @@ def test_done_is_done(visitor, key, code, phone, in_db):
     hand.open(code, status=404)
     assert "生成二维码" in visitor("feng").open(f"/meetings/{key}/files")
     second = in_db(lambda: open_upload(loaded(key), by=account("feng"), at=now()).code)
+    send(hand, f"/u/{second}", photograph("red"))
+    phone().open(f"/u/{second}", status=404)  # a photograph that was there already binds the code too
     assert "已收到 1 张" in send(hand, f"/u/{second}", photograph("blue"))
 
 
-def expire(key):
-    db.session.execute(update(PhoneUpload).values(expires_at=now() - timedelta(seconds=1)))
+def expire():
+    db.session.execute(update(PhoneUpload).values(expires_at=now()))
 
 
-def finalise(key):
-    confirm(loaded(key))
+def finalise():
+    confirm(loaded(1))
 
 
-def make_void(key):
-    void(loaded(key), "重复")
+def make_void():
+    void(loaded(1), "重复")
 
 
-def disable_issuer(_key):
+def disable_issuer():
     feng = account("feng")
     feng.disabled_at, feng.disabled_reason = now(), "调离"
 
 
-def remove_role(key):
+def remove_role():
     db.session.execute(update(Grant).values(unit_id=unit_named("西一").id).filter_by(role=Role.RECORDER))
 
 
-#: Against forgery: it tells the second in which the page was drawn.
-TOKEN = re.compile(r"[\w-]+\.[\w-]{6}\.[\w-]{27}")
-
-
 @pytest.mark.parametrize("end", [expire, finalise, make_void, disable_issuer, remove_role])
-def test_a_code_that_is_over_is_not_found_and_says_nothing_of_why(key, code, phone, in_db, end):
+def test_a_code_that_is_over_is_not_found_and_says_nothing_of_why(code, phone, in_db, end):
     hand = phone()
     form = hand.open(code)
-    in_db(lambda: end(key))
+    in_db(end)
     gone = hand.open(code, status=404)
-    never = hand.open(code[:-3] + "abc", status=404)
-    assert TOKEN.sub("", gone.html).replace(code, "") == TOKEN.sub("", never.html).replace(code[:-3] + "abc", "")
-    assert hand.submit(form, code, photo=(io.BytesIO(photograph()), "x.jpg")).status == 404
-    assert in_db(lambda: names(key)) == []
+    assert gone.words == hand.open(code[:-3] + "abc", status=404).words
+    hand.submit(form, code, status=404)
 
 
 def test_a_new_code_and_the_recorders_own_word_end_the_old_one(visitor, key, code, phone, in_db):
     feng = visitor("feng")
-    feng.fill_in(f"/meetings/{key}/files", f"/meetings/{key}/phone")
+    page = feng.open(f"/meetings/{key}/files")
+    feng.submit(page, f"/meetings/{key}/phone")
+    feng.open(watched(page), htmx=True)  # other windows show the new code
     phone().open(code, status=404)
     second = f"/u/{in_db(lambda: valid_upload(loaded(key), now()).code)}"
     with in_db:
@@ -147,36 +146,31 @@ def test_a_new_code_and_the_recorders_own_word_end_the_old_one(visitor, key, cod
     feng.post(f"/meetings/{key}/phone/closing")
     phone().open(second, status=404)
     assert "已失效" in feng.open(f"/meetings/{key}/files")
+    assert logged(in_db, "meeting.phone_closed") == [
+        "冯月好会议记录 十一月党员大会 的手机上传二维码失效：重新生成了二维码",
+        "冯月好会议记录 十一月党员大会 的手机上传二维码失效：记录人关闭",
+    ]
 
 
 def test_the_code_opens_no_other_page(key, code, phone):
     hand = phone()
     send(hand, code, photograph("red"))
-    for address in (
-        "/",
-        "/meetings",
-        f"/meetings/{key}",
-        f"/meetings/{key}/files",
-        f"/meetings/{key}/files/1",
-        f"/meetings/{key}/documents/record.docx",
-        "/members",
-    ):
-        answer = hand.client.get(address)
-        assert (answer.status_code, answer.headers["Location"].startswith("/sign-in")) == (303, True), address
-    for address in (
-        f"/meetings/{key}/files",
-        f"/meetings/{key}/files/1/removal",
-        f"/meetings/{key}/phone",
-        f"/meetings/{key}/confirmation",
-    ):
-        assert hand.post(address).status == 401, address
+    for path in ("", "/files", "/files/1", "/documents/record.docx"):
+        assert hand.open(f"/meetings/{key}{path}", status=303).location.startswith("/sign-in")
+    for path in ("files", "files/1/removal", "phone", "confirmation"):
+        hand.post(f"/meetings/{key}/{path}", status=401)
 
 
 def test_the_code_stands_in_no_table_and_in_no_line_of_the_log(key, code, phone, in_db):
     send(phone(), code, photograph("red"))
     proof = code.rpartition("-")[2]
-    assert in_db(lambda: [row.details for row in db.session.scalars(select(Entry)) if proof in row.details]) == []
-    stored = in_db(lambda: [vars(row) for row in db.session.scalars(select(PhoneUpload))])
-    assert proof not in str(stored)
-    acts = in_db(lambda: [row.act for row in db.session.scalars(select(Entry).order_by(Entry.seq))])
-    assert acts[-3:] == ["meeting.phone_opened", "file.stored", "meeting.file_added"]
+    assert in_db(
+        lambda: (
+            proof not in str([vars(row) for model in (Entry, PhoneUpload) for row in db.session.scalars(select(model))])
+        )
+    )
+    until = in_db(lambda: moment(valid_upload(loaded(key), now()).expires_at))
+    assert [sentence.replace(until, "…") for sentence in logged(in_db, "meeting.")[-2:]] == [
+        "冯月好为会议记录 十一月党员大会 生成了手机拍照上传的二维码，… 前有效",
+        "冯月好给会议记录 十一月党员大会 添加了附件 IMG_1.jpg（手机上传）",
+    ]

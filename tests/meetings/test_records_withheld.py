@@ -6,6 +6,7 @@ from tests.actions import close_task, confirm, give_task
 from tests.meetings.conftest import committed, loaded, started
 from tests.meetings.ready import made_ready, newest, ready
 from tests.meetings.test_papers import words_of
+from tests.meetings.test_papers_layouts import varied
 from tests.meetings.votes import polled, voters
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Task
@@ -103,5 +104,24 @@ def test_what_was_finalised_before_tasks_said_where_they_came_from_withholds_the
     content = content_in(newest(settled(followed_up(is_criticism=False))))
     del content["agenda"][0]["followed"][0]["is_criticism"]
     assert without_criticism(content)["agenda"][0]["followed"][0]["state"] == "已办结"
-    content["agenda"][0]["followed"][0]["state"] = "未完成"
-    assert without_criticism(content)["agenda"][0]["followed"][0]["state"] == "未完成"
+    for state in ("未完成", ""):
+        content["agenda"][0]["followed"][0]["state"] = state
+        assert without_criticism(content)["agenda"][0]["followed"][0]["state"] == state
+
+
+@pytest.mark.parametrize(
+    ("changes", "hidden"),
+    [
+        ({"item": {"is_criticism": True}}, [True, False, False]),
+        ({"kinds": [{"key": "party_day", "name": ""}, {"key": "life_meeting", "name": ""}]}, [False, False, True]),
+    ],
+)
+def test_only_problems_and_dissent_of_criticism_are_hidden_but_all_files(changes, hidden):
+    """The rows are of the first item, of the second, and of none."""
+    rows = [
+        {"item_id": key, "problem": "迟到", "dissent": "太贵", "name": "何某", "words": "检讨"} for key in (1, 2, None)
+    ]
+    content = without_criticism(varied(**changes).content | {"tasks": rows, "votes": rows, "files": rows})
+    for part, name in (("tasks", "problem"), ("votes", "dissent")):
+        assert [not row[name] for row in content[part]] == hidden, part
+    assert [(file["name"][:5], file["words"]) for file in content["files"]] == [(f"第 {n} 个", None) for n in "123"]

@@ -1,27 +1,46 @@
-"""保管期限 of the kinds that the office added: each has its own line in one rule."""
+"""保管期限 of a record: the longest that its kinds and votes require, by the rules of its day."""
 
-from tests.meetings.conftest import started
+from datetime import timedelta
+
+from tests.meetings.conftest import loaded
+from tests.meetings.duties import final
+from tests.meetings.ready import a_vote
 from xiqiao.calendar.models import Kind, Whose
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.retention import retention_of
-from xiqiao.meetings.settings import RETENTION_OF_ADDED, RETENTION_OF_OTHERS
+from xiqiao.meetings.settings import RETENTION, RETENTION_OF_ADDED, RETENTION_OF_ADMISSIONS, RETENTION_OF_OTHERS
+from xiqiao.meetings.votes.rules import ADMISSION, DISMISSAL, ELECTION, OFFICERS
 from xiqiao.rulebook.actions import change_rule
 
 
-def test_each_added_kind_has_its_own_term_and_the_rest_that_of_others(context, person):
+def test_the_longest_term_of_kinds_and_votes_counts_by_the_rules_of_the_day_of_the_meeting(person):
+    since = today() - timedelta(days=9)
     for position, (key, name) in enumerate({"reading": "读书会", "hearing": "听证会", "tea": "茶话会"}.items(), 90):
         db.session.add(Kind(key=key, name=name, whose=Whose.MEMBERS, position=position))
     db.session.commit()
-    meetings = {key: started("东一", kinds=(key,)) for key in ("reading", "hearing", "tea")}
-    both = started("东一", kinds=("reading", "hearing"))
-    assert {retention_of(meeting) for meeting in meetings.values()} == {"10年"}
-    day = both.day
-    for rule, text in ((RETENTION_OF_ADDED, "读书会，10年\n听证会，永久"), (RETENTION_OF_OTHERS, "30年")):
+    for rule, text in (
+        (RETENTION_OF_ADDED, "读书会，10年\n听证会，永久"),
+        (RETENTION_OF_OTHERS, "30年"),
+        (RETENTION_OF_ADMISSIONS, "10年"),
+        (RETENTION["committee_election"], "30年"),
+    ):
         change_rule(
-            rule, rule.kind.parse(text), day, source="办公室", reason="分开", drawn_from=0, by=person("lin"), at=now()
+            rule, rule.kind.parse(text), since, source="镇", reason="分开", drawn_from=0, by=person("lin"), at=now()
         )
-    db.session.commit()
-    terms = {key: retention_of(meeting) for key, meeting in meetings.items()}
-    assert terms == {"reading": "10年", "hearing": "永久", "tea": "30年"}
-    assert retention_of(both) == "永久"
+    for kinds, decisions, terms in (
+        ("reading", [], "10年 10年"),
+        ("tea", [], "10年 30年"),
+        ("none", [], "10年 30年"),
+        ("reading hearing tea", [], "10年 永久"),
+        ("members_meeting", ["voting.resolution"], "10年 10年"),
+        ("members_meeting", ["voting.resolution", ADMISSION], "永久 10年"),
+        ("members_meeting", [DISMISSAL], "永久 10年"),
+        ("members_meeting", [ELECTION], "永久 30年"),
+        ("committee_meeting", [OFFICERS], "永久 30年"),
+    ):
+        before_and_after = [
+            final("东一", day, *kinds.split(), votes=[a_vote(decision_key=key) for key in decisions])
+            for day in (since - timedelta(days=1), since)
+        ]
+        assert " ".join(retention_of(loaded(meeting.id)) for meeting in before_and_after) == terms, (kinds, decisions)

@@ -6,22 +6,15 @@ from urllib.parse import urlencode
 
 import pytest
 
-from tests.actions import give_task, void
+from tests.actions import give_task
 from tests.cast import account
 from tests.meetings.conftest import kinds_of, started
-from tests.meetings.searching import settled, written
-from tests.meetings.votes import mark, polled, voters
+from tests.meetings.duties import final
+from tests.meetings.searching import written
 from xiqiao.core.clock import now
-from xiqiao.meetings.models import Task
+from xiqiao.meetings.models import MeetingState, Task
 from xiqiao.meetings.search import HITS_PER_PAGE
 from xiqiao.meetings.tasks import note_progress
-from xiqiao.meetings.votes.deciding import take_vote
-
-
-@pytest.fixture
-def item(in_db):
-    with in_db:
-        return written(started("东一", title="十一月党员大会"), "审议<b>党费</b>收缴情况，ＡＥＤ已到位")[0].id
 
 
 def address(**query) -> str:
@@ -29,28 +22,26 @@ def address(**query) -> str:
 
 
 @pytest.mark.both_engines
-def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_item(visitor, item):
+def test_a_hit_shows_the_words_around_it_marked_and_escaped_and_leads_to_the_item(visitor, in_db):
+    in_db(lambda: written(started("东一"), "审议<b>党费</b>收缴情况，ＡＥＤ已到位"))
     page = visitor("feng").open(address(words="党费 aed"))
     assert "审议&lt;b&gt;<mark>党费</mark>&lt;/b&gt;收缴情况，<mark>ＡＥＤ</mark>已到位" in page
     assert 'href="/meetings/1#said-' in page
     assert "议题：事项" in page
     assert "<p>东一，" in page
-    for words, status in (
-        ("党" * 60, 200),
-        ("党" * 61, 422),
-        (" ".join("12345678"), 200),
-        (" ".join("123456789"), 422),
+    for longest, more, sentence in (
+        ("党" * 30 + "a" * 30, "党", "最多 60 个字"),
+        ("1 2 3 4 5 6 7 8", " 9", "最多找 8 个词"),
     ):
-        visitor("feng").open(address(words=words), status=status)
+        visitor("feng").open(address(words=longest))
+        assert sentence in visitor("feng").open(address(words=longest + more), status=422)
 
 
 def test_unit_kind_year_and_state_narrow_what_is_found(visitor, in_db):
     with in_db:
         written(started("东一", kinds=("party_lecture",)), "学习")
-        written(settled(started("东二", day=date(2025, 5, 8))), "学习")
-        repeated = started("西一")
-        void(repeated, "重复")
-        written(repeated, "学习")
+        written(final("东二", date(2025, 5, 8)), "学习")
+        written(final("西一", date(2024, 5, 8), state=MeetingState.VOID), "学习")
         kind = kinds_of("party_lecture")[0].id
     lin = visitor("lin")
     for filters, keys in (
@@ -71,25 +62,23 @@ def test_the_one_search_field_finds_minutes_beside_what_is_called_by_the_words(v
     assert "村口路灯的旧电线" in page
 
 
-def test_how_far_a_task_has_come_leads_to_the_task_and_a_vote_to_its_place(visitor, in_db):
+def test_a_note_leads_to_its_task_and_words_that_stand_apart_to_their_records(visitor, in_db):
     with in_db:
-        meeting = mark(started("东一"))
-        take_vote(meeting, **polled(subject="修缮青石板路", in_favour=len(voters(meeting))), by=None)
-        task = give_task(meeting, None, Task(text="把路量好", owner_name="何炳坤"))
-        note_progress(task, "余下二百米", by=account("feng"), at=now())
-        key = task.id
+        note_progress(
+            give_task(started(title="青石板"), None, Task(text="把路量好", owner_name="何某")),
+            "余下二百米",
+            by=account("feng"),
+            at=now(),
+        )
     feng = visitor("feng")
     page = feng.open(address(words="余下二百米"))
-    assert f'href="/tasks/{key}"' in page
+    assert 'href="/tasks/1"' in page
     assert "任务进展：把路量好" in page
     assert "<mark>余下二百米</mark>" in page
-    assert 'href="/meetings/1#tasks"' in feng.open(address(words="把路量好"))
-    assert 'href="/meetings/1#vote-1"' in feng.open(address(words="青石板"))
     apart = feng.open(address(words="青石板 余下二百米"))
     assert "没有一处同时写到这几个词" in apart
     (beside,) = (link["href"] for link in apart.document.all("a") if "/meetings?search=" in link.get("href", ""))
     assert 'href="/meetings/1"' in feng.open(beside)
-    assert 'id="vote-1"' in feng.open("/meetings/1")
 
 
 @pytest.mark.both_engines
@@ -98,6 +87,5 @@ def test_pages_keep_the_question(visitor, in_db):
         written(started("东一"), *["修路"] * (HITS_PER_PAGE + 1))
     page = visitor("feng").open(address(words="修路", state="draft"))
     assert page.html.count("<mark>修路</mark>") == HITS_PER_PAGE
-    links = [link["href"] for link in page.document.all("a") if link.get("rel") == "next"]
-    assert len(links) == 1
-    assert visitor("feng").open(links[0]).html.count("<mark>修路</mark>") == 1
+    (link,) = [link["href"] for link in page.document.all("a") if link.get("rel") == "next"]
+    assert visitor("feng").open(link).html.count("<mark>修路</mark>") == 1

@@ -5,11 +5,11 @@ from sqlalchemy import text
 
 from tests.actions import give_task
 from tests.meetings.ready import a_vote
-from tests.meetings.searching import hit_kinds, items_found, written
+from tests.meetings.searching import hit_kinds, written
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.models import AgendaItem, Sitting, Task
-from xiqiao.meetings.search_index import differences, indexed_at_once
+from xiqiao.meetings.models import Task
+from xiqiao.meetings.search_index import differences, indexed_at_once, rebuild
 from xiqiao.meetings.tasks import note_progress
 
 pytestmark = pytest.mark.both_engines
@@ -24,11 +24,14 @@ def test_the_index_follows_every_change_in_the_same_transaction(start, person):
     assert (hit_kinds(who, "修路"), hit_kinds(who, "架桥 何某 太窄 同意")) == ([], ["议题"])
     db.session.rollback()
     assert (hit_kinds(who, "修路"), hit_kinds(who, "架桥")) == (["议题"], [])
-    sitting = db.session.get(Sitting, meeting.sitting_id)
+    sitting = meeting.sitting
     sitting.title, sitting.place, sitting.observers = "改了名称的会", "祠堂", "何站长"
     db.session.commit()
     assert hit_kinds(who, "改了名称 祠堂 站长") == ["名称、地点和列席"]
-    db.session.delete(db.session.get(AgendaItem, item.id))
+    item.is_criticism = True
+    db.session.commit()
+    assert hit_kinds(person("liang"), "修路") == []
+    db.session.delete(item)
     db.session.commit()
     assert hit_kinds(who, "修路") == []
     assert list(differences()) == []
@@ -37,11 +40,12 @@ def test_the_index_follows_every_change_in_the_same_transaction(start, person):
 def test_many_records_can_be_indexed_at_once(start, person):
     meeting, who = start("东一"), person("feng")
     with indexed_at_once():
-        (item,) = written(meeting, "修路")
-        assert items_found(who, "修路") == []
-        item.text = "架桥"
-    assert (items_found(who, "修路"), items_found(who, "架桥")) == ([], [item.id])
-    assert list(differences()) == []
+        written(start("东一"), "修路")
+        assert hit_kinds(who, "修路") == []
+        meeting.sitting.place = "架桥工地"
+    assert [len(hit_kinds(who, words)) for words in ("修路", "架桥")] == [1, 1]
+    written(meeting, "植树")
+    assert hit_kinds(who, "植树") == ["议题"]
 
 
 def run(app, command: str):
@@ -52,29 +56,45 @@ def run(app, command: str):
     return answer
 
 
-def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app):
+def test_verify_tells_what_differs_and_rebuild_mends_it(start, person, app, monkeypatch):
+    monkeypatch.setattr("xiqiao.meetings.search_index.BATCH", 1)
+    start("东二", title="……", place="")
     meeting = start("东一")
-    first, second, third = written(meeting, "修路", "架桥", "植树")
-    vote = a_vote(meeting_id=meeting.id)
-    db.session.add(vote)
-    task = give_task(meeting, None, Task(text="量路", owner_name="某人"))
-    note_progress(task, "已量", by=person("feng"), at=now())
+    written(meeting, "修路", "架桥", "植树", "党费。" * 300 + "收齐")
+    db.session.add(a_vote(meeting_id=meeting.id))
+    note_progress(give_task(meeting, None, Task(text="量路", owner_name="某人")), "已量", by=person("feng"), at=now())
     db.session.commit()
     for statement in (
-        f"UPDATE agenda_item SET text = '修桥' WHERE id = {first.id}",
-        f"DELETE FROM search_passage WHERE item_id = {second.id}",
-        f"UPDATE search_passage SET is_criticism = (1 = 1) WHERE item_id = {third.id}",
-        f"UPDATE vote SET subject = '修路' WHERE id = {vote.id}",
-        "DELETE FROM search_passage WHERE note_id IS NOT NULL",
+        "UPDATE agenda_item SET text = '修桥' WHERE id = 1",
+        "DELETE FROM search_passage WHERE item_id = 2 OR note_id = 1",
+        "UPDATE search_passage SET is_criticism = (1 = 1) WHERE item_id = 3",
+        "UPDATE search_passage SET meeting_id = NULL WHERE vote_id = 1",
+        "UPDATE sitting SET place = '祠堂' WHERE id = 2",
     ):
         db.session.execute(text(statement))
     db.session.commit()
     answer = run(app, "verify")
     assert answer.exit_code == 1
-    for item, words in ((first, "不一致"), (second, "没有收录"), (third, "不一致")):
-        assert any(f"议题 {item.id}" in line and words in line for line in answer.output.splitlines())
-    assert f"表决 {vote.id}收录的内容与记录不一致" in answer.output
-    assert "任务进展 1没有收录" in answer.output
-    assert run(app, "rebuild").exit_code == 0
+    assert (
+        answer.output.partition("\n检索有")[0]
+        == """\
+会议 2 的名称、地点和列席收录的内容与记录不一致。
+会议 2 的表决 1已经没有了，还收录着。
+会议 2 的议题 1收录的内容与记录不一致。
+会议 2 的议题 2没有收录。
+会议 2 的议题 3收录的内容与记录不一致。
+会议 2 的表决 1没有收录。
+会议 2 的任务进展 1没有收录。"""
+    )
+    assert "会议 2 次" in run(app, "rebuild").output
     assert run(app, "verify").output == "检索与记录一致。\n"
-    assert [hit_kinds(person("feng"), words) for words in ("修桥", "架桥", "植树")] == [["议题"]] * 3
+    assert [hit_kinds(person("feng"), words) for words in ("修桥", "架桥", "植树", "收齐")] == [["议题"]] * 4
+
+
+@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
+def test_a_damaged_search_table_of_sqlite_is_found_and_rebuilt(start):
+    start("东一")
+    db.session.execute(text("UPDATE search_text_docsize SET id = -id"))
+    assert len(list(differences())) == 2
+    rebuild()
+    assert list(differences()) == []

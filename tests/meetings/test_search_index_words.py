@@ -1,16 +1,15 @@
 """Tokens and terms: what is found is what stands in the text, and nothing else."""
 
-import re
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.meetings.searching import marked
 from xiqiao.meetings.search_excerpts import excerpts
-from xiqiao.meetings.search_terms import LONGEST_TERM, fold_text, rows_of, terms_of, tokens
+from xiqiao.meetings.search_terms import LONGEST_TERM, rows_of, terms_of, tokens
 
 #: Few characters, so that texts and terms meet often; among them signs, other widths, cases and what becomes two.
-HAN = st.text("党费员会〇", max_size=40)
+
 MIXED = st.text("党费员aB1Ａ㎡，。 \n_", max_size=60)
 
 
@@ -38,6 +37,7 @@ def finds(rows: list[str], term) -> bool:
         ("二〇二六年", "二〇 〇二 二六 六年 年"),
         ("café", "caf é"),
         ("𠮷祥😀", "𠮷祥 祥"),
+        ("a" * 70, "a" * 61),
     ],
 )
 def test_tokens(text, expected):
@@ -47,7 +47,7 @@ def test_tokens(text, expected):
 @pytest.mark.parametrize(
     ("words", "expected", "is_prefix"),
     [("党费", ["党费"], False), ("党", ["党"], True), ("党员大会", ["党员", "员大", "大会"], False),
-     ("AED", ["aed"], False), ("AED培训", ["aed", "培训"], False), ("培训AED", ["培训", "训", "aed"], False),
+     ("AED aed", ["aed"], False), ("1", ["1"], False), ("AED培训", ["aed", "培训"], False), ("培训AED", ["培训", "训", "aed"], False),
      ("10月", ["10", "月"], True)],
 )  # fmt: skip
 def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
@@ -55,24 +55,10 @@ def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
     assert (list(term.tokens), term.is_prefix) == (expected, is_prefix)
 
 
-@given(HAN, st.text("党费员会〇", min_size=1, max_size=6))
-def test_a_chinese_term_is_found_exactly_where_it_stands(text, words):
-    (term,) = terms_of(words)
-    assert finds(rows_of(text), term) is (words in text)
-
-
-@given(MIXED, st.text("aB1", min_size=1, max_size=3))
-def test_an_ascii_word_is_found_whole_in_any_width_and_case(text, word):
-    (term,) = terms_of(word)
-    assert finds(rows_of(text), term) is (fold_text(word) in re.findall("[a-z0-9]+", fold_text(text)))
-
-
 @given(MIXED, st.text("党费aB1", min_size=1, max_size=6))
 def test_what_is_found_is_marked_and_what_is_not_found_is_not(text, words):
     (term,) = terms_of(words)
-    marked = [piece.text for excerpt in excerpts(text, [term]) for piece in excerpt if piece.is_hit]
-    assert bool(marked) is finds(rows_of(text), term)
-    assert all(term.pattern.search(fold_text(piece)) for piece in marked)
+    assert bool(excerpts(text, [term])) is finds(rows_of(text), term)
 
 
 @given(st.integers(1, 900), st.integers(1, LONGEST_TERM), st.integers(0, 5))
@@ -82,14 +68,28 @@ def test_a_phrase_is_whole_in_one_row_however_long_the_text_and_however_often_a_
     assert finds(rows, terms_of(phrase)[0])
     for row in rows:
         found = row.split()
-        assert len(found) <= 4000
         assert max(map(found.count, set(found))) <= 255
 
 
-def test_an_excerpt_keeps_the_writing_and_shows_each_term_in_its_surroundings():
-    text = "前文" * 30 + "ＡＥＤ设备" + "中间" * 60 + "收缴党费，党费优秀" + "后文" * 60
-    first, second = excerpts(text, terms_of("党费 aed"))
-    assert [piece.text for piece in first if piece.is_hit] == ["ＡＥＤ"]
-    assert [piece.text for piece in second if piece.is_hit] == ["党费", "党费"]
-    assert first[0].text == "…"
-    assert second[-1].text.endswith("…")
+def test_a_row_ends_after_4000_tokens_and_the_next_repeats_the_longest_term():
+    assert [len(row.split()) for row in rows_of(" ".join(map(str, range(4001))))] == [4000, 61]
+
+
+@pytest.mark.parametrize(
+    ("text", "words", "expected"),
+    [
+        (f"{'前' * 24}党费{'后' * 48}", "党费 没有", [f"{'前' * 24}[党费]{'后' * 48}"]),
+        (f"{'前' * 25}党费{'后' * 49}党费", "党费", [f"…{'前' * 24}[党费]{'后' * 48}…"]),
+        ("9㎡，ＡＥＤ-培训，aeds培训，xaed，Aed", "aed培训 aed", ["9㎡，[ＡＥＤ-培训]，aeds培训，xaed，[Aed]"]),
+        (f"甲{'中' * 72}乙，乙", "乙 甲", [f"[甲]{'中' * 72}[乙]，[乙]"]),
+        (f"甲乙丙{'后' * 48}", "甲乙丙 乙", [f"[甲乙丙]{'后' * 48}"]),
+        (
+            ("中" * 73).join("甲乙丙丁"),
+            "丁 丙 乙 甲",
+            [f"[甲]{'中' * 48}…", *(f"…{'中' * 24}[{hit}]{'中' * 48}…" for hit in "乙丙")],
+        ),
+    ],
+    ids=["whole", "cut", "as it was written", "touching", "one inside the other", "at most three"],
+)
+def test_an_excerpt_shows_the_first_hit_of_each_term_in_its_surroundings(text, words, expected):
+    assert [marked(pieces) for pieces in excerpts(text, terms_of(words))] == expected

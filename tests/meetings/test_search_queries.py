@@ -1,15 +1,21 @@
 """Search on both engines finds exactly what stands there."""
 
 import csv
-from datetime import timedelta
+from datetime import date
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
-from tests.meetings.conftest import started
-from tests.meetings.searching import found, items_found, written
-from xiqiao.core.clock import today
-from xiqiao.meetings.search import HITS_PER_PAGE
+from tests.actions import close_task
+from tests.meetings.conftest import started, task_given
+from tests.meetings.duties import final
+from tests.meetings.ready import a_vote
+from tests.meetings.searching import found, items_found, marked, written
+from xiqiao.core.db import db
+from xiqiao.core.text import brief_day
+from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.meetings.search import find_passages, find_records, with_words
 
 pytestmark = pytest.mark.both_engines
 
@@ -31,10 +37,54 @@ def test_every_query_finds_exactly_the_texts_it_should(context, person):
 
 
 def test_the_newest_comes_first_and_pages_follow(context, person):
-    old = started("东一", day=today() - timedelta(days=90))
-    new = started("东一", day=today() - timedelta(days=2))
-    (first,) = written(new, "修路")
-    others = written(old, *["修路"] * (HITS_PER_PAGE + 3))
-    page = found(person("feng"), "修路")
-    assert (page.rows[0].anchor, len(page.rows), page.has_more) == (f"said-{first.id}", HITS_PER_PAGE, True)
-    assert items_found(person("feng"), "修路") == [first.id, *(item.id for item in others)]
+    new, old, newest = (written(final("东一", date(2025, 5, day)), *["修路"] * 8) for day in (9, 8, 9))
+    assert items_found(person("feng"), "修路") == [item.id for item in newest + new + old]
+
+
+def test_each_kind_of_passage_shows_its_own_text_and_leads_to_its_place(app, context, person):
+    meeting = final("东一", date(2025, 5, 8), title="修路会", votes=[a_vote(subject="修路", dissent="太贵")])
+    written(meeting, "先[粗]修[/粗]路", presenter="何某", decision="同意")
+    close_task(task_given(problem="路窄", headings=["其他"]), "路宽")
+    with app.test_request_context():
+        hits = [
+            (hit.kind, hit.heading, hit.url, *map(marked, hit.excerpts)) for hit in found(person("feng"), "路").rows
+        ]
+    assert sorted(hits) == [
+        ("任务", "", "/meetings/2#tasks", "把[路]量好\n[路]窄\n[路]宽"),
+        ("名称、地点和列席", "", "/meetings/1", "修[路]会\n\n"),
+        ("表决", "", "/meetings/1#vote-1", "修[路]\n太贵"),
+        ("议题", "事项", "/meetings/1#said-1", "何某\n先修[路]\n同意"),
+    ]
+
+
+def test_each_word_may_name_the_text_the_unit_or_the_day(app, context, person):
+    written(final("东一", date(2025, 5, 8), title="甲会"), "修路，架桥")
+    written(final("西一", date(2025, 6, 8), title="乙会"), "修路")
+    written(final("东一", date(2025, 5, 8), title="丙会", state=MeetingState.VOID), "修路")
+    lin = person("lin")
+    for words, keys in {
+        "修路": "123",
+        "修路 西一": "2",
+        "5月 修路": "13",
+        "修路，架桥": "1",
+        "樵东村": "13",
+        "！": "",
+        "会 " * 8 + "无": "123",
+    }.items():
+        assert {*db.session.scalars(with_words(select(Meeting.id), lin, words))} == {*map(int, keys)}, words
+    with app.test_request_context():
+        for find, words, titles in (
+            (find_records, "会 东一", ["甲会"]),
+            (find_records, "6月", ["乙会"]),
+            (find_passages, "修路", ["乙会", "甲会"]),
+            (find_passages, "修路 架桥", ["甲会"]),
+            (find_passages, "！", []),
+        ):
+            assert [hit.title for hit in find(lin, words.split())] == titles, words
+        feng, day = person("feng"), brief_day(date(2025, 5, 8))
+        hits = [*find_records(feng, ["会", "5月8日"]), *find_passages(feng, ["修路"]), *find_passages(feng, ["事项"])]
+    assert [(hit.url, hit.note.removeprefix(day), hit.names) for hit in hits] == [
+        ("/meetings/1", "，东一，已定稿", "5月8日"),
+        ("/meetings/1#said-1", "，东一：修路，架桥", ""),
+        ("/meetings/1#said-1", "，东一：事项", ""),
+    ]

@@ -1,18 +1,13 @@
 """报送 of 支部工作手册: kept as it was handed in, and what is missing in a list that compares nobody."""
 
-import io
+import hashlib
 from datetime import date, timedelta
 
 import pytest
-from docx import Document
-from sqlalchemy import select
 
-from tests.actions import void
-from tests.meetings.conftest import started, unit_named
+from tests.meetings.conftest import unit_named
 from tests.meetings.duties import begin, final
-from tests.meetings.ready import finalised
-from tests.meetings.test_papers import words_of
-from xiqiao.audit.models import Entry
+from tests.meetings.test_papers import logged, name_of, words_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.documents.yearbook import branches_to_remind, last_submission, missing_yearbooks, submit_yearbook
@@ -32,57 +27,60 @@ def enabled():
 
 
 def test_a_branch_hands_in_its_book_and_those_above_open_it_as_it_was(visitor, in_db):
-    key = in_db(enabled)
-    in_db(lambda: [finalised("东一", day=MAY.replace(year), title="五月会").id for year in (YEAR - 1, YEAR)])
-    in_db(lambda: started("东一", day=MAY, title="没有写完", kinds=("party_day",)).id)
+    with in_db:
+        key = enabled()
+        for year in (YEAR - 1, YEAR):
+            final("东一", MAY.replace(year), title="五月会")
+        final("东一", MAY, title="没有写完", state=MeetingState.DRAFT)
     feng, page = visitor("feng"), f"/meetings/books/{key}?year={YEAR}"
     for login in ("feng", "wen"):
         assert f"请报送{YEAR}年支部工作手册" in visitor(login).open("/")
     shown = feng.open(page)
     assert "还有 1 份记录没有定稿" in shown
-    assert "还没有报送" in shown
+    feng.open(f"/meetings/books/{key}/submission.docx?year={YEAR}", status=404)
     answer = feng.submit(shown, f"/meetings/books/{key}/submission?year={YEAR}", status=303)
     assert answer.location.endswith(page)
     assert "请报送" not in feng.open("/"), "no older one is asked for"
-    assert "再报送一次" not in feng.open(page).html.partition("由冯月好报送")[2].partition("</p>")[0]
-    in_db(lambda: void(finalised("东一", day=date(YEAR, 8, 1), title="记重了的会"), "重复"))
+    in_db(lambda: final("东一", MAY, state=MeetingState.VOID))
     assert "以后又有记录定稿" not in feng.open(page)
-    in_db(lambda: finalised("第一小组", day=date(YEAR, 9, 1), title="后来的会").id)
+    in_db(lambda: final("第一小组", MAY, title="后来的会"))
     assert "以后又有记录定稿，请再报送一次" in feng.open(page)
     for login in ("feng", "liang", "zhou"):
         assert "冯月好报送" in visitor(login).open(page)
         file = visitor(login).client.get(f"/meetings/books/{key}/submission.docx?year={YEAR}")
-        assert Document(io.BytesIO(file.data)).tables
+        assert name_of(file) == f"支部工作手册 东一 {YEAR}年.docx"
         words = words_of(file.data)
         assert ("五月会" in words, "后来的会" in words, "没有写完" in words) == (True, False, False)
-    acts = ("book.submitted", "access.submitted_book_read")
-    told = in_db(lambda: list(db.session.scalars(select(Entry.act).where(Entry.act.in_(acts)).order_by(Entry.seq))))
-    assert told == [acts[0], *[acts[1]] * 3]
+    (sentence,) = logged(in_db, "book.submitted")
+    assert sentence.endswith(f"{YEAR}年的支部工作手册，校验码 {hashlib.sha256(file.data).hexdigest()}")
+    assert logged(in_db, "access.")[1:] == [
+        f"{name}下载了 中共西樵镇樵东村东一经济社支部委员会 报送的{YEAR}年支部工作手册" for name in ("梁彩霞", "周小敏")
+    ]
 
 
 def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor, in_db):
     key = in_db(enabled)
-    in_db(lambda: started("东一", day=MAY).id)
     liang, village = visitor("liang"), in_db(lambda: unit_named("樵东村").id)
-    assert "2 个支部还没有报送" in liang.open(f"/meetings/books/{village}?year={YEAR}")
+    page = liang.open(f"/meetings/books/{village}?year={YEAR}")
+    assert ("2 个支部还没有报送" in page, f"/meetings/books/{key}?year={YEAR}" in page) == (True, True)
     page = liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
     assert page.html.index(">东一") < page.html.index(">东二")
-    assert "没有报送" in page
     assert f"请以下支部报送{YEAR}年支部工作手册：东一、东二。" in page
-    assert "西一" not in page
     visitor("feng").post(f"/meetings/books/{key}/submission?year={YEAR}")
     assert ">东一" not in liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
 
 
 def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(person):
     def missing():
-        asked = [each.short_name for each in db.session.scalars(branches_to_remind(["/"], YEAR))]
+        asked = [each.short_name for each in db.session.scalars(branches_to_remind([village.path], YEAR))]
         return asked, {each.unit.short_name: each.state_text[-2:] for each in missing_yearbooks(village, YEAR)}
 
     enabled()
     village, branch, other = map(unit_named, ("樵东村", "东一", "东二"))
     finalised_at = final("东一", MAY).finalised_at
     final("东二", MAY, state=MeetingState.VOID)
+    final("东二", MAY.replace(YEAR - 1))
+    final("西一", MAY)
     other.enabled_on = date(YEAR, 12, 31)
     begin(date(YEAR, 12, 31))
     submit_yearbook(branch, YEAR - 1, b"book", by=person("feng"), at=now())
@@ -92,6 +90,8 @@ def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(p
     assert missing() == ([], {"东一": "定稿"})
     newest = submit_yearbook(branch, YEAR, b"book", by=person("feng"), at=finalised_at)
     final("东一", MAY.replace(YEAR - 1))
+    for unit, year in ((unit_named("西一"), YEAR), (branch, YEAR - 1)):
+        submit_yearbook(unit, year, b"book", by=person("feng"), at=now())
     assert (missing(), last_submission(branch, YEAR)) == (([], {}), newest)
     other.enabled_on = MAY
     final("东二", MAY)
@@ -103,4 +103,5 @@ def test_a_book_is_missing_only_by_the_records_and_the_submissions_of_its_year(p
 def test_january_shows_the_year_before(app, monkeypatch, on, year):
     monkeypatch.setattr("xiqiao.meetings.documents.yearbook_views.today", lambda: on)
     with app.test_request_context():
-        assert YearQuery.read().year.data == year
+        field = YearQuery.read().year
+    assert (field.data, [int(key) for key, *_ in field.choices]) == (year, [*range(2027, 2016, -1)])

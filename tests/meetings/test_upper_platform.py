@@ -1,0 +1,34 @@
+"""已录上级平台: which records are listed, in which order, and what a tick leaves behind."""
+
+import re
+from datetime import date
+
+from tests.meetings.conftest import loaded
+from tests.meetings.duties import final
+from tests.meetings.test_papers import logged
+from xiqiao.meetings.models import MeetingState
+
+PAGE = "/duties/platform"
+
+
+def test_records_wait_with_the_oldest_first_and_are_listed_with_the_newest_first_once_ticked(visitor, in_db):
+    def listed(person, query=""):
+        return "".join(re.findall(r'href="/meetings/(\d)"', person.open(PAGE + query).html))
+
+    with in_db:
+        for unit, day in (("东一", 9), ("第一小组", 8), ("西一", 7)):
+            final(unit, date(2025, 5, day))
+        final("东一", date(2025, 5, 9), state=MeetingState.ARCHIVED)
+    feng = visitor("feng")
+    assert (listed(feng), listed(visitor("lin"))) == ("214", "3214")
+    assert "没有勾选会议记录" in feng.post(PAGE, chosen=3)
+    assert "已勾选 3 份" in feng.open(feng.post(PAGE, everything="y").location)
+    assert (listed(feng), listed(feng, "?ticked=y")) == ("", "412")
+    assert feng.post(PAGE, chosen=1, act="undo").location == f"{PAGE}?ticked=y"
+    assert "已取消 1 份" in feng.open(PAGE)
+    assert (listed(feng), listed(feng, "?ticked=y")) == ("1", "42")
+    assert in_db(lambda: [loaded(key).on_platform_by_name for key in (1, 2)]) == ["", "冯月好"]
+    assert logged(in_db, "meeting.o")[2:] == [
+        "冯月好勾选会议 会议 已录上级平台",
+        "冯月好取消会议 会议 已录上级平台的勾选",
+    ]
