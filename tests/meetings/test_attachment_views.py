@@ -183,8 +183,9 @@ def test_the_mark_that_it_was_compared_says_who_and_when_and_can_be_taken_back(v
     assert "已标明" in feng.open(record)
     assert "已与纸质记录核对：冯月好" in wen.open(record)
     assert "冯月好，" in wen.open(f"{record}/documents/print").words.partition("核对")[2]
-    for status in (303, 409):
-        wen.post(f"{record}/checking", status=status, act="undo")
+    wen.post(f"{record}/checking", act="undo")
+    assert "已撤销核对" in wen.open(record)
+    wen.post(f"{record}/checking", status=409, act="undo")
     assert "已与纸质记录核对" not in feng.open(record)
     assert logged(in_db, "meeting.")[-2:] == [
         "冯月好与纸质记录核对了会议记录 十一月党员大会",

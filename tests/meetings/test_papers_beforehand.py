@@ -1,18 +1,19 @@
 """选票 and 测评表 are printed before a meeting, with the names that stand for election in each round."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from urllib.parse import urlencode
 
 import pytest
 
 from tests.calendar.conftest import published
+from tests.cast import account, unit
 from tests.meetings.test_papers import name_of
+from tests.members.people import enrol
 from xiqiao.core.clock import today
 from xiqiao.core.text import day
+from xiqiao.organisation.units import edit_unit
 
 NAMES = {"names": "1. 罗耀祥\n2. 李 丽 华\n冯月好", "seats": "2", "subject": "选举支部委员会委员"}
-
-
 DAY = today() + timedelta(days=7)
 
 
@@ -41,12 +42,16 @@ def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, planned)
     feng.open(f"/meetings/planned/{key}/record", status=404)
 
 
-def test_the_assessment_sheet_of_a_planned_review_has_the_roll_of_its_day(visitor, planned):
+def test_the_assessment_sheet_has_the_roll_and_the_name_of_the_day_of_its_event(visitor, planned, in_db):
     key, feng = planned("member_review"), visitor("feng")
-    address = f"/meetings/planned/{key}/assessment"
     replies = feng.open(f"/calendar/events/{key}/replies")
-    assert f'href="{address}"' in replies.html
-    assert "打印选票" not in replies
-    page = feng.open(address)
-    assert "东一应到 10 人。每名" in page
-    assert "预备党员不评定等次：麦小苗" in page
+    assert (f'href="/meetings/planned/{key}/assessment"' in replies, "打印选票" in replies) == (True, False)
+    with in_db:
+        key = published("东一", date(2026, 6, 1), kinds=("member_review",)).id
+        enrol("周后来", short="东一", since=str(today()))
+        edit_unit(
+            unit("东一"), name="新名", since=today(), basis="批复", drawn_from=unit("东一").version, by=account("lin")
+        )
+    page = feng.open(f"/meetings/planned/{key}/assessment")
+    for words in ("东一应到 10 人。每名", "支部委员会 2026年6月", "预备党员不评定等次：麦小苗"):
+        assert words in page.words

@@ -16,11 +16,13 @@ from tests.visitor import HTMX
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.text import moment
 from xiqiao.meetings.models import PhoneUpload
 from xiqiao.meetings.phone_uploads import open_upload, valid_upload
+from xiqiao.meetings.settings import PHONE_MINUTES
+from xiqiao.rulebook.actions import change_rule
 
 PHONE = {"agent": "Mozilla/5.0 (Linux; Android 8) Chrome/70 Mobile", "address": "192.168.1.20"}
 
@@ -93,6 +95,7 @@ def test_done_is_done(visitor, key, code, phone, in_db):
     send(hand, code, photograph("red"))
     assert "共 1 张" in hand.submit(form, f"{code}/finish", status=200)
     hand.open(code, status=404)
+    assert logged(in_db, "meeting.phone_closed") == ["冯月好会议记录 十一月党员大会 的手机上传二维码失效：手机端已完成"]
     assert "生成二维码" in visitor("feng").open(f"/meetings/{key}/files")
     second = in_db(lambda: open_upload(loaded(key), by=account("feng"), at=now()).code)
     send(hand, f"/u/{second}", photograph("red"))
@@ -139,8 +142,9 @@ def test_a_new_code_and_the_recorders_own_word_end_the_old_one(visitor, key, cod
     phone().open(code, status=404)
     second = f"/u/{in_db(lambda: valid_upload(loaded(key), now()).code)}"
     with in_db:
+        change_rule(PHONE_MINUTES, 45, today(), source="镇", reason="页多", drawn_from=0, by=account("lin"), at=now())
         other = open_upload(started("东二"), by=account("lin"), at=now())
-        assert other.expires_at - other.issued_at == timedelta(minutes=30)
+        assert other.expires_at - other.issued_at == timedelta(minutes=45)
         assert valid_upload(loaded(other.meeting_id), other.expires_at) is None
     phone().open(second)
     feng.post(f"/meetings/{key}/phone/closing")

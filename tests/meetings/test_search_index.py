@@ -28,6 +28,8 @@ def test_the_index_follows_every_change_in_the_same_transaction(start, person):
     sitting.title, sitting.place, sitting.observers = "改了名称的会", "祠堂", "何站长"
     db.session.commit()
     assert hit_kinds(who, "改了名称 祠堂 站长") == ["名称、地点和列席"]
+    db.session.add(a_vote(meeting_id=meeting.id, dissent="太贵"))
+    assert hit_kinds(who, "太贵") == ["表决"]
     item.is_criticism = True
     db.session.commit()
     assert hit_kinds(person("liang"), "修路") == []

@@ -57,11 +57,14 @@ def test_each_kind_of_passage_shows_its_own_text_and_leads_to_its_place(app, con
     ]
 
 
-def test_each_word_may_name_the_text_the_unit_or_the_day(app, context, person):
+@pytest.fixture
+def three_records(context):
     written(final("东一", date(2025, 5, 8), title="甲会"), "修路，架桥")
     written(final("西一", date(2025, 6, 8), title="乙会"), "修路")
     written(final("东一", date(2025, 5, 8), title="丙会", state=MeetingState.VOID), "修路")
-    lin = person("lin")
+
+
+def test_each_word_of_the_filter_may_name_the_text_the_unit_or_the_day(three_records, person):
     for words, keys in {
         "修路": "123",
         "修路 西一": "2",
@@ -71,7 +74,10 @@ def test_each_word_may_name_the_text_the_unit_or_the_day(app, context, person):
         "！": "",
         "会 " * 8 + "无": "123",
     }.items():
-        assert {*db.session.scalars(with_words(select(Meeting.id), lin, words))} == {*map(int, keys)}, words
+        assert {*db.session.scalars(with_words(select(Meeting.id), person("lin"), words))} == {*map(int, keys)}, words
+
+
+def test_the_one_search_field_finds_records_by_their_heads_and_passages_by_their_text(app, three_records, person):
     with app.test_request_context():
         for find, words, titles in (
             (find_records, "会 东一", ["甲会"]),
@@ -80,7 +86,7 @@ def test_each_word_may_name_the_text_the_unit_or_the_day(app, context, person):
             (find_passages, "修路 架桥", ["甲会"]),
             (find_passages, "！", []),
         ):
-            assert [hit.title for hit in find(lin, words.split())] == titles, words
+            assert [hit.title for hit in find(person("lin"), words.split())] == titles, words
         feng, day = person("feng"), brief_day(date(2025, 5, 8))
         hits = [*find_records(feng, ["会", "5月8日"]), *find_passages(feng, ["修路"]), *find_passages(feng, ["事项"])]
     assert [(hit.url, hit.note.removeprefix(day), hit.names) for hit in hits] == [

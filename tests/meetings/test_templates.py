@@ -225,7 +225,9 @@ sign-in.docx?form=plain 签到表（Word，通用格式）"""
     assert record_words(visitor, key, path="documents/sign-in").strip() == "请签到：支部党员大会"
     with in_db:
         confirm(loaded(key))
-        kinds_of("party_day")[0].name = "改了名的党日"
+        kind = kinds_of("party_day")[0]
+        kind.name, kind.is_active = "改了名的党日", False
+    assert "改了名的党日（停用）" in visitor("zhou").open("/meetings/templates")
     assert record_words(visitor, key, "?kind=party_day").strip() == "另有支部党员大会。"
     for path in ("documents/record", "versions/1/record"):
         assert "主持人（签字）" in record_words(visitor, key, path=path)
