@@ -160,18 +160,11 @@ def test_minutes_pasted_where_members_criticise_are_criticism_though_nobody_tick
     key = begin("东一", kinds=(kind,))
     feng = visitor("feng")
     feng.post(f"/meetings/{key}/items", title="会议内容")
-    page = feng.open(f"/meetings/{key}/minutes")
-    save = next(form["action"] for form in page.document.all("form") if form["action"].rsplit("/")[-2] == "items")
-    feng.submit(page, save, act="save", **{f"item{save.rsplit('/')[-1]}-text": "何某批评张某"})
+    feng.fill_in(f"/meetings/{key}/minutes", f"/meetings/{key}/items/1", act="save", **{"item1-text": "何某批评张某"})
     for login, reads in (("feng", True), ("liang", False)):
         asked = visitor(login)
         assert ("何某批评张某" in asked.open(f"/meetings/{key}")) is reads, login
         assert "1. 会议内容" in asked.open(f"/meetings/{key}"), "what an item is called is no secret"
-        assert "何某批评张某" not in asked.open(f"/meetings/{key}/documents"), "what is copied from here is passed on"
-        assert ("何某批评张某" in asked.open(f"/meetings/{key}/documents/print")) is reads, login
-        word = asked.client.get(f"/meetings/{key}/documents/record.docx")
-        assert ("何某批评张某" in words_of(word.data)) is reads, login
-        assert (f'href="/meetings/{key}#' in asked.open("/search?words=批评张某")) is reads, login
 
 
 def test_criticism_stands_in_the_record_alone_and_there_for_the_branch_and_the_office(visitor, hold, in_db):

@@ -6,7 +6,6 @@ import re
 import pytest
 from docx import Document
 from docx.oxml.ns import qn
-from docx.shared import Mm
 
 from xiqiao.core.paper import Signed
 from xiqiao.core.word import CENTER, WordFile, word_of
@@ -43,13 +42,15 @@ def in_characters(length):
 def test_the_page_is_a4_with_37_mm_above_28_mm_to_be_bound_and_156_by_225_for_text(minutes):
     """§5.1, §5.2.1"""
     (page,) = minutes.sections
-    assert (round(page.page_width.mm), round(page.page_height.mm)) == (210, 297)
-    assert (round(page.top_margin.mm), round(page.left_margin.mm)) == (37, 28)
-    text = (
-        page.page_width - page.left_margin - page.right_margin,
-        page.page_height - page.top_margin - page.bottom_margin,
+    lengths = (
+        page.page_width,
+        page.page_height,
+        page.top_margin,
+        page.bottom_margin,
+        page.left_margin,
+        page.right_margin,
     )
-    assert [round(length / Mm(1)) for length in text] == [156, 225]
+    assert [round(length.mm) for length in lengths] == [210, 297, 37, 35, 28, 26]
 
 
 def test_the_title_is_in_xiaobiaosong_no_2_centred_with_a_line_free_below(minutes):

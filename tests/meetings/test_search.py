@@ -55,11 +55,9 @@ def test_unit_kind_year_and_state_narrow_what_is_found(visitor, in_db):
         assert re.findall(r"/meetings/(\d)#", lin.open(address(words="学习", **filters)).html) == [*keys], filters
 
 
-def test_the_one_search_field_finds_minutes_beside_what_is_called_by_the_words(visitor, in_db):
-    in_db(lambda: written(started("东一", title="十一月党员大会"), "村口路灯的旧电线更换"))
-    page = visitor("feng").open("/find?words=路灯")
-    assert page.html.index("反映一件事</b>") < page.html.index("十一月党员大会</b>")
-    assert "村口路灯的旧电线" in page
+def test_the_one_search_field_finds_minutes_after_what_is_called_by_the_words(visitor, begin):
+    begin(headings=["村口路灯"])
+    assert re.search("反映一件事.*十一月党员大会", visitor("feng").open("/find?words=路灯").words)
 
 
 def test_a_note_leads_to_its_task_and_words_that_stand_apart_to_their_records(visitor, in_db):

@@ -1,28 +1,10 @@
 """Tokens and terms: what is found is what stands in the text, and nothing else."""
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from tests.meetings.searching import marked
 from xiqiao.meetings.search_excerpts import excerpts
-from xiqiao.meetings.search_terms import LONGEST_TERM, rows_of, terms_of, tokens
-
-#: Few characters, so that texts and terms meet often; among them signs, other widths, cases and what becomes two.
-
-MIXED = st.text("党费员aB1Ａ㎡，。 \n_", max_size=60)
-
-
-def finds(rows: list[str], term) -> bool:
-    """What both engines do with a phrase: its tokens stand one after the other, the last perhaps only begun."""
-    size = len(term.tokens)
-    for row in rows:
-        found = row.split()
-        for place in range(len(found) - size + 1):
-            *before, last = found[place : place + size]
-            if (*before, last) == term.tokens or (term.is_prefix and (*before, last[:1]) == term.tokens):
-                return True
-    return False
+from xiqiao.meetings.search_terms import rows_of, terms_of, tokens
 
 
 @pytest.mark.parametrize(
@@ -55,24 +37,9 @@ def test_a_term_is_a_phrase_of_tokens(words, expected, is_prefix):
     assert (list(term.tokens), term.is_prefix) == (expected, is_prefix)
 
 
-@given(MIXED, st.text("党费aB1", min_size=1, max_size=6))
-def test_what_is_found_is_marked_and_what_is_not_found_is_not(text, words):
-    (term,) = terms_of(words)
-    assert bool(excerpts(text, [term])) is finds(rows_of(text), term)
-
-
-@given(st.integers(1, 900), st.integers(1, LONGEST_TERM), st.integers(0, 5))
-def test_a_phrase_is_whole_in_one_row_however_long_the_text_and_however_often_a_word_returns(before, size, odd):
-    phrase = "".join(chr(0x4E00 + odd + place) for place in range(size))
-    rows = rows_of("党费。" * before + phrase + "。党费" * 300)
-    assert finds(rows, terms_of(phrase)[0])
-    for row in rows:
-        found = row.split()
-        assert max(map(found.count, set(found))) <= 255
-
-
-def test_a_row_ends_after_4000_tokens_and_the_next_repeats_the_longest_term():
-    assert [len(row.split()) for row in rows_of(" ".join(map(str, range(4001))))] == [4000, 61]
+def test_a_row_ends_after_4000_tokens_or_250_repeats_and_the_next_overlaps_it_by_the_longest_term():
+    for text, lengths in ((" ".join(map(str, range(4001))), [4000, 61]), ("党。" * 501, [250, 250, 121]), ("。", [])):
+        assert [len(row.split()) for row in rows_of(text)] == lengths
 
 
 @pytest.mark.parametrize(

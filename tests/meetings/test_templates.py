@@ -28,7 +28,7 @@ from xiqiao.meetings.documents.template_fields import (
     try_template,
     values_of,
 )
-from xiqiao.meetings.documents.templates import DocumentKind, uses_of, versions_of
+from xiqiao.meetings.documents.templates import DocumentKind, templates_at, uses_of
 from xiqiao.meetings.documents.word_marks import apply_marks
 
 PAGE = "/meetings/templates/1/record"
@@ -206,9 +206,10 @@ def test_a_record_of_two_kinds_follows_the_template_of_the_kind_that_is_chosen(v
             template_added("请签到：{{ 会议类别 }}", kind=kind, document=DocumentKind.SIGN_IN, is_used=True)
         for is_used in (True, True, False):
             template_added(is_used=is_used)
-        assert [version.number for version in versions_of(1, DocumentKind.RECORD)] == [3, 2, 1]
-        assert [use.template.number for use in uses_of(1, DocumentKind.RECORD)] == [2, 1]
+        _, first = uses_of(1, DocumentKind.RECORD)
+        assert templates_at(first.began_at, kinds_of("members_meeting"))[1, DocumentKind.RECORD].number == 1
     assert "不在用" in visitor("zhou").post("/meetings/templates/versions/4/withdrawal")
+    assert re.search("现在用第 2 版.*第 3 版.*第 2 版 在用.*第 1 版", visitor("zhou").open(PAGE).words)
     links = re.findall(
         r'/((?:record|minutes|sign-in).docx[^"]*)"[^>]*>([^<]+)', feng.open(f"/meetings/{key}/documents").html
     )
@@ -276,7 +277,9 @@ def test_a_settled_record_keeps_its_form_until_it_is_opened_again(visitor, hold,
     assert "kind=" not in visitor("feng").open(f"/meetings/{key}/documents")
     in_db(lambda: reopen(loaded(key), "改地点"))
     assert "新表样" in record_words(visitor, key)
-    assert in_db(lambda: confirm(loaded(key)).number) == 2
+    assert record_words(visitor, key, "?form=plain").startswith("草稿")
+    in_db(lambda: confirm(loaded(key)))
+    hold(template_added, is_used=True)
     for path, is_new in (("documents", True), ("versions/2", True), ("versions/1", False)):
         assert ("新表样：十一月党员大会" in record_words(visitor, key, path=f"{path}/record")) is is_new, path
     assert name_of(visitor("feng").client.get(f"/meetings/{key}/documents/record.docx")).endswith(" 第2版.docx")

@@ -6,9 +6,10 @@ from datetime import date
 from tests.meetings.conftest import loaded
 from tests.meetings.duties import final
 from tests.meetings.test_papers import logged
-from xiqiao.meetings.models import MeetingState
+from xiqiao.meetings.models import MeetingState, Source
 
 PAGE = "/duties/platform"
+DAY = date(2025, 5, 9)
 
 
 def test_records_wait_with_the_oldest_first_and_are_listed_with_the_newest_first_once_ticked(visitor, in_db):
@@ -17,8 +18,10 @@ def test_records_wait_with_the_oldest_first_and_are_listed_with_the_newest_first
 
     with in_db:
         for unit, day in (("东一", 9), ("第一小组", 8), ("西一", 7)):
-            final(unit, date(2025, 5, day))
-        final("东一", date(2025, 5, 9), state=MeetingState.ARCHIVED)
+            final(unit, DAY.replace(day=day))
+        final("东一", DAY, state=MeetingState.ARCHIVED)
+        final("东一", DAY, state=MeetingState.DRAFT)
+        final("东一", DAY, source=Source.PLATFORM)
     feng = visitor("feng")
     assert (listed(feng), listed(visitor("lin"))) == ("214", "3214")
     assert "没有勾选会议记录" in feng.post(PAGE, chosen=3)
