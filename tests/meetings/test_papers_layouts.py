@@ -31,7 +31,7 @@ ELECTION = {"candidates": LOST, "sentence": "当选 0 人，未通过。"}
 
 
 BRIEF = {"agenda": [], "votes": [], "tasks": [], "roll": [], "source": "简录", "kept_at": "柜里"}
-HEAD = "样例镇样例村会议记录\n地点：二楼会议室\n主持：样例甲，记录：样例乙\n列席：样例己\n会议时间：祠堂里\n开会"
+HEAD = "样例镇样例村，年初会记录\n地点：二楼会议室\n主持：样例甲，记录：样例乙\n列席：样例己\n会议时间：祠堂里\n开会"
 ITEM = example_record("").agenda[1] | {"presenter": ""}
 PASTED_LAST = [ITEM | {"id": 1, "title": "上党课"}, ITEM | {"title": MINUTES}]
 TWO_ADMITTED = [example_record("").votes[0] | ADMITTED | {"introducers": name} for name in ("李某", "")]
@@ -56,7 +56,7 @@ WORDINGS = {
         ({"key": "committee_election"}, "('主持人', '监票人', '计票人', '记录人')"),
         ({"item": PASTED}, "议题：修水渠", "昨晚"),
         ({"item": PASTED}, "本次会议（样例丙）", "1. 补选"),
-        ({"item": PASTED | {"presenter": "", "text": HEAD}, "unit": "样例镇样例村"}, "已查清\n会议时间：祠堂里\n开会", "本次会议"),
+        ({"item": PASTED | {"presenter": "", "text": HEAD}, "unit": "样例镇样例村", "title": "年初会"}, "已查清\n会议时间：祠堂里\n开会", "本次会议"),
         ({"item": {"text": "时间：昨晚"}}, "时间：昨晚"),
         ({"agenda": PASTED_LAST}, "本次会议\n宣读"),
         ({"item": PASTED | {"text": ""}, "vote": ELECTION | {"scrutineer": "", "teller": ""}}, "未定\n落实"),

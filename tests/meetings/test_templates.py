@@ -180,7 +180,10 @@ def test_a_template_is_kept_but_not_in_use_until_the_clerk_says_so(visitor, hold
     page = clerk.open(PAGE)
     assert (MARKED in page, "表样.docx，三月版。周" in page) == (True, True)
     assert clerk.client.get(f"{version}/file.docx").data == content
-    assert "表样：样例支部党员大会1234" in words_of(clerk.client.get(f"{version}/example.docx").data)
+    example = clerk.client.get(f"{version}/example.docx")
+    assert name_of(example) == "支部党员大会会议记录样例.docx"
+    assert "表样：样例支部党员大会1234" in words_of(example.data)
+    assert "还没有上传过" in clerk.open("/meetings/templates/1/minutes")
     assert clerk.submit(page, f"{version}/use").location == PAGE
     assert "已启用第 1 版" in clerk.open(PAGE)
     assert "已经在用" in clerk.post(f"{version}/use")

@@ -59,7 +59,9 @@ def keys(in_db):
 
 def test_a_branch_takes_away_each_of_its_duties_with_the_record_that_fulfilled_it(visitor, keys):
     answer = visitor("feng").client.get(f"/duties/{keys[0]}/list.xlsx?year={LAST}&quarter=2")
-    assert sheets_in(answer, LAST) == """\
+    assert (
+        sheets_in(answer, LAST)
+        == """\
 # 应开会议
 中共西樵镇樵东村东一经济社支部委员会YEAR年第2季度应开会议
 单位|会议|时间|截止|应开次数|情况|还差次数|记录日期|不计的原因
@@ -68,12 +70,15 @@ def test_a_branch_takes_away_each_of_its_duties_with_the_record_that_fulfilled_i
 东一|主题党日|YEAR年6月|YEAR-06-30|2|逾期|1|YEAR-06-09
 东一|支委会|YEAR年第2季度|YEAR-06-30|1|不计|||YEAR年第2季度没有一个整月有支委会（正式党员达到规定人数，委员至少 3 人），不计。
 说明：冯月好 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。"""
+    )
 
 
 def test_a_village_takes_away_how_many_lack_a_meeting_and_who(visitor, keys, monkeypatch):
     wen, address = visitor("wen"), f"/duties/{keys[1]}/list.xlsx?year={LAST}&quarter=2"
     answer = wen.client.get(address)
-    assert sheets_in(answer, LAST) == """\
+    assert (
+        sheets_in(answer, LAST)
+        == """\
 # 应开会议
 中共西樵镇樵东村总支部委员会YEAR年第2季度应开会议
 会议|时间|截止|应开的支部、党小组|没有完成的|情况
@@ -90,6 +95,7 @@ def test_a_village_takes_away_how_many_lack_a_meeting_and_who(visitor, keys, mon
 东一|主题党日|YEAR年6月|YEAR-06-30|2|逾期|1|YEAR-06-09
 东二|主题党日|YEAR年6月|YEAR-06-30|2|逾期|2
 说明：温家兴 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。"""
+    )
     count = len(rows_in(answer, "待办和逾期")) - 1
     for most, status in ((count, 200), (count - 1, 409)):
         monkeypatch.setattr("xiqiao.meetings.documents.workbooks.ROWS_MOST", most)

@@ -66,6 +66,7 @@ def test_village_and_town_see_what_is_missing_in_the_order_of_the_units(visitor,
     page = liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
     assert page.html.index(">东一") < page.html.index(">东二")
     assert f"请以下支部报送{YEAR}年支部工作手册：东一、东二。" in page
+    assert ">东一" not in liang.open(f"/meetings/books/{village}/missing?year={YEAR}&number=2")
     visitor("feng").post(f"/meetings/books/{key}/submission?year={YEAR}")
     assert ">东一" not in liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
 
