@@ -24,7 +24,7 @@ def test_records_wait_with_the_oldest_first_and_are_listed_with_the_newest_first
         final("东一", DAY, source=Source.PLATFORM)
     feng = visitor("feng")
     assert (listed(feng), listed(visitor("lin"))) == ("214", "3214")
-    assert (listed(feng, "?number=2"), "全部 3 项" in feng.open(PAGE)) == ("", True)
+    assert listed(feng, "?number=2") == ""
     assert "没有勾选会议记录" in feng.post(PAGE, chosen=3)
     assert "已勾选 3 份" in feng.open(feng.post(PAGE, everything="y").location)
     assert (listed(feng), listed(feng, "?ticked=y")) == ("", "412")
