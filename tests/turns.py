@@ -62,7 +62,6 @@ SHARES = {
     "tests/journeys/": 3,
     "tests/meetings/test_bad_input.py": 4,
     "tests/meetings/test_papers.py": 3,
-    "tests/meetings/test_papers_layouts.py": 2,
     "tests/meetings/test_papers_printed.py": 2,
     "tests/operations/test_backup.py": 4,
     "tests/operations/test_backup_restore.py": 2,
