@@ -40,6 +40,7 @@ def test_values_are_stored_as_json_and_their_changes_are_named():
     before, after = attributes_of(Unit, old), attributes_of(Unit, new)
     assert values_of(Unit(**after), new) == new
     assert changes_between(Unit, before, after) == {"功能型": ("否", "是"), "启用日期": ("无", "2026年1月2日")}
+    assert changes_between(Unit, after, before) == {"功能型": ("是", "否"), "启用日期": ("2026年1月2日", "无")}
     assert changes_between(Unit, {}, after) == {
         "组织形式": ("", "党支部"),
         "功能型": ("", "是"),

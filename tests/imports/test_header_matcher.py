@@ -38,6 +38,8 @@ def test_a_spare_header_stands_in_only_for_a_missing_column():
     assert meanings(EventsImporter, "日期 时间") == "day start"
     assert meanings(EventsImporter, "安排/时间 具体时间") == "day start"
     assert meanings(EventsImporter, "月份 时间") == "day start"
+    assert meanings(EventsImporter, "安排/时间 活动", {"安排 时间": ""}) == "- title"
+    assert meanings(EventsImporter, "时间 活动", {"时间": "start"}) == "start title"
 
 
 def test_the_answer_of_the_user_counts_before_any_header():

@@ -24,6 +24,7 @@ def test_a_layout_that_is_not_read_is_named():
         (EventsImporter, "时间 工作内容 时间 工作内容|2027-1-5 述职会 2027-7-1 表彰", "左右并排"),
         (MembersImporter, "姓名 性别 入党年 入党月|陆金 女 2005 7", "年、月、日分成了几列"),
         (EventsImporter, "计划|月 日 活动|3 12 植树", "年、月、日分成了几列"),
+        (EventsImporter, "日期 _ 活动|月 日|3 12 植树", "年、月、日分成了几列"),
         (RegisterImporter, "支部 1月 2月|东一 支委会 党课", "表头是月份"),
         (UnitsImporter, "姓名 性别|陆金 女", "人员名单"),
         (UnitsImporter, "姓名 性别 所在党支部|陆金 女 东一", "人员名单"),

@@ -22,6 +22,7 @@ def test_each_filled_cell_below_a_value_becomes_a_row():
         == "班子|支部 姓名 职务|东一 陆金 书记|东一 陆银 委员|东二 陆铜 委员|东三 委员"
     )
     assert melted(PostsImporter, "支部 书记|东一 陆金") == "支部 姓名 职务|东一 陆金 书记"
+    assert melted(PostsImporter, "支部 书记|_|东一 陆金", "A1:A2 B1:B2") == "支部 姓名 职务|东一 陆金 书记"
     assert melted(PostsImporter, "书记 委员|陆金 陆银") == "姓名 职务|陆金 书记|陆银 委员"
     assert melted(EventsImporter, "月份 支委会 党课|1月 √ 党史") == "月份 标题 主题|1月 支委会 支委会|1月 党史 党课"
     assert melted(EventsImporter, "月份 活动一 活动2|1月 植树 慰问") == "月份 标题|1月 植树|1月 慰问"
@@ -60,6 +61,7 @@ def test_a_table_whose_headers_only_look_like_values_stays():
     assert not melted(EventsImporter, "月份 活动|1月 2月|3月 4月")
     assert not melted(EventsImporter, "支委会 党课|甲 乙")
     assert not melted(PostsImporter, "书记 甲栏|陆金 乙")
+    assert not melted(PostsImporter, "", "A1:C1"), "an empty sheet may have merged cells"
 
 
 def test_cells_go_to_the_missing_column_that_can_read_most_of_them():

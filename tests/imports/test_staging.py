@@ -4,14 +4,16 @@ import pytest
 from sqlalchemy import delete, select
 
 from tests.imports.books import HE, HEAD, LU, book, table
-from tests.imports.conftest import member, only
+from tests.imports.conftest import import_all, member, only
 from tests.imports.staged import staged_rows
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken
 from xiqiao.imports.batch_files import folder
 from xiqiao.imports.headings import SECTIONS
+from xiqiao.imports.importers import Action
 from xiqiao.imports.models import Batch, BatchState
+from xiqiao.imports.preview import sheet_findings
 from xiqiao.imports.staging import read_with_answers, refuse_duplicates
 from xiqiao.jobs.models import Job
 from xiqiao.jobs.worker import run_next_job
@@ -23,6 +25,7 @@ def test_only_a_changed_or_doubtful_meaning_is_stored_as_an_answer_beside_the_ea
     assert [path.suffix for path in folder().iterdir()] == [".json"], "the upload is deleted"
     batch = read_again(batch, {"学历": "note"}, {"甲": "一"})
     assert batch.answers_about("columns") == {"组织": "", "学历": "note"}
+    assert [finding.cell_text for finding in sheet_findings(batch)] == ["组织", "民族"], "of the last reading only"
     read_with_answers(batch, {"学历": ""}, {"乙": "二"}, at=now())
     assert (batch.answers_about("columns"), batch.given_answers) == ({"组织": "", "学历": ""}, {"甲": "一", "乙": "二"})
 
@@ -46,6 +49,16 @@ def test_a_list_remembers_for_one_reading_that_it_lacked_units(take_in, read_aga
     for has_lacked in (True, False):
         batch = read_again(batch, units={"东九": "东二"})
         assert batch.lacked_units is has_lacked
+
+
+def test_a_row_whose_earlier_answer_is_reopened_waits_and_the_others_are_imported(take_in, read_again, office):
+    content = only([[*HE, "东九"], [*LU, "东二"]], head=[*HEAD, "支部"])
+    read_again(take_in(content), units={"东九": "东二"})
+    batch = take_in(content)
+    assert not batch.questions
+    batch = read_again(batch, units={"东九": ""})
+    assert [*batch.questions] == ["东九"]
+    assert import_all(batch, office) == {Action.NEW: 1, Action.UPDATE: 0}
 
 
 def test_a_busy_database_is_tried_again_and_any_other_error_fails_the_batch(take_in, monkeypatch):

@@ -155,6 +155,7 @@ def test_one_list_is_the_same_sheets_in_the_old_format_and_in_the_new():
     assert old == new
     (_, _, _, mistake, hidden, *_), is_hidden = new[0].rows, new[1].is_hidden
     assert (mistake[2][6], hidden[1], is_hidden) == ({"e": "#DIV/0!"}, True, True)
+    assert old[0].hidden_columns == [7]
 
 
 def test_a_small_xls_with_the_theme_of_excel_is_no_xlsx():

@@ -12,7 +12,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.text_sheets import LARGEST_TEXT as LARGEST
 from xiqiao.imports.text_sheets import is_plain_text, text_sheet
 
-LINES = '标题\n序号,名称\n1,"每处扣 0.5,扣完为止"\n\n2,'
+LINES = '标题\n序号,名称\n1,"每处扣 0.5,扣完为止"\n ,\n2,'
 READ = [(1, ["标题"]), (2, ["序号", "名称"]), (3, ["1", "每处扣 0.5,扣完为止"]), (5, ["2", None])]
 
 
