@@ -57,7 +57,7 @@ def test_a_title_gives_its_month_to_the_rows_only_if_it_names_one():
     titles = ["2027年3月活动安排", "2027年1～3月活动安排", "1－3月", "1、2月", "1月至3月", "1月和2月"]
     assert [month_in(title) for title in titles] == ["3月", "", "", "", "", ""]
     assert (month_in("计划", "4月", "5月"), month_in("1月计划和2月总结", "5月")) == ("4月", "")
-    assert [*map(month_heading, table("_ 十一月份|1月 植树|1月计划"))] == ["11月", "", ""]
+    assert [*map(month_heading, table("_ 十一月份|2027年二月|1月 植树|1月计划"))] == ["11月", "2月", "", ""]
 
 
 def test_a_label_counts_before_a_title_the_sheet_and_the_file():

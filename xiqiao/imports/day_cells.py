@@ -38,7 +38,7 @@ YEARLESS = re.compile(
 )
 DAY_AS_NUMBER = re.compile(r"\d{1,2}\.(?!0$)\d{1,2}", re.ASCII)
 #: Month in Chinese numerals: 三月, 十二月份.
-MONTH_IN_WORDS = re.compile(r"^(十[一二]?|[一二三四五六七八九])(?=月)")
+MONTH_IN_WORDS = re.compile(r"(?:^|(?<=年))(十[一二]?|[一二三四五六七八九])(?=月)")
 #: Year in a title: 2027年1月, 2027计划, 2027年3月1日至7日. 〔2026〕12号, 2000万元 and single days do not match.
 YEAR = re.compile(
     r"(?<!\d)(?!2000[^年])(20\d\d)(?!\d|[〕\])]\d*号|[-./]\d\d?(?!\d)|年\d+月\d+日?(?![-~至到\d日]))", re.ASCII
