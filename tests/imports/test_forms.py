@@ -24,6 +24,7 @@ def test_a_doubtful_column_is_offered_the_free_meanings_and_the_proposed_one_fir
         ColumnHeading("组织", "", True, "branch", other_keys=free),
         ColumnHeading("甲栏", "", True, other_keys=free),
         ColumnHeading("乙栏", "", True, "birth", other_keys=free),
+        ColumnHeading("人员", "", True, "name", other_keys=free),
         ColumnHeading(SECTIONS, "name"),
     ]
     form = BaseForm(column_fields(headings, MembersImporter.columns[:4], {"乙栏": ""}))
@@ -33,6 +34,7 @@ def test_a_doubtful_column_is_offered_the_free_meanings_and_the_proposed_one_fir
         "组织 branch: branch,birth,-",
         "甲栏 : ,birth,branch,-",
         "乙栏 -: birth,branch,-",
+        "人员 : ,birth,branch,-",
         "分段标题 name: name,-",
     ]
     form.process(data={"column_0": "birth"})
