@@ -119,9 +119,10 @@ def test_a_deletion_renews_the_stamp_also_after_an_attempt_that_was_rolled_back(
     assert db.session.get(TableStamp, "event")
 
 
-def test_readers_share_a_result_and_writers_compute_anew(context):
-    compute = cached(Unit)(lambda: object())
+def test_readers_share_a_result_of_the_same_arguments_and_writers_compute_anew(context):
+    compute = cached(Unit)(lambda *_, **__: object())
     with reading():
-        result = compute()
-        assert compute() is result
-    assert compute() is not result
+        result = compute(1, year=2026)
+        assert compute(1, year=2026) is result
+        assert result not in (compute(2, year=2026), compute(1, year=2027), compute(1, until=2026))
+    assert compute(1, year=2026) is not result

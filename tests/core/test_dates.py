@@ -51,6 +51,10 @@ def test_the_end_of_the_year_lies_ahead_in_its_first_half_too():
         assert parse_day(text, date(2026, 6, 12)) == date(2026, 12, 31), text
 
 
+def test_february_ends_as_in_the_year_that_is_meant():
+    assert [parse_day(f"{year}年2月底", date(2028, 1, 5)).day for year in (2027, 2028)] == [28, 29]
+
+
 def test_a_weekday_alone_is_of_this_week():
     assert parse_day("周五", date(2026, 12, 16)) == date(2026, 12, 18)
 

@@ -17,7 +17,7 @@ class ListQuery(PageNumber, WordsForm):
 def test_a_link_has_the_filters_that_are_set_and_nonsense_for_a_page_is_the_first(app):
     for query, number, arguments in (
         (
-            "number=3&year=2026&kind=b&mine=y&words= 东一",
+            "number=3&year=2026&kind=b&mine=y&words= 东\u200b一",
             3,
             {"year": "2026", "kind": "b", "mine": "True", "words": "东一"},
         ),

@@ -4,6 +4,7 @@ import re
 import sys
 from types import SimpleNamespace
 
+import pytest
 from flask import get_flashed_messages
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, RadioField, StringField
@@ -106,6 +107,13 @@ def test_a_refused_action_leaves_nothing_half_done_and_each_refusal_stands_besid
     assert required_text(" 新 ", "请写。") == "新"
 
 
+def test_one_refusal_keeps_its_field_and_two_are_both_said():
+    for sentences, field in (("甲", "title"), ("甲乙", None)):
+        with pytest.raises(RuleBroken) as refusal:
+            refuse_all(RuleBroken(sentence, "title") for sentence in sentences)
+        assert (refusal.value.sentence, refusal.value.field) == (sentences, field)
+
+
 def test_a_stale_form_shows_what_differs_and_takes_the_stored_version(app):
     record = SimpleNamespace(title="同", count=None, at=870, is_open=True, ways=[*PlaceAccess][:2], version=4)
     with app.test_request_context(method="POST", data={"title": "同", "count": "2", "at": "9点", "version": "3"}):
@@ -120,6 +128,13 @@ def test_a_stale_form_shows_what_differs_and_takes_the_stored_version(app):
         "方式||对外开放，不用预约\n需要预约|ways",
     ]
     assert (form.status, form.version._value()) == (409, "4")
+
+
+def test_a_form_without_a_version_says_that_its_action_came_too_late(app):
+    with app.test_request_context(method="POST", data={"reason": "因故"}):
+        form = reason_form()
+        assert not form.accepts(lambda: account("feng").check_version(0))
+        assert form.form_errors == [Outdated().sentence]
 
 
 def test_a_page_with_one_form_says_what_was_done_and_leads_on_or_back(app):

@@ -93,12 +93,12 @@ def test_a_key_holds_for_one_person_and_address_and_not_for_an_answer_with_a_coo
 
 
 @pytest.mark.own_app
-def test_another_file_of_the_same_name_is_another_form(app, visitor):
+def test_another_file_or_another_tick_is_another_form(app, visitor):
     app.post("/served")(public(lambda: go_to("/rules")))
     person = visitor("hebo")
-    for octet, status in ((b"a", 303), (b"a", 303), (b"b", 409)):
+    for octet, ticks, status in ((b"a", "12", 303), (b"a", "12", 303), (b"b", "12", 409), (b"a", "13", 409)):
         file = io.BytesIO(octet), "名册.csv"
-        assert person.post("/served", form_key="k", file=file).status == status
+        assert person.post("/served", form_key="k", file=file, chosen=[*ticks]).status == status
 
 
 @pytest.mark.own_app

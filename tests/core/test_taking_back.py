@@ -18,6 +18,7 @@ LONG_AGO = now() - 2 * RETENTION
 def test_rows_come_back_unless_a_later_one_is_in_their_way(context):
     old_rows, note = stored_rows(), db.session.execute(select(Suggestion.__table__)).mappings().first()
     with remembered("act", now()):
+        db.session.execute(insert(Suggestion).values({**note, "id": 99}))  # made and deleted within the act
         db.session.execute(delete(Suggestion))
         member("何炳坤").birth = PartialDate(1950, 1)
         branch("西二")

@@ -32,6 +32,11 @@ def test_a_near_day_has_no_year_and_a_long_list_is_cut(monkeypatch):
     assert [one_or_many(names, "{}站", "{} 个站") for names in ("东", "东西")] == ["东站", "2 个站"]
 
 
+def test_a_day_of_last_year_has_its_year_however_near(monkeypatch):
+    monkeypatch.setattr("xiqiao.core.clock.now", lambda: datetime(2026, 12, 31, 16, tzinfo=UTC))
+    assert brief_day(date(2026, 12, 31)) == "2026年12月31日"
+
+
 def test_what_is_cut_off_a_title_is_seen_to_be():
     assert [shortened("会议决定", longest) for longest in (5, 4, 3)] == ["会议决定", "会议决定", "会议…"]
 

@@ -10,6 +10,7 @@ from sqlalchemy.exc import OperationalError
 
 from tests.cast import account
 from xiqiao.accounts.models import Account, Session
+from xiqiao.core.app import afterwards
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -82,12 +83,27 @@ def test_only_a_view_that_required_a_rule_and_succeeded_saves(app, visitor, in_d
         account("feng").name = str(status)
         return "", status
 
-    for status in (204, 400):
+    for status in (204, 400, 409, 422):
         visitor("feng").post(f"/rename/{status}")
     with pytest.raises(RuntimeError):
         visitor("feng").post("/rename/200")
     assert in_db(lambda: account("feng").name) == "204"
     assert visitor().client.options("/rename/200").status_code == 200
+
+
+@pytest.mark.own_app
+def test_all_writes_afterwards_are_kept_in_their_order_although_the_request_is_refused(app, visitor, in_db):
+    def append(sign):
+        return lambda session: session.execute(update(Account).values(name=Account.name + sign))
+
+    @app.post("/refused")
+    def refused():
+        afterwards(append("甲"), is_essential=False)
+        afterwards(append("乙"))
+        require("open_account")
+
+    visitor("feng").post("/refused", status=403)
+    assert in_db(lambda: account("feng").name) == "冯月好甲乙"
 
 
 def test_a_writer_gives_up_behind_one_of_its_own_process_or_of_another(tmp_path):

@@ -168,6 +168,11 @@ def test_many_pasted_columns_have_smaller_letters():
     assert [table.cell(0, 0).paragraphs[0].runs[-1].font.size.pt for table in tables] == [14, 13, 9]
 
 
+def test_a_pasted_table_of_more_than_five_rows_may_be_divided():
+    row = [Cell(((Run("一"),),))]
+    assert [outline(blocks.Grid([row] * count)).count("keep_with_next") for count in (5, 6)] == [4, 0]
+
+
 def test_photographs_stand_two_on_a_line_and_a_high_one_is_made_smaller():
     def picture(height):
         file = io.BytesIO()
