@@ -48,7 +48,11 @@ def came(event):
     return {db.session.get(Member, row.member_id).name for row in rows(Arrival, event)}
 
 
-def acts_of(event):
-    """Return the acts in the log on this event, without its planning."""
-    query = select(Entry.act).where(Entry.ref_kind == "event", Entry.ref_id == event.id).order_by(Entry.seq)
-    return [act for act in db.session.scalars(query) if act not in ("event.planned", "event.published")]
+def logged(key, kind="event"):
+    """Return who did what with this row, as the log says it; of an event without its planning."""
+    entries = db.session.scalars(select(Entry).filter_by(ref_kind=kind, ref_id=key).order_by(Entry.seq))
+    return [
+        f"{entry.actor_name}：{entry.sentence}"
+        for entry in entries
+        if entry.act not in ("event.planned", "event.published")
+    ]

@@ -5,7 +5,7 @@ from sqlalchemy import bindparam, select
 from sqlalchemy.orm import joinedload
 
 from tests.actions import plan_event, publish_event
-from tests.cast import account
+from tests.cast import account, member
 from tests.cast import unit as unit_named
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act
@@ -18,6 +18,7 @@ from xiqiao.calendar.series_actions import plan_series
 from xiqiao.calendar.working_days import Shift, days_between, days_off_by_law
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
+from xiqiao.core.desk import lines_of
 from xiqiao.core.lookups import with_key
 from xiqiao.resources.models import Route, Stop
 
@@ -51,6 +52,15 @@ def coming_day_off():
     """Return a coming weekday that is off by law, and has a working day after it."""
     found = (day for day in sorted(DAYS_OFF) if day > today() + timedelta(days=20) and day.weekday() < 4)
     return next(day for day in found if day + timedelta(days=1) not in DAYS_OFF)
+
+
+def soon(days=20):
+    return today() + timedelta(days=days)
+
+
+def invited(*names):
+    """Return the arguments of `drawn_up` for a meeting of these people."""
+    return {"audience": (), "audience_kind": Audience.INVITED, "invitees": list(map(member, names))}
 
 
 def minutes(clock):
@@ -186,3 +196,16 @@ def publish(context):
 def hold(in_db):
     """`hold("东一", wants_reply=True)`: the id of an event that was published beside the pages."""
     return lambda *args, **more: in_db(lambda: published(*args, **more).id)
+
+
+@pytest.fixture
+def todo(app, person):
+    """`todo("feng", "讲师")`: title, detail, address and deadline of her desk's lines with this word."""
+
+    def read(login, word):
+        with app.test_request_context():
+            return [
+                (line.title, line.detail, line.url, line.due) for line in lines_of(person(login)) if word in line.title
+            ]
+
+    return read

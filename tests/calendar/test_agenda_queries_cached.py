@@ -7,26 +7,24 @@ from itertools import count
 import pytest
 from sqlalchemy import delete, or_, select, update
 
-from tests.calendar.conftest import at, published
+from tests.calendar.conftest import at, invited, published, soon
 from tests.cast import account, one
 from tests.turns import turn
 from xiqiao.accounts.grant_queries import with_grants
-from xiqiao.accounts.models import Account
 from xiqiao.calendar.agenda_criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda_queries import GATHERED_LAYERS, lines
 from xiqiao.calendar.models import OUTREACH, Audience, Event, EventState, Kind, event_to_kind
 from xiqiao.calendar.series import Series
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.transactions import reading
-from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
 pytestmark = pytest.mark.both_engines
 
 #: The demonstration holds series and visits of its own on these days.
-FIRST, LAST = today() + timedelta(days=3), today() + timedelta(days=33)
+FIRST, LAST = soon(3), soon(33)
 #: The office, a clerk and a member.
 PEOPLE = ("lin", "feng", "hebo")
 number, chance = count(1), random.Random(f"acts in turn {turn()}")
@@ -46,19 +44,12 @@ def change(**values):
     db.session.execute(update(Event).where(Event.id == any_event()).values(**values))
 
 
-def invited(login):
-    member = db.session.scalars(
-        select(Member).join(Account, Account.member_id == Member.id).where(Account.login == login)
-    )
-    return {"audience_kind": Audience.INVITED, "audience": [], "invitees": [member.one()]}
-
-
 def an_event():
     published(branch(), FIRST, title=f"第{next(number)}次活动")
 
 
 def one_for_invited_people():
-    published(branch(), FIRST, title=f"商量{next(number)}", **invited("hebo"))
+    published(branch(), FIRST, title=f"商量{next(number)}", **invited("何炳坤"))
 
 
 def a_visit_of_a_team_is_none_or_one_again():
@@ -159,7 +150,7 @@ def test_what_is_kept_is_what_would_be_read(context):
 
 
 def test_what_the_office_sees_is_kept_for_nobody_else(context):
-    published("西一", FIRST, title="商量人选", **invited("hebo"))
+    published("西一", FIRST, title="商量人选", **invited("何炳坤"))
     db.session.rollback()
     with reading():
         asked = ("lin", "mai", "hebo", "lin", "mai")

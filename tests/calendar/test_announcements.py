@@ -1,71 +1,102 @@
 """What goes out by other ways: the notice as a Word file, the poster, the text of a change."""
 
 import io
+import re
+from dataclasses import replace
 from datetime import date
 
 import segno
 from docx import Document
 
-from tests.actions import cancel_event, move_event
-from tests.calendar.conftest import at, loaded
+from tests.actions import cancel_event, move_event, plan_event
+from tests.calendar.conftest import at, drawn_up, invited, loaded, published, unit_named
+from tests.calendar.test_sheets import jan, series, single
 from tests.cast import one
-from xiqiao.calendar.announcements import change_text, event_text, notice_paper
+from xiqiao.calendar.announcement_views import poster_url
+from xiqiao.calendar.announcements import event_text, month_text, notice_paper
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Audience
-from xiqiao.calendar.queries import changes_of
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.word import word_of
-from xiqiao.resources.models import Lecturer, Route
+from xiqiao.resources.models import Lecturer, Place, Route
 
-DAY = date(2026, 12, 5)
+DAY, WHEN = date(2026, 12, 5), "2026年12月5日（周六）14:30–16:00"
 
 
-def words_of(paper):
-    return "\n".join(paragraph.text for paragraph in Document(io.BytesIO(word_of([paper]))).paragraphs)
+def words_of(event):
+    return [line.text for line in Document(io.BytesIO(word_of([notice_paper(event)]))).paragraphs if line.text]
 
 
 def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publish):
     route, lecturer = db.session.get(Route, 1), one(Lecturer, name="何炳坤")
-    texts = {"online": "腾讯会议", "content": "学习", "teaching": "宣誓", "contact": "冯月好", "contact_phone": "138"}
+    texts = {
+        "online": "腾讯会议",
+        "content": "学习\n讨论",
+        "teaching": "宣誓",
+        "contact": "冯月好",
+        "contact_phone": "138",
+    }
     event = publish(
         day=DAY, title="党课", route=route, lecturer=lecturer, wants_reply=True, artworks_until=DAY, **texts
     )
-    when = "时间：2026年12月5日（周六）14:30–16:00"
-    facts = [when, "地点：东一党群服务站，线上：腾讯会议", "参加人员：东一党员", f"线路：{route.name}"]
-    facts += ["主讲人：何炳坤", "内容：学习", "教学内容：宣誓"]
-    asked, contact = [f"收作品：到{short_day(DAY)}为止", "有关要求：请回复参加或请假"], "联系人：冯月好 138"
-    assert event_text(event).split("\n") == ["【活动通知】党课", *facts, *asked, contact, "东一"]
-    paper = words_of(notice_paper(event))
-    for text in (
+    event.published_at = at(date(2026, 11, 20))
+    facts = (
+        f"时间：{WHEN}\n地点：东一党群服务站，线上：腾讯会议\n参加人员：东一党员\n线路：{route.name}\n主讲人：何炳坤"
+    )
+    facts += "\n内容：学习\n讨论\n教学内容：宣誓"
+    works, contact = f"收作品：到{short_day(DAY)}为止", "联系人：冯月好 138"
+    assert event_text(event) == f"【活动通知】党课\n{facts}\n{works}\n有关要求：请回复参加或请假\n{contact}\n东一"
+    paper = words_of(event)
+    assert paper[:4] == [
         "关于举行“党课”的通知",
         "东一党员：",
-        f"一、{when}",
-        "二、地点：东一党群服务站，线上：腾讯会议",
-        "请按时参加",
-        contact,
-    ):
-        assert text in paper
+        f"定于{WHEN}举行主题党日，现将有关事项通知如下：",
+        f"一、时间：{WHEN}",
+    ]
+    assert paper[8:] == [
+        "六、内容：学习",
+        "讨论",
+        "七、教学内容：宣誓",
+        f"八、{works}",
+        "九、有关要求：请按时参加；不能参加的，请提前请假。",
+        f"十、{contact}",
+        event.unit.name,
+        "2026年11月20日",
+    ]
     cancel_event(event, "台风", at=at(date(2026, 12, 1)))
-    assert event_text(event).split("\n") == ["【活动取消】党课", *facts, contact, "原因：台风", "东一"]
-    paper = words_of(notice_paper(event))
-    for text in ("关于取消“党课”的通知", "原定于2026年12月5日（周六）14:30–16:00举行的主题党日取消", "原因：台风"):
-        assert text in paper
-    assert ("请按时参加" in paper, "2026年12月1日" in paper) == (False, True)
+    assert event_text(event) == f"【活动取消】党课\n{facts}\n{contact}\n原因：台风\n东一"
+    assert words_of(event) == [
+        "关于取消“党课”的通知",
+        "东一党员：",
+        f"原定于{WHEN}举行的主题党日取消，请相互转告。",
+        "一、原因：台风",
+        "二、原定地点：东一党群服务站，线上",
+        f"三、{contact}",
+        event.unit.name,
+        "2026年12月1日",
+    ]
 
 
-def test_the_notice_of_a_voluntary_event_asks_to_sign_up_and_says_until_when(publish):
-    event = publish(day=DAY, audience_kind=Audience.OPEN, reply_until=at(DAY, "1:00"))
-    assert f"有关要求：请报名，到{short_day(DAY)}为止" in words_of(notice_paper(event))
+def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothing(publish):
+    paper = words_of(publish(day=DAY, audience_kind=Audience.OPEN, reply_until=at(DAY, "0:00")))
+    assert (paper[1], paper[-3]) == ("各单位：", f"四、有关要求：请报名，到{short_day(DAY - ONE_DAY)}为止")
+    closed = publish(**invited("何炳坤"))
+    paper = words_of(closed)
+    assert (paper[1], paper[-3], poster_url(closed)) == ("受邀人员：", "三、参加人员：受邀人员 1 人", "")
 
 
-def test_the_poster_of_a_cancelled_event_says_so_above_its_name(hold, in_db, visitor):
-    key = hold("东一", title="春季党课")
-    poster = f"/calendar/events/{key}/poster"
-    assert "已取消" not in visitor("hebo").open(poster)
-    in_db(lambda: cancel_event(loaded(key), "台风红色预警"))
-    page = visitor("hebo").open(poster).html
-    assert page.index('<p class="poster-cancelled">已取消</p>') < page.index("<h1>春季党课</h1>")
-    assert "原因：台风红色预警" in page
+def test_the_text_of_a_month_names_each_day_once_and_ends_with_what_has_none():
+    open_day = replace(series(jan(1), title="植树"), has_open_day=True)
+    agenda = [open_day, replace(single("义诊", jan(4), place=""), cancelled_count=1), series(jan(4))]
+    assert month_text(2027, 1, agenda, "全镇").split("\n") == [
+        "【2027年1月活动安排】全镇",
+        short_day(jan(4)),
+        "　14:30–16:00　义诊（已取消）　东一",
+        "　14:30–16:30　每月主题党日　300 个单位　各党群服务站",
+        "日子待定",
+        "　日子待定　植树　300 个单位　各党群服务站",
+    ]
 
 
 def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypatch, hold, in_db, visitor):
@@ -76,13 +107,30 @@ def test_the_code_on_a_poster_leads_to_the_page_for_people_outside(app, monkeypa
     assert code in [
         image["src"] for image in visitor("hebo").open(f"/calendar/events/{key}/poster").document.all("img")
     ]
-    assert "春季党课" in visitor().open(path)
+    in_db(lambda: cancel_event(loaded(key), "台风"))
+    assert "已取消 春季党课 原因：台风" in visitor("hebo").open(f"/calendar/events/{key}/poster").words
 
 
-def test_the_text_of_a_change_says_old_and_new(publish):
-    event = publish("东一", DAY, title="春季党课")
-    move_event(event, at(DAY, "19:30"), at(DAY, "21:00"), "农忙")
-    text = change_text(loaded(event.id), changes_of(event.id)[0])
-    assert text.startswith("【改期】春季党课\n")
-    assert "14:30–16:00 → 2026年12月5日（周六）19:30–21:00" in text
-    assert "原因：农忙" in text
+def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visitor, in_db):
+    with in_db:
+        event = published(
+            "东一",
+            DAY,
+            title="党课",
+            place=one(Place, name="听音湖广场"),
+            place_words="东侧",
+            co_holders=[unit_named("东二")],
+            audience=["东一"],
+        )
+        for hour in range(15, 21):
+            move_event(event, at(DAY, f"{hour}:00"), at(DAY, "21:00"), f"第{hour}号")
+        key, draft = event.id, plan_event(drawn_up()).id
+    feng, day = visitor("feng"), "时间：2026年12月5日（周六）"
+    words = feng.open(f"/calendar/events/{key}/text").words
+    assert re.findall(r"【改期】党课 .*?第(\d+)号", words) == ["20", "19", "18", "17", "16"]
+    assert (
+        f"第16号 【活动改期】党课 {day}20:00–21:00 地点：听音湖广场，东侧 参加人员：东一党员 原因：第20号 东一、东二"
+        in words
+    )
+    for part in ("text", "notice.docx", "poster", "event.ics"):
+        feng.open(f"/calendar/events/{draft}/{part}", status=404)

@@ -1,12 +1,16 @@
 """月度指引: written and published by the office, taken into an event once."""
 
+import re
 from datetime import date
 
 import pytest
 
 from tests.actions import cancel_event, plan_event
+from tests.calendar.answers import logged
+from tests.calendar.conftest import published
+from tests.cast import account
 from xiqiao.calendar import desk
-from xiqiao.calendar.guides import publish_guide, save_guide, take_guide, withdraw_guide
+from xiqiao.calendar.guides import month_without_guide, publish_guide, save_guide, take_guide, withdraw_guide
 from xiqiao.calendar.month_copying import copy_month
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -18,41 +22,51 @@ SAID = {
     "headings": "传达学习\n民主议事",
     "source": "镇党建办月度安排",
 }
-YEAR, MONTH = 2029, 5
+
+
+def write(year, month, drawn_from=None, **said):
+    return save_guide(year, month, SAID | said, drawn_from=drawn_from, by=account("zhou"))
 
 
 @pytest.fixture
-def write(person):
-    def make(drawn_from=None, **said):
-        return save_guide(YEAR, MONTH, {**SAID, **said}, drawn_from=drawn_from, by=person("zhou"))
-
-    return make
-
-
-@pytest.fixture
-def guide(write, person):
-    made = write()
-    publish_guide(made, by=person("zhou"), at=now())
+def guide(context):
+    made = write(2029, 5)
+    publish_guide(made, by=account("lin"), at=now())
     return made
 
 
-def test_the_office_is_told_in_time_of_a_month_that_has_none(visitor, monkeypatch):
-    zhou, path = visitor("zhou"), f"/calendar/guides/{YEAR}/{MONTH}"
-    zhou.fill_in(f"{path}/edit", **SAID)
-    zhou.fill_in(path, f"{path}/publication")
-    for day, said in ((date(YEAR, 5, 24), False), (date(YEAR, 5, 25), True), (date(YEAR, 6, 30), False)):
-        monkeypatch.setattr(desk, "today", lambda day=day: day)
-        assert ("6月指引还没有发布" in zhou.open("/")) is said, day
+def test_the_office_is_told_in_time_of_a_month_that_has_none(guide, todo, monkeypatch):
+    june = write(2029, 6)
+    assert [month_without_guide(date(2029, *day)) for day in ((5, 24), (6, 23), (6, 24))] == [
+        None,
+        date(2029, 6, 1),
+        None,
+    ]
+    monkeypatch.setattr(desk, "today", lambda: date(2029, 5, 25))
+    assert todo("zhou", "指引") == [
+        ("6月指引还没有发布", "各支部照它安排主题党日", "/calendar/guides/2029/6/edit", date(2029, 6, 1))
+    ]
+    assert todo("feng", "指引") == []
+    publish_guide(june, by=account("lin"), at=now())
+    assert todo("zhou", "指引") == []
 
 
-def test_it_is_published_once_and_may_still_be_changed(guide, write, person):
+def test_it_is_published_once_and_may_still_be_changed(guide):
+    lin = account("lin")
     with pytest.raises(RuleBroken, match="已经发布"):
-        publish_guide(guide, by=person("zhou"), at=now())
-    assert write(drawn_from=guide.version, topic="改一改").published_at is not None
-    assert write(drawn_from=guide.version, topic="改一改").version == 3, "the same again changes nothing"
-    withdraw_guide(guide, by=person("zhou"))
+        publish_guide(guide, by=lin, at=now())
+    assert write(2029, 5, 2, topic="改一改").published_at
+    write(2029, 5, 3, topic="改一改")  # the same again changes nothing
+    withdraw_guide(guide, by=lin)
     with pytest.raises(RuleBroken, match="还没有发布"):
-        withdraw_guide(guide, by=person("zhou"))
+        withdraw_guide(guide, by=lin)
+    assert (guide.version, guide.changed_by_name) == (4, "周小敏")
+    assert logged(guide.id, "monthly_guide") == [
+        "周小敏：编写了2029年5月指引",
+        "林素芬：发布了2029年5月指引",
+        "周小敏：编写了2029年5月指引",
+        "林素芬：撤回了2029年5月指引",
+    ]
 
 
 def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up, person):
@@ -60,28 +74,40 @@ def test_taken_into_an_event_it_stands_below_what_the_event_said(guide, draw_up,
     take_guide(event, guide, by=person("feng"), at=now())
     parts = "规定动作：\n1. 重温入党誓词\n2. 交纳党费\n学习内容：\n1. 上级印发的材料\n议程：\n1. 传达学习\n2. 民主议事"
     assert event.content == f"先点名\n本月主题：学党史、办实事\n{parts}"
-    copies = copy_month(event.unit, event.day.replace(day=1), date(YEAR + 20, 6, 1), by=person("feng"), at=now())
+    copies = copy_month(event.unit, event.day.replace(day=1), date(2049, 6, 1), by=person("feng"), at=now())
     assert "先点名" in [copy.content for copy in copies], "another month has another guide"
     assert (event.guide_id, event.version) == (guide.id, 2)
     assert event.changed_at > event.created_at, "or its plan, come again, would write over it"
-    with pytest.raises(RuleBroken, match="已经取用过"):
-        take_guide(event, guide, by=person("feng"), at=now())
+    assert logged(event.id) == ["冯月好：活动 十二月主题党日 取用了2029年5月指引"]
+    cancel_event(cancelled := published(), "停办")
+    for refused, text, why in (
+        (event, guide, "已经取用过"),
+        (cancelled, guide, "不能再改"),
+        (event, write(2029, 6), "还没有发布"),
+    ):
+        with pytest.raises(RuleBroken, match=why):
+            take_guide(refused, text, by=person("feng"), at=now())
 
 
-def test_what_is_cancelled_takes_no_guide(guide, publish, person):
-    event = publish()
-    cancel_event(event, "停办")
-    with pytest.raises(RuleBroken, match="不能再改"):
-        take_guide(event, guide, by=person("feng"), at=now())
+def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor, in_db):
+    with in_db:
+        write(2029, 3, acts="三月的")
+        write(2030, 5, acts="以后的")
+        write(2028, 12, acts="去年的")
+    zhou, path = visitor("zhou"), "/calendar/guides/2029/5/edit"
+    assert zhou.fill_in(path, **SAID).location == "/calendar/guides/2029/5"
+    for edit, texts in ((path, SAID), ("/calendar/guides/2030/1/edit", SAID | {"topic": "", "readings": ""})):
+        fields = zhou.open(edit).form(edit)["fields"]
+        assert {name: fields[name] for name in SAID} == texts
+    assert re.findall(r"(\d+年\d+月)：", zhou.open("/calendar/guides").words)[:4] == [
+        "2030年5月",
+        "2029年5月",
+        "2029年3月",
+        "2028年12月",
+    ]
 
 
-def test_a_new_month_begins_with_what_the_last_guide_asked_each_month(visitor):
-    zhou = visitor("zhou")
-
-    def drawn(month):
-        path = f"/calendar/guides/2029/{month}/edit"
-        return zhou.open(path).form(path)["fields"]
-
-    zhou.fill_in("/calendar/guides/2029/5/edit", **SAID)
-    assert {name: drawn(12)[name] for name in SAID} == {**SAID, "topic": "", "readings": ""}
-    assert drawn(4)["acts"] != SAID["acts"]
+def test_the_office_is_offered_the_coming_months_that_it_has_not_begun(visitor, in_db, monkeypatch):
+    in_db(lambda: (write(2029, 12), write(2029, 1)))
+    monkeypatch.setattr("xiqiao.calendar.guide_views.today", lambda: date(2029, 11, 30))
+    assert re.findall(r"编写(\d+)月", visitor("zhou").open("/calendar/guides").words) == ["11", "1", "2"]

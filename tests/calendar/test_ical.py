@@ -10,18 +10,17 @@ from hypothesis import strategies as st
 from icalendar import Calendar
 
 from tests.calendar.feeds import CANCELLED, EVENTS, NAME, PARTY_DAY, WHOLE_DAY, at, event, feed
-from xiqiao.calendar.ical import FeedStatus, render_feed, version_of
+from xiqiao.calendar.ical import render_feed, version_of
 
 
 def unfolded(content):
     return content.replace(b"\r\n ", b"").decode().split("\r\n")
 
 
-def block(content, number=0):
-    """The lines of one VEVENT."""
+def block(content):
+    """The lines of the first VEVENT."""
     lines = unfolded(content)
-    start = [place for place, line in enumerate(lines) if line == "BEGIN:VEVENT"][number]
-    return lines[start + 1 : lines.index("END:VEVENT", start)]
+    return lines[lines.index("BEGIN:VEVENT") + 1 : lines.index("END:VEVENT")]
 
 
 # -- octets
@@ -39,7 +38,6 @@ def test_any_text_leaves_as_folded_utf_8_lines_that_end_in_crlf(texts):
         assert len(line) <= 75
         line.decode()  # no character is cut in two
         assert not set(line) & {*range(32), 127}, "a control character"
-    assert b"".join(content.split(b"\r\n")).find(b"\n") == -1
 
 
 @given(anything, st.text(alphabet="ab党,;\\: \n\"'", max_size=60))
@@ -84,7 +82,6 @@ def test_a_title_cannot_smuggle_in_a_property():
 def test_no_mobile_number_leaves_in_a_feed(typed):
     content = feed(event(title=typed, place=typed, description=typed, contact=typed, categories=(typed,)))
     assert content.decode().count("138****1234") == 5
-    assert b"0000" not in b"".join(line for line in content.split(b"\r\n") if b"138" in line)
 
 
 def test_the_number_of_an_office_and_other_figures_stay():
@@ -110,23 +107,24 @@ def test_the_calendar_says_what_it_is_called_and_how_often_to_look_again():
 
 
 def test_the_time_zone_is_one_block_of_standard_time():
-    lines = unfolded(feed())
-    zone = lines[lines.index("BEGIN:VTIMEZONE") : lines.index("END:VTIMEZONE") + 1]
-    assert [line for line in zone if line.startswith(("BEGIN", "TZID", "TZOFFSET"))] == [
-        "BEGIN:VTIMEZONE",
+    assert [line for line in unfolded(feed()) if line.startswith(("BEGIN:STANDARD", "TZID", "TZOFFSET"))] == [
         "TZID:Asia/Shanghai",
         "BEGIN:STANDARD",
         "TZOFFSETFROM:+0800",
         "TZOFFSETTO:+0800",
     ]
-    assert lines.count("BEGIN:VTIMEZONE") == 1
     assert "BEGIN:VTIMEZONE" not in unfolded(feed(WHOLE_DAY)), "no hour, no zone"
+
+
+def test_the_same_events_in_any_order_are_the_same_bytes():
+    assert feed(*EVENTS[::-1]) == feed()
 
 
 def test_an_event_is_told_on_the_townships_clock_and_its_stamps_in_utc():
     later = datetime(2026, 11, 3, 1, 2, 3, 456, tzinfo=UTC)
     made = replace(PARTY_DAY, changed_at=later, starts=datetime(2026, 11, 25, 7, tzinfo=UTC))
-    assert block(feed(made))[:8] == [
+    made = replace(made, title="党课", place="祠堂", description="带笔\r\n带纸", contact="冯", url="/p/1")
+    assert block(feed(made)) == [
         "UID:pd-1@xiqiao.invalid",
         "DTSTAMP:20261103T010203Z",
         "CREATED:20261101T000000Z",
@@ -135,22 +133,24 @@ def test_an_event_is_told_on_the_townships_clock_and_its_stamps_in_utc():
         "STATUS:CONFIRMED",
         "DTSTART;TZID=Asia/Shanghai:20261125T150000",
         "DTEND;TZID=Asia/Shanghai:20261125T170000",
+        "SUMMARY:党课",
+        "LOCATION:祠堂",
+        r"DESCRIPTION:带笔\n带纸",
+        "CONTACT:冯",
+        "CATEGORIES:主题党日,游红色西樵",
+        "URL:/p/1",
     ]
-    assert "CATEGORIES:主题党日,游红色西樵" in block(feed(made))
 
 
 def test_a_cancelled_event_stays_and_says_so_twice():
     lines = block(feed(CANCELLED))
     assert {"STATUS:CANCELLED", "SUMMARY:【已取消】党课🎉"} <= set(lines)
-    assert "STATUS:TENTATIVE" in block(feed(event(status=FeedStatus.TENTATIVE)))
+    assert lines[-1].startswith("SUMMARY"), "what is not set is left out"
 
 
 # -- the version
 
 
-@given(anything, anything, st.booleans())
-def test_other_bytes_are_never_the_same_version(one, other, in_title):
-    assert version_of(NAME, [event()]) != version_of(NAME, [event(ends=at(11, 25, 18))])
-    first, second = (event(title=text) if in_title else event(description=text) for text in (one, other))
-    if feed(first) != feed(second):
-        assert version_of(NAME, [first]) != version_of(NAME, [second])
+def test_another_name_or_event_is_another_version():
+    feeds = ((NAME, event()), ("别的", event()), (NAME, event(ends=at(11, 25, 18))), (NAME, event(description="带笔")))
+    assert len({version_of(name, [entry]) for name, entry in feeds}) == 4

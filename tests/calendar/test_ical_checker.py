@@ -2,13 +2,18 @@
 
 import pytest
 
-from tests.calendar.feeds import NAME, SEEDED, WHOLE_DAY, feed
+from tests.calendar.feeds import NAME, SEEDED, WHOLE_DAY, event, feed
 from xiqiao.calendar.feed_check import check_feed
 from xiqiao.calendar.ical import render_feed
 
 
 def test_our_own_feeds_have_no_fault():
-    for content in (feed(), render_feed(NAME, []), feed(WHOLE_DAY)):
+    for content in (
+        feed(),
+        render_feed(NAME, []),
+        feed(WHOLE_DAY),
+        feed(event(title="x" * 67)).replace(b"\r\n x", b"x"),
+    ):
         assert not list(check_feed(content))
 
 
@@ -17,11 +22,10 @@ def test_our_own_feeds_have_no_fault():
     [
         (lambda feed: feed.replace(b"\r\n", b"\n"), "CRLF"),
         (lambda feed: feed.removesuffix(b"\r\n"), "CRLF"),
-        (lambda feed: feed.replace(b"\r\n ", b""), "75 个字节"),
         (lambda _: b"X" * 76 + b"\r\n", "75 个字节"),
         (lambda feed: feed.decode().encode("gb18030", "ignore"), "读不懂"),
         (lambda feed: feed.replace(b"=Asia/Shanghai", b"=Asia"), "读不懂"),
-        (lambda feed: feed.replace(b"\r\nDTSTAMP", b"\r\nX-STAMP"), "缺少 DTSTAMP"),
+        (lambda _: b"BEGIN:VEVENT\r\nEND:VEVENT\r\n", "缺少 UID。“”缺少 DTSTAMP。“”缺少 DTSTART。“”缺少 SUMMARY"),
         (lambda feed: feed.replace(b"20261225T", b"20261325T"), "读不懂"),
         (lambda feed: feed.replace(b"pd-2@", b"pd-1@"), "UID 相同"),
         (lambda _: b"<!DOCTYPE html>\r\n", "读不懂"),

@@ -1,25 +1,25 @@
 """活动照片: who adds them, who sees them, and which alone leave the house."""
 
 import io
-from datetime import timedelta
+import re
+from datetime import date
 
-from PIL import Image
-
-from tests.calendar.conftest import loaded, published, unit_named
-from tests.cast import account, member
+from tests.calendar.answers import logged
+from tests.calendar.conftest import invited, loaded, published, unit_named
+from tests.cast import account
 from tests.meetings.ready import photograph
-from xiqiao.calendar.models import Audience
 from xiqiao.calendar.photographs import (
     add_photographs,
     photographs_below,
     photographs_of,
 )
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
 
 #: 第四季度党员大会和党课 of 东一.
 EVENT = "/calendar/events/1"
+LARGE = photograph("red", (900, 900))
 
 
 def send(person, *pictures, htmx=False):
@@ -31,14 +31,16 @@ def pictures_on(page):
     return [image["src"] for image in page.document.all("img")]
 
 
+def is_thumbnail(person, path):
+    return len(person.open(path).response.data) < len(person.open(path.partition("?")[0]).response.data)
+
+
 def test_a_recorder_sends_pictures_and_whoever_sees_the_event_sees_them(visitor):
     feng, hebo = visitor("feng"), visitor("hebo")
     assert "加照片" not in hebo.open(EVENT)
-    assert send(feng, photograph("red"), photograph("blue"), photograph("red")).status == 303
+    assert send(feng, LARGE, photograph("blue"), LARGE).status == 303
     small, _ = pictures_on(hebo.open(EVENT))
-    assert hebo.client.get(small).mimetype == "image/jpeg"
-    whole = Image.open(io.BytesIO(hebo.client.get(small.partition("?")[0]).data))
-    assert (whole.size, len(whole.getexif())) == ((300, 400), 0)
+    assert is_thumbnail(hebo, small)
     assert hebo.client.get(small.replace("/events/1/", "/events/2/")).status_code == 404
 
 
@@ -54,7 +56,7 @@ def test_what_is_no_picture_is_refused_and_what_is_there_is_kept_once(visitor, m
 
 def test_only_what_its_recorder_ticked_leaves_the_house(visitor, in_db):
     feng, outside = visitor("feng"), visitor()
-    send(feng, photograph("red"), photograph("blue"))
+    send(feng, LARGE, photograph("blue"))
     uid, keys = in_db(lambda: (loaded(1).uid, [each.id for each in photographs_of(loaded(1))]))
     page = feng.open(f"{EVENT}/photographs/edit")
     poster = f"/p/{uid}"
@@ -62,8 +64,7 @@ def test_only_what_its_recorder_ticked_leaves_the_house(visitor, in_db):
     values = {f"p{keys[0]}-caption": "会场", f"p{keys[0]}-may_go_out": "y"}
     assert feng.submit(page, f"{EVENT}/photographs/edit", **values).status == 303
     (small,) = pictures_on(outside.open(poster))
-    assert "会场" in outside.open(poster)
-    assert outside.client.get(small).status_code == 200
+    assert is_thumbnail(outside, small)
     inside = [path for path in pictures_on(feng.open(EVENT)) if path.rsplit("/")[-1] != small.rsplit("/")[-1]]
     assert outside.client.get(f"{poster}/photographs/{inside[0].rsplit('/')[-1]}").status_code == 404
 
@@ -76,26 +77,36 @@ def test_an_old_page_saves_only_what_was_changed_on_it(visitor, in_db):
     old_page = feng.open(path)
     feng.fill_in(path, **{first + "may_go_out": None, second + "caption": "合影"})
     send(feng, photograph("blue"))
+    feng.submit(old_page, path, status=422, **{first + "caption": "长" * 61, second + "is_removed": "y"})
     feng.submit(old_page, path, status=303, **{first + "caption": "会场"})
     stored = in_db(lambda: [(each.caption, each.may_go_out) for each in photographs_of(loaded(1))])
     assert stored == [("会场", False), ("合影", False), ("", False)]
     feng.fill_in(path, **{first + "is_removed": "y"})
     assert len(pictures_on(feng.open(EVENT))) == 2
+    assert (
+        " ".join(re.findall("添加|修改|去掉", str(in_db(lambda: logged(1)))))
+        == "添加 添加 修改 修改 修改 添加 修改 去掉"
+    )
 
 
-def pictured(colour, *args, **more):
+def pictured(*args, **more):
+    """Return the first of two photographs of a new event."""
     event = published(*args, **more)
-    pictures = [Received("a.jpg", inspect(photograph(colour), "a.jpg"))]
+    pictures = [Received("a.jpg", inspect(photograph(colour), "a.jpg")) for colour in ("red", "blue")]
     add_photographs(event, pictures, by=account("feng"), at=now())
-    db.session.commit()
-    return event.id
+    return photographs_of(event)[0]
 
 
-def test_the_latest_pictures_are_those_of_a_units_own_events_and_of_no_closed_meeting(person, monkeypatch):
-    first = pictured("red", "东一", today() - timedelta(days=9))
-    second = pictured("blue", "东二", today() - timedelta(days=2))
-    pictured("green", "东一", today() - timedelta(days=1), audience_kind=Audience.INVITED, invitees=[member("麦小苗")])
-    pictured("white", "西一", audience=["东一"])
+def test_the_latest_pictures_are_the_first_of_each_event_of_a_unit_or_month_and_of_no_closed_meeting(
+    person, visitor, monkeypatch
+):
+    own = [pictured("东一", date(2030, 3, day), title=f"第{day}项") for day in (7, 6, 5, 4, 3, 2)]
+    neighbours = pictured("东二", date(2030, 3, 8))
+    pictured("东一", date(2030, 3, 9), **invited("麦小苗"))
+    pictured("西一", date(2030, 3, 10), audience=["东一"], title="第10项")
+    pictured("西樵镇", date(2030, 4, 1))
     monkeypatch.setattr("xiqiao.calendar.photographs.person_here", lambda: person("hebo"))
-    for unit, event_ids in (("东一", [first]), ("樵东村", [second, first])):
-        assert [each.event_id for each in photographs_below(unit_named(unit))] == event_ids
+    assert [photographs_below(unit_named(unit)) for unit in ("东一", "樵东村")] == [own[:4], [neighbours, *own[:3]]]
+    db.session.commit()
+    beside = visitor("hebo").open("/calendar/month/2030/3").words.partition("3月的照片")[2]
+    assert re.findall(r"第(\d+)项", beside) == ["10", "7", "6", "5", "4", "3"]

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from tests import policy
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, loaded, unit_named
+from tests.calendar.conftest import act_begun, invited, loaded, unit_named
 from tests.cast import member, one
 from xiqiao.calendar.act_models import Act
 from xiqiao.calendar.models import Audience, Event
@@ -51,6 +51,7 @@ keep_replies@together  .    o   o    .  .   .   .     .  o     o   o   o    .  .
 keep_replies@village's .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 keep_replies@of-all    .    o   o    .  .   .   .     .  o     o   o   o    .  .    .
 keep_replies@of-town   .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+keep_replies@open      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_themes            .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_guide             .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 """
@@ -63,20 +64,20 @@ def things(draw_up, publish, person):
     Of invited people is also the one that 西一 holds together with 东一. A village's is for its branches, the town's for
     everybody.
     """
-    invited = {"audience": (), "audience_kind": Audience.INVITED, "invitees": [member("何炳坤")]}
     hebo = one(Lecturer, name="何炳坤")
     made = {
         "known": publish("东一"),
         "draft": plan_event(draw_up("东一", lecturer=hebo)),  # not asked yet
         "asked": plan_event(draw_up("西一", lecturer=hebo)),
-        "for-hebo": publish("东一", **invited),
-        "of-town": publish("西樵镇", **invited),
-        "together": publish("西一", co_holders=[unit_named("东一")], **invited),
+        "for-hebo": publish("东一", **invited("何炳坤")),
+        "of-town": publish("西樵镇", **invited("何炳坤")),
+        "together": publish("西一", co_holders=[unit_named("东一")], **invited("何炳坤")),
         "spoken": publish(
             "西一", audience=["东一"], audience_kind=Audience.INVITED, invitees=[member("麦小苗")], lecturer=hebo
         ),
         "village's": publish("樵东村", audience=["东一", "东二"]),
         "of-all": publish("西樵镇"),
+        "open": publish("西樵镇", audience_kind=Audience.OPEN),
     }
     made["asked"].asked_at = now()
     db.session.commit()
@@ -93,6 +94,12 @@ def things(draw_up, publish, person):
 
 def test_each_cell_of_the_table(things, person):
     policy.check(TABLE, things, person)
+
+
+def test_an_act_stays_with_whoever_did_it_without_a_role_in_its_unit(person):
+    act, jie = act_begun(), person("jie")
+    act.by_id = jie.id
+    assert verdict("keep_act", jie, act)
 
 
 def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):

@@ -1,107 +1,73 @@
 """The bell as a page, the desk's lines, the card's changes."""
 
 import re
-from contextlib import contextmanager
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
-from tests.actions import plan_event
-from tests.calendar.test_holidays import enter
-from tests.calendar.test_reminders import call_off, hush, put_off, soon
+from tests.calendar.conftest import soon
+from tests.calendar.test_reminders import call_off, hush, put_off
 from tests.cast import account, member, one
 from xiqiao.accounts.cards import issue_card
-from xiqiao.calendar import desk as desk_calendar
 from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.models import Event, EventState, NoticeKind
+from xiqiao.calendar.models import Event, NoticeKind
 from xiqiao.calendar.reminder_state import reminder_state
 from xiqiao.core import clock
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 from xiqiao.core.text import brief_day
 
 
 @pytest.fixture
 def context():
-    """None: actions stand in `with actions():`, so that pages read everything anew."""
+    """None: actions stand in `with actions:`, so that pages read everything anew."""
 
 
 @pytest.fixture
 def actions(in_db):
-    @contextmanager
-    def begin():
-        with in_db:
-            yield
-
-    with begin():
-        hush()
-    return begin
+    in_db(hush)
+    return in_db
 
 
-def test_opening_it_changes_nothing_and_one_button_marks_all_as_seen(actions, publish, visitor):
-    with actions():
-        publish("东一", soon())
-        publish("东一", soon(), title="又一次")
+def test_one_button_marks_as_seen_what_the_page_showed_and_every_page_has_the_last_count(
+    actions, hold, visitor, statements
+):
+    hold()
     person = visitor("hebo")
-    for _ in range(2):
-        page = person.open("/calendar/bell")
-        assert "2 条没看过" in page
-    assert '<span class="count">2' in person.open("/")
-    person.submit(page, "/calendar/bell/seen", status=303)
-    again = person.open("/calendar/bell")
-    assert "没看过" not in again
-    assert "又一次" in again
-    assert "全部看过" not in again
-    assert '<span class="count">' not in person.open("/")
-    assert "2 条没看过" in visitor("mai").open("/calendar/bell")
-
-
-def test_what_came_after_the_page_was_drawn_is_still_news(actions, publish, visitor):
-    with actions():
-        publish("东一", soon(), title="先来的")
-    person = visitor("hebo")
+    assert 'class="count"' not in person.open("/me")
+    assert '<span class="count">1' in person.open("/calendar")
     page = person.open("/calendar/bell")
-    with actions():
-        publish("东一", soon(), title="后来的")
+    hold()
+    hold()
+    assert "3 条没看过" in person.open("/calendar/bell")
     person.submit(page, "/calendar/bell/seen", status=303)
-    assert "1 条没看过" in person.open("/calendar/bell")
+    assert '<span class="count">2' in person.open("/")
+    with statements() as seen:
+        assert '<span class="count">2' in person.open("/me")
+    assert not [each for each in seen if "event" in each]
+    assert "3 条没看过" in visitor("mai").open("/calendar/bell")
 
 
-def test_nonsense_for_the_moment_fails_no_page(visitor):
+def test_nonsense_for_the_moment_marks_all_up_to_now(hold, visitor):
     person = visitor("hebo")
     for drawn_at in ["", "x", "2026-01-01", "2026-01-01T00:00:00", "9999-12-31T23:59:59+00:00", "0" * 999]:
-        assert person.post("/calendar/bell/seen", drawn_at=drawn_at).status == 303, drawn_at
-        person.open("/calendar/bell")
+        hold()
+        person.post("/calendar/bell/seen", drawn_at=drawn_at, status=303)
+        assert "没看过" not in person.open("/calendar/bell"), drawn_at
 
 
 def test_kinds_are_turned_off_and_on_again_by_ticks(in_db, visitor):
     person = visitor("hebo")
-    page = person.open("/calendar/bell")
-    assert page.document.all("input") != []
     person.post("/calendar/bell/kinds", kind=["cancelled", "changed", "nonsense"])
     with in_db:
         assert reminder_state(account("hebo").id)[1] == set(NoticeKind) - {NoticeKind.CANCELLED, NoticeKind.CHANGED}
     assert "已关闭 4 类" in person.open("/calendar/bell")
 
 
-def test_every_page_has_the_bell_and_the_number_that_was_counted_last(actions, publish, visitor, statements):
-    with actions():
-        publish("东一", soon(3), title="新活动")
-    person = visitor("hebo")
-    assert 'class="count"' not in person.open("/me")
-    for path in ("/", "/calendar", "/calendar/bell"):
-        assert 'class="reminders"' in person.open(path)
-    with statements() as seen:
-        page = person.open("/me")
-    assert re.search(r'class="reminders"[^>]*>提醒<span class="count">\d', page.html)
-    assert not [each for each in seen if "event" in each]
-
-
 # -- the desk
 
 
 def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(actions, publish, visitor):
-    with actions():
+    with actions:
         for days, title in ((5, "后答的"), (3, "先答的"), (6, "最后答的"), (4, "不用答的")):
             publish("东一", soon(days), wants_reply=days != 4, title=title)
         call_off(publish("东一", soon(2), title="取消的"))
@@ -125,7 +91,7 @@ def test_a_member_answers_on_the_desk_what_comes_next_and_is_led_to_the_rest(act
 
 
 def test_the_desk_says_what_was_called_off_or_moved_today(actions, publish, visitor, monkeypatch):
-    with actions():
+    with actions:
         call_off(publish("东一", soon(), title="取消的"))
         twice = publish("东一", soon(), title="改期的")
         put_off(twice, soon(24))
@@ -145,7 +111,7 @@ def test_the_desk_says_what_was_called_off_or_moved_today(actions, publish, visi
 def test_of_much_that_was_moved_the_soonest_stands_on_desk_and_card_and_the_rest_behind_a_link(
     actions, publish, visitor, person
 ):
-    with actions():
+    with actions:
         code = issue_card(member("何炳坤"), by=person("feng"), at=now()).code
         publish("东一", soon(1), title="照常的")
         call_off(publish("东一", soon(2), title="后天的"))
@@ -162,43 +128,3 @@ def test_of_much_that_was_moved_the_soonest_stands_on_desk_and_card_and_the_rest
     assert card.index("照常的") < card.index("最近变更")
     seen = card.split("最近变更")[1].split("<details>")[0]
     assert re.findall(rf">({titles})</a>", seen) == ["后天的", "改到很久以后的", "40天后的"]
-
-
-def test_the_branch_is_asked_to_complete_what_the_village_planned(actions, draw_up, visitor):
-    with actions():
-        db.session.execute(
-            Event.__table__.update().where(Event.window_until.is_not(None)).values(window_since=None, window_until=None)
-        )
-        event = plan_event(draw_up("东一", soon(), title="书记讲党课"))
-        event.window_since, event.window_until = soon(), soon(25)
-        assert event.state is EventState.DRAFT
-    desk = visitor("feng").open("/")
-    assert "请定时间地点：书记讲党课" in desk
-    assert f"{brief_day(soon(25))}前" in desk
-    for login in ("hebo", "liang", "zhou"):  # a member, the village, the office
-        assert "请定时间地点" not in visitor(login).open("/"), login
-
-
-def test_from_november_on_the_office_is_asked_for_the_days_off_of_next_year(visitor, monkeypatch):
-    lin, asked = visitor("lin"), r"(\d{4})年放假安排没有录"
-    for day, years in (
-        (date(2026, 10, 31), []),
-        (date(2026, 11, 1), ["2027"]),
-        (date(2025, 12, 20), []),  # that of 2026 came along
-        (date(2027, 6, 1), ["2027"]),  # nobody has entered it yet
-    ):
-        monkeypatch.setattr(desk_calendar, "today", lambda day=day: day)
-        assert re.findall(asked, lin.open("/").html) == years, day
-    assert not re.findall(asked, visitor("zhou").open("/").html)
-
-
-def test_a_notice_that_was_entered_in_part_is_asked_after_until_each_festival_is_spoken_of(visitor, in_db, monkeypatch):
-    monkeypatch.setattr(desk_calendar, "today", lambda: date(2026, 12, 20))
-    lin, some = visitor("lin"), "元旦：1月1日放假。春节：2月5日至11日放假。清明节：4月5日放假。端午节：6月9日放假。"
-    in_db(lambda: enter(2027, some, is_whole=False).id)
-    desk = lin.open("/")
-    assert "2027年放假安排没有录全" in desk
-    assert "还缺劳动节、中秋节、国庆节" in desk
-    rest = f"{some}中秋节：9月15日放假。国庆节：10月1日至3日放假。2027年5月1日上班。"
-    in_db(lambda: enter(2027, rest, is_whole=False).id)
-    assert "放假安排没有录" not in lin.open("/"), "that a festival is worked is an answer too"

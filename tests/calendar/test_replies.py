@@ -1,24 +1,23 @@
 """参加 or 请假: who may answer, until when, and that an answer said twice is one."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
-from sqlalchemy import select
 
-from tests.actions import move_event
-from tests.calendar.answers import acts_of, answer, enter, excuse, member, replies
-from tests.calendar.conftest import at, unit_named
-from xiqiao.audit.models import Entry
+from tests.actions import move_event, plan_event
+from tests.calendar.answers import answer, enter, excuse, logged, member, replies
+from tests.calendar.conftest import at, invited, soon, unit_named
+from tests.cast import one
 from xiqiao.calendar.models import Answer, Audience
-from xiqiao.calendar.own_replies import own_reply
+from xiqiao.calendar.own_replies import OwnReply, own_reply
 from xiqiao.calendar.participants import expected_people
-from xiqiao.calendar.replies import may_answer
+from xiqiao.calendar.replies import ReplySummary, may_answer, summary_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
-from xiqiao.members.models import Standing
+from xiqiao.members.models import Fact
 
 
 @pytest.fixture
@@ -26,39 +25,59 @@ def meeting(publish):
     return publish(wants_reply=True)
 
 
+def names(people):
+    return [person.name for person in people]
+
+
+def note(name, kind, **values):
+    fact = new_fact(member(name), kind, today(), basis="支部决定", by=None, at=now(), **values)
+    add_fact(member(name), fact, by=None, at=now())
+
+
 # -- answering
 
 
-def test_the_reason_of_a_leave_is_kept_from_the_log(meeting):
-    excuse(meeting, "罗耀祥", "住院")
-    entry = db.session.scalars(select(Entry).where(Entry.act == "event.replied").order_by(Entry.seq.desc())).first()
-    assert "住院" not in entry.details
-    assert "请假" in entry.details
-    excuse(meeting, "罗耀祥", "住院")
-    assert acts_of(meeting) == ["event.replied"], "said twice it is one"
+def test_a_reply_keeps_its_last_reason_and_moment_and_the_log_no_reason(meeting):
+    for reason, days in (("住院", 1), ("外出", 2), ("外出", 3)):
+        row = excuse(meeting, "罗耀祥", reason, at=at(soon(days)))
+    assert (row.reason, row.at) == ("外出", at(soon(2))), "said twice it is one"
+    assert logged(meeting.id) == ["系统：回复活动 十二月主题党日：罗耀祥 请假（罗耀祥）"] * 2
     assert answer(meeting, "罗耀祥", reason="住院").reason == ""
+
+
+def test_after_a_move_the_list_has_the_answers_for_the_new_time_and_the_last_of_the_others(meeting, publish):
+    people = [member(name) for name in ("罗耀祥", "李丽华", "黄国权")]
+    answer(publish(wants_reply=True), "黄国权")
+    first = answer(meeting, "罗耀祥")
+    answer(meeting, "何炳坤")
+    for days, reply in ((8, answer), (9, excuse)):
+        move_event(meeting, at(soon(days)), at(soon(days), "16:00"), "台风")
+        excuse(meeting, "罗耀祥")
+        last = reply(meeting, "李丽华")
+    move_event(meeting, at(soon(7)), at(soon(7), "16:00"), "台风已过")
+    assert summary_of(meeting, people) == ReplySummary([first], [], people[1:], {people[1].id: last})
+    assert own_reply(meeting, people[0], now()).row is first
+    assert own_reply(meeting, people[1], now()).text == "时间改了，请再回复一次。您原来回复的是请假。"
+    assert own_reply(meeting, people[1], meeting.starts_at) == OwnReply(False, None, "", "活动已经开始，不能再回复。")
+    move_event(meeting, at(soon(7), "19:00"), at(soon(7), "20:00"), "农忙")
+    assert meeting.is_answered_by(answer(meeting, "罗耀祥")), "the same answer counts for the new hour"
 
 
 # -- until when
 
 
 def test_until_the_close_and_not_after_and_the_close_moves_with_the_event(publish):
-    event = publish(wants_reply=True, reply_until=at(today() + timedelta(days=5), "18:00"))
+    event = publish(wants_reply=True, reply_until=at(soon(5), "18:00"))
     answer(event, "罗耀祥", at=event.reply_until - timedelta(seconds=1))
     with pytest.raises(RuleBroken, match="回复已经截止，请直接联系支部"):
         answer(event, "李丽华", at=event.reply_until)
     closed, later = event.reply_until, timedelta(days=1)
     move_event(event, event.starts_at + later, event.ends_at + later, "台风")
     answer(event, "李丽华", at=closed)
-    texts = [own_reply(event, member("罗耀祥"), moment).text for moment in (closed, event.starts_at)]
-    assert texts == ["时间改了，请再回复一次。您原来回复的是参加。", ""]
-    excuse(event, "罗耀祥", at=closed)
-    move_event(event, event.starts_at - later, event.ends_at - later, "台风已过")
-    assert own_reply(event, member("罗耀祥"), now()).text == "", "moved back, the first answer holds"
 
 
 def test_the_branch_enters_what_it_was_told_after_the_close_until_the_start(publish):
-    event = publish(wants_reply=True, reply_until=at(today() + timedelta(days=5), "18:00"))
+    event = publish(wants_reply=True, reply_until=at(soon(5), "18:00"))
     excuse(event, "李丽华", at=event.starts_at - timedelta(seconds=1), is_on_behalf=True)
     with pytest.raises(RuleBroken, match="活动已经开始"):
         answer(event, "李丽华", at=event.starts_at, is_on_behalf=True)
@@ -70,56 +89,53 @@ def test_the_branch_enters_what_it_was_told_after_the_close_until_the_start(publ
 
 def test_a_meeting_of_the_committee_is_answered_by_its_members(publish):
     event = publish(kinds=("committee_meeting",), wants_reply=True)
-    assert {each.name for each in expected_people(event)} == {"温家兴", "罗耀祥", "李丽华"}
+    assert names(expected_people(event)) == ["李丽华", "罗耀祥", "温家兴"]
     answer(event, "李丽华")
     with pytest.raises(RuleBroken, match="没有通知黄国权"):
         answer(event, "黄国权")
 
 
 def test_those_who_were_invited_answer_and_nobody_else_and_nobody_waits_for_the_dead(publish):
-    guests = [member("谭永福"), member("罗耀祥")]
-    event = publish(audience=(), audience_kind=Audience.INVITED, invitees=guests, wants_reply=True)
-    assert {each.name for each in expected_people(event)} == {"谭永福", "罗耀祥"}
-    answer(event, "谭永福")
-    with pytest.raises(RuleBroken, match="没有通知李丽华"):
-        answer(event, "李丽华")
-    died = new_fact(guests[0], FactKind.DIED, today(), basis="家属告知", by=None, at=now())
-    add_fact(guests[0], died, by=None, at=now())
-    assert [each.name for each in expected_people(event)] == ["罗耀祥"]
+    event = publish(**invited("谭永福", "罗耀祥"), wants_reply=True)
+    assert names(expected_people(event)) == ["罗耀祥", "谭永福"]
+    assert [may_answer(event, member(name)) for name in ("谭永福", "李丽华")] == [True, False]
+    assert expected_people(publish(day=date(2026, 4, 1), **invited("周外来"))) == [], "not yet a guest then"
+    note("谭永福", FactKind.DIED)
+    assert (names(expected_people(event)), may_answer(event, member("谭永福"))) == (["罗耀祥"], False)
 
 
-def test_whoever_left_or_died_is_not_concerned(meeting):
-    person = member("罗耀祥")
-    assert may_answer(meeting, person)
-    person.standing = Standing.DIED
-    assert not may_answer(meeting, person)
+def test_a_guest_is_asked_too_and_nobody_where_no_answer_is_wanted(meeting, publish, draw_up):
+    guest = member("周外来")
+    assert own_reply(meeting, guest, now())
+    for event in (publish(), plan_event(draw_up(wants_reply=True)), publish("东二", wants_reply=True)):
+        assert own_reply(event, guest, now()) is None
 
 
 def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeting, publish, visitor):
     person = member("潘秀珍")
     assert person in expected_people(meeting)
-    left_out = {"left_out_class": LeftOutClass.BEDRIDDEN, "left_out_scope": LeftOutScope.EVERY_MEETING}
-    fact = new_fact(
-        person,
+    note(
+        "潘秀珍",
         FactKind.LEFT_OUT,
-        today(),
-        **left_out,
-        basis="支部党员大会",
+        left_out_class=LeftOutClass.BEDRIDDEN,
+        left_out_scope=LeftOutScope.EVERY_MEETING,
         consent="本人同意",
         approval="樵东村党总支",
-        by=None,
-        at=now(),
     )
-    add_fact(person, fact, by=None, at=now())
     assert person not in expected_people(meeting)
     answer(meeting, "潘秀珍")
     walk = publish("东二", audience=["东一"], co_holders=[unit_named("东一")], audience_kind=Audience.OPEN)
     enter(walk, "潘秀珍")
+    assert expected_people(walk) == []
     db.session.commit()
     assert "潘秀珍" in visitor("feng").open(f"/calendar/events/{walk.id}/replies")
 
 
-# -- what pages say of it
+def test_who_takes_part_in_another_branch_is_on_the_lists_of_its_recorder(publish, visitor):
+    one(Fact, kind=FactKind.PARTICIPATION).unit_id = unit_named("东一").id
+    path = f"/calendar/events/{publish('樵东村').id}/sign-in-sheet"
+    db.session.commit()
+    assert "冼婉仪" in visitor("feng").open(path)
 
 
 def test_a_member_who_moved_to_another_branch_answers_there(publish):

@@ -7,13 +7,13 @@ import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from tests.actions import cancel_event, edit_event, restore_event
-from tests.calendar.answers import acts_of, enter, leave, member, states
-from tests.calendar.conftest import at
+from tests.actions import cancel_event, edit_event, move_event, restore_event
+from tests.calendar.answers import enter, leave, logged, member, states
+from tests.calendar.conftest import at, soon
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.own_replies import own_reply, sign_up_text
-from xiqiao.calendar.sign_ups import promote, sign_up_of, sign_ups_of
-from xiqiao.core.clock import now, today
+from xiqiao.calendar.sign_ups import count_taken, promote, sign_up_of, sign_ups_of
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 
@@ -48,7 +48,7 @@ def with_capacity(event, draw_up, capacity):
 
 
 def test_not_after_the_close_when_giving_back_is_still_welcome(activity):
-    event = activity(capacity=1, reply_until=at(today() + timedelta(days=3), "18:00"))
+    event = activity(capacity=1, reply_until=at(soon(3), "18:00"))
     enter(event, "罗耀祥")
     enter(event, "李丽华")
     with pytest.raises(RuleBroken, match="报名已经截止"):
@@ -75,16 +75,35 @@ def test_not_for_what_is_cancelled_not_open_or_of_others(activity, publish):
 
 
 def test_who_comes_back_asks_anew_at_the_end_of_the_queue_and_a_second_tap_changes_nothing(full, activity):
-    enter(activity(), "李丽华")
+    assert enter(activity(), "李丽华").number == 1
     enter(full, "李丽华")
     leave(full, "罗耀祥")
     leave(full, "罗耀祥")
-    assert acts_of(full)[4:] == ["event.withdrew", "event.promoted"]
+    assert logged(full.id)[4:] == [
+        "系统：活动 十二月主题党日：罗耀祥 退出报名（罗耀祥）",
+        "系统：活动 十二月主题党日：候补第 3 号递补",
+    ]
+    leave(full, "黄国权")
+    row = enter(full, "黄国权", at=at(soon(1)))
+    assert (row.number, row.state.value, row.at, row.promoted_at) == (5, "waiting", at(soon(1)), None)
     enter(full, "罗耀祥")
-    assert list(states(full)) == ["李丽华", "黄国权", "郭美玲", "罗耀祥"]
-    assert states(full)["罗耀祥"] == "waiting"
+    assert "前面还有 1 人" in own_reply(full, member("罗耀祥"), now()).text
     leave(full, "李丽华")
-    assert [row.member.name for row in sign_ups_of(full)] == ["黄国权", "郭美玲", "罗耀祥", "李丽华"]
+    assert [row.member.name for row in sign_ups_of(full)] == ["郭美玲", "黄国权", "罗耀祥", "李丽华"]
+
+
+def test_after_a_move_people_sign_up_anew_and_a_move_back_overbooks_rather_than_promotes(full):
+    def move(days, hour):
+        move_event(full, at(soon(days), f"{hour}:00"), at(soon(days), "21:00"), "台风")
+
+    leave(full, "郭美玲")
+    move(7, 19)
+    texts = [own_reply(full, member(name), now()).text for name in ("罗耀祥", "郭美玲")]
+    assert (texts, count_taken(full.id)) == (["时间改了，要来的请再报一次名。", ""], 0)
+    for name in ("罗耀祥", "何炳坤", "温家兴"):
+        enter(full, name)
+    move(7, 14)
+    assert (count_taken(full.id), promote(full, now())) == (3, [])
 
 
 def test_a_freed_place_goes_to_the_queue_and_not_to_whoever_comes_just_then(full):
@@ -121,7 +140,8 @@ def test_fewer_places_than_were_given_are_refused(full, draw_up):
     with pytest.raises(RuleBroken, match="已有 2 人报名，名额不能少于 2") as refusal:
         with_capacity(full, draw_up, 1)
     assert refusal.value.field == "capacity"
-    with_capacity(full, draw_up, 4)
+    with_capacity(full, draw_up, None)
+    assert count_taken(full.id) == 4
     leave(full, "郭美玲")
     with_capacity(full, draw_up, 3)
     assert full.capacity == 3
@@ -134,9 +154,7 @@ def test_each_is_told_where_they_stand(full):
     def words(name, when=None):
         return sign_up_text(full, sign_up_of(full.id, member(name).id), when or now())
 
-    assert words("罗耀祥") == "已报名。"
     assert words("黄国权") == "名额已满，您是候补，前面还有 0 人。有人退出时按先后递补，活动开始后不再递补。"
-    assert "前面还有 1 人" in words("郭美玲")
     leave(full, "罗耀祥")
     assert (words("罗耀祥"), words("黄国权")) == ("您已退出报名。", "已报名（递补）。")
     assert words("郭美玲", full.starts_at) == "没有轮到候补；活动已经开始，不再递补。"

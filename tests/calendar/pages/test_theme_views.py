@@ -3,11 +3,11 @@
 from datetime import date
 
 from tests.actions import plan_event
-from tests.calendar.pages.conftest import NEW
+from tests.calendar.answers import logged
 from tests.cast import one
-from xiqiao.calendar.catalogue import themes
+from xiqiao.calendar.catalogue import kinds, kinds_by_ids, themes
 from xiqiao.calendar.guides import MonthlyGuide
-from xiqiao.calendar.models import Kind, Whose
+from xiqiao.calendar.models import Kind, Theme, Whose
 from xiqiao.core.db import db
 
 
@@ -15,15 +15,15 @@ def test_a_guide_is_written_published_and_taken_with_one_tap(visitor, draw_up):
     event = plan_event(draw_up("东一", date(2029, 5, 9)))
     db.session.commit()
     zhou, feng, path = visitor("zhou"), visitor("feng"), "/calendar/guides/2029/5"
-    assert "请填写主题" in zhou.fill_in(f"{path}/edit", status=422)
+    assert "还没有编写" in zhou.post(f"{path}/publication")
     zhou.fill_in(f"{path}/edit", topic="五月主题", acts="重温誓词")
     feng.open(path, status=404)
     assert ["五月主题" in person.open("/calendar/guides") for person in (zhou, feng)] == [True, False]
     assert "还没有发布" in feng.post(f"/calendar/guides/events/{event.id}")
     zhou.fill_in(path, f"{path}/publication")
-    assert "五月主题" in feng.open(path)
+    assert "重温誓词" in feng.open(path)
+    assert "五月主题" in feng.open("/calendar/month/2029/5")
     feng.fill_in(f"/calendar/events/{event.id}", f"/calendar/guides/events/{event.id}")
-    assert "重温誓词" in feng.open(f"/calendar/events/{event.id}")
     zhou.fill_in(path, f"{path}/withdrawal")
     feng.open(path, status=404)
     assert "重温誓词" in feng.open(f"/calendar/events/{event.id}"), "who took it keeps it"
@@ -44,12 +44,12 @@ def test_a_stale_guide_shows_both_versions_and_one_that_never_was_is_no_fault(vi
 
 def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou, path = visitor("zhou"), "/calendar/themes/new"
-    values = {"name": "学榜样", "sign": "榜", "palette": "rose", "position": "300", "since_year": "2026"}
+    values = {"name": "学榜样", "sign": "榜", "palette": "rose", "position": 5, "since_year": 2026}
     assert "请选择颜色" in zhou.fill_in(path, status=422, **{**values, "palette": None})
     zhou.fill_in(path, **values, until_year="2026", needs_teaching="y")
-    assert "学榜样" in zhou.open("/calendar/themes")
-    theme = themes()[-1]
-    assert (theme.name, theme.sign, theme.palette.value, theme.needs_teaching) == ("学榜样", "榜", "rose", True)
+    theme = themes()[0]
+    assert theme == one(Theme, **values, needs_teaching=True)
+    assert logged(theme.id, "theme") == ["周小敏：维护了主题 学榜样"]
     assert [theme in themes(year) for year in (2025, 2026, 2027)] == [False, True, False]
     assert "已有这个名称" in zhou.fill_in(path, status=422, **values)
     assert "早于开始的年份" in zhou.fill_in(path, status=422, **{**values, "name": "x", "until_year": "2025"})
@@ -58,15 +58,19 @@ def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou.fill_in(old)  # unchanged, which makes no page stale
     zhou.submit(early, old, status=303, explanation="先改的")
     conflict = zhou.submit(late, old, status=409, explanation="后改的")
-    assert "先改的" in conflict
+    assert ("先改的" in conflict, len(logged(ids["theme_id"], "theme"))) == (True, 1)
 
 
-def test_a_kind_is_added_and_taken_out_of_use(visitor, ids):
-    zhou, path = visitor("zhou"), "/calendar/themes/kinds/new"
+def test_a_kind_is_added_and_taken_out_of_use(visitor):
+    zhou = visitor("zhou")
     for name in ("学习沙龙", "读书会"):  # each gets a key of its own
-        zhou.fill_in(path, name=name, whose="members", position="300")
-    db.session.rollback()
-    key = one(Kind, name="学习沙龙", whose=Whose.MEMBERS, position=300).id
-    zhou.fill_in(f"/calendar/themes/kinds/{key}", is_active=None)
-    assert "学习沙龙" not in visitor("feng").open(NEW.format(ids["east"]))
-    zhou.open(f"/calendar/themes/kinds/{key}")
+        zhou.fill_in("/calendar/themes/kinds/new", name=name, whose="members", position=5)
+    kind = one(Kind, name="学习沙龙", whose=Whose.MEMBERS, position=5)
+    path = f"/calendar/themes/kinds/{kind.id}"
+    page = zhou.open(path)
+    zhou.fill_in(path)  # unchanged
+    zhou.submit(page, path, status=303, is_active=None)
+    zhou.submit(page, path, status=409, position=7)
+    assert "学习沙龙" in zhou.open("/calendar/themes")
+    assert (kinds()[0].name, kinds_by_ids([kind.id])) == ("读书会", [kind])
+    assert logged(kind.id, "event_kind") == ["周小敏：维护了活动类别 学习沙龙"] * 2

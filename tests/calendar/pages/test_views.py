@@ -7,29 +7,21 @@ from datetime import date, timedelta
 import pytest
 
 from tests.actions import cancel_event
-from tests.calendar.answers import enter, member
-from tests.calendar.conftest import at, events_of
+from tests.calendar.answers import enter
+from tests.calendar.conftest import events_of, invited
 from tests.calendar.pages.conftest import SOON, apart
 from xiqiao.calendar.models import Audience, Palette, Theme
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.text import brief_day
 
 VIEWS = ("", "/month", "/week", "/year")
 
 
 def test_the_office_begins_with_the_month_of_the_town_and_a_branch_with_its_own_next_days(visitor, publish):
-    publish("东二", title="别的支部的会")
-    office = visitor("lin").open("/calendar", status=303)
-    assert office.location == "/calendar/month"
-    assert "别的支部的会" in visitor("lin").open(office.location)
+    publish("东二", today(), title="别的支部的会")
+    assert visitor("lin").open("/calendar", status=303).location == "/calendar/month"
+    assert "别的支部的会" in visitor("lin").open("/calendar/month")
     assert "别的支部的会" not in visitor("feng").open("/calendar")
-
-
-def test_every_view_opens_in_every_scope_plain_and_by_htmx(visitor):
-    person = visitor("feng")
-    for number, path in enumerate((*VIEWS, "/month/2026/10", "/week/2026/10/1", "/year/2026")):
-        for scope in ("mine", "town") if number % 2 else ("branch", "village"):
-            person.open(f"/calendar{path}?scope={scope}", htmx=scope in ("village", "town"))
 
 
 ADDRESSES = {
@@ -37,8 +29,9 @@ ADDRESSES = {
     "/month/2100/12": 200, "/month/2101/1": 404, f"/month/{10**30}/1": 404, "/week/2026/2/30": 404, "/week/0/1/1": 404,
     "/week/2100/12/31": 200, "/year/0": 404, "/year/2100": 200, "/day/2026/2/30": 404, "/day/2026/11/5": 200,
     "/month/2026/13/text": 404, f"/events/{10**30}": 404, f"/series/{10**30}": 404, f"/guides/{10**30}/1": 404,
+    "/guides/2026/1/edit": 200, "/guides/2026/12/edit": 200,
     "/days/1999": 404, "/guides/1999/1/edit": 404, "/series/new?choose=1": 200, "/manage/copy?choose=1": 200,
-    "/guides/2026/13": 404, "/guides/2026/13/edit": 404, f"/themes/{10**30}": 404, "/events/999999": 404,
+    "/guides/2026/0/edit": 404, "/guides/2026/13/edit": 404, f"/themes/{10**30}": 404, "/events/999999": 404,
 }  # fmt: skip
 
 
@@ -51,7 +44,7 @@ def test_what_there_is_not_is_not_found(visitor):
 NONSENSE = (
     "scope=%00&theme=99999999999&day=2026-13-45&series=x&number=-5&unit=²",
     "theme=-1&day=2200-12-31&unit=%00",
-    "day=1900-1-1",
+    "day=1900-1-1&scope=village",
     "scope=town&theme=1&day=２０２６年７月１日",
 )
 
@@ -63,28 +56,55 @@ def test_nonsense_in_a_query_is_as_if_nothing_was_asked(visitor):
             feng.open(f"/calendar{path}?{query}")
 
 
-def test_a_day_of_a_month_lists_its_events_and_each_link_says_its_date(visitor, stored):
-    page = visitor("hebo").open(f"/calendar/month/{SOON.year}/{SOON.month}?day={SOON}")
-    assert page.html.count(f'href="/calendar/events/{stored}"') == 2  # in its cell, and below
-    assert f'<a href="/calendar/events/{stored}"><span class="visually-hidden">{brief_day(SOON)}，' in page.html
-    assert f'<span class="visually-hidden">{SOON.month}月{SOON.day}日 周' in page.html
-
-
-def test_beside_a_month_stand_its_chosen_day_or_the_coming_ones(visitor, publish, monkeypatch):
-    for month, day in ((2, 25), (3, 1), (3, 31), (4, 14), (4, 15)):
+@pytest.fixture
+def spring(publish):
+    """Events of 东一 around March 2030, called after their first days. The first is cancelled."""
+    cancel_event(publish("东一", date(2030, 2, 25), title="第2.25项"), "台风")
+    publish("东一", date(2030, 2, 28), ends="64:00", title="第2.28项")
+    for month, day in ((3, 1), (3, 31), (4, 14), (4, 15)):
         publish("东一", date(2030, month, day), title=f"第{month}.{day}项")
+
+
+def days_in(html):
+    return " ".join(re.findall(r"第([\d.]+)项", html))
+
+
+def test_a_month_counts_its_own_days_and_lists_the_chosen_day_or_the_coming_ones(visitor, spring, monkeypatch):
     hebo = visitor("hebo")
     for on, query, days in (
-        (1, "", ["3.1", "3.31"]),
-        (31, "", ["3.31", "4.14"]),
-        (1, "?day=2030-2-25", ["2.25"]),
-        (1, "?day=2030-3-31", ["3.31"]),
+        ((2, 20), "", "2.28 3.1 3.31"),
+        ((3, 2), "?day=2030-4-14", "2.28 3.31"),
+        ((3, 31), "?day=2030-2-24", "3.31 4.14"),
+        ((3, 1), "?day=2030-2-25", "2.25"),
+        ((3, 1), "?day=2030-3-2", "2.28"),
+        ((3, 1), "?day=2030-3-31", "3.31"),
     ):
-        monkeypatch.setattr("xiqiao.calendar.views.today", lambda on=on: date(2030, 3, on))
-        beside = hebo.open(f"/calendar/month/2030/3{query}").html.partition('<h2 id="day">')[2]
-        assert re.findall(r"第([\d.]+)项", beside) == days, (on, query)
-    publish("东一", date(2030, 2, 28), ends_at=at(date(2030, 3, 2)), title="三天培训")
-    assert "三天培训" in hebo.open("/calendar/month/2030/3").html.partition('<h2 id="day">')[2]
+        monkeypatch.setattr("xiqiao.calendar.views.today", lambda on=on: date(2030, *on))
+        page = hebo.open(f"/calendar/month/2030/3{query}")
+        assert [*map(days_in, page.html.split('<h2 id="day">'))] == ["2.25 2.28 3.1 3.31", days], (on, query)
+        assert ("主题党日 2 " in page.words, "虚线" in page) == (True, False)
+    monkeypatch.setattr("xiqiao.calendar.views.LINES_BESIDE_MONTH", 2)
+    assert days_in(hebo.open("/calendar/month/2030/3").html.partition('<h2 id="day">')[2]) == "2.28 3.1"
+    assert re.findall(r'"turn-to" href="([^?]+)', page.html) == ["/calendar/month/2030/2", "/calendar/month/2030/4"]
+
+
+def test_the_list_holds_sixty_days_or_fewer_if_they_are_full_and_goes_on_where_it_ended(visitor, spring, monkeypatch):
+    for most, days, count, next_day in ((30, "2.25 2.28 3.1 3.31", 4, "04-01"), (2, "2.25 2.28", 2, "03-01")):
+        monkeypatch.setattr("xiqiao.calendar.views.LINES_IN_LIST", most)
+        page = visitor("hebo").open("/calendar?day=2030-1-30")
+        assert (days_in(page.html), f"主题党日 {count} " in page.words) == (days, True)
+        assert re.findall(r"day=([\d-]+)[^>]*>(?:更早|以后)", page.html) == ["2029-12-01", f"2030-{next_day}"]
+
+
+def test_a_meeting_of_invited_people_is_in_ones_own_plan_only_and_in_no_text_for_group_chats(visitor, publish):
+    publish("东一", date(2030, 12, 31), title="第1项", **invited("何炳坤"))
+    publish("东一", date(2030, 12, 31), title="第2项")
+    hebo = visitor("hebo")
+    for path, days in {"year/2030": "1 1 2 2", "year/2030?scope=branch": "2 2", "month/2030/12/text": "2"}.items():
+        assert days_in(hebo.open(f"/calendar/{path}").html) == days, path
+    assert (
+        "【2030年11月活动安排】樵东村 没有安排活动。" in hebo.open("/calendar/month/2030/11/text?scope=village").words
+    )
 
 
 def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish):
@@ -92,14 +112,12 @@ def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish)
     day = date(2030, 3, 12)
     for name, title in (("东一", "主题党日"), ("东二", "主题党日"), ("西一", "义诊")):
         publish(name, day, title=title)
-        publish(
-            name, day, title="主题党日", starts="15:00", audience_kind=Audience.INVITED, invitees=[member("谭永福")]
-        )
-    db.session.commit()
+        publish(name, day, title="主题党日", starts="15:00", **invited("谭永福"))
     zhou = visitor("zhou")
     agenda = zhou.open(f"/calendar?scope=town&day={day}")
     assert "主题党日 · 东一、东二" in agenda
     assert "15:00" in zhou.open("/calendar/day/2030/3/12?scope=town"), "an address without a circle has all"
+    assert "15:00" not in zhou.open("/calendar/day/2030/3/12?number=2")
     for line, count in zip(re.findall(r'href="(/calendar/day/2030/3/12[^"]+)"', agenda.html), (2, 3), strict=True):
         page = zhou.open(line.replace("&amp;", "&"))
         assert page.html.count('data-label="活动"') == count
@@ -110,11 +128,11 @@ def test_an_act_that_begins_at_a_line_takes_in_that_line_alone(visitor, publish)
 def test_what_a_branch_cancelled_is_struck_out_in_the_towns_views(visitor, publish):
     day, seen = date(2030, 3, 12), "/calendar/month/2030/3"  # the demonstration has nothing then
     cancel_event(publish("东二", day, title="取消的清塘"), "台风")
-    db.session.commit()
+    publish("西樵镇", day)
     page = visitor("zhou").open(f"{seen}?scope=town&day={day}")
     assert re.search(r'<li class="chip \w+ cancelled">.*取消的清塘</span>.*（已取消）', page.html)
     assert re.search(r'class="ev".*取消的清塘.*<span class="badge[^>]*>已取消</span>', page.html)
-    assert "取消的清塘（已取消）" in visitor("zhou").open(f"{seen}/text?scope=town")
+    assert "虚线 已取消" in page.words
 
 
 def test_days_that_hang_on_a_notice_are_called_provisional_in_every_view(visitor, repeat):
@@ -129,6 +147,7 @@ def test_days_that_hang_on_a_notice_are_called_provisional_in_every_view(visitor
         "/year/2030",
     ]:
         assert "（暂定）" in feng.open(f"/calendar{path}").html, path
+    assert "东二" in feng.open(f"/calendar/day/2030/3/5?scope=town&series={series.id}").words
 
 
 def test_who_only_waits_for_a_place_sees_it_in_the_own_list(visitor, publish):
@@ -139,18 +158,6 @@ def test_who_only_waits_for_a_place_sees_it_in_the_own_list(visitor, publish):
     for login, waits in (("mai", False), ("hebo", True)):
         page = visitor(login).open(f"/calendar?scope=mine&day={SOON}")
         assert ('<span class="badge warn">候补</span>' in page.html) is waits, login
-
-
-def test_the_list_goes_on_where_it_ended(visitor, publish, monkeypatch):
-    monkeypatch.setattr("xiqiao.calendar.views.LINES_IN_LIST", 3)
-    for number in range(8):
-        publish("东一", SOON + timedelta(days=number // 2), title=f"第{number}项")
-    person, found, path = visitor("hebo"), set(), f"/calendar?day={SOON}"
-    for _ in range(4):
-        page = person.open(path)
-        found |= set(re.findall(r"第\d+项", page.html))
-        path = re.search(r'class="older" href="([^"]+)"', page.html)[1].replace("&amp;", "&")
-    assert len(found) == 8
 
 
 def test_at_the_ends_of_the_calendar_no_link_leads_beyond(visitor):

@@ -1,15 +1,13 @@
 """The address of a 订阅 is its owner's, until it is revoked; all others answer alike."""
 
-from sqlalchemy import select
+import re
 
-from tests.calendar.answers import member
+from tests.calendar.answers import logged, member
 from tests.calendar.subscriptions.conftest import LOGIN, NAME, feed, read
-from tests.cast import account
+from tests.cast import account, one
 from xiqiao.accounts.cards import card_of, issue_card
-from xiqiao.audit.models import Entry
-from xiqiao.calendar.feeds import Feed, FeedKind, feed_of, feeds_of, revoke_feed
+from xiqiao.calendar.feeds import Feed, FeedKind, feed_of, revoke_feed
 from xiqiao.core.clock import now
-from xiqiao.core.db import db
 
 
 def test_the_same_person_asking_again_gets_the_same_address_and_others_another(context):
@@ -17,6 +15,8 @@ def test_the_same_person_asking_again_gets_the_same_address_and_others_another(c
     assert feed(FeedKind.TOWN).code == first.code
     assert feed(FeedKind.TOWN, "mai").code != first.code
     assert feed(FeedKind.THEME, about="主题党日").code != feed(FeedKind.THEME, about="三会一课").code
+    assert feed(FeedKind.PERSONAL).code != first.code
+    assert feed(FeedKind.BRANCH, unit="东一").code != feed(FeedKind.BRANCH, unit="东二").code
     revoke_feed(first, by=account(LOGIN), at=now())
     assert feed(FeedKind.TOWN).code != first.code
 
@@ -55,26 +55,29 @@ def test_a_code_of_a_card_is_no_feeds(context):
 def test_revoking_is_done_by_its_owner_on_the_page(visitor, in_db, client):
     hebo = visitor("hebo")
     page = hebo.open("/calendar/feeds")
-    assert "怎样添加" not in page, "there is nothing to add yet"
     hebo.submit(page, "/calendar/feeds", status=303, kind="personal")
-    key = in_db(lambda: db.session.scalar(select(Feed.id)))
-    code = in_db(lambda: db.session.get(Feed, key).code)
+    key, code = in_db(lambda: (one(Feed).id, one(Feed).code))
     page = hebo.open("/calendar/feeds")
     assert f"/feeds/{code}.ics" in page
-    assert "webcal://" in page
     assert visitor("mai").post(f"/calendar/feeds/{key}/revocation").status == 404
     assert read(client, f"/feeds/{code}.ics").status_code == 200
     hebo.submit(page, f"/calendar/feeds/{key}/revocation", status=303)
     assert read(client, f"/feeds/{code}.ics").status_code == 404
-    assert f"/feeds/{code}.ics" not in hebo.open("/calendar/feeds")
-    acts = list(in_db(lambda: db.session.scalars(select(Entry.act).where(Entry.ref_kind == "feed")).all()))
-    assert acts == ["feed.made", "feed.revoked"]
-    for kind, title in (("branch", "东一"), ("village", "樵东村")):
+    assert in_db(lambda: logged(key, "feed")) == [
+        "何炳坤：建立了订阅 西樵党建：我的活动",
+        "何炳坤：作废了订阅 西樵党建：我的活动",
+    ]
+    for kind in ("village", "theme-6", "town", "branch"):
         hebo.post("/calendar/feeds", kind=kind)
-        assert in_db(lambda: feeds_of(account(LOGIN).id)[-1].title) == f"西樵党建：{title}"
+    assert re.findall("<h2>西樵党建：(.+?)<", hebo.open("/calendar/feeds").html) == [
+        "樵东村",
+        "主题党日",
+        "全镇的活动",
+        "东一",
+    ]
 
 
 def test_what_one_cannot_subscribe_to_is_refused(visitor):
     gu = visitor("gu")
-    for kind in ["", "theme", "theme-999", "theme-x", "nothing", "branch"]:
+    for kind in ["", "theme", "theme-999", "theme-x", "personal", "branch"]:
         assert gu.post("/calendar/feeds", kind=kind).status == 422, kind

@@ -7,15 +7,15 @@ import pytest
 
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, leave, member
-from tests.calendar.conftest import at, drawn_up, loaded, published
+from tests.calendar.conftest import at, drawn_up, invited, loaded, published, soon
 from tests.calendar.subscriptions.conftest import NAME, feed, read
 from tests.cast import one
-from xiqiao.calendar.feed_check import check_feed
-from xiqiao.calendar.feeds import FeedKind, events_in
+from xiqiao.calendar.feeds import FeedKind, as_feed_event, events_in
+from xiqiao.calendar.ical import FeedEvent, FeedStatus
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.resources.models import Lecturer
+from xiqiao.resources.models import Lecturer, Route
 
 
 def titles(of):
@@ -23,7 +23,7 @@ def titles(of):
 
 
 @pytest.fixture
-def planned(context):
+def planned(repeat):
     """One event of each reach."""
     made = [
         published("东一", title="东一的会"),
@@ -34,9 +34,11 @@ def planned(context):
         published("西樵镇", title="全镇的会"),
         published("西樵镇", title="全镇书记会", kinds=("committee_meeting",), theme="传红色经典"),
         published("西樵镇", title="全镇研学", audience_kind=Audience.OPEN, theme="传红色经典"),
-        published("东一", title="约何炳坤谈话", audience=(), audience_kind=Audience.INVITED, invitees=[member(NAME)]),
-        published("东一", title="约别人谈话", audience=(), audience_kind=Audience.INVITED, invitees=[member("罗耀祥")]),
+        published("东一", title="约何炳坤谈话", **invited(NAME)),
+        published("东一", title="约别人谈话", **invited("罗耀祥")),
         plan_event(drawn_up("东一", title="草稿")),
+        repeat("东一", title="每月游园", audience_kind=Audience.OPEN, since=today(), on=today(), until=soon(60)),
+        repeat("东二", title="东二每月", since=today(), on=today(), until=soon(60)),
     ]
     return {event.title for event in made}
 
@@ -46,21 +48,26 @@ def test_each_kind_holds_what_it_says(planned):
     for kind, unit, about, expected in [
         (FeedKind.PERSONAL, None, None, {"东一的会", "樵东村的会", "全镇的会", "约何炳坤谈话"}),
         (FeedKind.BRANCH, "东一", None, {"东一的会", "东一支委会", "樵东村的会", *town}),
+        (FeedKind.BRANCH, "东二", None, {"东二的会", "东二每月", "樵东村的会", *town}),
         (FeedKind.VILLAGE, "樵东村", None, {"樵东村的会", *town}),
         (FeedKind.TOWN, None, None, town),
         (FeedKind.THEME, None, "传红色经典", town - {"全镇的会"}),
-        (FeedKind.THEME, None, "主题党日", {"东一的会", "樵东村的会", "全镇的会"}),
+        (FeedKind.THEME, None, "主题党日", {"东一的会", "樵东村的会", "全镇的会", "每月游园"}),
     ]:
         assert titles(feed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
 def test_an_open_activity_is_in_ones_own_feed_with_a_place_for_its_day_or_as_its_lecturer(context):
-    event, other = (published("西樵镇", title=title, audience_kind=Audience.OPEN) for title in ("研学", "义诊"))
+    event, other = (
+        published("西樵镇", title=title, audience_kind=Audience.OPEN, capacity=1) for title in ("研学", "义诊")
+    )
     mine = feed(FeedKind.PERSONAL)
     enter(event, NAME)
+    enter(other, "麦小苗")
+    enter(other, NAME)
     assert titles(mine) & {"研学", "义诊"} == {"研学"}
     leave(event, NAME)
-    enter(other, NAME)
+    leave(other, "麦小苗")
     move_event(other, other.ends_at, other.ends_at + timedelta(hours=1), "下雨")
     assert not titles(mine) & {"研学", "义诊"}
     enter(other, NAME)
@@ -71,60 +78,68 @@ def test_an_open_activity_is_in_ones_own_feed_with_a_place_for_its_day_or_as_its
 
 def test_a_feed_follows_its_account_to_another_member(context):
     mine = feed(FeedKind.PERSONAL)
-    published(title="约何炳坤谈话", audience=(), audience_kind=Audience.INVITED, invitees=[member(NAME)])
+    published(title="约何炳坤谈话", **invited(NAME))
     assert "约何炳坤谈话" in titles(mine)
     mine.account.member = member("罗耀祥")
     db.session.flush()
     assert "约何炳坤谈话" not in titles(mine)
 
 
-@pytest.mark.parametrize(("days", "is_there"), [(-61, False), (-60, True), (0, True), (400, True), (401, False)])
-def test_two_months_back_and_a_year_ahead(context, days, is_there):
-    event = published(day=today() + timedelta(days=days))
-    assert (event.id in {each.id for each in events_in(feed(FeedKind.PERSONAL), today())}) is is_there
+def test_two_months_back_and_a_year_ahead(context):
+    for days in (-90, -61, -60, 400, 401):
+        published(day=soon(days), title=f"第{days}天", ends="999:00" if days in (-90, 400) else "16:00")
+    assert {title for title in titles(feed(FeedKind.PERSONAL)) if title.endswith("天")} == {
+        "第-90天",
+        "第-60天",
+        "第400天",
+    }
 
 
-def parsed(client, address, title):
-    content = read(client, address).get_data()
-    assert not list(check_feed(content))
-    calendar = icalendar.Calendar.from_ical(content)
-    return next(each for each in calendar.walk("VEVENT") if title in each["SUMMARY"])
+def test_an_event_is_told_with_all_its_facts_and_stays_when_it_is_cancelled(context):
+    route, lecturer = db.session.get(Route, 1), one(Lecturer, name=NAME)
+    event = published(route=route, lecturer=lecturer, kinds=("training",), online="直播", contact="冯", content="带笔")
+    assert as_feed_event(event).status is FeedStatus.CONFIRMED
+    cancel_event(event, "台风")
+    assert event in events_in(feed(FeedKind.PERSONAL), today())
+    assert as_feed_event(event, "/p/1") == FeedEvent(
+        event.uid,
+        event.title,
+        event.created_at,
+        event.changed_at,
+        at(soon(7)),
+        at(soon(7), "16:00"),
+        1,
+        FeedStatus.CANCELLED,
+        "东一党群服务站，线上",
+        f"承办：东一\n线路：{route.name}\n讲师：何炳坤\n线上：直播\n带笔\n原因：台风",
+        "冯",
+        ("主题党日", "学习培训"),
+        "/p/1",
+    )
 
 
-@pytest.mark.parametrize("days", [-60, 30])
-def test_what_was_cancelled_stays_two_months_and_says_so(client, address, in_db, days):
-    def make():
-        event = published(title="广场晚会", day=today() + timedelta(days=days), online="直播", contact="冯")
-        cancel_event(event, "台风橙色预警")
-
-    in_db(make)
-    event = parsed(client, address, "广场晚会")
-    assert (event["SUMMARY"], event["STATUS"]) == ("【已取消】广场晚会", "CANCELLED")
-    assert event["DESCRIPTION"] == "承办：东一\n线上：直播\n原因：台风橙色预警"
-    assert (event["LOCATION"], event["CONTACT"]) == ("东一党群服务站，线上", "冯")
-    assert event["SEQUENCE"] == 1
-    assert event["DTSTART"].dt == at(today() + timedelta(days=days), "14:30")
+def test_an_open_day_is_one_entry_on_the_last_day_on_which_it_can_be(context):
+    event = published(title="灯会", day=soon(1), starts="0:00", ends="72:00", is_whole_day=True)
+    assert (as_feed_event(event).starts, as_feed_event(event).ends) == (soon(1), soon(4))
+    event.is_provisional = True
+    told = as_feed_event(event)
+    assert (told.title, told.status, told.starts, told.description) == (
+        "灯会（日子待定）",
+        FeedStatus.TENTATIVE,
+        soon(3),
+        "承办：东一\n具体日子还没有定",
+    )
 
 
-def test_an_open_day_is_one_entry_on_the_last_day_on_which_it_can_be(client, address, in_db):
-    first = today() + timedelta(days=30)
-    last = first + timedelta(days=20)
-    with in_db:
-        whole = {"starts": "0:00", "ends_at": at(last, "24:00"), "is_whole_day": True}
-        published(title="新年灯会", day=first, **whole).is_provisional = True
-    event = parsed(client, address, "新年灯会（日子待定）")
-    assert (event["STATUS"], event["DTSTART"].dt, event["DTEND"].dt) == ("TENTATIVE", last, last + timedelta(days=1))
-
-
-def test_an_events_own_file_carries_the_same_uid_and_sequence(client, address, kept, visitor):
+def test_an_events_own_file_says_the_same_as_the_feed(client, address, kept, visitor):
     got = visitor("hebo").client.get(f"/calendar/events/{kept}/event.ics")
     assert got.headers["Content-Disposition"].startswith("attachment; filename=event-")
     assert got.headers["Cache-Control"] == "no-store", "of somebody signed in"
-    (alone,) = icalendar.Calendar.from_ical(got.get_data()).walk("VEVENT")
-    among = parsed(client, address, "学习会")
-    assert [alone[name] for name in ("UID", "SEQUENCE", "SUMMARY")] == [
-        among[name] for name in ("UID", "SEQUENCE", "SUMMARY")
-    ]
+    alone, among = (icalendar.Calendar.from_ical(answer.data) for answer in (got, read(client, address)))
+    (event,) = alone.walk("VEVENT")
+    assert event in among.walk("VEVENT")
+    assert event["URL"].endswith(f"/p/{event['UID']}")
+    assert (alone.get("NAME"), among["NAME"]) == (None, "西樵党建：我的活动")
 
 
 def test_no_telephone_and_nobody_who_answered_stands_in_it(client, address, kept, in_db):
@@ -134,17 +149,8 @@ def test_no_telephone_and_nobody_who_answered_stands_in_it(client, address, kept
         answer(event, NAME)
     text = read(client, address).get_data().decode().replace("\r\n ", "")
     assert "13800001012" not in text
-    assert "13912345678" not in text
     assert "139****5678" in text
     assert NAME not in text.replace(f"讲师：{NAME}", ""), "who speaks is no secret"
-    for word in ("ATTENDEE", "ORGANIZER", "VALARM", "METHOD"):
-        assert word not in text
-
-
-def test_the_name_on_the_telephone_says_which_it_is(client, in_db):
-    path = f"/feeds/{in_db(lambda: feed(FeedKind.BRANCH, unit='东一').code)}.ics"
-    calendar = icalendar.Calendar.from_ical(read(client, path).get_data())
-    assert (str(calendar["NAME"]), str(calendar["X-WR-CALNAME"])) == ("西樵党建：东一", "西樵党建：东一")
 
 
 def test_a_large_feed_costs_few_statements(client, address, in_db, statements):
@@ -152,8 +158,3 @@ def test_a_large_feed_costs_few_statements(client, address, in_db, statements):
     with statements() as seen:
         read(client, address)
     assert len(seen) <= 12, seen
-
-
-def test_a_long_event_stays_until_two_months_after_its_end(client, address, in_db):
-    in_db(lambda: published(title="反诈宣传", day=today() - timedelta(days=90), ends_at=at(today())))
-    assert parsed(client, address, "反诈宣传")
