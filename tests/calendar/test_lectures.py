@@ -190,11 +190,12 @@ def test_declined_whoever_asked_is_told_and_asks_somebody_else_with_the_same_wor
     hebo.open(event, status=404)
     jie.fill_in(f"{event}/edit", teaching="对照党章议一议")
     jie.fill_in(lecture_path(event, "edit"), topic=CHENG)
+    assert in_db(lambda: behind(event).reason) == ""
     jie.fill_in(event, lecture_path(event, "acceptance"))
     with in_db:
         made = behind(event)
         assert (made.title, made.lecturer.name, made.starts_at) == ("读懂党章", "程晓岚", at(DAY, "15:00"))
-        assert (made.content, made.teaching, made.reason) == ("有投影", "对照党章议一议", "")
+        assert (made.content, made.teaching) == ("有投影", "对照党章议一议")
 
 
 def test_a_lecturer_who_cannot_come_after_all_tells_those_who_asked_and_may_come_again(visitor, hold, in_db):

@@ -104,9 +104,9 @@ def test_the_latest_pictures_are_the_first_of_each_event_of_a_unit_or_month_and_
     neighbours = pictured("东二", date(2030, 3, 8))
     pictured("东一", date(2030, 3, 9), **invited("麦小苗"))
     pictured("西一", date(2030, 3, 10), audience=["东一"], title="第10项")
-    pictured("西樵镇", date(2030, 4, 1))
     monkeypatch.setattr("xiqiao.calendar.photographs.person_here", lambda: person("hebo"))
     assert [photographs_below(unit_named(unit)) for unit in ("东一", "樵东村")] == [own[:4], [neighbours, *own[:3]]]
     db.session.commit()
     beside = visitor("hebo").open("/calendar/month/2030/3").words.partition("3月的照片")[2]
     assert re.findall(r"第(\d+)项", beside) == ["10", "7", "6", "5", "4", "3"]
+    assert "的照片" not in visitor("hebo").open("/calendar/month/2030/2")

@@ -7,7 +7,8 @@ import pytest
 from tests.actions import move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, logged, member, replies
 from tests.calendar.conftest import at, invited, soon, unit_named
-from tests.cast import one
+from tests.cast import account, one
+from xiqiao.accounts.models import Grant
 from xiqiao.calendar.models import Answer, Audience
 from xiqiao.calendar.own_replies import OwnReply, own_reply
 from xiqiao.calendar.participants import expected_people
@@ -17,7 +18,6 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
-from xiqiao.members.models import Fact
 
 
 @pytest.fixture
@@ -131,10 +131,10 @@ def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeti
     assert "潘秀珍" in visitor("feng").open(f"/calendar/events/{walk.id}/replies")
 
 
-def test_who_takes_part_in_another_branch_is_on_the_lists_of_its_recorder(publish, visitor):
-    one(Fact, kind=FactKind.PARTICIPATION).unit_id = unit_named("东一").id
-    path = f"/calendar/events/{publish('樵东村').id}/sign-in-sheet"
-    db.session.commit()
+def test_who_takes_part_in_a_residential_branch_is_on_the_lists_of_its_recorder(publish, visitor):
+    one(Grant, account_id=account("feng").id).unit_id = unit_named("樵园花园").id
+    path = f"/calendar/events/{publish('樵园社区', audience=['樵园花园']).id}/sign-in-sheet"
+    db.session.rollback()
     assert "冼婉仪" in visitor("feng").open(path)
 
 

@@ -102,6 +102,9 @@ def test_after_a_move_people_sign_up_anew_and_a_move_back_overbooks_rather_than_
     assert (texts, count_taken(full.id)) == (["时间改了，要来的请再报一次名。", ""], 0)
     for name in ("罗耀祥", "何炳坤", "温家兴"):
         enter(full, name)
+    move(8, 14)
+    enter(full, "李丽华")
+    assert count_taken(full.id) == 1
     move(7, 14)
     assert (count_taken(full.id), promote(full, now())) == (3, [])
 
