@@ -4,6 +4,7 @@ import io
 import re
 from dataclasses import replace
 from datetime import date
+from urllib.parse import quote
 
 import segno
 from docx import Document
@@ -79,7 +80,10 @@ def test_notice_and_message_say_every_fact_and_ask_nothing_once_cancelled(publis
 
 
 def test_a_voluntary_event_asks_all_units_to_sign_up_and_a_closed_one_asks_nothing(publish):
-    paper = words_of(publish(day=DAY, audience_kind=Audience.OPEN, reply_until=at(DAY, "0:00")))
+    paper = words_of(
+        publish(day=DAY, kinds=("talk", "training"), audience_kind=Audience.OPEN, reply_until=at(DAY, "0:00"))
+    )
+    assert "举行谈心谈话、学习培训，" in paper[2]
     assert (paper[1], paper[-3]) == ("各单位：", f"四、有关要求：请报名，到{short_day(DAY - ONE_DAY)}为止")
     closed = publish(**invited("何炳坤"))
     paper = words_of(closed)
@@ -131,6 +135,10 @@ def test_the_five_latest_changes_have_a_text_with_the_notice_as_it_is_now(visito
     assert (
         f"第16号 【活动改期】党课 {day}20:00–21:00 地点：听音湖广场，东侧 参加人员：东一党员 原因：第20号 东一、东二"
         in words
+    )
+    assert (
+        quote("通知 党课 2026-12-05.docx")
+        in feng.open(f"/calendar/events/{key}/notice.docx").response.headers["Content-Disposition"]
     )
     for part in ("text", "notice.docx", "poster", "event.ics"):
         feng.open(f"/calendar/events/{draft}/{part}", status=404)

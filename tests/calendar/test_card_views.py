@@ -12,6 +12,7 @@ from tests.calendar.conftest import drawn_up, invited, loaded, published, soon
 from tests.calendar.test_reminders import hush, put_off
 from tests.cast import account
 from xiqiao.accounts.cards import issue_card
+from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.import_rows import UID_PREFIX
 from xiqiao.calendar.models import Audience
 from xiqiao.core.clock import now
@@ -47,9 +48,11 @@ def test_a_card_lists_ninety_days_and_what_is_cancelled_after_tomorrow_only_amon
         for days in (1, 2):
             cancel_event(off := published(day=soon(days), title=f"第{days}天", wants_reply=True), "台风")
         key = off.id
+        published(day=soon(-2), ends="99:00")
         put_off(published(title="第9天"), soon(9))
     page = nobody.open(card)
     assert (re.findall(r"<b>第(.+?)天", page.html), "/reply" in page) == (["0", "1", "9", "90"], False)
+    assert f"今天 {short_day(soon(-2))}开始" in page
     event = nobody.open(f"{card}/events/{key}")
     assert "原因：台风" in event
     assert not [form for form in event.document.forms if form["action"].startswith("/c/")]
@@ -157,7 +160,8 @@ def test_with_thirty_activities_page_and_style_are_light(card, nobody, in_db, st
                 day=soon(number + 1),
                 place_words="东一党群服务站二楼会议室",
             )
-        cancel_event(published(day=soon(2)), "台风")  # leaves its place in the list to another
+        for days in (2, 80):  # neither takes a place in the list, nor makes it longer
+            cancel_event(published(day=soon(days)), "台风")
     with statements() as seen:
         html = nobody.client.get(card).get_data()
     assert len(seen) <= 20, seen

@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import update
 
 from tests.actions import plan_event
-from tests.calendar.conftest import act_begun, soon
+from tests.calendar.conftest import act_begun, loaded, soon
 from tests.calendar.test_holidays import enter
 from tests.cast import one
 from xiqiao.calendar import desk
@@ -31,6 +31,9 @@ def test_branch_and_village_are_asked_for_the_lecturer_whom_a_move_has_cost(todo
     row = one(ActEvent)
     row.state, row.has_lost_lecturer = ActEventState.DONE, True
     assert [len(todo(login, "还缺地点或讲师：十二月主题党日")) for login in ("feng", "liang", "jie")] == [1, 1, 0]
+    event = loaded(row.event_id)
+    event.day = event.last_day = soon(-1)
+    assert todo("feng", "还缺") == []
 
 
 def test_from_november_on_the_manager_is_asked_for_next_years_days_off_until_each_festival_is_spoken_of(

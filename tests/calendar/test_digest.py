@@ -12,13 +12,14 @@ from sqlalchemy import func, select
 from tests.actions import cancel_event, move_event, plan_event, publish_event, restore_event
 from tests.calendar.conftest import at, invited, loaded, soon
 from tests.calendar.test_reminders import hush
+from tests.cast import account, one
 from tests.jobs.channels import stand_in
 from xiqiao.calendar import digest
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.digest import AT_ONCE, DIGEST, digest_text, ensure_digest
 from xiqiao.calendar.event_actions import take_back_event
 from xiqiao.calendar.models import NoticeKind
-from xiqiao.calendar.settings import CHANNEL_RULES
+from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
 from xiqiao.core.clock import SHANGHAI, at_hour, now, today
 from xiqiao.core.db import db
 from xiqiao.jobs import outbox, worker
@@ -74,6 +75,12 @@ def jobs(kind, state=JobState.WAITING):
     query = db.session.scalars(select(Job.due_at).where(Job.kind == kind, Job.state == state)).all()
     db.session.rollback()
     return query
+
+
+def set_rule(rule, value):
+    change_rule(
+        rule, value, soon(-9), source="通知", reason="试验", drawn_from=last_row_id(rule), by=account("lin"), at=now()
+    )
 
 
 def call_off(event, moment):
@@ -177,6 +184,13 @@ def test_no_change_is_in_two_messages(group, town, clock):
     assert [re.findall("先|后", body) for body in bodies(group)] == [["先"], ["后"]]
 
 
+def test_what_the_worker_reaches_only_at_night_waits_for_the_morning(group, town, clock):
+    call_off(town(soon(9)), clock())
+    clock.set(22)
+    run_next_job()
+    assert one(Outbox).due_at == at(soon(1), "7:00")
+
+
 @pytest.mark.parametrize(("planned", "moved_to", "is_told"), [(0, 2, True), (2, 0, True), (0, 0, True), (2, 3, False)])
 def test_a_move_goes_out_at_once_if_it_touches_the_very_day(group, town, clock, planned, moved_to, is_told):
     event = town(soon(planned), starts="17:00", ends="18:00")
@@ -212,6 +226,7 @@ def test_after_a_standstill_nobody_is_told_of_what_is_past(group, town, clock):
 def test_the_digest_tells_tomorrows_events_and_yesterdays_changes(group, town, clock):
     town(soon(1), title="晚会", starts="19:00", ends="20:00")
     town(soon(1), title="动员大会")
+    town(today(), title="今天开始的", ends="40:00")
     town(soon(1), title="哪天还没有定").is_provisional = True
     moved = town(soon(9), title="党课")
     put_off(moved, at(soon(11), "9:00"), at(soon(-1), "15:00"))
@@ -246,22 +261,19 @@ def test_there_is_one_a_day_however_often_the_worker_starts(group, town, clock):
 
 
 def test_no_digest_is_sent_before_its_hour_or_to_arrive_tomorrow(group, town, clock):
+    set_rule(DIGEST_HOUR, 11)
     town(soon(1))
     ensure_digest()
-    for hour in (7.5, 22):
+    assert jobs(DIGEST) == [at(today(), "11:00")]
+    for hour in (10.9, 22):
         clock.set(hour)
         digest.send_digest()
-    db.session.commit()
-    work()
     assert db.session.scalar(select(func.count(Outbox.id))) == 0
 
 
 @pytest.mark.parametrize("kind", CHANNEL_RULES)
-def test_each_kind_can_be_kept_inside(group, town, draw_up, clock, person, kind):
-    rule = CHANNEL_RULES[kind]
-    change_rule(
-        rule, False, soon(-9), source="通知", reason="试验", drawn_from=last_row_id(rule), by=person("lin"), at=now()
-    )
+def test_each_kind_can_be_kept_inside(group, town, draw_up, clock, kind):
+    set_rule(CHANNEL_RULES[kind], False)
     moment = at(soon(-1), "15:00")
     town(soon(1), title="明天的")
     for _ in range(2):

@@ -180,7 +180,7 @@ def test_asking_a_lecturer_keeps_a_branch_within_the_days_that_its_village_gave(
 
 def test_declined_whoever_asked_is_told_and_asks_somebody_else_with_the_same_words(visitor, in_db):
     jie, hebo = visitor("jie"), visitor("hebo")
-    event = ask(jie, content="有投影")
+    event = ask(jie, content="有投影", unit_id=in_db(lambda: unit_named("西一").id))
     decline = lecture_path(event, "refusal")
     assert "请写明原因。" in hebo.fill_in(event, decline, status=422)
     assert hebo.fill_in(event, decline, reason="那天住院").location == "/calendar/lectures"
@@ -195,7 +195,7 @@ def test_declined_whoever_asked_is_told_and_asks_somebody_else_with_the_same_wor
     with in_db:
         made = behind(event)
         assert (made.title, made.lecturer.name, made.starts_at) == ("读懂党章", "程晓岚", at(DAY, "15:00"))
-        assert (made.content, made.teaching) == ("有投影", "对照党章议一议")
+        assert (made.unit.short_name, made.content, made.teaching) == ("西一", "有投影", "对照党章议一议")
 
 
 def test_a_lecturer_who_cannot_come_after_all_tells_those_who_asked_and_may_come_again(visitor, hold, in_db):

@@ -70,7 +70,7 @@ def things(draw_up, publish, person):
         "draft": plan_event(draw_up("东一", lecturer=hebo)),  # not asked yet
         "asked": plan_event(draw_up("西一", lecturer=hebo)),
         "for-hebo": publish("东一", **invited("何炳坤")),
-        "of-town": publish("西樵镇", **invited("何炳坤")),
+        "of-town": publish("西樵镇", **invited("何炳坤"), lecturer=one(Lecturer, name="程晓岚")),
         "together": publish("西一", co_holders=[unit_named("东一")], **invited("何炳坤")),
         "spoken": publish(
             "西一", audience=["东一"], audience_kind=Audience.INVITED, invitees=[member("麦小苗")], lecturer=hebo

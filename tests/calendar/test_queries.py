@@ -9,7 +9,14 @@ from tests.calendar.conftest import invited, soon, unit_named
 from tests.cast import one
 from xiqiao.calendar.catalogue import default_title, kind_finder, kind_of, kinds, usual_theme
 from xiqiao.calendar.models import Event, Theme
-from xiqiao.calendar.queries import branches_below, hall_of, place_called, units_to_join, units_to_plan_for
+from xiqiao.calendar.queries import (
+    branches_below,
+    hall_of,
+    place_called,
+    units_by_ids,
+    units_to_join,
+    units_to_plan_for,
+)
 from xiqiao.calendar.search import days_found, events_found
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
@@ -21,8 +28,13 @@ from xiqiao.resources.models import Place
 
 def test_the_first_event_of_a_kind_stands_under_the_theme_that_speaks_of_it(context):
     db.session.execute(delete(Event))
-    for key, name in {"life_meeting": "三会一课", "party_day": "主题党日", "joint_meeting": None}.items():
-        theme = usual_theme([kind_of(key)], 2030)
+    one(Theme, name="为群众办实事").until_year = 2029
+    for keys, name in {
+        "life_meeting talk": "三会一课",
+        "party_day party_lecture": "主题党日",
+        "outreach": None,
+    }.items():
+        theme = usual_theme([*map(kind_of, keys.split())], 2030)
         assert (theme and theme.name) == name
 
 
@@ -45,6 +57,7 @@ def test_a_unit_plans_for_those_below_it_and_together_with_its_like(person):
     village = unit_named("樵东村")
     assert [names(units) for units in units_to_join(village)] == ["东一 东二", "樵西村"]
     assert [names(units) for units in units_to_join(unit_named("东一"))] == ["第一小组 第二小组", "东二"]
+    assert (village in units_to_join(unit_named("西樵镇"))[0], names(units_by_ids([4, 5]))) == (True, "东一 东二")
     assert (names(branches_below(village)), branches_below(unit_named("东一"))) == ("东一 东二", [])
     assert names(units_to_plan_for(viewer_of(person("wen")))) == "樵东村 东一 东二"
     assert (
@@ -71,13 +84,18 @@ def test_the_search_finds_titles_first_and_of_them_what_comes_next_and_then_what
 def test_an_event_is_found_by_its_place_or_a_day_and_says_when_and_whose_it_is(app, publish, draw_up, person):
     one(Theme, name="主题党日").since_year = 2020
     day, place = date(2020, 3, 1), one(Place, name="听音湖广场")
-    publish(day=day, ends="40:00", place=place).is_provisional = True
+    publish(day=day + ONE_DAY, ends="40:00", place=place).is_provisional = True
     cancel_event(publish("东二", day, ends="40:00", place=place), "台风")
     plan_event(draw_up(day=day + ONE_DAY, place=place))
     with app.test_request_context():
-        assert [hit.note for hit in events_found(person("lin"), ["听音湖", "2020-03-02"])] == [
+        found = list(events_found(person("lin"), ["听音湖", "2020-03-02"]))
+        assert (found[0].url, found[0].names) == (
+            f"/calendar/events/{one(Event, last_day=date(2020, 3, 3)).id}",
+            "2020-03-02",
+        )
+        assert [hit.note for hit in found] == [
+            "3月2日至3日，日子待定，东一",
             "2020年3月2日，东一，草稿",
-            "3月1日至2日，日子待定，东一",
             "2020年3月1日至2020年3月2日，东二，已取消",
         ]
         hits = [

@@ -319,14 +319,14 @@ def make_every_kind(publish):
 def test_a_card_tells_moves_and_cancellations_for_two_weeks_each_under_its_next_day(publish, bell):
     call_off(publish("东一", soon(30)))
     publish("东一", soon())
-    for first, *days in ((25, 40, 50), (40, 27), (-1, 35)):
+    for first, *days in ((25, 40, 50), (40, 27), (13, 35), (12, 36)):
         event = publish("东一", soon(first))
         for day in days:
             put_off(event, soon(day))
     viewer = viewer_of_member(member("何炳坤").id)
     notices = moves_and_cancellations(viewer, now() + 13 * ONE_DAY)
-    assert [notice.day for notice in notices] == [*map(soon, (25, 27, 30, 35))]
-    assert notices[0].detail == changes_of(notices[0].event.id)[0].sentence
+    assert [notice.day for notice in notices] == [*map(soon, (13, 25, 27, 30, 36))]
+    assert notices[1].detail == changes_of(notices[1].event.id)[0].sentence
     assert moves_and_cancellations(viewer, now() + 14 * ONE_DAY) == []
 
 

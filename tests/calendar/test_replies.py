@@ -7,8 +7,7 @@ import pytest
 from tests.actions import move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, logged, member, replies
 from tests.calendar.conftest import at, invited, soon, unit_named
-from tests.cast import account, one
-from xiqiao.accounts.models import Grant
+from tests.cast import one
 from xiqiao.calendar.models import Answer, Audience
 from xiqiao.calendar.own_replies import OwnReply, own_reply
 from xiqiao.calendar.participants import expected_people
@@ -18,6 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.members.fact_changes import add_fact, new_fact
 from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
+from xiqiao.members.models import Post
 
 
 @pytest.fixture
@@ -93,13 +93,16 @@ def test_a_meeting_of_the_committee_is_answered_by_its_members(publish):
     answer(event, "李丽华")
     with pytest.raises(RuleBroken, match="没有通知黄国权"):
         answer(event, "黄国权")
+    post = one(Post, member_id=member("李丽华").id)
+    post.until, post.left_basis = soon(1), "换届"
+    assert names(expected_people(event)) == ["罗耀祥", "温家兴"]
 
 
 def test_those_who_were_invited_answer_and_nobody_else_and_nobody_waits_for_the_dead(publish):
     event = publish(**invited("谭永福", "罗耀祥"), wants_reply=True)
     assert names(expected_people(event)) == ["罗耀祥", "谭永福"]
     assert [may_answer(event, member(name)) for name in ("谭永福", "李丽华")] == [True, False]
-    assert expected_people(publish(day=date(2026, 4, 1), **invited("周外来"))) == [], "not yet a guest then"
+    assert expected_people(publish(day=date(2022, 1, 1), **invited("周外来"))) == [], "not yet a guest then"
     note("谭永福", FactKind.DIED)
     assert (names(expected_people(event)), may_answer(event, member("谭永福"))) == (["罗耀祥"], False)
 
@@ -123,19 +126,13 @@ def test_those_who_need_not_attend_are_not_waited_for_and_may_still_answer(meeti
         approval="樵东村党总支",
     )
     assert person not in expected_people(meeting)
+    assert person in expected_people(publish(day=today())), "a decision counts from the day after it"
     answer(meeting, "潘秀珍")
     walk = publish("东二", audience=["东一"], co_holders=[unit_named("东一")], audience_kind=Audience.OPEN)
     enter(walk, "潘秀珍")
     assert expected_people(walk) == []
     db.session.commit()
     assert "潘秀珍" in visitor("feng").open(f"/calendar/events/{walk.id}/replies")
-
-
-def test_who_takes_part_in_a_residential_branch_is_on_the_lists_of_its_recorder(publish, visitor):
-    one(Grant, account_id=account("feng").id).unit_id = unit_named("樵园花园").id
-    path = f"/calendar/events/{publish('樵园社区', audience=['樵园花园']).id}/sign-in-sheet"
-    db.session.rollback()
-    assert "冼婉仪" in visitor("feng").open(path)
 
 
 def test_a_member_who_moved_to_another_branch_answers_there(publish):

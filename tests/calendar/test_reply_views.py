@@ -259,10 +259,11 @@ def test_the_recorder_ticks_who_came_sees_who_scanned_and_takes_a_wrong_tick_bac
     assert ("已登记 2 人到场。" in page, "已到 3 人" in page) == (True, True)
     feng.post(path, chosen=ids("罗耀祥", "潘秀珍", "谭永福"), act="undo")
     assert "已撤销 3 人的到场。" in feng.open(path)
-    assert in_db(lambda: (came(loaded(key)), logged(key)[-2])) == (
-        {"何炳坤"},
-        "冯月好：活动 十二月主题党日：撤销 罗耀祥 的到场",
-    )
+    with in_db:
+        assert came(loaded(key)) == {"何炳坤"}
+        assert logged(key)[1::2] == [
+            f"冯月好：活动 十二月主题党日：{act}" for act in ("罗耀祥 到场（冯月好）", "撤销 罗耀祥 的到场")
+        ]
 
 
 def test_the_lists_are_for_those_who_plan_the_event(visitor, hold):

@@ -12,7 +12,7 @@ from xiqiao.core.db import db
 
 
 def test_a_guide_is_written_published_and_taken_with_one_tap(visitor, draw_up):
-    event = plan_event(draw_up("东一", date(2029, 5, 9)))
+    event = plan_event(draw_up("东一", date(2029, 5, 31), ends="40:00"))
     db.session.commit()
     zhou, feng, path = visitor("zhou"), visitor("feng"), "/calendar/guides/2029/5"
     assert "还没有编写" in zhou.post(f"{path}/publication")
@@ -39,18 +39,19 @@ def test_a_stale_guide_shows_both_versions_and_one_that_never_was_is_no_fault(vi
     assert "林素芬写的" in conflict
     lin.submit(conflict, path, status=303)
     db.session.rollback()
-    assert one(MonthlyGuide, year=2029).topic == "林素芬写的"
+    assert one(MonthlyGuide, year=2029, changed_by_name="林素芬").topic == "林素芬写的"
 
 
 def test_a_theme_is_added_changed_and_not_doubled(visitor, ids):
     zhou, path = visitor("zhou"), "/calendar/themes/new"
     values = {"name": "学榜样", "sign": "榜", "palette": "rose", "position": 5, "since_year": 2026}
-    assert "请选择颜色" in zhou.fill_in(path, status=422, **{**values, "palette": None})
+    refusal = zhou.fill_in(path, status=422, **values | {"palette": None, "sign": "榜样"})
+    assert ("请选择颜色" in refusal, "只能是一个字" in refusal) == (True, True)
     zhou.fill_in(path, **values, until_year="2026", needs_teaching="y")
     theme = themes()[0]
     assert theme == one(Theme, **values, needs_teaching=True)
     assert logged(theme.id, "theme") == ["周小敏：维护了主题 学榜样"]
-    assert [theme in themes(year) for year in (2025, 2026, 2027)] == [False, True, False]
+    assert ["学榜样" in zhou.open(f"/calendar/year/{year}") for year in (2025, 2026, 2027)] == [False, True, False]
     assert "已有这个名称" in zhou.fill_in(path, status=422, **values)
     assert "早于开始的年份" in zhou.fill_in(path, status=422, **{**values, "name": "x", "until_year": "2025"})
     old = f"/calendar/themes/{ids['theme_id']}"

@@ -21,7 +21,10 @@ def test_the_office_begins_with_the_month_of_the_town_and_a_branch_with_its_own_
     publish("东二", today(), title="别的支部的会")
     assert visitor("lin").open("/calendar", status=303).location == "/calendar/month"
     assert "别的支部的会" in visitor("lin").open("/calendar/month")
-    assert "别的支部的会" not in visitor("feng").open("/calendar")
+    publish("东一", today(), title="本支部的会")
+    for view in VIEWS:
+        page = visitor("feng").open(f"/calendar{view}")
+        assert ("本支部的会" in page, "别的支部的会" in page) == (True, False), view
 
 
 ADDRESSES = {

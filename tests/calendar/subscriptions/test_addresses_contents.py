@@ -72,8 +72,8 @@ def test_an_open_activity_is_in_ones_own_feed_with_a_place_for_its_day_or_as_its
     assert not titles(mine) & {"研学", "义诊"}
     enter(other, NAME)
     assert "义诊" in titles(mine)
-    event.lecturer = one(Lecturer, name=NAME)
-    assert "研学" in titles(mine)
+    published("西一", title="讲村史", audience_kind=Audience.OPEN, lecturer=one(Lecturer, name=NAME))
+    assert "讲村史" in titles(mine)
 
 
 def test_a_feed_follows_its_account_to_another_member(context):
