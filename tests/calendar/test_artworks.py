@@ -109,6 +109,8 @@ def test_the_holder_enters_what_came_on_paper_under_its_authors_name(visitor, in
     assert "关树根" in feng.open(EVENT)
     in_db(lambda: setattr(db.session.get(Event, 2), "artworks_until", today()))
     assert "关树根" not in feng.open("/calendar/events/2")
+    assert feng.open(SEND).form(SEND)["fields"]["author"] == "冯月好"
+    feng.open(f"{EVENT}/artworks/1/file", status=404)
 
 
 def test_only_what_is_published_and_may_be_seen_collects_works(publish, draw_up, person):

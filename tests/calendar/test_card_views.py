@@ -52,7 +52,7 @@ def test_a_card_lists_ninety_days_and_what_is_cancelled_after_tomorrow_only_amon
         put_off(published(title="第9天"), soon(9))
     page = nobody.open(card)
     assert (re.findall(r"<b>第(.+?)天", page.html), "/reply" in page) == (["0", "1", "9", "90"], False)
-    assert f"今天 {short_day(soon(-2))}开始" in page
+    assert re.findall(f"(今天 )?{short_day(soon(-2))}开始", page.html) == ["今天 "], "what lasts for days stands once"
     event = nobody.open(f"{card}/events/{key}")
     assert "原因：台风" in event
     assert not [form for form in event.document.forms if form["action"].startswith("/c/")]

@@ -191,6 +191,13 @@ def test_what_the_worker_reaches_only_at_night_waits_for_the_morning(group, town
     assert one(Outbox).due_at == at(soon(1), "7:00")
 
 
+def test_what_waits_for_a_channel_that_was_removed_is_dropped(app, group, town, clock, monkeypatch):
+    call_off(town(soon(9)), clock())
+    monkeypatch.setitem(app.config, "CHANNEL_URLS", "")
+    run_next_job()
+    assert not db.session.scalar(select(Outbox))
+
+
 @pytest.mark.parametrize(("planned", "moved_to", "is_told"), [(0, 2, True), (2, 0, True), (0, 0, True), (2, 3, False)])
 def test_a_move_goes_out_at_once_if_it_touches_the_very_day(group, town, clock, planned, moved_to, is_told):
     event = town(soon(planned), starts="17:00", ends="18:00")

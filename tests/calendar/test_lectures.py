@@ -20,6 +20,7 @@ from tests.calendar.conftest import (
     unit_named,
     week_without_holiday,
 )
+from tests.calendar.test_reminders import hush
 from tests.cast import account, member, one
 from xiqiao.accounts.grant_queries import with_grants
 from xiqiao.calendar.announcements import event_text
@@ -42,6 +43,12 @@ NEW, DAY = "/calendar/lectures/new", week_without_holiday(20)
 TOPIC = "一名老党员的入党故事"
 #: Topics as the form sends them, after the id of the lecturer.
 HEBO, CHENG = f"1:{TOPIC}", "5:读懂党章"
+
+
+@pytest.fixture(autouse=True)
+def free_lecturers(in_db):
+    """In the demonstration 何炳坤 is booked once a quarter."""
+    in_db(hush)
 
 
 def lecturer():
@@ -117,6 +124,7 @@ def test_the_list_has_the_lectures_that_one_may_see_from_a_day_on(visitor, in_db
         published(day=date(2030, 3, 2), title="第2课")
         plan_event(drawn_up(day=date(2030, 3, 4), title="第4课", lecturer=lecturer()))
     assert re.findall(r"第(\d)课", visitor("mai").open("/calendar/lectures?day=2030-3-2").words) == ["1", "3"]
+    assert "第3课" not in visitor("mai").open("/calendar/lectures?number=2")
 
 
 def test_many_bookings_of_the_place_do_not_hide_that_of_the_lecturer(in_db):
@@ -227,6 +235,7 @@ def test_asked_twice_for_one_hour_the_other_hour_is_named_and_not_who_asked(visi
 
 def test_a_school_without_an_account_is_a_guest_for_whom_nobody_of_ours_is_told(visitor, in_db):
     zhou = visitor("zhou")
+    assert zhou.open(NEW).form(NEW)["fields"]["place_words"] == "", "the office has no hall"
     assert "请写明是哪个单位请的。" in ask(zhou, CHENG, place_words="礼堂", status=422)
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
     zhou.fill_in(event, lecture_path(event, "acceptance"))

@@ -42,7 +42,9 @@ def bell(context, person):
 def hush():
     """The demonstration's own events say nothing."""
     db.session.execute(delete(EventChange))
-    db.session.execute(update(Event).values(wants_reply=False, audience=Audience.INVITED, capacity=None))
+    db.session.execute(
+        update(Event).values(wants_reply=False, audience=Audience.INVITED, capacity=None, lecturer_id=None)
+    )
     db.session.commit()
 
 

@@ -10,6 +10,7 @@ from tests.calendar.answers import logged, member
 from tests.calendar.conftest import at, loaded, soon
 from tests.calendar.test_photographs import pictures_on
 from xiqiao.calendar.arrivals import arrive, arrive_at_door, door_code
+from xiqiao.calendar.date_format import long_day_text
 from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import today
 from xiqiao.core.exceptions import refusal_of
@@ -43,6 +44,7 @@ def test_the_code_says_who_came_on_the_day(hold, door, visitor, in_db):
     key = hold(day=today())
     hebo, path = visitor("hebo"), door(key)
     page = hebo.open(path)
+    assert f"{long_day_text(today())}14:30–16:00，东一党群服务站。" in page
     for _ in range(2):
         assert hebo.submit(page, path, status=303).location == f"/calendar/events/{key}"
     assert in_db(lambda: logged(key)) == ["何炳坤：活动 十二月主题党日：何炳坤 到场（何炳坤）"]
