@@ -1,12 +1,14 @@
 from datetime import date, timedelta
 
 import pytest
+from flask_login import login_user
 from sqlalchemy import select
 from sqlalchemy.orm.attributes import instance_state
 
 from tests.actions import give_task, start_record
 from tests.calendar.conftest import at, minutes, unit_named
 from tests.once import told_once
+from xiqiao.audit.models import Entry
 from xiqiao.calendar.models import Kind
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -66,6 +68,21 @@ def task_given(*units: str, owner="村外的人", due: date | None = None, probl
     task = give_task(meeting, meeting.sitting.items[0], order)
     db.session.commit()
     return db.session.scalars(select(Task).where(Task.id == task.id).options(*TASK_ORIGIN)).one()
+
+
+def logged(*acts: str) -> list[str]:
+    """Return the sentences of the log for these acts, the oldest first."""
+    return [
+        entry.sentence for entry in db.session.scalars(select(Entry).where(Entry.act.in_(acts)).order_by(Entry.seq))
+    ]
+
+
+@pytest.fixture
+def as_recorder(app, person):
+    """Open a request of 冯月好, for functions that make addresses or ask for her rights."""
+    with app.test_request_context():
+        login_user(person("feng"))
+        yield
 
 
 @pytest.fixture

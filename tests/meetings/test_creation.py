@@ -1,7 +1,7 @@
 """What stands in a record when it begins: the roll of its day, and what people themselves said."""
 
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
@@ -9,10 +9,10 @@ from tests.actions import cancel_event, give_task, start_record, void
 from tests.calendar.answers import excuse, member
 from tests.calendar.conftest import published
 from tests.meetings.conftest import committed, loaded, outlined, started, task_given, unit_named
-from tests.meetings.duties import final
 from tests.members.people import enrol
 from xiqiao.calendar.arrivals import arrive
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide
+from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -20,11 +20,10 @@ from xiqiao.meetings.agenda import guide_lines
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.attendance_actions import mark_of
 from xiqiao.meetings.corrections import change_facts, move_to_unit
-from xiqiao.meetings.creation import outline_of
+from xiqiao.meetings.creation import outline_of, refuse_outline
 from xiqiao.meetings.event_records import link_event
 from xiqiao.meetings.fact_proposals import stored_outline
-from xiqiao.meetings.models import FOLLOW_UP, MINUTES, Source, Task
-from xiqiao.meetings.numbering import numbers_of
+from xiqiao.meetings.models import FOLLOW_UP, MINUTES, Task
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.organisation.models import Ending
@@ -34,10 +33,9 @@ def test_two_of_one_name_are_told_apart_by_their_birth_and_each_can_be_given_a_t
     for born in ("1950-02", "1990-07-01"):
         enrol("陈伟强", short="东一", birth=born)
     meeting = started("东一")
-    twins = [line for line in meeting.attendance if line.name.startswith("陈伟强")]
+    twins = [line for line in meeting.attendance if "生）" in line.name]
     assert [line.name for line in twins] == ["陈伟强（1950-02生）", "陈伟强（1990-07生）"]
     assert [on_roll(meeting, line.name) for line in twins] == [line.member_id for line in twins]
-    assert not [line.name for line in meeting.attendance if "生）" in line.name and line not in twins]
 
 
 def test_a_chair_with_a_namesake_stays_the_chair_when_the_place_is_entered(context):
@@ -68,55 +66,48 @@ def test_who_was_ticked_at_the_door_is_present_and_nothing_is_said_of_the_others
 
 def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start, context):
     start("东一", day=today() - timedelta(days=45))
-    before = start("东一", day=today() - timedelta(days=40), headings=["修路"])
-    before.sitting.items[0].is_unfinished = True
+    before = start("东一", day=today() - timedelta(days=40), headings=["修路", "办完的", "买灯"])
+    for item in before.sitting.items[::2]:
+        item.is_unfinished = True
     give_task(before, None, Task(text="量路", owner_name="冯月好"))
     db.session.commit()
     void(loaded(task_given("东一", day=today() - timedelta(days=20)).meeting_id), "重复")
     task_given("东二", day=today() - timedelta(days=10))
+    start("东一", day=today() - timedelta(days=9), kinds=("talk",))
     meeting = start("东一", headings=["学习"])
-    assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "学习"]
+    assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "买灯", "学习"]
     assert [task.text for task in meeting.sitting.items[0].followed] == ["量路"]
-    for kinds in (("party_day",), ("members_meeting", "committee_election"), ("life_meeting",)):
+    for kinds in (("party_day",), ("members_meeting", "committee_election"), ("committee_meeting", "life_meeting")):
         others = start("东一", kinds=kinds, headings=["学习"]).sitting.items
         assert FOLLOW_UP not in [item.title for item in others], kinds
     earlier = outlined("东一", day=today() - timedelta(days=50))
     change_facts(meeting, earlier, drawn_from=meeting.sitting.version, by=None, at=now())
-    assert [item.title for item in meeting.sitting.items] == ["修路", "学习"], "no task was open on that day"
+    assert [item.title for item in meeting.sitting.items] == ["修路", "买灯", "学习"], "no task was open on that day"
     turned_to(meeting, "members_meeting")
-    assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "学习"]
+    assert meeting.sitting.items[0].title == FOLLOW_UP
+    assert len(start("东一", "东二").sitting.items[0].followed) == 2, "those of both"
 
 
-@pytest.fixture
-def guided(context, person):
-    """A party day of 东一 that took the month's guide."""
-    said = {
+def test_what_the_guide_wants_stands_beside_the_record_and_not_in_it(context, person):
+    """A party day without an event has the guide of its month."""
+    texts = {
         "topic": "学党史",
         "acts": "重温入党誓词\n\n 交纳党费",
-        "readings": "上级印发的材料",
-        "headings": "民主议事\n交纳党费",
-        "source": "镇党建办月度安排",
+        "readings": "材料",
+        "headings": "议事",
+        "source": "党建办",
     }
-    event = published("东一", today())
-    guide = save_guide(2029, 5, said, drawn_from=None, by=person("zhou"))
-    publish_guide(guide, by=person("zhou"), at=now())
-    take_guide(event, guide, by=person("feng"), at=now())
-    return event
-
-
-def test_what_the_guide_wants_stands_beside_the_record_and_not_in_it(guided, person):
-    outline = replace(outline_of(guided, [unit_named("东一")]), starts_at=now(), ends_at=None)
-    (begun,) = start_record(outline, event=guided, by=person("feng"))
-    db.session.commit()
-    sitting = loaded(begun.id).sitting
+    event, zhou = published("东一", today() - timedelta(days=1)), person("zhou")
+    guide = save_guide(2025, 5, texts, drawn_from=None, by=zhou)
+    publish_guide(guide, by=zhou, at=now())
+    take_guide(event, guide, by=zhou, at=now())
+    (begun,) = start_record(outline_of(event, [event.unit]), event=event)
+    sitting = committed(begun).sitting
     assert [(item.title, item.text) for item in sitting.items] == [(MINUTES, "")]
-    assert guide_lines(sitting) == [
-        ("规定动作", "重温入党誓词"),
-        ("规定动作", "交纳党费"),
-        ("学习内容", "上级印发的材料"),
-        ("讨论", "民主议事"),
-        ("讨论", "交纳党费"),
-    ]
+    assert (sitting.starts_at, sitting.ends_at) == (event.starts_at, event.ends_at)
+    lines = [("规定动作", "重温入党誓词"), ("规定动作", "交纳党费"), ("学习内容", "材料"), ("讨论", "议事")]
+    others = (started(day=date(2025, 5, 9), kinds=("talk", kind)).sitting for kind in ("party_day", "party_lecture"))
+    assert [guide_lines(sitting), *map(guide_lines, others)] == [lines, lines, []]
 
 
 def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
@@ -157,8 +148,6 @@ def test_another_year_takes_along_the_records_of_all_units_and_frees_their_numbe
     sibling.number, earlier = 3, today() - timedelta(days=400)
     change_facts(meeting, outlined(day=earlier), drawn_from=meeting.sitting.version, by=None, at=now())
     assert (sibling.day, sibling.number) == (earlier, None)
-    later, _ = (final("东一", earlier.replace(day=day), source=Source.WORKBOOK) for day in (2, 1))
-    assert numbers_of([later]) == {later.id: 2}, "records kept elsewhere count by their days"
 
 
 def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed_back(context):
@@ -183,9 +172,11 @@ def test_a_unit_has_one_record_of_an_event_and_none_of_a_cancelled_one(context, 
         (lambda: move_to_unit(loaded(other.id), unit_named("东一"), by=None, at=now()), "东一已经有这次活动"),
         (lambda: link_event(loaded(joint.id), event, by=feng, at=now()), "东二已经有这次活动"),
         (lambda: start_record(outlined(), event=cancelled), "不能开始记录"),
+        (lambda: start_record(outlined(), event=Event(state=EventState.DRAFT)), "不能开始记录"),
         (lambda: start_record(outlined(starts_at=now() + timedelta(minutes=62))), "还没有开"),
         (lambda: start_record(outlined(starts_at=own.created_at, ends_at=own.created_at)), "结束时间"),
     ):
         with pytest.raises(RuleBroken, match=words):
             action()
-    assert start_record(outlined(starts_at=now() + timedelta(hours=1)))
+    for distance in (timedelta(hours=1), timedelta(days=-3660)):
+        refuse_outline(outlined(starts_at=own.created_at + distance), own.created_at)

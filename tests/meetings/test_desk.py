@@ -5,25 +5,26 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.actions import reopen
+from tests.actions import close_task, give_task, reopen
 from tests.calendar.conftest import published, unit_named
 from tests.cast import account
 from tests.meetings.conftest import loaded, started
-from tests.meetings.duties import bare, begin, enable, final
+from tests.meetings.duties import WHOLE, bare, begin, board, enable, final
+from tests.meetings.test_chairs import leaves
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.desk import lines_of
 from xiqiao.home import views
 from xiqiao.meetings import desk
 from xiqiao.meetings import duty_views as board_pages
-from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_actions import urgent_duties
 from xiqiao.meetings.duty_models import Waiver
-from xiqiao.meetings.duty_queries import board_of
-from xiqiao.meetings.kind_table import Rhythm
-from xiqiao.meetings.models import Source
+from xiqiao.meetings.models import MeetingState, Source, Task
 from xiqiao.meetings.settings import FREQUENCIES
+from xiqiao.meetings.transitions import finalise_entered
+from xiqiao.members.facts import FactKind
 from xiqiao.rulebook.actions import change_rule
 
 #: Those marked so send, taken together, each statement of these desks.
@@ -51,6 +52,11 @@ def on(in_db, monkeypatch):
 LAST = date(today().year - 1, 6, 30)
 
 
+def lines(account, action):
+    """Return title, detail, address and deadline of the lines of a desk that have this button."""
+    return [(line.title, line.detail, line.url, line.due) for line in lines_of(account) if line.action == action]
+
+
 def test_a_duty_stands_on_the_desk_in_the_last_days_of_its_month(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((0, True), (10, True), (11, False)):
@@ -58,13 +64,11 @@ def test_a_duty_stands_on_the_desk_in_the_last_days_of_its_month(on, visitor):
         assert ("6月 待开" in wen.open("/").words) is is_there, days
 
 
-def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days(context):
-    bare()
-    enable("东一", on=date(LAST.year, 4, 1))
-    board = board_of([unit_named("东一").path], Period(date(LAST.year, 4, 1), 3))
-    for days, is_urgent in ((20, True), (21, False)):
-        rhythms = {duty.rule.rhythm for duty in urgent_duties(board, LAST - timedelta(days=days))}
-        assert (Rhythm.QUARTER in rhythms) is is_urgent, days
+def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days_and_one_of_the_year_in_sixty(context):
+    enable("东一")
+    for days, months in ((20, {3, 12}), (21, {12}), (60, {12}), (61, set())):
+        urgent = urgent_duties(board(), WHOLE.until - timedelta(days))
+        assert {duty.period.months for duty in urgent if duty.period.until == WHOLE.until} == months, days
 
 
 def test_a_village_has_a_row_for_each_branch_and_others_have_none(on, visitor):
@@ -84,9 +88,8 @@ def test_what_was_missed_stays_in_sight_in_one_line(in_db, on, visitor, monkeypa
     on(LAST + timedelta(days=5))
     feng = visitor("feng")
     assert "以前还有 2 项没有记录" in feng.open("/")
-    assert "2 项应开会议没有记录 逾期" in feng.open("/").words
-    assert re.search(r"没有记录 逾期 \S*4月30日", feng.open("/").words)
-    assert "4月、5月逾期" in visitor("wen").open("/")
+    assert re.search(r"2 项应开会议没有记录 逾期 \S*4月30日", feng.open("/").words)
+    assert all(words in visitor("wen").open("/") for words in ("4月、5月逾期", "5 项应开会议"))
     with in_db:
         branch = unit_named("东一").id
     assert "以前还有 2 项没有记录" in feng.open(f"/duties/{branch}")
@@ -100,60 +103,29 @@ def test_what_was_missed_stays_in_sight_in_one_line(in_db, on, visitor, monkeypa
 YESTERDAY = today() - timedelta(days=1)
 
 
-@pytest.fixture
-def planned(in_db):
-    """A party day of 东一 that was held yesterday: the id of its event."""
-    with in_db:
-        bare()
-        return published("东一", YESTERDAY, title="十二月主题党日").id
-
-
-def test_the_recorder_alone_is_asked_for_a_record_until_it_is_begun(visitor, planned):
-    feng = visitor("feng")
-    assert "请记录：十二月主题党日" in feng.open("/")
-    for login in ("jie", "hebo", "zhou", "gu"):
-        assert "请记录：" not in visitor(login).open("/")
-    feng.fill_in(f"/calendar/events/{planned}", f"/meetings/start/{planned}")
-    assert "请记录：" not in feng.open("/")
-
-
-def test_each_meeting_without_a_record_is_one_press_from_the_desk(in_db, visitor, planned):
-    """Many are folded into one line."""
-    feng, events = visitor("feng"), [planned]
-    for title in ("第二次", "第三次", "第四次"):
-        page = feng.open("/")
-        assert all(f'href="/calendar/events/{event}"' in page for event in events)
-        assert "次会议还没有记录" not in page
-        with in_db:
-            events.append(published("东一", YESTERDAY, title=title).id)
-    folded = feng.open("/").html.partition("4 次会议还没有记录")[2].partition("</details>")[0]
-    assert all(f'href="/calendar/events/{event}"' in folded for event in events)
-
-
-def test_what_is_to_come_or_owed_by_nobody_or_long_ago_asks_for_no_record(in_db, visitor):
-    with in_db:
-        bare()
-        for day, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
-            published("东一", today() + timedelta(days=day), title=f"{kind} {day}", kinds=(kind,))
-    assert "请记录：" not in visitor("feng").open("/")
+def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded_into_one_line(as_recorder, person):
+    bare()
+    for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
+        published("东一", today() + timedelta(days), title="不用记的", kinds=(kind,))
+    urls = []
+    for title in "甲乙乙丙":
+        assert [url for _, _, url, _ in lines(person("feng"), "去记录")] == urls
+        urls.append(f"/calendar/events/{published('东一', YESTERDAY, title=title).id}")
+    (folded,) = (line for line in lines_of(person("feng")) if line.title == "4 次会议还没有记录")
+    assert (folded.detail, folded.url, [line.url for line in folded.sub_items]) == ("甲、乙、丙", urls[0], urls)
+    assert [lines(person(login), "看是哪些") for login in ("jie", "hebo", "zhou")] == [[]] * 3
 
 
 def test_a_branch_sees_its_own_quarter_and_begins_there_what_is_lacking(in_db, on, visitor):
     on(LAST)
-    with in_db:
-        first, own = final("东一", date(LAST.year, 4, 5), "party_day").id, unit_named("东一").id
-    board = visitor("feng").open("/").html.split('class="board"')[1].split("</table>")[0]
-    link = r"<td class=\"(\w+)\" colspan=\"1\"><a href=\"([^\"]+)\">(?:<span.*已开 </span>)?(.*?)<span class=\"visually-hidden\">(.*?)</span></a>"
-    assert re.findall(link, board) == [
-        ("soft", f"/meetings/{first}", "5日", "：主题党日，4月"),
-        (
-            "bad",
-            f"/meetings/new?unit={own}&amp;kind=party_day&amp;since={LAST.year}-05-01",
-            "逾期补录",
-            "：主题党日，5月",
-        ),
-        ("info", f"/meetings/new?unit={own}&amp;kind=party_day", "30日前", "：主题党日，6月"),
+    in_db(lambda: final("东一", date(LAST.year, 4, 5), "party_day"))
+    page = visitor("feng").open("/")
+    assert re.findall(r'<td class="(\w+)" colspan="1"><a href="([^"]+)">', page.html) == [
+        ("soft", "/meetings/1"),
+        ("bad", f"/meetings/new?unit=4&amp;kind=party_day&amp;since={LAST.year}-05-01"),
+        ("info", "/meetings/new?unit=4&amp;kind=party_day"),
     ]
+    assert all(words in page for words in ("逾期补录", 'href="#board-4"'))
     for login in ("wen", "hebo", "lin"):
         assert 'class="board"' not in visitor(login).open("/")
 
@@ -192,22 +164,54 @@ def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visit
         enable("东一", on=today() - timedelta(days=800))
         published("东一", today() - timedelta(days=500), title="去年的主题党日")
         published("第一小组", YESTERDAY, title="小组的会", kinds=("group_meeting",))
+        published("东一", YESTERDAY, title="也是党课", kinds=("party_day", "party_lecture"))
         waived = published("东一", YESTERDAY, title="免计的党日")
         key = {"unit_id": waived.unit_id, "kind_key": "party_day", "period_since": YESTERDAY.replace(day=1)}
         db.session.add(Waiver(**key, reason="防汛", at=now(), by_name="周小敏"))
-    page = visitor("feng").open("/")
-    assert [f"请记录：{title}" in page for title in ("去年的主题党日", "小组的会", "免计的党日")] == [True, True, False]
+    assert re.findall("请记录：(\\w+)", visitor("feng").open("/").html) == ["去年的主题党日", "小组的会", "也是党课"]
     in_db(lambda: begin(today()))
     assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"
 
 
-def test_a_reopened_record_stands_there_with_its_reason_and_other_drafts_in_one_line(in_db, visitor):
-    with in_db:
-        reopen(loaded(final("东一", LAST, source=Source.WORKBOOK).id), "人数抄错", by=account("lin"))
-        _, oldest = (started("东一", day=YESTERDAY - timedelta(days)).id for days in (0, 1))
-    page = visitor("feng").open("/")
-    assert (page.words.count("：人数抄错"), "2 份会议记录没有写完" in page) == (1, True)
-    assert f"/meetings/{oldest}/minutes" in page
+def test_a_reopened_record_stands_there_with_its_last_reason_and_other_drafts_in_one_line(as_recorder, person):
+    thursday, tuesday = date(2025, 3, 6), date(2025, 3, 11)
+    meeting = loaded(final("东一", thursday, source=Source.WORKBOOK).id)
+    reopen(meeting, "日期抄错")
+    finalise_entered(meeting, by=None, at=now())
+    reopen(meeting, "人数抄错")
+    final("东一", YESTERDAY, state=MeetingState.DRAFT)
+    final("东一", thursday, state=MeetingState.DRAFT, source=Source.WORKBOOK)
+    final("东一", thursday, state=MeetingState.AWAITING, chair_id=account("hebo").member_id)
+    final("西一", thursday, state=MeetingState.DRAFT)
+    detail = "东一 2025年3月6日 周四"
+    assert lines(person("feng"), "去修改") == [("重新打开：会议", "系统：人数抄错", "/meetings/1/minutes", tuesday)]
+    assert lines(person("feng"), "接着写") == [("2 份会议记录没有写完", detail, "/meetings/3/entry", tuesday)]
+    assert lines(person("hebo"), "去确认") == [
+        ("请确认会议记录", f"会议，{detail}", "/meetings/4/confirmation", tuesday)
+    ]
+    assert lines(person("wen"), "去确认") == [], "the chair can sign in"
+
+
+def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_recorder, person):
+    for short in ("东一", "西一"):
+        final(short, LAST)
+    title, due = f"请报送{LAST.year}年支部工作手册", date(LAST.year + 1, 1, 10)
+    assert lines(person("feng"), "去报送") == [(title, "东一", f"/meetings/books/4?year={LAST.year}", due)]
+    assert lines(person("lin"), "去报送") == [(title, "东一、西一", "/meetings/books", due)]
+
+
+def test_a_task_stands_on_the_desk_of_its_owner_from_a_week_before_its_day_and_of_the_branch_once_all_owners_are_gone(
+    as_recorder, person
+):
+    meeting = started()
+    for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
+        give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=today() + timedelta(days)))
+    close_task(meeting.tasks[3], "好了")
+    hebo = person("hebo")
+    assert [url for _, _, url, _ in lines(hebo, "查看任务")] == ["/tasks/5", "/tasks/1"]
+    leaves("何炳坤", FactKind.DIED)
+    assert [url for _, _, url, _ in lines(person("feng"), "去办理")] == ["/tasks/5/owner", "/tasks/2/owner"]
+    assert lines(person("jie"), "去办理") == []
 
 
 def test_a_recorder_who_also_works_in_the_office_sees_what_her_branch_missed(in_db, on, visitor):

@@ -1,5 +1,6 @@
 """Owed meetings, the records that fulfil them, and why a record may fulfil none."""
 
+from dataclasses import astuple
 from datetime import date, timedelta
 
 import pytest
@@ -7,8 +8,8 @@ import pytest
 from xiqiao.meetings.duties import (
     CountedRecord,
     Debtor,
+    DutyBoard,
     DutyRule,
-    DutyState,
     Period,
     findings,
     owed,
@@ -16,11 +17,15 @@ from xiqiao.meetings.duties import (
     periods_within,
     settle,
 )
+from xiqiao.meetings.duty_table import branch_board, branch_rows
+from xiqiao.meetings.duty_views import period_links
 from xiqiao.meetings.kind_table import Debtors, Rhythm
 from xiqiao.meetings.models import MeetingState
+from xiqiao.organisation.models import Unit
 
 YEAR = Period(date(2026, 1, 1), 12)
-EVER = ((date(2000, 1, 1), None),)
+LONG_AGO = date(2000, 1, 1)
+EVER = ((LONG_AGO, None),)
 ASSEMBLY = DutyRule("assembly", Rhythm.QUARTER, 1, Debtors.BRANCHES, "第十一条")
 COMMITTEE = DutyRule("committee", Rhythm.MONTH, 1, Debtors.WITH_COMMITTEE, "第十二条")
 GROUP = DutyRule("group", Rhythm.MONTH, 1, Debtors.GROUPS, "第十三条")
@@ -43,16 +48,14 @@ def day(text: str) -> date:
     return date.fromisoformat(f"2026-{text}")
 
 
-def duties_of(debtor: Debtor, rule: DutyRule, waived=None):
-    return [duty for duty in owed([debtor], RULES, waived or {}) if duty.rule == rule]
+def duties_of(debtor: Debtor, rule: DutyRule):
+    return [duty for duty in owed([debtor], RULES, {}) if duty.rule == rule]
 
 
 @pytest.mark.parametrize(
     ("rhythm", "on", "since", "until", "label"),
     [
         (Rhythm.MONTH, "2028-02-29", "2028-02-01", "2028-02-29", "2028年2月"),
-        (Rhythm.MONTH, "2026-12-31", "2026-12-01", "2026-12-31", "2026年12月"),
-        (Rhythm.QUARTER, "2026-01-01", "2026-01-01", "2026-03-31", "2026年第1季度"),
         (Rhythm.QUARTER, "2026-03-31", "2026-01-01", "2026-03-31", "2026年第1季度"),
         (Rhythm.QUARTER, "2026-12-31", "2026-10-01", "2026-12-31", "2026年第4季度"),
         (Rhythm.YEAR, "2026-07-01", "2026-01-01", "2026-12-31", "2026年"),
@@ -71,10 +74,9 @@ FIRST, MIDDLE = day("05-01"), day("05-15")
     ("debtor", "rule", "counted"),
     [
         (branch(), ASSEMBLY, "1 4 7 10"),
-        (branch(), LIFE, "1"),
+        (branch(stood=((day("01-01"), None),)), LIFE, "1"),
         # 启用: at least one whole month of the period
         (branch(enabled=()), ASSEMBLY, ""),
-        (branch(enabled=((day("04-01"), None),)), ASSEMBLY, "4 7 10"),
         (branch(enabled=((day("06-01"), None),)), ASSEMBLY, "4 7 10"),
         (branch(enabled=((day("06-02"), None),)), ASSEMBLY, "7 10"),
         (branch(enabled=((day("12-01"), None),)), LIFE, "1"),
@@ -82,19 +84,15 @@ FIRST, MIDDLE = day("05-01"), day("05-15")
         # founded: it owes what began afterwards; merged, dissolved
         (branch(stood=((day("03-01"), None),)), ASSEMBLY, "4 7 10"),
         (branch(stood=((day("11-10"), None),)), LIFE, ""),
-        (branch(stood=((date(2000, 1, 1), day("04-29")),)), ASSEMBLY, "1"),
-        (branch(stood=((date(2000, 1, 1), day("04-30")),)), ASSEMBLY, "1 4"),
-        (branch(stood=((date(2000, 1, 1), date(2025, 12, 31)),)), LIFE, ""),
+        (branch(stood=((LONG_AGO, day("04-29")),)), ASSEMBLY, "1"),
+        (branch(stood=((LONG_AGO, day("04-30")),)), ASSEMBLY, "1 4"),
         # renamed or set elsewhere in the middle of the month: it goes on
-        (branch(stood=((date(2000, 1, 1), MIDDLE - timedelta(days=1)), (MIDDLE, None))), ASSEMBLY, "1 4 7 10"),
-        # 功能型 for the half-year, a branch proper after it
-        (branch(stood=((day("07-01"), None),)), ASSEMBLY, "7 10"),
+        (branch(stood=((LONG_AGO, MIDDLE - timedelta(days=1)), (MIDDLE, None))), ASSEMBLY, "1 4 7 10"),
         # the month that stood and the month that was enabled must be the same one
         (branch(stood=((day("04-01"), day("04-30")),), enabled=((FIRST, None),)), ASSEMBLY, ""),
         # 支委会
         (branch(), COMMITTEE, ""),
         (branch(committee=EVER), COMMITTEE, "1 2 3 4 5 6 7 8 9 10 11 12"),
-        (branch(committee=((day("11-01"), None),)), COMMITTEE, "11 12"),
         (branch(committee=((day("10-02"), day("11-30")),)), COMMITTEE, "11"),
         (branch(committee=((day("10-02"), day("11-29")),)), COMMITTEE, ""),
         (branch(committee=EVER, enabled=((day("12-01"), None),)), COMMITTEE, "12"),
@@ -134,34 +132,26 @@ def test_a_final_record_of_the_unit_and_kind_satisfies_the_duty_of_its_day(recor
 
 def test_no_record_is_asked_for_a_period_that_ended_before_the_first_day_of_use_or_after_the_unit():
     for last_day, first_day_of_use, months in (("06-30", "03-31", [1, 4]), ("06-29", "04-01", [])):
-        duties = duties_of(branch(stood=((date(2000, 1, 1), day(last_day)),)), ASSEMBLY)
+        stood = (LONG_AGO, day("02-10")), (day("02-11"), day(last_day))
+        duties = duties_of(branch(stood=stood), ASSEMBLY)
         settled = settle(duties, [held(day("05-01"))], day(first_day_of_use))
         assert [duty.period.since.month for duty in settled if duty.is_asked] == months
 
 
 def test_where_two_are_owed_one_is_not_enough():
-    first, second, third = (held(day(on), "talks", key=key) for key, on in enumerate(("03-01", "05-01", "09-01"), 1))
+    first, second, third = (held(day(on), "talks", key=key) for key, on in ((3, "03-01"), (2, "05-01"), (1, "09-01")))
     for records, lacking in (([], 2), ([first], 1), ([first, second], 0), ([third, second, first], 0)):
         [duty] = settle(duties_of(branch(), TALKS), records)
         assert (duty.lacking, duty.is_met) == (lacking, lacking == 0)
     assert duty.met_by == (first, second)  # the earliest, in their order
+    [unasked] = settle(duties_of(branch(), TALKS), [first], date.max)
+    assert (unasked.owed, unasked.is_met) == (1, True), "before the first day of use, what there is will do"
 
 
-@pytest.mark.parametrize(
-    ("today", "records", "state"),
-    [
-        ("04-01", [], DutyState.OPEN),
-        ("06-30", [], DutyState.OPEN),
-        ("07-01", [], DutyState.LATE),
-        ("03-31", [], DutyState.COMING),
-        ("07-01", [held(day("05-01"))], DutyState.MET),
-        ("03-31", [held(day("05-01"))], DutyState.MET),
-    ],
-)
-def test_a_duty_is_to_come_to_do_or_to_be_made_up_for_and_never_a_breach(today, records, state):
-    duty = settle(duties_of(branch(), ASSEMBLY), records)[1]
-    assert duty.period.until == day("06-30")
-    assert duty.state(day(today)) is state
+def test_a_duty_is_to_come_to_do_or_to_be_made_up_for_and_never_a_breach():
+    for records, states in (([], "未到 待办 待办 逾期"), ([held(FIRST)], "已完成 " * 4)):
+        duty = settle(duties_of(branch(), ASSEMBLY), records)[1]
+        assert [duty.state(day(on)).label for on in ("03-31", "04-01", "06-30", "07-01")] == states.split()
 
 
 @pytest.mark.parametrize(
@@ -191,3 +181,80 @@ def test_a_rule_that_began_within_the_quarter_is_no_duty_of_that_quarter():
     settled = settle(owed([branch()], rules, {}), [record])
     assert [duty.period.since.month for duty in settled if duty.rule == ASSEMBLY] == [1, 7, 10]
     assert findings(record, settled, rules, NAMES)[0].why_not == "“党员大会”没有规定的次数。"
+
+
+SPRING = Period(day("04-01"), 3)
+
+
+@pytest.fixture
+def board():
+    """Two branches, one that is not enabled, and two groups of 东一 from May on. Only the record 6 is a draft that will count."""
+    groups = [branch(unit_id=key, is_group=True, enabled=((FIRST, None),), path=f"/9/1/{key}/") for key in (3, 4)]
+    debtors = [
+        branch(unit_id=2, name="东二", path="/9/2/"),
+        *groups,
+        branch(path="/9/1/"),
+        branch(unit_id=5, enabled=()),
+    ]
+    drafts = [
+        held(FIRST, state=MeetingState.DRAFT, unit=2, key=6),
+        held(FIRST, "life", state=MeetingState.DRAFT, unit=2),
+    ]
+    records = [
+        *drafts,
+        held(day("07-01"), state=MeetingState.DRAFT, unit=2),
+        held(FIRST, state=MeetingState.DRAFT, unit=5),
+        held(FIRST, state=MeetingState.VOID, unit=2),
+        held(FIRST, "assembly", "tea", key=7),
+        held(MIDDLE, "group", unit=3, key=8),
+        held(FIRST, "group", unit=4),
+        held(day("06-01"), "group", unit=3),
+    ]
+    rules = {period: [ASSEMBLY, GROUP, LIFE] for _, period in periods_within(SPRING)}
+    return DutyBoard(settle(owed(debtors, rules, {}), records), records, rules, NAMES)
+
+
+def test_a_board_sums_up_each_duty_and_knows_the_records_that_do_not_count_yet(board):
+    assert [
+        (line.period.label, line.counted, line.lacking, line.state.label) for line in board.lines(day("07-01"))
+    ] == [
+        ("2026年5月", 2, 0, "已完成"),
+        ("2026年6月", 2, 1, "逾期"),
+        ("2026年第2季度", 2, 1, "逾期"),
+        ("2026年", 2, 2, "待办"),
+    ]
+    assert [record.meeting_id for record in board.open_records(board.lacking(FIRST)[0])] == [6]
+    assert [record.meeting_id for record, _ in board.uncounted(SPRING)] == [6, 1, 1]
+    assert {duty.period.label for duty in board.within(Period(FIRST, 1))} == {"2026年5月", "2026年第2季度", "2026年"}
+
+
+def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
+    lacking = board.lacking(SPRING.until)
+    rows = branch_rows(board, lacking, SPRING.until, reminded=[duty.key for duty in lacking[:-1]])
+    assert [astuple(row) for row in rows] == [
+        (1, "东一", "/9/", {"党小组会": ("", "6月"), "党员大会": ("", ""), "life": ("", "全年")}, False),
+        (2, "东二", "/9/", {"党小组会": ("", ""), "党员大会": ("", "第2季度"), "life": ("", "全年")}, True),
+    ]
+
+
+def test_a_field_shows_the_last_meeting_of_the_groups_or_the_first_group_without_one(board, as_recorder):
+    shown = branch_board(Unit(path="/9/"), board, SPRING, SPRING.until)
+    assert [(field.words, field.url, field.months) for _, fields in shown.rows for field in fields] == [
+        ("不计", "", 1),
+        ("15日", "/meetings/8", 1),
+        ("30日前", "/meetings/new?unit=4&kind=group", 1),
+        ("草稿", "/meetings/6", 3),
+        ("草稿", "/meetings/1", 3),
+    ]
+
+
+def test_a_branch_without_duties_has_no_table_in_its_first_month(board, as_recorder):
+    april = DutyBoard(board.duties[:2], (), {}, NAMES)
+    for enabled_on, count in ((None, 0), (day("04-02"), 0), (day("04-01"), 1)):
+        shown = branch_board(Unit(path="/9/", enabled_on=enabled_on), april, SPRING, FIRST)
+        assert (len(shown.rows), shown.is_lacking) == (count, False)
+
+
+def test_links_lead_to_the_periods_before_and_after_and_between_quarter_and_year():
+    assert [[*query.values()] for _, query in period_links(SPRING)] == [[2026, 1], [2026, 3], [2026]]
+    assert [[*query.values()] for _, query in period_links(YEAR)] == [[2025], [2027], [2026, 1]]

@@ -5,11 +5,21 @@ from datetime import date
 import pytest
 from flask import current_app
 
-from tests.meetings.conftest import unit_named
+from tests.meetings.conftest import loaded, unit_named
 from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enable, final, sit_on_committee
+from xiqiao.appraisal.rubrics.data_sources import sources
 from xiqiao.core.db import db
 from xiqiao.meetings.duties import Period
-from xiqiao.meetings.duty_queries import PARTY_DAY, board_of, branches_not_enabled, completed, late_duties, year_of
+from xiqiao.meetings.duty_queries import (
+    PARTY_DAY,
+    asked_period,
+    board_of,
+    branches_not_enabled,
+    completed,
+    findings_of,
+    late_duties,
+    year_of,
+)
 from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
@@ -41,10 +51,8 @@ def test_nobody_is_asked_for_what_was_due_before_the_office_began_and_a_register
 
 
 @pytest.fixture(autouse=True)
-def nothing_enabled(request):
-    if "context" in request.fixturenames:
-        request.getfixturevalue("context")
-        bare()
+def nothing_enabled(context):
+    bare()
 
 
 def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branchs_board(context):
@@ -63,9 +71,9 @@ def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branc
     db.session.commit()
     with current_app.test_request_context():
         shown = branch_board(unit_named("东一"), board(), QUARTER, QUARTER.until)
-    fields = dict(shown.rows)["党小组会"]
     assert shown.is_lacking
-    assert fields[1].words == "3日", "groups that owe nothing in May do not hide the one that met"
+    assert dict(shown.rows)["党小组会"][1].words == "3日", "groups that owe nothing in May do not hide the one that met"
+    assert {duty.debtor.name for duty in board("第一小组").duties} == {"东一第一小组"}
 
 
 def test_functional_branches_and_villages_owe_nothing(context):
@@ -78,9 +86,11 @@ def test_functional_branches_and_villages_owe_nothing(context):
         enabled_on=date(YEAR, 1, 1),
     )
     enable("樵东村")
-    db.session.commit()
     assert board(functional.short_name).duties == []
-    assert [duty for duty in board("樵东村").duties if duty.debtor.unit_id == unit_named("樵东村").id] == []
+    assert "樵东村" not in {duty.debtor.name for duty in board("樵东村").duties}
+    functional.enabled_on = None
+    assert branches_not_enabled(functional) == []
+    assert branches_not_enabled(unit_named("樵东村")) == ["东一", "东二"]
 
 
 @pytest.mark.both_engines
@@ -93,7 +103,7 @@ def test_a_committee_of_which_less_than_half_came_did_not_meet(context):
         (2, (3, 2), ("committee_meeting",)),
         (3, (None, None), ("committee_meeting",)),
         (4, (9, 4), ("committee_meeting", "members_meeting")),
-        (5, (4, 2), ("committee_meeting",)),
+        (5, (2, 1), ("committee_meeting",)),
         (6, (3, 1), ("committee_meeting", "party_day")),
     ):
         final("东一", date(YEAR, month, 8), *kinds, expected=came[0], present=came[1])
@@ -102,9 +112,10 @@ def test_a_committee_of_which_less_than_half_came_did_not_meet(context):
         assert [duty.period.since.month for duty in held if duty.is_met] == [2, 3, 4, 5, 6]
     ((record, (why,)),) = board().uncounted(WHOLE)
     assert record.day.month == 1
-    assert why.why_not.startswith(
-        "实到 1 人，未达到应到 3 人的半数，不计入应开会议（《中国共产党支部工作条例（试行）》第十二条"
-    )
+    assert why.why_not.startswith("实到 1 人，未达到应到 3 人的半数，不计入应开会议（《中国共产党支部工作条例")
+    assert [(name, finding.duty.period.label) for name, finding in findings_of(loaded(2))] == [
+        ("支委会", f"{YEAR}年2月")
+    ]
 
 
 @pytest.mark.parametrize("short", ["东一", "樵东村", "西樵镇"])
@@ -128,3 +139,31 @@ def test_a_branch_that_ended_owes_until_it_ended(context):
     unit.enabled_on = None
     assert branches_not_enabled(unit_named("樵东村")) == ["东二"]
     assert unit.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
+
+
+def test_meetings_are_asked_for_from_the_first_enabled_unit_on_and_always_for_the_last_quarter():
+    enable("东二", on=date(YEAR, 4, 1))
+    for enabled_on, since, months in (
+        (None, date(YEAR, 1, 1), 6),
+        (date(YEAR - 1, 11, 5), date(YEAR - 1, 10, 1), 9),
+        (date(2000, 1, 1), date(YEAR - 10, 4, 1), 123),
+    ):
+        enable("东一", on=enabled_on)
+        assert asked_period(["/"], date(YEAR, 5, 9)) == Period(since, months)
+    assert asked_period([unit_named("东二").path], date(YEAR, 5, 9)).months == 6
+
+
+def test_held_of_owed_counts_whole_periods_with_a_line_for_each_and_a_village_sums_up_its_branches():
+    enable("东一", "东二")
+    final("东一", date(YEAR, 3, 31), "party_day")
+    village, branch = unit_named("樵东村"), unit_named("东一")
+    found = completed(PARTY_DAY, [village, branch], date(YEAR, 1, 2), date(YEAR, 4, 29))
+    assert found[branch.id] == (1, 2, ("2026年2月 东一 主题党日：没有记录", "2026年3月 东一 主题党日：2026年3月31日"))
+    assert found[village.id][:2] == (1, 4)
+    sit_on_committee("东一")
+    figures = {
+        key: source.count([branch], WHOLE.since, date(YEAR, 3, 31))[branch.id][:2]
+        for key, source in sources().items()
+        if key.startswith("meetings.")
+    }
+    assert figures == {"meetings.party_day": (1, 3), "meetings.three_and_one": (0, 11)}, "as the appraisal reads them"

@@ -1,6 +1,6 @@
 """提醒: one text to copy, by village, and a mark on the boards of those who still owe the meeting."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
@@ -17,20 +17,20 @@ MONTH = f"{today().year}/{today().month}"
 
 @pytest.fixture
 def town(in_db):
-    """东一 and 东二 owe since this month; nobody else does."""
-    in_db(bare)
-    in_db(lambda: enable("东一", "东二", on=date(today().year, today().month, 1)))
-    return in_db(lambda: unit_named("西樵镇").id)
+    """Three branches owe since this month; nobody else does."""
+    with in_db:
+        bare()
+        enable("东一", "东二", "西一", on=today().replace(day=1))
+        return unit_named("西樵镇").id
 
 
 def test_those_who_lack_a_meeting_are_named_by_village_in_one_text(visitor, town, monkeypatch):
     page = visitor("zhou").open(f"/duties/{town}/party_day/{MONTH}")
-    assert "樵东村：东一、东二" in page
-    assert "复制提醒的文字" in page
+    assert "樵东村：东一、东二 樵西村：西一" in page.words
+    assert "提醒这 3 个单位" in page
     assert "前完成" in page
     monkeypatch.setattr(views, "today", lambda: today() + timedelta(days=31))
     late = visitor("zhou").open(f"/duties/{town}/party_day/{MONTH}")
-    assert "以下单位还没有记录" in late
     assert "前完成" not in late, "that day is over"
 
 
@@ -39,16 +39,15 @@ def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, town, 
     zhou, feng = visitor("zhou"), visitor("feng")
     assert "已提醒" not in feng.open("/")
     for _ in range(2):  # the second takes the place of the first
-        zhou.fill_in(address, f"{address}/reminder")
-    page = feng.open("/")
-    assert "周小敏已提醒" in page
+        assert "已提醒 3 个单位" in zhou.open(zhou.fill_in(address, f"{address}/reminder").location)
+    assert "周小敏已提醒" in feng.open("/")
     in_db(lambda: final("东一", today(), "party_day", state=MeetingState.DRAFT))
     for address_of_board in ("/", f"/units/{in_db(lambda: unit_named('东一').id)}"):
         board = feng.open(address_of_board).html.partition('class="board"')[2].partition("</table>")[0]
         assert "草稿<br>已提醒" in board, "the draft is opened instead of a second record"
     in_db(lambda: final("东一", today(), "party_day"))
     assert "已提醒" not in feng.open("/")
-    assert "下面 2 个单位" in visitor("ashen").open("/log")
+    assert "下面 3 个单位" in visitor("ashen").open("/log")
 
 
 def test_a_reminder_of_a_group_stands_on_the_desk_of_its_branch(visitor, town, in_db):

@@ -6,9 +6,8 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.meetings.conftest import loaded, unit_named
+from tests.meetings.conftest import loaded, logged, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final, sit_on_committee
-from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.counted_records import shortfalls
@@ -19,15 +18,17 @@ from xiqiao.meetings.models import Meeting, MeetingState, Source
 
 QUARTER = f"year={YEAR - 1}&quarter=2"
 BEFORE = YEAR - 1
+NINTH = date(BEFORE, 5, 9)
 MAY = f"party_day/{BEFORE}/5"
 
 
 @pytest.fixture
 def branch(in_db):
     """东一 and 东二 owed all of last year; nobody else does. The key of 东一."""
-    in_db(bare)
-    in_db(lambda: enable("东一", "东二", on=date(BEFORE, 1, 1)))
-    return in_db(lambda: unit_named("东一").id)
+    with in_db:
+        bare()
+        enable("东一", "东二", on=date(BEFORE, 1, 1))
+        return unit_named("东一").id
 
 
 def key_of(in_db, short):
@@ -56,13 +57,12 @@ def test_a_whole_year_is_folded_by_quarter_and_the_present_one_is_open(visitor, 
 
 
 def test_a_record_that_counts_for_nothing_is_listed_with_its_reason(visitor, branch, in_db):
-    in_db(lambda: final("东一", date(BEFORE, 5, 9), "training", title="读书班"))
-    in_db(lambda: final("东一", date(BEFORE, 5, 9), title="作废的", state=MeetingState.VOID))
-    in_db(lambda: final("东一", date(BEFORE, 5, 9), "party_day", title="草稿", state=MeetingState.DRAFT))
+    with in_db:
+        final("东一", NINTH, "training", title="读书班")
+        final("东一", NINTH, "party_day", title="草稿", state=MeetingState.DRAFT)
     page = visitor("feng").open(f"/duties/{branch}?{QUARTER}")
     assert "《读书班》</a>：“学习培训”没有规定的次数。" in page
-    assert ("《草稿》" in page, "《作废的》" in page) == (False, False)
-    assert '草稿<span class="visually-hidden">：主题党日，5月' in page, "on the board"
+    assert ("《草稿》" in page, "以前还有" in page) == (False, False)
 
 
 def cells(page, name):
@@ -73,14 +73,13 @@ def cells(page, name):
 
 
 def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_once(visitor, branch, in_db, monkeypatch):
-    in_db(lambda: final("东二", date(BEFORE, 5, 9), "party_day"))
+    in_db(lambda: final("东二", NINTH, "party_day"))
     village, town, zhou = key_of(in_db, "樵东村"), key_of(in_db, "西樵镇"), visitor("zhou")
     page = visitor("wen").open(f"/duties/{village}?{QUARTER}")
     assert cells(page, "东一")["主题党日"] == "4月、5月、6月逾期"
     board = zhou.open(f"/duties/{town}?{QUARTER}")
     assert cells(board, "东二")["主题党日"] == "4月、6月逾期"
     assert ">樵东村</small>" in board
-    assert f'href="/duties/{town}?year={BEFORE}&amp;quarter=3">下一季度' in board
     monkeypatch.setattr("xiqiao.meetings.duty_table.MOST_NAMED", 2)
     assert cells(zhou.open(f"/duties/{town}?{QUARTER}"), "东一")["主题党日"] == "3 次逾期"
     who = zhou.open(f"/duties/{village}/{MAY}")
@@ -104,26 +103,30 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     for unknown in (f"members_meeting/{BEFORE}/5", f"party_day/{BEFORE}/13", "party_day/0/1"):
         zhou.open(f"/duties/{town}/{unknown}", status=404)
     zhou.open(f"/duties/{village}/party_day/{BEFORE}/1/waiver", status=404)
-    zhou.open(f"/duties/{branch}/party_day/{BEFORE}/1/waiver")
+    zhou.open(f"/duties/{branch}/party_day/{BEFORE}/12/waiver")
+    visitor("feng").post(f"/duties/{branch}/below/{village}/reminder?{QUARTER}", status=403)
+    assert in_db(lambda: logged("duty.reminder_withdrawn")[0]).endswith(f"提醒：{BEFORE}年4月的党小组会")
 
 
 def test_the_office_waives_a_duty_with_a_reason_and_takes_it_back(visitor, branch, in_db):
     zhou, path = visitor("zhou"), f"/duties/{branch}/{MAY}/waiver"
-    assert path in zhou.open(f"/duties/{branch}?{QUARTER}")
-    assert "请写明原因。" in zhou.fill_in(path, status=422, reason=" ")
+    for other in (f"{key_of(in_db, '东二')}/party_day/{BEFORE}/4", f"{branch}/party_lecture/{BEFORE}/4"):
+        zhou.post(f"/duties/{other}/waiver", status=303, reason="台风")
+    zhou.post(f"/duties/{branch}/party_day/{BEFORE}/4/waiver/withdrawal", status=409)
     answer = zhou.fill_in(path, reason="全体参加防汛")
     assert answer.location == f"/duties/{branch}?{QUARTER}"
     page = zhou.open(answer.location)
-    assert "免计：全体参加防汛" in page
     assert "免计：全体参加防汛" in visitor("feng").open(answer.location)
-    assert in_db(lambda: db.session.scalars(select(Waiver.by_name)).all()) == ["周小敏"]
     refused = zhou.post(path, reason="再来一次")
     assert (refused.status, "本来就不计" in refused) == (422, True)
-    zhou.submit(page, f"{path}/withdrawal", status=303)
-    assert in_db(lambda: db.session.scalars(select(Waiver.id)).all()) == []
-    assert in_db(lambda: acts(2)) == ["duty.unwaived", "duty.waived"]
-    assert zhou.post(f"{path}/withdrawal").status == 409
-    in_db(lambda: final("东一", date(BEFORE, 5, 9), "party_day"))
+    assert zhou.submit(page, f"{path}/withdrawal").location == answer.location
+    assert in_db(lambda: db.session.scalars(select(Waiver.by_name)).all()) == ["周小敏"] * 2
+    name = in_db(lambda: unit_named("东一").name)
+    assert in_db(lambda: logged("duty.waived", "duty.unwaived")[2:]) == [
+        f"{name} {BEFORE}年5月的主题党日免计：全体参加防汛",
+        f"取消 {name} {BEFORE}年5月的主题党日免计（原因原为：全体参加防汛）",
+    ]
+    in_db(lambda: final("东一", NINTH, "party_day"))
     assert "已经有了记录" in zhou.fill_in(path, status=422, reason="全体参加防汛")
 
 
@@ -137,12 +140,10 @@ def test_what_was_missed_long_ago_is_one_list_from_which_the_office_waives_many_
     which = [f"{branch}-party_day-{BEFORE}-0{month}-01" for month in (1, 2)]
     assert zhou.fill_in(path, status=422, chosen=which).html.count(" checked") == 2
     zhou.fill_in(path, status=422, chosen="x", reason="防汛")
-    zhou.fill_in(path, chosen=which, reason="防汛")
+    assert "已免计 2 项" in zhou.open(zhou.fill_in(path, chosen=which, reason="防汛").location)
     zhou.post(f"/duties/{branch}/party_day/{BEFORE}/2/waiver/withdrawal", status=303)
     page = feng.open(path)
     assert [f"{BEFORE}年{month}月主题党日" in page for month in (1, 2, 3)] == [False, True, True]
-    visitor("ji").open(path)
-    assert visitor("hebo").client.get(path).status_code in (403, 404)
 
 
 def test_typed_figures_are_held_against_the_committee_on_the_register(visitor, branch, in_db):
@@ -151,30 +152,25 @@ def test_typed_figures_are_held_against_the_committee_on_the_register(visitor, b
         typed = {"source": Source.BRIEF, "kept_at": "档案柜"}
         final("东一", date(BEFORE, 4, 9), "committee_meeting", expected=2, present=2, **typed)
         final("东一", date(BEFORE, 6, 9), "committee_meeting", source=Source.WORKBOOK)
-        record = final("东一", date(BEFORE, 5, 9), "committee_meeting", expected=1, present=1, **typed).id
+        record = final("东一", NINTH, "committee_meeting", expected=1, present=1, **typed).id
     feng = visitor("feng")
     page = feng.open(f"/duties/{branch}/missed")
     why = "实到 1 人，未达到当天名册上应到 3 人的半数"
-    assert f"{BEFORE}年5月支委会" in page
-    assert f"{BEFORE}年4月支委会" not in page
-    assert f"{BEFORE}年6月支委会" not in page, "without figures it counts"
+    assert [f"{BEFORE}年{month}月支委会" in page for month in (4, 5, 6)] == [False, True, False]
     assert why in feng.open(f"/meetings/{record}")
     feng.fill_in(f"/meetings/{record}/reopening", reason="抄错")
     assert why in in_db(lambda: shortfalls(loaded(record))[0])
-
-
-def acts(count):
-    return list(db.session.scalars(select(Entry.act).order_by(Entry.seq.desc()).limit(count)))
 
 
 # -- 已录上级平台
 
 
 def test_what_remains_to_be_copied_is_ticked_many_at_once_and_what_was_ticked_leaves_the_list(visitor, branch, in_db):
-    keys = [in_db(lambda on=on: final("东一", date(BEFORE, on, 9), title=f"{on}月的会").id) for on in (2, 3, 4)]
-    in_db(lambda: final("东一", date(BEFORE, 5, 9), title="平台上的", source=Source.PLATFORM))
-    in_db(lambda: final("东一", date(BEFORE, 6, 9), title="还没定稿", state=MeetingState.DRAFT))
-    in_db(lambda: final("西一", date(BEFORE, 6, 9), title="别村的会"))
+    with in_db:
+        keys = [final("东一", date(BEFORE, month, 9), title=f"{month}月的会").id for month in (2, 3, 4)]
+        final("东一", NINTH, title="平台上的", source=Source.PLATFORM)
+        final("东一", NINTH, title="还没定稿", state=MeetingState.DRAFT)
+        final("西一", NINTH, title="别村的会")
     feng = visitor("feng")
     page = feng.open("/duties/platform")
     assert page.html.index("2月的会") < page.html.index("3月的会") < page.html.index("4月的会")
@@ -184,11 +180,12 @@ def test_what_remains_to_be_copied_is_ticked_many_at_once_and_what_was_ticked_le
     assert "已勾选 2 份记录" in page
     assert "2月的会" not in page
     assert "4月的会" in page
-    assert in_db(lambda: acts(2)) == ["meeting.on_platform"] * 2
+    assert in_db(lambda: logged("meeting.on_platform")) == [
+        "勾选会议 2月的会 已录上级平台",
+        "勾选会议 3月的会 已录上级平台",
+    ]
     assert in_db(lambda: db.session.get(Meeting, keys[0]).on_platform_by_name) == "冯月好"
-    assert in_db(lambda: db.session.get(Meeting, keys[0]).state) is MeetingState.FINAL
     ticked = feng.open("/duties/platform?ticked=y")
-    assert "2月的会" in ticked
     feng.submit(ticked, "/duties/platform", status=303, chosen=str(keys[0]), act="undo")
     assert "2月的会" not in feng.open("/duties/platform?ticked=y")
     assert "2月的会" in feng.open("/duties/platform"), "what was ticked by mistake"

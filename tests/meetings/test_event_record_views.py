@@ -1,63 +1,65 @@
 """Every event that was held is asked for its record."""
 
 from datetime import date, timedelta
-from types import SimpleNamespace
 
 import pytest
-from sqlalchemy import update
 
+from tests.actions import cancel_event
+from tests.calendar.conftest import loaded as loaded_event
 from tests.calendar.conftest import published
-from tests.meetings.conftest import loaded, started
+from tests.meetings.conftest import loaded, logged, started
 from tests.meetings.duties import bare, enable, final
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.event_records import is_record_of, link_event, records_to_choose, unlink_event
-from xiqiao.meetings.models import Meeting, Source
-
-
-def held(day, *kinds, unit=1, source=Source.BRIEF):
-    """Enough of an event or a record to be matched: `06-20` of one year."""
-    keys = kinds or ("party_day",)
-    kinds = [SimpleNamespace(key=kind) for kind in keys]
-    on = date.fromisoformat(f"2026-{day}")
-    return SimpleNamespace(unit_id=unit, day=on, kinds=kinds, kind_keys=",".join(keys), source=source)
-
-
-@pytest.mark.parametrize(
-    ("record", "is_its"),
-    [
-        (held("05-28"), False),
-        (held("06-12"), True),
-        (held("06-13"), False),
-        (held("05-29", source=Source.WORKBOOK), True),
-        (held("06-05", source=Source.HERE), True),
-        (held("06-06", source=Source.HERE), False),
-        (held("06-05", "members_meeting"), False),
-        (held("06-05", "members_meeting", "party_day"), True),
-        (held("06-05", unit=2), False),
-    ],
+from xiqiao.meetings.event_records import (
+    doubtful_record,
+    link_event,
+    readable_record,
+    records_to_choose,
+    unlink_event,
+    unrecorded_events,
 )
-def test_a_record_answers_for_events_of_its_unit_kind_and_week(record, is_its):
-    assert is_record_of(record, held("06-05")) is is_its
+from xiqiao.meetings.models import MeetingState, Source
+
+
+def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen_for_them(as_recorder):
+    bare()
+    held = today() - timedelta(days=30)
+    event = published("东一", held, kinds=("party_day", "talk"))
+    published("东二", held)
+    cancel_event(published("东一", held), "台风")
+    meeting = final("东一", held, "members_meeting", "party_day", source=Source.WORKBOOK)
+    final("东一", held)
+    final("东二", held, "party_day")
+    final("东一", held, "party_day", state=MeetingState.VOID)
+    for source, days, is_its, is_offered in (
+        (Source.WORKBOOK, -8, False, False),
+        (Source.WORKBOOK, -7, True, True),
+        (Source.WORKBOOK, 7, True, True),
+        (Source.WORKBOOK, 8, False, False),
+        (Source.HERE, 0, True, True),
+        (Source.HERE, -1, False, True),
+    ):
+        meeting.source, meeting.day = source, held + timedelta(days)
+        missing = unrecorded_events([event.unit_id], ["party_day"], date.min, event.ends_at)
+        assert (missing != [event], records_to_choose(loaded_event(event.id))) == (is_its, [meeting] * is_offered), days
 
 
 @pytest.fixture
-def twice(in_db):
-    """东一 planned two party days in a month that is over, and wrote down one without naming its event."""
+def second(in_db):
+    """东一 planned two party days in a month that is over, and wrote down one without naming its event: the other's id."""
     with in_db:
         bare()
-        db.session.execute(update(Event).where(Event.published_at.is_not(None)).values(state=EventState.HELD))
         month = today().replace(day=1) - timedelta(days=60)
         enable("东一", on=month.replace(day=1))
-        first, second = month.replace(day=5), month.replace(day=20)
-        events = [published("东一", day, title=f"{day.day}日主题党日").id for day in (first, second)]
-        return *events, final("东一", first, "party_day", title="五号的党日").id
+        events = [published("东一", month.replace(day=day), title=f"{day}日主题党日").id for day in (5, 20)]
+        final("东一", month.replace(day=5), "party_day")
+        return events[1]
 
 
-def test_an_event_is_asked_after_though_a_record_of_another_meeting_of_its_kind_is_begun(in_db, visitor, twice):
-    _, second, _ = twice
+def test_an_event_is_asked_after_though_a_record_of_another_meeting_of_its_kind_is_begun(in_db, visitor, second):
     with in_db:
         day = db.session.get_one(Event, second).day + timedelta(days=1)
         started("东一", day=day, kinds=("party_day",))
@@ -66,9 +68,8 @@ def test_an_event_is_asked_after_though_a_record_of_another_meeting_of_its_kind_
     assert "请记录：20日主题党日" in visitor("feng").open("/")
 
 
-def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor, twice):
+def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor, second):
     """A meeting that was held in the next month after all: its record answers for nothing by itself."""
-    _, second, _ = twice
 
     def late():
         last = db.session.get_one(Event, second).day.replace(day=28) + timedelta(days=4)
@@ -98,9 +99,20 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
         feng.submit(chosen, f"{choose}/withdrawal", status=303)
         assert "请记录：月底的党日" in feng.open("/")
     assert (choose in feng.open(url), state()) == (True, EventState.PUBLISHED)
-    in_db(lambda: setattr(db.session.get(Meeting, record), "day", db.session.get(Event, planned).day))
-    feng.post(choose)
-    assert f"{choose}/withdrawal" in feng.open(url), "its title is still another"
+    entries = in_db(lambda: logged("meeting.event_named", "meeting.event_unnamed"))
+    assert [("月底的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]
+
+
+def test_a_linked_record_is_doubtful_if_its_day_or_title_is_another_and_a_void_one_is_none(as_recorder):
+    event = published("东一", today() - timedelta(days=3), title="会议")
+    for short, state in (("东一", MeetingState.VOID), ("西一", MeetingState.FINAL)):
+        loaded(final(short, today(), state=state).id).sitting.event_id = event.id
+    assert (readable_record(event), doubtful_record(event)) == (None, None)
+    meeting = loaded(final("东一", event.day).id)
+    meeting.sitting.event_id = event.id
+    assert (readable_record(event), doubtful_record(event)) == (meeting, None)
+    for meeting.day, meeting.sitting.title in ((today(), "会议"), (event.day, "别的会")):
+        assert doubtful_record(event) is meeting
 
 
 def test_an_event_is_held_while_a_final_record_is_linked(context, person):
@@ -110,6 +122,9 @@ def test_an_event_is_held_while_a_final_record_is_linked(context, person):
     for action, key, is_held in (*steps, (link_event, draft, True), (unlink_event, done, False)):
         action(loaded(key), event, **acting)
         assert (event.state is EventState.HELD) is is_held, (action, key)
-    assert records_to_choose(published("东一")) is None, "it is still to come"
+    cancel_event(cancelled := published("东一", event.day), "台风")
+    assert [records_to_choose(each) for each in (event, cancelled, published("东一"))] == [None] * 3
+    unlink_event(loaded(draft), cancelled, **acting)
+    assert loaded(draft).sitting.event_id == event.id
     with pytest.raises(RuleBroken, match="还没有开始"):
         link_event(loaded(done), published("东一"), **acting)

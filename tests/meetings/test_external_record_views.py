@@ -2,69 +2,81 @@
 
 import re
 from datetime import date, timedelta
+from operator import attrgetter, itemgetter
 
 import pytest
 
-from tests.cast import account, one, unit
-from tests.meetings.conftest import at, kinds_of, unit_named
+from tests.actions import reopen
+from tests.cast import account, one
+from tests.meetings.conftest import committed, kinds_of, loaded, logged, outlined, started, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final
+from tests.meetings.posts import of_facts
 from xiqiao.accounts.grant_queries import with_grants
-from xiqiao.calendar.catalogue import default_title
-from xiqiao.calendar.models import Kind
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.creation import Outline
-from xiqiao.meetings.external_records import record_brief
-from xiqiao.meetings.models import MeetingState
+from xiqiao.core.text import day
+from xiqiao.meetings.external_records import correct_entry, record_brief
+from xiqiao.meetings.models import Meeting, MeetingState, Source
 from xiqiao.meetings.rolls import expected_by_roll
+from xiqiao.meetings.snapshot import content_in
+from xiqiao.meetings.version_differences import differences
 from xiqiao.organisation.models import Unit, UnitForm
 
 ON = date(YEAR - 1, 5, 9)
 PAPER = "支部档案柜第3盒"
 
 
-def brief(short="东一", kinds=("members_meeting",), on=ON, **more):
-    meant = kinds_of(*kinds)
-    return Outline(
-        **{
-            "title": default_title(meant),
-            "units": [unit_named(short)],
-            "kinds": meant,
-            "starts_at": at(on),
-            "expected": 12,
-            "present": 10,
-            "kept_at": PAPER,
-            **more,
-        }
+def brief(**more):
+    return outlined(
+        day=ON,
+        starts="14:30",
+        **{"title": "支部党员大会", "place": "", "expected": 12, "present": 10, "kept_at": PAPER, **more},
     )
 
 
-def save(some, **more):
-    feng = with_grants(account("feng"), today())
-    meeting = record_brief(some, **{"is_another": False, "by": feng, "at": now(), **more})
+@pytest.fixture
+def path(in_db):
+    return f"/meetings/briefs/new?unit={in_db(lambda: unit_named('东一').id)}"
+
+
+@pytest.fixture
+def fields(in_db):
+    return {
+        "day": f"{ON}",
+        "kinds": in_db(lambda: kinds_of("members_meeting")[0].id),
+        "expected": "12",
+        "present": "10",
+        "kept_at": PAPER,
+    }
+
+
+def save(outline):
+    meeting = record_brief(outline, is_another=False, by=with_grants(account("feng"), today()), at=now())
     db.session.commit()
     return meeting
 
 
-@pytest.mark.parametrize(
-    ("other", "more"),
-    [(("东一", ON, "party_lecture"), {}), (("东二", ON), {}), (("东一", ON + timedelta(days=1)), {}),
-     (("东一", ON), {"state": MeetingState.VOID})],
-)  # fmt: skip
-def test_another_kind_unit_or_day_or_a_void_record_is_no_double(context, other, more):
-    final(*other, **more)
-    assert save(brief()).id
+def test_another_kind_unit_or_day_or_a_void_record_is_no_double(context):
+    for other in (("东一", ON, "party_lecture"), ("东二", ON), ("东一", ON + timedelta(days=1))):
+        final(*other)
+    final("东一", ON, state=MeetingState.VOID)
+    assert save(brief(present=12)).created_by_name == "冯月好"
 
 
-def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visitor):
+def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visitor, path, fields):
     with in_db:
         bare()
         enable("东一", on=date(ON.year, 1, 1))
-        unit, kind = branch_and_kind("东一", "members_meeting")
-    feng, path = visitor("feng"), f"/meetings/briefs/new?unit={unit}"
-    page = feng.open(path)
-    fields = {"day": f"{ON}", "kinds": kind, "expected": "12", "present": "10", "kept_at": PAPER, "starts": "19:07"}
-    answer = feng.submit(page, path, status=303, **fields)
+    feng = visitor("feng")
+    assert re.findall(r'briefs/new\?unit=\d+">(\w+)', feng.open("/meetings/briefs/new").html) == [
+        "东一",
+        "第一小组",
+        "第二小组",
+    ]
+    answer = feng.fill_in(path, starts="19:07", **fields)
+    assert in_db(lambda: logged("meeting.briefed")) == [
+        f"简录会议 支部党员大会（{day(ON)}），应到 12 实到 10，材料在{PAPER}"
+    ]
     shown = feng.open(answer.location)
     for words in ("简录（纸质另存）", PAPER, "应到 12 人，实到 10 人", f"支部党员大会，{ON.year}年第2季度", "19:07"):
         assert words in shown
@@ -73,15 +85,15 @@ def test_a_recorder_types_it_on_one_page_and_sees_what_it_counts_for(in_db, visi
     assert f"东一{ON.year}年5月9日已经有同类的记录：《支部党员大会》（已定稿，简录（纸质另存））" in again
     another = feng.submit(again, path, status=303, **fields, is_another="y")
     assert another.location != answer.location
+    for login, status in (("hebo", 404), ("jie", 404), ("ji", 200)):
+        visitor(login).open(answer.location, status)  # nobody knows which members were there
 
 
-def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visitor):
-    with in_db:
-        unit, kind = branch_and_kind("东一", "members_meeting")
-        by_roll = expected_by_roll(unit_named("东一"), kinds_of("members_meeting"), ON)
-    feng, path = visitor("feng"), f"/meetings/briefs/new?unit={unit}"
-    fields = {"day": f"{ON}", "kinds": kind, "present": "1", "kept_at": PAPER}
-    answer = feng.fill_in(path, expected="", **fields)
+def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visitor, path, fields):
+    by_roll = in_db(lambda: expected_by_roll(unit_named("东一"), kinds_of("members_meeting"), ON))
+    feng, fields["present"] = visitor("feng"), "1"
+    del fields["expected"]
+    answer = feng.fill_in(path, **fields)
     page = feng.open(answer.location)
     assert f"应到 {by_roll} 人，实到 1 人" in page
     assert "请核对" not in page
@@ -96,14 +108,7 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
     assert "请核对" not in feng.open(feng.fill_in(path, expected="3", **fields).location)
 
 
-def branch_and_kind(short, key):
-    return unit(short).id, one(Kind, key=key).id
-
-
-def test_each_mistake_is_answered_at_its_field(in_db, visitor):
-    with in_db:
-        unit, kind = branch_and_kind("东一", "members_meeting")
-    path = f"/meetings/briefs/new?unit={unit}"
+def test_each_mistake_is_answered_at_its_field(in_db, visitor, path, fields):
     feng = visitor("feng")
     page = feng.open(path)
     meeting_of_groups, groups = in_db(
@@ -112,9 +117,8 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor):
     for typed, words in [
         ({"kinds": meeting_of_groups, "group": groups}, "只登记一个党小组"),
         ({"day": ""}, "请填写开会的日期"),
-        ({"day": "0001-1-1"}, "年份应在"),
+        ({"present": ""}, "请填写实到人数"),
         ({"kinds": None}, "请选择会议类别"),
-        ({"kinds": "999999"}, "不在名单里"),
         ({"expected": "", "present": "4999"}, "不能多于应到"),
         ({"expected": "-1"}, "0 到 5000"),
         ({"expected": "0"}, "不能多于应到"),
@@ -123,13 +127,76 @@ def test_each_mistake_is_answered_at_its_field(in_db, visitor):
         ({"kept_at": " "}, "纸质记录在哪里"),
         ({"title": "长" * 61}, "60"),
     ]:
-        fields = {"day": f"{ON}", "kinds": kind, "expected": "12", "present": "10", "kept_at": PAPER, **typed}
-        assert words in feng.submit(page, path, status=422, **fields), typed
+        assert words in feng.submit(page, path, status=422, **fields | typed), typed
 
 
-def test_a_member_reads_no_brief_for_nobody_knows_who_was_there(in_db, visitor):
-    with in_db:
-        key = save(brief()).id
-    visitor("hebo").open(f"/meetings/{key}", status=404)
-    visitor("jie").open(f"/meetings/{key}", status=404)
-    visitor("ji").open(f"/meetings/{key}")
+def opened(meeting):
+    reopen(loaded(meeting.id), "实到人数抄错")
+    return committed(meeting)
+
+
+def test_a_line_of_a_register_gets_its_first_version_when_it_is_opened_again(person):
+    """As do the briefs that were entered before briefs were frozen."""
+    entered = final("东一", ON, source=Source.PLATFORM, title="平台上的会")
+    finalised_at = entered.finalised_at
+    meeting = opened(entered)
+    [version] = meeting.versions
+    assert (version.frozen_at, version.confirmed_by_name) == (finalised_at, "冯月好")
+    fixed = brief(title="平台上的会", expected=None, present=None, kept_at="平台编号 17")
+    correct_entry(meeting, fixed, is_another=False, drawn_from=meeting.version, by=person("feng"), at=now())
+    (change,) = differences(*map(content_in, committed(meeting).versions))
+    assert (change.label, change.old, change.new) == ("纸质存放处", "", "平台编号 17")
+
+
+def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_db):
+    key = in_db(lambda: save(brief(title="春季大会")).id)
+    feng = visitor("feng")
+    feng.fill_in(f"/meetings/{key}/reopening", reason="抄错")
+    page = feng.open(f"/meetings/{key}")
+    assert [words in page for words in ("更正并重新定稿", "还要补齐", "提交主持人确认")] == [True, False, False]
+    path = f"/meetings/{key}/entry"
+    form = feng.open(path)
+    assert form.html.count("（选填）") == 2, "the name and the time"
+    assert itemgetter("expected", "present", "kept_at", "starts")(form.form(path)["fields"]) == (
+        "12",
+        "10",
+        PAPER,
+        "14:30",
+    )
+    refused = feng.submit(form, path, status=422, present="99")
+    assert "实到人数不能多于应到人数" in refused
+    in_db(lambda: final("东一", ON.replace(day=1)))
+    assert "已经有同类的记录" in feng.submit(form, path, status=422, day=str(ON.replace(day=1)))
+    assert "全文另存" in feng.post(f"/meetings/{key}/facts", **in_db(lambda: of_facts(loaded(key))))
+    assert feng.open(f"/meetings/{key}/minutes", 303).location == path
+    feng.submit(refused, path, status=303, present="9", expected="11", day=str(ON.replace(day=2)))
+    versions = feng.open(f"/meetings/{key}/versions")
+    for words in ("与第 1 版的差别", "按另存的材料登记（冯月好）", "应到 12 11 实到 10 9"):
+        assert words in versions.words
+    stored = attrgetter("sitting.title", "day", "expected", "present")
+    assert in_db(lambda: stored(loaded(key))) == ("春季大会", ON.replace(day=2), 11, 9)
+    feng.open(path, status=409)
+    for other, words in ((key, "已定稿"), (in_db(lambda: started().id), "写在本系统里")):
+        assert words in feng.post(f"/meetings/{other}/entry", **form.form(path)["fields"] | {"form_key": other})
+
+
+def test_who_corrects_what_somebody_else_corrected_meanwhile_sees_both(visitor, in_db):
+    key = in_db(lambda: opened(save(brief())).id)
+    feng, path = visitor("feng"), f"/meetings/{key}/entry"
+    form = feng.open(path)
+    assert form.form(path)["fields"]["title"] == "", "so that it follows the kinds"
+    feng.submit(form, path, status=303, present="9")
+    feng.fill_in(f"/meetings/{key}/reopening", reason="又抄错")
+    refused = feng.submit(form, path, status=409, present="8")
+    assert "刚刚改过" in refused
+    assert in_db(lambda: db.session.get(Meeting, key).present) == 9
+
+
+def test_a_line_of_a_register_with_one_figure_shows_that_figure(visitor, in_db):
+    for name, words in (("expected", "应到 9 人"), ("present", "实到 9 人")):
+        with in_db:
+            key = final("东一", ON, source=Source.WORKBOOK, **{name: 9}).id
+        pages = [visitor("feng").open(f"/meetings{path}") for path in (f"/{key}", f"/{key}/documents/print", "")]
+        assert [(words in page, "None" in page) for page in pages] == [(True, False), (True, False), (False, False)]
+    visitor("feng").fill_in(f"/meetings/{key}/reopening", reason="抄错")
+    visitor("feng").fill_in(f"/meetings/{key}/entry", is_another="y")

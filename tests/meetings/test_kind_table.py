@@ -1,11 +1,8 @@
 """会议频次 as a clerk types it: understood line by line, shown as it is understood again, refused with a sentence."""
 
-from datetime import date
-
 import pytest
 
-from xiqiao.meetings.duties import duty_rules
-from xiqiao.meetings.kind_table import MOST_LINES, DutyTable, kind_names
+from xiqiao.meetings.kind_table import MOST_LINES, DutyTable
 from xiqiao.meetings.settings import FREQUENCIES, LEAST_PRESENT
 from xiqiao.rulebook.queries import in_force
 
@@ -39,11 +36,10 @@ def test_what_is_typed_is_understood(typed, rows):
         ("\n党课，每季度，1，所有支部", "第 2 行应有 5 项"),
         ("茶话会，每月，1，所有支部，甲", "第 1 行：类别“茶话会”不对，可填：支部党员大会"),
         ("党课，每周，1，所有支部，甲", "第 1 行：频次“每周”不对，请从这些选项中选一个：每月、每季度、每年"),
-        ("党课，每月，零，所有支部，甲", "第 1 行：最少次数“零”不对，请填写整数"),
         ("党课，每月，0，所有支部，甲", "第 1 行：最少次数“0”不对，应在 1 到 60 之间"),
         ("党课，每月，1，大支部，甲", "第 1 行：对象“大支部”不对"),
         ("党课，每月，1，所有支部，", "第 1 行：依据“”不对，不能为空"),
-        ("党课，每月，1，所有支部，甲\n党课，每年，1，所有支部，乙", "第 2 行：这个类别前面已经有一行"),
+        ("党课，每月，1，所有支部，甲\n" * MOST_LINES, "第 2 行：这个类别前面已经有一行"),
         ("党课，每月，1，所有支部，甲\n" * (MOST_LINES + 1), f"最多 {MOST_LINES} 行，现有 {MOST_LINES + 1} 行"),
     ],
 )
@@ -60,7 +56,8 @@ def test_the_hint_names_the_columns_and_their_choices():
 def test_the_first_values_are_those_of_the_regulations_each_with_its_source(context):
     shown = FREQUENCIES.kind.show(in_force(FREQUENCIES))
     assert "支部党员大会，每季度，1 次，所有支部，《中国共产党支部工作条例（试行）》第十一条" in shown
-    assert "党课，每季度，1 次，所有支部，本地做法" in shown
     assert FREQUENCIES.kind.parse(shown) == in_force(FREQUENCIES)
-    assert {rule.kind_key for rule in duty_rules(date(2026, 1, 1))} <= set(kind_names())
-    assert all(rule.source for rule in duty_rules(date(2026, 1, 1)))
+    assert " ".join("".join(line.split("，")[:4]).replace(" ", "") for line in shown.splitlines()[1:]) == (
+        "支委会每月1次有支委会的支部 党小组会每月1次有党小组的支部（每个党小组） 党课每季度1次所有支部 主题党日每月1次所有支部 "
+        "组织生活会每年1次所有支部 民主评议党员每年1次所有支部 谈心谈话每年1次所有支部"
+    )

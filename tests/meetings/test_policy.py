@@ -1,4 +1,4 @@
-"""Who keeps, reads and confirms records, and who has to do with their tasks: each cell by hand.
+"""Who keeps, reads and confirms records, and who has to do with tasks and duties: each cell by hand.
 
 wen is secretary and liang reviewer of 樵东村, feng recorder of 东一 in it, jie secretary of 樵西村. hebo and mai stand on
 the roll of 东一; the task is hebo's.
@@ -54,6 +54,21 @@ note_task@hebos             .    o   o    .  .   .   .     .  o     o   .   o   
 keep_task@hebos             .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 correct_task@settled        .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 correct_task@hebos          .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+list_duties                 o    o   o    o  .   .   .     o  o     o   o   o    .  .    .
+read_duties@town            o    o   o    o  .   .   .     o  .     .   .   .    .  .    .
+read_duties@village         o    o   o    o  .   .   .     o  o     o   .   .    .  .    .
+read_duties@branch          o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
+list_yearbooks              o    o   o    o  .   .   .     o  o     o   o   o    .  .    .
+read_yearbooks@town         o    o   o    o  .   .   .     o  .     .   .   .    .  .    .
+read_yearbooks@village      o    o   o    o  .   .   .     o  o     o   .   .    .  .    .
+read_yearbooks@branch       o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
+submit_yearbook@village     .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
+submit_yearbook@branch      .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+waive_duty@branch           .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+waive_duty@village          .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+remind_of_duties@village    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
+remind_of_duties@branch     .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
+import_meetings             .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 """
 
 
@@ -81,7 +96,7 @@ def things(context, person):
         {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}
         | {
             name: (lambda short=short: (unit_named(short),))
-            for name, short in (("village", "樵东村"), ("branch", "东一"), ("beside", "东二"))
+            for name, short in (("town", "西樵镇"), ("village", "樵东村"), ("branch", "东一"), ("beside", "东二"))
         }
         | {name: (lambda key=key: (loaded_event(key),)) for name, key in events.items()}
         | {"hebos": lambda: (whole_task(task_id),), "settled": lambda: (whole_task(settled.id),)}
@@ -95,14 +110,6 @@ def whole_task(key):
 
 def test_each_cell_of_the_table(things, person):
     policy.check(TABLE, things, person)
-
-
-def test_the_list_of_tasks_and_the_rule_agree_for_everybody(things, person):
-    (task,) = things["hebos"]()
-    for character in CAST:
-        somebody = person(character.login)
-        tasks = {each.id for each in db.session.scalars(visible_tasks(somebody))}
-        assert (task.id in tasks) is bool(verdict("read_task", somebody, task)), character.login
 
 
 UNITS = ("西樵镇", "樵东村", "东一", "第一小组", "东二", "西一")

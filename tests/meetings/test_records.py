@@ -3,10 +3,11 @@
 from datetime import date
 
 from tests.meetings.ready import finalised
+from xiqiao.meetings.documents.template_fields import example_record
 from xiqiao.meetings.models import Confirmation, Task
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.records import Record
-from xiqiao.meetings.snapshot import FORMATTED, content_in
+from xiqiao.meetings.snapshot import FORMATTED, UNEXCUSED, content_in
 
 
 def test_times_places_signatures_and_tasks_are_described_without_repeating_anything(context):
@@ -36,3 +37,28 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
     task = Task(owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
     assert task.first_owner == "何大"
     assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1))] == ["何大", "何二"]
+
+
+def test_people_are_listed_by_how_they_took_part():
+    content = example_record("党课").content
+    first, second, third, fourth, *_ = content["roll"]
+    first |= {"presence": "线上参加", "arrived": "19:50", "left": "20:30"}
+    second["is_expected"] = False
+    third |= {"was_there": False, "is_expected": False}
+    fourth |= {"was_there": False, "absence": UNEXCUSED, "made_up_on": "2026-01-20", "made_up_how": "送学"}
+    record = Record(content)
+    assert (record.present, record.others_present) == (
+        ["样例甲（线上参加，19:50到，20:30离开）", "欧阳样例（预备党员）"],
+        ["样例乙"],
+    )
+    assert record.absent == [("样例丁", f"{UNEXCUSED}；2026年1月20日补课：送学", True), ("样例戊", "因病，住院", False)]
+    assert record.figures_text == "应到 6 人，实到 5 人；应到会有表决权 5 人，实到会有表决权 4 人"
+
+
+def test_votes_and_tasks_stand_with_their_item_and_those_without_one_last():
+    record = example_record("党课")
+    assert [(len(topic.votes), len(topic.tasks)) for topic in record.topics] == [(1, 2), (1, 0), (1, 0), (0, 1)]
+    assert record.subjects == ["1. 听取党群服务站修缮方案", "2. 补选支部委员", "3. 单独表决的事"]
+    assert record.task_text(record.content["tasks"][1]) == "站务公开不及时：每月公开一次站务（样例丙，2026年3月1日前）"
+    assert record.confirmation == "主持人确认：样例甲，2026年1月16日 09:12"
+    assert record.file_name("纪要") == "纪要 样例党课 样例一支部 2026-01-15"

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import func, select
 
 from tests.actions import reopen
-from tests.batches import confirmed, outcomes, rolled_back
+from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.cast import account
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
@@ -16,6 +16,7 @@ from tests.meetings.duties import YEAR, bare, enable, final
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text import day
 from xiqiao.imports.importers import Action
 from xiqiao.imports.staging import read_with_answers
 from xiqiao.meetings.duty_queries import board_of, year_of
@@ -54,28 +55,31 @@ def records():
     return [loaded(key) for key in db.session.scalars(select(Meeting.id).order_by(Meeting.id))]
 
 
-def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in):
+def test_each_line_becomes_a_final_record_that_says_where_it_comes_from(take_in, person):
     bare()
     enable("东一", on=date(ON.year, 1, 1))
     batch = take_in(ASSEMBLY, COMMITTEE, [*COMMITTEE[:2], "党课", *COMMITTEE[3:]])
     assert outcomes(batch) == [("第二季度党员大会", Action.NEW), ("支委会", Action.NEW), ("党课", Action.CONFLICT)]
-    confirmed(batch)
-    first, second = records()
-    assert [kind.key for kind in first.sitting.kinds] == ["members_meeting", "party_lecture"]
-    assert (first.state, first.source, first.day, first.expected, first.present, first.kept_at, first.batch_id) == (
-        MeetingState.FINAL,
-        Source.PLATFORM,
-        ON,
-        12,
-        10,
+    assert [new for _, new in staged_rows(batch)[0].changed.values()] == [
+        day(ON),
+        "东一",
+        "支部党员大会、党课",
+        "12",
+        "10",
         "平台编号 17",
-        batch.id,
-    )
-    assert (second.expected, second.present, second.kept_at) == (None, None, "")
+    ]
+    confirmed(batch)
+    lines = RegisterImporter(Source.PLATFORM).current_records(ON, person("lin"))
+    assert [[*line.values()][1:] for line in lines] == [
+        [ON, "支委会", None, None, "支委会", ""],
+        [ON, "支部党员大会、党课", 12, 10, "第二季度党员大会", "平台编号 17"],
+    ]
+    first, _ = records()
+    assert (first.state, first.source, first.batch_id) == (MeetingState.FINAL, Source.PLATFORM, batch.id)
     assert first.finalised_at == first.created_at == batch.confirmed_at
     met = [duty.rule.kind_key for duty in board_of([unit_named("东一").path], year_of(ON)).duties if duty.is_met]
     assert sorted(met) == ["members_meeting", "party_lecture"]
-    assert [action for _, action in outcomes(take_in(ASSEMBLY, COMMITTEE))] == [Action.SAME, Action.SAME], "sent again"
+    assert actions(take_in(ASSEMBLY, COMMITTEE)) == [Action.SAME, Action.SAME], "sent again"
     rolled_back(batch)
     assert (records(), db.session.scalar(select(func.count(Sitting.id)))) == ([], 0)
 
@@ -96,7 +100,7 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
     final("东一", ON, "party_lecture", state=state, title="自己记的")
     batch = take_in(ASSEMBLY, kind="meetings_workbook")
     assert outcomes(batch) == [("第二季度党员大会", Action.SAME)]
-    assert f"系统里已有：《自己记的》（{state.label}，本系统记录）" in shown(batch)
+    assert f"系统里已有：《自己记的》（{state.label}，本系统记录），缺少类别支部党员大会，" in shown(batch)
     final("东一", ON, "committee_meeting", state=MeetingState.VOID)
     assert outcomes(take_in(COMMITTEE)) == [("支委会", Action.NEW)], "a void record is no double"
 
@@ -115,13 +119,8 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
 )
 def test_a_line_that_cannot_be_says_why(take_in, changed, words):
     batch = take_in([changed.get(place, cell) for place, cell in enumerate(ASSEMBLY)])
-    assert [action for _, action in outcomes(batch)] == [Action.CONFLICT]
+    assert actions(batch) == [Action.CONFLICT]
     assert words in shown(batch)
-
-
-def test_a_kind_that_the_stored_record_lacks_is_named(take_in):
-    confirmed(take_in([*ASSEMBLY[:2], "党员大会", *ASSEMBLY[3:]]))
-    assert "缺少类别党课" in shown(take_in(ASSEMBLY))
 
 
 def test_two_figures_in_one_cell_are_not_guessed():
@@ -170,11 +169,7 @@ def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknow
     ]
     batch = taken_in(book(rows, sheet="台账"), "台账.xlsx", "meetings_workbook")
     new = [row for row in staged_rows(batch) if row.action is Action.NEW]
-    assert [row.changed["日期"][1] for row in new] == [
-        f"{ON.year}年3月5日",
-        f"{ON.year}年12月5日",
-        f"{ON.year}年5月6日",
-    ]
+    assert [row.cells["day"] for row in new] == [f"{ON.year}-{day}" for day in ("03-05", "12-05", "05-06")]
     assert [row.changed["类别"][1] for row in new] == ["党课", "组织生活会、民主评议党员", "支委会"]
     question = "“党员活动日”是哪一类会议？"
     assert (list(batch.questions), "主题党日" in batch.questions[question]) == ([question], True)
@@ -210,11 +205,10 @@ def test_a_line_of_the_platform_ticks_the_record_that_is_kept_here(take_in, stat
     batch = take_in(ASSEMBLY)
     assert outcomes(batch) == [("第二季度党员大会", Action.UPDATE)]
     assert shown(batch, "勾选已录上级平台") == f"《第二季度党员大会》（{state.label}，{source.label}）"
-    assert ticks() == [("第二季度党员大会", False, "")]
     confirmed(batch)
     assert ticks() == [("第二季度党员大会", True, account("lin").name)]
     assert records()[0].on_platform_at == batch.confirmed_at
-    assert [action for _, action in outcomes(take_in(ASSEMBLY))] == [Action.SAME]
+    assert actions(take_in(ASSEMBLY)) == [Action.SAME]
 
 
 def test_ticks_go_back_with_their_batch_and_no_others(take_in):
@@ -235,10 +229,3 @@ def test_a_tick_that_somebody_gave_anew_by_hand_stays(take_in):
     rolled_back(batch)
     assert ticks() == [("自己记的", True, account("lin").name)]
     assert (kept.present, kept.version) == (None, 1), "nothing else is taken from the platform"
-
-
-def test_a_batch_goes_back_as_it_came(take_in):
-    batch = confirmed(take_in(ASSEMBLY, COMMITTEE))
-    rolled_back(batch)
-    assert records() == []
-    assert db.session.scalar(select(func.count(Sitting.id))) == 0

@@ -90,7 +90,9 @@ def test_two_versions_differ_in_the_words_of_the_page():
         "结束时间 主持人 列席 实到 到会情况：样例戊 议题1：汇报人 议题1：发言 议题1：未完 表决1：反对 "
         "表决“补选支部委员”：样例乙 民主测评样例甲：基本合格 与纸质记录核对 附件"
     )
+    assert ("实到", "5", "3") in changes
     assert {
+        ("表决“补选支部委员”：样例乙", "赞成 4，反对 1，弃权 0，通过"),
         ("到会情况：样例戊", "缺席，因病，住院，20:00离开，2026-01-20补课：送学，正式党员，计入应到，无表决权"),
         ("与纸质记录核对", "何某，2026年1月20日 10:00"),
         ("议题1：汇报人", "何某"),
@@ -106,7 +108,12 @@ def test_order_of_items_earlier_tasks_and_captions_are_differences_too():
     new["agenda"].reverse()
     new["agenda"][0]["followed"].append({"text": "修门", "owner": "甲", "state": ""})
     old["files"], new["files"] = ([{"name": "合影", "sha256": "", "words": words}] for words in (None, "宣誓"))
-    assert [change.label for change in differences(old, new)] == ["议程", "以前的任务", "附件"]
+    new |= {"kinds": [], "recorder": {"name": "甲"}, "number": 9, "online": "微信"}
+    for vote in new["votes"]:
+        vote |= {"introducers": "", "written_against": 0}  # later layouts have them
+    assert (
+        " ".join(change.label for change in differences(old, new)) == "第几次 线上方式 类别 记录人 议程 以前的任务 附件"
+    )
 
 
 #: What 定稿 stored at schema 0035, with its SHA-256: two votes, an election, tasks, and what looks like a sign of today.

@@ -1,10 +1,8 @@
 """What a task has become: chosen from what later features offer, kept by its title, and never promised before."""
 
 import pytest
-from sqlalchemy import select
 
-from tests.meetings.conftest import task_given
-from xiqiao.audit.models import Entry
+from tests.meetings.conftest import logged, task_given
 from xiqiao.core.db import Reference, db
 from xiqiao.meetings import task_targets
 from xiqiao.meetings.models import Task
@@ -55,8 +53,8 @@ def test_the_recorder_says_which_matter_it_became(visitor, given, stored, matter
     assert address not in seen
     feng.submit(page, address, status=303, target="")
     assert stored() is None
-    said = select(Entry.act).order_by(Entry.seq.desc()).limit(2)
-    assert in_db(lambda: list(db.session.scalars(said))) == ["task.pointed"] * 2
+    feng.fill_in(f"/tasks/{given}", address)
+    assert in_db(lambda: logged("task.pointed")) == ["任务 把路量好 转为：修村口的桥", "任务 把路量好 转为：无"]
 
 
 def test_what_is_not_offered_any_more_can_be_kept_and_the_second_to_save_is_told(visitor, given, stored, matters):

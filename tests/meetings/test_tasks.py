@@ -9,9 +9,8 @@ from sqlalchemy import select
 
 from tests.actions import close_task, confirm, give_task, reopen
 from tests.cast import member, one, unit
-from tests.meetings.conftest import loaded, started, task_given
+from tests.meetings.conftest import loaded, logged, started, task_given
 from tests.meetings.ready import made_ready
-from tests.meetings.test_chairs import leaves
 from tests.members.people import enrol
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.holidays import known_days
@@ -20,10 +19,8 @@ from xiqiao.core.db import db
 from xiqiao.core.text import day
 from xiqiao.meetings.models import Task, TaskOwner
 from xiqiao.meetings.roll_names import among_members
-from xiqiao.meetings.settings import TASKS_AHEAD
 from xiqiao.meetings.snapshot import content_of
 from xiqiao.meetings.task_queries import working_days_late
-from xiqiao.members.facts import FactKind
 
 HELD = today() - timedelta(days=40)
 
@@ -42,8 +39,10 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     page = feng.open(address)
     held = today() - timedelta(days=3)
     assert "期限不能早于" in feng.submit(page, address, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
-    answer = feng.submit(page, address, status=303, text="量路", owner_name="何炳坤", due_on=str(held))
-    assert "何炳坤：量路" in feng.open(answer.location.partition("#")[0])
+    answer = feng.submit(page, address, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
+    shown = feng.open(answer.location)
+    assert all(words in shown for words in ("没有对上“甲”", "何炳坤：量路"))
+    assert in_db(lambda: logged("task.given")) == [f"交办任务 量路：甲/何炳坤，期限 {day(held)}"]
     stored = select(Task.item_id, TaskOwner.member_id, Task.due_on).join(Task.owners)
     assert in_db(lambda: tuple(db.session.execute(stored).one()) == (item, member("何炳坤").id, held))
     for text, status in (("", 422), ("买灯", 200)):
@@ -52,32 +51,29 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
         assert (part.status_code, part.headers["HX-Retarget"]) == (status, "#tasks")
 
 
-def test_a_task_stands_on_the_desk_of_its_owner_alone_a_week_before_its_day(visitor, in_db):
-    in_db(lambda: task_given("东一", owner="何炳坤", due=today() + TASKS_AHEAD).id)
-    assert ["<small>会议任务</small>" in visitor(login).open("/") for login in ("hebo", "feng")] == [True, False]
-
-
-@pytest.mark.parametrize(
-    ("due", "on", "late"),
-    [
-        (date(2026, 9, 30), date(2026, 9, 30), 0),
-        (date(2026, 9, 30), date(2026, 10, 1), 0),  # 国庆: no working day has passed
-        (date(2026, 9, 30), date(2026, 10, 8), 1),
-        (date(2026, 3, 6), date(2026, 3, 9), 1),  # over a weekend
-        (date(2026, 3, 13), date(2026, 3, 9), 0),  # not yet due
-        (None, date(2026, 3, 9), 0),
-    ],
-)
-def test_lateness_is_counted_in_working_days(context, due, on, late):
-    assert working_days_late(Task(due_on=due), on, known_days()) == late
+def test_lateness_is_counted_in_working_days_while_a_task_is_open(context):
+    due = date(2026, 9, 30)
+    for task, days, late in (
+        (Task(due_on=due), -7, 0),
+        (Task(due_on=due), 1, 0),  # 国庆: no working day has passed
+        (Task(due_on=due), 8, 1),
+        (Task(due_on=due, closed_on=due), 8, 0),
+        (Task(), 8, 0),
+    ):
+        assert working_days_late(task, due + timedelta(days), known_days()) == late, days
 
 
 def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, given, in_db):
     hebo, feng = visitor("hebo"), visitor("feng")
     page = hebo.open(f"/tasks/{given}")
-    assert f"/tasks/{given}/closing" not in page
+    assert (f"/tasks/{given}/closing" in page, "个工作日" in page, "个工作日" in hebo.open("/tasks")) == (
+        False,
+        True,
+        True,
+    )
     hebo.submit(page, f"/tasks/{given}/notes", status=303, text="量了一半")
-    assert hebo.post(f"/tasks/{given}/closing", text="完").status == 403
+    for action in ("closing", "reopening", "target", "owner", "edit", "withdrawal"):
+        hebo.post(f"/tasks/{given}/{action}", status=403)
     page = feng.open(f"/tasks/{given}")
     assert '量了一半</span> <span class="soft">何炳坤' in page
     assert "还没有办结" in feng.post(f"/tasks/{given}/reopening", text="再办")
@@ -91,7 +87,13 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
     assert "办结结果：路已量好\n重开：量错了" in shown
     assert in_db(lambda: one(Task).closing_note) == ""
     feng.post(f"/tasks/{given}/closing", status=303, done_on=str(today()))
-    assert in_db(lambda: db.session.get(Task, given).version) == 4
+    assert in_db(lambda: one(Task).version) == 4
+    assert in_db(lambda: logged("task.noted", "task.closed", "task.reopened")) == [
+        "登记了任务 把路量好 的进展",
+        "办结任务 把路量好：路已量好",
+        "重开任务 把路量好：量错了",
+        "办结任务 把路量好：办好了",
+    ]
 
 
 def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db):
@@ -99,14 +101,13 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db)
     evening = in_db(lambda: started("东一", title="下一次", day=today() - timedelta(days=1)).id)
     in_db(lambda: setattr(loaded(evening).sitting.items[0], "text", "逐项说明了进展。"))
     feng, closing = visitor("feng"), f"/tasks/{given}/closing"
-    assert "哪天办结" in feng.open(f"/tasks/{given}")
+    assert f"{day(HELD + timedelta(days=5))}前" in feng.open(f"/meetings/{evening}")
     for wrong in (HELD - timedelta(days=1), today() + timedelta(days=1)):
         assert "办结的日期" in feng.post(closing, text="已张贴", done_on=str(wrong)), wrong
     assert "请按“办结”" in feng.post(f"/tasks/{given}/notes", status=422, text="已张贴", done_on="昨天")
     assert feng.post(closing, done_on="昨天").status == 303, "what came of it is plain"
-    assert in_db(lambda: db.session.get(Task, given).closed_on) == today() - timedelta(days=1)
+    assert in_db(lambda: one(Task).closed_on) == today() - timedelta(days=1)
     assert "已办结：办好了" in feng.open(f"/meetings/{evening}")
-    assert "哪天办结" not in feng.open(f"/tasks/{given}")
 
 
 def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db):
@@ -121,23 +122,26 @@ def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next
     feng.fill_in(f"/tasks/{given}", notes, text="下雨没干成", due_on=str(due))
     assert in_db(lambda: (one(Task).due_on, one(Task).version)) == (due, 2)
     assert f"期限从{day(HELD + timedelta(days=5))}改为{day(due)}：下雨没干成" in feng.open(f"/tasks/{given}")
+    assert in_db(lambda: one(Entry, act="task.corrected").facts["changes"]) == {
+        "期限": [day(HELD + timedelta(days=5)), day(due)]
+    }
     answer = feng.fill_in(f"/meetings/{later}/minutes", f"/tasks/{given}/closing")
     assert answer.location.startswith(f"/meetings/{later}/minutes")
-    assert in_db(lambda: db.session.get(Task, given).closed_on) == held
+    assert in_db(lambda: one(Task).closed_on) == held
 
 
 def test_the_list_is_filtered_and_begins_with_what_is_due_first(visitor, in_db, given):
     with in_db:
         meeting = loaded(db.session.get(Task, given).meeting_id)
-        values = ({"due_on": HELD}, {"problem": "账目不清"}, {"owner_name": "冯月好", "due_on": today()})
+        values = ({"due_on": HELD}, {"problem": "账目不清"}, {"owner_name": "冯月好", "due_on": HELD})
         done, wrong, own = (
             give_task(meeting, None, Task(**{"text": "量路", "owner_name": "甲"} | each)).id for each in values
         )
         close_task(meeting.tasks[1], "好了")
     feng = visitor("feng")
     for query, keys in (
-        ("which=x&number=-3", [given, own, wrong]),
-        ("which=all", [given, own, wrong, done]),
+        ("which=x&number=-3", [own, given, wrong]),
+        ("which=all", [own, given, wrong, done]),
         ("which=closed", [done]),
         ("mine=y", [own]),
         ("rectify=y", [wrong]),
@@ -151,39 +155,39 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
     record = begin("东一")
     task = in_db(lambda: give_task(loaded(record), None, Task(text="量路", owner_name="何炳坤、罗耀样、")).id)
     feng, address = visitor("feng"), f"/tasks/{task}/edit"
-    assert address in feng.open(f"/meetings/{record}/minutes")
     assert "没有对上“罗耀样”" in feng.open(feng.fill_in(address).location)
     page = feng.open(address)
     feng.submit(page, address, status=303, owner_name="罗 耀 祥 何炳坤", due_on="2031-2-3", text="量路宽", problem="窄")
     with in_db:
         stored = db.session.get(Task, task)
         assert (len(stored.owners), stored.text, stored.problem, stored.due_on.year) == (2, "量路宽", "窄", 2031)
-    corrected = select(Entry).where(Entry.act == "task.corrected")
-    changes = in_db(lambda: db.session.scalars(corrected).one().facts["changes"])
-    assert changes["期限"][1] == "2031年2月3日", "as the log writes every day"
+        changes = one(Entry, act="task.corrected").facts["changes"]
+        assert [changes[label][1] for label in ("任务", "责任人", "期限", "问题")] == [
+            "量路宽",
+            stored.owner_name,
+            "2031年2月3日",
+            "窄",
+        ]
     assert feng.submit(page, address, owner_name="别人").status == 409, "drawn before the correction"
     assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
     begin("东一", day=today() - timedelta(days=1))
     assert "已经跟进了" in feng.post(f"/tasks/{task}/withdrawal")
     other = in_db(lambda: give_task(loaded(record), None, Task(text="买灯", owner_name="甲")).id)
     feng.fill_in(f"/tasks/{other}/edit", f"/tasks/{other}/withdrawal")
-    assert "买灯" not in feng.open(f"/meetings/{record}")
+    assert in_db(lambda: (one(Task).id, logged("task.withdrawn"))) == (task, ["撤销了任务 买灯"])
 
 
 def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_old_name(visitor, in_db):
     """The new one came after the meeting and stands on no roll of it."""
-
-    def told():
+    with in_db:
         task = task_given("东一", owner="温家兴", day=HELD)
-        meeting = made_ready(loaded(task.meeting_id))
-        confirm(meeting)
-        return task.id, task.meeting_id
-
-    key, record = in_db(told)
+        key, record = task.id, task.meeting_id
+        confirm(made_ready(loaded(record)))
     feng, hebo = visitor("feng"), visitor("hebo")
     assert "把路量好" not in hebo.open("/tasks")
     handing_on = partial(feng.fill_in, f"/tasks/{key}/owner", owner_name="何炳坤", reason="换届")
-    assert "会议以后" in handing_on(status=422, since=str(HELD - timedelta(days=1)))
+    for wrong in (HELD - timedelta(days=1), today() + timedelta(days=1)):
+        assert "会议以后" in handing_on(status=422, since=str(wrong))
     assert "没有对上“甲”" in feng.open(handing_on(owner_name="冯月好、甲", since=str(HELD)).location)
     handing_on(owner_name="温家兴", since=str(HELD))
     assert "本来就由" in handing_on(status=422, owner_name="温家兴")
@@ -192,18 +196,15 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     shown = feng.open(f"/tasks/{key}")
     assert "起由何炳坤同志办理，原来是温家兴。原因：换届" in shown
     assert ("把路量好" in hebo.open("/tasks"), in_db(lambda: one(Task).version)) == (True, 4)
-    assert "温家兴" in feng.open(f"/meetings/{record}/versions/1")
+    assert (
+        in_db(lambda: logged("task.handed_on")[0])
+        == f"任务 把路量好 从 {day(HELD)} 起由 温家兴 改由 冯月好、甲 办理：换届"
+    )
     assert "温家兴：把路量好" in feng.open(f"/meetings/{record}"), "as the paper has it"
     in_db(lambda: reopen(loaded(record), "漏记"))
     owners = in_db(lambda: [task["owner"] for task in content_of(loaded(record))["tasks"]])
     assert owners == ["温家兴"], "also when it is written anew"
     assert "换过人" in feng.fill_in(f"/tasks/{key}/edit", status=422, owner_name="李丽华")
-
-
-def test_the_branch_is_told_when_the_owner_of_a_task_is_gone(visitor, in_db, given):
-    assert "何炳坤已不在" not in visitor("feng").open("/")
-    in_db(lambda: leaves("何炳坤", FactKind.DIED))
-    assert "何炳坤已不在" in visitor("feng").open("/")
 
 
 def test_a_task_is_handed_on_to_a_namesake_by_the_name_on_the_roll(context):

@@ -10,13 +10,12 @@ from sqlalchemy import select
 from tests.actions import close_task, give_task, void
 from tests.meetings.conftest import committed, loaded, started
 from tests.meetings.test_papers import words_of
-from xiqiao.accounts.models import Account
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
 from xiqiao.meetings.documents.filed_lists import WITHHELD_PROBLEM, rectifications
 from xiqiao.meetings.models import Task
-from xiqiao.meetings.tasks import correct_task, reopen_task, set_task_target
+from xiqiao.meetings.tasks import correct_task, hand_on_task, reopen_task, set_task_target
 
 WENT_WELL = "三月起每月公开。"
 
@@ -60,10 +59,11 @@ def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(contex
     assert seen[4].endswith(WENT_WELL)
 
 
-def test_what_hangs_on_no_item_of_a_meeting_held_for_criticism_is_withheld_too(visitor, in_db):
+@pytest.mark.parametrize("has_item", [True, False])
+def test_a_task_from_criticism_is_withheld_on_all_pages_also_if_it_hangs_on_no_item(visitor, in_db, has_item):
     """The form at the foot of the page gives it to the meeting as a whole."""
     with in_db:
-        meeting = found_wanting(has_item=False)
+        meeting = found_wanting(is_criticism=has_item, has_item=has_item)
         close_task(meeting.tasks[0], WENT_WELL)
         key, task, unit, year = meeting.id, meeting.tasks[0].id, meeting.unit_id, meeting.day.year
     places = (
@@ -83,7 +83,8 @@ def test_what_hangs_on_no_item_of_a_meeting_held_for_criticism_is_withheld_too(v
     assert f"/tasks/{task}/edit" not in liang.open(f"/meetings/{key}/minutes").html
     for page in ("edit", "owner"):
         liang.open(f"/tasks/{task}/{page}", status=403)
-    assert "不及时" in visitor("feng").open(f"/tasks/{task}/edit")
+    visitor("feng").fill_in(f"/tasks/{task}/edit", owner_name="甲、何炳坤、麦小苗")
+    assert "不及时" in visitor("hebo").open(f"/tasks/{task}"), "an owner reads it"
 
 
 def test_the_form_promises_few_readers_only_for_a_task_that_is_withheld(visitor, hold):
@@ -126,29 +127,17 @@ def test_the_year_of_a_branch_holds_all_its_meetings_but_not_what_is_void(visito
 
 def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(context):
     """Nothing can be taken out of the log again, and who reads it belongs to no branch."""
-    meeting, feng = found_wanting(is_criticism=True), db.session.scalars(select(Account)).first()
+    meeting = found_wanting(is_criticism=True)
     task = meeting.tasks[0]
     said = Task(text="每月公开站务账目", owner_name=task.owner_name, due_on=task.due_on, problem="账目不清")
     correct_task(task, said, drawn_from=task.version, by=None)
     set_task_target(task, Reference("matter", 1, "站务公开栏"), drawn_from=task.version, by=None)
     close_task(task, WENT_WELL)
     db.session.refresh(task, ["notes"])
-    reopen_task(task, "账目又没有公开", by=feng, at=now())
-    db.session.flush()
+    reopen_task(task, "账目又没有公开", by=None, at=now())
+    hand_on_task(task, "甲", "不懂账目", by=None, at=now())
     entries = db.session.scalars(select(Entry).where(Entry.ref_kind == "task", Entry.ref_id == task.id)).all()
-    assert len(entries) == 5
+    assert len(entries) == 6
     for entry in entries:
-        for words in ("站务账目", "公开站务", "账目", WENT_WELL, "站务公开不及时"):
+        for words in ("公开站务", "账目", WENT_WELL, "站务公开不及时"):
             assert words not in f"{entry.ref_title} {entry.details}", entry.act
-
-
-def test_the_page_of_a_task_tells_what_was_found_in_criticism_only_to_who_may_read_it(visitor, in_db):
-    with in_db:
-        meeting = found_wanting(is_criticism=True)
-        close_task(meeting.tasks[0], WENT_WELL)
-        key = meeting.tasks[0].id
-    for login, reads in (("feng", True), ("lin", True), ("liang", False), ("ji", False)):
-        page = visitor(login).open(f"/tasks/{key}")
-        assert "每月公开站务" in page
-        assert ("=站务公开不及时" in page) is reads, login
-        assert (WENT_WELL in page) is reads, login

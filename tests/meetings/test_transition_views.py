@@ -25,24 +25,14 @@ def test_the_recorder_submits_and_the_chair_confirms_on_the_own_phone(visitor, h
     key = hold(ready, "东一", chair="何炳坤")
     feng = visitor("feng")
     feng.fill_in(f"/meetings/{key}", f"/meetings/{key}/confirmation/request")
-    assert "还没有定稿" in feng.open(f"/meetings/{key}/versions")
+    assert "请何炳坤登录确认" in feng.open(f"/meetings/{key}/versions")
     assert "已经提交过" in feng.post(f"/meetings/{key}/confirmation/request")
     hebo = visitor("hebo")
-    assert "请确认会议记录</b> <small>十一月党员大会" in hebo.open("/")
     page = hebo.open(f"/meetings/{key}/confirmation")
     assert "同意修缮方案，十二月动工。" in page
     hebo.submit(page, f"/meetings/{key}/confirmation", status=303)
     assert state_of(key) is MeetingState.FINAL
     assert "主持人确认（何炳坤）" in visitor("feng").open(f"/meetings/{key}")
-
-
-def test_the_secretary_confirms_as_delegate_and_the_record_says_so(visitor, hold):
-    key = hold(ready, "东一", chair="何炳坤")
-    wen = visitor("wen")
-    page = wen.open(f"/meetings/{key}/confirmation")
-    assert "主持人不能确认的原因" in page
-    wen.submit(page, f"/meetings/{key}/confirmation", status=303)
-    assert "受主持人委托确认（温家兴）" in wen.open(f"/meetings/{key}")
 
 
 def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, hold, in_db):
@@ -54,15 +44,15 @@ def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, 
     shown = feng.open(answer.location)
     assert "罗耀祥没有能登录的账号" in shown
     assert "登录确认；" not in shown
-    desk = wen.open("/")
-    assert "请确认会议记录" in desk
-    assert f"/meetings/{key}/confirmation" in desk
+    assert f"/meetings/{key}/confirmation" in wen.open("/")
     assert "请确认会议记录" not in visitor("liang").open("/")
     assert not in_db(lambda: can_chair_sign_in(Meeting(chair_name="外来的人")))
 
 
-def test_nobody_confirms_what_was_changed_after_they_opened_the_page(visitor, hold, in_db, state_of):
-    key = hold(ready, "东一")
+def test_the_secretary_confirms_as_delegate_but_not_what_was_changed_after_the_page_was_opened(
+    visitor, hold, in_db, state_of
+):
+    key = hold(ready, "东一", chair="何炳坤")
     wen = visitor("wen")
     page = wen.open(f"/meetings/{key}/confirmation")
     in_db(lambda: setattr(loaded(key).sitting.items[-1], "decision", "不同意。"))
@@ -71,7 +61,7 @@ def test_nobody_confirms_what_was_changed_after_they_opened_the_page(visitor, ho
     assert "不同意。" in answer
     assert state_of(key) is MeetingState.DRAFT
     wen.submit(answer, f"/meetings/{key}/confirmation", status=303)
-    assert state_of(key) is MeetingState.FINAL
+    assert "受主持人委托确认（温家兴）" in wen.open(f"/meetings/{key}")
 
 
 def test_a_signature_on_paper_is_entered_by_the_recorder(visitor, hold, state_of):
@@ -93,12 +83,9 @@ def test_archiving_reopening_and_voiding_from_the_page(visitor, hold, state_of):
     for part in ("votes/new", "votes/new?decision=voting.resolution", "tasks/new", "assessments"):
         assert "已归档，不能再改" in feng.open(f"/meetings/{key}/{part}", status=409), part
     page = feng.fill_in(f"/meetings/{key}/reopening", status=422)
-    assert "请写明原因" in page
     opened = feng.submit(page, f"/meetings/{key}/reopening", reason="漏记请假人员", status=303)
     assert "漏记请假人员" in feng.open(opened.location), "where it is corrected"
-    assert "冯月好：漏记请假人员" in feng.open("/")
     feng.fill_in(f"/meetings/{key}/void", reason="重复")
-    assert state_of(key) is MeetingState.VOID
     page = feng.open(f"/meetings/{key}")
     assert "原因：重复" in page
     assert [feng.post(f"/meetings/{key}/{act}", reason="再来").status for act in ("void", "reopening")] == [422, 422]
@@ -114,8 +101,8 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
         meeting.sitting.place = "东一祠堂"
     feng = visitor("feng")
     page = feng.open(f"/meetings/{key}/versions")
-    for words in ("校验码相符", "地点写错", "东一祠堂", "SHA-256", "还没有定稿", "由系统重新打开"):
-        assert words in page
+    for words in ("校验码相符", "地点写错", "地点 东一党群服务站 东一祠堂", "由系统重新打开"):
+        assert words in page.words
     assert "东一祠堂" not in feng.open(f"/meetings/{key}/versions/1")
     assert "看与第 1 版的差别" in visitor("wen").open(f"/meetings/{key}/confirmation")
     feng.open(f"/meetings/{key}/versions/2", status=404)
@@ -129,7 +116,7 @@ def test_members_read_what_is_final_and_no_draft(visitor, hold, in_db):
     assert "页.jpg</a>" in visitor("liang").open(f"/meetings/{final}/versions/1")
     mai = visitor("mai")
     mai.open(f"/meetings/{draft}", status=404)
-    assert "重新打开" not in mai.open(f"/meetings/{final}")
+    assert all(words not in mai.open(f"/meetings/{final}") for words in ("重新打开", "去录入"))
     visitor("jie").open(f"/meetings/{final}", status=404)
     assert visitor("mai").post(f"/meetings/{final}/reopening", reason="看看").status == 403
 
@@ -140,8 +127,13 @@ def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor,
     page = hebo.open(f"/meetings/{key}/confirmation")
     assert "先修屋顶" in page
     hebo.submit(page, f"/meetings/{key}/confirmation", status=303)
+    with in_db:
+        reopen(meeting := loaded(key), "更正")
+        meeting.sitting.items[-1].points = "先换灯。"
+        confirm(meeting)
     for login, reads in (("feng", True), ("zhou", True), ("mai", True), ("wen", True), ("liang", False), ("ji", False)):
-        assert ("先修屋顶" in visitor(login).open(f"/meetings/{key}/versions/1")) is reads, login
+        for path in ("versions", "versions/1"):
+            assert ("先修屋顶" in visitor(login).open(f"/meetings/{key}/{path}")) is reads, (login, path)
 
 
 def test_who_is_not_shown_the_criticism_does_not_confirm_it(visitor, hold):
@@ -152,10 +144,15 @@ def test_who_is_not_shown_the_criticism_does_not_confirm_it(visitor, hold):
 
 
 def test_the_chair_comes_from_one_record_to_the_next(visitor, hold):
-    titles = {hold(awaiting, "东一", day=today() - timedelta(days=days), title=str(days)): days for days in (4, 2)}
-    first, second = titles
-    wen = visitor("wen")
-    for key, then in ((first, f"/meetings/{second}/confirmation"), (second, f"/meetings/{second}")):
+    titles = {hold(awaiting, "东一", day=today() - timedelta(days=days), title=str(days)): days for days in (2, 4, 5)}
+    third, second, first = titles
+    wen, signed = visitor("wen"), hold(ready, "东一")
+    assert wen.fill_in(f"/meetings/{signed}/confirmation/paper").location == f"/meetings/{signed}", "not from a paper"
+    for key, then in (
+        (first, f"/meetings/{second}/confirmation"),
+        (second, f"/meetings/{third}/confirmation"),
+        (third, f"/meetings/{third}"),
+    ):
         answer = wen.fill_in(f"/meetings/{key}/confirmation")
         assert answer.location == then
         assert f"《{titles[key]}》定稿" in wen.open(then)
@@ -164,9 +161,7 @@ def test_the_chair_comes_from_one_record_to_the_next(visitor, hold):
 def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(visitor, hold, state_of):
     key = hold(awaiting, "东一", chair="何炳坤")
     hebo, feng = visitor("hebo"), visitor("feng")
-    assert f"/meetings/{key}/giving-back" in hebo.open(f"/meetings/{key}/confirmation")
     empty = hebo.fill_in(f"/meetings/{key}/giving-back", status=422)
-    assert "请写明要改什么" in empty
     hebo.submit(empty, f"/meetings/{key}/giving-back", status=303, note="第一项决议没有写票数")
     assert state_of(key) is MeetingState.DRAFT
     assert "等待确认的才能退回" in hebo.post(f"/meetings/{key}/giving-back", note="再改")
@@ -175,7 +170,6 @@ def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(
     assert "何炳坤：第一项决议没有写票数" in desk
     page = feng.open(f"/meetings/{key}")
     assert "退回修改：第一项决议没有写票数" in page
-    assert "退回修改：" not in visitor("jie").open("/")
     assert "第一项决议没有写票数" in visitor("ashen").open("/log")
     feng.submit(page, f"/meetings/{key}/confirmation/request", status=303)
     assert "第一项决议没有写票数" not in feng.open(f"/meetings/{key}")

@@ -6,7 +6,8 @@ import pytest
 
 from tests.actions import ask_confirmation, confirm, give_task, reopen, restore, start_record, usual, void
 from tests.calendar.conftest import published
-from tests.meetings.conftest import committed, loaded, outlined, started, task_given
+from tests.cast import account
+from tests.meetings.conftest import committed, kinds_of, loaded, logged, outlined, started, task_given
 from tests.meetings.duties import final
 from tests.meetings.ready import finalised, made_ready, newest, ready
 from tests.meetings.test_creation import turned_to
@@ -15,14 +16,15 @@ from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text import day
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, Task
-from xiqiao.meetings.numbering import numbers_of
+from xiqiao.meetings.numbering import first_kind, numbers_of
 from xiqiao.meetings.readiness import publication_errors
-from xiqiao.meetings.records import record_of
+from xiqiao.meetings.records import Record, record_of
 from xiqiao.meetings.snapshot import FIGURE_LABELS, content_in, content_of, is_unchanged
 from xiqiao.meetings.tasks import correct_task, end_task, reopen_task, withdraw_task
-from xiqiao.meetings.transitions import archive, finalise_entered
+from xiqiao.meetings.transitions import archive, finalise_entered, give_back
 from xiqiao.meetings.votes.deciding import take_vote
 
 
@@ -60,7 +62,11 @@ def test_a_note_in_their_own_words_is_reason_enough(context):
 
 
 def test_finalising_counts_the_people_and_freezes_what_is_written(context):
-    meeting = finalised("东一", absent=2)
+    meeting = ready("东一", absent=2)
+    first, *_, last = (line for line in meeting.attendance if line.is_expected)
+    first.arrived_minute, first.left_minute = 0, 1230
+    last.made_up_on, last.made_up_how = date(2026, 1, 20), "送学"
+    confirm(meeting)
     expected = [line for line in meeting.attendance if line.is_expected]
     assert (meeting.expected, meeting.present) == (len(expected), len(expected) - 2)
     assert meeting.entitled == len(voters(meeting))
@@ -69,10 +75,11 @@ def test_finalising_counts_the_people_and_freezes_what_is_written(context):
     assert is_unchanged(version)
     content = content_in(version)
     assert content["figures"] == {name: getattr(meeting, name) for name in FIGURE_LABELS}
-    assert content["agenda"][-1]["decision"] == "同意修缮方案，十二月动工。"
+    record = Record(content)
+    assert record.present[0] == f"{first.name}（00:00到，20:30离开）"
+    assert [absence.reason for absence in record.absent] == ["因病，住院", "因病，住院；2026年1月20日补课：送学"]
     assert (content["confirmation"]["how"], content["confirmation"]["signed_on"]) == ("主持人确认", None)
     assert (content["chair"]["name"], content["recorder"]["name"], content["number"]) == ("温家兴", "冯月好", 1)
-    assert [(line["absence"], line["note"]) for line in content["roll"] if line["absence"]] == [("因病", "住院")] * 2
 
 
 def test_each_step_has_its_state_and_its_time_and_is_a_new_version_of_the_record(context):
@@ -80,7 +87,7 @@ def test_each_step_has_its_state_and_its_time_and_is_a_new_version_of_the_record
         with pytest.raises(RuleBroken, match=words):
             action(*args, **more)
 
-    meeting, one_day = ready("东一"), timedelta(days=1)
+    meeting, one_day = ready("东一", title="甲"), timedelta(days=1)
     task, ends_at = give_task(meeting, None, Task(text="量路", owner_name="甲")), meeting.sitting.ends_at
     refused(usual(archive), "才能归档", meeting)
     refused(confirm, "才结束", meeting, at=ends_at - timedelta(seconds=1))
@@ -95,33 +102,59 @@ def test_each_step_has_its_state_and_its_time_and_is_a_new_version_of_the_record
     assert (meeting.finalised_at, meeting.return_note, signed_on) == (ends_at, None, str(meeting.day))
     refused(withdraw_task, "已定稿", task, by=None)
     refused(correct_task, "已定稿", task, task, drawn_from=task.version, by=None)
-    for step, *reason in ((usual(archive),), (reopen, "漏记"), (ask_confirmation,), (void, "重复")):
-        step(meeting, *reason)
-    assert (meeting.version, meeting.finalised_at, newest(meeting).reopen_reason) == (version + 5, None, "漏记")
+    for step, *reason in (
+        (usual(archive),),
+        (reopen, "漏记"),
+        (ask_confirmation,),
+        (usual(give_back), "再改"),
+        (void, "重复"),
+    ):
+        step(meeting, *reason, by=account("lin"))
     refused(usual(reopen_task), "已经作废", task, "再办")
+    restore(meeting)
+    assert (meeting.version, meeting.finalised_at, newest(meeting).reopen_reason) == (version + 7, None, "漏记")
+    assert logged(
+        *(
+            f"meeting.{act}"
+            for act in ("started", "finalised", "archived", "reopened", "awaiting", "voided", "restored")
+        )
+    ) == [
+        f"开始记录会议 甲（{day(meeting.day)}）",
+        f"会议记录 甲 定稿：第 1 版，主持人已在纸质签字，签字日期 {day(meeting.day)}，校验码 {newest(meeting).sha256}",
+        "归档会议记录 甲",
+        "重新打开会议记录 甲（第 1 版）：漏记",
+        "提交会议记录 甲，请温家兴确认",
+        "作废会议记录 甲：重复",
+        "恢复作废的会议记录 甲",
+    ]
 
 
-def test_records_of_a_year_are_numbered_by_their_first_kind(context):
-    first = finalised("东一", kinds=("members_meeting", "party_lecture"), title="甲", day=today() - timedelta(days=3))
-    lecture = finalised("东一", kinds=("party_lecture",), title="乙", day=first.day)
-    second = finalised("东一", kinds=("members_meeting",), title="丙", day=first.day)
-    elsewhere = finalised("东二", kinds=("members_meeting",), title="丁", day=first.day, chair="苏雪梅")
-    assert [meeting.number for meeting in (first, lecture, second, elsewhere)] == [1, 1, 2, 1]
+def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhere_fill_the_gaps(context):
+    first, last = date(2025, 1, 1), date(2025, 12, 31)
+    meetings = [
+        final("东一", last, "members_meeting", "party_lecture"),
+        final("东一", last, number=2),
+        final("东一", first),
+        final("东一", last, "party_lecture"),
+        final("东二", last),
+        final("东一", date(2026, 1, 1)),
+        final("东一", last, state=MeetingState.DRAFT, number=2),
+    ]
+    assert [*numbers_of(meetings).values()] == [3, 2, 1, 1, 1, 1, 4]
+    assert first_kind(loaded(1).sitting.kinds) == kinds_of("members_meeting")[0].id
 
 
 def test_numbers_go_on_in_the_order_in_which_records_were_finalised_and_none_comes_twice(context):
     first, last = (finalised("东一", day=date(2025, month, 12)) for month in (10, 12))
-    drafts = [started("东一", day=date(2025, 11, day), title="还没有写完") for day in (25, 26)]
+    drafts = [started("东一", day=date(2025, 11, 25), starts=starts) for starts in ("19:30", "09:00")]
     assert [numbers_of([each]) for each in drafts] == [{each.id: 3} for each in drafts], "nobody has it yet"
     assert record_of(drafts[0], reads_criticism=True).ordinal == "2025年第3次"
     between = finalised("东一", day=date(2025, 11, 20))
     meetings = [first, between, last]
     assert numbers_of(meetings) == {first.id: 1, between.id: 3, last.id: 2}
-    assert numbers_of(drafts) == {drafts[0].id: 4, drafts[1].id: 5}
+    assert numbers_of(drafts) == {drafts[0].id: 5, drafts[1].id: 4}
     reopen(first, "更正")
     db.session.commit()
-    assert record_of(loaded(first.id), reads_criticism=True).ordinal == "2025年第1次"
-    confirm(loaded(first.id))
     assert record_of(loaded(first.id), reads_criticism=True).ordinal == "2025年第1次"
 
 

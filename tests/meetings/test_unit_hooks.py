@@ -1,6 +1,6 @@
 """A merger leaves the records where they were and hands on what is still to do."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from sqlalchemy import select
 
@@ -16,8 +16,9 @@ from xiqiao.accounts.roles import Role
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.meetings.duty_queries import late_duties
-from xiqiao.meetings.models import Meeting, Task
+from xiqiao.meetings.duties import Period
+from xiqiao.meetings.duty_queries import hidden_late_duties
+from xiqiao.meetings.models import Task
 from xiqiao.meetings.upper_platform import finalised_records
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import UnitKind
@@ -30,13 +31,13 @@ def test_the_successor_has_the_open_tasks_and_the_record_stays(context, person):
     open_task, done = task_given("东一"), task_given("东一", title="另一次")
     for task in (open_task, done):
         db.session.get_one(Task, task.id).unit_id = group.id
-    db.session.flush()
+    other = task_given("东二")
     close_task(db.session.get_one(Task, done.id), "办好了", by=person("lin"))
     end_unit(group, unit_named("第一小组"), on=today(), basis="支部决定", by=person("lin"))
     db.session.commit()
     units = dict(db.session.execute(select(Task.id, Task.unit_id)).all())
-    assert units == {open_task.id: unit_named("第一小组").id, done.id: group.id}
-    assert set(db.session.scalars(select(Meeting.unit_id))) == {branch.id}
+    assert units == {open_task.id: unit_named("第一小组").id, done.id: group.id, other.id: other.unit_id}
+    assert loaded(open_task.meeting_id).unit_id == branch.id
 
 
 def merge_east_one():
@@ -65,7 +66,8 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
         for short, days, count in (("东二", 0, 1), ("东二", 1, 0), ("西一", 0, 0)):
             follower = started(short, day=today() - timedelta(days), starts="00:00")
             assert len(follower.sitting.items) == count, (short, days)
-        assert "东一" in {duty.debtor.name for duty in late_duties([unit_named("东二").path], today())}
+        hidden = hidden_late_duties(unit_named("东二"), Period(date.min, 3), today())
+        assert "东一" in {duty.debtor.name for duty in hidden}
     feng = visitor("feng")
     assert "4 份会议记录没有写完" in feng.open("/")
     assert "没有写完" not in visitor("wen").open("/"), "whose village it is"
@@ -82,3 +84,4 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
         kept = db.session.scalars(finalised_records(clerk, is_ticked=False)).all()
         assert [meeting.id for meeting in kept] == [draft], "what was final before the merger stays behind"
         assert not verdict("keep_meeting", clerk, loaded(settled))
+        assert verdict("record_meeting_at", clerk, unit_named("东一")), "its meetings may be entered late"

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.actions import give_task, reopen, void
-from tests.meetings.conftest import committed, loaded, started, task_given, unit_named
+from tests.meetings.conftest import committed, loaded, logged, started, task_given, unit_named
 from tests.meetings.ready import finalised
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
@@ -15,7 +15,7 @@ from xiqiao.meetings.roll_names import on_roll
 
 
 def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visitor, in_db):
-    def begin():
+    with in_db:
         task_given("东一")
         meeting = started("樵东村", headings=[MINUTES])
         meeting.recorder_name = "冯月好"
@@ -23,18 +23,15 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         for line in meeting.attendance:
             line.presence = Presence.PRESENT
         give_task(meeting, None, Task(text="量路", owner_name="冯月好"))
-        return committed(meeting).id
-
-    key = in_db(begin)
+        key = meeting.id
     wen = visitor("wen")
     assert "可以换单位" in wen.open(f"/meetings/{key}/minutes")
-    page = wen.open(f"/meetings/{key}")
-    assert f"/meetings/{key}/unit" in page
     form = wen.open(f"/meetings/{key}/unit")
-    assert "请选择" in wen.submit(form, f"/meetings/{key}/unit", unit_id="", status=422)
-    wen.submit(form, f"/meetings/{key}/unit", unit_id=in_db(lambda: unit_named("东一").id), status=303)
-
-    def look():
+    assert form.document.texts["option"] == ["请选择", "东一", "第一小组", "第二小组", "东二"]
+    answer = wen.submit(form, f"/meetings/{key}/unit", unit_id=in_db(lambda: unit_named("东一").id))
+    shown = wen.open(answer.location)
+    assert ("已改为东一的记录。名册去掉" in shown, "可以换单位" in shown) == (True, False)
+    with in_db:
         meeting = loaded(key)
         names = {line.name for line in meeting.attendance}
         assert (meeting.unit.short_name, meeting.chair_name) == ("东一", "温家兴")
@@ -43,9 +40,8 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         assert (meeting.chair_id, meeting.recorder_id) == (on_roll(meeting, "温家兴"), on_roll(meeting, "冯月好"))
         assert [item.text for item in meeting.sitting.items] == ["", "学习公报。"], "first the open task of 东一"
         assert [task.unit_id for task in meeting.tasks] == [meeting.unit_id]
-
-    in_db(look)
-    assert "可以换单位" not in wen.open(f"/meetings/{key}/minutes")
+        assert [task.text for task in meeting.sitting.items[0].followed] == ["把路量好"]
+        assert logged("meeting.handed_to_unit") == ["把会议记录 十一月党员大会 从樵东村换到东一"]
 
 
 def test_what_was_finalised_or_is_there_already_stays_where_it_is(context):

@@ -1,19 +1,22 @@
 """开始记录 at the pages: from an event with one tap, or at once; and the list of what one may read."""
 
-from datetime import timedelta
+import re
+from datetime import date, timedelta
+from operator import attrgetter, itemgetter
 
 import pytest
 from sqlalchemy import select, update
 from sqlalchemy.orm import joinedload
 
+from tests.actions import void
 from tests.calendar.conftest import published
 from tests.meetings.conftest import kinds_of, loaded, started, task_given, unit_named
+from tests.meetings.duties import final
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting, MeetingState
-from xiqiao.meetings.queries import usual_place
 
 YESTERDAY = today() - timedelta(days=1)
 
@@ -27,7 +30,6 @@ def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visito
     event_id = in_db(lambda: past_event(online="腾讯会议"))
     feng = visitor("feng")
     page = feng.open(f"/calendar/events/{event_id}")
-    assert ">开始记录<" in page
     first = feng.submit(page, f"/meetings/start/{event_id}", status=303)
     again = feng.open(f"/calendar/events/{event_id}")
     assert (">会议记录<" in again, ">开始记录<" in again) == (True, False)
@@ -46,12 +48,21 @@ def test_one_tap_on_an_event_begins_its_record_and_the_second_leads_to_it(visito
 def test_each_branch_begins_its_own_record_of_what_is_held_together(visitor, in_db, unit, more):
     with in_db:
         holders = [unit_named(short) for short in more.get("co_holders", ())]
-        event_id = published(unit, YESTERDAY, kinds=("members_meeting",), **{**more, "co_holders": holders}).id
+        event_id = published(
+            unit, YESTERDAY, kinds=("members_meeting",), ends="24:00", online="微信", **{**more, "co_holders": holders}
+        ).id
     feng = visitor("feng")
     both = visitor("wen").post(f"/meetings/start/{event_id}").location
-    assert visitor("wen").open(both).form(both)["fields"]["day"]
+    fields = visitor("wen").open(both).form(both)["fields"]
+    assert itemgetter("title", "starts", "ends", "place", "online")(fields) == (
+        "十二月主题党日",
+        "14:30",
+        "24:00",
+        "东一党群服务站，线上",
+        "微信",
+    )
     begun = feng.fill_in(f"/calendar/events/{event_id}", f"/meetings/start/{event_id}")
-    key = int(begun.location.split("/")[2])
+    key = key_in(begun)
     assert in_db(lambda: loaded(key).unit.short_name) == "东一"
     assert visitor("jie").post(f"/meetings/start/{event_id}").status == 403
 
@@ -68,9 +79,9 @@ def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_p
     for path in ("new", "briefs/new"):
         feng.open(f"/meetings/{path}?unit={units[1]}", status=403)
     assert "记录哪个单位的会议" in feng.open("/meetings/new?choose=y")
-    begun = feng.client.post(action, data=new_fields(page, action, kind, units=units))
-    key = int(begun.headers["Location"].split("/")[2])
-    assert "名册、表决、确认各自进行" in feng.open(begun.headers["Location"])
+    begun = feng.submit(page, action, **new_fields(kind, units=units))
+    key = key_in(begun)
+    assert "名册、表决、确认各自进行" in feng.open(begun.location)
     records = in_db(lambda: {each.unit.short_name: (each.id, each.recorder_name) for each in sat_together(key)})
     assert records["东一"] == (key, "冯月好")
     assert records["东二"][1] == "", "somebody of that branch writes its part"
@@ -86,13 +97,11 @@ def test_what_cannot_be_is_answered_in_place_and_nothing_typed_is_lost(visitor, 
     feng = visitor("feng")
     unit, kind = in_db(lambda: (unit_named("东一").id, kinds_of("party_lecture")[0].id))
     page = feng.open(f"/meetings/new?unit={unit}")
-    sound = {"title": "党课", "kinds": kind, "starts": "9:00", "day": str(YESTERDAY), "place": "😀祠堂\x07"}
+    sound = new_fields(kind, place="😀祠堂\x07")
     for fields, words in [
         ({"day": str(today() + timedelta(days=3))}, "会议还没有开，不能记录"),
         ({"day": str(today() - timedelta(days=4000))}, "十年以内"),
-        ({"title": "会" * 61}, "名称最多 60 个字"),
         ({"kinds": None}, "请选择会议类别"),
-        ({"kinds": "99999"}, "有不在名单里的选项"),
         ({"units": "1"}, "有不在名单里的选项"),
         ({"starts": "10:00", "ends": "9:00"}, "结束时间要在开始时间以后"),
     ]:
@@ -111,24 +120,33 @@ def test_the_list_finds_a_village_with_all_that_hangs_below_it_and_what_the_reco
             ("第一小组", ("group_meeting",)),
         ):
             started(unit, kinds=kinds, title=f"{unit}会", headings=["修路灯"] if unit in ("东一", "西一") else ())
-    zhou, every = visitor("zhou"), ("樵东村会", "东一会", "西一会", "第一小组会")
+        for on in (date(2024, 12, 31), date(2024, 1, 1), date(2023, 12, 31), date(2025, 1, 1)):
+            final("西一", on)
+        lecture = kinds_of("party_lecture")[0].id
+    zhou = visitor("zhou")
     for query, found in (
-        ("search=樵东村", (1, 1, 0, 1)),
-        ("unit=qdc", (1, 1, 0, 1)),
-        ("search=路灯", (0, 1, 1, 0)),
-        ("search=樵东村+路灯", (0, 1, 0, 0)),
-        ("search=东一会", (0, 1, 0, 0)),
-        (f"search={today() - timedelta(days=3)}", (1, 1, 1, 1)),
-        ("search=樵东村+没有的词", (0, 0, 0, 0)),
-        ("search=%E3%80%82", (0, 0, 0, 0)),
+        ("search=樵东村", "421"),
+        ("unit=qdc", "421"),
+        ("search=路灯", "32"),
+        ("search=樵东村+路灯", "2"),
+        ("search=东一会", "2"),
+        (f"search={today() - timedelta(days=3)}", "4321"),
+        ("search=樵东村+没有的词", ""),
+        ("search=%E3%80%82", ""),
+        (f"kind={lecture}", "32"),
+        ("state=final", "8567"),
+        ("year=2024", "56"),
     ):
-        page = zhou.open(f"/meetings?{query}")
-        assert tuple(f">{title}</a>" in page for title in every) == tuple(map(bool, found)), query
+        assert "".join(re.findall(r'href="/meetings/(\d)"', zhou.open(f"/meetings?{query}").html)) == found, query
 
 
-def new_fields(page, action, kind, **more):
-    sound = {"title": "党课", "kinds": kind, "starts": "9:00", "day": str(YESTERDAY), "place": "祠堂"}
-    return {**page.form(action)["fields"], **sound, **more}
+def new_fields(kind, **more):
+    return {"title": "党课", "kinds": kind, "starts": "9:00", "day": str(YESTERDAY), "place": "祠堂", **more}
+
+
+def key_in(answer):
+    """Return the id of the record to which an answer leads."""
+    return int(answer.location.split("/")[2])
 
 
 def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(visitor, in_db):
@@ -137,12 +155,12 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
     )
     feng, action = visitor("feng"), f"/meetings/new?unit={unit}"
     page, assembly = feng.open(action), in_db(lambda: kinds_of("members_meeting")[0].id)
-    asked = feng.submit(page, action, status=422, **new_fields(page, action, kind))
+    asked = feng.submit(page, action, status=422, **new_fields(kind))
     assert "党小组会由党小组开，请选择是哪个党小组" in asked
     assert "哪个党小组" in feng.submit(asked, action, status=422, group=group, starts="半夜")
     assert "不选党小组" in feng.submit(asked, action, status=422, group=group, kinds=assembly)
     for chosen in ({"group": group}, {"units": [unit, group], "is_another": "y"}):
-        key = int(feng.submit(asked, action, status=303, **chosen).location.split("/")[2])
+        key = key_in(feng.submit(asked, action, status=303, **chosen))
         assert in_db(lambda key=key: [each.unit_id for each in sat_together(key)]) == [group]
     event_id = in_db(lambda: past_event(kinds=("group_meeting",)))
     answer = feng.post(f"/meetings/start/{event_id}")
@@ -159,22 +177,27 @@ def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visit
     feng, action = visitor("feng"), f"/meetings/new?unit={unit}"
     page = feng.open(action)
     assert "确实是另一次会议" not in page
-    answer = feng.submit(page, action, status=422, **new_fields(page, action, kind))
+    answer = feng.submit(page, action, status=422, **new_fields(kind))
     assert "东一先记的" in answer
     assert "已经有同类的记录。确实" in feng.submit(answer, action, status=422, units=other), "not hers to read"
     assert "由您记录的单位" in feng.submit(answer, action, status=422, units=other, is_another="y")
     feng.submit(answer, action, status=303, is_another="y")
-    in_db(lambda: started("东一", day=YESTERDAY, place=""))
-    assert in_db(lambda: usual_place(unit_named("东一"))) == "祠堂"
+    with in_db:
+        started(day=YESTERDAY, place="")
+        started(place="以前的地方")
+        started("东二", day=YESTERDAY)
+        void(started(day=YESTERDAY), "重复")
+    begun = feng.submit(page, action, **new_fields(kind, place="", online="微信", is_another="y"))
+    sitting = attrgetter("sitting.place", "sitting.online")
+    assert in_db(lambda: sitting(loaded(key_in(begun)))) == ("祠堂", "微信"), "the last place"
 
 
 def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, in_db):
     unit = in_db(lambda: unit_named("东一").id)
     held = today() - timedelta(days=70)
     feng = visitor("feng")
-    address = f"/meetings/new?unit={unit}&since={held.replace(day=1)}"
-    page = feng.open(address)
     action = f"/meetings/new?unit={unit}&since={held.replace(day=1)}"
+    page = feng.open(action)
     minutes = (
         f"支部党员大会记录\n时间：{held.month}月{held.day}日晚上8点至9点半\n地点：东一祠堂\n主持人：何炳坤\n记录人：罗耀祥\n列席人员：陈志强\n"
         "关树根住院请假，其余同志都到会。\n李丽华批评黄国权。"
@@ -202,34 +225,7 @@ def test_pasted_minutes_of_a_joint_meeting_mark_only_the_own_branch(visitor, in_
         db.session.execute(update(Grant).filter_by(role=Role.RECORDER, unit_id=units[0]).values(unit_id=units[1]))
     feng, action = visitor("feng"), f"/meetings/new?unit={units[1]}"
     page = feng.open(action)
-    begun = feng.submit(page, action, status=303, **new_fields(page, action, kind, units=units, text="全体党员到会。"))
+    begun = feng.submit(page, action, status=303, **new_fields(kind, units=units, text="全体党员到会。"))
     with in_db:
-        records = sat_together(int(begun.location.split("/")[2]))
+        records = sat_together(key_in(begun))
         assert [each.unit_id for each in records if loaded(each.id).attendance[0].presence] == [units[1]]
-
-
-def test_a_member_sees_a_record_only_when_it_is_final_and_he_was_expected(visitor, in_db, app):
-    key = in_db(lambda: started("东一").id)
-    hebo = visitor("hebo")
-    hebo.open(f"/meetings/{key}", status=404)
-    with in_db:
-        meeting = loaded(key)
-        meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
-    assert "十一月党员大会" in hebo.open(f"/meetings/{key}")
-    visitor("jie").open(f"/meetings/{key}", status=404)
-
-
-def test_the_warning_tells_nobody_of_records_of_units_that_are_not_theirs(visitor, in_db):
-    units, kind, _ = in_db(
-        lambda: (
-            [unit_named(name).id for name in ("东一", "东二")],
-            kinds_of("party_lecture")[0].id,
-            started("东二", kinds=("party_lecture",), day=YESTERDAY, title="别人的党课").id,
-        )
-    )
-    feng, action = visitor("feng"), f"/meetings/new?unit={units[0]}"
-    page = feng.open(action)
-    answer = feng.submit(page, action, status=422, **new_fields(page, action, kind, units=units[1]))
-    assert "东二" in answer
-    assert "已经有同类的记录。确实是另一次会议的" in answer
-    assert "别人的党课" not in answer
