@@ -19,6 +19,10 @@ from xiqiao.meetings.queries import TASK_ORIGIN, WHOLE, load_meeting
 __all__ = ["at", "minutes", "unit_named"]
 
 
+def ago(days: int) -> date:
+    return today() - timedelta(days)
+
+
 def kinds_of(*keys: str) -> list[Kind]:
     return list(db.session.scalars(select(Kind).where(Kind.key.in_(keys)).order_by(Kind.position)))
 

@@ -2,13 +2,14 @@
 
 from dataclasses import replace
 from datetime import date, timedelta
+from operator import attrgetter
 
 import pytest
 
 from tests.actions import cancel_event, give_task, start_record, void
 from tests.calendar.answers import excuse, member
 from tests.calendar.conftest import published
-from tests.meetings.conftest import committed, loaded, outlined, started, task_given, unit_named
+from tests.meetings.conftest import ago, committed, kinds_of, loaded, outlined, started, task_given, unit_named
 from tests.members.people import enrol
 from xiqiao.calendar.arrivals import arrive
 from xiqiao.calendar.guides import publish_guide, save_guide, take_guide
@@ -23,28 +24,40 @@ from xiqiao.meetings.corrections import change_facts, move_to_unit
 from xiqiao.meetings.creation import outline_of, refuse_outline
 from xiqiao.meetings.event_records import link_event
 from xiqiao.meetings.fact_proposals import stored_outline
-from xiqiao.meetings.models import FOLLOW_UP, MINUTES, Task
+from xiqiao.meetings.models import FOLLOW_UP, MINUTES, MeetingState, Task
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.roll_names import on_roll
 from xiqiao.organisation.models import Ending
 
 
-def test_two_of_one_name_are_told_apart_by_their_birth_and_each_can_be_given_a_task(context):
-    for born in ("1950-02", "1990-07-01"):
-        enrol("陈伟强", short="东一", birth=born)
-    meeting = started("东一")
-    twins = [line for line in meeting.attendance if "生）" in line.name]
-    assert [line.name for line in twins] == ["陈伟强（1950-02生）", "陈伟强（1990-07生）"]
-    assert [on_roll(meeting, line.name) for line in twins] == [line.member_id for line in twins]
+def correct(meeting, outline):
+    change_facts(meeting, outline, drawn_from=meeting.sitting.version, by=None, at=now())
 
 
-def test_a_chair_with_a_namesake_stays_the_chair_when_the_place_is_entered(context):
-    chair, _ = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07"))
+def test_two_of_one_name_are_told_apart_by_their_birth_and_one_stays_the_chair_when_the_place_is_entered(context):
+    chair, other = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07-01"))
     meeting = started("东一")
+    twins = [(line.name, on_roll(meeting, line.name)) for line in meeting.attendance if "生）" in line.name]
+    assert twins == [("陈伟强（1950-02生）", chair.id), ("陈伟强（1990-07生）", other.id)]
+    assert meeting.attendance == sorted(meeting.attendance, key=attrgetter("position"))
     meeting.chair_id, meeting.chair_name = chair.id, chair.name
-    with_place = replace(stored_outline(meeting), place="祠堂")
-    change_facts(meeting, with_place, drawn_from=meeting.sitting.version, by=None, at=now())
+    correct(meeting, replace(stored_outline(meeting), place="祠堂"))
     assert meeting.chair_id == chair.id
+
+
+def test_once_another_unit_has_finalised_only_chair_and_recorder_are_corrected(context):
+    meeting = started("东一", "东二")
+    (sibling,) = sibling_records(meeting)
+    sibling.state, sibling.finalised_at = MeetingState.FINAL, now()
+    stored = stored_outline(meeting)
+    changes = dict.fromkeys(("title", "place", "online", "observers"), "别的") | {"starts_at": now(), "ends_at": now()}
+    for name, value in (*changes.items(), ("kinds", kinds_of("talk"))):
+        with pytest.raises(RuleBroken, match="定稿"):
+            correct(meeting, replace(stored, **{name: value}))
+    correct(meeting, replace(stored, chair_name="何炳坤"))
+    void(meeting, "重复")
+    with pytest.raises(RuleBroken, match="已作废"):
+        correct(meeting, stored)
 
 
 def test_who_was_ticked_at_the_door_is_present_and_nothing_is_said_of_the_others(context, person):
@@ -65,23 +78,23 @@ def test_who_was_ticked_at_the_door_is_present_and_nothing_is_said_of_the_others
 
 
 def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start, context):
-    start("东一", day=today() - timedelta(days=45))
-    before = start("东一", day=today() - timedelta(days=40), headings=["修路", "办完的", "买灯"])
+    start("东一", day=ago(45))
+    before = start("东一", day=ago(40), headings=["修路", "办完的", "买灯"])
     for item in before.sitting.items[::2]:
         item.is_unfinished = True
     give_task(before, None, Task(text="量路", owner_name="冯月好"))
     db.session.commit()
-    void(loaded(task_given("东一", day=today() - timedelta(days=20)).meeting_id), "重复")
-    task_given("东二", day=today() - timedelta(days=10))
-    start("东一", day=today() - timedelta(days=9), kinds=("talk",))
+    void(loaded(task_given("东一", day=ago(20)).meeting_id), "重复")
+    task_given("东二", day=ago(10))
+    start("东一", day=ago(9), kinds=("talk",))
     meeting = start("东一", headings=["学习"])
     assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "买灯", "学习"]
     assert [task.text for task in meeting.sitting.items[0].followed] == ["量路"]
     for kinds in (("party_day",), ("members_meeting", "committee_election"), ("committee_meeting", "life_meeting")):
         others = start("东一", kinds=kinds, headings=["学习"]).sitting.items
         assert FOLLOW_UP not in [item.title for item in others], kinds
-    earlier = outlined("东一", day=today() - timedelta(days=50))
-    change_facts(meeting, earlier, drawn_from=meeting.sitting.version, by=None, at=now())
+    earlier = outlined("东一", day=ago(50))
+    correct(meeting, earlier)
     assert [item.title for item in meeting.sitting.items] == ["修路", "买灯", "学习"], "no task was open on that day"
     turned_to(meeting, "members_meeting")
     assert meeting.sitting.items[0].title == FOLLOW_UP
@@ -97,7 +110,7 @@ def test_what_the_guide_wants_stands_beside_the_record_and_not_in_it(context, pe
         "headings": "议事",
         "source": "党建办",
     }
-    event, zhou = published("东一", today() - timedelta(days=1)), person("zhou")
+    event, zhou = published("东一", ago(1)), person("zhou")
     guide = save_guide(2025, 5, texts, drawn_from=None, by=zhou)
     publish_guide(guide, by=zhou, at=now())
     take_guide(event, guide, by=zhou, at=now())
@@ -113,18 +126,18 @@ def test_what_the_guide_wants_stands_beside_the_record_and_not_in_it(context, pe
 def test_a_branch_meets_up_to_the_day_on_which_it_ends(context):
     """That it ends may have been decided there."""
     branch = unit_named("东一")
-    branch.ended_on, branch.ending = today() - timedelta(days=2), Ending.DISSOLVED
-    assert start_record(outlined("东一", day=today() - timedelta(days=2)))
+    branch.ended_on, branch.ending = ago(2), Ending.DISSOLVED
+    assert start_record(outlined("东一", day=ago(2)))
     with pytest.raises(RuleBroken, match="后已经不在"):
-        start_record(outlined("东一", day=today() - timedelta(days=1)))
+        start_record(outlined("东一", day=ago(1)))
     with pytest.raises(RuleBroken, match="后已经不在"):
-        move_to_unit(started("东二", day=today() - timedelta(days=1)), branch, by=None, at=now())
+        move_to_unit(started("东二", day=ago(1)), branch, by=None, at=now())
 
 
 def turned_to(meeting, kind):
     """The same sitting as one of another kind; how each on its roll is marked then."""
     known = outlined(kinds=(kind,), ends_at=meeting.sitting.ends_at, chair_name="温家兴", recorder_name="冯月好")
-    change_facts(meeting, known, drawn_from=meeting.sitting.version, by=None, at=now())
+    correct(meeting, known)
     return {line.name: mark_of(line) for line in committed(meeting).attendance}
 
 
@@ -145,20 +158,20 @@ def test_marks_survive_a_mistaken_kind_also_of_those_who_were_off_the_roll_meanw
 def test_another_year_takes_along_the_records_of_all_units_and_frees_their_numbers(context):
     meeting = started("东一", "东二")
     (sibling,) = sibling_records(meeting)
-    sibling.number, earlier = 3, today() - timedelta(days=400)
-    change_facts(meeting, outlined(day=earlier), drawn_from=meeting.sitting.version, by=None, at=now())
+    sibling.number, earlier = 3, ago(400)
+    correct(meeting, outlined(day=earlier))
     assert (sibling.day, sibling.number) == (earlier, None)
 
 
 def test_a_written_follow_up_stays_one_item_when_the_kind_is_changed_and_changed_back(context):
-    task_given("东一", day=today() - timedelta(days=9))
+    task_given("东一", day=ago(9))
     meeting = started("东一")
     meeting.sitting.items[0].text = "路已量好。"
     for kind in ("party_day", "members_meeting"):
         turned_to(meeting, kind)
     assert [(item.text, len(item.followed)) for item in meeting.sitting.items] == [("路已量好。", 1)]
     meeting.sitting.items[0].is_unfinished = True
-    assert len(started("东一", day=today() - timedelta(days=1)).sitting.items) == 1
+    assert len(started("东一", day=ago(1)).sitting.items) == 1
 
 
 def test_a_unit_has_one_record_of_an_event_and_none_of_a_cancelled_one(context, person):

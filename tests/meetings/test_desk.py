@@ -8,7 +8,7 @@ import pytest
 from tests.actions import close_task, give_task, reopen
 from tests.calendar.conftest import published, unit_named
 from tests.cast import account
-from tests.meetings.conftest import loaded, started
+from tests.meetings.conftest import ago, loaded, started
 from tests.meetings.duties import WHOLE, bare, begin, board, enable, final
 from tests.meetings.test_chairs import leaves
 from xiqiao.accounts.models import Grant
@@ -100,7 +100,7 @@ def test_what_was_missed_stays_in_sight_in_one_line(in_db, on, visitor, monkeypa
     assert "以前还有 5 项没有记录" in feng.open("/"), "none is forgotten when a quarter is over"
 
 
-YESTERDAY = today() - timedelta(days=1)
+YESTERDAY = ago(1)
 
 
 def test_the_recorder_alone_is_asked_for_each_missing_record_and_many_are_folded_into_one_line(as_recorder, person):
@@ -161,8 +161,8 @@ def test_a_time_that_may_still_change_is_nowhere_said_without_that(in_db, visito
 def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visitor):
     with in_db:
         bare()
-        enable("东一", on=today() - timedelta(days=800))
-        published("东一", today() - timedelta(days=500), title="去年的主题党日")
+        enable("东一", on=ago(800))
+        published("东一", ago(500), title="去年的主题党日")
         published("第一小组", YESTERDAY, title="小组的会", kinds=("group_meeting",))
         published("东一", YESTERDAY, title="也是党课", kinds=("party_day", "party_lecture"))
         waived = published("东一", YESTERDAY, title="免计的党日")

@@ -188,11 +188,12 @@ SPRING = Period(day("04-01"), 3)
 
 @pytest.fixture
 def board():
-    """Two branches, one that is not enabled, and two groups of 东一 from May on. Only the record 6 is a draft that will count."""
+    """Two branches, two groups of 东一 from May on, and a group and a branch that are not enabled."""
     groups = [branch(unit_id=key, is_group=True, enabled=((FIRST, None),), path=f"/9/1/{key}/") for key in (3, 4)]
     debtors = [
         branch(unit_id=2, name="东二", path="/9/2/"),
         *groups,
+        branch(unit_id=6, is_group=True, enabled=()),
         branch(path="/9/1/"),
         branch(unit_id=5, enabled=()),
     ]

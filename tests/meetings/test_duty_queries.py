@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from flask import current_app
 
 from tests.meetings.conftest import loaded, unit_named
 from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enable, final, sit_on_committee
@@ -20,12 +19,9 @@ from xiqiao.meetings.duty_queries import (
     late_duties,
     year_of,
 )
-from xiqiao.meetings.duty_table import branch_board
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
 from xiqiao.organisation.units import create_unit
-
-QUARTER = Period(date(YEAR, 4, 1), 3)
 
 
 @pytest.mark.both_engines
@@ -67,13 +63,8 @@ def test_each_group_owes_its_meeting_once_its_branch_is_enabled_and_on_its_branc
     for short in ("东一", "东一新小组", "樵东村", "西樵镇"):
         met = [duty.period.since.month for duty in counted(board(short), "group_meeting", "东一新小组") if duty.is_met]
         assert met == [5], short
-    unit_named("第一小组").enabled_on = unit_named("第二小组").enabled_on = date(YEAR, 6, 1)
-    db.session.commit()
-    with current_app.test_request_context():
-        shown = branch_board(unit_named("东一"), board(), QUARTER, QUARTER.until)
-    assert shown.is_lacking
-    assert dict(shown.rows)["党小组会"][1].words == "3日", "groups that owe nothing in May do not hide the one that met"
-    assert {duty.debtor.name for duty in board("第一小组").duties} == {"东一第一小组"}
+    enable("第一小组", on=date(YEAR, 12, 1))
+    assert [duty.debtor.name for duty in board("第一小组").duties if duty.is_asked] == ["东一第一小组"]
 
 
 def test_functional_branches_and_villages_owe_nothing(context):

@@ -1,20 +1,25 @@
 """应开会议 on pages: a branch's own, the village's and the town's, waiving, and the ticks of 已录上级平台."""
 
 import re
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from sqlalchemy import select
 
-from tests.meetings.conftest import loaded, logged, unit_named
+from tests.cast import account
+from tests.meetings.conftest import loaded, logged, started, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final, sit_on_committee
-from xiqiao.core.clock import today
+from xiqiao.accounts.grants import give_grant
+from xiqiao.accounts.roles import Role
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.counted_records import shortfalls
 from xiqiao.meetings.duties import period_of
 from xiqiao.meetings.duty_models import Waiver
 from xiqiao.meetings.kind_table import Rhythm
 from xiqiao.meetings.models import Meeting, MeetingState, Source
+from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.units import create_unit
 
 QUARTER = f"year={YEAR - 1}&quarter=2"
 BEFORE = YEAR - 1
@@ -39,6 +44,19 @@ def test_the_entry_leads_a_recorder_to_the_branch_a_secretary_to_the_village_and
     for login, short in (("feng", "东一"), ("wen", "樵东村"), ("zhou", "西樵镇"), ("ji", "西樵镇")):
         answer = visitor(login).open("/duties", status=303)
         assert answer.location == f"/duties/{key_of(in_db, short)}"
+    in_db(
+        lambda: give_grant(
+            account("feng"),
+            Role.RECORDER,
+            unit_named("西一"),
+            since=today(),
+            until=None,
+            reason="兼任",
+            by=None,
+            at=now(),
+        )
+    )
+    assert re.findall(r'/duties/\d+">(\w+)', visitor("feng").open("/duties").html) == ["东一", "西一"]
 
 
 def test_a_whole_year_is_folded_by_quarter_and_the_present_one_is_open(visitor, branch, in_db):
@@ -96,7 +114,7 @@ def test_village_and_town_see_what_each_branch_lacks_and_remind_it_of_all_at_onc
     assert asked not in visitor("feng").open("/")
     zhou.post(f"/duties/{branch}/{MAY}/reminder")
     assert "撤回提醒：东一" not in zhou.open(f"/duties/{town}?{QUARTER}"), "only May is reminded of"
-    assert "樵东村的" in zhou.open(zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}").location)
+    assert "樵东村的 4 个单位" in zhou.open(zhou.post(f"/duties/{town}/below/{village}/reminder?{QUARTER}").location)
     zhou.post(f"/duties/{branch}/{MAY}/reminder")
     assert zhou.open(f"/duties/{town}?{QUARTER}").html.count("撤回提醒：东") == 2, "all other reminders stay"
     assert "不用提醒" in zhou.post(f"/duties/{key_of(in_db, '东二')}/{MAY}/reminder")
@@ -160,6 +178,7 @@ def test_typed_figures_are_held_against_the_committee_on_the_register(visitor, b
     assert why in feng.open(f"/meetings/{record}")
     feng.fill_in(f"/meetings/{record}/reopening", reason="抄错")
     assert why in in_db(lambda: shortfalls(loaded(record))[0])
+    assert in_db(lambda: shortfalls(started(kinds=("committee_meeting",)))) == [], "nobody is marked yet"
 
 
 # -- 已录上级平台
@@ -189,3 +208,50 @@ def test_what_remains_to_be_copied_is_ticked_many_at_once_and_what_was_ticked_le
     feng.submit(ticked, "/duties/platform", status=303, chosen=str(keys[0]), act="undo")
     assert "2月的会" not in feng.open("/duties/platform?ticked=y")
     assert "2月的会" in feng.open("/duties/platform"), "what was ticked by mistake"
+
+
+MONTH = f"{today().year}/{today().month}"
+
+
+@pytest.fixture
+def town(in_db):
+    """Three branches owe since this month; nobody else does."""
+    with in_db:
+        bare()
+        enable("东一", "东二", "西一", on=today().replace(day=1))
+        return unit_named("西樵镇").id
+
+
+def test_those_who_lack_a_meeting_are_named_by_village_in_one_text(visitor, town, monkeypatch):
+    page = visitor("zhou").open(f"/duties/{town}/party_day/{MONTH}")
+    assert "樵东村：东一、东二 樵西村：西一" in page.words
+    assert "提醒这 3 个单位" in page
+    assert "前完成" in page
+    monkeypatch.setattr("xiqiao.meetings.duty_views.today", lambda: today() + timedelta(days=31))
+    late = visitor("zhou").open(f"/duties/{town}/party_day/{MONTH}")
+    assert "前完成" not in late, "that day is over"
+
+
+def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, town, in_db):
+    address = f"/duties/{town}/party_day/{MONTH}"
+    zhou, feng = visitor("zhou"), visitor("feng")
+    assert "已提醒" not in feng.open("/")
+    for _ in range(2):  # the second takes the place of the first
+        assert "已提醒 3 个单位" in zhou.open(zhou.fill_in(address, f"{address}/reminder").location)
+    assert "周小敏已提醒" in feng.open("/")
+    in_db(lambda: final("东一", today(), "party_day", state=MeetingState.DRAFT))
+    for address_of_board in ("/", f"/units/{in_db(lambda: unit_named('东一').id)}"):
+        board = feng.open(address_of_board).html.partition('class="board"')[2].partition("</table>")[0]
+        assert "草稿<br>已提醒" in board, "the draft is opened instead of a second record"
+    in_db(lambda: final("东一", today(), "party_day"))
+    assert "已提醒" not in feng.open("/")
+    assert "下面 3 个单位" in visitor("ashen").open("/log")
+
+
+def test_a_reminder_of_a_group_stands_on_the_desk_of_its_branch(visitor, town, in_db):
+    with in_db:
+        founded_on = today().replace(day=1)
+        create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit_named("东一"), founded_on=founded_on)
+    address = f"/duties/{town}/group_meeting/{MONTH}"
+    visitor("zhou").fill_in(address, f"{address}/reminder")
+    assert "周小敏已提醒" in visitor("feng").open("/")

@@ -1,13 +1,13 @@
 """Every event that was held is asked for its record."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
 from tests.actions import cancel_event
 from tests.calendar.conftest import loaded as loaded_event
 from tests.calendar.conftest import published
-from tests.meetings.conftest import loaded, logged, started
+from tests.meetings.conftest import ago, loaded, logged, started
 from tests.meetings.duties import bare, enable, final
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now, today
@@ -26,9 +26,10 @@ from xiqiao.meetings.models import MeetingState, Source
 
 def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen_for_them(as_recorder):
     bare()
-    held = today() - timedelta(days=30)
+    held = ago(30)
     event = published("东一", held, kinds=("party_day", "talk"))
-    published("东二", held)
+    loaded(final("东一", held, "party_day").id).sitting.event_id = published("东二", held).id
+    published("东一", ago(300))
     cancel_event(published("东一", held), "台风")
     meeting = final("东一", held, "members_meeting", "party_day", source=Source.WORKBOOK)
     final("东一", held)
@@ -43,53 +44,27 @@ def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen
         (Source.HERE, -1, False, True),
     ):
         meeting.source, meeting.day = source, held + timedelta(days)
-        missing = unrecorded_events([event.unit_id], ["party_day"], date.min, event.ends_at)
+        missing = unrecorded_events([event.unit_id], ["party_day"], ago(300), event.ends_at)
         assert (missing != [event], records_to_choose(loaded_event(event.id))) == (is_its, [meeting] * is_offered), days
 
 
-@pytest.fixture
-def second(in_db):
-    """东一 planned two party days in a month that is over, and wrote down one without naming its event: the other's id."""
+def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor):
+    """A meeting that was held two days later after all: its record answers for nothing by itself."""
     with in_db:
         bare()
-        month = today().replace(day=1) - timedelta(days=60)
-        enable("东一", on=month.replace(day=1))
-        events = [published("东一", month.replace(day=day), title=f"{day}日主题党日").id for day in (5, 20)]
-        final("东一", month.replace(day=5), "party_day")
-        return events[1]
-
-
-def test_an_event_is_asked_after_though_a_record_of_another_meeting_of_its_kind_is_begun(in_db, visitor, second):
-    with in_db:
-        day = db.session.get_one(Event, second).day + timedelta(days=1)
-        started("东一", day=day, kinds=("party_day",))
-        joint = published("樵东村", day, title="全村主题党日")
-        started("东一", day=day, kinds=("party_day",)).sitting.event_id = joint.id
-    assert "请记录：20日主题党日" in visitor("feng").open("/")
-
-
-def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor, second):
-    """A meeting that was held in the next month after all: its record answers for nothing by itself."""
-
-    def late():
-        last = db.session.get_one(Event, second).day.replace(day=28) + timedelta(days=4)
-        planned = published("东一", last - timedelta(days=last.day), title="月底的党日")
-        final("东一", planned.day, title="别的会")
-        taken = started("东一", day=planned.day, kinds=("party_day",), title="别的会")
-        taken.sitting.event_id = second
-        return planned.id, final("东一", last.replace(day=2), "party_day", title="二号的党日").id
+        enable("东一", on=ago(200))
+        planned, second = (published("东一", ago(days), title=f"{days}天前的党日").id for days in (50, 70))
+        record = final("东一", ago(48), "party_day").id
 
     def state():
         return in_db(lambda: db.session.get(Event, planned).state)
 
-    planned, record = in_db(late)
     feng, url = visitor("feng"), f"/calendar/events/{planned}"
-    assert "请记录：月底的党日" in feng.open("/")
+    assert "请记录：50天前的党日" in feng.open("/")
     choose = f"/meetings/{record}/event/{planned}"
     page = feng.open(url)
-    assert ("二号的党日" in page, "别的会" in page) == (True, False)
     feng.submit(page, choose, status=303)
-    assert "请记录：月底的党日" not in feng.open("/")
+    assert "请记录：50天前的党日" not in feng.open("/")
     assert feng.submit(page, choose, status=303).location == url, "twice is once"
     assert "另一次活动的" in feng.post(f"/meetings/{record}/event/{second}")
     chosen = feng.open(url)
@@ -97,14 +72,14 @@ def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, v
     assert choose not in [form["action"] for form in chosen.document.forms]
     for _ in range(2):
         feng.submit(chosen, f"{choose}/withdrawal", status=303)
-        assert "请记录：月底的党日" in feng.open("/")
+        assert "请记录：50天前的党日" in feng.open("/")
     assert (choose in feng.open(url), state()) == (True, EventState.PUBLISHED)
     entries = in_db(lambda: logged("meeting.event_named", "meeting.event_unnamed"))
-    assert [("月底的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]
+    assert [("50天前的党日" in entry, "撤回" in entry) for entry in entries] == [(True, False), (True, True)]
 
 
 def test_a_linked_record_is_doubtful_if_its_day_or_title_is_another_and_a_void_one_is_none(as_recorder):
-    event = published("东一", today() - timedelta(days=3), title="会议")
+    event = published("东一", ago(3), title="会议")
     for short, state in (("东一", MeetingState.VOID), ("西一", MeetingState.FINAL)):
         loaded(final(short, today(), state=state).id).sitting.event_id = event.id
     assert (readable_record(event), doubtful_record(event)) == (None, None)
@@ -116,7 +91,7 @@ def test_a_linked_record_is_doubtful_if_its_day_or_title_is_another_and_a_void_o
 
 
 def test_an_event_is_held_while_a_final_record_is_linked(context, person):
-    event, acting = published("东一", today() - timedelta(days=3)), {"by": person("lin"), "at": now()}
+    event, acting = published("东一", ago(3)), {"by": person("lin"), "at": now()}
     draft, done = started("东二").id, final("东一", event.day).id
     steps = (link_event, draft, False), (link_event, done, True), (unlink_event, draft, True)
     for action, key, is_held in (*steps, (link_event, draft, True), (unlink_event, done, False)):

@@ -98,8 +98,9 @@ def test_应到_is_that_of_the_roll_unless_the_paper_says_otherwise(in_db, visit
     assert f"应到 {by_roll} 人，实到 1 人" in page
     assert "请核对" not in page
     assert "00:00" not in page.html + feng.open(f"{answer.location}/documents/print").html, "nobody said when it began"
-    other = feng.fill_in(path, expected=f"{by_roll + 1}", is_another="y", **fields)
-    assert f"当天的名册应到 {by_roll} 人，登记的是 {by_roll + 1} 人" in feng.open(other.location)
+    for typed in (by_roll - 1, by_roll + 1):
+        other = feng.fill_in(path, expected=typed, is_another="y", **fields)
+        assert f"当天的名册应到 {by_roll} 人，登记的是 {typed} 人" in feng.open(other.location)
     in_db(bare)
     fields["kinds"] = in_db(lambda: kinds_of("committee_meeting")[0].id)
     office = in_db(lambda: one(Unit, form=UnitForm.OFFICE).id)
@@ -178,6 +179,7 @@ def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_
     feng.open(path, status=409)
     for other, words in ((key, "已定稿"), (in_db(lambda: started().id), "写在本系统里")):
         assert words in feng.post(f"/meetings/{other}/entry", **form.form(path)["fields"] | {"form_key": other})
+    assert feng.open(f"/meetings/{other}/entry", 303).location == f"/meetings/{other}/minutes"
 
 
 def test_who_corrects_what_somebody_else_corrected_meanwhile_sees_both(visitor, in_db):

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from urllib.parse import unquote
 
 import pytest
+from flask_login import login_user
 
 from tests.cast import member
 from tests.meetings.conftest import started
@@ -15,7 +16,7 @@ from xiqiao.core.text import day as day_text
 from xiqiao.meetings.models import MeetingState
 from xiqiao.meetings.next_steps import next_steps
 from xiqiao.meetings.votes.models import Candidate, Outcome
-from xiqiao.meetings.votes.rules import ADMISSION, EXTENSION, OFFICERS
+from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, EXTENSION, OFFICERS
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
 from xiqiao.organisation.terms import latest_term
@@ -32,11 +33,13 @@ def to_register(meeting):
     return [step.action for step in next_steps(meeting) if "登记" in step.action and not step.is_done]
 
 
-def test_a_new_member_and_an_extension_are_entered_from_the_day_of_the_meeting(meeting):
+def test_a_new_member_and_an_extension_are_entered_from_the_day_of_the_meeting(meeting, person):
     mai, day, eve = member("麦小苗"), str(meeting.day), str(meeting.day - timedelta(days=1))
+    enter(confirmed := probationer("黄转正", "2020-01-01", short="东一"), FactKind.CONFIRMED, "2021-01-01")
     meeting.votes.append(a_vote(decision_key=ADMISSION, person_name="黄示例"))
     meeting.votes.append(a_vote(position=2, decision_key=EXTENSION, person_name=mai.name, member_id=mai.id))
     meeting.votes.append(a_vote(position=3, decision_key=ADMISSION, person_name="陈未过", outcome=Outcome.FAILED))
+    meeting.votes.append(a_vote(position=4, decision_key=CONFIRMATION, person_name="黄转正", member_id=confirmed.id))
     for name, joined, short, born in (
         ("黄示例", eve, "东一", 1),
         ("黄示例", day, "东二", 2),
@@ -49,7 +52,10 @@ def test_a_new_member_and_an_extension_are_entered_from_the_day_of_the_meeting(m
     assert [unquote(step.url).partition("?")[2] for step in next_steps(meeting) if "登记" in step.action] == [
         f"on={day}&{basis}&name=黄示例",
         basis,
+        basis,
     ]
+    login_user(person("ji"))
+    assert not any(step.url for step in next_steps(meeting) if "登记" in step.action), "he may use none of the forms"
     probationer("黄示例", day, short="东一")
     extension.since = meeting.day
     assert to_register(meeting) == []
@@ -67,6 +73,7 @@ def test_officers_and_delegates_make_no_committee_and_each_elected_is_entered_wi
     elect(meeting, "选举党代表", "罗耀祥")
     elect(meeting, "党员代表补选委员", "何炳坤", "温家兴")
     elect(meeting, "书记、副书记", "黄国权", key=OFFICERS)
+    elect(meeting, "书记", "何炳坤", key=OFFICERS)
     db.session.add(
         Post(
             unit=meeting.unit,
@@ -80,6 +87,7 @@ def test_officers_and_delegates_make_no_committee_and_each_elected_is_entered_wi
         ("何炳坤", "committee_member", True),
         ("温家兴", "committee_member", False),
         ("黄国权", "", False),
+        ("何炳坤", "secretary", False),
     ]
 
 

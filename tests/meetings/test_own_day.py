@@ -4,10 +4,11 @@ then, and the tasks that were open. Sources: docs/rules.md#days-of-decisions, an
 from datetime import date, timedelta
 
 import pytest
+from sqlalchemy import delete, update
 
 from tests.actions import close_task
 from tests.cast import unit
-from tests.meetings.conftest import loaded, started, task_given
+from tests.meetings.conftest import ago, loaded, started, task_given
 from tests.members.people import enrol, enter
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -20,10 +21,11 @@ from xiqiao.members.facts import LeftOutClass, LeftOutScope
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.post_queries import posts_held
 from xiqiao.members.posts import leave_post
+from xiqiao.organisation.models import UnitState
 
 pytestmark = pytest.mark.usefixtures("context")
 
-DAY = today() - timedelta(days=10)
+DAY = ago(10)
 YEAR = timedelta(days=365)
 
 
@@ -177,8 +179,18 @@ def test_on_the_day_of_the_election_the_new_committee_meets(last):
     db.session.commit()
     assert seated() == {"新委甲", "新委乙", "新委丙"}
     assert seated(DAY - timedelta(days=1)) == old
+    assert started("东一", kinds=("committee_meeting",), day=DAY).chair_name == "新委甲"
     if last == day():
         assert started("东一", day=DAY).chair_name == secretary.name
+
+
+def test_a_group_is_chaired_by_its_leader_and_a_record_has_the_name_that_its_unit_had():
+    group, leader = unit("第一小组"), holder()
+    db.session.execute(delete(Post))
+    db.session.add(Post(unit=group, member=leader, kind=PostKind.GROUP_LEADER, since=DAY, basis="推选"))
+    meeting = started("第一小组", day=DAY)
+    db.session.execute(update(UnitState).filter_by(unit_id=group.id).values(short_name="老一组"))
+    assert (meeting.chair_id, content_of(meeting)["unit_short"]) == (leader.id, "老一组")
 
 
 # -- 任务
@@ -195,6 +207,7 @@ def test_a_record_of_an_earlier_day_knows_nothing_of_later_tasks_and_outcomes(pe
     task = task_given("东一", day=DAY)
     assert followed(started("东一", day=DAY - timedelta(days=30))) == []
     between = started("东一", day=DAY + timedelta(days=3))
+    assert content_of(between)["agenda"] == [], "nothing is written about the task"
     close_task(task, "已张贴", by=person("feng"))
     db.session.commit()
     assert followed(loaded(between.id)) == ["把路量好"], "nobody said there that it was not done"

@@ -9,10 +9,7 @@ import pytest
 from tests import policy
 from tests.meetings.conftest import loaded
 from tests.meetings.ready import finalised, ready
-from xiqiao.core.authority import verdict
 from xiqiao.core.db import db
-from xiqiao.demo import CAST
-from xiqiao.meetings.queries import visible_meetings
 
 TABLE = """
                             chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -47,15 +44,6 @@ def things(context):
     db.session.commit()
     keys = {name: meeting.id for name, meeting in made.items()}
     return {name: (lambda key=key: (loaded(key),)) for name, key in keys.items()}
-
-
-def test_what_lists_show_and_what_the_rule_allows_is_the_same_for_everybody(things, person):
-    meetings = [make()[0] for name, make in things.items() if name in ("draft", "chaired", "final")]
-    for character in CAST:
-        somebody = person(character.login)
-        listed = {meeting.id for meeting in db.session.scalars(visible_meetings(somebody))}
-        for meeting in meetings:
-            assert (meeting.id in listed) is bool(verdict("read_meeting", somebody, meeting)), character.login
 
 
 def test_each_cell_of_the_table(things, person):

@@ -1,10 +1,8 @@
 """The words in which pages and papers give the content of a record."""
 
-from datetime import date
-
 from tests.meetings.ready import finalised
 from xiqiao.meetings.documents.template_fields import example_record
-from xiqiao.meetings.models import Confirmation, Task
+from xiqiao.meetings.models import MINUTES, Confirmation
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import FORMATTED, UNEXCUSED, content_in
@@ -34,9 +32,6 @@ def test_times_places_signatures_and_tasks_are_described_without_repeating_anyth
     ):
         task = {"text": text, "owner": "何大", "due_on": "2026-06-01", "problem": "", "state": state}
         assert (record.task_text(task), record.followed_text(task)) == (given, followed)
-    task = Task(owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
-    assert task.first_owner == "何大"
-    assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1))] == ["何大", "何二"]
 
 
 def test_people_are_listed_by_how_they_took_part():
@@ -62,3 +57,18 @@ def test_votes_and_tasks_stand_with_their_item_and_those_without_one_last():
     assert record.task_text(record.content["tasks"][1]) == "站务公开不及时：每月公开一次站务（样例丙，2026年3月1日前）"
     assert record.confirmation == "主持人确认：样例甲，2026年1月16日 09:12"
     assert record.file_name("纪要") == "纪要 样例党课 样例一支部 2026-01-15"
+
+
+def test_a_single_topic_has_no_number_and_pasted_minutes_name_each_vote_once():
+    content = example_record("党课").content | {"tasks": []}
+    item, vote = content["agenda"][0], content["votes"][0]
+    assert Record(content | {"agenda": [item], "votes": []}).subjects == [item["title"]]
+    item |= {"title": MINUTES, "text": "一、讨论何大转正"}
+    record = Record(content | {"agenda": [item], "votes": [vote, vote | {"person_name": "何大"}]})
+    assert record.subjects == ["讨论何大转正", vote["subject"]]
+
+
+def test_who_has_only_a_grade_has_empty_tallies_beside_those_of_others():
+    record = example_record("党课")
+    record.content["assessments"][0] |= {"excellent": 0, "qualified": 0}
+    assert (record.has_tallies, [row["basic"] for row in record.assessments]) == (True, ["", 0, 0, 0])

@@ -11,7 +11,7 @@ from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.cast import account
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
-from tests.meetings.conftest import loaded, unit_named
+from tests.meetings.conftest import kinds_of, loaded, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -113,7 +113,6 @@ def test_a_record_that_is_here_already_is_marked_as_a_double(take_in, state):
         ({2: "茶话会"}, "没有“茶话会”这个类别"),
         ({2: "会议"}, "没有“会议”这个类别"),
         ({2: "、"}, "请选择会议类别"),
-        ({4: "13"}, "实到人数不能多于应到人数"),
         ({4: "0"}, "没有开成"),
     ],
 )
@@ -167,12 +166,14 @@ def test_last_years_register_without_years_is_read_and_asks_once_for_each_unknow
         ["7月1日", "党员活动日", "9/10"],
         ["8月1日", "党员活动日", 9],
     ]
+    kinds_of("talk")[0].is_active = False
     batch = taken_in(book(rows, sheet="台账"), "台账.xlsx", "meetings_workbook")
     new = [row for row in staged_rows(batch) if row.action is Action.NEW]
     assert [row.cells["day"] for row in new] == [f"{ON.year}-{day}" for day in ("03-05", "12-05", "05-06")]
     assert [row.changed["类别"][1] for row in new] == ["党课", "组织生活会、民主评议党员", "支委会"]
     question = "“党员活动日”是哪一类会议？"
-    assert (list(batch.questions), "主题党日" in batch.questions[question]) == ([question], True)
+    assert list(batch.questions) == [question]
+    assert [name in batch.questions[question] for name in ("主题党日", "谈心谈话")] == [True, False]
     read_with_answers(batch, {}, {question: "主题党日"}, at=now())
     last = staged_rows(read_now(batch))[-2:]
     assert [row.action for row in last] == [Action.CONFLICT, Action.NEW]

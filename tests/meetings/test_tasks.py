@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from tests.actions import close_task, confirm, give_task, reopen
 from tests.cast import member, one, unit
-from tests.meetings.conftest import loaded, logged, started, task_given
+from tests.meetings.conftest import ago, loaded, logged, started, task_given
 from tests.meetings.ready import made_ready
 from tests.members.people import enrol
 from xiqiao.audit.models import Entry
@@ -22,7 +22,7 @@ from xiqiao.meetings.roll_names import among_members
 from xiqiao.meetings.snapshot import content_of
 from xiqiao.meetings.task_queries import working_days_late
 
-HELD = today() - timedelta(days=40)
+HELD = ago(40)
 
 
 @pytest.fixture
@@ -37,7 +37,7 @@ def test_a_task_is_given_on_the_record_to_somebody_of_the_roll(visitor, in_db, b
     feng = visitor("feng")
     address = f"/meetings/{key}/tasks/new?item={item}"
     page = feng.open(address)
-    held = today() - timedelta(days=3)
+    held = ago(3)
     assert "期限不能早于" in feng.submit(page, address, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
     answer = feng.submit(page, address, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
     shown = feng.open(answer.location)
@@ -98,7 +98,7 @@ def test_the_owner_notes_progress_and_the_branch_closes_and_reopens(visitor, giv
 
 def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db):
     """Records are mostly written afterwards: that of the evening then tells what had been done by then."""
-    evening = in_db(lambda: started("东一", title="下一次", day=today() - timedelta(days=1)).id)
+    evening = in_db(lambda: started("东一", title="下一次", day=ago(1)).id)
     in_db(lambda: setattr(loaded(evening).sitting.items[0], "text", "逐项说明了进展。"))
     feng, closing = visitor("feng"), f"/tasks/{given}/closing"
     assert f"{day(HELD + timedelta(days=5))}前" in feng.open(f"/meetings/{evening}")
@@ -106,12 +106,12 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db)
         assert "办结的日期" in feng.post(closing, text="已张贴", done_on=str(wrong)), wrong
     assert "请按“办结”" in feng.post(f"/tasks/{given}/notes", status=422, text="已张贴", done_on="昨天")
     assert feng.post(closing, done_on="昨天").status == 303, "what came of it is plain"
-    assert in_db(lambda: one(Task).closed_on) == today() - timedelta(days=1)
+    assert in_db(lambda: one(Task).closed_on) == ago(1)
     assert "已办结：办好了" in feng.open(f"/meetings/{evening}")
 
 
 def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db):
-    held = today() - timedelta(days=1)
+    held = ago(1)
     later = in_db(lambda: started("东一", title="下一次", day=held).id)
     feng, notes = visitor("feng"), f"/tasks/{given}/notes"
     due = today() + timedelta(days=30)
@@ -170,7 +170,7 @@ def test_a_task_is_corrected_and_withdrawn_as_long_as_its_record_is_open(visitor
         ]
     assert feng.submit(page, address, owner_name="别人").status == 409, "drawn before the correction"
     assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
-    begin("东一", day=today() - timedelta(days=1))
+    begin("东一", day=ago(1))
     assert "已经跟进了" in feng.post(f"/tasks/{task}/withdrawal")
     other = in_db(lambda: give_task(loaded(record), None, Task(text="买灯", owner_name="甲")).id)
     feng.fill_in(f"/tasks/{other}/edit", f"/tasks/{other}/withdrawal")
@@ -189,12 +189,12 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     for wrong in (HELD - timedelta(days=1), today() + timedelta(days=1)):
         assert "会议以后" in handing_on(status=422, since=str(wrong))
     assert "没有对上“甲”" in feng.open(handing_on(owner_name="冯月好、甲", since=str(HELD)).location)
-    handing_on(owner_name="温家兴", since=str(HELD))
-    assert "本来就由" in handing_on(status=422, owner_name="温家兴")
+    handing_on(owner_name="黄国权", since=str(HELD))
+    assert "本来就由" in handing_on(status=422, owner_name="黄国权")
     handing_on(owner_name="何炳坤同志")
     assert "不能更早" in handing_on(status=422, owner_name="冯月好", since="昨天")
     shown = feng.open(f"/tasks/{key}")
-    assert "起由何炳坤同志办理，原来是温家兴。原因：换届" in shown
+    assert "起由何炳坤同志办理，原来是黄国权。原因：换届" in shown
     assert ("把路量好" in hebo.open("/tasks"), in_db(lambda: one(Task).version)) == (True, 4)
     assert (
         in_db(lambda: logged("task.handed_on")[0])
@@ -205,6 +205,11 @@ def test_a_task_of_a_final_record_goes_to_somebody_else_and_the_paper_keeps_the_
     owners = in_db(lambda: [task["owner"] for task in content_of(loaded(record))["tasks"]])
     assert owners == ["温家兴"], "also when it is written anew"
     assert "换过人" in feng.fill_in(f"/tasks/{key}/edit", status=422, owner_name="李丽华")
+    feng.fill_in(f"/tasks/{key}/edit", text="量路")
+    with in_db:
+        between = started()
+        between.sitting.items[0].text = "还在量。"
+        assert content_of(between)["agenda"][0]["followed"][0]["owner"] == "黄国权", "who had it on that day"
 
 
 def test_a_task_is_handed_on_to_a_namesake_by_the_name_on_the_roll(context):

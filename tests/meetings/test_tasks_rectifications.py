@@ -8,10 +8,10 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.actions import close_task, give_task, void
-from tests.meetings.conftest import committed, loaded, started
+from tests.meetings.conftest import ago, committed, loaded, started
 from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import Entry
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import Reference, db
 from xiqiao.meetings.documents.filed_lists import WITHHELD_PROBLEM, rectifications
 from xiqiao.meetings.models import Task
@@ -48,7 +48,7 @@ def lines_of(meeting, *, reads=True):
 def test_what_was_said_in_criticism_is_withheld_and_so_is_what_came_of_it(context):
     meeting = found_wanting(is_criticism=True)
     for late, state in ((0, "未完成"), (1, "未完成（已过时限）")):
-        meeting.tasks[0].due_on = today() - timedelta(late)
+        meeting.tasks[0].due_on = ago(late)
         assert lines_of(meeting)[0][4] == state
     close_task(meeting.tasks[0], WENT_WELL)
     (hidden,) = lines_of(meeting, reads=False)
@@ -106,7 +106,7 @@ def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, 
 
 
 def test_the_year_of_a_branch_holds_all_its_meetings_but_not_what_is_void(visitor, hold, in_db):
-    last = today() - timedelta(days=3)
+    last = ago(3)
     first = last - timedelta(days=400)
     hold(day=first)
     hold(day=last, title="十一月")

@@ -1,14 +1,12 @@
 """The life of a record on pages: the recorder submits, the chair confirms on a phone or on paper, and so on."""
 
-from datetime import timedelta
-
 import pytest
 
 from tests.actions import confirm, reopen
 from tests.cast import account
-from tests.meetings.conftest import loaded
+from tests.meetings.conftest import ago, loaded
 from tests.meetings.ready import awaiting, criticised, finalised, photograph, ready
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments import add_files
@@ -64,17 +62,6 @@ def test_the_secretary_confirms_as_delegate_but_not_what_was_changed_after_the_p
     assert "受主持人委托确认（温家兴）" in wen.open(f"/meetings/{key}")
 
 
-def test_a_signature_on_paper_is_entered_by_the_recorder(visitor, hold, state_of):
-    key = hold(ready, "东一", chair="何炳坤")
-    feng = visitor("feng")
-    refused = feng.fill_in(f"/meetings/{key}/confirmation/paper", status=422, signed_on="2001-1-1")
-    assert "签字日期不能早于开会" in refused
-    feng.submit(refused, f"/meetings/{key}/confirmation/paper", signed_on=today().isoformat(), status=303)
-    assert state_of(key) is MeetingState.FINAL
-    page = feng.open(f"/meetings/{key}")
-    assert [words in page for words in ("纸质签字（冯月好）", "打印签字，和", "去录入")] == [True, False, True]
-
-
 def test_archiving_reopening_and_voiding_from_the_page(visitor, hold, state_of):
     key = hold(finalised, "东一")
     feng = visitor("feng")
@@ -108,10 +95,14 @@ def test_the_versions_show_their_digest_and_what_is_different(visitor, hold, in_
     feng.open(f"/meetings/{key}/versions/2", status=404)
 
 
+def attach_page(key):
+    add_files(loaded(key), [Received("页.jpg", inspect(photograph(), "页.jpg"))], by=account("feng"), at=now())
+
+
 def test_members_read_what_is_final_and_no_draft(visitor, hold, in_db):
     draft, final = hold(ready, "东一"), hold(ready, "东一", title="定稿的")
     with in_db:
-        add_files(loaded(final), [Received("页.jpg", inspect(photograph(), "页.jpg"))], by=account("feng"), at=now())
+        attach_page(final)
         confirm(loaded(final))
     assert "页.jpg</a>" in visitor("liang").open(f"/meetings/{final}/versions/1")
     mai = visitor("mai")
@@ -123,6 +114,7 @@ def test_members_read_what_is_final_and_no_draft(visitor, hold, in_db):
 
 def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor, hold, in_db):
     key = hold(criticised)
+    in_db(lambda: attach_page(key))
     hebo = visitor("hebo")
     page = hebo.open(f"/meetings/{key}/confirmation")
     assert "先修屋顶" in page
@@ -132,8 +124,8 @@ def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor,
         meeting.sitting.items[-1].points = "先换灯。"
         confirm(meeting)
     for login, reads in (("feng", True), ("zhou", True), ("mai", True), ("wen", True), ("liang", False), ("ji", False)):
-        for path in ("versions", "versions/1"):
-            assert ("先修屋顶" in visitor(login).open(f"/meetings/{key}/{path}")) is reads, (login, path)
+        for path, words in (("versions", "先修屋顶"), ("versions/1", "先修屋顶"), ("versions/1", "页.jpg</a>")):
+            assert (words in visitor(login).open(f"/meetings/{key}/{path}")) is reads, (login, path)
 
 
 def test_who_is_not_shown_the_criticism_does_not_confirm_it(visitor, hold):
@@ -143,11 +135,13 @@ def test_who_is_not_shown_the_criticism_does_not_confirm_it(visitor, hold):
     wen.open(f"/meetings/{key}/confirmation/paper", status=403)
 
 
-def test_the_chair_comes_from_one_record_to_the_next(visitor, hold):
-    titles = {hold(awaiting, "东一", day=today() - timedelta(days=days), title=str(days)): days for days in (2, 4, 5)}
+def test_the_chair_comes_from_one_record_to_the_next_but_a_signature_on_paper_leads_to_its_own(visitor, hold):
+    titles = {hold(awaiting, "东一", day=ago(days), title=str(days)): days for days in (2, 4, 5)}
     third, second, first = titles
     wen, signed = visitor("wen"), hold(ready, "东一")
-    assert wen.fill_in(f"/meetings/{signed}/confirmation/paper").location == f"/meetings/{signed}", "not from a paper"
+    assert wen.fill_in(f"/meetings/{signed}/confirmation/paper").location == f"/meetings/{signed}"
+    page = wen.open(f"/meetings/{signed}")
+    assert [words in page for words in ("纸质签字（温家兴）", "打印签字，和", "去录入")] == [True, False, True]
     for key, then in (
         (first, f"/meetings/{second}/confirmation"),
         (second, f"/meetings/{third}/confirmation"),

@@ -7,7 +7,7 @@ import pytest
 from tests.actions import ask_confirmation, confirm, give_task, reopen, restore, start_record, usual, void
 from tests.calendar.conftest import published
 from tests.cast import account
-from tests.meetings.conftest import committed, kinds_of, loaded, logged, outlined, started, task_given
+from tests.meetings.conftest import ago, kinds_of, loaded, logged, outlined, started, task_given
 from tests.meetings.duties import final
 from tests.meetings.ready import finalised, made_ready, newest, ready
 from tests.meetings.test_creation import turned_to
@@ -20,6 +20,7 @@ from xiqiao.core.text import day
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, Task
 from xiqiao.meetings.numbering import first_kind, numbers_of
+from xiqiao.meetings.phone_uploads import open_upload
 from xiqiao.meetings.readiness import publication_errors
 from xiqiao.meetings.records import Record, record_of
 from xiqiao.meetings.snapshot import FIGURE_LABELS, content_in, content_of, is_unchanged
@@ -144,29 +145,17 @@ def test_records_are_numbered_by_unit_year_and_first_kind_and_those_kept_elsewhe
     assert first_kind(loaded(1).sitting.kinds) == kinds_of("members_meeting")[0].id
 
 
-def test_numbers_go_on_in_the_order_in_which_records_were_finalised_and_none_comes_twice(context):
-    first, last = (finalised("东一", day=date(2025, month, 12)) for month in (10, 12))
-    drafts = [started("东一", day=date(2025, 11, 25), starts=starts) for starts in ("19:30", "09:00")]
-    assert [numbers_of([each]) for each in drafts] == [{each.id: 3} for each in drafts], "nobody has it yet"
-    assert record_of(drafts[0], reads_criticism=True).ordinal == "2025年第3次"
-    between = finalised("东一", day=date(2025, 11, 20))
-    meetings = [first, between, last]
-    assert numbers_of(meetings) == {first.id: 1, between.id: 3, last.id: 2}
-    assert numbers_of(drafts) == {drafts[0].id: 5, drafts[1].id: 4}
-    reopen(first, "更正")
-    db.session.commit()
-    assert record_of(loaded(first.id), reads_criticism=True).ordinal == "2025年第1次"
-
-
 def test_a_number_goes_with_its_record_and_that_of_a_void_one_with_its_paper(context):
-    first = finalised("东一", title="甲")
+    on = date(2025, 11, 25)
+    first = finalised("东一", day=on)
     reopen(first, "漏记一项")
-    second = finalised("东一", title="乙")
+    second = finalised("东一", day=on - timedelta(days=1))
     confirm(first)
     assert (first.number, second.number) == (1, 2)
     void(second, "重复")
-    db.session.commit()
-    assert finalised("东一", title="丙").number == 3
+    drafts = [started("东一", day=on, starts=starts) for starts in ("19:30", "09:00")]
+    assert [*numbers_of(drafts).values()] == [4, 3]
+    assert record_of(drafts[0], reads_criticism=True).ordinal == "2025年第3次", "nobody has it yet"
 
 
 def test_the_event_that_was_planned_is_over_with_its_record(context):
@@ -205,14 +194,15 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
     kept = give_task(
         started("东一", kinds=("committee_meeting",), title="另一次"), None, Task(text="修门", owner_name="甲")
     )
-    later = started("东一", kinds=("committee_meeting",), day=today() - timedelta(days=1))
+    later = started("东一", kinds=("committee_meeting",), day=ago(1))
     meeting = loaded(meeting.id)
-    for state in (MeetingState.DRAFT, MeetingState.FINAL):
+    for state, reason in ((MeetingState.DRAFT, "记录作废"), (MeetingState.FINAL, "记录定稿")):
+        upload = open_upload(meeting, by=account("feng"), at=now())
         if state is MeetingState.FINAL:
             confirm(meeting)
         before = content_of(meeting)
         void(meeting, "看错了行")
-        assert open_task.closed_on
+        assert (open_task.closed_on, upload.closed_because) == (today(), reason)
         restore(meeting)
         db.session.commit()
         meeting = loaded(meeting.id)
@@ -225,38 +215,26 @@ def test_a_record_that_was_declared_void_by_mistake_stands_again_as_it_stood(con
     assert loaded(later.id).sitting.items[0].followed == [kept], "tasks of a void record leave later agendas"
 
 
-class TestATalk:
-    """谈心谈话 is between a few: nobody marks the whole branch for it."""
-
-    @pytest.fixture
-    def of_two(self, context):
-        """The record of a talk between two of the branch, ready to be confirmed."""
-        meeting = ready("东一", kinds=("talk",))
-        for line in meeting.attendance[2:]:
-            line.presence = line.absence = None
-            line.note = ""
-        return committed(meeting)
-
-    def test_can_be_given_somebody_who_was_forgotten_once_it_is_reopened(self, of_two):
-        names, there = [line.name for line in of_two.attendance], [line.name for line in of_two.attendance[:2]]
-        confirm(of_two)
-        reopen(of_two, "漏记一人")
-        db.session.commit()
-        lines = loaded(of_two.id).attendance
-        assert [line.name for line in lines] == names
-        assert [line.name for line in lines if line.was_there] == there
-
-    def test_is_final_when_those_who_took_part_are_marked(self, of_two):
-        confirm(loaded(of_two.id))
-        db.session.commit()
-        talk = loaded(of_two.id)
-        assert (talk.expected, talk.present, len(talk.attendance), len(content_in(newest(talk))["roll"])) == (2,) * 4
+def test_a_talk_is_final_with_the_few_who_are_marked_and_has_the_whole_roll_again_once_it_is_reopened(context):
+    talk = ready("东一", kinds=("talk",))
+    for line in talk.attendance[2:]:
+        line.presence, line.absence, line.note = None, None, ""
+    names = [line.name for line in talk.attendance]
+    confirm(talk)
+    assert (talk.expected, talk.present, len(talk.attendance), len(content_in(newest(talk))["roll"])) == (2,) * 4
+    reopen(talk, "漏记一人")
+    db.session.commit()
+    lines = loaded(talk.id).attendance
+    assert [line.name for line in lines] == names
+    assert [line.name for line in lines if line.was_there] == names[:2]
 
 
 def test_a_record_whose_vote_counted_others_than_are_marked_now_is_not_finalised(context):
     meeting = ready("东一", absent=0)
     vote = take_vote(meeting, **polled(in_favour=len(voters(meeting)), against=0, abstained=0), by=None)
     meeting = loaded(meeting.id)
+    vote.minute = 1205
+    assert content_of(meeting)["votes"][0]["at"] == "20:05"
     voters(meeting)[0].presence, voters(meeting)[0].absence = Presence.ABSENT, AbsenceReason.ILLNESS
     db.session.commit()
     ((sentence, part),) = publication_errors(loaded(meeting.id))

@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from tests.actions import close_task
 from tests.cast import account
-from tests.meetings.conftest import loaded, started, task_given, unit_named
+from tests.meetings.conftest import ago, loaded, started, task_given, unit_named
 from tests.meetings.duties import enable
 from tests.meetings.ready import finalised, ready
 from xiqiao.accounts.grant_queries import open_grants, with_grants
@@ -45,7 +45,7 @@ def merge_east_one():
     feng = account("feng")
     for grant in open_grants(Grant.unit_id == unit_named("东一").id, Grant.role != Role.MEMBER):
         end_grant(grant, "合并", by=account("ashen"), at=now())
-    old, new, on = unit_named("东一"), unit_named("东二"), today() - timedelta(days=1)
+    old, new, on = unit_named("东一"), unit_named("东二"), ago(1)
     end_unit(old, new, on=on, basis="镇党委批复", by=account("lin"))
     give_grant(feng, Role.RECORDER, new, since=today(), until=None, reason="合并", by=None, at=now())
     db.session.commit()
@@ -53,18 +53,18 @@ def merge_east_one():
 
 def test_a_draft_that_follows_up_a_task_opens_after_the_merger(visitor, in_db):
     in_db(lambda: task_given("东一").id)
-    draft = in_db(lambda: started("东一", day=today() - timedelta(days=1), starts="23:00").id)
+    draft = in_db(lambda: started("东一", day=ago(1), starts="23:00").id)
     in_db(merge_east_one)
     assert "把路量好" in visitor("lin").open(f"/meetings/{draft}/minutes")
 
 
 def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visitor, in_db):
     draft, settled = in_db(lambda: ready("东一").id), in_db(lambda: finalised("东一", title="以前的会").id)
-    in_db(lambda: task_given("东一", title="交办的会").id and enable("东一", on=today() - timedelta(days=200)))
+    in_db(lambda: task_given("东一", title="交办的会").id and enable("东一", on=ago(200)))
     in_db(merge_east_one)
     with in_db:
         for short, days, count in (("东二", 0, 1), ("东二", 1, 0), ("西一", 0, 0)):
-            follower = started(short, day=today() - timedelta(days), starts="00:00")
+            follower = started(short, day=ago(days), starts="00:00")
             assert len(follower.sitting.items) == count, (short, days)
         hidden = hidden_late_duties(unit_named("东二"), Period(date.min, 3), today())
         assert "东一" in {duty.debtor.name for duty in hidden}

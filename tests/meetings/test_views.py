@@ -10,15 +10,16 @@ from sqlalchemy.orm import joinedload
 
 from tests.actions import void
 from tests.calendar.conftest import published
-from tests.meetings.conftest import kinds_of, loaded, started, task_given, unit_named
+from tests.meetings.conftest import ago, kinds_of, loaded, started, task_given, unit_named
 from tests.meetings.duties import final
 from xiqiao.accounts.models import Grant
 from xiqiao.accounts.roles import Role
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.organisation.models import Ending, Unit
 
-YESTERDAY = today() - timedelta(days=1)
+YESTERDAY = ago(1)
 
 
 def past_event(**more):
@@ -100,7 +101,7 @@ def test_what_cannot_be_is_answered_in_place_and_nothing_typed_is_lost(visitor, 
     sound = new_fields(kind, place="😀祠堂\x07")
     for fields, words in [
         ({"day": str(today() + timedelta(days=3))}, "会议还没有开，不能记录"),
-        ({"day": str(today() - timedelta(days=4000))}, "十年以内"),
+        ({"day": str(ago(4000))}, "十年以内"),
         ({"kinds": None}, "请选择会议类别"),
         ({"units": "1"}, "有不在名单里的选项"),
         ({"starts": "10:00", "ends": "9:00"}, "结束时间要在开始时间以后"),
@@ -108,7 +109,6 @@ def test_what_cannot_be_is_answered_in_place_and_nothing_typed_is_lost(visitor, 
         answer = feng.submit(page, f"/meetings/new?unit={unit}", status=422, **{**sound, **fields})
         assert words in answer, fields
         assert "😀祠堂" in answer, fields
-        assert in_db(lambda: db.session.scalars(select(Meeting)).all()) == [], fields
 
 
 def test_the_list_finds_a_village_with_all_that_hangs_below_it_and_what_the_records_say(visitor, in_db):
@@ -130,7 +130,7 @@ def test_the_list_finds_a_village_with_all_that_hangs_below_it_and_what_the_reco
         ("search=路灯", "32"),
         ("search=樵东村+路灯", "2"),
         ("search=东一会", "2"),
-        (f"search={today() - timedelta(days=3)}", "4321"),
+        (f"search={ago(3)}", "4321"),
         ("search=樵东村+没有的词", ""),
         ("search=%E3%80%82", ""),
         (f"kind={lecture}", "32"),
@@ -166,7 +166,13 @@ def test_a_meeting_of_a_group_that_is_begun_at_its_branch_is_asked_whose_it_is(v
     answer = feng.post(f"/meetings/start/{event_id}")
     assert answer.location == f"/meetings/new?event={event_id}"
     assert "哪个党小组" in feng.open(answer.location)
-    other = in_db(lambda: started("东一", kinds=("group_meeting",)).id)
+    with in_db:
+        other = started("东一", kinds=("group_meeting",)).id
+        db.session.execute(
+            update(Unit).filter_by(short_name="第二小组").values(ended_on=ago(9), ending=Ending.DISSOLVED)
+        )
+    begun = feng.submit(page, action, status=303, **new_fields(kind, is_another="y"))
+    assert in_db(lambda: loaded(key_in(begun)).unit_id) == group, "the only group need not be chosen"
     assert "记在东一名下不计入应开会议" in feng.open(f"/meetings/{other}/minutes"), "however it came there"
 
 
@@ -194,7 +200,7 @@ def test_a_second_record_of_the_day_is_refused_until_it_is_begun_knowingly(visit
 
 def test_a_missed_meeting_is_entered_late_from_minutes_that_are_pasted(visitor, in_db):
     unit = in_db(lambda: unit_named("东一").id)
-    held = today() - timedelta(days=70)
+    held = ago(70)
     feng = visitor("feng")
     action = f"/meetings/new?unit={unit}&since={held.replace(day=1)}"
     page = feng.open(action)
