@@ -87,6 +87,7 @@ def test_open_tasks_and_unfinished_items_come_first_on_the_next_agenda(start, co
     void(loaded(task_given("东一", day=ago(20)).meeting_id), "重复")
     task_given("东二", day=ago(10))
     start("东一", day=ago(9), kinds=("talk",))
+    start("东一", day=ago(1))
     meeting = start("东一", headings=["学习"])
     assert [item.title for item in meeting.sitting.items] == [FOLLOW_UP, "修路", "买灯", "学习"]
     assert [task.text for task in meeting.sitting.items[0].followed] == ["量路"]

@@ -165,9 +165,10 @@ def test_a_meeting_of_years_ago_is_asked_after_until_it_is_recorded(in_db, visit
         published("东一", ago(500), title="去年的主题党日")
         published("第一小组", YESTERDAY, title="小组的会", kinds=("group_meeting",))
         published("东一", YESTERDAY, title="也是党课", kinds=("party_day", "party_lecture"))
-        waived = published("东一", YESTERDAY, title="免计的党日")
-        key = {"unit_id": waived.unit_id, "kind_key": "party_day", "period_since": YESTERDAY.replace(day=1)}
-        db.session.add(Waiver(**key, reason="防汛", at=now(), by_name="周小敏"))
+        for short, kind in (("东一", "party_day"), ("第二小组", "group_meeting")):
+            waived = published(short, YESTERDAY, title="免计的会", kinds=(kind,))
+            key = {"unit_id": waived.unit_id, "kind_key": kind, "period_since": YESTERDAY.replace(day=1)}
+            db.session.add(Waiver(**key, reason="防汛", at=now(), by_name="周小敏"))
     assert re.findall("请记录：(\\w+)", visitor("feng").open("/").html) == ["去年的主题党日", "小组的会", "也是党课"]
     in_db(lambda: begin(today()))
     assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"

@@ -191,7 +191,7 @@ def board():
     """Two branches, two groups of 东一 from May on, and a group and a branch that are not enabled."""
     groups = [branch(unit_id=key, is_group=True, enabled=((FIRST, None),), path=f"/9/1/{key}/") for key in (3, 4)]
     debtors = [
-        branch(unit_id=2, name="东二", path="/9/2/"),
+        branch(unit_id=2, name="东二", path="/9/0/"),
         *groups,
         branch(unit_id=6, is_group=True, enabled=()),
         branch(path="/9/1/"),
@@ -233,8 +233,8 @@ def test_a_branch_has_one_row_with_its_groups_in_the_order_of_the_tree(board):
     lacking = board.lacking(SPRING.until)
     rows = branch_rows(board, lacking, SPRING.until, reminded=[duty.key for duty in lacking[:-1]])
     assert [astuple(row) for row in rows] == [
-        (1, "东一", "/9/", {"党小组会": ("", "6月"), "党员大会": ("", ""), "life": ("", "全年")}, False),
         (2, "东二", "/9/", {"党小组会": ("", ""), "党员大会": ("", "第2季度"), "life": ("", "全年")}, True),
+        (1, "东一", "/9/", {"党小组会": ("", "6月"), "党员大会": ("", ""), "life": ("", "全年")}, False),
     ]
 
 

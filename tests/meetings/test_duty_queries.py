@@ -7,6 +7,7 @@ import pytest
 from tests.meetings.conftest import loaded, unit_named
 from tests.meetings.duties import WHOLE, YEAR, bare, begin, board, counted, enable, final, sit_on_committee
 from xiqiao.appraisal.rubrics.data_sources import sources
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.duties import Period
 from xiqiao.meetings.duty_queries import (
@@ -20,8 +21,10 @@ from xiqiao.meetings.duty_queries import (
     year_of,
 )
 from xiqiao.meetings.models import MeetingState, Source
+from xiqiao.meetings.settings import FREQUENCIES
 from xiqiao.organisation.models import Ending, UnitKind, UnitState
 from xiqiao.organisation.units import create_unit
+from xiqiao.rulebook.actions import change_rule
 
 
 @pytest.mark.both_engines
@@ -158,3 +161,12 @@ def test_held_of_owed_counts_whole_periods_with_a_line_for_each_and_a_village_su
         if key.startswith("meetings.")
     }
     assert figures == {"meetings.party_day": (1, 3), "meetings.three_and_one": (0, 11)}, "as the appraisal reads them"
+
+
+def test_a_rule_of_two_meetings_is_two_that_are_owed(person):
+    enable("东一")
+    rows, branch = [["party_day", "month", 2, "branches", "办公惯例"]], unit_named("东一")
+    change_rule(
+        FREQUENCIES, rows, date(YEAR, 4, 1), source="通知", reason="加开", drawn_from=0, by=person("lin"), at=now()
+    )
+    assert completed(PARTY_DAY, [branch], WHOLE.since, date(YEAR, 6, 30))[branch.id].owed_count == 3 + 3 * 2

@@ -34,7 +34,9 @@ def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen
     meeting = final("东一", held, "members_meeting", "party_day", source=Source.WORKBOOK)
     final("东一", held)
     final("东二", held, "party_day")
-    final("东一", held, "party_day", state=MeetingState.VOID)
+    for event_id in (None, event.id):
+        loaded(final("东一", held, "party_day", state=MeetingState.VOID).id).sitting.event_id = event_id
+    later = published("东一", ago(10))
     for source, days, is_its, is_offered in (
         (Source.WORKBOOK, -8, False, False),
         (Source.WORKBOOK, -7, True, True),
@@ -44,8 +46,9 @@ def test_a_record_answers_for_events_of_its_unit_kind_and_week_and_can_be_chosen
         (Source.HERE, -1, False, True),
     ):
         meeting.source, meeting.day = source, held + timedelta(days)
-        missing = unrecorded_events([event.unit_id], ["party_day"], ago(300), event.ends_at)
-        assert (missing != [event], records_to_choose(loaded_event(event.id))) == (is_its, [meeting] * is_offered), days
+        missing = unrecorded_events([event.unit_id], ["party_day"], ago(300), later.ends_at)
+        assert missing == ([later] if is_its else [event, later]), days
+        assert records_to_choose(loaded_event(event.id)) == [meeting] * is_offered, days
 
 
 def test_one_press_says_which_record_it_was_and_another_takes_that_back(in_db, visitor):

@@ -6,6 +6,7 @@ from tests.actions import confirm, reopen
 from tests.cast import account
 from tests.meetings.conftest import ago, loaded
 from tests.meetings.ready import awaiting, criticised, finalised, photograph, ready
+from tests.members.people import enrol
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
@@ -124,7 +125,7 @@ def test_criticism_is_not_shown_to_the_village_or_the_discipline_office(visitor,
         meeting.sitting.items[-1].points = "先换灯。"
         confirm(meeting)
     for login, reads in (("feng", True), ("zhou", True), ("mai", True), ("wen", True), ("liang", False), ("ji", False)):
-        for path, words in (("versions", "先修屋顶"), ("versions/1", "先修屋顶"), ("versions/1", "页.jpg</a>")):
+        for path, words in (("versions", "先修屋顶"), ("versions/1", "先修屋顶"), ("versions/1", "<h2>附件")):
             assert (words in visitor(login).open(f"/meetings/{key}/{path}")) is reads, (login, path)
 
 
@@ -152,9 +153,11 @@ def test_the_chair_comes_from_one_record_to_the_next_but_a_signature_on_paper_le
         assert f"《{titles[key]}》定稿" in wen.open(then)
 
 
-def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(visitor, hold, state_of):
+def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(visitor, hold, in_db, state_of):
     key = hold(awaiting, "东一", chair="何炳坤")
     hebo, feng = visitor("hebo"), visitor("feng")
+    in_db(lambda: enrol("黄示例", short="东一"))
+    assert "名册有变化：加入黄示例" in hebo.open(f"/meetings/{key}/confirmation")
     empty = hebo.fill_in(f"/meetings/{key}/giving-back", status=422)
     hebo.submit(empty, f"/meetings/{key}/giving-back", status=303, note="第一项决议没有写票数")
     assert state_of(key) is MeetingState.DRAFT

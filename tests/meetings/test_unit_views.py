@@ -38,7 +38,7 @@ def test_all_that_is_written_stays_and_the_roll_is_that_of_the_other_unit(visito
         assert ("苏雪梅" in names, "冯月好" in names) == (False, True), "苏雪梅 belongs to 东二"
         assert {line.presence for line in meeting.attendance} == {Presence.PRESENT}
         assert (meeting.chair_id, meeting.recorder_id) == (on_roll(meeting, "温家兴"), on_roll(meeting, "冯月好"))
-        assert [item.text for item in meeting.sitting.items] == ["", "学习公报。"], "first the open task of 东一"
+        assert [(item.position, item.text) for item in meeting.sitting.items] == [(1, ""), (2, "学习公报。")]
         assert [task.unit_id for task in meeting.tasks] == [meeting.unit_id]
         assert [task.text for task in meeting.sitting.items[0].followed] == ["把路量好"]
         assert logged("meeting.handed_to_unit") == ["把会议记录 十一月党员大会 从樵东村换到东一"]
