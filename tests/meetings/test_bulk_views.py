@@ -48,8 +48,7 @@ def test_a_draft_is_not_archived_and_holds_up_no_other(visitor, hold, states):
 def test_ticked_records_are_printed_from_the_list(visitor, hold):
     keys = [hold(finalised, "东一", title=title) for title in ("甲会", "乙会")]
     feng = visitor("feng")
-    page = feng.fill_in("/meetings", MANY, status=200, act="print", chosen=keys)
-    assert page.html.count('class="official"') == 2
+    assert feng.post(MANY, act="print", chosen=keys).html.count('class="official"') == 2
     for count, status in ((50, 200), (51, 409)):
         feng.post("/meetings/documents/print", status=status, chosen=list(range(1, count + 1)))
 
@@ -60,8 +59,7 @@ def test_other_branches_do_nothing_with_them_and_the_secretary_confirms_for_the_
         assert visitor("jie").post(path, chosen=keys).status == 409
     feng = visitor("feng")
     page = feng.open("/meetings")
-    assert 'value="archive"' in page
-    assert 'value="confirm"' not in page
+    assert ('value="archive"' in page, 'value="confirm"' in page) == (True, False)
     refused = feng.post(f"{MANY}/confirmation", chosen=keys)
     assert ("由主持人或者受委托的书记确认。" in refused, "已确认 0" in refused) == (True, False)
     wen, action = visitor("wen"), f"{MANY}/confirmation?state=awaiting"

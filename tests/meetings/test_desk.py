@@ -57,11 +57,15 @@ def lines(account, action):
     return [(line.title, line.detail, line.url, line.due) for line in lines_of(account) if line.action == action]
 
 
-def test_a_duty_stands_on_the_desk_in_the_last_days_of_its_month(on, visitor):
+def test_a_duty_stands_on_the_desk_of_its_village_alone_in_the_last_days_of_its_month(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((0, True), (10, True), (11, False)):
         on(LAST - timedelta(days=days))
         assert ("6月 待开" in wen.open("/").words) is is_there, days
+    rows = visitor("liang").open("/").html.partition("支部</th>")[2].partition("</table>")[0]
+    assert [name in rows for name in ("东一", "东二", "西一")] == [True, True, False]
+    for login in ("jie", "hebo", "zhou", "ji"):
+        assert "支部</th>" not in visitor(login).open("/")
 
 
 def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days_and_one_of_the_year_in_sixty(context):
@@ -69,15 +73,6 @@ def test_a_duty_of_the_quarter_is_urgent_in_its_last_twenty_days_and_one_of_the_
     for days, months in ((20, {3, 12}), (21, {12}), (60, {12}), (61, set())):
         urgent = urgent_duties(board(), WHOLE.until - timedelta(days))
         assert {duty.period.months for duty in urgent if duty.period.until == WHOLE.until} == months, days
-
-
-def test_a_village_has_a_row_for_each_branch_and_others_have_none(on, visitor):
-    on(LAST)
-    for login in ("wen", "liang"):
-        rows = visitor(login).open("/").html.partition("支部</th>")[2].partition("</table>")[0]
-        assert [name in rows for name in ("东一", "东二", "西一")] == [True, True, False]
-    for login in ("jie", "hebo", "zhou", "ji"):
-        assert "支部</th>" not in visitor(login).open("/")
 
 
 @both_engines

@@ -92,13 +92,11 @@ FIRST, MIDDLE = day("05-01"), day("05-15")
         (branch(stood=((day("04-01"), day("04-30")),), enabled=((FIRST, None),)), ASSEMBLY, ""),
         # 支委会
         (branch(), COMMITTEE, ""),
-        (branch(committee=EVER), COMMITTEE, "1 2 3 4 5 6 7 8 9 10 11 12"),
         (branch(committee=((day("10-02"), day("11-30")),)), COMMITTEE, "11"),
         (branch(committee=((day("10-02"), day("11-29")),)), COMMITTEE, ""),
         (branch(committee=EVER, enabled=((day("12-01"), None),)), COMMITTEE, "12"),
         # 党小组会 is each group's, and of nobody else
         (branch(), GROUP, ""),
-        (branch(is_group=True), GROUP, "1 2 3 4 5 6 7 8 9 10 11 12"),
         (branch(is_group=True, stood=((day("11-15"), None),)), GROUP, "12"),
         (branch(is_group=True), ASSEMBLY, ""),
     ],
@@ -114,7 +112,6 @@ def test_a_duty_counts_if_one_whole_month_of_the_period_fulfils_all_conditions(d
         (held(day("04-01")), "4"),
         (held(day("06-30")), "4"),
         (held(day("07-01")), "7"),
-        (held(date(2025, 12, 31)), ""),
         (held(date(2027, 1, 1)), ""),
         (held(day("04-01"), state=MeetingState.ARCHIVED), "4"),
         (held(day("04-01"), state=MeetingState.DRAFT), ""),

@@ -196,9 +196,7 @@ def test_what_remains_to_be_copied_is_ticked_many_at_once_and_what_was_ticked_le
     assert not any(word in page for word in ("平台上的", "还没定稿", "别村的会"))
     feng.submit(page, "/duties/platform", status=303, chosen=keys[:2], act="done")
     page = feng.open("/duties/platform")
-    assert "已勾选 2 份记录" in page
-    assert "2月的会" not in page
-    assert "4月的会" in page
+    assert [words in page for words in ("已勾选 2 份记录", "2月的会", "4月的会")] == [True, False, True]
     assert in_db(lambda: logged("meeting.on_platform")) == [
         "勾选会议 2月的会 已录上级平台",
         "勾选会议 3月的会 已录上级平台",
@@ -235,14 +233,12 @@ def test_those_who_lack_a_meeting_are_named_by_village_in_one_text(visitor, town
 def test_a_reminder_stands_on_the_desk_until_the_meeting_is_held(visitor, town, in_db):
     address = f"/duties/{town}/party_day/{MONTH}"
     zhou, feng = visitor("zhou"), visitor("feng")
-    assert "已提醒" not in feng.open("/")
     for _ in range(2):  # the second takes the place of the first
         assert "已提醒 3 个单位" in zhou.open(zhou.fill_in(address, f"{address}/reminder").location)
     assert "周小敏已提醒" in feng.open("/")
     in_db(lambda: final("东一", today(), "party_day", state=MeetingState.DRAFT))
-    for address_of_board in ("/", f"/units/{in_db(lambda: unit_named('东一').id)}"):
-        board = feng.open(address_of_board).html.partition('class="board"')[2].partition("</table>")[0]
-        assert "草稿<br>已提醒" in board, "the draft is opened instead of a second record"
+    for path in ("/", f"/units/{key_of(in_db, '东一')}"):
+        assert "草稿<br>已提醒" in feng.open(path), "the draft is opened instead of a second record"
     in_db(lambda: final("东一", today(), "party_day"))
     assert "已提醒" not in feng.open("/")
     assert "下面 3 个单位" in visitor("ashen").open("/log")

@@ -8,7 +8,7 @@ import pytest
 
 from tests.actions import reopen
 from tests.cast import account, one
-from tests.meetings.conftest import committed, kinds_of, loaded, logged, outlined, started, unit_named
+from tests.meetings.conftest import at, committed, kinds_of, loaded, logged, outlined, started, unit_named
 from tests.meetings.duties import YEAR, bare, enable, final
 from tests.meetings.posts import of_facts
 from xiqiao.accounts.grant_queries import with_grants
@@ -183,10 +183,10 @@ def test_the_recorder_corrects_it_on_one_page_and_sees_what_changed(visitor, in_
 
 
 def test_who_corrects_what_somebody_else_corrected_meanwhile_sees_both(visitor, in_db):
-    key = in_db(lambda: opened(save(brief())).id)
+    key = in_db(lambda: opened(save(brief(starts_at=at(ON, "00:00")))).id)
     feng, path = visitor("feng"), f"/meetings/{key}/entry"
     form = feng.open(path)
-    assert form.form(path)["fields"]["title"] == "", "so that it follows the kinds"
+    assert itemgetter("title", "starts")(form.form(path)["fields"]) == ("", ""), "nobody typed them"
     feng.submit(form, path, status=303, present="9")
     feng.fill_in(f"/meetings/{key}/reopening", reason="又抄错")
     refused = feng.submit(form, path, status=409, present="8")

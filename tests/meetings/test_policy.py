@@ -26,7 +26,6 @@ from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState, Task
 from xiqiao.meetings.queries import visible_meetings
 from xiqiao.meetings.search import is_criticism_readable
 from xiqiao.meetings.task_queries import LISTED_TASK, visible_tasks
-from xiqiao.members.models import Member
 
 TABLE = """
                             chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -73,7 +72,7 @@ import_meetings             .    o   o    .  .   .   .     .  .     .   .   .   
 
 
 @pytest.fixture
-def things(context, person):
+def things(context):
     """A record that is begun, one that is final, and a task of hebo's.
 
     And events: of 西一 together with 东一, of a village for its branches, of the town for all.
@@ -81,8 +80,7 @@ def things(context, person):
     draft, final = started("东一"), started("东一", title="上一次")
     final.state, final.finalised_at = MeetingState.FINAL, now()
     draft.chair_id = None
-    hebo = db.session.get_one(Member, person("hebo").member_id)
-    task_id = task_given("东一", title="第三次", owner=hebo.name).id
+    task_id = task_given("东一", title="第三次", owner="何炳坤").id
     settled = task_given("东一")
     settled.meeting.state, settled.meeting.finalised_at = MeetingState.FINAL, now()
     db.session.commit()

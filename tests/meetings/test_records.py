@@ -6,6 +6,7 @@ from xiqiao.meetings.models import MINUTES, Confirmation
 from xiqiao.meetings.pasted_headings import headings_in
 from xiqiao.meetings.records import Record
 from xiqiao.meetings.snapshot import FORMATTED, UNEXCUSED, content_in
+from xiqiao.meetings.votes.models import Outcome
 
 
 def test_times_places_signatures_and_tasks_are_described_without_repeating_anything(context):
@@ -56,6 +57,9 @@ def test_votes_and_tasks_stand_with_their_item_and_those_without_one_last():
     assert record.subjects == ["1. 听取党群服务站修缮方案", "2. 补选支部委员", "3. 单独表决的事"]
     assert record.task_text(record.content["tasks"][1]) == "站务公开不及时：每月公开一次站务（样例丙，2026年3月1日前）"
     assert record.confirmation == "主持人确认：样例甲，2026年1月16日 09:12"
+    record.content["votes"][1]["outcome"] = Outcome.FAILED.label
+    record = Record(record.content | {"kinds": []})
+    assert (record.votes[1]["result"], record.sheet_kinds) == ("当选 1 人", [("", "样例党课")])
     assert record.file_name("纪要") == "纪要 样例党课 样例一支部 2026-01-15"
 
 

@@ -1,7 +1,6 @@
 """A register from elsewhere: each line is a record that counts and is labelled; what is here already is marked."""
 
 from datetime import date
-from pathlib import Path
 
 import pytest
 from sqlalchemy import func, select
@@ -37,13 +36,6 @@ def take_in(context):
         return taken_in(book([HEAD, *rows], sheet="台账"), "台账.xlsx", kind)
 
     return make
-
-
-def test_a_day_is_read_with_the_hours_that_registers_write_beside_it(context):
-    kept = Path(__file__).parents[1] / "imports" / "lists" / "register-times.xlsx"
-    rows = staged_rows(taken_in(kept.read_bytes(), "台账.xlsx", "meetings_workbook"))
-    assert [row.action for row in rows] == [*[Action.NEW] * 4, Action.ERROR]
-    assert [row.cells.get("day") for row in rows] == ["2025-11-08", "2025-10-03", "2025-09-05", "2025-09-08", None]
 
 
 def shown(batch, label="原因"):

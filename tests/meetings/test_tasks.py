@@ -108,6 +108,9 @@ def test_a_task_is_closed_on_the_day_on_which_it_was_done(visitor, given, in_db)
     assert feng.post(closing, done_on="昨天").status == 303, "what came of it is plain"
     assert in_db(lambda: one(Task).closed_on) == ago(1)
     assert "已办结：办好了" in feng.open(f"/meetings/{evening}")
+    in_db(lambda: confirm(made_ready(loaded(evening))))
+    feng.post(f"/tasks/{given}/reopening", text="再办")
+    assert "把路量好（何炳坤）：办好了" in feng.open(f"/meetings/{evening}"), "as it was finalised"
 
 
 def test_a_task_is_put_off_with_the_reason_and_closed_with_one_press_at_the_next_meeting(visitor, given, in_db):
@@ -147,6 +150,8 @@ def test_the_list_is_filtered_and_begins_with_what_is_due_first(visitor, in_db, 
         ("rectify=y", [wrong]),
     ):
         assert [*map(int, re.findall(r'href="/tasks/(\d+)"', feng.open(f"/tasks?{query}").html))] == keys, query
+    feng.open("/tasks/list.xlsx?which=closed")
+    assert in_db(lambda: logged("access.tasks_exported")) == ["导出了会议任务列表，1 项（情况=已办结）"]
     assert "没有要办的任务" in visitor("jie").open("/tasks")
     visitor("jie").open(f"/tasks/{given}", status=404)
 

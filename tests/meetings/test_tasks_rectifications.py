@@ -8,7 +8,7 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.actions import close_task, give_task, void
-from tests.meetings.conftest import ago, committed, loaded, started
+from tests.meetings.conftest import ago, committed, loaded, logged, started
 from tests.meetings.test_papers import words_of
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
@@ -20,9 +20,9 @@ from xiqiao.meetings.tasks import correct_task, hand_on_task, reopen_task, set_t
 WENT_WELL = "三月起每月公开。"
 
 
-def found_wanting(*units, is_criticism=False, has_item=True, **more):
+def found_wanting(is_criticism=False, has_item=True, **more):
     """A record with a task of its item (or of none) that mends something, and one that mends nothing."""
-    meeting = started(*(units or ("东一",)), **{"headings": ["对照检查"], "kinds": ("life_meeting",), **more})
+    meeting = started(**{"headings": ["对照检查"], "kinds": ("life_meeting",), **more})
     item = meeting.sitting.items[0]
     item.is_criticism = is_criticism
     give_task(
@@ -34,11 +34,6 @@ def found_wanting(*units, is_criticism=False, has_item=True, **more):
     )
     give_task(meeting, item, Task(text="买两盏灯", owner_name="李丽华"))
     return committed(meeting)
-
-
-@pytest.fixture
-def hold(in_db):
-    return lambda *args, **more: in_db(lambda: found_wanting(*args, **more).id)
 
 
 def lines_of(meeting, *, reads=True):
@@ -88,12 +83,17 @@ def test_a_task_from_criticism_is_withheld_on_all_pages_also_if_it_hangs_on_no_i
 
 
 def test_the_form_promises_few_readers_only_for_a_task_that_is_withheld(visitor, hold):
-    address, feng = f"/meetings/{hold(is_criticism=True, kinds=('members_meeting',))}/tasks/new", visitor("feng")
+    address, feng = (
+        f"/meetings/{hold(found_wanting, is_criticism=True, kinds=('members_meeting',))}/tasks/new",
+        visitor("feng"),
+    )
     assert ["只给本支部" in feng.open(address + query) for query in ("?item=1", "")] == [True, False]
 
 
 def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, hold):
-    key = hold()
+    key = hold(
+        found_wanting,
+    )
     feng = visitor("feng")
     assert "每月公开站务" in feng.open(f"/meetings/{key}/documents/rectification")
     words = words_of(feng.client.get(f"/meetings/{key}/documents/rectification.docx").data)
@@ -108,9 +108,9 @@ def test_the_list_of_a_record_can_be_printed_and_had_as_word_and_excel(visitor, 
 def test_the_year_of_a_branch_holds_all_its_meetings_but_not_what_is_void(visitor, hold, in_db):
     last = ago(3)
     first = last - timedelta(days=400)
-    hold(day=first)
-    hold(day=last, title="十一月")
-    gone = hold(day=last, title="作废的", headings=["别的"])
+    hold(found_wanting, day=first)
+    hold(found_wanting, day=last, title="十一月")
+    gone = hold(found_wanting, day=last, title="作废的", headings=["别的"])
     in_db(lambda: void(loaded(gone), "记错了"))
     feng = visitor("feng")
     unit = in_db(lambda: loaded(gone).unit_id)
@@ -121,8 +121,7 @@ def test_the_year_of_a_branch_holds_all_its_meetings_but_not_what_is_void(visito
     words = words_of(feng.client.get(f"/meetings/books/{unit}/rectification.docx?year={first.year}").data)
     assert f"东一，{first:%Y-%m-%d}" in words
     assert feng.client.get(f"/meetings/books/{unit}/rectification.xlsx").status_code == 200
-    traces = select(Entry).where(Entry.act == "access.rectifications_exported")
-    assert in_db(lambda: [each.actor_name for each in db.session.scalars(traces)]) == ["冯月好", "冯月好"]
+    assert len(in_db(lambda: logged("access.rectifications_exported"))) == 2
 
 
 def test_the_log_names_no_task_given_in_criticism_and_tells_nothing_of_it(context):

@@ -1,11 +1,13 @@
 """The life of a record on pages: the recorder submits, the chair confirms on a phone or on paper, and so on."""
 
+import re
+
 import pytest
 
 from tests.actions import confirm, reopen
 from tests.cast import account
 from tests.meetings.conftest import ago, loaded
-from tests.meetings.ready import awaiting, criticised, finalised, photograph, ready
+from tests.meetings.ready import a_vote, awaiting, criticised, finalised, photograph, ready
 from tests.members.people import enrol
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -18,20 +20,6 @@ from xiqiao.meetings.workflow import can_chair_sign_in
 @pytest.fixture
 def state_of(in_db):
     return lambda key: in_db(lambda: db.session.get(Meeting, key).state)
-
-
-def test_the_recorder_submits_and_the_chair_confirms_on_the_own_phone(visitor, hold, state_of):
-    key = hold(ready, "东一", chair="何炳坤")
-    feng = visitor("feng")
-    feng.fill_in(f"/meetings/{key}", f"/meetings/{key}/confirmation/request")
-    assert "请何炳坤登录确认" in feng.open(f"/meetings/{key}/versions")
-    assert "已经提交过" in feng.post(f"/meetings/{key}/confirmation/request")
-    hebo = visitor("hebo")
-    page = hebo.open(f"/meetings/{key}/confirmation")
-    assert "同意修缮方案，十二月动工。" in page
-    hebo.submit(page, f"/meetings/{key}/confirmation", status=303)
-    assert state_of(key) is MeetingState.FINAL
-    assert "主持人确认（何炳坤）" in visitor("feng").open(f"/meetings/{key}")
 
 
 def test_where_the_chair_cannot_sign_in_the_secretary_is_asked_instead(visitor, hold, in_db):
@@ -105,7 +93,7 @@ def test_members_read_what_is_final_and_no_draft(visitor, hold, in_db):
     with in_db:
         attach_page(final)
         confirm(loaded(final))
-    assert "页.jpg</a>" in visitor("liang").open(f"/meetings/{final}/versions/1")
+    assert re.search(r"页.jpg [^，]*，冯月好 SHA", visitor("liang").open(f"/meetings/{final}/versions/1").words)
     mai = visitor("mai")
     mai.open(f"/meetings/{draft}", status=404)
     assert all(words not in mai.open(f"/meetings/{final}") for words in ("重新打开", "去录入"))
@@ -153,11 +141,12 @@ def test_the_chair_comes_from_one_record_to_the_next_but_a_signature_on_paper_le
         assert f"《{titles[key]}》定稿" in wen.open(then)
 
 
-def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(visitor, hold, in_db, state_of):
+def test_the_chair_gives_a_record_back_with_a_note_and_confirms_it_when_the_recorder_has_submitted_it_again(
+    visitor, hold, state_of
+):
     key = hold(awaiting, "东一", chair="何炳坤")
     hebo, feng = visitor("hebo"), visitor("feng")
-    in_db(lambda: enrol("黄示例", short="东一"))
-    assert "名册有变化：加入黄示例" in hebo.open(f"/meetings/{key}/confirmation")
+    assert "已经提交过" in feng.post(f"/meetings/{key}/confirmation/request")
     empty = hebo.fill_in(f"/meetings/{key}/giving-back", status=422)
     hebo.submit(empty, f"/meetings/{key}/giving-back", status=303, note="第一项决议没有写票数")
     assert state_of(key) is MeetingState.DRAFT
@@ -169,5 +158,17 @@ def test_the_chair_gives_a_record_back_with_a_note_and_the_recorder_hears_of_it(
     assert "退回修改：第一项决议没有写票数" in page
     assert "第一项决议没有写票数" in visitor("ashen").open("/log")
     feng.submit(page, f"/meetings/{key}/confirmation/request", status=303)
-    assert "第一项决议没有写票数" not in feng.open(f"/meetings/{key}")
-    assert "退回修改：" not in feng.open("/")
+    shown = feng.open(f"/meetings/{key}")
+    assert ("请何炳坤登录确认" in shown, "退回修改：" in shown) == (True, False)
+    hebo.fill_in(f"/meetings/{key}/confirmation")
+    assert "主持人确认（何炳坤）" in feng.open(f"/meetings/{key}")
+
+
+def test_the_chair_is_told_of_a_changed_roll_and_of_figures_that_disagree(visitor, in_db):
+    with in_db:
+        meeting = ready("东一", chair="何炳坤")
+        meeting.sitting.items[0].text = "表决修缮党群服务站：7票赞成，1票反对，通过。"
+        meeting.votes.append(a_vote())
+        enrol("黄示例", short="东一")
+    page = visitor("hebo").open("/meetings/1/confirmation")
+    assert all(words in page for words in ("名册有变化：加入黄示例", "请改成一致"))

@@ -16,7 +16,7 @@ from xiqiao.calendar.models import EventState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.text import day
+from xiqiao.core.text import day, moment
 from xiqiao.meetings.attendance import AbsenceReason, Presence
 from xiqiao.meetings.models import Confirmation, MeetingState, Sitting, Source, Task
 from xiqiao.meetings.numbering import first_kind, numbers_of
@@ -77,6 +77,7 @@ def test_finalising_counts_the_people_and_freezes_what_is_written(context):
     content = content_in(version)
     assert content["figures"] == {name: getattr(meeting, name) for name in FIGURE_LABELS}
     record = Record(content)
+    assert record.begun == f"{moment(meeting.created_at)}，系统"
     assert record.present[0] == f"{first.name}（00:00到，20:30离开）"
     assert [absence.reason for absence in record.absent] == ["因病，住院", "因病，住院；2026年1月20日补课：送学"]
     assert (content["confirmation"]["how"], content["confirmation"]["signed_on"]) == ("主持人确认", None)

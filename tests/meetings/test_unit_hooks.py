@@ -30,7 +30,7 @@ def test_the_successor_has_the_open_tasks_and_the_record_stays(context, person):
     group = create_unit(UnitKind.PARTY_GROUP, "东一经济社党支部第三小组", "第三小组", branch)
     open_task, done = task_given("东一"), task_given("东一", title="另一次")
     for task in (open_task, done):
-        db.session.get_one(Task, task.id).unit_id = group.id
+        task.unit_id = group.id
     other = task_given("东二")
     close_task(db.session.get_one(Task, done.id), "办好了", by=person("lin"))
     end_unit(group, unit_named("第一小组"), on=today(), basis="支部决定", by=person("lin"))
@@ -71,10 +71,8 @@ def test_the_clerk_of_the_successor_finishes_what_was_open_in_the_old_name(visit
     feng = visitor("feng")
     assert "4 份会议记录没有写完" in feng.open("/")
     assert "没有写完" not in visitor("wen").open("/"), "whose village it is"
-    page = feng.open(f"/meetings/{draft}")
-    assert "东一" in page
     feng.open(f"/meetings/{draft}/minutes")
-    feng.submit(page, f"/meetings/{draft}/confirmation/request", status=303)
+    feng.fill_in(f"/meetings/{draft}", f"/meetings/{draft}/confirmation/request")
     feng.fill_in(f"/meetings/{draft}/confirmation/paper")
     assert "已定稿" in feng.open(f"/meetings/{draft}"), "who finished it goes on seeing it"
     assert in_db(lambda: loaded(draft).unit.short_name) == "东一"

@@ -75,8 +75,8 @@ def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_p
     feng, action = visitor("feng"), f"/meetings/new?unit={units[0]}"
     page = feng.open(action)
     offered = {each["value"] for each in page.document.all("input") if each.get("name") == "units"}
-    assert str(units[1]) in offered
-    assert str(west) not in offered, "of another village"
+    assert (str(units[1]) in offered, str(west) in offered) == (True, False), "not of another village"
+    assert "樵西村" not in visitor("wen").open("/meetings/new")
     for path in ("new", "briefs/new"):
         feng.open(f"/meetings/{path}?unit={units[1]}", status=403)
     assert "记录哪个单位的会议" in feng.open("/meetings/new?choose=y")
@@ -84,7 +84,7 @@ def test_a_clerk_begins_a_joint_party_day_and_each_branch_goes_on_with_its_own_p
     key = key_in(begun)
     assert "名册、表决、确认各自进行" in feng.open(begun.location)
     records = in_db(lambda: {each.unit.short_name: (each.id, each.recorder_name) for each in sat_together(key)})
-    assert records["东一"] == (key, "冯月好")
+    assert (records["东一"], "东二" in feng.open(f"/meetings/{key}")) == ((key, "冯月好"), True)
     assert records["东二"][1] == "", "somebody of that branch writes its part"
     assert feng.open(f"/meetings/{records['东二'][0]}/minutes", status=404)
 
