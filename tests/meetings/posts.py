@@ -151,7 +151,7 @@ OF_CONTENT = {
     "attachment_photograph.save_words",
     "attachment.put_back",
 }
-#: Actions on records that are kept elsewhere (test_external_record_views_corrections).
+#: Actions on records that are kept elsewhere (test_external_record_views).
 OF_ENTRIES = {"external_entry.edit"}
 
 

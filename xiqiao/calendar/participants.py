@@ -64,7 +64,7 @@ def _units_on_own_lists(event: Event) -> Sequence[Unit]:
 
 
 def people_on_own_lists(people: Iterable[Member], event: Event) -> list[Member]:
-    """Filter people to those on the signed-in person's lists, including guests of the branch."""
+    """Filter people to those on the signed-in person's lists: members of the branch, and others whom it expects."""
     if may("keep_event", event):
         return list(people)
     lines = (line for unit in _units_on_own_lists(event) for line in roll(unit, event.day, at_meeting=True))
