@@ -7,11 +7,12 @@ from sqlalchemy.orm import joinedload
 from tests.actions import plan_event, publish_event
 from tests.cast import account, member
 from tests.cast import unit as unit_named
+from xiqiao.audit.models import Entry
 from xiqiao.calendar.act_models import ActKind
 from xiqiao.calendar.acts import store_act
 from xiqiao.calendar.event_plan import Plan
 from xiqiao.calendar.models import Audience, Event, EventUnit, Kind, Theme
-from xiqiao.calendar.queries import WHOLE_EVENTS
+from xiqiao.calendar.queries import WHOLE_EVENTS, changes_of
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.series import Series, new_series
 from xiqiao.calendar.series_actions import plan_series
@@ -70,6 +71,21 @@ def minutes(clock):
 
 def at(day, clock="14:30"):
     return start_of_day(day) + timedelta(minutes=minutes(clock))
+
+
+def log_of(row):
+    """Return the entries of the log about a row, as sentences."""
+    entries = select(Entry).filter_by(ref_kind=row.reference.kind, ref_id=row.id).order_by(Entry.seq)
+    return [
+        f"{entry.actor_name}{entry.sentence}{entry.facts.get('changes', '')}" for entry in db.session.scalars(entries)
+    ]
+
+
+def told_of(event):
+    """Return what was announced about an event, in order: who, what, the day that it left, and the sentence."""
+    return [
+        f"{row.by_name}{row.what.label}{row.old_day or ''}|{row.sentence}" for row in reversed(changes_of(event.id))
+    ]
 
 
 def events_of(series, unit=None):

@@ -2,14 +2,15 @@
 
 from datetime import date
 
-import pytest
 from sqlalchemy import select
 
+from tests.actions import plan_event
 from xiqiao.calendar.act_models import Act, ActKind, ActState
 from xiqiao.calendar.act_words import MOST_NAMED, Selection, message, selection_of, title_of
 from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import start_of_day
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.organisation.models import Unit
 
 MANY = [f"{number}社" for number in range(MOST_NAMED + 1)]
@@ -50,43 +51,57 @@ def test_each_act_and_its_undoing_say_all_that_people_need():
         ]
 
 
-@pytest.mark.parametrize("state", [ActState.DONE, ActState.UNDONE])
-def test_few_units_are_named_and_of_many_those_that_are_left_out(state):
-    assert "单位：东二、西一\n" in sent(["东二", "西一"], ["东一"], state)
-    assert "除外" not in sent(["东二", "西一"], ["东一"], state)
-    assert "\n东一、东二除外，以本单位的通知为准。" in sent(MANY, ["东一", "东二"], state)
-    assert "\n东一的部分活动除外" in sent(["东一"], ["东一"], state)
-    assert "单位：1社、" in sent(MANY[1:], [], state)
-    assert "单位" not in sent(MANY, [], state), "all of the town"
-    assert f"单位：樵东村的 {len(MANY)} 个单位" in sent(MANY, [], state, parent_id=1)
+def test_few_units_are_named_and_of_many_those_that_are_left_out():
+    for there, elsewhere, parent_id, lines in (
+        (["东二", "西一"], ["东一"], 1, "单位：东二、西一\n"),
+        (["东一"], ["东一"], 1, "单位：东一\n东一的部分活动除外，以本单位的通知为准。\n"),
+        (MANY, ["东一", "东二"], None, "东一、东二除外，以本单位的通知为准。\n"),
+        (MANY, [], 1, "单位：樵东村的 13 个单位\n"),
+        (MANY[1:], [], 1, f"单位：{'、'.join(MANY[1:])}\n"),
+        (MANY, ["东一"] * 13, 1, f"单位：{'、'.join(MANY)}\n"),
+    ):
+        assert sent(there, elsewhere, parent_id=parent_id).endswith(f"，钟点不变\n地点不变。\n{lines}\n党建办　1月3日")
 
 
 def test_nothing_is_sent_where_nothing_came_back_or_may_still_stay():
     assert sent([], ["东一"]) == sent(["东一"], [], ActState.UNDOING) == sent([], [], is_known=False) == ""
-    assert sent(["东一"], [], day=None) == "", "events on several days"
+    assert sent(["东一"], [], day=None) == sent([], [], ActState.DONE, kind=ActKind.PUBLISH, title="") == "", (
+        "events on several days, or with several titles"
+    )
 
 
 def test_a_title_names_the_reason_the_days_and_the_units():
     day = date(2027, 1, 11)
-    for last, by_days, text in (
-        (day, 1, " → 12日"),
-        (day, 21, " → 2月1日"),
-        (date(2027, 1, 12), -2, "至1月12日提前 2 天"),
-        (date(2027, 1, 12), 1, "至1月12日推迟 1 天"),
+    for kind, last, by_days, text in (
+        (ActKind.MOVE, day, 1, "1月11日 → 12日"),
+        (ActKind.MOVE, day, 21, "1月11日 → 2月1日"),
+        (ActKind.MOVE, day, 365, "1月11日 → 1月11日"),
+        (ActKind.MOVE, day + ONE_DAY, -2, "1月11日至1月12日提前 2 天"),
+        (ActKind.MOVE, date(2028, 1, 2), 1, "1月11日至2028年1月2日推迟 1 天"),
+        (ActKind.PLACE, day, 0, "1月11日党课换到礼堂"),
+        (ActKind.CANCEL, day, 0, "取消1月11日党课"),
     ):
-        selection = Selection([], day, last, "", "", "", "东一", wants_reply=False)
-        assert title_of(ActKind.MOVE, selection, "台风", by_days=by_days, new_place="") == f"台风，1月11日{text}，东一"
+        selection = Selection([], day, last, "每月11日党课", "", "", "东一", wants_reply=False)
+        assert title_of(kind, selection, "台风", by_days=by_days, new_place="礼堂") == f"台风，{text}，东一"
 
 
-def test_days_of_two_years_are_told_apart():
-    def when(day, last):
-        return Selection([], day, last, "每月5日党课", "", "", "", wants_reply=False).subject
+def test_a_selection_says_what_its_events_have_in_common(publish, draw_up):
+    day = date(2027, 1, 5)
+    course = publish("东一", day + ONE_DAY, title="培训", ends="64:00", place_words="祠堂", wants_reply=True)
+    draft = plan_event(draw_up("东二", day, title="党课", ends="24:30", place_words=""))
+    month = publish("樵东村", day, title="走访", starts="0:00", ends="240:00", is_whole_day=True, place_words="")
+    month.is_provisional = True
+    for events, text in (
+        ([course], "1月6日培训|培训|14:30起，共 3 天|祠堂|2027-01-06|True|True|东一"),
+        ([draft], "1月5日党课|党课|14:30–00:30||2027-01-05|False|False|东二"),
+        ([month], "1月5日至1月14日走访|走访|起，共 10 天||None|False|True|樵东村"),
+        ([course, draft], "1月5日至1月6日的活动||||None|True|True|2 个支部"),
+        ([course, month, publish("东一", day)], "1月5日至1月14日的活动||||None|True|True|2 个单位的 3 项活动"),
+    ):
+        selection = selection_of(select(Event).where(Event.id.in_(event.id for event in events)))
+        assert "|".join(map(str, [*selection.facts.values(), selection.units])) == text
 
-    assert when(date(2026, 12, 22), date(2027, 12, 21)) == "12月22日至2027年12月21日党课"
-    assert when(date(2027, 1, 5), date(2027, 1, 6)) == "1月5日至1月6日党课"
 
-
-def test_a_message_claims_no_hours_that_the_events_do_not_have(publish):
-    assert "钟点不变" not in sent([], [], ActState.DONE, kind=ActKind.PUBLISH)
-    course = publish(ends="64:00")
-    assert selection_of(select(Event).where(Event.id == course.id)).hours == "14:30起，共 3 天"
+def test_a_message_claims_no_hours_and_asks_for_no_reply_that_the_events_do_not_have():
+    assert "，钟点各不相同\n\n" in sent([], [], ActState.DONE, kind=ActKind.PUBLISH)
+    assert "，钟点不变\n地点不变。\n\n" in sent([], [], ActState.DONE)

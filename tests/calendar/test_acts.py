@@ -1,35 +1,40 @@
 """An act on many events: done some at a time, and taken back as one."""
 
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 from sqlalchemy import select
 
-from tests.actions import cancel_event, edit_event, move_event, plan_event
+from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, member, states
-from tests.calendar.conftest import at, events_of, loaded, unit_named
-from tests.cast import one
+from tests.calendar.conftest import at, events_of, loaded, log_of, told_of, unit_named
+from tests.cast import account, one
 from xiqiao.calendar import acts
 from xiqiao.calendar.act_models import ActEventState, ActKind, ActState
 from xiqiao.calendar.act_queries import ActCounts, counts_of, lacking_events, lacking_rows, rows_of, units_by_outcome
 from xiqiao.calendar.act_words import OWN_HALL
 from xiqiao.calendar.acts import store_act, take_back
-from xiqiao.calendar.date_format import short_day
+from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft
-from xiqiao.calendar.event_plan import plan_of, texts_of
-from xiqiao.calendar.models import Answer, Audience, EventState
+from xiqiao.calendar.holidays import KEEP_UP
+from xiqiao.calendar.models import Audience, Event, EventState
 from xiqiao.calendar.participants import expected_people
 from xiqiao.calendar.queries import changes_of, hall_of
 from xiqiao.calendar.replies import summary_of
 from xiqiao.calendar.sign_ups import sign_ups_of
+from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import now, today
-from xiqiao.core.dates import later
+from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
+from xiqiao.jobs.models import Job, JobState
 from xiqiao.jobs.worker import run_next_job
-from xiqiao.resources.models import Lecturer
+from xiqiao.resources.models import Lecturer, Place
 
 DAY = later(today().replace(day=5), months=3)
+
+
+NEXT = DAY + ONE_DAY
+
 BRANCHES = ("东一", "东二", "西一")
 
 
@@ -37,26 +42,33 @@ def all_of(act, state):
     return [(row.event_id, row.why) for row in rows_of(act, state)]
 
 
-def act_on(events, kind=ActKind.MOVE, *, day=None, **asked):
-    asked = {"by_days": 1, "day": day} | asked
-    new_act = store_act(
-        kind,
-        [(event.id, event.unit_id) for event in events],
-        title="台风",
-        reason="台风",
-        by=None,
-        at=now(),
-        asked=asked,
-    )
+def act_on(events, kind=ActKind.MOVE, by=None, **asked):
+    keys = [(event.id, event.unit_id) for event in events]
+    act = store_act(kind, keys, title="台风", reason="台风", by=by, at=now(), asked={"by_days": 1, "day": None} | asked)
     db.session.commit()
-    return new_act
+    return act
 
 
-def undo(act, person):
-    take_back(act, by=person("zhou"), at=now())
+def work():
     db.session.commit()
     while run_next_job():
         pass
+
+
+def undo(act):
+    take_back(act, by=account("zhou"), at=now())
+    work()
+
+
+def shift(event, by, reason="另定"):
+    move_event(event, event.starts_at + by, event.ends_at + by, reason)
+
+
+def stored(events):
+    """Return the rows of these events, without the columns that only count up."""
+    columns = [column for column in Event.__table__.c if column.name not in ("version", "sequence", "changed_at")]
+    db.session.flush()
+    return db.session.execute(select(*columns).where(Event.id.in_(event.id for event in events))).all()
 
 
 @pytest.fixture
@@ -64,237 +76,265 @@ def three(publish):
     return [publish(unit, DAY, wants_reply=True) for unit in BRANCHES]
 
 
-def test_all_are_moved_and_back_again_as_if_nothing_had_happened(three, person):
-    old_values, versions = [texts_of(event) for event in three], [event.version + 2 for event in three]
-    uids, sequences = [event.uid for event in three], [event.sequence for event in three]
-    three[0].day_off = DAY
-    act = act_on(three, day_off=str(DAY + timedelta(days=1)))
-    assert {(event.day, event.state) for event in three} == {(DAY + timedelta(days=1), EventState.MOVED)}
-    assert act.unit.short_name == "西樵镇"
-    undo(act, person)
-    restored = [loaded(event.id) for event in three]
-    assert [texts_of(event) for event in restored] == old_values
-    assert [event.day_off for event in restored] == [DAY, None, None]
-    assert {(event.state, event.reason) for event in restored} == {(EventState.PUBLISHED, "")}
-    assert ([event.uid for event in restored], [event.version for event in restored]) == (uids, versions)
-    assert [event.sequence for event in restored] == [number + 2 for number in sequences], "programs take the newer one"
-    assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=3))
+def test_all_are_moved_and_back_again_as_if_nothing_had_happened(publish, repeat):
+    dated = publish("东一", DAY, title="党课", reply_until=at(DAY, "9:00"), artworks_until=DAY)
+    dated.day_off = DAY
+    of_series = events_of(repeat("东二", since=DAY, until=DAY, shift=Shift.KEEP))[0]
+    of_series.is_provisional = True
+    events, new_day = [dated, of_series], DAY - ONE_DAY
+    before, old_time = stored(events), event_time_text(dated)
+    act = act_on([*events, dated], by=account("lin"), by_days=-1, day_off=str(new_day))
+    assert {(event.day, event.day_off, event.state) for event in events} == {(new_day, new_day, EventState.MOVED)}
+    assert (act.unit.short_name, act.by_name, of_series.is_own_way) == ("樵东村", "林素芬", True)
+    take_back(act, by=account("zhou"), at=now())
+    assert stored(events) == before
+    assert (dated.version, dated.sequence, dated.changed_at) == (4, 2, act.undone_at), "programs take the newer one"
+    assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=2))
+    assert one(Job, kind=KEEP_UP), "a notice of holidays may have come meanwhile"
+    assert told_of(dated)[-1] == f"周小敏恢复{new_day}|照原来的安排举行：{old_time}，东一党群服务站。"
+    assert log_of(dated)[-1] == f"周小敏把活动 党课 改回{old_time}（撤回“台风”）"
+    assert log_of(act) == ["林素芬一起办理：台风，共 2 项", "周小敏撤回：台风"]
 
 
-def test_answers_for_the_old_day_count_again_and_those_for_the_other_do_not(three, person):
-    event = three[0]
+def test_each_other_act_and_its_undoing_are_told_and_leave_a_moved_event_as_it_was(publish):
+    event = publish("东一", DAY, place_words="祠堂")
+    shift(event, ONE_DAY)
+    before, time = stored([event]), event_time_text(event)
+    undo(act_on([event], ActKind.PLACE, place_id=1, place_words="二楼"))
+    cancellation = act_on([event], ActKind.CANCEL)
+    restoration = act_on([event], ActKind.RESTORE)
+    assert one(Job, kind=KEEP_UP, state=JobState.WAITING), "a notice of holidays may have come meanwhile"
+    undo(restoration)
+    undo(cancellation)
+    assert stored([event]) == before
+    assert told_of(event)[2:] == [
+        f"系统内容变更|{time}，阵地：无 → 西樵镇委党校；地点：祠堂 → 二楼。原因：台风",
+        "周小敏内容变更|地点改回祠堂。",
+        f"系统取消|{time}的活动取消。原因：台风",
+        f"系统恢复|活动照常举行：{time}，祠堂。台风",
+        f"周小敏取消|{time}的活动仍然取消。原因：台风",
+        f"周小敏恢复|照原来的安排举行：{time}，祠堂。",
+    ]
+
+
+def test_answers_for_the_old_day_count_again_and_those_for_the_other_do_not(publish):
+    event = publish("东一", DAY, wants_reply=True)
     answer(event, "罗耀祥")
     excuse(event, "李丽华")
-    act = act_on(three)
+    act = act_on([event])
     assert len(summary_of(event, expected_people(event)).attending) == 0, "asked again"
     excuse(event, "罗耀祥")
-    undo(act, person)
+    undo(act)
     event = loaded(event.id)
     counted = summary_of(event, expected_people(event))
     assert [row.member.name for row in counted.attending] == ["罗耀祥"]
     assert [row.member.name for row in counted.excused] == ["李丽华"]
 
 
-def test_a_place_is_for_one_day_and_the_queue_of_the_old_day_is_as_it_was(publish, person):
+def test_a_place_is_for_one_day_and_the_queue_of_the_old_day_is_as_it_was(publish):
     event = publish("东一", DAY, audience_kind=Audience.OPEN, capacity=1)
     enter(event, "罗耀祥")
     enter(event, "李丽华")
     act = act_on([event])
     enter(event, "李丽华")
     assert states(event)["李丽华"] == "confirmed", "who cannot come on the new day is not in the way"
-    undo(act, person)
+    undo(act)
     assert [row.state.value for row in sign_ups_of(loaded(event.id))] == ["confirmed", "waiting"]
+    enter(event, "郭美玲")
+    for move_back, queue in (
+        (undo, "confirmed confirmed waiting"),
+        (lambda _: shift(event, -ONE_DAY), "confirmed confirmed confirmed"),
+    ):
+        act = act_on([event])
+        event.capacity += 1
+        move_back(act)
+        assert " ".join(row.state.value for row in sign_ups_of(event)) == queue, "a place was added meanwhile"
 
 
-def test_dates_of_a_series_belong_to_it_again(repeat, person):
-    series = repeat("樵东村", units=["东一", "东二"], on=today())
-    first = [event for event in events_of(series) if event.nominal == DAY]
-    days = {event.day for event in first}
-    act = act_on(first)
-    assert {loaded(event.id).is_own_way for event in first} == {True}
-    undo(act, person)
-    assert {(loaded(event.id).is_own_way, loaded(event.id).day) for event in first} == {(False, day) for day in days}
-
-
-def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, person, monkeypatch):
+def test_the_worker_goes_on_and_what_changed_meanwhile_stays(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
-    act = act_on(three, day=DAY.isoformat())
-    assert [loaded(event.id).day for event in three] == [DAY + timedelta(days=1), DAY, DAY]
-    event = loaded(three[1].id)
-    later_day = timedelta(days=9)
-    move_event(event, event.starts_at + later_day, event.ends_at + later_day, "书记出差")
-    db.session.commit()
-    while run_next_job():
-        pass
+    act = act_on(three, by=account("lin"), day=str(DAY), day_off=str(DAY))
+    assert [(event.day, event.day_off) for event in three] == [(NEXT, None), (DAY, None), (DAY, None)]
+    shift(three[1], 9 * ONE_DAY)
+    work()
     assert (act.state, counts_of(act.id)) == (ActState.DONE, ActCounts(done=2, left=1))
-    assert all_of(act, ActEventState.LEFT) == [(three[1].id, f"已经另外改到{short_day(DAY + timedelta(days=9))}。")]
-    assert loaded(three[2].id).day == DAY + timedelta(days=1)
-    undo(act, person)
-    take_back(act, by=person("lin"), at=now())
-    assert (changes_of(three[2].id)[0].by_name, act.undone_by_name) == ("周小敏", "周小敏")
+    assert all_of(act, ActEventState.LEFT) == [(three[1].id, f"已经另外改到{short_day(DAY + 9 * ONE_DAY)}。")]
+    take_back(act, by=account("zhou"), at=now())
+    assert units_by_outcome(act) == (["东一"], ["东二", "西一"]), "so far"
+    for _ in range(2):
+        take_back(act, by=account("lin"), at=now())
+        work()
+    assert (
+        [change.by_name for change in changes_of(three[2].id)]
+        == [act.undone_by_name, "林素芬", "系统"]
+        == ["周小敏", "林素芬", "系统"]
+    )
     assert units_by_outcome(act) == (["东一", "西一"], ["东二"])
 
 
-def test_what_cannot_follow_is_left_with_the_reason(publish, draw_up, person):
+def test_what_cannot_follow_is_left_with_the_reason(publish, draw_up):
     hall = hall_of(unit_named("东一"))
-    gone, draft = (plan_event(draw_up("东二", DAY)) for _ in range(2))
-    open_day, cancelled = publish("机关一支部", DAY), publish("东一", DAY, place=hall)
-    cancellation, move = act_on([cancelled], ActKind.CANCEL), act_on([gone, draft])
+    gone, draft = (plan_event(draw_up("东二", DAY, place=place)) for place in (None, hall))
+    open_day, cancelled, closed = publish("机关一支部", DAY), publish("东一", DAY, place=hall), publish(place=hall)
+    cancellation = act_on([cancelled], ActKind.CANCEL)
     open_day.is_provisional, hall.closed_on, hall.closing_reason = True, today(), "危房"
+    move = act_on([gone, draft])
+    assert draft.day == NEXT, "a draft need not have its hall yet"
     discard_draft(gone := loaded(gone.id), by=None)
     for act, reason in (
         (act_on([gone]), "已经删除"),
         (act_on([open_day]), "具体日子还没有定"),
+        (act_on([closed]), "只用到"),
         (act_on([open_day], ActKind.PLACE, place_id=OWN_HALL), "没有登记党群服务站"),
         (act_on([cancelled], ActKind.RESTORE), "只用到"),
+        (act_on([closed], by_days="?"), "系统出错"),
     ):
         [(_, why)] = all_of(act, ActEventState.LEFT)
         assert (reason in why, counts_of(act.id), units_by_outcome(act)[0]) == (True, ActCounts(left=1), [])
     for act, reason in ((cancellation, "只用到"), (move, "已经删除")):
-        undo(act, person)
+        undo(act)
         assert reason in all_of(act, ActEventState.KEPT)[0][1]
-    assert (cancelled.state, draft.day, changes_of(draft.id)) == (EventState.CANCELLED, DAY, [])
+    assert (cancelled.state, closed.state, draft.day, changes_of(draft.id)) == (
+        EventState.CANCELLED,
+        EventState.PUBLISHED,
+        DAY,
+        [],
+    )
 
 
-def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(three, person, monkeypatch):
+def test_stopped_halfway_what_was_done_is_taken_back_and_the_rest_never_moves(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     act, other = act_on(three), act_on(three, ActKind.PUBLISH)
-    take_back(act, by=person("zhou"), at=now())
+    take_back(act, by=account("zhou"), at=now())
     assert counts_of(other.id).waiting == 2
-    assert {loaded(event.id).day for event in three} == {DAY}
+    work()
+    assert {event.day for event in three} == {DAY}
     assert (act.state, counts_of(act.id)) == (ActState.UNDONE, ActCounts(undone=1, left=2))
     assert units_by_outcome(act) == (list(BRANCHES), []), "it is true of all that nothing moves"
 
 
-def test_what_somebody_changed_since_stays_and_is_named(three, person):
-    act = act_on(three)
-    moved, off, edited = (loaded(event.id) for event in three)
-    move_event(moved, moved.starts_at + timedelta(days=2), moved.ends_at + timedelta(days=2), "另定")
-    cancel_event(off, "停电")
-    plan = replace(plan_of(edited), content="带笔记本")
-    edit_event(edited, plan, reason="", drawn_from=edited.version)
-    db.session.commit()
-    undo(act, person)
-    assert all_of(act, ActEventState.KEPT) == [
-        (moved.id, f"后来又改过，现在是{short_day(DAY + timedelta(days=3))}，东一党群服务站，已改期。"),
-        (off.id, f"后来又改过，现在是{short_day(DAY + timedelta(days=1))}，东一党群服务站，已取消。"),
+def test_what_somebody_changed_since_stays_and_is_named(publish):
+    events = moved, off, elsewhere, edited = [
+        publish(unit, DAY, place_words="礼堂") for unit in ("西一", "西一", "东二", "东一")
     ]
-    restored = loaded(edited.id)
-    assert (restored.day, restored.content) == (DAY, "带笔记本")
+    act = act_on(events)
+    shift(moved, ONE_DAY)
+    cancel_event(off, "停电")
+    elsewhere.place_words, edited.content = "祠堂", "带笔记本"
+    undo(act)
+    assert all_of(act, ActEventState.KEPT) == [
+        (moved.id, f"后来又改过，现在是{short_day(NEXT + ONE_DAY)}，礼堂，已改期。"),
+        (off.id, f"后来又改过，现在是{short_day(NEXT)}，礼堂，已取消。"),
+    ]
+    assert all_of(act, ActEventState.UNDONE) == [
+        (elsewhere.id, f"后来又改过，现在是{short_day(DAY)}，祠堂，已发布。"),
+        (edited.id, ""),
+    ]
+    assert (edited.day, edited.content, units_by_outcome(act)) == (DAY, "带笔记本", (["东一"], ["东二", "西一"]))
 
 
-def test_cancelled_together_and_restored_together_with_the_old_reason_of_a_move(three, person):
-    event = three[0]
-    move_event(event, event.starts_at + timedelta(days=1), event.ends_at + timedelta(days=1), "停电")
-    act = act_on(three, ActKind.CANCEL)
-    assert {event.state for event in three} == {EventState.CANCELLED}
-    undo(act, person)
-    found = [(loaded(event.id).state, loaded(event.id).reason) for event in three]
-    assert found == [(EventState.MOVED, "停电"), *[(EventState.PUBLISHED, "")] * 2]
+def test_any_later_change_of_time_place_or_lecturer_is_noticed(publish):
+    for name, value in (("starts_at", at(DAY)), ("ends_at", at(NEXT, "17:00")), ("place_id", 1), ("lecturer_id", 1)):
+        act = act_on([event := publish("东一", DAY)])
+        setattr(event, name, value)
+        undo(act)
+        assert units_by_outcome(act) == ([], ["东一"]), name
 
 
-def test_drafts_are_published_but_for_what_lacks_something(draw_up, person):
-    ready, bare = (
-        plan_event(draw_up(unit, DAY, theme=theme)) for unit, theme in (("东一", "主题党日"), ("东二", "游红色西樵"))
-    )
+def test_drafts_are_published_at_one_moment_but_for_what_lacks_something(draw_up, monkeypatch):
+    monkeypatch.setattr(acts, "PORTION", 1)
+    bare, ready = (plan_event(draw_up(theme=theme)) for theme in ("游红色西樵", "主题党日"))
     act = act_on([ready, bare], ActKind.PUBLISH)
-    assert (ready.state, bare.state) == (EventState.PUBLISHED, EventState.DRAFT)
+    assert units_by_outcome(act) == (["东一"], ["东一"])
+    work()
+    assert (ready.published_at, bare.state) == (act.at, EventState.DRAFT)
     assert all_of(act, ActEventState.LEFT) == [(bare.id, "“游红色西樵”要写明教学内容，不能只是参观休闲。")]
-    undo(act, person)
-    assert loaded(ready.id).state is EventState.DRAFT
+    undo(act)
+    assert (ready.state, told_of(ready)) == (EventState.DRAFT, [])
 
 
-def test_a_hall_that_is_taken_then_is_open_until_the_branch_finds_another(publish, person):
-    event = publish("东一", DAY)
-    hall = hall_of(event.unit)
-    event.place, event.place_words = hall, ""
-    publish("东二", DAY + timedelta(days=1), title="党课（讲师待定）", place=hall)
-    act = act_on([event])
-    assert (loaded(event.id).place, act.state) == (None, ActState.DONE)
-    assert all_of(act, ActEventState.DONE) == [(event.id, f"地点待定：{hall.name}那时有“党课（讲师待定）”")]
-    for place_words, count in (("祠堂", 0), ("", 1)):
-        loaded(event.id).place_words = place_words
-        assert len(lacking_rows(act)) == count
-    undo(act, person)
-    assert loaded(event.id).place == hall
+def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds_another(publish):
+    hall, lecturer = hall_of(unit_named("东一")), one(Lecturer, name="何炳坤")
+    roofless, silent = (
+        publish("东一", DAY, place=hall, lecturer=one(Lecturer, id=2)),
+        publish("西一", DAY - ONE_DAY, lecturer=lecturer),
+    )
+    publish("东二", DAY, title="六天的", place=hall, lecturer=lecturer, ends="136:00")
+    act = act_on([roofless, silent])
+    assert (roofless.place_label, roofless.lecturer_id, silent.place_label, silent.lecturer) == (
+        "",
+        2,
+        "东一党群服务站",
+        None,
+    )
+    assert all_of(act, ActEventState.DONE) == [
+        (roofless.id, f"地点待定：{hall.name}那时有“六天的”"),
+        (silent.id, "讲师待定：何炳坤那时有“六天的”"),
+    ]
+    assert told_of(silent)[-1].endswith("原因：台风。讲师待定，另行通知。")
 
+    def lacking(*unit_ids, on=DAY):
+        return db.session.scalars(lacking_events(unit_ids or [roofless.unit_id, silent.unit_id], on)).all()
 
-def test_an_event_is_not_moved_to_a_day_on_which_its_hall_is_closed(publish):
-    hall = hall_of(unit_named("东一"))
-    event = publish("东一", DAY, place=hall)
-    hall.closed_on = DAY
-    hall.closing_reason = "装修"
-    [(_, why)] = all_of(act_on([event]), ActEventState.LEFT)
-    assert ("只用到" in why, loaded(event.id).day) == (True, DAY)
+    assert (lacking(), lacking(silent.unit_id), lacking(on=NEXT)) == ([silent, roofless], [silent], [roofless])
+    for event, name, value in (
+        (roofless, "place_words", "祠堂"),
+        (roofless, "online", "腾讯会议"),
+        (roofless, "place_id", 1),
+        (silent, "lecturer_id", 3),
+    ):
+        setattr(event, name, value)
+        assert [row.event_id == event.id for row in lacking_rows(act)] == [False], name
+        db.session.rollback()
+    silent.state = EventState.CANCELLED
+    assert lacking() == [roofless]
+    db.session.rollback()
+    undo(act)
+    assert (loaded(roofless.id).place_label, loaded(silent.id).lecturer) == (f"{hall.name}，东一党群服务站", lecturer)
+    silent.lecturer = None
+    assert lacking() == []
 
 
 def test_a_draft_or_a_meeting_of_invited_people_that_takes_the_hall_is_not_named(publish, draw_up):
-    event = publish("东一", DAY)
-    event.place = hall = hall_of(event.unit)
-    event.lecturer = lecturer = db.session.scalars(select(Lecturer).order_by(Lecturer.id)).first()
-    next_day = DAY + timedelta(days=1)
-    publish("东二", next_day, title="谈话", place=hall, audience_kind=Audience.INVITED, invitees=[member("谭永福")])
-    plan_event(draw_up("东二", next_day, title="党课", lecturer=lecturer))
-    [(_, lacks)] = all_of(act_on([event]), ActEventState.DONE)
-    assert set(lacks.split("；")) == {
-        f"地点待定：{hall.name}那时有别的安排",
-        f"讲师待定：{lecturer.name}那时有别的安排",
-    }
+    hall, lecturer = one(Place, name="西樵镇委党校"), one(Lecturer, name="温家兴")
+    publish("东二", NEXT, place=hall, audience_kind=Audience.INVITED, invitees=[member("谭永福")])
+    plan_event(draw_up("东二", NEXT, starts="15:00", lecturer=lecturer))
+    [(_, lacks)] = all_of(act_on([publish("东一", DAY, place=hall, lecturer=lecturer)]), ActEventState.DONE)
+    assert lacks == "地点待定：西樵镇委党校那时有别的安排；讲师待定：温家兴那时有别的安排"
 
 
-def test_a_lecturer_who_is_taken_then_is_asked_for_on_the_desk_unless_both_events_move(publish, person):
-    lecturer = one(Lecturer, name="何炳坤")
-    first, second, _ = (publish("东一", DAY + timedelta(days=days), lecturer=lecturer) for days in range(3))
-    act = act_on([first, second])
-    assert (first.lecturer, second.lecturer) == (lecturer, None)
-
-    def lacking(unit_id=first.unit_id, on=second.day):
-        return db.session.scalars(lacking_events([unit_id], on)).all()
-
-    assert (lacking(), lacking(unit_id=0), lacking(on=second.day + timedelta(days=1))) == ([second], [], [])
-    second.state = EventState.CANCELLED
-    assert lacking() == []
-    second.state = EventState.MOVED
-    undo(act, person)
-    assert loaded(second.id).lecturer == lecturer
-
-
-def test_a_hall_is_kept_beside_bookings_that_only_touch_its_hours(publish):
-    hall, lecturer = hall_of(unit_named("东一")), one(Lecturer, name="何炳坤")
+def test_a_hall_is_kept_beside_campaigns_what_moves_along_and_what_only_touches_its_hours(publish):
+    hall = hall_of(unit_named("东一"))
     for starts, ends in (("13:00", "14:30"), ("16:00", "17:00")):
-        publish("东二", DAY + timedelta(days=1), place=hall, starts=starts, ends=ends)
-    publish("东二", DAY, title="三周展览", place=hall, ends_at=at(DAY + timedelta(days=21)))
-    act_on([publish("西一", DAY, lecturer=lecturer)])
-    act_on([event := publish("东一", DAY, place=hall, lecturer=lecturer)])
-    assert (event.place, event.lecturer) == (hall, None)
-    assert changes_of(event.id)[0].sentence.endswith("原因：台风。讲师待定，另行通知。")
+        publish("东二", NEXT, place=hall, starts=starts, ends=ends)
+    week = publish("东二", DAY, place=hall, ends="160:00")
+    event, along = (publish("东一", day, place=hall) for day in (DAY, NEXT))
+    act_on([event, along])
+    act_on([week])
+    assert (event.place, week.place) == (hall, hall)
+    act_on([late := publish("东一", DAY, place=hall)])
+    assert late.place is None, "what another act has moved there stays"
 
 
 def test_an_answer_of_the_same_day_counts_as_long_as_the_hours_overlap(publish):
     event = publish("东一", DAY, starts="19:40", ends="21:00", wants_reply=True)
-    answer(event, "罗耀祥", Answer.ATTEND)
+    answer(event, "罗耀祥")
+    hours = event.hours
     for minutes, counts in ((10, 1), (70, 0), (-160, 0), (1, 1)):
-        shift = timedelta(minutes=minutes)
-        move_event(event, event.starts_at + shift, event.ends_at + shift, "让一让")
-        assert len(summary_of(event, expected_people(event)).attending) == counts, minutes
+        shift(event, timedelta(minutes=minutes))
+        assert len(summary_of(event, expected_people(event)).attending) == event.is_answered_by(hours) == counts, (
+            minutes
+        )
+    move_event(event, at(DAY - ONE_DAY), at(DAY, "21:00"), "提前一天")
+    assert len(summary_of(event, expected_people(event)).attending) == event.is_answered_by(hours) == 0
 
 
-def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(publish, person):
-    begun, ahead = publish("东一", today() - timedelta(days=1)), publish("东二", today() + timedelta(days=1))
-    act = act_on([begun], ActKind.CANCEL)
-    undo(act, person)
-    assert loaded(begun.id).state is EventState.PUBLISHED
-    act = act_on([ahead], ActKind.CANCEL)
-    take_back(act, by=person("zhou"), at=ahead.starts_at)
-    assert all_of(act, ActEventState.KEPT) == [(ahead.id, "已经开始或者过了日子。")]
-
-
-def test_a_place_that_was_changed_since_stays_and_is_named(three, person):
-    act, event = act_on(three), loaded(three[0].id)
-    edit_event(event, replace(plan_of(event), place_words="祠堂"), reason="", drawn_from=event.version)
-    db.session.commit()
-    undo(act, person)
-    restored = loaded(event.id)
-    assert (restored.day, restored.place_label) == (DAY, "祠堂")
-    assert all_of(act, ActEventState.UNDONE)[0] == (event.id, f"后来又改过，现在是{short_day(DAY)}，祠堂，已发布。")
-    assert units_by_outcome(act) == (["东二", "西一"], ["东一"])
+def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(publish):
+    begun = publish("东一", today() - ONE_DAY)
+    undo(act_on([begun], ActKind.CANCEL))
+    assert begun.state is EventState.PUBLISHED
+    for by_days in (1, -1):
+        event = publish("东二", DAY)
+        act = act_on([event], by_days=by_days)
+        take_back(act, by=account("zhou"), at=min(at(DAY), event.starts_at))
+        assert all_of(act, ActEventState.KEPT) == [(event.id, "已经开始或者过了日子。")]

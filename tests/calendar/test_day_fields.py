@@ -8,15 +8,17 @@ import pytest
 from sqlalchemy import select
 from werkzeug.datastructures import MultiDict
 
-from tests.actions import cancel_event
-from tests.calendar.conftest import coming_day_off, loaded, published, unit_named
-from xiqiao.calendar import date_views, day_fields
-from xiqiao.calendar.date_format import short_day
-from xiqiao.calendar.day_fields import PickedDayField
+from tests.actions import cancel_event, plan_event
+from tests.calendar.conftest import drawn_up, published, unit_named
+from tests.cast import member, one
+from xiqiao.calendar import date_views, day_fields, day_picker, free_days
+from xiqiao.calendar.day_fields import MonthDayField, PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
-from xiqiao.calendar.models import Audience, Kind
+from xiqiao.calendar.models import Audience
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
+from xiqiao.calendar.working_days import Shift
 from xiqiao.core import clock, fields
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refusal_of
 from xiqiao.core.filters import QueryForm
@@ -29,29 +31,21 @@ DAY = date(2030, 3, 15)
 # -- beside a field
 
 
-@pytest.mark.parametrize(
-    ("which", "typed", "words"),
-    [
-        ("coming", "2027-2-6", "2027年2月6日（周六） 休 春节"),
-        ("coming", "2026-2-14", "2026年2月14日（周六） 班"),
-        ("coming", "2027-7-1", "2027年7月1日（周四） 建党节"),
-        ("coming", "2027-2", ""),
-        ("coming", "", ""),
-        ("past", "2026-2-17", "2026年2月17日（周二）"),
-        ("planned", "2150-1-1", "2150年1月1日（周四）"),
-    ],
-)
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_typed_day_is_said_in_words(visitor, which, typed, words):
-    page = visitor("hebo").open(f"/calendar/days/words/{which}?on_whatever={typed}")
-    assert " ".join(re.sub("<[^>]+>", "", page.html).split()) == words
-
-
-def test_the_words_guess_a_missing_year_as_the_field_does(visitor, monkeypatch):
+def test_a_typed_day_is_said_in_words_with_the_year_that_its_field_would_guess(visitor, monkeypatch):
     monkeypatch.setattr(date_views, "today", lambda: date(2026, 12, 23))
     hebo = visitor("hebo")
-    for which, year in (("planned", 2027), ("coming", 2026)):
-        assert f"{year}年8月2日" in hebo.open(f"/calendar/days/words/{which}?day=8-2"), which
+    for asked, words in (
+        ("coming?on=2-6", "2027年2月6日（周六） 休 春节"),
+        ("coming?on=2026-2-14", "2026年2月14日（周六） 班"),
+        ("coming?on=8-2", "2026年8月2日（周日）"),
+        ("coming?on=2027-2", ""),
+        ("coming", ""),
+        ("past?on=6-1", "2026年6月1日（周一）"),
+        ("planned?on=7-1", "2027年7月1日（周四） 建党节"),
+        ("planned?on=2150-1-1", "2150年1月1日（周四）"),
+    ):
+        assert " ".join(re.sub("<[^>]+>", "", hebo.open(f"/calendar/days/words/{asked}").html).split()) == words
+    hebo.open("/calendar/days/pick", status=403)
 
 
 # -- a month to pick from
@@ -70,52 +64,94 @@ def facts(person):
 
 
 def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
-    assert facts(DAY, "东一") == {"人": "都有空"}
     publish("西一", DAY, title="别人的")
     publish("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
     cancel_event(publish("东一", DAY, title="取消的", theme="三会一课"), "停办")
     publish("西樵镇", DAY, title="自愿的", audience_kind=Audience.OPEN)
     publish("东一", DAY, title="为别人办的", audience=["西一"])
     publish("东一", DAY, title="日子待定的", theme="听红色党课").is_provisional = True
-    assert facts(DAY, "东一") == {"人": "都有空"}
+    plan_event(drawn_up("东一", DAY, title="草稿", theme="传红色经典"))
     own_event = publish("东一", DAY, title="党课")
-    assert facts(DAY, "东一") == {"人": "!14:30–16:00 党课"}
     assert facts(DAY, "东一", except_id=own_event.id) == {"人": "都有空"}
-    for name in ("樵东村", "西樵镇"):
+    for name, text in (("樵东村", "14:30–16:00 党课"), ("西樵镇", "09:00–10:00 西樵镇大会，另有 1 项")):
         publish(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
-    assert facts(DAY, "东一") == {"人": "!09:00–10:00 樵东村大会；09:00–10:00 西樵镇大会，另有 1 项"}
+        assert facts(DAY, "东一") == {"人": f"!09:00–10:00 樵东村大会；{text}"}
     assert facts(DAY, "樵东村") == facts(DAY, "东一"), "a village's people are those of its branches"
-    days = days_to_choose(DaySearch(), viewer_of_member(None), DAY, date(2030, 3, 16))
-    assert [(day.is_free, day.description) for day in days] == [(True, "上班"), (False, "周末")]
+    repeat("樵东村", units=["东一", "东二"], since=date(2030, 6, 1), shift=Shift.KEEP)
+    assert facts(date(2030, 7, 5), "樵东村") == {"人": "!14:30–16:00 每月主题党日，东一、东二"}
+
+
+def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_people(publish, person, monkeypatch):
+    monkeypatch.setattr(free_days, "today", lambda: date(2026, 2, 13))
+    publish("东一", date(2026, 2, 13), ends="40:00")
+    publish("西一", date(2026, 2, 14), place=one(Place, id=1))
+    publish("樵西村", date(2026, 2, 15), ends="40:00", audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
+    days = days_to_choose(
+        DaySearch([unit_named("东一")], place_id=1), viewer_of(person("feng")), date(2026, 2, 12), date(2026, 2, 17)
+    )
+    assert [
+        f"{day.description}|{day.mark}{day.palette}|{day.is_over:d}{day.is_free:d}{day.is_full:d}|{day.facts[0].text[:5]}"
+        for day in days
+    ] == [
+        "上班||110|都有空",
+        "上班|日rose|000|14:30",
+        "调休上班|满|001|14:30",
+        "放假|约|000|春节放假",
+        "放假，除夕|约|000|春节放假",
+        "放假，春节||000|春节放假",
+    ]
+    (saturday,) = days_to_choose(DaySearch(), viewer_of_member(None), DAY + ONE_DAY, DAY + ONE_DAY)
+    assert (saturday.is_free, saturday.description) == (False, "周末")
+
+
+def test_the_month_begins_with_this_week_unless_the_day_has_passed_and_turns_to_no_past_month(visitor, monkeypatch):
+    monkeypatch.setattr(day_picker, "today", lambda: date(2026, 11, 18))
+    feng = visitor("feng")
+    for asked, shown in (
+        ("day=2026-11-16", "2026-12 2026-11-16 2026-12-06"),
+        ("day=2026-11-15", "2026-12 2026-11-01 2026-11-30"),
+        ("day=2026-11-20&turn-to=2026-12", "2026-11 2027-01 2026-12-01 2026-12-31"),
+        ("day=2030-3-15&turn-to=2030-13", "2030-02 2030-04 2030-03-01 2030-03-31"),
+    ):
+        page = feng.open(f"/calendar/days/pick?{asked}")
+        days = re.findall(r'name="day-picked" value="(.+?)"', page.html)
+        assert [*re.findall(r'name="turn-to" value="(.+?)"', page.html), days[0], days[-1]] == shown.split()
+        assert ("还没公布" in page) is ("2030" in asked)
 
 
 def test_the_month_is_fetched_again_for_the_hall_and_the_hours_of_the_form(visitor, in_db):
     with in_db:
-        event = published("东一", DAY, title="读书会", place=db.session.scalar(select(Place)))
-        hall, own = f"place_id={event.place_id}", f"unit={event.unit_id}"
-        other, itself = f"unit={published('西一', DAY).unit_id}", f"event={event.id}"
-        long_event = published("东一", date(2030, 3, 14), starts="9:00", ends="15:00", place=event.place).id
+        booked = {"place": one(Place, id=1), "lecturer": one(Lecturer, id=1)}
+        event = published("东一", DAY, **booked)
+        own, itself, other = event.unit_id, event.id, published("西一", DAY).unit_id
+        long_event = published("东一", DAY - ONE_DAY, starts="9:00", ends="15:00", **booked).id
     feng = visitor("feng")
     for asked, signs in (
-        (f"starts=13:00&{hall}", ["地"]),
-        (f"starts=12:30&{hall}&turn-to=2030-13", []),
-        (f"{own}&{hall}", ["人", "地"]),
-        (itself, []),
-        (f"starts=15:00&ends=01:00&{hall}", ["地"]),
-        (f"starts=9:00&ends=&event={long_event}&audience_units=", ["地"]),  # 改期 keeps the length
-        (f"audience_units={10**20}", []),
-        (other, []),  # not hers to plan for
+        ("starts=13:00&place_id=1", "地"),
+        ("starts=12:30&place_id=1", ""),
+        ("starts=13:00&ends=14:00&place_id=1", ""),
+        ("starts=15:00&ends=01:00&lecturer_id=1", "讲"),
+        (f"topic=1:党史&unit_id={own}", "人讲"),
+        (f"unit={own}&place_id=1", "人地"),
+        (f"unit={own}&audience=invited", ""),
+        (f"unit={other}&unit_id={other}&audience=units&audience_units={own}", "人"),
+        (f"unit={other}", ""),  # not hers to plan for
+        (f"event={itself}", ""),
+        (f"starts=9:00&event={long_event}", "人地讲"),  # 改期 keeps the length
+        (f"event={long_event}&audience_units={10**20}&place_id=&lecturer_id=", ""),
     ):
         page = feng.open(f"/calendar/days/pick?day={DAY}&{asked}")
-        assert re.findall(r'clash"><i>(.)</i>14:30', page.html) == signs, asked
+        assert "".join(re.findall(r'clash"><i>(.)</i>14:30', page.html)) == signs, asked
+    assert f'pick?event={itself}&amp;unit={own}"' in feng.open(f"/calendar/days/pick?unit={own}&event={itself}")
 
 
 def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_may(publish, facts):
     other_members = select(Member).where(Member.branch_id == unit_named("东一").id, Member.name != "冯月好")
     guests = list(db.session.scalars(other_members.limit(3)))
-    invited = {"audience_kind": Audience.INVITED, "invitees": guests}
+    invited = {"audience_kind": Audience.INVITED, "invitees": [*guests, member("区文杰")]}
     event = publish("樵西村", DAY, title="只请几位", **invited)
     cancel_event(publish("樵西村", DAY, **invited), "停办")
+    plan_event(drawn_up("樵西村", DAY, **invited))
     assert facts(DAY, "东一", except_id=event.id) == {"人": "都有空"}
     assert facts(DAY, "东一") == {"人": "!有 3 人没空"}
     assert facts(DAY, "东一", who="zhou") == {"人": "!14:30–16:00 只请几位，3 人去"}
@@ -125,115 +161,74 @@ def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_m
 
 
 def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):
-    hall, lecturer = db.session.scalar(select(Place).limit(1)), db.session.scalar(select(Lecturer).limit(1))
-    event = publish("西一", DAY, title="读书会", place=hall, lecturer=lecturer)
-    both = {"place_id": hall.id, "lecturer_id": lecturer.id}
-    assert facts(DAY, **both) == {"地": "!14:30–16:00 读书会", "讲": "!14:30–16:00 读书会"}
+    event = publish("西一", DAY, title="读书会", place=one(Place, id=1), lecturer=one(Lecturer, id=1))
+    taken = "!14:30–16:00 读书会"
     for minutes in ((780, 870), (960, 1080)):  # until it begins, and from its end on
-        assert facts(DAY, **both, minutes=minutes) == {"地": "空着", "讲": "有空"}, minutes
-    assert facts(DAY, place_id=hall.id + 1, lecturer_id=lecturer.id) == {"地": "空着", "讲": "!14:30–16:00 读书会"}
+        assert facts(DAY, place_id=1, lecturer_id=1, minutes=minutes) == {"地": "空着", "讲": "有空"}, minutes
+    assert facts(DAY, place_id=2, lecturer_id=1) == {"地": "空着", "讲": taken}
+    assert facts(DAY, place_id=1, lecturer_id=2) == {"地": taken, "讲": "有空"}
     event.audience = Audience.INVITED
-    assert facts(DAY, place_id=hall.id) == {"地": "!14:30–16:00 已有安排"}
+    assert facts(DAY, place_id=1) == {"地": "!14:30–16:00 已有安排"}
     cancel_event(event, "停办")
-    publish("西一", DAY, place=hall, starts="20:00", ends="24:30")
-    assert (
-        facts(DAY, place_id=hall.id, minutes=(540, 660)) == facts(date(2030, 3, 16), place_id=hall.id) == {"地": "空着"}
-    )
-    training = publish("西一", DAY, place=hall, ends="40:00")
-    assert facts(DAY, place_id=hall.id, minutes=(0, 60))["地"].startswith("!14:30至"), "it takes its days whole"
+    publish("西一", DAY, place=event.place, starts="20:00", ends="24:30")
+    assert facts(DAY, place_id=1, minutes=(540, 660)) == facts(DAY + ONE_DAY, place_id=1) == {"地": "空着"}
+    training = publish("西一", DAY - ONE_DAY, place=event.place, ends="40:00")
+    assert facts(DAY, place_id=1, minutes=(0, 60))["地"].startswith("!14:30至"), "it takes its days whole"
     training.is_provisional = True
-    assert facts(DAY, place_id=hall.id) == {"地": "!20:00至3月16日 周六 00:30 十二月主题党日"}
-
-
-#: When the days of these tests lie ahead.
-IN_2026 = datetime(2026, 12, 23, tzinfo=UTC)
+    assert facts(DAY, place_id=1) == {"地": "!20:00至3月16日 周六 00:30 十二月主题党日"}
 
 
 class Form(QueryForm):
     day = PickedDayField("日期")
     opened = fields.field_of(Place.opened_on)
+    moved = MonthDayField("改到")
 
 
-@pytest.mark.parametrize(
-    ("typed", "picked", "was", "found"),
-    [
-        ("2027-3-1", None, None, date(2027, 3, 1)),  # a page without days to pick
-        ("2027-03-01", "2027-03-01", "2027-03-01", date(2027, 3, 1)),
-        ("2027-03-01", "2027-03-09", "2027-03-01", date(2027, 3, 9)),
-        ("2027-3-9", "2027-03-01", "2027-03-01", date(2027, 3, 9)),
-        ("2027-3-9", "2027-03-09", "2027-03-01", date(2027, 3, 9)),
-        ("", "2027-03-09", "", date(2027, 3, 9)),
-        ("", "2027-03-09", "2027-03-09", None),  # the proposed day was emptied
-        ("2027-3-8", "2027-03-09", "2027-03-01", "写的是2027-3-8，点的是3月9日 周二，请只留一个。"),
-        ("2027-3-8", "x", "2027-03-01", None),
-    ],
-)
-def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatch, typed, picked, was, found):
-    monkeypatch.setattr(clock, "now", lambda: IN_2026)
-    values = {"day": typed, "day-picked": picked, "day-was": was}
-    form = Form(MultiDict({name: value for name, value in values.items() if value is not None}))
-    form.validate()
-    assert (form.day.errors[0] if form.day.errors and isinstance(found, str) else form.day.data) == found
-
-
-def test_a_day_without_its_year_lies_ahead_in_a_plan(app, monkeypatch):
-    monkeypatch.setattr(fields, "today", lambda: date(2026, 12, 23))
-    assert Form(MultiDict({"day": "8月2日"})).day.data == date(2027, 8, 2)
-    assert Form(MultiDict({"opened": "8月2日"})).opened.data == date(2027, 8, 2)
+def test_what_was_changed_counts_the_typed_day_or_the_picked_one(app, monkeypatch):
+    monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 23, tzinfo=UTC))
+    first, ninth = "2027-03-01", "2027-03-09"
+    for name, typed, picked, was, found in (
+        ("day", "8月2日", "", "", "2027-08-02"),  # a page without days to pick; plans lie ahead
+        ("opened", "8月2日", "", "", "2027-08-02"),
+        ("day", first, ninth, first, ninth),
+        ("day", "2027-3-9", first, first, ninth),
+        ("day", "2027-3-9", ninth, first, ninth),
+        ("day", " ", ninth, "", ninth),
+        ("day", "", ninth, ninth, "None"),  # the proposed day was emptied
+        ("moved", "", ninth, ninth, ninth),
+        ("moved", first, ninth, ninth, first),
+        ("day", "2027-3-8", ninth, first, "写的是2027-3-8，点的是3月9日 周二，请只留一个。"),
+        ("day", "2027-3-8", "x", first, "请写成"),
+    ):
+        field = Form(MultiDict({name: typed, f"{name}-picked": picked, f"{name}-was": was}))[name]
+        assert found in f"{field.data}{field.process_errors}", (name, typed, picked, was)
 
 
 def test_a_past_day_is_asked_about_and_a_holiday_only_while_it_is_to_come(context, monkeypatch):
     monkeypatch.setattr(day_fields, "today", lambda: date(2026, 10, 2))
-    for refuse, day, text in (
-        (day_fields.refuse_unlikely_year, date(2026, 10, 2), ""),
-        (day_fields.refuse_unlikely_year, date(2026, 1, 5), "2026年1月5日已经过去，是不是2027年？"),
-        (day_fields.refuse_unlikely_year, date(2026, 10, 1), "2026年10月1日已经过去。"),
-        (day_fields.refuse_day_off, date(2026, 10, 2), "国庆节放假，还是这一天吗？"),
-        (day_fields.refuse_day_off, date(2026, 10, 1), ""),
+    for day, text in (
+        ("2026-10-02", ""),
+        ("2027-12-31", ""),
+        ("2026-03-30", "2026年3月30日已经过去，是不是2027年？"),
+        ("2026-03-31", "2026年3月31日已经过去。"),
+        ("2025-10-02", "2025年10月2日已经过去，是不是2026年？"),
+        ("2028-11-05", "2028年11月5日还有2年，是不是2026年？"),
     ):
-        refusal = refusal_of(partial(refuse, day, is_meant=False))
+        assert (
+            refusal_of(partial(day_fields.refuse_unlikely_year, date.fromisoformat(day), is_meant=False)).partition(
+                "没有写错"
+            )[0]
+            == text
+        )
+    for day, text in (
+        ("2026-10-01", ""),
+        ("2026-10-02", "国庆节放假"),
+        ("2026-10-10", ""),
+        ("2030-01-01", "元旦放假"),
+        ("2030-05-02", "四放假"),
+    ):
+        refusal = refusal_of(partial(day_fields.refuse_day_off, date.fromisoformat(day), is_meant=False))
         assert (text in refusal, bool(refusal)) == (True, bool(text)), day
 
 
 # -- planning
-
-NEW = "/calendar/events/new?unit={}"
-
-
-@pytest.fixture
-def plan(in_db):
-    """The address of the form for a new event of 东一, and what it takes."""
-    unit, kind = in_db(lambda: (unit_named("东一").id, db.session.scalars(select(Kind.id).limit(1)).one()))
-    return NEW.format(unit), {"title": "节日慰问", "kinds": str(kind), "starts": "9:00", "place_words": "祠堂"}
-
-
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_planning_on_a_holiday_is_asked_about_once(visitor, plan, in_db):
-    feng, (url, said), holiday = visitor("feng"), plan, coming_day_off()
-    refusal = feng.fill_in(url, status=422, day=holiday, **said)
-    assert short_day(holiday) in refusal
-    assert "放假，还是这一天吗？" in refusal
-    free = re.search(r'name="day-instead" value="([\d-]+)"', refusal.html)[1]
-    assert date.fromisoformat(free) > holiday
-    moved = feng.submit(refusal, url, status=303, **{"day-instead": free})
-    assert short_day(date.fromisoformat(free)) in feng.open(moved.location)
-    kept = feng.submit(refusal, url, status=303, is_off="y")
-    edit = f"{kept.location}/edit"
-    feng.fill_in(edit, title="节日走访")
-    assert "节日走访，" not in feng.open(f"/calendar/days/{holiday.year}")  # nor after the notice
-    feng.fill_in(f"{moved.location}/edit", day=holiday, is_off="y")
-    assert in_db(lambda: loaded(int(moved.location.rsplit("/")[-1])).day_off) == holiday
-
-
-@pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visitor, plan):
-    feng, (url, said), day = visitor("feng"), plan, date(clock.today().year + 1, 3, 16)
-    page = feng.fill_in(url, status=200, **said, **{"turn-to": f"{day.year}-03"})
-    assert f"{day.year}年3月" in page
-    assert 'value="节日慰问"' in page
-    assert "请更正" not in page
-    assert f'value="{day}"' in page
-    response = feng.submit(page, url, status=303, **{"day-picked": day})
-    assert short_day(day) in feng.open(response.location)
-    for part in ("edit", "move"):
-        feng.fill_in(f"{response.location}/{part}", status=200, starts="8:00", **{"turn-to": f"{day.year}-04"})

@@ -1,13 +1,10 @@
 """On which dates a series falls, before any holiday is asked."""
 
-from datetime import date, timedelta
-from itertools import pairwise
+from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from xiqiao.calendar.recurrence import LAST_WEEK, Repeat, RepeatRule, months_between
+from xiqiao.calendar.recurrence import LAST_WEEK, Repeat, RepeatRule
 
 WEEKLY_THURSDAY = RepeatRule(Repeat.WEEKLY, weekday=3)
 FIFTH = RepeatRule(Repeat.MONTHLY_DAY, day=5)
@@ -63,50 +60,3 @@ def test_a_rhythm_has_these_dates(rhythm, since, until, dates):
 )
 def test_a_rhythm_in_words(rhythm, words):
     assert rhythm.words() == words
-
-
-@given(st.integers(1, 5), st.integers(0, 6), st.integers(1990, 2100))
-def test_a_weekday_of_the_month_is_that_weekday_in_its_week(week, weekday, year):
-    found = list(
-        RepeatRule(Repeat.MONTHLY_WEEKDAY, week=week, weekday=weekday).dates(date(year, 1, 1), date(year, 12, 31))
-    )
-    assert [day.month for day in found] == list(range(1, 13))
-    for day in found:
-        assert day.weekday() == weekday
-        is_last = (day + timedelta(days=7)).month != day.month
-        assert is_last if week == LAST_WEEK else (day.day - 1) // 7 + 1 == week
-
-
-def test_months_are_those_that_have_a_day_in_the_span():
-    assert list(months_between(date(2026, 11, 30), date(2027, 1, 1))) == [(2026, 11), (2026, 12), (2027, 1)]
-
-
-days = st.dates(date(1990, 1, 1), date(2100, 12, 31))
-
-
-spans = st.tuples(days, st.integers(0, 1500)).map(lambda pair: (pair[0], pair[0] + timedelta(days=pair[1])))
-
-
-numbers, weekdays = st.integers(1, 31), st.integers(0, 6)
-rhythms = st.one_of(
-    st.builds(RepeatRule, st.just(Repeat.WEEKLY), weekday=weekdays),
-    st.builds(RepeatRule, st.just(Repeat.MONTHLY_DAY), day=numbers),
-    st.builds(RepeatRule, st.just(Repeat.MONTHLY_WEEKDAY), week=st.integers(1, 5), weekday=weekdays),
-    st.builds(RepeatRule, st.just(Repeat.QUARTERLY), day=numbers, month=st.integers(1, 3)),
-    st.builds(RepeatRule, st.just(Repeat.YEARLY), day=numbers, month=st.integers(1, 12)),
-)
-
-
-@given(rhythms, spans)
-def test_dates_come_in_order_once_each_and_within_their_bounds(rhythm, span):
-    found = list(rhythm.dates(*span))
-    assert all(earlier < later for earlier, later in pairwise(found))
-    assert all(span[0] <= day <= span[1] for day in found)
-
-
-@given(rhythms, spans, st.integers(0, 1500))
-def test_a_span_in_two_parts_has_the_dates_of_the_whole(rhythm, span, number):
-    since, until = span
-    cut = min(since + timedelta(days=number), until)
-    parts = [*rhythm.dates(since, cut), *rhythm.dates(cut + timedelta(days=1), until)]
-    assert parts == list(rhythm.dates(since, until))

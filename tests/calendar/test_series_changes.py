@@ -1,315 +1,303 @@
 """这次和以后: a series is another from one of its dates on, or is no more; what people know keeps its identity."""
 
+import re
 from dataclasses import replace
 from datetime import date
+from functools import partial
 
 import pytest
-from sqlalchemy import select
 
 from tests.actions import cancel_event, edit_event, move_event
 from tests.calendar.answers import answer, enter
-from tests.calendar.conftest import AUGUST, SEPTEMBER, at, events_of, loaded
+from tests.calendar.conftest import AUGUST, FIFTH, SEPTEMBER, at, events_of, log_of, told_of, unit_named
+from tests.cast import account, one
 from xiqiao.audit.models import Entry
 from xiqiao.calendar import acts, series_rewriting
-from xiqiao.calendar.act_queries import counts_of
+from xiqiao.calendar.act_queries import ActCounts, counts_of
+from xiqiao.calendar.act_words import message
 from xiqiao.calendar.acts import take_back
-from xiqiao.calendar.event_actions import discard_draft
-from xiqiao.calendar.event_plan import texts_of
-from xiqiao.calendar.models import Audience, Change, EventChange, EventState
+from xiqiao.calendar.date_format import event_time_text, short_day
+from xiqiao.calendar.event_actions import discard_draft, take_back_event
+from xiqiao.calendar.event_plan import audience_text, plan_of, texts_of
+from xiqiao.calendar.models import Audience
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.series import Series
 from xiqiao.calendar.series_actions import change_following, end_series
-from xiqiao.calendar.series_rewriting import units_waiting
-from xiqiao.calendar.series_upkeep import due_series
-from xiqiao.calendar.working_days import Shift
+from xiqiao.calendar.series_rewriting import continue_rewriting, units_waiting
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.jobs.worker import run_next_job
 
 NOVEMBER, YEAR_END = date(2026, 11, 1), date(2026, 12, 31)
 TWELFTH = RepeatRule(Repeat.MONTHLY_DAY, day=12)
+
+
+THURSDAYS = RepeatRule(Repeat.WEEKLY, weekday=3)
+
+
+BOTH = {"unit": "樵东村", "units": ["东一", "东二"]}
+
+
 #: Too late to take back what was published at half past two.
-ADJUSTMENT_KINDS = at(AUGUST, "16:00")
+LATE = at(AUGUST, "16:00")
 
 
 @pytest.fixture
-def change(draw_series, person):
+def repeat(repeat):
+    return partial(repeat, until=YEAR_END)
+
+
+@pytest.fixture
+def change(draw_series):
     """From 2026-11-01 on as said, decided on 2026-08-25; returns the series that goes on."""
 
-    def make(series, *args, since=NOVEMBER, reason="场地调整", on=AUGUST, **more):
-        drawn = draw_series(*args, **{"since": since, "until": YEAR_END, **more})
-        made = change_following(series, since, drawn, reason, by=person("zhou"), at=at(on, "16:00"), today=on)
+    def make(series, since=NOVEMBER, reason="场地调整", **more):
+        drawn = draw_series(**{"until": YEAR_END, **more})
+        made = change_following(series, since, drawn, reason, by=account("zhou"), at=LATE, today=AUGUST)
         db.session.commit()
-        return db.session.get_one(Series, made.id)
+        return made
 
     return make
 
 
-def of_november(series):
-    return next(event for event in events_of(series) if event.nominal == date(2026, 11, 5))
+def end(series, since=NOVEMBER, reason="停办", at=LATE, today=AUGUST):
+    act = end_series(series, since, reason, by=account("zhou"), at=at, today=today)
+    db.session.commit()
+    return act
 
 
-def told_of(event):
-    query = select(EventChange).where(EventChange.event_id == event.id).order_by(EventChange.id)
-    return list(db.session.scalars(query))
+def dates_of(series, unit=None):
+    return " ".join(f"{event.day:%m-%d}{event.state.label}" for event in events_of(series, unit))
+
+
+@pytest.fixture
+def in_batches(monkeypatch):
+    """Each unit takes a transaction."""
+    monkeypatch.setattr(series_rewriting, "BATCH_SIZE", 1)
+    monkeypatch.setattr(series_rewriting, "today", lambda: AUGUST)
 
 
 # -- change
 
 
 def test_what_people_know_keeps_its_identity_and_is_told_old_and_new(repeat, change):
-    series = repeat(until=YEAR_END)
-    known = {event.nominal.month: (event.id, event.uid) for event in events_of(series)}
-    following = change(series, rhythm=TWELFTH, starts="19:30", ends="21:00")
-    events = events_of(following)
-    assert [(event.id, event.uid) for event in events] == [known[11], known[12]]
-    assert [event.day for event in events] == [date(2026, 11, 12), date(2026, 12, 14)]
-    assert {(event.state, event.sequence, event.reason) for event in events} == {(EventState.MOVED, 1, "场地调整")}
-    (change_told,) = told_of(events[0])
-    assert change_told.what is Change.MOVED
-    assert change_told.sentence == (
-        "时间：2026年11月5日（周四）14:30–16:00 → 2026年11月12日（周四）19:30–21:00。原因：场地调整"
+    series = repeat(window_days=5)
+    known = [event.uid for event in events_of(series)]
+    following = change(series, date(2026, 11, 5), rhythm=TWELFTH, starts="19:30", ends="21:00", window_days=1)
+    november, december = events_of(following)
+    assert ([november.uid, december.uid], december.window_since, december.window_until) == (
+        known[2:],
+        date(2026, 12, 13),
+        date(2026, 12, 15),
     )
+    assert (dates_of(series), dates_of(following)) == ("09-07已发布 10-08已发布", "11-12已改期 12-14已改期")
+    assert told_of(november) == [
+        "周小敏改期2026-11-05|时间：2026年11月5日（周四）14:30–16:00 → 2026年11月12日（周四）19:30–21:00。原因：场地调整"
+    ]
+    assert (series.until, series.planned_until, series.version) == (date(2026, 11, 4), series.until, 2)
+    assert (following.continues_id, following.planned_until, following.created_by_name) == (
+        series.id,
+        YEAR_END,
+        "周小敏",
+    )
+    assert log_of(series)[1] == "周小敏系列活动 每月主题党日 从2026年11月5日起改为每月12日：场地调整"
 
 
-def test_the_gap_of_a_deleted_draft_stays_a_gap_and_the_others_keep_their_dates(repeat, change):
+def test_the_gap_of_a_deleted_draft_stays_a_gap_and_the_others_keep_their_dates(repeat, change, in_batches):
     """A village plans for two branches; one of them will not hold November's."""
-    both = {"units": ["东一", "东二"], "is_published": False}
-    series = repeat("樵东村", until=YEAR_END, **both)
-    discard_draft(next(event for event in events_of(series, "东一") if event.nominal.month == 11), by=None)
-    db.session.commit()
-    december = next(event.id for event in events_of(series, "东一") if event.nominal.month == 12)
-    following = change(db.session.get_one(Series, series.id), "樵东村", rhythm=TWELFTH, **both)
-    assert [(event.id, event.nominal) for event in events_of(following, "东一")] == [(december, date(2026, 12, 12))]
-    assert [event.nominal.month for event in events_of(following, "东二")] == [11, 12]
-    again = change(following, "樵东村", **both)
-    assert [event.nominal for event in events_of(again, "东一")] == [date(2026, 12, 5)], "nor does it come back later"
-
-
-def test_what_came_before_stays_as_it_is(repeat, change):
-    series = repeat(until=YEAR_END)
-    before = [(event.id, event.day, event.version) for event in events_of(series)][:2]
-    following = change(series, rhythm=TWELFTH)
-    series = db.session.get_one(Series, series.id)
-    assert [(event.id, event.day, event.version) for event in events_of(series)] == before
-    assert (series.until, series.planned_until) == (date(2026, 10, 31), date(2026, 10, 31))
-    assert (following.continues_id, following.since, following.planned_until) == (series.id, NOVEMBER, YEAR_END)
-    assert series.id not in due_series(date(2028, 1, 1))
+    series = repeat(is_published=False, **BOTH)
+    run_next_job()
+    *_, november, december = events_of(series, "东二")
+    discard_draft(november, by=None)
+    for rhythm, dates in ((TWELFTH, "11-12草稿 12-14草稿 12-14草稿"), (FIFTH, "11-05草稿 12-07草稿 12-07草稿")):
+        series = change(series, rhythm=rhythm, is_published=False, **BOTH)
+        run_next_job()
+        assert (dates_of(series), events_of(series, "东二")) == (dates, [december])
+    change(series, unit="樵东村", units=["东一"])
+    run_next_job()
+    assert dates_of(series) == ""
 
 
 def test_the_same_again_says_nothing_and_counts_nothing(repeat, change):
-    event = of_november(change(repeat(until=YEAR_END)))
-    assert (event.state, event.sequence, event.version, told_of(event)) == (EventState.PUBLISHED, 0, 1, [])
+    event = events_of(change(repeat(window_days=1)))[0]
+    assert (event.version, told_of(event), event.window_since, event.window_until) == (1, [], None, None)
 
 
-def test_what_went_its_own_way_was_cancelled_or_held_is_left_alone_and_not_doubled(repeat, change, draw_up):
-    series = repeat(until=date(2027, 2, 28))
-    by_hand, off, third, _ = (event for event in events_of(series) if event.nominal >= NOVEMBER)
-    move_event(by_hand, at(date(2026, 11, 9)), at(date(2026, 11, 9), "16:00"), "书记出差")
-    cancel_event(off, "停办")
-    db.session.commit()
-    before = [(event.day, event.state, event.version, event.sequence) for event in map(loaded, (by_hand.id, off.id))]
-    following = change(series, rhythm=TWELFTH, until=date(2027, 2, 28))
-    after = [(event.day, event.state, event.version, event.sequence) for event in map(loaded, (by_hand.id, off.id))]
-    assert after == before
-    events = events_of(following)
-    assert [event.nominal.month for event in events] == [11, 12, 1, 2]  # one a month, none of them twice
-    assert [event.id for event in events[:3]] == [by_hand.id, off.id, third.id]
+def test_an_audience_of_several_units_that_nobody_changed_follows(repeat, change):
+    following = change(repeat(audience=["东一", "机关一支部"]), audience=["东二"])
+    assert audience_text(events_of(following)[0]) == "东二党员"
 
 
-def test_what_was_changed_by_hand_stays_and_the_rest_follows(repeat, change, draw_up):
+def test_what_was_changed_by_hand_or_cancelled_stays_and_the_rest_follows(repeat, change):
     """A day that was put off keeps its day and gets the new place; a place of its own stays where it is."""
-    series = repeat(until=YEAR_END)
-    november, december = [event for event in events_of(series) if event.nominal >= NOVEMBER]
-    move_event(november, at(date(2026, 11, 9)), at(date(2026, 11, 9), "16:00"), "台风")
-    plan = draw_up("东一", december.day, title="每月主题党日", place_words="村委会二楼", audience=["东一", "东二"])
-    plan = replace(plan, reply_until=at(date(2026, 12, 6)))
-    edit_event(december, plan, reason="", drawn_from=december.version)
-    db.session.commit()
-    november, december = events_of(change(series, place_words="樵山文化中心", rhythm=TWELFTH))
-    assert (november.day, november.place_label) == (date(2026, 11, 9), "樵山文化中心")
-    assert (december.day, december.place_label) == (date(2026, 12, 14), "村委会二楼")
-    assert texts_of(december)["audience"] == "东一、东二党员"
-    assert december.reply_until == at(date(2026, 12, 13))
+    series = repeat(since=date(2026, 12, 1), until=date(2027, 3, 31))
+    own_place, own_day, off, _ = events_of(series)
+    for event, values in (
+        (
+            own_day,
+            {"starts_at": at(date(2027, 1, 9), "0:00"), "ends_at": at(date(2027, 1, 9), "24:00"), "is_whole_day": True},
+        ),
+        (
+            own_place,
+            {"place_words": "二楼", "audience_units": [unit_named("东二")], "reply_until": at(date(2026, 12, 6))},
+        ),
+    ):
+        edit_event(event, replace(plan_of(event), **values), reason="台风", drawn_from=event.version)
+    cancel_event(off, "停办")
+    assert (own_place.is_own_way, off.is_provisional) == (False, False)
+    following = change(series, date(2026, 12, 1), place_words="礼堂", rhythm=TWELFTH, until=series.until)
+    assert [
+        f"{event_time_text(event)}{event.place_label}，{audience_text(event)}" for event in events_of(following)
+    ] == [
+        "2026年12月14日（周一）14:30–16:00二楼，东二党员",
+        "2027年1月9日（周六）全天礼堂，东一党员",
+        "2027年2月9日（周二）14:30–16:00东一党群服务站，东一党员",
+        "2027年3月12日（周五）14:30–16:00（暂定）礼堂，东一党员",
+    ]
+    assert own_place.reply_until == at(date(2026, 12, 13))
 
 
 def test_surplus_is_cancelled_where_it_was_known_and_deleted_where_it_was_not(repeat, change):
-    weekly = RepeatRule(Repeat.WEEKLY, weekday=3)
-    known, draft = repeat(rhythm=weekly, until=YEAR_END), repeat(rhythm=weekly, until=YEAR_END, is_published=False)
-    rest = [event.id for event in events_of(known) if event.nominal >= NOVEMBER][2:]
-    change(known)
-    assert {loaded(key).state for key in rest} == {EventState.CANCELLED}
-    count = len(events_of(draft))
-    rest = [event.id for event in events_of(draft) if event.nominal >= NOVEMBER][2:]
-    following = change(draft, is_published=False)
-    assert len(events_of(following)) == 2
-    assert len(events_of(draft)) == count - len(rest) - 2
+    for is_published, left in ((True, "11-19已取消 11-26已取消"), (False, "")):
+        series = repeat(rhythm=THURSDAYS, since=NOVEMBER, until=date(2026, 11, 30), is_published=is_published)
+        change(series)
+        assert dates_of(series) == left
 
 
-def test_more_dates_than_before_are_made_and_told_once(repeat, change):
-    following = change(repeat(until=YEAR_END), rhythm=RepeatRule(Repeat.WEEKLY, weekday=3))
-    events = events_of(following)
-    assert [event.nominal for event in events[:2]] == [date(2026, 11, 5), date(2026, 11, 12)]
-    assert (len(events), events[-1].nominal) == (9, YEAR_END)
-    published = [change for event in events for change in told_of(event) if change.what is Change.PUBLISHED]
-    assert [each.sentence for each in published] == ["每周四，共 7 次，第一次2026年11月19日（周四）14:30–16:00。"]
+def test_more_dates_than_before_and_drafts_that_are_now_published_are_told_once(repeat, change):
+    for is_published, told in ((True, "共 7 次，第一次2026年11月19日"), (False, "共 9 次，第一次2026年11月5日")):
+        events = events_of(change(repeat(is_published=is_published), rhythm=THURSDAYS))
+        assert [event.nominal.day for event in events] == [5, 12, 19, 26, 3, 10, 17, 24, 31]
+        assert [text for event in events for text in told_of(event) if "发布" in text] == [
+            f"周小敏发布|每周四，{told}（周四）14:30–16:00。"
+        ]
 
 
-def test_drafts_of_a_series_that_is_now_published_at_once_are_published(repeat, change):
-    series = repeat(until=YEAR_END, is_published=False)
-    events = events_of(change(series))
-    assert {event.state for event in events} == {EventState.PUBLISHED}
-    assert [change.what for event in events for change in told_of(event)] == [Change.PUBLISHED]
-
-
-def test_the_window_is_that_of_the_new_plan(repeat, change):
-    series = repeat("樵东村", units=["东一"], window_days=5, until=YEAR_END)
-    following = change(series, "樵东村", units=["东一"], window_days=1)
-    assert (of_november(following).window_since, of_november(following).window_until) == (
-        date(2026, 11, 4),
-        date(2026, 11, 6),
-    )
-    assert of_november(change(following, "樵东村", units=["东一"])).window_since is None
-
-
-@pytest.mark.parametrize(
-    ("since", "reason", "field"),
-    [
-        (AUGUST, "场地调整", "since"),
-        (date(2026, 8, 1), "场地调整", "since"),
-        (date(2027, 1, 1), "场地调整", "since"),
-        (NOVEMBER, "", "reason"),
-    ],
-)
-def test_the_past_what_is_over_and_no_reason_are_refused(repeat, draw_series, person, since, reason, field):
-    series = repeat(until=YEAR_END)
-    drawn = draw_series(since=since)
-    for action in (
-        lambda: change_following(series, since, drawn, reason, by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST),
-        lambda: end_series(series, since, reason, by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST),
+def test_the_past_what_is_over_and_no_reason_are_refused(repeat, change):
+    series = repeat()
+    for since, reason, sentence in (
+        (AUGUST, "停办", "只能改以后的"),
+        (YEAR_END + ONE_DAY, "停办", "到2026年12月31日为止"),
+        (NOVEMBER, "", "请写明原因"),
     ):
-        with pytest.raises(RuleBroken) as refusal:
-            action()
-        assert refusal.value.field == field
+        for action in (change, end):
+            assert sentence in refusal_of(action, series, since, reason)
+    assert "没有日期" in refusal_of(change, series, YEAR_END)
 
 
 # -- end
 
 
-def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat, person):
-    series = repeat(shift=Shift.KEEP, until=YEAR_END)
-    act = end_series(series, NOVEMBER, "支部合并", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
-    assert counts_of(act.id).done == 2
-    db.session.commit()
-    states = [(event.nominal.month, event.state, event.reason) for event in events_of(series)]
-    assert states == [
-        (9, EventState.PUBLISHED, ""),
-        (10, EventState.PUBLISHED, ""),
-        (11, EventState.CANCELLED, "支部合并"),
-        (12, EventState.CANCELLED, "支部合并"),
-    ]
-    assert db.session.get_one(Series, series.id).until == date(2026, 10, 31)
-    entries = select(Entry.act).where(Entry.ref_kind == "series", Entry.ref_id == series.id).order_by(Entry.seq)
-    assert list(db.session.scalars(entries)) == ["series.planned", "series.ended"]
+def test_an_end_cancels_what_was_known_and_leaves_what_came_before(repeat):
+    """The Monday is that of Saturday the fifth."""
+    series, monday = repeat("樵东村", units=["东一"], until=None), date(2026, 12, 7)
+    act = end(series, monday)
+    assert act.unit == series.unit, "the branch cannot take it back"
+    assert dates_of(series).startswith("09-07已发布 10-08已发布 11-05已发布 12-07已取消 01-05已取消")
+    assert (series.until, act.title) == (monday - ONE_DAY, f"停办，{short_day(monday)}起结束“每月主题党日”，9 次")
+    assert (
+        message(act, [], [])
+        == f"【不再举行】每月主题党日从{short_day(monday)}起不再举行\n原因：停办\n\n{series.unit.name}　8月25日"
+    )
+    assert log_of(series)[1] == "周小敏系列活动 每月主题党日 从2026年12月7日起不再举行，涉及 9 次：停办"
+    take_back(act, by=account("zhou"), at=LATE)
+    assert (series.until, series.planned_until, series.version) == (None, date(2027, 9, 1), 3)
+    assert counts_of(end(series, date(2028, 1, 1)).id) == ActCounts()
+    assert series.planned_until == date(2027, 9, 1)
 
 
-def test_an_end_leaves_what_has_been_held_before_its_date_by_the_rhythm(repeat, person):
-    series = repeat(shift=Shift.EARLIER, until=date(2027, 1, 31))
-    on = date(2026, 12, 4)  # that of Saturday the fifth
-    end_series(series, date(2026, 12, 5), "停办", by=person("zhou"), at=at(on), today=on)
-    db.session.commit()
-    assert [event.state for event in events_of(series)] == [EventState.PUBLISHED] * 4 + [EventState.CANCELLED]
-
-
-def test_an_end_cancels_what_a_weekend_put_off_to_its_day(repeat, person):
-    series = repeat(until=YEAR_END)
-    monday = date(2026, 12, 7)  # that of Saturday the fifth
-    end_series(series, monday, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
-    assert [event.day for event in events_of(series) if event.state is EventState.CANCELLED] == [monday]
-
-
-def test_an_end_leaves_what_was_moved_by_hand_before_its_day_and_may_fall_on_the_last_day(repeat, person):
+def test_what_was_moved_by_hand_before_the_day_outlasts_an_end_or_the_leaving_of_its_unit(repeat, change):
     last_day = date(2026, 11, 5)
-    series = repeat("樵东村", units=["东一", "东二"], since=NOVEMBER, until=last_day)
-    for event, day in zip(events_of(series), (date(2026, 11, 4), last_day), strict=True):
-        move_event(event, at(day, "9:00"), at(day, "10:00"), "提前")
-    end_series(series, last_day, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST)
-    assert [event.state for event in events_of(series)] == [EventState.MOVED, EventState.CANCELLED]
+    for action in (end, partial(change, unit="西一")):
+        series = repeat(since=NOVEMBER, until=last_day, units=["东一", "东二", "机关一支部"])
+        moved, unmoved, cancelled = events_of(series)
+        for event, day in ((moved, last_day - ONE_DAY), (unmoved, last_day)):
+            move_event(event, at(day, "9:00"), at(day, "10:00"), "提前")
+        cancel_event(cancelled, "先停的")
+        action(series, last_day, "停办")
+        assert [event.reason for event in events_of(series)] == ["提前", "停办", "先停的"]
+    assert "涉及 1 次" in one(Entry, act="series.ended").sentence
 
 
-def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, person, monkeypatch):
-    series, other = repeat(until=YEAR_END), repeat()
+def test_an_end_in_portions_makes_others_wait_and_leaves_what_has_begun(repeat, monkeypatch):
+    series, other = repeat(), repeat()
     monkeypatch.setattr(acts, "PORTION", 1)
     monkeypatch.setattr(acts, "now", lambda: at(date(2026, 11, 5)))
-    zhou = {"by": person("zhou"), "at": ADJUSTMENT_KINDS}
-    act = end_series(series, date(2026, 10, 1), "停办", today=AUGUST, **zhou)
-    db.session.commit()
+    act = end(series, date(2026, 10, 1))
     assert (units_waiting(series), units_waiting(other)) == (1, 0)
     while run_next_job():
         pass
-    assert [event.state is EventState.CANCELLED for event in events_of(series)] == [False, True, False, True]
-    end_series(series, date(2026, 9, 20), "早些停", today=AUGUST, **zhou)
-    take_back(act, **zhou)
+    assert dates_of(series) == "09-07已发布 10-08已取消 11-05已发布 12-07已取消"
+    end(series, date(2026, 9, 20))
+    take_back(act, by=account("zhou"), at=LATE)
     assert (units_waiting(series), series.until) == (1, date(2026, 9, 19)), "it was ended again since"
 
 
-def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat, person):
-    series, moment = repeat(until=YEAR_END, wants_reply=True), at(AUGUST, "14:50")
-    first = events_of(series)[0]
-    answer(first, "罗耀祥", at=moment)
-    told = [texts_of(event) for event in events_of(series)]
-    act = end_series(series, SEPTEMBER, "排错了", by=person("zhou"), at=moment, today=AUGUST)
-    db.session.commit()
-    assert [(event.id, event.state) for event in events_of(series)] == [(first.id, EventState.CANCELLED)], "answered"
-    take_back(act, by=person("zhou"), at=moment)
-    db.session.commit()
-    assert [texts_of(event) for event in events_of(series)] == told, "ended by mistake, it runs on"
-    assert {event.state for event in events_of(series)} == {EventState.PUBLISHED}
-    assert db.session.get_one(Series, series.id).until == YEAR_END
+def test_an_undoing_in_portions_counts_the_units_that_are_left(repeat, monkeypatch):
+    series = repeat(**BOTH)
+    act = end(series, date(2026, 12, 1))
+    monkeypatch.setattr(acts, "PORTION", 1)
+    take_back(act, by=account("zhou"), at=LATE)
+    assert units_waiting(series) == 1
 
 
-def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change, person, monkeypatch):
-    monkeypatch.setattr(series_rewriting, "BATCH_SIZE", 1)
-    monkeypatch.setattr(series_rewriting, "today", lambda: AUGUST)
-    series = repeat("樵东村", units=["东一", "东二"], until=YEAR_END, wants_reply=True)
-    assert (units_waiting(series), {event.unit.short_name for event in events_of(series)}) == (1, {"东一"})
-    with pytest.raises(RuleBroken, match="还没有全部办完"):
-        change(series, "樵东村", units=["东一", "东二"])
-    assert units_waiting(repeat()) == 0
-    assert run_next_job()
-    assert (units_waiting(series), len(events_of(series, "东二"))) == (0, 4)
-    following = change(
-        db.session.get_one(Series, series.id), "樵东村", units=["东一", "东二"], rhythm=TWELFTH, wants_reply=True
+def test_a_job_that_an_earlier_release_queued_to_end_a_series_is_done(repeat, in_batches):
+    series = repeat(is_published=False, **BOTH)
+    run_next_job()
+    continue_rewriting(None, series.id, str(NOVEMBER), str(YEAR_END), "停办", None, [unit.id for unit in series.units])
+    db.session.commit()
+    run_next_job()
+    assert dates_of(series) == "09-07草稿 10-08草稿 09-07草稿 10-08草稿"
+
+
+def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat):
+    series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
+    events = events_of(series)
+    answer(events[0], "罗耀祥", at=moment)
+    take_back_event(events[1], by=None, at=moment)
+    before = list(map(texts_of, events)), dates_of(series)
+    act = end(series, SEPTEMBER, at=moment)
+    assert dates_of(series) == "09-07已取消", "answered"
+    take_back(act, by=account("zhou"), at=moment)
+    assert (list(map(texts_of, events_of(series))), dates_of(series)) == before, "ended by mistake, it runs on"
+
+
+def test_the_worker_goes_on_with_the_units_that_nobody_waits_for(repeat, change, in_batches):
+    series = repeat("樵东村", units=["东一", "东二", "西一"])
+    assert (units_waiting(series), units_waiting(repeat()), dates_of(series, "东二")) == (2, 0, "")
+    assert "还没有全部办完" in refusal_of(change, series)
+    while run_next_job():
+        pass
+    following = change(series, rhythm=TWELFTH, **BOTH)
+    assert units_waiting(series) == units_waiting(following) == 2
+    while run_next_job():
+        pass
+    assert (dates_of(following, "东二"), dates_of(series, "西一")) == (
+        "11-12已改期 12-14已改期",
+        "09-07已发布 10-08已发布",
     )
-    assert run_next_job()
-    assert [event.day.day for event in events_of(following, "东二")] == [12, 14]
-    end_series(
-        db.session.get_one(Series, following.id), NOVEMBER, "停办", by=person("zhou"), at=ADJUSTMENT_KINDS, today=AUGUST
-    )
+    assert re.fullmatch("周小敏.*原因：场地调整", told_of(events_of(following)[-1])[-1])
+
+
+def test_an_event_that_refuses_the_change_stops_the_person_but_not_the_worker(repeat, change, in_batches):
+    series = repeat(audience_kind=Audience.OPEN)
+    enter(events_of(series)[2], "罗耀祥", at=LATE)
     db.session.commit()
-    assert {event.state for event in events_of(following)} == {EventState.CANCELLED}
-
-
-def test_an_event_that_refuses_the_change_does_not_stop_the_worker(repeat, change, monkeypatch):
-    both = {"units": ["东二", "东一"]}
-    series = repeat("樵东村", until=YEAR_END, audience_kind=Audience.OPEN, **both)
-    enter(events_of(series, "东一")[2], "罗耀祥", at=at(AUGUST))
-    monkeypatch.setattr(series_rewriting, "BATCH_SIZE", 1)
-    monkeypatch.setattr(series_rewriting, "today", lambda: AUGUST)
-    following = change(series, "樵东村", **both)
+    with pytest.raises(RuleBroken, match="已有 1 人报名"):
+        change(series)
+    db.session.rollback()
+    following = change(series, units=["东二", "东一"])
     run_next_job()
     assert [event.audience for event in events_of(following, "东一")] == [Audience.OPEN, Audience.UNITS]
 
 
-def test_a_series_can_begin_earlier(repeat, change):
-    following = change(repeat(since=NOVEMBER, until=YEAR_END), since=SEPTEMBER)
-    assert [event.nominal.month for event in events_of(following)] == [9, 10, 11, 12]
-
-
-def test_a_unit_that_is_left_out_has_its_events_cancelled(repeat, change):
-    series = repeat("樵东村", units=["东一", "东二"], until=YEAR_END)
-    event_ids = [event.id for event in events_of(series, "东二") if event.nominal >= NOVEMBER]
-    cancel_event(loaded(event_ids[0]), "先停的")
-    following = change(series, "樵东村", units=["东一"])
-    assert {event.unit.short_name for event in events_of(following)} == {"东一"}
-    assert [loaded(key).reason for key in event_ids] == ["先停的", "场地调整"]
+def test_a_series_can_begin_earlier_but_what_takes_place_today_stays(repeat, change):
+    series = repeat(since=NOVEMBER)
+    move_event(events_of(series)[0], at(AUGUST, "19:00"), at(AUGUST, "20:00"), "提前")
+    events = events_of(change(series, SEPTEMBER, place_words="礼堂"))
+    assert [f"{event.nominal.month}{event.place_words[:2]}" for event in events] == [
+        "9东一",
+        "10礼堂",
+        "11礼堂",
+        "12礼堂",
+    ]

@@ -4,7 +4,7 @@ from contextvars import Context
 
 import pytest
 
-from tests.calendar.conftest import loaded, unit_named, week_without_holiday
+from tests.calendar.conftest import unit_named, week_without_holiday
 from tests.cast import one
 from tests.visitor import Visitor
 from xiqiao.calendar.models import Kind, Theme
@@ -63,7 +63,3 @@ def ids(context):
 def stored(publish):
     """A published event of 东一, as its number."""
     return publish("东一", SOON, title="试验的主题党日").id
-
-
-def kinds_of(event):
-    return [kind.id for kind in loaded(event.id).kinds]

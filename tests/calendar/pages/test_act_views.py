@@ -1,10 +1,10 @@
 """一起办的 from the first press to 撤回, as the office, its members and their phones see it."""
 
 import re
-from datetime import timedelta
 
 import pytest
 
+from tests.actions import cancel_event
 from tests.calendar.conftest import events_of, loaded, unit_named
 from tests.calendar.pages.conftest import SOON
 from tests.calendar.subscriptions.conftest import feed, read
@@ -15,7 +15,7 @@ from xiqiao.calendar.date_format import short_day
 from xiqiao.calendar.feeds import FeedKind
 from xiqiao.calendar.queries import hall_of
 from xiqiao.core.clock import today
-from xiqiao.core.dates import later
+from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
 from xiqiao.jobs.worker import run_next_job
 
@@ -87,16 +87,48 @@ def sequences(calendar):
 
 
 def test_a_place_closes_after_what_is_planned_there_has_moved(visitor, publish):
-    hall = hall_of(unit_named("东一"))
-    event, path = publish("东一", SOON, place=hall, place_words="").id, f"/places/{hall.id}/close"
-    lin = visitor("lin")
+    hall, other = (hall_of(unit_named(name)) for name in ("东一", "樵东村"))
+    event, path, lin = publish("东一", SOON, place=hall), f"/places/{hall.id}/close", visitor("lin")
     refusal = lin.fill_in(path, status=422, reason="危房")
-    assert "处安排要用到，请先改好" in refusal
     (link,) = [a["href"] for a in refusal.document.all("a") if "/acts/new/place" in a["href"]]
-    other = hall_of(unit_named("樵东村"))
-    assert f"换到{other.name}，东一" in lin.open(lin.fill_in(link, place_id=other.id).location)
-    assert loaded(event).place == other
-    one(Act).at -= timedelta(days=1)
-    db.session.commit()
-    assert "/calendar/acts/1" not in lin.open("/calendar/month").html, "the calendar leads to it for a day"
+    lin.fill_in(link, place_id=other.id)
+    assert loaded(event.id).place == other
     lin.fill_in(path, reason="危房")
+
+
+def test_acts_are_seen_by_whoever_did_them_or_could_have_and_the_calendar_offers_ones_last_for_a_day(visitor, publish):
+    people = {login: visitor(login) for login in ("lin", "wen", "feng", "jie")}
+    for login, unit in (("feng", "东一"), ("feng", "东一"), ("lin", "东二"), ("jie", "西一")):
+        people[login].fill_in(f"/calendar/acts/new/cancel?chosen={publish(unit, SOON).id}")
+    one(Act, id=4).unit = unit_named("机关一支部")
+    one(Act, id=3).at -= ONE_DAY
+    db.session.commit()
+    for login, listed, last in (("lin", "4321", ""), ("wen", "321", ""), ("feng", "21", "2"), ("jie", "4", "4")):
+        for path, acts in (("acts", listed), ("month", last)):
+            assert (
+                "".join(re.findall(r'href="/calendar/acts/(\d)"', people[login].open(f"/calendar/{path}").html)) == acts
+            )
+        people[login].open(f"/calendar/acts/{listed[0]}")
+    for stranger in (people["jie"], visitor("hebo")):
+        stranger.open("/calendar/acts/1", status=403)
+        stranger.open("/calendar/acts/1/progress", status=403)
+        stranger.post("/calendar/acts/1/taking-back", status=403)
+
+
+def test_the_page_of_an_act_names_what_was_left_what_lacks_a_hall_and_what_did_not_come_back(visitor, publish):
+    hall, lin = hall_of(unit_named("东一")), visitor("lin")
+    events = roofless, edited, open_day = [publish(unit, SOON) for unit in ("东一", "东二", "西一")]
+    roofless.place, open_day.is_provisional = hall, True
+    publish("东二", SOON + ONE_DAY, place=hall)
+    done = lin.fill_in(
+        f"/calendar/acts/new/move?chosen={','.join(str(event.id) for event in events)}", day=SOON + ONE_DAY
+    ).location
+    assert re.search(
+        "单位：东一、东二 东一的地点或讲师另行通知。.* 还要补 东一 地点待定.* 没有动 1 项 西一 具体",
+        lin.open(done).words,
+    )
+    cancel_event(roofless, "停电")
+    edited.place_words = "祠堂"
+    db.session.commit()
+    lin.post(f"{done}/taking-back")
+    assert re.search("撤回时没有动 1 项 东一 .* 只改回一部分 1 项 东二 ", lin.open(done).words)

@@ -2,18 +2,87 @@
 
 import re
 from datetime import date, timedelta
+from functools import partial
 
-from tests.actions import cancel_event, plan_event
-from tests.calendar.conftest import coming_day_off, events_of, loaded, unit_named
+from tests.actions import cancel_event, mark_held, plan_event
+from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded, told_of, unit_named
 from tests.calendar.pages.conftest import SOON
-from xiqiao.calendar.models import EventState
+from tests.cast import member, one
+from xiqiao.calendar import act_choice, act_views
+from xiqiao.calendar.act_models import Act
+from xiqiao.calendar.models import Audience, EventState
+from xiqiao.calendar.recurrence import Repeat, RepeatRule
+from xiqiao.calendar.working_days import Shift
 from xiqiao.core.clock import today
-from xiqiao.core.dates import later
+from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
+from xiqiao.resources.models import Place
 
 
 def two(publish, unit="东一", **more):
     return [publish(unit, SOON, title=f"第{number}项", **more).id for number in range(2)]
+
+
+def rows(page):
+    """Return title and units of each row of 管理活动."""
+    return "|".join(map(" ".join, re.findall(r"<span><b>(.+)</b><small>.+?　(.+)</small>", page.html)))
+
+
+def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, publish, monkeypatch):
+    day = date(2029, 12, 23)
+    monkeypatch.setattr(act_choice, "today", lambda: day)
+    publish("东二", date(2030, 8, 1), title="晚会", ends="64:00", place=one(Place, id=1))
+    publish("东一", day, title="党课")
+    publish("东二", day, title="清塘", starts="9:00", theme="做红色达人")
+    publish("东一", day - ONE_DAY, title="培训", ends="40:00")
+    publish("东一", day - ONE_DAY, title="昨天")
+    publish("西一", day)
+    mark_held(publish("东一", day))
+    db.session.commit()
+    wen = visitor("wen")
+    for asked, titles in (
+        ("theme=999&day=x", "培训 清塘 党课 晚会"),
+        ("until=2029-12-23", "培训 清塘 党课"),
+        ("day=2030-8-3", "晚会"),
+        ("theme=1", "清塘"),
+        ("place=1", "晚会"),
+        ("words=东二经济社+清", "清塘"),
+        ("words=%25", ""),
+        ("words=8-2", "晚会"),
+        ("words=2029-12-23", "培训 清塘 党课"),
+    ):
+        assert re.findall(r"(\w+) 东", rows(wen.open(f"/calendar/manage?{asked}"))) == titles.split(), asked
+    assert rows(visitor("lin").open("/calendar/manage?day=2029-1-1&words=机关一支部")) == ""
+
+
+def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor, repeat):
+    span = {"units": ["东一", "东二", "西一"], "since": date(2030, 3, 1), "until": date(2030, 4, 30)}
+    series, other = (repeat("西樵镇", title=title, **span) for title in ("党日", "学习"))
+    first, _, second, _, cancelled, _ = events_of(series)
+    cancel_event(cancelled, "停办")
+    early = events_of(other)[-1]
+    early.day = span["since"]
+    db.session.commit()
+    lin, path = visitor("lin"), "/calendar/manage?day=2030-3-1"
+    for asked, shown, total in (
+        ("", "学习 西一　共 3 次|党日 2 个单位　共 2 次|党日 西一", ["12"]),
+        ("until=2030-4-30", "学习 西一|党日 2 个单位|党日 西一|学习 3 个单位|党日 3 个单位|学习 2 个单位", []),
+        (f"series={series.id}", "党日 2 个单位|党日 西一|党日 3 个单位", []),
+        (f"series={series.id}&until=2030-3-31", "党日 东一|党日 东二|党日 西一", []),
+    ):
+        page = lin.open(f"{path}&{asked}")
+        assert (rows(page), re.findall(r"全部 (\d+) 项", page.html)) == (shown, total)
+    assert lin.post(path, act="put_off", line=first.id, chosen=early.id).location.endswith(
+        f"={early.id},{first.id},{second.id}"
+    )
+
+
+def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corrected(visitor):
+    """A typhoon, and 12.24晚 for the day: not all that is to come may be called off."""
+    feng, path = visitor("feng"), "/calendar/manage?until=12.24晚"
+    page = feng.open(path)
+    assert ('value="12.24晚"' in page, 'id="everything"' in page, 'value="cancel"' in page) == (True, False, False)
+    assert "到哪天：请写成 2026-7-1 这样的日期。更正后再勾选。" in feng.post(path, act="cancel", everything="4")
 
 
 def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor, publish):
@@ -21,87 +90,84 @@ def test_what_is_ticked_is_cancelled_together_and_restored_by_one_button(visitor
     printed = feng.post("/calendar/manage", act="print", chosen=events[1])
     assert ("第0项" in printed, "第1项" in printed) == (False, True)
     act_url = feng.post("/calendar/manage", act="cancel", chosen=events).location
-    done = feng.fill_in(act_url)
-    assert {(loaded(key).state, loaded(key).reason) for key in events} == {(EventState.CANCELLED, "台风")}
-    assert "【取消】" in feng.open(done.location)
-    feng.post(f"{done.location}/taking-back")
-    assert {(loaded(key).state, loaded(key).reason) for key in events} == {(EventState.PUBLISHED, "")}
-    assert "【照常举行】" in feng.open(done.location)
-    second_answer = feng.post("/calendar/manage", act="cancel", chosen=events).location
-    assert "请写明原因" in feng.fill_in(second_answer, status=422, why="别的")
-    feng.fill_in(second_answer, why="暴雨")
-    restored = feng.post("/calendar/manage", act="restore", chosen=events).location
-    done = feng.fill_in(restored, reason="雨停了")
-    assert {loaded(key).state for key in events} == {EventState.PUBLISHED}
-    feng.post(f"{done.location}/taking-back")
-    assert "仍然取消。原因：暴雨" in feng.open(f"/calendar/events/{events[0]}")
+    assert "请写明原因" in feng.fill_in(act_url, status=422, why="别的")
+    for typed, reason in (({}, "台风"), ({"why": "暴雨"}, "暴雨"), ({"why": "别的", "reason": "堵" * 200}, "堵" * 200)):
+        feng.fill_in(act_url, **typed)
+        assert {(loaded(key).state, loaded(key).reason) for key in events} == {(EventState.CANCELLED, reason)}
+        feng.fill_in(feng.post("/calendar/manage", act="restore", chosen=events).location, reason="雨停了")
+    assert told_of(loaded(events[1]))[-1].endswith("。雨停了")
 
 
 def test_pages_that_were_open_before_lead_on_with_what_was_typed(visitor, publish):
     feng, events = visitor("feng"), two(publish)
-    act_url = feng.post("/calendar/manage/putting-off", chosen=events, days="7", reason="改").location
-    feng.fill_in(act_url)
-    assert {(loaded(key).day, loaded(key).reason) for key in events} == {(SOON + timedelta(days=7), "改")}
-    act_url = feng.post("/calendar/manage/place", chosen=events, place_id="0", place_words="祠堂").location
-    feng.fill_in(act_url)
-    assert {loaded(key).place_label for key in events} == {"祠堂"}
+    for path, typed in (
+        ("putting-off", {"days": 7}),
+        ("place", {"place_id": 1, "place_words": "二楼"}),
+        ("cancellation", {}),
+    ):
+        feng.fill_in(feng.post(f"/calendar/manage/{path}", chosen=events, reason="改", **typed).location)
+    event = loaded(events[0])
+    assert (event.day, event.place_label, event.state.label, event.reason) == (
+        SOON + 7 * ONE_DAY,
+        "西樵镇委党校，二楼",
+        "已取消",
+        "改",
+    )
+    assert feng.post("/calendar/manage/taking-back").location == "/calendar/acts"
 
 
 def test_events_of_others_cannot_be_ticked(visitor, publish):
-    event = publish("西一", SOON)
-    assert "没有勾选活动" in visitor("feng").post(
-        "/calendar/manage/cancellation", chosen=[event.id, "x", "-1", "9" * 30, "²"]
-    )
-    assert loaded(event.id).state is EventState.PUBLISHED
+    feng, foreign = visitor("feng"), publish("西一", SOON).id
+    assert "没有勾选活动" in feng.post("/calendar/manage/cancellation", chosen=[foreign, "x", "-1", "9" * 30, "²"])
+    assert "没有能取消的活动" in feng.open(f"/calendar/acts/new/cancel?chosen={foreign},x")
+    feng.open("/calendar/acts/new/end", status=404)
 
 
-def test_a_cancelled_event_keeps_no_other_from_moving(visitor, publish, repeat):
-    cancelled = events_of(repeat("樵东村", units=["东一"], window_days=3, since=SOON, on=today()))[0]
-    cancel_event(cancelled, "停办")
-    event, feng, new = publish("东一", SOON).id, visitor("feng"), SOON + timedelta(days=7)
-    act_url = feng.post("/calendar/manage", act="put_off", chosen=[event, cancelled.id]).location
-    feng.fill_in(act_url, day=new.isoformat())
-    assert loaded(event).day == new
-
-
-def test_all_pages_of_a_list_are_moved_at_once(visitor, publish, monkeypatch):
-    """A typhoon: every branch's party day of one day, and no other day's."""
-    day = SOON
-    monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 2))
-    that_day = [publish("东一", day, title=f"第{number}项").id for number in range(5)]
-    cancelled, later = (
-        publish("东一", day, title="取消的一项"),
-        publish("东一", day + timedelta(days=1), title="另一项").id,
-    )
+def test_all_pages_of_a_list_are_moved_at_once(visitor, publish, repeat, monkeypatch):
+    """A typhoon: every branch's party day of one day, and no other day's. What is cancelled keeps none from moving."""
+    monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 1))
+    to, rhythm = SOON + 4 * ONE_DAY, RepeatRule(Repeat.MONTHLY_DAY, day=SOON.day)
+    cancelled = events_of(
+        repeat("樵东村", units=["东一"], title="取消项", window_days=3, since=SOON, rhythm=rhythm, shift=Shift.KEEP)
+    )[0]
     cancel_event(cancelled, "停电")
-    db.session.commit()
-    gone, feng = cancelled.id, visitor("feng")
-    filtered = f"/calendar/manage?day={day}&until={day}&words=项"
-    assert "全部 6 项" in feng.open(filtered)
-    act_url = feng.post(filtered, act="put_off", everything="6").location
-    page = feng.open(act_url)
-    assert "5 项活动" in page
-    to = day + timedelta(days=4)
-    feng.submit(page, act_url, status=303, day=to.isoformat())
-    assert {loaded(key).day for key in that_day} == {to}
-    assert (loaded(gone).day, loaded(later).day) == (day, day + timedelta(days=1))
-    assert "没有能改期的活动" in feng.submit(page, act_url, status=200, day=to.isoformat()), (
-        "an old page moves nothing twice"
-    )
+    events = [*two(publish), cancelled.id, publish("东一", SOON + ONE_DAY, title="另一项").id]
+    feng, filtered = visitor("feng"), f"/calendar/manage?day={SOON}&until={SOON}&words=项"
+    assert "全部 3 项" in feng.open(filtered)
+    page = feng.open(act_url := feng.post(filtered, act="put_off", everything="3").location)
+    feng.submit(page, act_url, status=303, day=to)
+    assert one(Act).asked["day"] == str(SOON), "the worker leaves what is moved from there meanwhile"
+    assert [(loaded(key).day, loaded(key).day_off) for key in events] == [
+        (day, None) for day in (to, to, SOON, SOON + ONE_DAY)
+    ]
+    assert "没有能改期的活动" in feng.submit(page, act_url, status=200, day=to), "an old page moves nothing twice"
+
+
+def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(visitor, publish, monkeypatch):
+    feng, path = visitor("feng"), f"/calendar/acts/new/move?chosen={publish(day=date(2030, 3, 15)).id}"
+    for on, days, shown in (
+        (1, 0, "03-11 04-07 03-18"),
+        (1, -1, "03-11 04-07 03-14"),
+        (1, 60, "03-11 04-07 05-14"),
+        (20, 61, "03-18 04-14 03-21"),
+    ):
+        monkeypatch.setattr(act_views, "today", partial(date, 2030, 3, on))
+        first, *_, last, proposed = re.findall(
+            r'name="day-\w+" value="2030-(.+?)"', feng.open(f"{path}&days={days}").html
+        )
+        assert f"{first} {last} {proposed}" == shown
 
 
 def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor, publish):
-    events, feng = two(publish), visitor("feng")
+    events, feng, holiday = two(publish), visitor("feng"), coming_day_off()
     act_url = feng.post("/calendar/manage", act="put_off", chosen=events).location
-    picked = SOON + timedelta(days=2)
-    feng.fill_in(act_url, **{"day-picked": picked.isoformat()})
-    assert {loaded(key).day for key in events} == {picked}
-    assert "日子没有变" in feng.fill_in(act_url, status=422, day=picked)
+    feng.fill_in(act_url, **{"day-picked": SOON + 2 * ONE_DAY})
+    assert "日子没有变" in feng.fill_in(act_url, status=422, day=SOON + 2 * ONE_DAY)
     for days, is_refused in ((-1, True), (367, True), (366, False), (0, False)):
         answer = feng.fill_in(act_url, status=None, day=today() + timedelta(days=days), is_off="y")
         assert ("请选今天到一年以内" in answer) is is_refused, days
-    question = feng.fill_in(act_url, status=422, day=(holiday := coming_day_off()).isoformat())
-    assert "放假，还是这一天吗" in question
+    question = feng.fill_in(act_url, status=422, day=holiday)
+    assert f'name="day-instead" value="{holiday + ONE_DAY}"' in question
     feng.submit(question, act_url, status=303, is_off="y")
     assert {(loaded(key).day, loaded(key).day_off) for key in events} == {(holiday,) * 2}, "it is meant"
 
@@ -122,64 +188,62 @@ def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
     whole_day = {"starts": "0:00", "ends": "24:00", "is_whole_day": True}
     events, feng = two(publish, place_words="", online="腾讯会议", **whole_day), visitor("feng")
     act_url = feng.post("/calendar/manage", act="place", chosen=events).location
-    page = feng.open(act_url)
-    assert "各单位自己的党群服务站" in page
-    assert "请选阵地" in feng.submit(page, act_url, place_id="0")
-    done = feng.submit(page, act_url, status=303, place_id="-1").location
-    assert "没有登记党群服务站的，仍在原来的地点" in feng.open(done)
-    assert {loaded(key).place.unit_id for key in events} == {unit_named("东一").id}
-    feng.post(f"{done}/taking-back")
+    assert "请选阵地" in feng.fill_in(act_url, status=422, place_id="0")
+    for typed, text in (
+        ({"place_id": 0, "place_words": "祠堂"}, "祠堂"),
+        ({"place_id": 1, "place_words": "二楼"}, "西樵镇委党校，二楼"),
+        ({"place_id": -1}, "各单位自己的党群服务站\n没有登记党群服务站的，仍在原来的地点。"),
+    ):
+        done = feng.fill_in(act_url, **typed).location
+        assert f"改到：{text}\n时间不变。\n单位：东一\n\n中共西樵镇樵东村东一" in feng.open(done)
+        label = loaded(events[1]).place_label
+        feng.post(f"{done}/taking-back")
+    assert label == "东一经济社党群服务站，线上"
     assert "全天\n地点：线上" in feng.open(done)
-    assert "地点改回线上" in feng.open(f"/calendar/events/{events[0]}")
 
 
-def test_a_line_of_the_calendar_takes_its_own_series_and_no_other(visitor, repeat):
-    span = {"on": today(), "since": today(), "until": later(today(), months=3)}
-    one, other = (repeat("樵东村", units=["东一", "东二"], title=title, **span) for title in ("主题党日", "学习日"))
-    day, nominal = (last := events_of(one)[-1]).day, last.nominal
-    liang = visitor("liang")
-    line = re.search(rf'href="(/calendar/day/{day:%Y/%-m/%-d}[^"]+)"', liang.open(f"/calendar/series/{one.id}").html)[1]
-    line = line.replace("&amp;", "&")
-    tab = re.search(r'href="(/calendar/acts/new/move[^"]+)"', liang.open(line).html)[1].replace("&amp;", "&")
-    page = liang.open(tab)
-    assert "2 个支部" in page
-    liang.submit(page, tab, status=303)
-    assert {event.day for event in events_of(other) if event.nominal == nominal} == {day}
-    assert {event.is_own_way for event in events_of(one) if event.nominal == nominal} == {True}
+def test_a_line_of_the_calendar_takes_its_own_series_and_no_other(visitor, repeat, publish):
+    day, liang = date(2030, 3, 5), visitor("liang")
+    series, _ = (repeat("樵东村", units=["东一", "东二"], title=title, since=day) for title in ("党日", "学习"))
+    sample, _ = (publish("东一", day, title=title) for title in ("党课", "走访"))
+    publish("东二", day, title="党课", audience_kind=Audience.INVITED, invitees=[member("何炳坤")])
+    for line, events in ((f"series={series.id}", "党日，2 个支部"), (f"like={sample.id}&circle=all", "党课，东一")):
+        tab = re.search(
+            r'href="(/calendar/acts/new/move[^"]+)"', liang.open(f"/calendar/day/2030/3/5?scope=town&{line}").html
+        )[1]
+        page = liang.open(tab.replace("&amp;", "&"))
+        assert (page.document.text("h1"), "名单" in page.words) == (f"改期：3月5日{events}", True)
 
 
-def test_an_act_is_seen_by_whoever_could_have_done_it(visitor, publish):
-    feng = visitor("feng")
-    act_url = feng.post("/calendar/manage", act="put_off", chosen=two(publish)).location
-    moved = feng.fill_in(act_url).location
-    for login, status in [("lin", 200), ("liang", 200), ("jie", 403), ("hebo", 403)]:
-        assert visitor(login).open(moved, status=status), login
-
-
-def test_the_drafts_of_a_plan_are_published_in_portions(visitor, draw_up, monkeypatch):
+def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.acts.PORTION", 1)
-    first, second, other = (plan_event(draw_up()) for _ in range(3))
-    first.batch_id = second.batch_id = 7
+    drafts = [
+        plan_event(drawn_up(day=date(2025, 3, 1), theme=theme))
+        for theme in ("主题党日", "主题党日", "游红色西樵", "主题党日")
+    ]
+    for draft, batch in zip(drafts, (7, 7, 8, None), strict=True):
+        draft.batch_id = batch
     db.session.commit()
     feng = visitor("feng")
     act_url = feng.post("/calendar/manage?batch=7", act="publish", everything="2").location
     (bar,) = feng.open(f"{act_url}/progress", htmx=True).document.all("progress")
-    assert (bar["value"], bar["max"], other.state) == ("1", "2", EventState.DRAFT)
-    assert "【活动通知】" in feng.open(act_url)
-    assert f'name="chosen" value="{first.id}"' not in feng.open("/calendar/manage?batch=7")
-    done = feng.post("/calendar/manage?batch=7", act="publish", everything="1")
-    assert done.location == f"/calendar/year/{second.day.year}"
-    assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=first.id)
+    assert (bar["value"], bar["max"], rows(feng.open("/calendar/manage?batch=7"))) == ("1", "2", "十二月主题党日 东一")
+    for draft, location in zip(drafts[1:], ("year/2025", "acts/3", "acts/4"), strict=True):
+        assert (
+            feng.post(f"/calendar/manage?batch={draft.batch_id or ''}", act="publish", chosen=draft.id).location
+            == f"/calendar/{location}"
+        )
+    assert feng.open("/calendar/acts/4/progress", 204, htmx=True).location == "/calendar/acts/4"
+    assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=draft.id)
 
 
 def test_a_month_is_copied(visitor, publish):
-    year = today().year
-    publish("东一", date(year, 12, 15), title="照旧的")
+    publish("东一", date(2029, 12, 14), title="照旧的")
     feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit_named('东一').id}"
-    assert 'href="/calendar/manage/copy"' in feng.open("/calendar/manage").html
-    assert f'action="{path}"' in feng.open("/calendar/manage/copy").html
-    refusal = feng.fill_in(path, status=422, year=year, month="13")
-    assert "应在 1 到 12 之间" in refusal
-    done = feng.submit(refusal, path, status=303, year=year + 1, month="1")
-    assert "照旧的" in feng.open(done.location)
-    assert "都已经有了" in feng.submit(refusal, path, status=422, year=year + 1, month="1")
+    page, next_month = feng.open("/calendar/manage/copy"), later(today(), months=1)
+    assert [int(page.form(path)["fields"][name]) for name in ("year", "month")] == [next_month.year, next_month.month]
+    assert "应在 1 到 12 之间" in feng.submit(page, path, status=422, month=13)
+    assert "已沿用 1 项" in feng.open(feng.submit(page, path, status=303, year=2030, month=1).location)
+    assert "2029年12月没有单次的活动可以沿用，或者1月都已经有了" in feng.submit(
+        page, path, status=422, year=2030, month=1
+    )

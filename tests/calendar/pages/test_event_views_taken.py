@@ -1,59 +1,38 @@
 """A hall or a lecturer that is taken at the time is a warning, to each as far as they may read."""
 
-import pytest
+import re
 
 from tests.actions import plan_event
-from tests.calendar.conftest import unit_named
+from tests.calendar.conftest import drawn_up
 from tests.calendar.pages.conftest import SOON
-from xiqiao.core.db import db
-from xiqiao.resources.models import Lecturer, Place, PlaceAccess, PlaceKind
+from tests.cast import one
+from xiqiao.core.clock import today
+from xiqiao.core.dates import ONE_DAY
+from xiqiao.resources.models import Lecturer, Place
 
 
-@pytest.fixture
-def hall(context):
-    new_place = Place(
-        name="村史馆",
-        search_key="",
-        kind=PlaceKind.RED_SITE,
-        unit_id=unit_named("樵东村").id,
-        access=PlaceAccess.OPEN,
-        version=1,
-    )
-    db.session.add(new_place)
-    db.session.flush()
-    return new_place
+def test_a_hall_or_lecturer_that_is_taken_is_a_warning_that_names_the_event_to_those_who_may_read_it(visitor, publish):
+    hall, lecturer = one(Place, name="机关党员活动室"), one(Lecturer, name="温家兴")
+    event = publish("东一", SOON, place=hall, lecturer=lecturer)
+    plan_event(drawn_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定"))
+    for starts, ends in (("13:00", "14:30"), ("13:00", "14:31"), ("16:00", "17:00")):
+        publish("西一", SOON, lecturer=lecturer, place=one(Place, id=11), starts=starts, ends=ends, title="党课")
+    for login, draft in (("feng", ""), ("wen", " 东二《未定》 ，")):
+        page = visitor(login).open(f"/calendar/events/{event.id}")
+        assert re.findall(r"注意 (\w+)这个时间已有其他活动：(.*?)\d+年.+?–(.+?)。", page.words) == [
+            ("温家兴", " 西一《党课》 ，", "14:31"),
+            ("机关党员活动室", draft, "17:00"),
+        ]
 
 
-@pytest.fixture
-def teacher(context):
-    new_lecturer = Lecturer(
-        name="关老师", name_pinyin="", name_strokes="", search_key="", unit_id=unit_named("樵东村").id, version=1
-    )
-    db.session.add(new_lecturer)
-    db.session.flush()
-    return new_lecturer
-
-
-def test_a_hall_that_is_taken_is_a_warning_and_names_the_other_event_to_those_who_may_read_it(
-    visitor, publish, draw_up, hall
-):
-    own_event = publish("东一", SOON, place=hall, starts="14:30", ends="16:00").id
-    draft = plan_event(draw_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定的事"))
-    path = f"/calendar/events/{draft.id}"
-    db.session.commit()
-    feng, wen = (visitor(login).open(f"/calendar/events/{own_event}") for login in ("feng", "wen"))
-    assert "村史馆这个时间已有其他活动" in feng
-    assert "15:59–17:00" in feng
-    assert ("未定的事" in feng, "东二" in feng, path in feng.html) == (False, False, False)
-    assert f'村史馆这个时间已有其他活动：<a href="{path}">东二《未定的事》</a>' in wen
-    assert "未定的事" in visitor("wen").open(path)
-
-
-def test_a_lecturer_who_is_taken_is_a_warning_and_one_who_has_just_ended_is_none(visitor, publish, teacher, hall):
-    publish("西一", SOON, lecturer=teacher, starts="14:30", ends="16:00", title="西一的党课")
-    booked_event = publish("东一", SOON, lecturer=teacher, place=hall, starts="15:59", ends="16:30").id
-    free = publish("东一", SOON, lecturer=teacher, starts="16:30", ends="17:30").id
-    feng = visitor("feng")
-    warned = feng.open(f"/calendar/events/{booked_event}")
-    assert (">关老师这个时间已有其他活动" in warned, "西一《西一的党课》" in warned) == (True, True)
-    assert "已有其他活动" not in feng.open(f"/calendar/events/{free}")
+def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visitor, publish):
+    place, lecturer = one(Place, id=8), one(Lecturer, id=8)
+    for title, day, more in (
+        ("党课", SOON, {"lecturer": lecturer}),
+        ("大会", SOON, {"place": place}),
+        ("昨天", today() - ONE_DAY, {"place": place}),
+        ("培训", today() - ONE_DAY, {"place": place, "ends": "40:00"}),
+    ):
+        publish(day=day, title=title, **more)
+    for path, titles in (("/places/8", ["培训", "大会"]), ("/lecturers/8", ["党课"])):
+        assert re.findall(r'/calendar/events/\d+">(\w+)</a>　东一', visitor("feng").open(path).html) == titles

@@ -1,0 +1,14 @@
+"""The months of a year, with the notes below each."""
+
+from xiqiao.calendar.day_signs import year_sheet
+
+
+def test_a_month_has_whole_weeks_and_one_note_for_the_days_of_a_holiday(context):
+    months = list(year_sheet(2026))
+    assert [sign and sign.day.day for sign in months[11][0][-1]] == [28, 29, 30, 31, None, None, None]
+    assert " ".join(sign.line for sign in months[9][0][2]) == "初三 初四 初五 初六 初七 初八 重阳节", "before 老年节"
+    assert [" ".join(map("".join, months[index][1])) for index in (3, 9)] == [
+        "4日至6日清明节（放假） 5日清明祭英烈 17日农历三月初一 20日谷雨",
+        "1日至7日国庆节（放假） 1日中华人民共和国国庆日 8日寒露 10日国庆节调休（上班） "
+        "10日农历九月初一 18日重阳节、老年节 23日霜降",
+    ]
