@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import answer, enter, excuse, member, states
@@ -17,7 +17,7 @@ from xiqiao.calendar.acts import store_act, take_back
 from xiqiao.calendar.date_format import event_time_text, short_day
 from xiqiao.calendar.event_actions import discard_draft
 from xiqiao.calendar.holidays import KEEP_UP
-from xiqiao.calendar.models import Audience, Event, EventState
+from xiqiao.calendar.models import Audience, Event, EventState, Reply
 from xiqiao.calendar.participants import expected_people
 from xiqiao.calendar.queries import changes_of, hall_of
 from xiqiao.calendar.replies import summary_of
@@ -260,7 +260,7 @@ def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds
         publish("西一", DAY - ONE_DAY, lecturer=lecturer),
     )
     publish("东二", DAY, title="六天的", place=hall, lecturer=lecturer, ends="136:00")
-    act = act_on([roofless, silent])
+    act = act_on([roofless, silent, unbooked := publish("东一", DAY, place_words="")])
     assert (roofless.place_label, roofless.lecturer_id, silent.place_label, silent.lecturer) == (
         "",
         2,
@@ -270,6 +270,7 @@ def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds
     assert all_of(act, ActEventState.DONE) == [
         (roofless.id, f"地点待定：{hall.name}那时有“六天的”"),
         (silent.id, "讲师待定：何炳坤那时有“六天的”"),
+        (unbooked.id, ""),
     ]
     assert told_of(silent)[-1].endswith("原因：台风。讲师待定，另行通知。")
 
@@ -291,7 +292,7 @@ def test_a_hall_or_lecturer_that_is_taken_then_is_lacking_until_the_branch_finds
     db.session.rollback()
     undo(act)
     assert (loaded(roofless.id).place_label, loaded(silent.id).lecturer) == (f"{hall.name}，东一党群服务站", lecturer)
-    silent.lecturer = None
+    roofless.place, roofless.place_words = None, ""
     assert lacking() == []
 
 
@@ -319,14 +320,15 @@ def test_a_hall_is_kept_beside_campaigns_what_moves_along_and_what_only_touches_
 def test_an_answer_of_the_same_day_counts_as_long_as_the_hours_overlap(publish):
     event = publish("东一", DAY, starts="19:40", ends="21:00", wants_reply=True)
     answer(event, "罗耀祥")
-    hours = event.hours
+    hours, valid = (
+        event.hours,
+        select(func.count(Reply.day)).join(Event).where(Event.id == event.id, Reply.is_still_valid()),
+    )
     for minutes, counts in ((10, 1), (70, 0), (-160, 0), (1, 1)):
         shift(event, timedelta(minutes=minutes))
-        assert len(summary_of(event, expected_people(event)).attending) == event.is_answered_by(hours) == counts, (
-            minutes
-        )
+        assert db.session.scalar(valid) == event.is_answered_by(hours) == counts, minutes
     move_event(event, at(DAY - ONE_DAY), at(DAY, "21:00"), "提前一天")
-    assert len(summary_of(event, expected_people(event)).attending) == event.is_answered_by(hours) == 0
+    assert db.session.scalar(valid) == event.is_answered_by(hours) == 0
 
 
 def test_what_had_begun_before_the_act_comes_back_and_what_began_since_stays(publish):

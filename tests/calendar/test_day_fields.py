@@ -16,7 +16,6 @@ from xiqiao.calendar.day_fields import MonthDayField, PickedDayField
 from xiqiao.calendar.free_days import DaySearch, days_to_choose
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.viewers import viewer_of, viewer_of_member
-from xiqiao.calendar.working_days import Shift
 from xiqiao.core import clock, fields
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
@@ -72,13 +71,16 @@ def test_a_day_says_what_the_same_people_have_then(publish, repeat, facts):
     publish("东一", DAY, title="日子待定的", theme="听红色党课").is_provisional = True
     plan_event(drawn_up("东一", DAY, title="草稿", theme="传红色经典"))
     own_event = publish("东一", DAY, title="党课")
-    assert facts(DAY, "东一", except_id=own_event.id) == {"人": "都有空"}
+    assert facts(DAY, "东一", who="zhou", except_id=own_event.id) == {"人": "都有空"}
     for name, text in (("樵东村", "14:30–16:00 党课"), ("西樵镇", "09:00–10:00 西樵镇大会，另有 1 项")):
         publish(name, DAY, title=f"{name}大会", starts="9:00", ends="10:00")
         assert facts(DAY, "东一") == {"人": f"!09:00–10:00 樵东村大会；{text}"}
     assert facts(DAY, "樵东村") == facts(DAY, "东一"), "a village's people are those of its branches"
-    repeat("樵东村", units=["东一", "东二"], since=date(2030, 6, 1), shift=Shift.KEEP)
-    assert facts(date(2030, 7, 5), "樵东村") == {"人": "!14:30–16:00 每月主题党日，东一、东二"}
+    repeat("樵东村", units=["东一", "东二"], since=date(2030, 6, 1), place=one(Place, id=1))
+    assert facts(date(2030, 7, 5), "樵东村", place_id=1) == {
+        "人": "!14:30–16:00（暂定） 每月主题党日，东一、东二",
+        "地": "!14:30–16:00（暂定） 每月主题党日；14:30–16:00（暂定） 每月主题党日",
+    }
 
 
 def test_a_cell_shows_the_kind_of_day_and_the_mark_of_a_booking_before_that_of_people(publish, person, monkeypatch):
@@ -111,6 +113,7 @@ def test_the_month_begins_with_this_week_unless_the_day_has_passed_and_turns_to_
         ("day=2026-11-16", "2026-12 2026-11-16 2026-12-06"),
         ("day=2026-11-15", "2026-12 2026-11-01 2026-11-30"),
         ("day=2026-11-20&turn-to=2026-12", "2026-11 2027-01 2026-12-01 2026-12-31"),
+        ("day=2030-3-15&turn-to=2100-12", "2100-11 2100-12-01 2100-12-31"),
         ("day=2030-3-15&turn-to=2030-13", "2030-02 2030-04 2030-03-01 2030-03-31"),
     ):
         page = feng.open(f"/calendar/days/pick?{asked}")
@@ -158,6 +161,8 @@ def test_a_branch_learns_how_many_are_invited_elsewhere_and_to_what_only_if_it_m
     assert facts(DAY, "西樵镇", who="zhou") == {"人": "都有空"}, "three of a town are no reason"
     publish("樵西村", DAY, title="直联", kinds=["outreach"], starts="9:00", **invited)
     assert facts(DAY, "东一") == {"人": "!09:00–16:00 直联，3 人去；有 3 人没空"}
+    publish("樵西村", DAY, ends="40:00", **invited)
+    assert facts(DAY + ONE_DAY, "东一") == {"人": "!有 3 人没空"}
 
 
 def test_hall_and_lecturer_are_free_at_other_hours(publish, facts):

@@ -79,7 +79,10 @@ def test_several_kinds_at_once_are_for_the_widest_circle():
 
 def test_the_audience_has_its_words_and_the_layer_of_its_largest_unit(draw_up):
     for plan, text in (
-        (draw_up("樵东村", audience=["东一", "东二"]), "支部：东一、东二党员"),
+        (
+            draw_up("樵东村", audience=["东一", "东二"], kinds=["committee_meeting", "party_lecture"]),
+            "支部：东一、东二党员",
+        ),
         (draw_up(kinds=["committee_meeting"]), "支部：东一支委会委员"),
         (draw_up(audience=["樵东村", "东一"]), "村（社区）：樵东村、东一党员"),
         (draw_up("樵园社区", audience=[], guest="西樵中学"), "村（社区）：西樵中学"),
@@ -99,7 +102,7 @@ def test_each_step_is_told_old_and_new_and_logged_with_who_took_it(draw_up, pers
     event = plan_event(draw_up(day=DAY, title="党课", place_words="", audience_kind=Audience.OPEN), by=feng)
     publish_event(event, by=feng)
     edit(event, "停电", feng, place_words="祠堂")
-    edit(event, "培训", feng, starts_at=at(DAY, "15:00"))
+    edit(event, "培训", feng, starts_at=at(DAY, "16:00"), ends_at=at(DAY, "17:00"))
     move_event(event, at(SUNDAY), at(SUNDAY, "16:00"), "台风", by=feng)
     assert (event.state, event.reason) == (EventState.MOVED, "台风")
     move_event(event, at(DAY), at(DAY, "16:00"), "没来", by=feng)
@@ -109,13 +112,13 @@ def test_each_step_is_told_old_and_new_and_logged_with_who_took_it(draw_up, pers
     assert (event.reason, event.sequence, event.created_by_name) == ("", 6, "冯月好")
     first, late, sunday = (
         "2026年12月5日（周六）14:30–16:00",
-        "2026年12月5日（周六）15:00–16:00",
+        "2026年12月5日（周六）16:00–17:00",
         "2026年12月6日（周日）14:30–16:00",
     )
     assert told_of(event) == [
         f"冯月好发布|{first}，地点另行通知。",
         f"冯月好内容变更|{first}，地点：无 → 祠堂。原因：停电",
-        f"冯月好改期2026-12-05|时间：{first} → {late}。原因：培训",
+        f"冯月好改期2026-12-05|时间：{first} → {late}。原因：培训。报过名的，要来请再报一次。",
         f"冯月好改期2026-12-05|时间：{late} → {sunday}。原因：台风。报过名的，要来请再报一次。",
         f"冯月好恢复2026-12-06|时间：{sunday} → {first}。原因：没来。照原来的时间举行，祠堂。",
         f"冯月好取消|{first}的活动取消。原因：暴雨",
@@ -146,6 +149,7 @@ def test_a_publication_is_taken_back_for_half_an_hour_unless_somebody_has_respon
         assert revocable_ids(events, fresh.published_at + timedelta(minutes=minutes)) == revocable
     assert "请用“取消活动”" in refusal_of(usual(take_back_event), replied)
     usual(drop_events)([fresh], "排错了")
+    assert fresh.version == 3
     assert log_of(fresh)[2:] == ["系统撤回了刚发布的活动 十二月主题党日", "系统删除了活动草稿 十二月主题党日"]
 
 

@@ -194,6 +194,8 @@ def test_a_series_goes_no_further_than_its_theme(repeat):
     last = events_of(series)[-1]
     realign({last.id: date(2029, 1, 2)}, AUGUST, last.published_at + ONE_DAY)
     assert (last.state, last.reason) == (EventState.CANCELLED, MOVE_REASON)
+    with pytest.raises(RuleBroken, match="在2029年没有启用"):
+        repeat(since=date(2028, 12, 1))
 
 
 # -- a notice that comes in

@@ -253,11 +253,11 @@ def test_a_job_that_an_earlier_release_queued_to_end_a_series_is_done(repeat, in
 def test_what_was_planned_by_mistake_leaves_nothing_in_peoples_calendars(repeat):
     series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
     events = events_of(series)
-    answer(events[0], "罗耀祥", at=moment)
-    take_back_event(events[1], by=None, at=moment)
+    answer(events[-1], "罗耀祥", at=moment)
+    take_back_event(events[0], by=None, at=moment)
     before = list(map(texts_of, events)), dates_of(series)
     act = end(series, SEPTEMBER, at=moment)
-    assert dates_of(series) == "09-07已取消", "answered"
+    assert dates_of(series) == "12-07已取消", "answered"
     take_back(act, by=account("zhou"), at=moment)
     assert (list(map(texts_of, events_of(series))), dates_of(series)) == before, "ended by mistake, it runs on"
 

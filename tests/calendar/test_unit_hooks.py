@@ -99,16 +99,23 @@ def test_in_a_merger_the_successor_has_what_is_still_to_come_and_people_are_told
 
 def test_series_go_to_the_successor_whose_own_event_is_enough_where_both_held_one(eastern, repeat, merge):
     span = {"since": SOON, "on": today() - ONE_DAY}
-    both, own = repeat("樵东村", units=["东一", "东九"], **span), repeat("东九", **span)
+    both, own = repeat("樵东村", units=["东一", "东二", "东九"], **span), repeat("东九", **span)
     visit = events_of(repeat("东一", audience=["东九"], **span))[0]
     merge()
     assert (visit.state.label, audience_text(loaded(visit.id))) == ("已发布", "东一党员")
     assert {(event.unit.short_name, event.state.label) for event in events_of(both)} == {
         ("东一", "已发布"),
+        ("东二", "已发布"),
         ("东九", "已取消"),
     }
-    assert (both.unit.short_name, both.units, own.version) == ("樵东村", [unit_named("东一")], 2)
-    assert own.units == own.audience_units == [own.unit] == list({event.unit for event in events_of(own)}) == both.units
+    assert (both.unit.short_name, both.units, own.version) == ("樵东村", [unit_named("东一"), unit_named("东二")], 2)
+    assert (
+        own.units
+        == own.audience_units
+        == [own.unit]
+        == list({event.unit for event in events_of(own)})
+        == both.units[:1]
+    )
 
 
 def test_what_uses_a_place_lecturer_or_route_is_named_by_its_next_event(app, publish, repeat):

@@ -9,7 +9,7 @@ from tests.calendar.conftest import coming_day_off, drawn_up, events_of, loaded,
 from tests.calendar.pages.conftest import SOON
 from tests.cast import member, one
 from xiqiao.calendar import act_choice, act_views
-from xiqiao.calendar.act_models import Act
+from xiqiao.calendar.act_models import Act, ActState
 from xiqiao.calendar.models import Audience, EventState
 from xiqiao.calendar.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.working_days import Shift
@@ -36,7 +36,7 @@ def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, publish, 
     publish("东二", day, title="清塘", starts="9:00", theme="做红色达人")
     publish("东一", day - ONE_DAY, title="培训", ends="40:00")
     publish("东一", day - ONE_DAY, title="昨天")
-    publish("西一", day)
+    publish("机关一支部", day, title="别处")
     mark_held(publish("东一", day))
     db.session.commit()
     wen = visitor("wen")
@@ -51,8 +51,8 @@ def test_what_one_plans_is_found_by_day_theme_place_and_words(visitor, publish, 
         ("words=8-2", "晚会"),
         ("words=2029-12-23", "培训 清塘 党课"),
     ):
-        assert re.findall(r"(\w+) 东", rows(wen.open(f"/calendar/manage?{asked}"))) == titles.split(), asked
-    assert rows(visitor("lin").open("/calendar/manage?day=2029-1-1&words=机关一支部")) == ""
+        assert re.findall(r"(\w+) ", rows(wen.open(f"/calendar/manage?{asked}"))) == titles.split(), asked
+    assert rows(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
 
 
 def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor, repeat):
@@ -77,10 +77,12 @@ def test_a_series_is_one_row_whose_tick_takes_the_units_of_its_next_day(visitor,
     )
 
 
-def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corrected(visitor):
+def test_a_day_that_cannot_be_read_stays_and_nothing_is_ticked_until_it_is_corrected(visitor, monkeypatch):
     """A typhoon, and 12.24晚 for the day: not all that is to come may be called off."""
+    monkeypatch.setattr("xiqiao.core.paging.first_rows.__defaults__", (1, 2))
     feng, path = visitor("feng"), "/calendar/manage?until=12.24晚"
     page = feng.open(path)
+    assert "until=12.24%E6%99%9A" in page, "also on the next page"
     assert ('value="12.24晚"' in page, 'id="everything"' in page, 'value="cancel"' in page) == (True, False, False)
     assert "到哪天：请写成 2026-7-1 这样的日期。更正后再勾选。" in feng.post(path, act="cancel", everything="4")
 
@@ -161,7 +163,8 @@ def test_a_move_offers_four_weeks_from_monday_and_proposes_the_next_working_day(
 def test_a_day_is_picked_or_typed_and_a_holiday_is_asked_about(visitor, publish):
     events, feng, holiday = two(publish), visitor("feng"), coming_day_off()
     act_url = feng.post("/calendar/manage", act="put_off", chosen=events).location
-    feng.fill_in(act_url, **{"day-picked": SOON + 2 * ONE_DAY})
+    done = feng.fill_in(act_url, **{"day-picked": SOON + 2 * ONE_DAY})
+    assert f"{(SOON + 2 * ONE_DAY).day}日，东一的 2 项活动" in feng.open(done.location)
     assert "日子没有变" in feng.fill_in(act_url, status=422, day=SOON + 2 * ONE_DAY)
     for days, is_refused in ((-1, True), (367, True), (366, False), (0, False)):
         answer = feng.fill_in(act_url, status=None, day=today() + timedelta(days=days), is_off="y")
@@ -200,6 +203,7 @@ def test_the_places_of_many_are_asked_on_one_page(visitor, publish):
         feng.post(f"{done}/taking-back")
     assert label == "东一经济社党群服务站，线上"
     assert "全天\n地点：线上" in feng.open(done)
+    assert "的活动换到各单位自己的党群服务站，东一的 2 项活动" in feng.open(done)
 
 
 def test_a_line_of_the_calendar_takes_its_own_series_and_no_other(visitor, repeat, publish):
@@ -234,6 +238,9 @@ def test_the_drafts_of_a_plan_are_published_in_portions(visitor, monkeypatch):
             == f"/calendar/{location}"
         )
     assert feng.open("/calendar/acts/4/progress", 204, htmx=True).location == "/calendar/acts/4"
+    one(Act, id=4, title="发布3月1日十二月主题党日，东一").state = ActState.UNDOING
+    db.session.commit()
+    feng.open("/calendar/acts/4/progress", htmx=True)
     assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=draft.id)
 
 

@@ -12,13 +12,14 @@ from tests.calendar.pages.conftest import NEW, SOON
 from tests.cast import member, one
 from tests.cast import unit as unit_named
 from xiqiao.calendar import event_views
-from xiqiao.calendar.date_format import event_time_text, time_text
+from xiqiao.calendar.date_format import event_time_text, short_day, time_text
 from xiqiao.calendar.event_plan import audience_text
 from xiqiao.calendar.models import Audience, EventState, Kind, Theme
 from xiqiao.calendar.queries import changes_of, hall_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
+from xiqiao.members.models import Standing
 from xiqiao.resources.models import Lecturer, Place, Route
 
 
@@ -101,7 +102,8 @@ def test_what_was_entered_is_stored_and_saved_again_as_it_is(visitor, ids):
 
 
 def test_a_form_that_is_saved_as_it_was_drawn_changes_nothing(visitor):
-    feng, west = visitor("feng"), unit_named("西一")
+    feng, west, gone = visitor("feng"), unit_named("西一"), member("周外来")
+    gone.standing = Standing.MOVED_OUT
     closed = {"place": one(Place, id=1), "route": one(Route, id=1), "lecturer": one(Lecturer, id=1)}
     for resource in closed.values():
         resource.closed_on, resource.closing_reason = date(2026, 1, 1), "停用"
@@ -110,7 +112,7 @@ def test_a_form_that_is_saved_as_it_was_drawn_changes_nothing(visitor):
         {"starts": "0:00", "ends": "48:00", "is_whole_day": True},
         {"ends": "24:00", "audience": ["西一"], "wants_reply": True, "reply_until": at(date(2025, 2, 1), "0:00")},
         {"guest": "西樵中学", "audience": []},
-        {"audience_kind": Audience.INVITED, "invitees": [member("何炳坤")]},
+        {"audience_kind": Audience.INVITED, "invitees": [gone]},
         {"co_holders": [west], "audience": ["东一", "西一"], "teaching": "党史", **closed},
     ):
         event = plan_event(drawn_up(day=date(2025, 3, 1), **more))
@@ -123,7 +125,10 @@ def test_a_form_that_is_saved_as_it_was_drawn_changes_nothing(visitor):
 def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
     feng, path = visitor("feng"), NEW.format(ids["east"])
     saved = feng.fill_in(
-        path, **event_said(ids, co_holders=unit_named("东二").id, co_named="西一支部，机关一支部", audience_units=None)
+        path,
+        **event_said(
+            ids, co_holders=unit_named("东二").id, co_named="西一支部，机关一支部 东一支部", audience_units=None
+        ),
     )
     assert audience_text(event_at(saved)) == "东一、东二、西一、机关一支部党员"
     feng.fill_in(f"{saved.location}/edit", co_holders=unit_named("西一").id)
@@ -175,7 +180,6 @@ def test_one_plans_for_ones_own_units_only(visitor, ids):
     feng, wen = visitor("feng"), visitor("wen")
     feng.open(NEW.format(ids["village"]), status=403)
     feng.open(NEW.format("999999"), status=404)
-    visitor("hebo").open("/calendar/events/new", status=403)
     assert wen.open("/calendar/events/new").form(NEW.format(ids["village"])), "for the own unit at once"
     assert "请先选择为哪个单位安排" in wen.post("/calendar/events/new", **event_said(ids))
     for path, units in (("events/new?", "3 4 5"), ("series/new?words=东二&", "5"), ("manage/copy?words=西一&", "")):
@@ -213,6 +217,7 @@ def test_the_month_is_turned_without_a_script_and_nothing_is_saved_or_lost(visit
     feng = visitor("feng")
     for path in (NEW.format(ids["east"]), f"/calendar/events/{stored}/edit", f"/calendar/events/{stored}/move"):
         page = feng.fill_in(path, status=200, **event_said(ids, starts="8:00", reason="场地"), **{"turn-to": "2030-03"})
+        assert (f"pick?event={stored}" if str(stored) in path else "pick?unit=") in page
         assert ('value="2030-03-16"' in page, page.form(path)["fields"]["starts"]) == (True, "8:00")
 
 
@@ -239,9 +244,9 @@ def test_an_event_is_neither_moved_nor_restored_to_a_day_on_which_its_place_is_c
 
 def test_a_published_event_moves_with_a_reason_and_says_old_and_new(visitor, stored):
     feng, path = visitor("feng"), f"/calendar/events/{stored}/move"
-    refusal = feng.fill_in(path, status=422, day="")
-    assert "改了时间，请写明原因" in refusal, "with all else that is missing"
-    assert "已经过去" in feng.submit(refusal, path, day="2020-3-12", reason="台风")
+    refusal = feng.fill_in(path, status=422, day="", starts="")
+    assert re.search("请填写日期.*请填写开始时间.*请写明原因", refusal.words)
+    assert "已经过去" in feng.submit(refusal, path, day="2020-3-12", starts="9:00", reason="台风")
     assert "时间没有变" in feng.fill_in(path, status=422, reason="台风")
     done = feng.fill_in(path, day=SOON + ONE_DAY, reason="台风")
     assert f"→ {event_time_text(event_at(done))}。原因：台风" in visitor("hebo").open(done.location)
@@ -283,6 +288,7 @@ def test_an_open_day_that_is_set_keeps_nothing_of_the_month(visitor, publish):
         event = publish("东一", SOON, starts="0:00", ends="240:00", is_whole_day=True)
         event.is_provisional = True
         db.session.commit()
+        assert "定日子" in feng.open(f"/calendar/events/{event.id}/move").document.text("h1")
         feng.fill_in(f"/calendar/events/{event.id}/{page}", **said)
         assert (event.day, re.sub(".+，", "，", time_text(event)), event.state) == (
             said.get("day", SOON),
@@ -362,6 +368,19 @@ def test_strangers_to_an_event_change_nothing(visitor, stored, draw_up):
         jie.post(f"/calendar/events/{stored}/{action}", status=403)
         jie.post(f"/calendar/events/{draft}/{action}", status=404)
         visitor().post(f"/calendar/events/{stored}/{action}", status=401)
+
+
+def test_a_member_plans_nothing(visitor):
+    hebo = visitor("hebo")
+    for path in ("events/new", "series", "series/new", "acts", "acts/new/move", "manage", "manage/copy"):
+        hebo.open(f"/calendar/{path}", status=403)
+    for path in ("", "/place", "/taking-back"):
+        hebo.post(f"/calendar/manage{path}", status=403)
+
+
+def test_the_text_of_an_open_activity_names_the_last_day_to_sign_up(visitor, publish):
+    event = publish("东一", SOON, audience_kind=Audience.OPEN, reply_until=at(SOON, "0:00"))
+    assert f"请报名，到{short_day(SOON - ONE_DAY)}为止" in visitor("feng").open(f"/calendar/events/{event.id}/text")
 
 
 def test_a_guest_of_an_invited_meeting_sees_it_and_others_do_not(visitor, publish):

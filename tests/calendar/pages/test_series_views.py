@@ -73,10 +73,10 @@ def test_other_dates_units_or_ends_than_those_that_were_seen_are_shown_again(vis
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
     page = wen.fill_in(path, status=200, **series_said(ids, repeat="weekly", weekday=3))
     assert "最近 12 次： 2026年9月3日" in page.words
-    for more in ({"until": "2027-06-30"}, {"units": ids["village"]}, {"shift": "keep"}):
+    for more in ({"until": "2027-06-30"}, {"units": ids["village"]}, {"shift": "keep"}, {"weekday": 4}):
         page = wen.submit(page, path, status=200, **more)
-    wen.submit(page, path, status=303, starts="23:00", ends="")
-    assert one(Series, title="每月学习").rhythm_text == "每周四 23:00–24:00"
+    wen.submit(page, path, status=303, starts="23:00", ends="", window_days="", audience_units=None)
+    assert one(Series, title="每月学习").rhythm_text == "每周五 23:00–24:00"
 
 
 def test_a_series_that_cannot_be_is_refused_in_place(visitor, ids):
